@@ -12,7 +12,7 @@ describe("the corpus", () => {
     it(`breaks nothing: ${target.name}`, async () => {
       const inputs = Corpus.read(Corpus.small, target)
       assert.isNotEmpty(inputs)
-      for (const input of inputs) await target.run(input)
+      for (const input of [...inputs, ...target.seeds()]) await target.run(input)
     })
   }
 })

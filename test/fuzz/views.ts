@@ -24,7 +24,7 @@ const drafts: ReadonlyArray<Room.Draft> = [
   })),
   ...[1, 2, 3, 4].map((number): Room.Draft => ({
     _tag: "tick",
-    inputs: [[1 as never, number as never, { x: number % 2, y: 1 }]]
+    inputs: [[1 as never, number as never, { dx: number % 2, dy: 1 }]]
   })),
   { _tag: "away", seat: 2 as never }
 ]

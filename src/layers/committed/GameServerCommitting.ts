@@ -14,7 +14,7 @@ import { FailureDetector } from "../../services/FailureDetector.ts"
 import { GameServer, refusalsMax } from "../../services/GameServer.ts"
 import { Moderator } from "../../services/Moderator.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { errand, organ } from "../../services/Organs.ts"
+import { errand, every, organ, repeatedly } from "../../services/Organs.ts"
 import { RaftGroup } from "../../services/RaftGroup.ts"
 import * as Succession from "../ticking/Succession.ts"
 import { Caretaker, type Opening } from "./Caretaker.ts"
@@ -110,13 +110,10 @@ export const layer = Layer.scoped(
       for (const wish of wanted) wishes.add(wish)
       if (wanted.length > 0) yield* work.open
     })
+    yield* organ("what a leader sees to", repeatedly(Effect.all([changed.await, changed.close, care])))
     yield* organ(
-      "what a leader sees to",
-      Effect.forever(Effect.gen(function*() {
-        yield* Effect.timeoutOption(changed.await, Duration.millis(config.repeatMs))
-        yield* changed.close
-        yield* care
-      }))
+      "the clock of a leader",
+      every(config.repeatMs, Effect.sync(() => election.now().role === "host" && changed.unsafeOpen()))
     )
     yield* election.watch(() => changed.open)
     yield* detector.watch((change) => change._tag === "reported" ? Effect.void : changed.open)

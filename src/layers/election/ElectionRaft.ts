@@ -2,7 +2,7 @@
  * `Election` by Raft: the leader of the group's log hosts, once its reign is committed there, and as long as it leads. One
  * fiber steps; everything else only puts letters into its mailbox.
  */
-import { Clock, Deferred, Duration, Effect, FiberHandle, Layer, Mailbox, PubSub, Schedule, Stream } from "effect"
+import { Clock, Deferred, Duration, Effect, FiberHandle, Layer, Mailbox, PubSub, Stream } from "effect"
 import { Electing } from "../../core/group/Electing.ts"
 import type { Declared } from "../../core/group/Reigning.ts"
 import type { Cut } from "../../protocol/Event.ts"
@@ -13,7 +13,7 @@ import { Election, type ElectionService } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import { type Envelope, MessageQueues } from "../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { errand, organ, periodic, watched } from "../../services/Organs.ts"
+import { errand, every, organ, watched } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { type GroupStanding, type Guard, RaftGroup, type RaftGroupService } from "../../services/RaftGroup.ts"
 import { Stalls } from "../../services/Stalls.ts"
@@ -152,7 +152,7 @@ export const layer = Layer.scoped(
       "the stalls that the election hears of",
       Stream.runForEach(stalls.changes, () => tell({ _tag: "look" }))
     )
-    yield* periodic("the clock of the election", Schedule.spaced(config.repeatMs), tell({ _tag: "look" }))
+    yield* organ("the clock of the election", every(config.repeatMs, tell({ _tag: "look" })))
 
     return serviceOf(tell, standings, Stream.fromPubSub(offers), group, asked, peerId)
   })

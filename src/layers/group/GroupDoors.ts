@@ -39,7 +39,9 @@ export const make = Effect.fnUntraced(function*(desk: GroupDesk) {
       storage: own,
       machine: options.machine(kept.group),
       notes,
-      turned: look,
+      turned: () => {
+        if (entered.membership?.hasNews() ?? true) look()
+      },
       accepts: (message) => entered.membership?.accepts(message) ?? false
     }).pipe(Scope.extend(scope), Effect.provide(context))
     entered.membership = desk.membership = new GroupMembership(

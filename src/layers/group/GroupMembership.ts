@@ -11,6 +11,7 @@ import type { GroupNotes } from "./GroupNotes.ts"
 
 export class GroupMembership {
   private votes = false
+  private known: ReadonlyArray<unknown> = []
 
   constructor(
     readonly group: GroupId,
@@ -53,6 +54,15 @@ export class GroupMembership {
   get isSettled(): boolean {
     const { commit, configuration, configurationIndex } = this.node.raft
     return !isJoint(configuration) && commit >= configurationIndex
+  }
+
+  /** Whether the log has anything for the group that it had not when this was asked last. Heartbeats bring nothing. */
+  hasNews(): boolean {
+    const { applied, raft: { commit, configuration, keptCommit, leader, term } } = this.node
+    const before = this.known
+    this.known = [term, leader, commit, keptCommit, applied.index, configuration]
+    // Any answer of a learner may be the one by which it has caught up.
+    return (this.isEstablished && this.learners.length > 0) || this.known.some((value, at) => value !== before[at])
   }
 
   /** A node whose earlier life may have voted gives no vote before that counts no more. */

@@ -2,14 +2,14 @@
  * `RaftGroup` over links. One fiber steps: it looks at where this node is, at what peers say and at who is missing, and
  * does what `core/group` makes of that. While this node is in a group, that one's log runs beside it.
  */
-import { Clock, Effect, Exit, Layer, Schedule, Scope, Stream } from "effect"
+import { Clock, Effect, Exit, Layer, Scope, Stream } from "effect"
 import type { Presence } from "../../protocol/Group.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import { type Envelope, MessageQueues } from "../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { organ, periodic } from "../../services/Organs.ts"
+import { every, organ } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { type GroupStanding, RaftGroup, type RaftGroupService } from "../../services/RaftGroup.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
@@ -119,7 +119,7 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
     if (change._tag === "up") yield* links.send(change.peer.peerId, "group", desk.presence())
   }))
   yield* organ("what takes what groups say", Effect.forever(Effect.map(queues.take("group"), hear)))
-  yield* periodic("the clock of the group", Schedule.spaced(lookEveryMs), Effect.sync(look))
+  yield* organ("the clock of the group", every(lookEveryMs, Effect.sync(look)))
   yield* organ("this node's place in groups", Effect.orDie(run))
 
   return {

@@ -15,7 +15,7 @@ import { FailureDetector, type HealthChange, type PeerHealth } from "../../servi
 import { Invariants } from "../../services/Invariants.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { organ } from "../../services/Organs.ts"
+import { organ, repeatedly } from "../../services/Organs.ts"
 import { type Peer, PeerLinks } from "../../services/PeerLinks.ts"
 import { Stalls } from "../../services/Stalls.ts"
 import { handleEach } from "../queues/HandleEach.ts"
@@ -105,7 +105,7 @@ export const layer = Layer.scoped(
         case "abandon":
           return links.disconnect(output.peerId, "abandoned")
         case "wake":
-          return Effect.sleep(Duration.millis(output.afterMs))
+          return clock.sleep(Duration.millis(output.afterMs))
         case "recovered":
         case "reported":
         case "leaving":
@@ -151,7 +151,7 @@ export const layer = Layer.scoped(
     yield* handleEach("beats by link", queues.take("beat"), ({ from, message }) => hear(from, message, "link"))
     yield* organ(
       "the failure detector",
-      Effect.forever(Effect.suspend(() => {
+      repeatedly(Effect.suspend(() => {
         tooSlow.look(nowMs(), () => beatsOf(identity.peerId, state))
         return advance({ _tag: "tick", now: ranMs(), held: held(), streamed: links.received })
       }))

@@ -6,7 +6,7 @@ import { Clock, Duration, Effect, Layer, PubSub, Stream } from "effect"
 import { RunningTime } from "../../core/health/RunningTime.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { Medium } from "../../services/Medium.ts"
-import { organ } from "../../services/Organs.ts"
+import { every, organ } from "../../services/Organs.ts"
 import { Stalls } from "../../services/Stalls.ts"
 
 const wakesPerStall = 6
@@ -52,10 +52,13 @@ export const layer = Layer.scoped(
 
     yield* organ(
       "the look at stalls",
-      Effect.forever(Effect.flatMap(Effect.sleep(Duration.millis(everyMs)), () => {
-        running.wake(monotonicMs(), medium.away() === null)
-        return look
-      }))
+      every(
+        everyMs,
+        Effect.suspend(() => {
+          running.wake(monotonicMs(), medium.away() === null)
+          return look
+        })
+      )
     )
 
     const runUntil = (endMs: number): Effect.Effect<void> =>

@@ -1,16 +1,18 @@
-/** `RaftLog` over links: a fiber for the core's turns, one for writes, gathered meanwhile, one for time. */
-import { Effect, Layer, Random, Schedule, Stream } from "effect"
+/** `RaftLog` over links: a fiber each for what is proposed, what peers say and time, which make the core's turns, and one for writes. */
+import { Effect, Layer, Random, Stream } from "effect"
 import { initial } from "../../core/raft/Configuration.ts"
 import { fresh } from "../../core/raft/Entry.ts"
 import * as CoreRandom from "../../core/Random.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
 import { commandBytesMax, type RaftMessage } from "../../protocol/Raft.ts"
 import { type Envelope, MessageQueues } from "../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { organ } from "../../services/Organs.ts"
-import { PeerLinks } from "../../services/PeerLinks.ts"
+import { every, organ, repeatedly } from "../../services/Organs.ts"
+import { type Links, PeerLinks } from "../../services/PeerLinks.ts"
 import { type Leadership, RaftLog, RaftLogError, type RaftLogService } from "../../services/RaftLog.ts"
 import { RaftStorage, type RaftStorageError, type RaftStorageService } from "../../services/RaftStorage.ts"
 import { StateMachine, type StateMachineService } from "../../services/StateMachine.ts"
+import { inOrder } from "../queues/HandleEach.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import { defaults, type Options } from "./RaftLogOptions.ts"
 import * as RaftMembership from "./RaftMembership.ts"
@@ -43,6 +45,25 @@ export interface Ground extends Pick<Owner, "notes" | "turned"> {
   readonly accepts?: (message: RaftMessage) => boolean
 }
 
+/** Sends what the node has to say. One fiber at a time does, so that messages leave in order. */
+const sender = (node: RaftNode, links: Links, group: Options["group"]): () => Effect.Effect<void> => {
+  let isSending = false
+  const send = (): Effect.Effect<void> => {
+    const { outgoing } = node
+    isSending = outgoing.length > 0
+    if (!isSending) return Effect.void
+    node.outgoing = []
+    return Effect.flatMap(inOrder(outgoing, ({ message, to }) => links.send(to, "raft", { group, message })), send)
+  }
+  return () => isSending ? Effect.void : send()
+}
+
+const showOut = (links: Links, group: Options["group"]) => ([peerId, wrong]: readonly [PeerId, string]) =>
+  Effect.zipRight(
+    Effect.logWarning(`a peer is disconnected, since it says what cannot be: ${wrong}`, { peerId, group }),
+    links.disconnect(peerId, "invalid")
+  )
+
 /** A node of the log, until the scope ends. Until then the `raft` conversation has no other taker. */
 export const run = Effect.fnUntraced(function*(given: Partial<Options>, ground: Ground) {
   const { accepts = () => true, machine, notes, storage, turned } = ground
@@ -60,7 +81,9 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, ground: 
   const changes = new Subscribers<Leadership>("the log's leader", changesMax, "sliding")
   const work = Effect.unsafeMakeLatch(false)
   const disk = Effect.unsafeMakeLatch(false)
-  const wake = (): void => void work.unsafeOpen()
+  /** While whoever has something for the node is about to have its turn made: nobody else need be woken for that. */
+  let isTurning = false
+  const wake = (): void => void (isTurning || work.unsafeOpen())
   let stopped: RaftLogError | null = null
 
   const makeNonce = yield* nonces
@@ -84,20 +107,25 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, ground: 
     Effect.sync(() => stop(new RaftLogError({ reason: "stopped", detail: "this node is being closed" })))
   )
 
-  const turns = Effect.gen(function*() {
-    while (true) {
-      yield* work.await
-      // Whoever can go on now may have more for this turn.
-      yield* Effect.yieldNow()
+  const send = sender(node, links, group)
+  /** Has the node take an input, and carries out what comes of it. */
+  const turnAfter = (input: () => void): Effect.Effect<void> => {
+    if (stopped !== null) return Effect.void
+    isTurning = true
+    input()
+    isTurning = false
+    node.turn()
+    if (node.writes.length > 0) disk.unsafeOpen()
+    return send()
+  }
+
+  // Whoever can go on now may have more for this turn.
+  const turns = repeatedly(
+    Effect.flatMap(Effect.zipRight(work.await, Effect.yieldNow()), () => {
       work.unsafeClose()
-      node.turn()
-      if (node.writes.length > 0) disk.unsafeOpen()
-      const { outgoing } = node
-      if (outgoing.length === 0) continue
-      node.outgoing = []
-      for (const { message, to } of outgoing) yield* links.send(to, "raft", { group, message })
-    }
-  })
+      return turnAfter(() => {})
+    })
+  )
 
   const writing = Effect.gen(function*() {
     while (true) {
@@ -113,18 +141,16 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, ground: 
     }
   })
 
-  const receive = Effect.fnUntraced(function*(envelopes: ReadonlyArray<Envelope<"raft">>) {
-    for (const { from, message: { group: about, message } } of envelopes) {
-      if (about !== group || !accepts(message)) continue
-      const wrong = node.receive(from, message)
-      if (wrong === null) continue
-      yield* Effect.logWarning(`a peer is disconnected, since it says what cannot be: ${wrong}`, {
-        peerId: from,
-        group
-      })
-      yield* links.disconnect(from, "invalid")
-    }
-  })
+  const receive = (envelopes: ReadonlyArray<Envelope<"raft">>): Effect.Effect<void> => {
+    const liars: Array<readonly [PeerId, string]> = []
+    const sent = turnAfter(() => {
+      for (const { from, message: { group: about, message } } of envelopes) {
+        const wrong = about === group && accepts(message) ? node.receive(from, message) : null
+        if (wrong !== null) liars.push([from, wrong])
+      }
+    })
+    return liars.length === 0 ? sent : Effect.zipRight(inOrder(liars, showOut(links, group)), sent)
+  }
 
   /** A node that does not know what it has promised takes part no more; the others go on without it. */
   const orStop = (effect: Effect.Effect<never, RaftStorageError>) =>
@@ -139,13 +165,8 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, ground: 
 
   yield* orStop(turns)
   yield* orStop(writing)
-  yield* orStop(Effect.forever(Effect.flatMap(queues.take("raft"), (all) => unlessStopped(receive(all)))))
-  yield* orStop(
-    Effect.zipRight(
-      Effect.schedule(unlessStopped(Effect.sync(() => node.tick())), Schedule.spaced(options.tickMs)),
-      Effect.never
-    )
-  )
+  yield* orStop(repeatedly(Effect.flatMap(queues.take("raft"), receive)))
+  yield* orStop(every(options.tickMs, Effect.suspend(() => turnAfter(() => node.tick()))))
   // Not liveness: what was on its way by a link is lost with it. A log also runs where there is no failure detector.
   yield* links.watch((change) => {
     if (change._tag === "up") return Effect.sync(() => node.linkUp(change.peer.peerId))

@@ -98,8 +98,9 @@ export class VirtualNetwork implements Cables {
   /** Whose process is gone, by address, until another one runs there: the machine still answers. */
   private readonly left = new Map<string, VirtualMachine>()
   private readdressed = 0
-  private readonly cuts = new Set<string>()
-  private readonly directions = new Map<string, Direction>()
+  /** To whom nothing passes from a machine; null: it is cut off from all, both ways. */
+  private readonly cuts = new Map<PeerId, Set<PeerId | null>>()
+  private readonly directions = new Map<PeerId, Map<PeerId, Direction>>()
   /** When what waited on a wire for long, or was sent again and again, is there, or was. In nanoseconds. */
   private jammedUntil = -Infinity
   private readonly counts = { datagrams: 0, datagramsLost: 0, connections: 0, frames: 0, bytes: 0 }
@@ -225,17 +226,17 @@ export class VirtualNetwork implements Cables {
 
   isCut(from: VirtualMachine, to: VirtualMachine, address = to.place.address): boolean {
     if (isSecond(address)) return from.second === null || !to.has(address)
-    return this.cuts.size > 0
-      && (this.cuts.has(`${from.peerId}>${to.peerId}`) || this.cuts.has(from.peerId) || this.cuts.has(to.peerId))
+    const outward = this.cuts.get(from.peerId)
+    return outward?.has(to.peerId) || outward?.has(null) || this.cuts.get(to.peerId)?.has(null) || false
   }
 
   /** Nothing passes in this direction. `to` null: nor anything else from or to this machine. */
   cut(from: PeerId, to: PeerId | null): void {
-    this.cuts.add(to === null ? from : `${from}>${to}`)
+    this.cuts.set(from, (this.cuts.get(from) ?? new Set<PeerId | null>()).add(to))
   }
 
   heal(from: PeerId, to: PeerId | null): void {
-    this.cuts.delete(to === null ? from : `${from}>${to}`)
+    this.cuts.get(from)?.delete(to)
     this.goOn()
   }
 
@@ -302,8 +303,9 @@ export class VirtualNetwork implements Cables {
   }
 
   private direction(from: PeerId, to: PeerId): Direction {
-    const key = `${from}>${to}`
-    let direction = this.directions.get(key)
+    let outward = this.directions.get(from)
+    if (outward === undefined) this.directions.set(from, outward = new Map())
+    let direction = outward.get(to)
     if (direction === undefined) {
       direction = {
         busyUntil: 0,
@@ -313,7 +315,7 @@ export class VirtualNetwork implements Cables {
         narrowUntil: 0,
         passingBytes: Infinity
       }
-      this.directions.set(key, direction)
+      outward.set(to, direction)
     }
     return direction
   }

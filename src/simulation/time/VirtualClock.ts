@@ -5,7 +5,7 @@ import { type Timer, Timers } from "./Timers.ts"
 /** Where virtual time begins: 2001-09-09T01:46:40Z, so that nothing mistakes it for no time. In nanoseconds. */
 const beginning = 1_000_000_000_000 * 1_000_000
 /** The monotonic clock begins elsewhere than the wall clock, as on a real machine. */
-const bootedAt = beginning - 1_000_000_000_000
+const uptime = 1_000_000_000_000n
 
 const nanosOf = (duration: Duration.Duration): number =>
   Duration.isFinite(duration) ? Math.ceil(Duration.toMillis(duration) * 1e6) : Number.POSITIVE_INFINITY
@@ -17,14 +17,15 @@ export abstract class AnyClock implements Clock.Clock {
   abstract unsafeCurrentTimeMillis(): number
   abstract unsafeCurrentTimeNanos(): bigint
   /** Fires after so much of this clock's own time. */
-  protected abstract after(duration: Duration.Duration, fire: () => void): () => boolean
+  protected abstract after(nanos: number, fire: () => void): () => boolean
 
   readonly currentTimeMillis = Effect.sync(() => this.unsafeCurrentTimeMillis())
   readonly currentTimeNanos = Effect.sync(() => this.unsafeCurrentTimeNanos())
 
   sleep(duration: Duration.Duration): Effect.Effect<void> {
+    const nanos = nanosOf(duration)
     return Effect.async<void>((resume) => {
-      const cancel = this.after(duration, () => resume(Effect.void))
+      const cancel = this.after(nanos, () => resume(Effect.void))
       return Effect.sync(cancel)
     })
   }
@@ -45,11 +46,11 @@ export class VirtualClock extends AnyClock {
   }
 
   unsafeCurrentTimeNanos(): bigint {
-    return BigInt(beginning - bootedAt) + BigInt(this.elapsedNanos)
+    return uptime + BigInt(this.elapsedNanos)
   }
 
-  protected after(duration: Duration.Duration, fire: () => void): () => boolean {
-    return this.at(this.elapsedNanos + nanosOf(duration), fire)
+  protected after(nanos: number, fire: () => void): () => boolean {
+    return this.at(this.elapsedNanos + nanos, fire)
   }
 
   /** Fires at this time, in nanoseconds since the beginning. Returns what cancels it. */
@@ -101,10 +102,10 @@ export class MachineClock extends AnyClock {
   }
 
   unsafeCurrentTimeNanos(): bigint {
-    return BigInt(beginning - bootedAt) + BigInt(this.ownNanos())
+    return uptime + BigInt(this.ownNanos())
   }
 
-  protected after(duration: Duration.Duration, fire: () => void): () => boolean {
-    return this.truth.at(this.truth.elapsedNanos + Math.ceil(nanosOf(duration) / this.rate), fire)
+  protected after(nanos: number, fire: () => void): () => boolean {
+    return this.truth.at(this.truth.elapsedNanos + Math.ceil(nanos / this.rate), fire)
   }
 }

@@ -6,9 +6,12 @@ import type { PeerStatus, Status } from "../../protocol/Status.ts"
 import { Election } from "../../services/Election.ts"
 import { FailureDetector, type PeerHealth } from "../../services/FailureDetector.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { every, organ } from "../../services/Organs.ts"
 
 /** A change of host is over before people could read that anybody waits. */
-const waitingAfterMs = 1_000
+const waitingAfterMs = 750
+/** By the clock, and not with each change: those come just when another host is waited for. */
+const lookEveryMs = 250
 
 export interface NodeStates {
   /** How many events of its host this node lacks, where it is stalled. */
@@ -54,7 +57,6 @@ export const make = Effect.gen(function*() {
     }
     return states
   })
-  yield* election.watch(() => look)
-  yield* detector.watch(() => look)
+  yield* organ("the look at who waits", every(lookEveryMs, look))
   return look
 })

@@ -21,7 +21,6 @@ export const make = (socket: Socket, end: LinkEnd, lingerThenDestroy: (socket: S
     : { here: plain(localAddress), there: plain(remoteAddress) }
   let scheduled = false
   let blocked = false
-  let error: NodeJS.ErrnoException | null = null
 
   const flush = (): void => {
     scheduled = false
@@ -43,13 +42,11 @@ export const make = (socket: Socket, end: LinkEnd, lingerThenDestroy: (socket: S
   })
   socket.on("data", (chunk) => end.receive(chunk))
   socket.on("end", () => end.ended("closed", "closed by the other side"))
-  socket.on("error", (cause: NodeJS.ErrnoException) => {
-    error = cause
-  })
-  socket.on("close", () => {
-    if (error === null) return end.ended("closed", "closed")
-    end.ended(gaveUp.has(error.code ?? "") ? "abandoned" : "reset", error.message)
-  })
+  socket.on(
+    "error",
+    ({ code = "", message }: NodeJS.ErrnoException) => end.ended(gaveUp.has(code) ? "abandoned" : "reset", message)
+  )
+  socket.on("close", () => end.ended("closed", "closed"))
 
   return {
     remote: `${socket.remoteAddress}:${socket.remotePort}`,

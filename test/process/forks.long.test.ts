@@ -47,7 +47,10 @@ const once = async (chance: Chance): Promise<string> => {
 }
 
 describe("a newcomer, two of whose three voters are killed", () => {
-  test(`goes on from no older state, in ${tries} tries`, { timeout: tries * 120_000 }, async () => {
-    for (let i = 0; i < tries; i++) console.log(`SEED=${first + i}: ${await once(new Chance(BigInt(first + i)))}`)
-  })
+  // A test each: its nodes end with it.
+  for (let seed = first; seed < first + tries; seed++) {
+    test(`goes on from no older state, SEED=${seed}`, { timeout: 120_000 }, async () => {
+      console.log(await once(new Chance(BigInt(seed))))
+    })
+  }
 })

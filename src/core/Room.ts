@@ -26,8 +26,11 @@ export type { AnyRules } from "./Rules.ts"
 export type Draft = Event extends infer E ? E extends Event ? Omit<E, "seq"> : never : never
 
 /** The event that a draft is after this one, or as the first one of a room. */
-export const numbered = (draft: Draft, before: { readonly seq: Seq } | null): Event =>
-  ({ ...draft, seq: (before?.seq ?? 0) + 1 as Seq }) as Event
+export const numbered = (draft: Draft, before: { readonly seq: Seq } | null): Event => {
+  const seq = (before?.seq ?? 0) + 1 as Seq
+  // Nearly all are ticks, and a spread of drafts of all kinds is slow.
+  return draft._tag === "tick" ? { _tag: "tick", inputs: draft.inputs, seq } : { ...draft, seq } as Event
+}
 
 /** A room's folded state; the same data as its snapshot. */
 export type RoomState = RoomSnapshot
@@ -54,10 +57,9 @@ export const apply = (
   if (event.seq <= state.seq) return "old"
   if (event.seq !== state.seq + 1) return "gap"
   if (state.ended) return "ended"
+  if (event._tag === "tick") return tick(rules, state, event)
   const next = { ...state, seq: event.seq }
   switch (event._tag) {
-    case "tick":
-      return tick(rules, next, event)
     case "seated":
       return seated(rules, next, event)
     case "away":
@@ -260,10 +262,9 @@ const tick = (rules: AnyRules, state: RoomState, event: EventOf<"tick">): RoomSt
     seats[at] = { ...record, lastInput: number, inputHash: chainInput(record.inputHash, number, input) }
     if (state.moderation?.muted.includes(seat) !== true) inputs.push({ seat, input })
   }
-  const next = { ...state, clock: state.clock + 1 as RoomState["clock"], seats }
-  return next.match === null
-    ? { ...next, game: rules.step(next.game, inputs) }
-    : tickMatch(rules, next, next.match, inputs)
+  const game = state.match === null ? rules.step(state.game, inputs) : state.game
+  const next = { ...state, seq: event.seq, clock: state.clock + 1 as RoomState["clock"], seats, game }
+  return next.match === null ? next : tickMatch(rules, next, next.match, inputs)
 }
 
 /** Time passes in all stages; the game goes on in one. */
@@ -305,8 +306,6 @@ export const hash = (state: RoomState): number => {
  * What screens are sent of a state. Keeps what did not change of `previous`, by identity, so that a delta finds it fast.
  */
 export const view = (rules: AnyRules, state: RoomState, previous?: { state: RoomState; view: RoomView }): RoomView => {
-  const acks: Record<string, readonly [SeatRecord["lastInput"], number]> = {}
-  for (const record of state.seats) acks[record.seat] = [record.lastInput, record.inputHash]
   return {
     room: state.room,
     seq: state.seq,
@@ -317,14 +316,20 @@ export const view = (rules: AnyRules, state: RoomState, previous?: { state: Room
     seats: previous !== undefined && sameSeats(previous.state.seats, state.seats)
       ? previous.view.seats
       : seatViews(state),
-    acks,
+    acks: previous?.state.seats === state.seats ? previous.view.acks : acksOf(state),
     match: previous !== undefined && previous.state.match === state.match
       ? previous.view.match
       : state.match && matchView(state.match),
-    ...moderationView(state, previous),
     ended: state.ended,
-    game: rules.view(state.game)
+    game: rules.view(state.game),
+    ...moderationView(state, previous)
   }
+}
+
+const acksOf = ({ seats }: RoomState): RoomView["acks"] => {
+  const acks: Record<string, readonly [SeatRecord["lastInput"], number]> = {}
+  for (const record of seats) acks[record.seat] = [record.lastInput, record.inputHash]
+  return acks
 }
 
 const sameSeats = (a: ReadonlyArray<SeatRecord>, b: ReadonlyArray<SeatRecord>): boolean =>

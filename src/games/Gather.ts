@@ -79,7 +79,12 @@ const outcome = ({ phase, players, scoreboard }: GatherState): Outcome => ({
   over: false
 })
 
-const view = ({ random: _random, ticks: _ticks, ...shown }: GatherState): GatherView => shown
+const viewWith = (
+  { crown, gatherables, phase, round, scoreboard }: GatherView,
+  players: GatherView["players"]
+): GatherView => ({ players, gatherables, scoreboard, crown, phase, round })
+
+const view = (state: GatherState): GatherView => viewWith(state, state.players)
 
 const predict = (before: GatherView, seat: SeatId, inputs: ReadonlyArray<GatherInput>): GatherView => {
   const player = before.players[seat]
@@ -91,7 +96,7 @@ const predict = (before: GatherView, seat: SeatId, inputs: ReadonlyArray<GatherI
 
 const ahead = (view: GatherView): GatherView => {
   const players = runAll(view, [])
-  return players === view.players ? view : { ...view, players }
+  return players === view.players ? view : viewWith(view, players)
 }
 
 /** The game. Its options are not used; see the head of this file for the rules. */

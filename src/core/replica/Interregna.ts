@@ -1,6 +1,7 @@
 /**
  * How each change of host went on this node: the interregnum, and whether anything was taken back.
  */
+import { roomsMax } from "../../protocol/Event.ts"
 import type { Clock, RoomId } from "../../protocol/Ids.ts"
 import { equals, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
 import { type ReignChange, ReignHistory } from "./ReignHistory.ts"
@@ -33,6 +34,8 @@ export class Interregna extends ReignHistory {
     const lineage = this.rooms.get(room)
     if (lineage === undefined) {
       this.rooms.set(room, { clock, reign, at: nowMs, parted: false })
+      // Rooms come and go. One that is still there is known again by its next event.
+      if (this.rooms.size > 2 * roomsMax) this.rooms.delete(this.rooms.keys().next().value!)
       this.lastTickAt = nowMs
       return
     }

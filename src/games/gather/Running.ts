@@ -43,10 +43,11 @@ export const runAll = (
 ): GatherState["players"] => {
   const next: Record<string, GatherPlayer> = {}
   let changed = false
-  for (const seat of Object.keys(players)) {
-    const isCrowned = crown === Number(seat)
+  for (const key of Object.keys(players)) {
+    const seat = Number(key)
+    const isCrowned = crown === seat
     let player = players[seat]
-    for (const each of inputs) if (each.seat === Number(seat)) player = steer(player, each.input, isCrowned)
+    for (const each of inputs) if (each.seat === seat) player = steer(player, each.input, isCrowned)
     player = run(player, isCrowned)
     if (player !== players[seat]) changed = true
     next[seat] = player

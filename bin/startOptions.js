@@ -25,6 +25,8 @@ export const startOptions = [
   "--origin",
   "--peer",
   "--per-address",
+  "--max-screens",
+  "--max-rooms",
   "--proxy-ip",
   "--quorum",
   "--scene",

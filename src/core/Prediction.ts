@@ -19,6 +19,8 @@ export interface PredictionSettings<View> {
   readonly snapBeyond: number
   /** How far the predicted time may be ahead of the lead while no view comes, in milliseconds; by default `aheadMsMax`. */
   readonly aheadMsMax?: number | undefined
+  /** Of so many ticks in a row no view may come, since they applied no input. Default: 0. */
+  readonly unsentTicks?: number | undefined
 }
 
 /** The predicted time is at most so far ahead of the newest view, in milliseconds of play. */
@@ -42,8 +44,10 @@ interface Wanted {
 export class Prediction<View> {
   private readonly tickMs: number
   private readonly errors: FadingErrors
-  /** The newest view and its clock. */
-  private base: { readonly view: View; readonly clock: number; readonly atMs: number } | null = null
+  /** The newest view's clock, and when it came. */
+  private base: { readonly clock: number; readonly atMs: number } | null = null
+  /** What is predicted from: that view, or one that is foreseen after it. */
+  private start: { readonly view: View; readonly clock: number } | null = null
   private acknowledged = 0
   private wanted: Array<Wanted> = []
   /** The predicted time in ticks, and the view at its whole part. */
@@ -83,12 +87,23 @@ export class Prediction<View> {
     this.acknowledged = Math.max(this.acknowledged, acknowledged)
     this.wanted = this.wanted.filter(({ number }) => number > acknowledged)
     const first = this.base === null
-    this.base = { view, clock, atMs: nowMs }
+    this.base = { clock, atMs: nowMs }
+    this.start = { view, clock }
     const off = clock + this.leadTicks - this.time
     // Small differences of pace are evened out, a pause is not.
     this.time = first || Math.abs(off) > 6 ? clock + this.leadTicks : Math.max(clock, this.time + off * 0.1)
     this.replay()
     this.glide(before, nowMs)
+  }
+
+  /**
+   * No view has come of this tick, so it went as foreseen, for all that is known. What `predict` leaves alone goes on by this; while
+   * an input is under way, the view that applies it comes soon enough.
+   */
+  assume(view: View, clock: number): void {
+    if (this.base === null || this.wanted.length > 0 || clock <= this.start!.clock || clock > this.tick) return
+    this.start = { view, clock }
+    this.replay()
   }
 
   private glide(before: Points, nowMs: number): void {
@@ -148,7 +163,7 @@ export class Prediction<View> {
   /** Inputs that were applied later or earlier than they were predicted for tell the lead. */
   private learn(clock: number, acknowledged: number): void {
     const gap = this.base === null ? Infinity : clock - this.base.clock
-    if (gap > 2) return
+    if (gap > 2 + (this.settings.unsentTicks ?? 0)) return
     for (const { number, tick } of this.wanted) {
       if (number > acknowledged) break
       const late = Math.max(-4, Math.min(4, clock - tick))
@@ -157,7 +172,7 @@ export class Prediction<View> {
   }
 
   private replay(): void {
-    const { clock, view } = this.base!
+    const { clock, view } = this.start!
     const target = Math.floor(this.time)
     // After a pause the host applies at once what was meant for ticks that it did not play.
     this.wanted = this.wanted.map((wanted) => wanted.tick > target + 1 ? { ...wanted, tick: target + 1 } : wanted)
@@ -177,7 +192,7 @@ export class Prediction<View> {
 
   /** The inputs that count first at this tick: what is overdue counts at the first tick after the view. */
   private inputsOf(tick: number): ReadonlyArray<unknown> {
-    const first = tick === this.base!.clock + 1
+    const first = tick === this.start!.clock + 1
     return this.wanted.filter((one) => one.tick === tick || (first && one.tick < tick)).map(({ input }) => input)
   }
 }

@@ -7,6 +7,8 @@ import { games } from "../games/index.ts"
 import { parse as parseBroker } from "../layers/broker/BrokerUrl.ts"
 import type * as LanNode from "../layers/node/LanNode.ts"
 import { outsideOf } from "../layers/screens/Doorkeeper.ts"
+import { roomsMax } from "../protocol/Event.ts"
+import { ofPlayer, ofServer } from "../services/Capacity.ts"
 import { meant } from "./Guess.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 import * as PerAddress from "./PerAddress.ts"
@@ -126,6 +128,16 @@ export const all = {
     Options.withDescription("as --trust-proxy, and this address is such a proxy too; may be repeated")
   ),
   perAddress: PerAddress.option,
+  screensMax: OptionChecks.optional(
+    OptionChecks.integer("max-screens", 1, 65_536),
+    "N",
+    `the most screens of other machines, one more is turned away; by default ${ofPlayer.screens}, of a server ${ofServer.screens}`
+  ),
+  roomsMax: OptionChecks.optional(
+    OptionChecks.integer("max-rooms", 1, roomsMax),
+    "N",
+    `the most rooms, who wants another is told to play in one of them; by default ${ofPlayer.rooms}, of a server ${ofServer.rooms}`
+  ),
   noPreempt: Options.boolean("no-preempt").pipe(
     Options.withDescription("leaves a host in place although this node has a higher id")
   ),
@@ -172,6 +184,8 @@ export const layerOptions = (
   origin: Option.getOrUndefined(given.origin),
   proxies: given.trustProxy || given.proxyIp.length > 0 ? given.proxyIp : undefined,
   perAddress: given.perAddress,
+  screensMax: Option.getOrUndefined(given.screensMax),
+  roomsMax: Option.getOrUndefined(given.roomsMax),
   preempt: !given.noPreempt,
   quorum: given.quorum,
   election: Option.getOrUndefined(given.election),

@@ -6,6 +6,7 @@ import type { AnyGame } from "../games/Game.ts"
 import * as Networks from "../layers/sockets/Networks.ts"
 import { Election } from "../services/Election.ts"
 import { GameServer } from "../services/GameServer.ts"
+import { NodeIdentity } from "../services/NodeIdentity.ts"
 import { Organs } from "../services/Organs.ts"
 import { PageServer } from "../services/PageServer.ts"
 import { Told } from "../services/Told.ts"
@@ -69,7 +70,8 @@ const printCode = ([page, ...others]: readonly [string, ...ReadonlyArray<string>
 /** Prints the page's address, as the first line of output, and a code where others may open it. */
 export const showPage = Effect.gen(function*() {
   const { page, sharedPages: [first, ...others] } = yield* WebGateway
-  yield* RunningNodes.tell(page)
+  const [{ peerId }, { key }] = [yield* NodeIdentity, yield* PageServer]
+  yield* RunningNodes.tell({ page, peerId, playersPage: new URL(`#key=${key}`, page).href })
   yield* Console.log(page)
   if (first !== undefined) yield* printCode([first, ...others])
 })

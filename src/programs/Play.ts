@@ -22,6 +22,7 @@ import * as ModeratorKey from "./ModeratorKey.ts"
 import * as NodeOptions from "./NodeOptions.ts"
 import * as NodeProgram from "./NodeProgram.ts"
 import * as OptionChecks from "./OptionChecks.ts"
+import * as RunningNodes from "./RunningNodes.ts"
 
 const botsMax = 16
 
@@ -87,6 +88,7 @@ const play = (given: Command.Command.ParseConfig<typeof options> & { readonly ga
       Effect.provide(Layer.merge(node, ProcessMetrics.layer)),
       Effect.provideService(ProgramTimes, { loadMs }),
       Effect.provideService(Moderator, yield* ModeratorKey.own),
+      RunningNodes.known,
       Effect.provide(yield* LogFile.layerOf(given.logFile))
     )
   }).pipe(Effect.catchAll(ExitCode.complain))

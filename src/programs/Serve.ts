@@ -18,6 +18,7 @@ import * as ModeratorKey from "./ModeratorKey.ts"
 import * as NodeOptions from "./NodeOptions.ts"
 import * as NodeProgram from "./NodeProgram.ts"
 import * as OptionChecks from "./OptionChecks.ts"
+import * as RunningNodes from "./RunningNodes.ts"
 
 const options = {
   ...NodeOptions.all,
@@ -55,6 +56,7 @@ export const command = Command.make("serve", options, (given) =>
       Effect.provide(Layer.merge(server, ProcessMetrics.layer)),
       Effect.provideService(ProgramTimes, { loadMs }),
       Effect.provideService(Moderator, yield* ModeratorKey.own),
+      RunningNodes.known,
       Effect.provide(yield* LogFile.layerOf(given.logFile))
     )
   }).pipe(Effect.catchAll(ExitCode.complainOf({ "LinkError:port": "--control-port" })))).pipe(

@@ -164,7 +164,7 @@ export const Head = Schema.Struct({
 export type Head = typeof Head.Type
 
 /** The most rooms that one cluster carries. */
-export const roomsMax = 256
+export const roomsMax = 1_024
 
 /** How far a room's log goes by its numbers alone: the last event that its host has ordered, or that somebody holds. */
 export const Cut = Schema.Struct({ room: RoomId, seq: Seq })

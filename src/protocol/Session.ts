@@ -31,7 +31,11 @@ export const Join = Schema.TaggedStruct("join", {
   subscription: Subscription,
   room: RoomId,
   seat: Schema.NullOr(Schema.Struct({ token: SeatToken, profile: Profile })),
-  views
+  /** The seat that it had before. Views tell of that one's inputs until `seated`, so that a player who moves is never without one. */
+  had: Schema.optionalWith(SeatId, { exact: true }),
+  views,
+  /** The screen goes on by the game's `ahead`: of views as bits it is sent only news, and a heartbeat. */
+  foresees: Schema.optionalWith(Schema.Literal(true), { exact: true })
 })
 
 /** All inputs that no view has acknowledged yet, oldest first. `epoch`: the newest that the screen has seen. */
@@ -47,7 +51,11 @@ export const Resync = Schema.TaggedStruct("resync", { views })
 export const Leave = Schema.TaggedStruct("leave", {})
 
 /** For the round trip; `at` is the screen's own, and comes back as it was. */
-export const Ping = Schema.TaggedStruct("ping", { at: Schema.Number })
+export const Ping = Schema.TaggedStruct("ping", {
+  at: Schema.Number,
+  /** Where views may get lost: the number of the newest that has come, which may be the base of changes from now on. */
+  holds: Schema.optionalWith(Count, { exact: true })
+})
 
 /** What the player's seat does besides playing (`Match.due`), said again until the view shows it. */
 export const SayAct = Schema.TaggedStruct("act", { act: Act, ballot: Count })
@@ -125,7 +133,7 @@ export const Welcome = Schema.TaggedStruct("welcome", {
   hasBots: Schema.optionalWith(Schema.Boolean, { exact: true })
 })
 
-/** The cluster as this node sees it: on every change, and about once a second. */
+/** The cluster as this node sees it: on every change but of round trips and clocks. */
 export const Cluster = Schema.TaggedStruct("cluster", {
   epoch: Schema.NullOr(Epoch),
   /** Null while there is no host. */
@@ -155,6 +163,9 @@ export const Cluster = Schema.TaggedStruct("cluster", {
   elsewhere: Schema.Array(Elsewhere)
 })
 export type Cluster = typeof Cluster.Type
+
+/** Now and then, in place of a `cluster` that says nothing else that is new: a server's list of rooms is long. */
+export const RoundTrips = Schema.TaggedStruct("round-trips", { host: Cluster.fields.host, nodes: Cluster.fields.nodes })
 
 /** The screen has this seat; its next input's number is above the seat's `acks` entry in the view. */
 export const Seated = Schema.TaggedStruct("seated", { subscription: Subscription, room: RoomId, seat: SeatId })
@@ -211,5 +222,16 @@ export const LostHere = Schema.Struct({ ...Lost.fields, subscription: Subscripti
 
 export const Pong = Schema.TaggedStruct("pong", { at: Schema.Number })
 
-export const NodeMessage = Schema.Union(Delta, Snapshot, Pong, Cluster, Welcome, Seated, Refused, HostChanged, LostHere)
+export const NodeMessage = Schema.Union(
+  Delta,
+  Snapshot,
+  Pong,
+  Cluster,
+  RoundTrips,
+  Welcome,
+  Seated,
+  Refused,
+  HostChanged,
+  LostHere
+)
 export type NodeMessage = typeof NodeMessage.Type

@@ -42,13 +42,15 @@ export type RoomView = typeof RoomView.Type
 /** What of a view all screens are told. What was applied of their own seat's inputs each is told apart, where ticks never end. */
 export type SharedView = Omit<RoomView, "acks"> & Partial<Pick<RoomView, "acks">>
 
-/** `View`: the game's own views. */
-export const sharedViewOf = (
-  { View = Schema.Unknown, ordering }: {
-    readonly View?: Schema.Schema.AnyNoContext
-    readonly ordering?: "tick" | "committed"
-  }
-): Schema.Schema<SharedView> => {
-  const { acks, ...shared } = { ...RoomView.fields, game: View }
-  return Schema.Struct(ordering === "committed" ? { ...shared, acks } : shared) as Schema.Schema.AnyNoContext
+interface Shaped {
+  /** Of the game's own views. */
+  readonly View?: Schema.Schema.AnyNoContext
+  readonly ordering?: "tick" | "committed"
+}
+
+export const gameViewOf = ({ View = Schema.Unknown }: Shaped): Schema.Schema.AnyNoContext => View
+
+export const sharedViewOf = (game: Shaped): Schema.Schema<SharedView> => {
+  const { acks, ...shared } = { ...RoomView.fields, game: gameViewOf(game) }
+  return Schema.Struct(game.ordering === "committed" ? { ...shared, acks } : shared) as Schema.Schema.AnyNoContext
 }

@@ -26,30 +26,39 @@ export interface ViewBits {
   readonly bits: Uint8Array
 }
 
-const numbers = (values: ReadonlyArray<number>): ReadonlyArray<number> =>
-  values.flatMap((value) => {
-    const bytes: Array<number> = []
-    let rest = value
-    for (; rest > 127; rest = Math.floor(rest / 128)) bytes.push(rest % 128 + 128)
-    return [...bytes, rest]
-  })
+/** A change names one of the last so many views as its base. */
+export const basesMax = 64
 
-const joined = (head: ReadonlyArray<number>, rest: Uint8Array): Uint8Array => {
-  const body = new Uint8Array(head.length + rest.length)
-  body.set(head)
-  body.set(rest, head.length)
+/** A screen that foresees is told its room's clock at least so often, in milliseconds, though all goes as it has foreseen. */
+export const heartbeatMs = 100
+
+/** The format's byte, and these numbers. */
+const headOf = (values: ReadonlyArray<number>): ReadonlyArray<number> => {
+  const bytes = [formatView]
+  for (let rest of values) {
+    for (; rest > 127; rest = Math.floor(rest / 128)) bytes.push(rest % 128 + 128)
+    bytes.push(rest)
+  }
+  return bytes
+}
+
+/** The head, and the rest from its byte `from` on. Byte by byte: a view into a short array would move that out of the heap. */
+const joined = (head: ReadonlyArray<number>, rest: Uint8Array, from: number): Uint8Array => {
+  const body = new Uint8Array(head.length + rest.length - from)
+  for (let at = 0; at < head.length; at++) body[at] = head[at]!
+  for (let at = from; at < rest.length; at++) body[head.length + at - from] = rest[at]!
   return body
 }
 
 /** The body, but for what is another matter for each screen. */
 export const encodeView = (
   { base, bits, epoch, number }: Omit<ViewBits, "_tag" | "subscription" | "ack">
-): Uint8Array => joined([formatView, ...numbers([epoch, number, base === null ? 0 : number - base])], bits)
+): Uint8Array => joined(headOf([epoch, number, base === null ? 0 : number - base]), bits, 0)
 
 /** The same body as one screen gets it. `body`: of a view, or MessagePack as `withNumber` takes it, which tells of all seats. */
 export const forSubscription = (body: Uint8Array, subscription: number, ack: Ack = null): Uint8Array =>
   body[0] === formatView
-    ? joined([formatView, ...numbers([subscription, ...acked(ack)])], body.subarray(1))
+    ? joined(headOf([subscription, ...acked(ack)]), body, 1)
     : withNumber(body, "subscription", subscription)
 
 const acked = (ack: Ack): ReadonlyArray<number> => ack === "same" ? [0] : ack === null ? [1] : [ack.seat + 1, ...ack.at]

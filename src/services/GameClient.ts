@@ -99,6 +99,11 @@ export interface Client {
   /** A room's views: first the newest, if there is one, then each; a slow subscriber misses some, never the newest. */
   readonly watch: (room: RoomId) => Stream.Stream<ShownView>
   /**
+   * The same views without a stream, for who watches many rooms: each is told at once, until the scope ends. The listener must not
+   * throw, nor take long.
+   */
+  readonly follow: (room: RoomId, listener: (shown: ShownView) => void) => Effect.Effect<void, never, Scope.Scope>
+  /**
    * Takes the seat that the token holds, or a new one; waits for a host as long as it takes. The room is opened if it is
    * not there. When the scope closes without `leave`, the seat is kept for `seatKeptMs` for whoever comes with its token.
    */

@@ -2,7 +2,7 @@
  * This node's folded rooms. Every node has them all, so that any node can host: it folds what the host replicates,
  * answers a new host's `sync_gamestate`, and says what screens may see.
  */
-import { Context, type Effect, type Stream } from "effect"
+import { Context, type Effect, type Scope, type Stream } from "effect"
 import type { Shown } from "../core/replica/Folding.ts"
 import type { ReignChange } from "../core/replica/ReignHistory.ts"
 import type { RoomState } from "../core/Room.ts"
@@ -20,8 +20,12 @@ export interface ReplicaService {
   /** All rooms, folded to their newest event. */
   readonly rooms: Effect.Effect<ReadonlyArray<RoomState>>
   readonly state: (room: RoomId) => Effect.Effect<RoomState | null>
+  /** The same, for plain code. */
+  readonly now: (room: RoomId) => RoomState | null
   /** A room's newest state that screens may see, then each new one; who is slow misses some, never the newest. */
   readonly shown: (room: RoomId) => Stream.Stream<Shown>
+  /** The same states, each told at once, until the scope ends. The listener must not throw, nor take long. */
+  readonly follow: (room: RoomId, listener: (shown: Shown) => void) => Effect.Effect<void, never, Scope.Scope>
   /** Changes of host as this node lived through them, what a heal undid, and rooms that ended though people played there. */
   readonly notices: Stream.Stream<
     | { readonly _tag: "host-changed"; readonly change: ReignChange }

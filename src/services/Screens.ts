@@ -7,6 +7,8 @@ export type ScreenEnd = "leaving" | "invalid" | "slow" | "silent"
 
 /** What a transport does for one screen. */
 export interface ScreenSocket {
+  /** A page with a key, at this very machine: it is told of `NearbyPages`. Default: it is not. */
+  readonly isNearby?: boolean
   readonly isOpen: () => boolean
   /** Bytes that were sent and have not left yet. */
   readonly bufferedBytes: () => number

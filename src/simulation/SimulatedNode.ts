@@ -13,6 +13,8 @@ import { RoomOrdering } from "../services/RoomOrdering.ts"
 import { play, type ProcessObserver, type ProcessOptions, SimulatedProcess } from "./SimulatedProcess.ts"
 
 export interface NodeObserver extends ProcessObserver {
+  /** A server lets its screens see this. */
+  readonly served: (state: RoomState) => void
   readonly stood: (node: SimulatedNode, standing: Standing) => void
 }
 
@@ -65,6 +67,9 @@ export class SimulatedNode extends SimulatedProcess {
       this.organs = Context.get(context, Organs)
       this.client = Context.get(context, GameClient)
       this.detector = Context.get(context, FailureDetector)
+      if (serves) {
+        yield* Context.get(context, Replica).follow(mainRoom, ({ state }) => this.options.observer.served(state))
+      }
       this.runs()
       yield* Effect.provide(this.life(), context)
     })
@@ -91,13 +96,10 @@ export class SimulatedNode extends SimulatedProcess {
   }
 
   /** Whatever is committed is shown. */
-  private follow({ shown, state }: Replica["Type"]) {
+  private follow({ follow, now }: Replica["Type"]) {
     let newest: RoomState | null = null
-    this.room = { state: () => Effect.runSync(state(mainRoom)), shown: () => newest }
-    return Effect.forkScoped(Stream.runForEach(shown(mainRoom), ({ state }) =>
-      Effect.sync(() => {
-        newest = state
-      })))
+    this.room = { state: () => now(mainRoom), shown: () => newest }
+    return follow(mainRoom, ({ state }) => newest = state)
   }
 
   private life() {

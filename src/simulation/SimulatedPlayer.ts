@@ -8,6 +8,8 @@ import { play, type ProcessObserver, type ProcessOptions, SimulatedProcess } fro
 
 export interface PlayerObserver extends ProcessObserver {
   readonly showed: (player: SimulatedPlayer, shown: ShownView) => void
+  /** The same views, none left out, each in the moment in which it is read. */
+  readonly confirmed: (player: SimulatedPlayer, shown: ShownView) => void
 }
 
 export interface Options extends ProcessOptions {
@@ -21,6 +23,11 @@ export class SimulatedPlayer extends SimulatedProcess {
     super(options)
   }
 
+  /** Every other one is sent news only, as pages are. */
+  get foresees(): boolean {
+    return this.slot % 2 === 0
+  }
+
   protected override main() {
     return Effect.raceFirst(
       // It waits for servers as long as it takes.
@@ -32,7 +39,9 @@ export class SimulatedPlayer extends SimulatedProcess {
   private connect() {
     const { cluster, game, lan, peerId } = this.options
     return Effect.orDie(
-      Layer.build(VirtualClients.layer(lan, { machine: peerId, cluster, games: { [game.name]: game } }))
+      Layer.build(
+        VirtualClients.layer(lan, { machine: peerId, cluster, foresees: this.foresees, games: { [game.name]: game } })
+      )
     )
   }
 
@@ -47,6 +56,7 @@ export class SimulatedPlayer extends SimulatedProcess {
       yield* Effect.forkScoped(
         Stream.runForEach(client.watch(mainRoom), (shown) => Effect.sync(() => observer.showed(this, shown)))
       )
+      yield* client.follow(mainRoom, (shown) => observer.confirmed(this, shown))
       yield* play({
         profile: { name: `${name}-0`, color: `#${peerId.slice(0, 6)}` },
         record: (record) => observer.played(this, 0, record)

@@ -15,6 +15,7 @@ import { type FaultKind, faultKinds, type PlannedFault } from "./faults/Fault.ts
 import { FaultInjector } from "./faults/FaultInjector.ts"
 import * as Plan from "./faults/Plan.ts"
 import { Liveness } from "./Liveness.ts"
+import { ExactnessOracle } from "./oracles/Exactness.ts"
 import { Oracles } from "./oracles/Oracles.ts"
 import { SimulatedCluster } from "./SimulatedCluster.ts"
 import { SimulatedNode } from "./SimulatedNode.ts"
@@ -89,14 +90,7 @@ const startWithinMs = 500
 /** Throws only what is a mistake of the simulation, and no finding. */
 export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write: null }): Outcome => {
   const chance = new Chance(settings.seed)
-  const plan = Plan.draw(chance.stream("faults"), {
-    machines: settings.nodes + settings.players,
-    fromMs: startWithinMs,
-    toMs: settings.durationMs,
-    // In whatever order they were asked for.
-    kinds: faultKinds.filter((kind) => settings.kinds.includes(kind)),
-    every: settings.every
-  }).filter(({ index }) => settings.only === null || settings.only.includes(index))
+  const plan = planOf(settings, chance)
   const trace = new Trace(tracing.kept, tracing.write)
   const { election, isCommitted, quorum } = rulesOf(settings)
   const verbose = tracing.kept > 0 || tracing.write !== null
@@ -135,7 +129,14 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
     const names = new Map<string, string>()
     const named = (id: string): string => names.get(id) ?? id
     const note = (who: string | null, words: string): void => trace.note(time.elapsedMs, who, words)
+    const { confirmed, served } = new ExactnessOracle(settings.game, {
+      disturbances,
+      fail,
+      nowMs: () => time.elapsedMs
+    })
     const observer = {
+      confirmed,
+      served,
       started: (process: SimulatedProcess) => {
         names.set(process.peerId, process.name)
         note(process.name, `starts as ${process.peerId}`)
@@ -206,6 +207,19 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
     trace
   }
 }
+
+const planOf = (
+  { durationMs, every, kinds, nodes, only, players }: Settings,
+  chance: Chance
+): ReadonlyArray<PlannedFault> =>
+  Plan.draw(chance.stream("faults"), {
+    machines: nodes + players,
+    fromMs: startWithinMs,
+    toMs: durationMs,
+    // In whatever order they were asked for.
+    kinds: faultKinds.filter((kind) => kinds.includes(kind)),
+    every
+  }).filter(({ index }) => only === null || only.includes(index))
 
 const wordsOf = ({ cause, reign, role }: Standing, named: (id: string) => string): string =>
   reign === null

@@ -149,13 +149,13 @@ export interface Stage<Input = any> {
 
 /** What there is to be seen now. */
 export interface Frame<View = any> {
-  /** The newest view, with the own seat as predicted. */
+  /** The newest view, gone on by the game's `ahead` where none has come since, with the own seat as predicted. */
   readonly view: View
   /** Where what `track` named is to be drawn: others smoothed, the own seat predicted. */
   readonly points: Points
   readonly players: ReadonlyMap<number, ScenePlayer>
   readonly seat: number | null
-  /** The number of the last event that the view shows. */
+  /** The last event and tick that the node has confirmed: at once where anything is new, else ten times a second. */
   readonly seq: number
   readonly clock: number
   readonly epoch: number

@@ -84,11 +84,13 @@ describe.skipIf(findChromium() === null)("pages on real nodes", () => {
     })
   }
 
-  it("a page of the killed node moves to another that shares, and keeps its seat", async () => {
+  const refuges = [["that shares", ["--share"]], ["of the same machine that does not share", []]] as const
+  it.each(refuges)("a page of the killed node moves to another %s, and keeps its seat", async (_, args) => {
     const net = lan()
-    await net.startAll(2, { bots: 1, args: ["--share", "--no-preempt"] })
+    await net.startAll(2, { bots: 1, args: [...args, "--no-preempt"] })
     const { host, other } = await roles(net)
     const { errors, page, seat } = await play(host.page, "Mia")
+    await until(page, ({ elsewhere }) => elsewhere.length > 0)
     await host.kill()
     await eventually("the page to move", async () => page.url().startsWith(other.url) || null)
     await until(page, (shown) => shown.seat !== null)

@@ -1,10 +1,13 @@
 /** What a committed game promises on real nodes, on a virtual LAN, in virtual time. */
 import { Context, Effect, Fiber, Option } from "effect"
 import { assert, describe } from "vitest"
+import { Raftian } from "../../src/games/Raftian.ts"
+import * as BotsPlaying from "../../src/layers/clients/BotsPlaying.ts"
 import type { GroupDisk } from "../../src/layers/group/RaftGroupStorageMemory.ts"
+import { mainRoom } from "../../src/protocol/Ids.ts"
 import { GameServer } from "../../src/services/GameServer.ts"
 import { inTime } from "../cluster/checks.ts"
-import { advance, stateOf, statusOf } from "../cluster/cluster.ts"
+import { advance, makeCluster, stateOf, statusOf } from "../cluster/cluster.ts"
 import { agree, awayAt, founded, goesOn, make, together, unbroken, until } from "./playing.ts"
 
 describe("a committed game", () => {
@@ -20,6 +23,22 @@ describe("a committed game", () => {
         for (const node of cluster.live()) assert.deepStrictEqual(awayAt(state, node), [])
       }))
   }
+
+  inTime("has easy bots that are slow, and do play", () =>
+    Effect.gen(function*() {
+      const cluster = yield* makeCluster({ game: Raftian })
+      const node = yield* cluster.start(1)
+      for (const name of ["Ada", "Bo", "Cleo"]) {
+        yield* cluster.inside(
+          node,
+          BotsPlaying.play({ room: mainRoom, profile: { name, color: "#123456" }, level: "easy" })
+        )
+      }
+      yield* advance(7_000)
+      assert.strictEqual((yield* stateOf(node)).clock, 0)
+      yield* advance(23_000)
+      assert.isAbove((yield* stateOf(node)).clock, 2)
+    }))
 
   inTime("nothing happens by itself: without inputs its clock stands still", () =>
     Effect.gen(function*() {

@@ -25,6 +25,8 @@ test.skipIf(!namespaces)("strangers who hold all that they can shut no port, and
       "--ip",
       at,
       "--share",
+      "--max-screens",
+      "256",
       "--transport",
       "tcp",
       "--http-port",

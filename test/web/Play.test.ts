@@ -84,6 +84,27 @@ class Table {
 }
 
 describe("Play", () => {
+  it("draws others evenly by ten views a second, and for no more than 250 ms beyond the last", () => {
+    const table = new Table()
+    const other = table.game.seat(table.room, "other", { name: "Other", color: "#332211" })!
+    const xOf = (view: unknown): number => (view as ReturnType<typeof Gather.view>).players[other.seat]!.x
+    table.run(5)
+    other.waiting.set(1, { dx: xOf(table.room.state) > 300 ? -1 : 1, dy: 0 })
+    const frames = Array.from({ length: 91 }, (_, tick) => {
+      table.tick(tick % 6 !== 0 || tick > 30)
+      const { points, view } = table.play.draw(table.now)!
+      return { drawn: points[other.seat]![0]!, viewed: xOf(view), truth: xOf(table.room.state) }
+    })
+    const stride = frames[1]!.truth - frames[0]!.truth
+    for (let tick = 4; tick <= 36; tick++) {
+      const { drawn, truth, viewed } = frames[tick]!
+      assert.closeTo((drawn - frames[tick - 1]!.drawn) / stride, 1, 0.05, `tick ${tick}`)
+      assert.closeTo((truth - viewed) / stride, 0, 1, `tick ${tick}`)
+    }
+    assert.isAtMost((frames[90]!.drawn - frames[30]!.truth) / stride, 15)
+    assert.strictEqual(xOf(table.play.shown!.view.game), frames[30]!.truth, "only that counts as shown")
+  })
+
   it("moves the own square at once, and ends where the host has it", () => {
     const table = new Table()
     table.run(30)

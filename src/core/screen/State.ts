@@ -3,7 +3,7 @@
  * what it wants done. It goes on from node to node, whatever carries its messages.
  */
 import type { Profile, RoomId, SeatId, SeatToken } from "../../protocol/Ids.ts"
-import type { NodeMessage, ScreenMessage, Welcome } from "../../protocol/Session.ts"
+import type { Cluster, NodeMessage, ScreenMessage, Welcome } from "../../protocol/Session.ts"
 import type { RoomView, SharedView } from "../../protocol/View.ts"
 import type { FromNode } from "../../protocol/ViewBits.ts"
 import type { Codec } from "../codec/Codec.ts"
@@ -19,6 +19,8 @@ export interface Options {
   readonly version: number
   /** Checks what a patch has made of a view. */
   readonly isView: (value: unknown) => value is RoomView
+  /** Whether it goes on by the game's `ahead`, and needs no view of a tick that went so. Default: no. */
+  readonly foresees?: boolean | undefined
 }
 
 /** Who wants a seat. */
@@ -50,6 +52,8 @@ export interface State {
   readonly codec: Codec<SharedView> | null
   /** The node that welcomed it last; another game than the first one's is none of its own. */
   readonly node: typeof Welcome.Type | null
+  /** As it was told last. */
+  readonly cluster: Cluster | null
   readonly room: RoomId | null
   /** The newest subscription, and the first one of this room on this connection: what names an older one is too late. */
   readonly subscription: number
@@ -76,7 +80,7 @@ export type Input =
 /** What the node says to whoever shows it, and is no matter of this session's. */
 export type Passed = Exclude<
   NodeMessage,
-  { readonly _tag: "snapshot" | "delta" | "seated" | "refused" | "lost" | "welcome" }
+  { readonly _tag: "snapshot" | "delta" | "seated" | "refused" | "lost" | "welcome" | "round-trips" }
 >
 
 export type Output =
@@ -97,6 +101,7 @@ export const initial = (options: Options): State => ({
   isWelcome: false,
   codec: null,
   node: null,
+  cluster: null,
   room: null,
   subscription: 0,
   since: 1,

@@ -31,12 +31,14 @@ class Draft {
 
   /** Begins a subscription, if there is somebody to begin it with. */
   join(): void {
-    const { codec, isWelcome, options: { version }, room, seat } = this.state
+    const { codec, isWelcome, options: { foresees, version }, room, seat } = this.state
     if (!isWelcome || room === null) return
     const subscription = this.state.subscription + 1
     this.set({ subscription })
     const player = seat === null ? null : { token: seat.token, profile: seat.profile }
-    this.out({ _tag: "send", message: { _tag: "join", version, subscription, room, seat: player, ...told(codec) } })
+    const had = seat?.held.seat ?? null
+    const reads = { ...told(codec), ...(had !== null && { had }), ...(foresees === true && { foresees }) }
+    this.out({ _tag: "send", message: { _tag: "join", version, subscription, room, seat: player, ...reads } })
   }
 
   resync(): void {
@@ -96,7 +98,7 @@ const taking = ({ profile, token }: Player): Seat => ({
 // ------------------------------------------------------------------ messages
 
 const receive = (draft: Draft, message: FromNode): void => {
-  const { since, subscription } = draft.state
+  const { cluster, since, subscription } = draft.state
   switch (message._tag) {
     case "welcome":
       return welcomed(draft, message)
@@ -115,6 +117,12 @@ const receive = (draft: Draft, message: FromNode): void => {
     case "refused":
       if (message.subscription === subscription) refused(draft, message)
       return
+    case "round-trips":
+      if (cluster !== null) receive(draft, { ...cluster, host: message.host, nodes: message.nodes })
+      return
+    case "cluster":
+      draft.set({ cluster: message })
+      return draft.out({ _tag: "passed", message })
     default:
       draft.out({ _tag: "passed", message })
   }

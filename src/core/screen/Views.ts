@@ -3,7 +3,7 @@
  *
  * Views come as snapshots and as deltas that name their base; some are missing, since a slow screen is spared some; and
  * after a move to another node they are numbered anew and may be a little older than what was already shown. Three rules:
- * - a delta whose base is not the one held is not applied: the screen asks for a snapshot (`resync`), once until it comes;
+ * - a delta whose base is not held is not applied: the screen asks for a snapshot (`resync`), once until it comes;
  * - what belongs to an older epoch than what is shown is never shown, nor what is older within the same epoch. There
  *   events are numbered on even if the room ends and another one takes its place, whose clock begins anew;
  * - a new epoch is the truth, whatever its clock: where that takes something back, `regressions` counts it.
@@ -11,7 +11,7 @@
 import type { Epoch } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
 import type { RoomView, SharedView } from "../../protocol/View.ts"
-import type { Ack, ViewBits } from "../../protocol/ViewBits.ts"
+import { type Ack, basesMax, type ViewBits } from "../../protocol/ViewBits.ts"
 import { readAll, Unreadable } from "../codec/Bits.ts"
 import type { Codec } from "../codec/Codec.ts"
 import { apply, isPatch } from "../Delta.ts"
@@ -79,12 +79,20 @@ export const isSetBack = (before: RoomView, view: RoomView): boolean => {
   return false
 }
 
+interface Base {
+  readonly number: number
+  readonly view: RoomView
+}
+
 export interface Views {
   /** The newest view, or null before the first. */
   readonly shown: ReceivedView | null
   /** How often a new epoch took something back (`isSetBack`). */
   readonly regressions: number
-  readonly base: { readonly number: number; readonly view: RoomView } | null
+  /** The newest view that has come by this connection. */
+  readonly base: Base | null
+  /** Those before it that the node may still name: where views get lost, it goes by the newest that it knows to be here. */
+  readonly earlier: ReadonlyArray<Base>
   readonly resyncAskedAtMs: number | null
   readonly reconnected: boolean
   readonly olderSinceMs: number | null
@@ -97,6 +105,7 @@ export const none: Views = {
   shown: null,
   regressions: 0,
   base: null,
+  earlier: [],
   resyncAskedAtMs: null,
   reconnected: false,
   olderSinceMs: null,
@@ -110,6 +119,7 @@ export const ended = ({ shown }: Views): Views => ({ ...none, over: shown })
 export const reconnect = (views: Views): Views => ({
   ...views,
   base: null,
+  earlier: [],
   resyncAskedAtMs: null,
   reconnected: true,
   olderSinceMs: null
@@ -125,11 +135,13 @@ export const receive = (
 ): Received => {
   const { base } = views
   if (base !== null && message.number <= base.number) return [views, "dropped"]
-  const isWhole = message._tag === "snapshot" || message.base === null
-  if (!isWhole && base?.number !== message.base) return resync(views, nowMs)
-  const view = viewOf(message, base?.view ?? null, reader)
+  const named = message._tag === "snapshot" ? null : message.base
+  const oldest = Math.max(named ?? 0, message.number - basesMax)
+  const earlier = base === null ? [] : [...views.earlier.filter(({ number }) => number >= oldest), base]
+  const from = named === null ? base : earlier.find(({ number }) => number === named)
+  const view = from === undefined ? null : viewOf(message, from?.view ?? null, reader)
   if (view === null) return resync(views, nowMs)
-  return take(isWhole ? { ...views, resyncAskedAtMs: null } : views, message, view, nowMs)
+  return take({ ...views, earlier, ...(named === null && { resyncAskedAtMs: null }) }, message, view, nowMs)
 }
 
 /** What is known of seats' inputs: what the bits say, or the view before where they say nothing; or what stands before them. */

@@ -7,6 +7,8 @@
  * slower, for a bounded time, and waits there (extrapolation). What turns out to be elsewhere glides there, it does not jump, unless it is
  * farther away than anything moves.
  *
+ * Where the rules let one foresee the ticks after a view, those stand in for views until a newer one says how it went.
+ *
  * Times are passed in, in milliseconds of a clock that never goes back. The shown time never goes back either.
  */
 
@@ -28,6 +30,9 @@ const delayTicksMax = 10
 
 /** For how long, at most, objects go on without views; they cover half of what they would at full speed. */
 export const extrapolationMsMax = 120
+
+/** For how long after a view objects go on as the rules foresee, before that: 250 ms with both. */
+export const foreseenMsMax = 130
 
 /** An error is halved in so long. */
 const halfLifeMs = 45
@@ -101,6 +106,8 @@ export class Smoothing {
   private readonly tickMs: number
   private readonly errors: FadingErrors
   private samples: Array<Sample> = []
+  /** So many of the last samples are foreseen only. */
+  private foreseen = 0
   /** By how much the fastest view since the last pause came after its clock, in milliseconds. */
   private offsetMs = Infinity
   private arrivedAtMs = -Infinity
@@ -119,14 +126,17 @@ export class Smoothing {
     return Math.min(delayTicksMax, Math.max(delayTicksMin, 0.5 + (1.5 * this.jitterMs) / this.tickMs))
   }
 
-  /** A view's objects. Views that are not newer than one that was there are passed over. */
-  push(clock: number, points: Points, nowMs: number): void {
-    const newest = this.samples.at(-1)
+  /** A view's objects, and where they are expected in the ticks after it. Views that are not newer than one that was there are passed over. */
+  push(clock: number, points: Points, nowMs: number, foreseen: ReadonlyArray<Points> = []): void {
+    const newest = this.samples.at(-1 - this.foreseen)
     if (newest !== undefined && clock <= newest.clock) return
     this.measure(clock, nowMs)
     const before = this.clock === null ? null : this.at(this.clock)
-    this.samples.push({ clock, points })
-    if (this.samples.length > samplesMax) this.samples.shift()
+    this.samples = [
+      ...this.samples.filter((sample) => sample.clock < clock).slice(1 - samplesMax),
+      ...[points, ...foreseen].map((each, ticks) => ({ clock: clock + ticks, points: each }))
+    ]
+    this.foreseen = foreseen.length
     if (before === null || this.clock === null) return
     const after = this.at(this.clock)
     for (const name of Object.keys(after)) {
@@ -154,10 +164,11 @@ export class Smoothing {
 
   private measure(clock: number, nowMs: number): void {
     const offset = nowMs - clock * this.tickMs
-    if (nowMs - this.arrivedAtMs > pauseTicks * this.tickMs) this.offsetMs = offset
+    const passedMs = nowMs - this.arrivedAtMs
+    if (passedMs > Math.max(pauseTicks, this.foreseen + 2) * this.tickMs) this.offsetMs = offset
     this.arrivedAtMs = nowMs
     // Clocks drift apart: the fastest view of long ago counts less and less.
-    this.offsetMs = Math.min(offset, this.offsetMs + 0.01 * this.tickMs)
+    this.offsetMs = Math.min(offset, this.offsetMs + 0.01 * Math.max(this.tickMs, passedMs))
     const late = offset - this.offsetMs
     this.jitterMs += (late > this.jitterMs ? 0.3 : 0.01) * (late - this.jitterMs)
   }

@@ -2,7 +2,7 @@
  * Players that the program plays at this node, through `GameClient` like any screen. They check what becomes of their
  * inputs as a screen does.
  */
-import { Clock, Effect, Random, Schedule, Schema, Stream } from "effect"
+import { Clock, Effect, Mailbox, Random, Schema, Stream } from "effect"
 import * as InputLedger from "../../core/InputLedger.ts"
 import * as Match from "../../core/Match.ts"
 import { source } from "../../core/Random.ts"
@@ -12,6 +12,7 @@ import type { NumberedInput } from "../../protocol/Input.ts"
 import type { BotLevel } from "../../protocol/Session.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient, type SeatError, type ShownView } from "../../services/GameClient.ts"
+import { every, repeatedly } from "../../services/Organs.ts"
 import { Told } from "../../services/Told.ts"
 
 /** The game has no bot. */
@@ -48,16 +49,19 @@ export interface BotOptions {
 
 /**
  * Whoever plays badly sees late, and thinks slowly; that makes a beginner of any game's bot. Milliseconds behind what is shown,
- * and from one thought to the next.
+ * and from one thought to the next. The bot of a committed game has no other clock than its thoughts: there it is so many times `slower`.
  */
-const handicaps: { readonly [level in BotLevel]: { readonly lateMs: number; readonly thinkEveryMs: number } } = {
-  easy: { lateMs: 500, thinkEveryMs: 350 },
-  medium: { lateMs: 150, thinkEveryMs: 120 },
-  hard: { lateMs: 0, thinkEveryMs: 0 }
+const handicaps: { readonly [level in BotLevel]: Readonly<Record<"lateMs" | "thinkEveryMs" | "slower", number>> } = {
+  easy: { lateMs: 500, thinkEveryMs: 350, slower: 3 },
+  medium: { lateMs: 150, thinkEveryMs: 120, slower: 1.5 },
+  hard: { lateMs: 0, thinkEveryMs: 0, slower: 1 }
 }
 
 /** How often a bot says again what was not heard. */
 const actEveryMs = 200
+
+/** A bot that is slow misses the oldest of more views than this. */
+const unseenMax = 16
 
 /** 128 random bits. */
 export const freshToken: Effect.Effect<SeatToken> = Effect.map(
@@ -88,7 +92,7 @@ export const play = (
     let coming: Array<{ readonly game: unknown; readonly atMs: number }> = []
     let newest: unknown = null
     let thoughtAtMs = -Infinity
-    const { lateMs, thinkEveryMs } = handicaps[options.level ?? "hard"]
+    const { lateMs, slower, thinkEveryMs } = handicaps[options.level ?? "hard"]
     let actedAtMs = -Infinity
 
     const onView = Effect.fnUntraced(function*(shown: ShownView) {
@@ -126,18 +130,20 @@ export const play = (
       if (!isCommitted) yield* think
     })
 
-    const think = Effect.gen(function*() {
+    const think = Effect.suspend((): Effect.Effect<void, BotFailedError> => {
       const now = nowMs()
       while (coming.length > 0 && now - coming[0]!.atMs >= lateMs) newest = coming.shift()!.game
-      if (inputs?.ledger == null || newest === null) return
+      if (inputs?.ledger == null || newest === null) return Effect.void
       const { seat } = inputs
       let { ledger } = inputs
-      if (now - thoughtAtMs >= thinkEveryMs) {
+      if (isCommitted || now - thoughtAtMs >= thinkEveryMs) {
         thoughtAtMs = now
-        const thought = yield* Effect.try({
-          try: () => bot.think(newest, seat, memory, chance),
-          catch: (thrown) => new BotFailedError({ detail: `The bot of ${name} has failed: ${String(thrown)}`, thrown })
-        })
+        let thought: ReturnType<typeof bot.think>
+        try {
+          thought = bot.think(newest, seat, memory, chance)
+        } catch (thrown) {
+          return new BotFailedError({ detail: `The bot of ${name} has failed: ${String(thrown)}`, thrown })
+        }
         memory = thought.memory
         if (thought.input !== null) {
           const [pushed, number] = InputLedger.push(ledger, thought.input)
@@ -147,14 +153,16 @@ export const play = (
       }
       const due = InputLedger.due(ledger, now)
       inputs = { ...inputs, ledger: due === null ? ledger : InputLedger.sent(ledger, now) }
-      if (due !== null) yield* held.input(due as ReadonlyArray<NumberedInput>)
+      return due === null ? Effect.void : held.input(due as ReadonlyArray<NumberedInput>)
     })
 
     // Views come only when something was committed: without being asked in between no bot would ever begin.
     const thinking = isCommitted
-      ? Effect.schedule(think, Schedule.spaced(1000 / tickRate))
+      ? every(slower * 1000 / tickRate, think)
       : Effect.void
-    const views = Stream.runForEach(client.watch(options.room), onView)
+    const unseen = yield* Mailbox.make<ShownView>({ capacity: unseenMax, strategy: "sliding" })
+    yield* client.follow(options.room, (shown) => unseen.unsafeOffer(shown))
+    const views = repeatedly(Effect.flatMap(Effect.orDie(unseen.take), onView))
     yield* Effect.all([thinking, views, Stream.runDrain(held.seats)], { concurrency: "unbounded", discard: true })
     return yield* Effect.never
   }))

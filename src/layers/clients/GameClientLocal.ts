@@ -14,7 +14,7 @@ import { GameClient, type Notice, type ShownView } from "../../services/GameClie
 import { GameServer } from "../../services/GameServer.ts"
 import { Moderator } from "../../services/Moderator.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { errand, organ } from "../../services/Organs.ts"
+import { organ } from "../../services/Organs.ts"
 import { Replica } from "../../services/Replica.ts"
 import * as ClusterPicture from "./ClusterPicture.ts"
 import * as Moderating from "./Moderating.ts"
@@ -24,6 +24,17 @@ import * as SeatsHeld from "./SeatsHeld.ts"
 const clusterEveryMs = 1_000
 /** Changes that follow one another so closely are told as one: a change of host is over before people could read of it. */
 const settleMs = 20
+
+/** A view with the state that it shows, which knows more than screens may (hashes of seat tokens). */
+class LocalView implements ShownView {
+  readonly #state: Room.RoomState
+
+  constructor(readonly epoch: ShownView["epoch"], readonly view: RoomView, state: Room.RoomState) {
+    this.#state = state
+  }
+
+  static readonly stateOf = (shown: ShownView): Room.RoomState | undefined => #state in shown ? shown.#state : undefined
+}
 
 export const layer = Layer.scoped(
   GameClient,
@@ -36,9 +47,7 @@ export const layer = Layer.scoped(
     const replica = yield* Replica
     const server = yield* GameServer
     const { lookAround, nameOf } = yield* ClusterPicture.make
-    /** Of views that are still to be seen, what they show: it knows more than screens may (hashes of seat tokens). */
-    const states = new WeakMap<RoomView, Room.RoomState>()
-    const { giveUpOrphans, take } = yield* SeatsHeld.make((view) => states.get(view))
+    const { giveUpOrphans, take } = yield* SeatsHeld.make(LocalView.stateOf)
     const disputes = { count: 0 }
 
     // ---------------------------------------------------------------- the cluster
@@ -51,7 +60,7 @@ export const layer = Layer.scoped(
     yield* detector.watch((change) => change._tag === "reported" ? Effect.void : changed.open)
     // Who plays such a game watches its log grow.
     if (game.ordering === "committed") {
-      yield* errand("what tells of a log that grows", Stream.runForEach(replica.shown(mainRoom), () => changed.open))
+      yield* replica.follow(mainRoom, () => changed.unsafeOpen())
     }
     yield* organ(
       "the picture of the cluster",
@@ -72,8 +81,7 @@ export const layer = Layer.scoped(
       return Option.liftThrowable(({ epoch, state }: Shown) => {
         const view = Room.view(game, state, previous)
         previous = { state, view }
-        states.set(view, state)
-        return { epoch, view }
+        return new LocalView(epoch, view, state)
       })
     }
 
@@ -103,6 +111,14 @@ export const layer = Layer.scoped(
       cluster: cluster.changes,
       notices,
       watch: (room) => Stream.suspend(() => Stream.filterMap(replica.shown(room), viewed())),
+      follow: (room, listener) =>
+        Effect.suspend(() => {
+          const viewOf = viewed()
+          return replica.follow(room, (shown) => {
+            const view = viewOf(shown)
+            if (Option.isSome(view)) listener(view.value)
+          })
+        }),
       take,
       dispute: (room, seat, detail) =>
         Effect.suspend(() => {

@@ -8,7 +8,7 @@ import { step } from "../../core/screen/Step.ts"
 import { viewCodec } from "../../core/screen/ViewCodec.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
-import type { SeatId } from "../../protocol/Ids.ts"
+import type { RoomId, SeatId } from "../../protocol/Ids.ts"
 import type { Cluster, Lost, ScreenMessage } from "../../protocol/Session.ts"
 import { guard } from "../../protocol/Validation.ts"
 import { RoomView } from "../../protocol/View.ts"
@@ -43,6 +43,11 @@ export interface Options {
   readonly address: string
   /** What can be played, by name. */
   readonly games: Readonly<Record<string, AnyGame>>
+  /**
+   * Whether whoever watches goes on by the game's `ahead` between views. Then no view comes of a tick that went so, but for ten a
+   * second. Default: each tick's view comes.
+   */
+  readonly foresees?: boolean | undefined
 }
 
 const isView = guard(RoomView)
@@ -71,13 +76,15 @@ class RemoteScreen {
   readonly clusters = new Subscribers<ClusterView>("the cluster", 1, "sliding")
   readonly seats = new Subscribers<SeatId>("seats", 1, "sliding")
   cluster = nobody
-  session = Session.initial({ version: protocolVersion, isView })
+  session: Session.State
   server: ServerSession.ServerSession | null = null
   /** Where that is. */
   private at: Place | null = null
   holder: Holder | null = null
 
-  constructor(private readonly around: Surroundings) {}
+  constructor(private readonly around: Surroundings, foresees: Options["foresees"]) {
+    this.session = Session.initial({ version: protocolVersion, isView, foresees })
+  }
 
   say(message: ScreenMessage): void {
     this.server?.send(message)
@@ -177,6 +184,7 @@ const serve = Effect.fnUntraced(function*(
     const wasShunned = isShunned(place)
     const why = yield* ServerSession.run(endpoint, place, {
       opened: (server) => screen.opened(server, place),
+      holds: () => screen.session.views.base?.number ?? null,
       message: (message) => screen.put({ _tag: "received", message })
     })
     screen.server = null
@@ -241,14 +249,17 @@ const take = (screen: RemoteScreen): Client["take"] =>
 const clientOf = (screen: RemoteScreen): Client => {
   const disputes = { count: 0 }
   const clusters = screen.clusters.stream(() => [screen.cluster])
+  /** The room's newest view, if there is one yet. */
+  const enter = (room: RoomId): ReadonlyArray<ShownView> => {
+    if (room !== screen.session.room) screen.put({ _tag: "enter", room, player: null })
+    return screen.session.views.shown === null ? [] : [screen.session.views.shown]
+  }
   return {
     cluster: clusters,
     notices: screen.notices.stream(() => []),
-    watch: (room) =>
-      Stream.suspend(() => {
-        if (room !== screen.session.room) screen.put({ _tag: "enter", room, player: null })
-        return screen.views.stream(() => screen.session.views.shown === null ? [] : [screen.session.views.shown])
-      }).pipe(Stream.filter(({ view }) => view.room === room)),
+    watch: (room) => Stream.filter(screen.views.stream(() => enter(room)), ({ view }) => view.room === room),
+    follow: (room, listener) =>
+      screen.views.listen(() => enter(room), (shown) => shown.view.room === room && listener(shown)),
     take: take(screen),
     open: (room, options) =>
       Effect.gen(function*() {
@@ -270,7 +281,7 @@ const clientOf = (screen: RemoteScreen): Client => {
 
 const make = Effect.fnUntraced(function*(
   endpoint: UdpEndpoint.UdpEndpoint,
-  { games }: Pick<Options, "games">
+  { foresees, games }: Omit<Options, "address">
 ): Effect.fn.Return<{ readonly client: Client; readonly game: AnyGame }, ServerListError, Scope.Scope | ServerList> {
   const servers = yield* ServerList
   const playing = yield* Deferred.make<AnyGame, ServerListError>()
@@ -285,7 +296,7 @@ const make = Effect.fnUntraced(function*(
           : new ServerListError({ detail: `The servers play ${game}, which this program does not know.` })
       ),
     learn: (places) => void run(servers.learn(places))
-  })
+  }, foresees)
   yield* organ("what a server says", serve(endpoint, screen))
   const game = yield* Deferred.await(playing)
   screen.put({ _tag: "reads", codec: viewCodec(game) })
@@ -295,7 +306,7 @@ const make = Effect.fnUntraced(function*(
 /** The client over any datagrams, a virtual machine's for one; `endpoint` takes nothing. */
 export const layerOn = (
   endpoint: Effect.Effect<UdpEndpoint.UdpEndpoint, ServerListError, Scope.Scope>,
-  options: Pick<Options, "games">
+  options: Omit<Options, "address">
 ): Layer.Layer<GameClient | CurrentGame, ServerListError, ServerList> =>
   Layer.scopedContext(Effect.gen(function*() {
     const { client, game } = yield* make(yield* endpoint, options)
@@ -306,7 +317,7 @@ export const layerOn = (
  * Is there as soon as a server has told what is played: whoever builds it waits for that as long as it takes. One client
  * watches one room at a time, and holds one seat.
  */
-export const layer = ({ address, games }: Options) =>
+export const layer = ({ address, ...options }: Options) =>
   layerOn(
     Effect.flatMap(DatagramsDgram.make, (datagrams) =>
       UdpEndpoint.make(datagrams, { address, port: 0, connected: false }))
@@ -315,5 +326,5 @@ export const layer = ({ address, games }: Options) =>
           new ServerListError({ detail: `No UDP port is to be had at ${address}: ${error.message}.` })
         )
       ),
-    { games }
+    options
   )

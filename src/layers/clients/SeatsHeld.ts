@@ -2,18 +2,17 @@
  * The seats of this node's players: asked for until the log shows them, kept in sight, and given up when nobody plays them
  * any more. What is wanted of a seat, core/screen/HeldSeat decides.
  */
-import { Clock, Deferred, Duration, Effect, Schedule, Scope, Stream, SubscriptionRef } from "effect"
+import { Clock, Deferred, Duration, Effect, Scope, Stream, SubscriptionRef } from "effect"
 import { createHash } from "node:crypto"
 import type * as Room from "../../core/Room.ts"
 import * as HeldSeats from "../../core/screen/HeldSeat.ts"
 import type { SeatRecord } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, SeatId, SeatToken, TokenHash } from "../../protocol/Ids.ts"
-import type { RoomView } from "../../protocol/View.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
-import { type Client, endOf, type HeldSeat, SeatError } from "../../services/GameClient.ts"
+import { type Client, endOf, type HeldSeat, SeatError, type ShownView } from "../../services/GameClient.ts"
 import { GameServer } from "../../services/GameServer.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { errand, organ, periodic } from "../../services/Organs.ts"
+import { errand, every, organ } from "../../services/Organs.ts"
 import { Replica } from "../../services/Replica.ts"
 
 /** What a room keeps of a seat token. */
@@ -26,11 +25,10 @@ const standingAt = (self: PeerId, record: SeatRecord | undefined): HeldSeats.Sta
 }
 
 /** What the room has of the token. */
-const recordIn = (replica: Replica["Type"], room: RoomId, tokenHash: TokenHash) =>
-  Effect.map(
-    replica.state(room),
-    (state) => state?.ended === false ? state.seats.find((one) => one.tokenHash === tokenHash) : undefined
-  )
+const recordIn = (replica: Replica["Type"], room: RoomId, tokenHash: TokenHash) => {
+  const state = replica.now(room)
+  return state?.ended === false ? state.seats.find((one) => one.tokenHash === tokenHash) : undefined
+}
 
 interface Around {
   readonly config: ClusterConfig["Type"]
@@ -41,8 +39,10 @@ interface Around {
   readonly layerScope: Scope.Scope
   /** How many hold a seat here, by token. */
   readonly holders: Map<TokenHash, number>
-  /** Of views that are still to be seen, what they show. */
-  readonly stateOf: (view: RoomView) => Room.RoomState | undefined
+  /** For each seat that is held here: what is to be done about it now. */
+  readonly looks: Set<() => Effect.Effect<void>>
+  /** What a view of this node shows. */
+  readonly stateOf: (shown: ShownView) => Room.RoomState | undefined
 }
 
 /** Fails when the room ends though people play there. */
@@ -84,10 +84,10 @@ const refusals = Effect.gen(function*() {
 
 const take = (around: Around): Client["take"] =>
   Effect.fnUntraced(function*(room, player) {
-    const { config, holders, layerScope, peerId, replica, server, stateOf } = around
+    const { config, holders, layerScope, looks, peerId, replica, server, stateOf } = around
     const tokenHash = hashToken(player.token)
-    const record = recordIn(replica, room, tokenHash)
-    const standing = Effect.map(record, (found) => standingAt(peerId, found))
+    const record = Effect.sync(() => recordIn(replica, room, tokenHash))
+    const standing = () => standingAt(peerId, recordIn(replica, room, tokenHash))
     const told = yield* SubscriptionRef.make<SeatId | null>(null)
     const gone = yield* Deferred.make<never, SeatError>()
     let held = HeldSeats.asked
@@ -117,24 +117,25 @@ const take = (around: Around): Client["take"] =>
         : SubscriptionRef.set(told, held.seat)
     }
     // A node that was out of sight finds its seats away or gone, and takes them again at once.
-    const look = Effect.flatMap(standing, (stands) => heed(HeldSeats.look(held, stands, 0, 0)))
+    const look = () => heed(HeldSeats.look(held, standing(), 0, 0))
 
     /** Asks until the log shows the seat; every `repeatMs`, since hosts come and go. */
     const acquire = Effect.gen(function*() {
       while (true) {
-        yield* look
+        yield* look()
         // Where this node hosts, the seat is there at once.
-        if (held.seat === null && (yield* standing)._tag === "here") yield* look
+        if (held.seat === null && standing()._tag === "here") yield* look()
         if (held.seat !== null) return held.seat
         yield* Effect.sleep(Duration.millis(config.repeatMs / 4))
       }
     })
     const refused = Effect.raceFirst(around.refused(room, tokenHash), untilEnd(replica, room))
     const seat = yield* Effect.interruptible(Effect.raceFirst(refused, acquire))
-    yield* periodic("the look at a seat", Schedule.spaced(config.repeatMs), look)
+    yield* Effect.addFinalizer(() => Effect.sync(() => looks.delete(look)))
+    looks.add(look)
     const lookAtRefusal = Effect.catchAll(refused, (error) =>
-      Effect.flatMap(standing, (stands) => {
-        held = HeldSeats.refused(held, stands)
+      Effect.suspend(() => {
+        held = HeldSeats.refused(held, standing())
         return held.end === "gone" ? Deferred.fail(gone, error) : Effect.void
       }))
     yield* organ("the refusals of a seat", Effect.forever(lookAtRefusal))
@@ -164,21 +165,22 @@ const take = (around: Around): Client["take"] =>
     )
 
     const submit = (of: (seat: SeatId) => Parameters<typeof server.submit>[0]): Effect.Effect<void> =>
-      Effect.flatMap(
-        Effect.zip(standing, Clock.currentTimeMillis),
-        ([stands, nowMs]) =>
-          stands._tag === "here"
-            ? server.submit(of(stands.seat))
-            : heed(HeldSeats.spoke(held, stands, nowMs, config.repeatMs))
-      )
+      Effect.suspend(() => {
+        const stands = standing()
+        return stands._tag === "here"
+          ? server.submit(of(stands.seat))
+          : Effect.flatMap(Clock.currentTimeMillis, (nowMs) =>
+            heed(HeldSeats.spoke(held, stands, nowMs, config.repeatMs)))
+      })
     return {
       seat,
       seats: Stream.merge(
-        Stream.filter(told.changes, (one) => one !== null),
+        Stream.filter(told.changes, (one) =>
+          one !== null),
         Stream.fromEffect(Deferred.await(gone)),
         { haltStrategy: "either" }
       ),
-      within: ({ view }) => stateOf(view)?.seats.find((one) => one.tokenHash === tokenHash)?.seat ?? null,
+      within: (shown) => stateOf(shown)?.seats.find((one) => one.tokenHash === tokenHash)?.seat ?? null,
       input: (inputs) =>
         inputs.length === 0
           ? Effect.void
@@ -192,8 +194,8 @@ const take = (around: Around): Client["take"] =>
     } satisfies HeldSeat
   })
 
-/** `stateOf`: of views that are still to be seen, what they show. */
-export const make = Effect.fnUntraced(function*(stateOf: (view: RoomView) => Room.RoomState | undefined) {
+/** `stateOf`: what a view of this node shows. */
+export const make = Effect.fnUntraced(function*(stateOf: (shown: ShownView) => Room.RoomState | undefined) {
   const config = yield* ClusterConfig
   const { peerId } = yield* NodeIdentity
   const replica = yield* Replica
@@ -204,6 +206,16 @@ export const make = Effect.fnUntraced(function*(stateOf: (view: RoomView) => Roo
   const holders = new Map<TokenHash, number>()
   /** Seats that are this node's by the log, though nobody plays them here, and since when. */
   const orphans = new Map<TokenHash, number>()
+
+  const looks: Around["looks"] = new Set()
+  const lookAtAll = Effect.gen(function*() {
+    for (const look of looks) {
+      const wanted = look()
+      // Of a thousand seats nearly all want nothing.
+      if (wanted !== Effect.void) yield* wanted
+    }
+  })
+  yield* organ("the look at seats", every(config.repeatMs, lookAtAll))
 
   /**
    * That a player has left is said once, and is lost where nobody hosts just then, or where the log of another side of a
@@ -225,5 +237,8 @@ export const make = Effect.fnUntraced(function*(stateOf: (view: RoomView) => Roo
     for (const tokenHash of orphans.keys()) if (!found.has(tokenHash)) orphans.delete(tokenHash)
   })
 
-  return { giveUpOrphans, take: take({ config, holders, layerScope, peerId, refused, replica, server, stateOf }) }
+  return {
+    giveUpOrphans,
+    take: take({ config, holders, layerScope, looks, peerId, refused, replica, server, stateOf })
+  }
 })

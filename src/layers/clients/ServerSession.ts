@@ -28,13 +28,15 @@ export interface ServerSession {
 export interface SessionEvents {
   readonly opened: (session: ServerSession) => void
   readonly message: (message: FromNode) => void
+  /** The number of the newest view that has come. */
+  readonly holds: () => number | null
 }
 
 /** Runs until the connection has ended; tells why. */
 export const run = (
   endpoint: UdpEndpoint,
   place: Place,
-  { message, opened }: SessionEvents
+  { holds, message, opened }: SessionEvents
 ): Effect.Effect<string> =>
   Effect.async<string>((resume) => {
     let connection: UdpConnection | null = null
@@ -65,7 +67,8 @@ export const run = (
       if (connection !== null) alive = KeepAlive.heard(alive, connection.heardAtMs)
       const [looked, finding] = KeepAlive.look(alive, times, nowMs)
       alive = looked
-      if (finding === "ping") send({ _tag: "ping", at: nowMs })
+      const number = holds()
+      if (finding === "ping") send({ _tag: "ping", at: nowMs, ...(number !== null && { holds: number }) })
       else if (finding !== null) return end(finding)
       endpoint.after(times.lookEveryMs, look)
     }

@@ -100,7 +100,9 @@ export const layer = Layer.scoped(
     return {
       rooms: Effect.sync(inOrder),
       state: (room) => Effect.sync(() => rooms.present().get(room) ?? null),
+      now: (room) => rooms.present().get(room) ?? null,
       shown: (room) => screens.stream(room),
+      follow: (room, listener) => screens.follow(room, listener),
       notices: Stream.fromPubSub(notices),
       reigns: Effect.sync(() => reigns.statuses),
       counters: Effect.sync(() => ({ ...counters }))

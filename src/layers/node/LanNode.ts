@@ -3,6 +3,7 @@ import { type Config, Layer } from "effect"
 import { join } from "node:path"
 import type { AnyGame } from "../../games/Game.ts"
 import { AddressLimits, type PerAddress, usual } from "../../services/AddressLimits.ts"
+import { Capacity, ofPlayer, ofServer } from "../../services/Capacity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { layerConfig } from "../../services/LayerConfig.ts"
@@ -44,6 +45,9 @@ export interface Options extends NodeTransport.Options {
   readonly proxies?: ReadonlyArray<string> | undefined
   /** How much one address may have at this node. Default: 16 screens, 8 seats, 4 rooms, 16 idle connections. */
   readonly perAddress?: Partial<PerAddress> | undefined
+  /** The most screens of other machines, and the most rooms (`Capacity`). Default: 256 each; of a server 4,096 and 1,024. */
+  readonly screensMax?: number | undefined
+  readonly roomsMax?: number | undefined
   /** Whether this node takes over from a host with a lower id. Default: yes. */
   readonly preempt?: boolean | undefined
   /** Whether a host needs a majority of the last reign's members; the same for all nodes. Default: no. */
@@ -99,7 +103,7 @@ const rehearsalOf = ({ game, rehearse = false }: Options) =>
   !rehearse || game.ordering === "committed" ? Layer.empty : Rehearsal.layer
 
 /** Who the node is and what it plays. */
-const selfOf = (options: Options) =>
+const selfOf = (options: Options, capacity = ofPlayer) =>
   Layer.mergeAll(
     ClusterConfig.layer({
       preemptAfterMs,
@@ -110,6 +114,10 @@ const selfOf = (options: Options) =>
     }),
     CurrentGame.layer(options.game),
     Layer.succeed(AddressLimits, { ...usual, ...options.perAddress }),
+    Layer.succeed(Capacity, {
+      screens: options.screensMax ?? capacity.screens,
+      rooms: options.roomsMax ?? capacity.rooms
+    }),
     // Two nodes in one program are two.
     Layer.fresh(Organs.layer),
     options.dataDir === undefined
@@ -161,5 +169,5 @@ export interface ServerOptions extends Options {
 export const serverLayer = (options: ServerOptions) =>
   nodeOf(options, Layer.merge(WebGatewayHttp.layer, ClientGatewayUdp.layer), true).pipe(
     Layer.provideMerge(ClientGatewayUdp.endpointLayer({ address: options.address, port: options.clientPort })),
-    Layer.provideMerge(selfOf(options))
+    Layer.provideMerge(selfOf(options, ofServer))
   )

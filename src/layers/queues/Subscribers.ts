@@ -4,6 +4,7 @@ import { errand } from "../../services/Organs.ts"
 
 export class Subscribers<A> {
   private readonly mailboxes = new Set<Mailbox.Mailbox<A>>()
+  private readonly listeners = new Set<(item: A) => void>()
   private ended = false
 
   /**
@@ -16,11 +17,8 @@ export class Subscribers<A> {
     private readonly lag: "sliding" | "dying"
   ) {}
 
-  get isEmpty(): boolean {
-    return this.mailboxes.size === 0
-  }
-
   publish(item: A): void {
+    for (const listener of this.listeners) listener(item)
     for (const mailbox of this.mailboxes) {
       if (mailbox.unsafeOffer(item) || this.lag === "sliding") continue
       this.mailboxes.delete(mailbox)
@@ -51,6 +49,17 @@ export class Subscribers<A> {
         })
       )
     })
+  }
+
+  /** Calls the listener with what `stream` would give, at once and without a fiber, until the scope ends. */
+  listen(first: () => Iterable<A>, listener: (item: A) => void): Effect.Effect<void, never, Scope.Scope> {
+    return Effect.acquireRelease(
+      Effect.sync(() => {
+        for (const item of first()) listener(item)
+        this.listeners.add(listener)
+      }),
+      () => Effect.sync(() => this.listeners.delete(listener))
+    )
   }
 
   private subscribe(first: () => Iterable<A>): Effect.Effect<Mailbox.Mailbox<A>, never, Scope.Scope> {

@@ -7,6 +7,7 @@ import { sourceOf } from "../../core/Source.ts"
 import { FrameError, frameOf, FrameSplitter, strangerBodyBytesMax } from "../../protocol/Frame.ts"
 import { usualPorts } from "../../protocol/Ports.ts"
 import { AddressLimits } from "../../services/AddressLimits.ts"
+import { Capacity } from "../../services/Capacity.ts"
 import { ClientGateway, ClientGatewayError } from "../../services/ClientGateway.ts"
 import { ClientPort } from "../../services/ClientPort.ts"
 import { Screens } from "../../services/Screens.ts"
@@ -36,12 +37,14 @@ export const endpointLayer = (
 ): Layer.Layer<ClientEndpoint | ClientPort, ClientGatewayError> =>
   endpointLayerOn(
     Effect.flatMap(
-      Effect.all([DatagramsDgram.make, AddressLimits, Warnings.make]),
-      ([datagrams, { idle, screens }, warn]) =>
+      Effect.all([DatagramsDgram.make, AddressLimits, Capacity, Warnings.make]),
+      ([datagrams, { idle, screens }, capacity, warn]) =>
         UdpEndpoint.make(datagrams, {
           address,
           port,
           perAddressMax: idle + screens,
+          // As many again may be about to come or go.
+          strangersMax: 2 * capacity.screens,
           flooded: (address) => warn(Warnings.flooded("datagrams", "players"), { address }),
           defaultPort: usualPorts.clients,
           connected: false

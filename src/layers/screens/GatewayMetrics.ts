@@ -1,5 +1,5 @@
 /** What a node's gateway counts. */
-import { Effect, Metric, type MetricLabel } from "effect"
+import { Effect, Metric, type MetricLabel, Record } from "effect"
 import * as NodeLabels from "../../services/NodeLabels.ts"
 
 type Labels = ReadonlyArray<MetricLabel.MetricLabel>
@@ -32,11 +32,23 @@ const metrics = {
 } as const
 
 /** Each takes how many more there were, or are. */
-export type GatewayMetrics = { readonly [Name in keyof typeof metrics]: (value: number) => void }
+type Updates = { readonly [Name in keyof typeof metrics]: (value: number) => void }
+
+export interface GatewayMetrics extends Omit<Updates, `views${string}`> {
+  /** Since the last `tellViews`. To update a metric takes longer than to encode a view. */
+  readonly views: { sent: number; encoded: number; skipped: number }
+  readonly tellViews: () => void
+}
 
 /** Those of the node that asks. */
-export const make: Effect.Effect<GatewayMetrics> = Effect.map(
-  NodeLabels.ofMetrics,
-  (labels) =>
-    Object.fromEntries(Object.entries(metrics).map(([name, metric]) => [name, metric(labels)])) as GatewayMetrics
-)
+export const make: Effect.Effect<GatewayMetrics> = Effect.map(NodeLabels.ofMetrics, (labels) => {
+  const updates = Record.map(metrics, (metric) => metric(labels))
+  const views = { sent: 0, encoded: 0, skipped: 0 }
+  const tellViews = (): void => {
+    if (views.sent > 0) updates.viewsSent(views.sent)
+    if (views.encoded > 0) updates.viewsEncoded(views.encoded)
+    if (views.skipped > 0) updates.viewsSkipped(views.skipped)
+    views.sent = views.encoded = views.skipped = 0
+  }
+  return { ...updates, views, tellViews }
+})

@@ -5,15 +5,15 @@
 import { Effect, Schedule } from "effect"
 import { Quota } from "../../core/Quota.ts"
 import type { Source } from "../../core/Source.ts"
-import { roomsMax } from "../../protocol/Event.ts"
 import { mainRoom, type RoomId, type SeatToken } from "../../protocol/Ids.ts"
 import { AddressLimits } from "../../services/AddressLimits.ts"
+import { Capacity } from "../../services/Capacity.ts"
 import { organ } from "../../services/Organs.ts"
 
-/** The most seats of all strangers at one node. */
-const seatsMax = 4_096
-/** So many rooms are left to this machine's own people. */
-const roomsKept = 16
+/** The most seats of all strangers at one node, for each screen that it serves. */
+const seatsPerScreen = 16
+/** This share of the rooms is left to this machine's own people. */
+const roomsKept = 1 / 16
 /** A room that is not there after so long never came. */
 const openedWithinMs = 10_000
 const lookEveryMs = 1_000
@@ -35,8 +35,13 @@ const nameOf = (room: RoomId, token: SeatToken): string => `${token} ${room}`
 /** `keptMs`: how long the host keeps the seat of a player who is gone. */
 export const make = Effect.fnUntraced(function*(keptMs: number, now: () => number) {
   const limits = yield* AddressLimits
-  const seatQuota = new Quota({ each: limits.seats, strangers: seatsMax, here: Infinity })
-  const roomQuota = new Quota({ each: limits.rooms, strangers: roomsMax - roomsKept, here: Infinity })
+  const capacity = yield* Capacity
+  const seatQuota = new Quota({ each: limits.seats, strangers: capacity.screens * seatsPerScreen, here: Infinity })
+  const roomQuota = new Quota({
+    each: limits.rooms,
+    strangers: Math.ceil(capacity.rooms * (1 - roomsKept)),
+    here: Infinity
+  })
   const seats = new Map<string, Seat>()
   const opened = new Map<RoomId, Opened>()
   let there: ReadonlySet<RoomId> = new Set([mainRoom])
@@ -65,12 +70,13 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
       if (isKept) seat.freeAtMs = now() + keptMs
       else free(nameOf(room, token), seat)
     },
-    /** Whether this address may go there: it may open the room, or it is there. */
-    enter: (room: RoomId, source: Source): boolean => {
-      if (there.has(room) || opened.has(room)) return true
-      if (!roomQuota.take(source)) return false
+    /** Why this address may not go there; null: it may open the room, or that is there. */
+    enter: (room: RoomId, source: Source): "address" | "too-many-rooms" | null => {
+      if (there.has(room) || opened.has(room)) return null
+      if (there.size >= capacity.rooms || roomQuota.refusal(source) === "all") return "too-many-rooms"
+      if (!roomQuota.take(source)) return "address"
       opened.set(room, { source, atMs: now(), wasThere: false })
-      return true
+      return null
     },
     /** These are there now. */
     look: (rooms: ReadonlyArray<RoomId>): void => {

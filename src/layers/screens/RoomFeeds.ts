@@ -1,14 +1,17 @@
-/** The rooms that this node's screens watch: one subscription each, however many screens there are. */
-import { Effect, FiberMap, Stream } from "effect"
-import type { ViewCodec } from "../../core/screen/ViewCodec.ts"
+/** The rooms that this node's screens watch: one subscription each, however many screens there are, and one pass for all rooms of a tick. */
+import { Effect, FiberMap } from "effect"
+import { RoomFeed } from "../../core/screen/RoomFeed.ts"
+import { viewCodec } from "../../core/screen/ViewCodec.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
-import { GameClient } from "../../services/GameClient.ts"
-import { runner, watched } from "../../services/Organs.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
+import { GameClient, type ShownView } from "../../services/GameClient.ts"
+import { organ, repeatedly, runner, watched } from "../../services/Organs.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
-import { RoomFeed } from "./RoomFeed.ts"
 import type { Screen } from "./Screen.ts"
 
-export const make = Effect.fnUntraced(function*(metrics: GatewayMetrics, codec: ViewCodec) {
+export const make = Effect.fnUntraced(function*(metrics: GatewayMetrics) {
+  const game = yield* CurrentGame
+  const codec = viewCodec(game)
   const client = yield* GameClient
   const run = yield* runner("the screens' rooms")
   const feedFibers = yield* FiberMap.make<RoomId>()
@@ -16,22 +19,32 @@ export const make = Effect.fnUntraced(function*(metrics: GatewayMetrics, codec: 
   /** Above all numbers of feeds that are closed, so that no screen takes a newer view for an older one. */
   let lastNumber = 0
 
+  /** The newest view of each room that its screens have not been shown yet. Peers hear of a tick first. */
+  let waiting = new Map<RoomFeed, ShownView>()
+  const work = Effect.unsafeMakeLatch(false)
+  const showAll = (): void => {
+    const all = waiting
+    waiting = new Map()
+    work.unsafeClose()
+    all.forEach((shown, feed) => feed.show(shown))
+    metrics.tellViews()
+  }
+  yield* organ("the views of screens", repeatedly(Effect.map(work.await, showAll)))
+
+  const follow = (room: RoomId, feed: RoomFeed) =>
+    client.follow(room, (shown) => {
+      waiting.set(feed, shown)
+      work.unsafeOpen()
+    }).pipe(Effect.zipRight(Effect.never), Effect.scoped)
+
   const watch = (screen: Screen, room: RoomId): void => {
     if (screen.room === room) return screen.resync()
     unwatch(screen)
     let feed = feeds.get(room)
     if (feed === undefined) {
-      const created = new RoomFeed(metrics, codec, lastNumber)
-      feed = created
+      feed = new RoomFeed(codec, game.tickRate, metrics.views, lastNumber)
       feeds.set(room, feed)
-      run(FiberMap.run(
-        feedFibers,
-        room,
-        watched(
-          "a room that screens watch",
-          Stream.runForEach(client.watch(room), (view) => Effect.sync(() => created.show(view)))
-        )
-      ))
+      run(FiberMap.run(feedFibers, room, watched("a room that screens watch", follow(room, feed))))
     }
     screen.watch(feed, room)
   }

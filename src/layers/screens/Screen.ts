@@ -1,17 +1,17 @@
 /**
  * One screen's connection: what it is sent, and how much. Views are conflated: a screen that does not take them is spared
- * some, and gets a whole one when it is ready again; one that takes nothing is closed.
+ * some, and gets the newest when it is ready again; one that takes nothing is closed.
  */
+import type { RoomFeed, Watcher } from "../../core/screen/RoomFeed.ts"
+import { ViewSender } from "../../core/screen/ViewSender.ts"
 import type { Source } from "../../core/Source.ts"
 import { TokenBucket } from "../../core/TokenBucket.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { NodeMessage } from "../../protocol/Session.ts"
-import { type Ack, forSubscription } from "../../protocol/ViewBits.ts"
 import type { HeldSeat } from "../../services/GameClient.ts"
 import type { ScreenEnd, ScreenSocket } from "../../services/Screens.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
-import type { RoomFeed, Watcher } from "./RoomFeed.ts"
 import type { SeatAudit } from "./SeatAudit.ts"
 
 /** With more than this under way, a screen is spared views. */
@@ -52,9 +52,10 @@ export class Screen implements Watcher {
   feed: RoomFeed | null = null
   /** What the screen calls its newest subscription; 0 before the first. */
   subscription = 0
-  /** Whether it takes views as bits. */
-  readsBits = false
+  readonly views: ViewSender
   seating: Seating | null = null
+  /** The seat that it says it had, while it waits for that one here. */
+  had: SeatId | null = null
   /** Whether the seat's player can be heard, as far as the seat's holder was told. */
   isPresent = true
   /** The token of the seat that it has or waits for. */
@@ -65,10 +66,6 @@ export class Screen implements Watcher {
   hasSpoken = false
   private readonly sinceMs: number
 
-  /** The view that the screen holds when it has taken all that is under way, or null. */
-  private base: number | null = null
-  /** What that view says of the seat's inputs. */
-  private ack: Exclude<Ack, "same"> = null
   private busySinceMs: number | null = null
   private cluster: Uint8Array | null = null
 
@@ -80,9 +77,14 @@ export class Screen implements Watcher {
     /** Told that the seat's inputs were not applied as they were sent. */
     private readonly disputed: (screen: Screen, seating: Seating) => void
   ) {
+    this.views = new ViewSender(socket.sendNewest !== null)
     this.heardAtMs = this.sinceMs = now()
     this.allowance = new TokenBucket(messagesPerSecond, messagesAtOnce, now())
     this.patience = new TokenBucket(messagesPerSecond, excessMax, now())
+  }
+
+  get isNearby(): boolean {
+    return this.socket.isNearby === true
   }
 
   get isOpen(): boolean {
@@ -102,13 +104,19 @@ export class Screen implements Watcher {
 
   seat(seating: Seating): void {
     this.seating = seating
+    this.had = null
     this.isPresent = true
     this.audit()
   }
 
   viewed(): void {
+    if (!this.isDue) return
     this.audit()
     this.flush()
+  }
+
+  private get isDue(): boolean {
+    return this.feed !== null && this.views.isDue(this.feed, this.seating?.seat ?? this.had)
   }
 
   private audit(): void {
@@ -121,7 +129,7 @@ export class Screen implements Watcher {
 
   /** The screen lacks the base of what it was sent: the next view is whole. */
   resync(): void {
-    this.base = null
+    this.views.reset()
     this.flush()
   }
 
@@ -137,7 +145,7 @@ export class Screen implements Watcher {
     feed?.watchers.delete(this)
     this.feed = null
     this.room = null
-    this.base = null
+    this.views.reset()
     return feed
   }
 
@@ -159,31 +167,13 @@ export class Screen implements Watcher {
       this.socket.send(this.cluster)
       this.cluster = null
     }
-    const feed = this.feed
-    if (feed === null || feed.newest === null || feed.number === this.base) return
-    if (busy) {
-      this.metrics.viewsSkipped(1)
-      return
-    }
-    const { sendNewest } = this.socket
-    // A change is of no use to who may lack what it changes.
-    const base = sendNewest === null ? this.base : null
-    const message = feed.message(base, this.readsBits)
-    if (message === null) return
-    const body = forSubscription(message, this.subscription, this.acknowledge(feed, base === null))
-    this.base = feed.number
-    this.metrics.viewsSent(1)
-    if (sendNewest === null) this.socket.send(body)
-    else sendNewest(body)
-  }
-
-  private acknowledge({ codec, newest }: RoomFeed, anew: boolean): Ack {
-    const { ack: before, seating } = this
-    if (codec.tellsAcks) return "same"
-    const at = seating === null ? undefined : newest?.view.acks[seating.seat]
-    if (at === undefined) return this.ack = null
-    if (!anew && before?.seat === seating!.seat && before.at[0] === at[0] && before.at[1] === at[1]) return "same"
-    return this.ack = { seat: seating!.seat, at }
+    if (!this.isDue) return
+    if (busy) return void this.metrics.views.skipped++
+    const body = this.views.take(this.feed!, this.subscription, this.seating?.seat ?? this.had)
+    if (body === null) return
+    this.metrics.views.sent++
+    if (this.socket.sendNewest === null) this.socket.send(body)
+    else this.socket.sendNewest(body)
   }
 
   /** Bytes have left: what was held back may go now. */
@@ -193,10 +183,13 @@ export class Screen implements Watcher {
 
   private closeIfSlow(): boolean {
     const bytes = this.socket.bufferedBytes()
+    if (bytes <= busyBytes) {
+      this.busySinceMs = null
+      return false
+    }
     const now = this.now()
-    if (bytes <= busyBytes) this.busySinceMs = null
-    else this.busySinceMs ??= now
-    if (bytes <= slowBytes && (this.busySinceMs === null || now - this.busySinceMs < slowAfterMs)) return false
+    this.busySinceMs ??= now
+    if (bytes <= slowBytes && now - this.busySinceMs < slowAfterMs) return false
     this.metrics.slow(1)
     this.socket.end("slow")
     return true

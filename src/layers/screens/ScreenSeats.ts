@@ -70,9 +70,10 @@ export const make = Effect.fnUntraced(function*(holdings: Holdings) {
       refuse(other, other.subscription, "token")
       released = Effect.zipRight(released, releaseSeat(other))
     }
-    if (!holdings.enter(room, screen.source) || !holdings.sit(room, seat.token, screen.source)) {
+    const shut = holdings.enter(room, screen.source)
+    if (shut !== null || !holdings.sit(room, seat.token, screen.source)) {
       run(released)
-      return refuse(screen, subscription, "address")
+      return refuse(screen, subscription, shut ?? "address")
     }
     joined.set(screen, join)
     screen.token = seat.token

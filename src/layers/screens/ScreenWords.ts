@@ -11,6 +11,7 @@ import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient } from "../../services/GameClient.ts"
 import { runner } from "../../services/Organs.ts"
 import { Rejections } from "../../services/Rejections.ts"
+import { queued } from "../queues/HandleEach.ts"
 import * as Companions from "./Companions.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
 import type { Holdings } from "./Holdings.ts"
@@ -20,6 +21,9 @@ import type * as ScreenSeats from "./ScreenSeats.ts"
 
 /** A room that is not open after so long is not asked for any more. */
 const openWithinMs = 5_000
+
+/** More messages with inputs than this wait nowhere: their screens send them again. */
+const inputsWaitingMax = 8_192
 
 /** What a message costs of the screen's allowance: what makes work for the whole cluster costs more. */
 const costs: { readonly [tag: string]: number } = { join: 24, leave: 24, open: 24, "add-bot": 24, resync: 8, act: 8 }
@@ -38,6 +42,7 @@ export const make = Effect.fnUntraced(function*(
   const rejections = yield* Rejections
   const run = yield* runner("what screens say")
   const companions = yield* Companions.make
+  const submit = yield* queued("the inputs of screens", inputsWaitingMax)
   const isInput = guard(game.Input)
 
   const reject = (screen: Screen): void => {
@@ -58,7 +63,7 @@ export const make = Effect.fnUntraced(function*(
     // Numbered under an older reign, perhaps in another lineage: the screen sends them again when it has seen the newer.
     if (feed !== null && feed.newest !== null && epoch < feed.newest.epoch) return
     if (!areInputs(inputs) || !seating.audit.sent(inputs)) return reject(screen)
-    run(seating.held.input(inputs))
+    submit(seating.held.input(inputs))
   }
 
   const join = (screen: Screen, join: ScreenSeats.Join): void => {
@@ -69,7 +74,9 @@ export const make = Effect.fnUntraced(function*(
       return
     }
     screen.subscription = subscription
-    screen.readsBits = views === feeds.codec.hash
+    screen.views.readsBits = views === feeds.codec.hash
+    screen.views.foresees = join.foresees === true
+    screen.had = join.had ?? null
     feeds.watch(screen, room)
     if (seat === null) seats.release(screen)
     else seats.take(screen, { ...join, seat })
@@ -80,9 +87,10 @@ export const make = Effect.fnUntraced(function*(
       case "inputs":
         return sendInputs(screen, message.epoch, message.inputs)
       case "ping":
+        if (message.holds !== undefined) screen.views.confirm(message.holds)
         return screen.send(encode({ _tag: "pong", at: message.at }))
       case "resync":
-        screen.readsBits = message.views === feeds.codec.hash
+        screen.views.readsBits = message.views === feeds.codec.hash
         return screen.resync()
       case "join":
         return join(screen, message)
@@ -102,7 +110,7 @@ export const make = Effect.fnUntraced(function*(
   const open = (screen: Screen, room: RoomId, options: RoomOptions): void => {
     if (game.match !== undefined && !Schema.is(game.match.Options)(options)) return reject(screen)
     // Who goes there next is told why not.
-    if (!holdings.enter(room, screen.source)) return
+    if (holdings.enter(room, screen.source) !== null) return
     run(Effect.timeoutOption(client.open(room, options), openWithinMs))
   }
 

@@ -4,22 +4,21 @@
  */
 import { Effect, Layer, Schedule, Stream } from "effect"
 import { Quota } from "../../core/Quota.ts"
-import { viewCodec } from "../../core/screen/ViewCodec.ts"
 import type { Source } from "../../core/Source.ts"
-import { hash } from "../../core/StateHash.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { EndReason } from "../../protocol/Event.ts"
 import { encodeBody, withNumber } from "../../protocol/Frame.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
-import type { Cluster } from "../../protocol/Session.ts"
 import { AddressLimits } from "../../services/AddressLimits.ts"
+import { Capacity } from "../../services/Capacity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { type ClusterView, endOf, GameClient, type Notice } from "../../services/GameClient.ts"
+import { endOf, GameClient, type Notice } from "../../services/GameClient.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { errand, organ, runner } from "../../services/Organs.ts"
+import { errand, every, organ, runner } from "../../services/Organs.ts"
 import { Rejections } from "../../services/Rejections.ts"
 import { type AttachedScreen, Screens, type ScreenSocket } from "../../services/Screens.ts"
+import * as ClusterNews from "./ClusterNews.ts"
 import * as GatewayMetrics from "./GatewayMetrics.ts"
 import * as Holdings from "./Holdings.ts"
 import * as RoomFeeds from "./RoomFeeds.ts"
@@ -27,17 +26,14 @@ import { encode, Screen } from "./Screen.ts"
 import * as ScreenSeats from "./ScreenSeats.ts"
 import * as ScreenWords from "./ScreenWords.ts"
 
-/** The most screens that one node serves to others, and to its own machine. */
-export const strangersMax = 256
-export const ownMax = 2_048
+/** So many screens of its own machine a node serves, however few of others. */
+const ownLeast = 2_048
 
 /** How often a screen is asked whether it is still there. */
 const pingEveryMs = 5_000
 
 /** How often it is looked whether somebody has fallen silent. */
 const silenceEveryMs = 50
-
-const clusterMessage = ({ pages, ...rest }: ClusterView): Cluster => ({ _tag: "cluster", ...rest, elsewhere: pages })
 
 type Run = (effect: Effect.Effect<void>) => void
 
@@ -83,16 +79,6 @@ const tellEnd = (
   }
 }
 
-/** How often screens are told of a cluster in which nothing but round trips and clocks has changed, in milliseconds. */
-const measuresEveryMs = 5_000
-
-const withoutMeasures = ({ host, nodes, rooms, ...rest }: ClusterView) => ({
-  ...rest,
-  host: host?.peerId ?? null,
-  nodes: nodes.map(({ rttMs: _, ...node }) => node),
-  rooms: rooms.map(({ clock: _, ...room }) => room)
-})
-
 const make = Effect.gen(function*() {
   const client = yield* GameClient
   const game = yield* CurrentGame
@@ -104,14 +90,15 @@ const make = Effect.gen(function*() {
   const now = () => clock.unsafeCurrentTimeMillis()
 
   const screens = new Set<Screen>()
-  const places = new Quota({ each: (yield* AddressLimits).screens, strangers: strangersMax, here: ownMax })
+  const { screens: strangers } = yield* Capacity
+  const places = new Quota({ each: (yield* AddressLimits).screens, strangers, here: Math.max(strangers, ownLeast) })
   const keptMs = game.match === undefined ? seatKeptMs : dropAfterMs
   const holdings = yield* Holdings.make(keptMs, now)
   const metrics = yield* GatewayMetrics.make
-  const feeds = yield* RoomFeeds.make(metrics, viewCodec(game))
+  const feeds = yield* RoomFeeds.make(metrics)
   const seats = yield* ScreenSeats.make(holdings)
   const receive = yield* ScreenWords.make(feeds, seats, holdings, metrics, now)
-  let cluster: ClusterView | null = null
+  const cluster = yield* ClusterNews.make(screens, now)
 
   const welcome = encode({
     _tag: "welcome",
@@ -134,7 +121,7 @@ const make = Effect.gen(function*() {
     screens.add(screen)
     metrics.screens(screens.size)
     screen.send(welcome)
-    if (cluster !== null) screen.sendCluster(encode(clusterMessage(cluster)))
+    cluster.greet(screen)
     return {
       receive: (body) => {
         // Whoever is gone would hold what it still asks for, for good; of who is being ended much may still come.
@@ -158,28 +145,24 @@ const make = Effect.gen(function*() {
     }
   }
 
-  let told = { news: 0, atMs: -Infinity }
   yield* errand(
     "the cluster for screens",
-    Stream.runForEach(client.cluster, (view) =>
-      Effect.sync(() => {
-        cluster = view
-        holdings.look(view.rooms.map(({ room }) => room))
-        const news = hash(withoutMeasures(view))
-        if (screens.size === 0 || (news === told.news && now() - told.atMs < measuresEveryMs)) return
-        told = { news, atMs: now() }
-        const body = encode(clusterMessage(view))
-        for (const screen of screens) screen.sendCluster(body)
-      }))
+    Stream.runForEach(client.cluster, (view) => {
+      holdings.look(view.rooms.map(({ room }) => room))
+      return cluster.tell(view)
+    })
   )
   yield* errand(
     "the notices for screens",
     Stream.runForEach(client.notices, (notice) => Effect.sync(() => tell(screens, notice)))
   )
   const each = (act: (screen: Screen) => void) => Effect.sync(() => screens.forEach((screen) => act(screen)))
-  const lookAround = each((screen) => lookForSilent(screen, now(), freezeAfterMs, run))
+  const lookAround = Effect.sync(() => {
+    const nowMs = now()
+    for (const screen of screens) lookForSilent(screen, nowMs, freezeAfterMs, run)
+  })
   yield* organ("the pings of screens", Effect.repeat(each((screen) => screen.ping()), Schedule.spaced(pingEveryMs)))
-  yield* organ("the look at silent screens", Effect.repeat(lookAround, Schedule.spaced(silenceEveryMs)))
+  yield* organ("the look at silent screens", every(silenceEveryMs, lookAround))
   yield* Effect.addFinalizer(() => each((screen) => screen.end("leaving")))
 
   return Screens.of({

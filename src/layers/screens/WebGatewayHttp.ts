@@ -22,6 +22,18 @@ import { atOnce } from "./Screen.ts"
 /** WebSocket close codes (RFC 6455, 7.4.1). */
 const closeCodes: { readonly [why in ScreenEnd]: number } = { leaving: 1001, invalid: 1008, slow: 1013, silent: 1001 }
 
+/** Up to so many bytes a message's length is one byte (RFC 6455, 5.2). */
+const shortBytesMax = 125
+
+/** A short binary message, as views are, in one piece: `ws` writes head and body apart, which takes longer than all else for a view. */
+const shortFrame = (body: Uint8Array): Buffer => {
+  const frame = Buffer.allocUnsafe(2 + body.length)
+  frame[0] = 0x82
+  frame[1] = body.length
+  frame.set(body, 2)
+  return frame
+}
+
 const make = Effect.gen(function*() {
   const socket = yield* PageServer
   const screens = yield* Screens
@@ -46,9 +58,10 @@ const make = Effect.gen(function*() {
     }
     sockets.handleUpgrade(request, duplex, head, (ws) => {
       const screen = screens.attach({
+        isNearby: visitor.isHere && !socket.isProxied,
         isOpen: () => ws.readyState === 1,
         bufferedBytes: () => ws.bufferedAmount,
-        send: (body) => ws.send(body, () => screen.drained()),
+        send: (body) => body.length > shortBytesMax ? ws.send(body) : void duplex.write(shortFrame(body)),
         sendNewest: null,
         ask: () => ws.ping(),
         end: (why) => {
@@ -57,6 +70,7 @@ const make = Effect.gen(function*() {
         }
       }, visitor)
       ws.on("message", (data, isBinary) => screen.receive(isBinary ? data as Buffer : null))
+      duplex.on("drain", screen.drained)
       ws.on("pong", screen.heard)
       // Oversized or malformed frames: `ws` closes the connection by itself.
       ws.on("error", screen.broke)

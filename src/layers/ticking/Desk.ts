@@ -7,6 +7,7 @@ import type { HeldRooms } from "../../core/RoomStore.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
+import { Capacity } from "../../services/Capacity.ts"
 import { ClusterConfig, type ClusterSettings } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { type Detector, FailureDetector } from "../../services/FailureDetector.ts"
@@ -31,6 +32,7 @@ export class Desk {
   constructor(
     readonly self: PeerId,
     readonly config: ClusterSettings,
+    readonly roomsMax: number,
     readonly game: AnyGame,
     readonly links: Links,
     readonly detector: Detector,
@@ -68,6 +70,7 @@ export const make = Effect.gen(function*() {
   return new Desk(
     peerId,
     yield* ClusterConfig,
+    (yield* Capacity).rooms,
     yield* CurrentGame,
     yield* PeerLinks,
     yield* FailureDetector,

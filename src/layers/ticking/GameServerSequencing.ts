@@ -2,7 +2,7 @@
  * `GameServer`: while this node hosts, it brings all logs to the same end (sync), then numbers events and replicates them.
  * Its parts lie beside it: ordering, syncing, seating, handing over; here is when it hosts, and when not.
  */
-import { Array as Arr, Duration, Effect, Layer, PubSub, Schedule, Stream } from "effect"
+import { Array as Arr, Duration, Effect, Layer, PubSub, Stream } from "effect"
 import { held } from "../../core/replica/Weighing.ts"
 import type { Seq } from "../../protocol/Ids.ts"
 import type { SeatRefused } from "../../protocol/Input.ts"
@@ -12,8 +12,9 @@ import { GameServer, refusalsMax, type Server } from "../../services/GameServer.
 import { Medium } from "../../services/Medium.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
 import { Moderator } from "../../services/Moderator.ts"
-import { errand, organ, periodic } from "../../services/Organs.ts"
+import { errand, every, organ, repeatedly } from "../../services/Organs.ts"
 import { Stalls } from "../../services/Stalls.ts"
+import { inOrder } from "../queues/HandleEach.ts"
 import * as Desk from "./Desk.ts"
 import * as HandingOver from "./HandingOver.ts"
 import { Hosting } from "./Hosting.ts"
@@ -82,10 +83,8 @@ export const layer = Layer.scoped(
     const alone = mutex.withPermits(1)
     /** Some at a time: a tick waits for those at most. */
     const inTurn = <A>(all: ReadonlyArray<A>, one: (each: A) => Effect.Effect<unknown>) =>
-      Effect.forEach(Arr.chunksOf(all, atATime), (some) => alone(Effect.forEach(some, one, { discard: true })), {
-        discard: true
-      })
-    const always = (name: string, effect: Effect.Effect<unknown>) => organ(name, Effect.forever(effect))
+      inOrder(Arr.chunksOf(all, atATime), (some) => alone(Effect.suspend(() => inOrder(some, one))))
+    const always = (name: string, effect: Effect.Effect<unknown>) => organ(name, repeatedly(effect))
 
     const ordering = Ordering.make(desk, yield* Moderator)
     const syncing = Syncing.make(desk, ordering, running)
@@ -128,7 +127,7 @@ export const layer = Layer.scoped(
           return Effect.void
       }
     })
-    yield* periodic("the questions asked again", Schedule.spaced(config.repeatMs), alone(syncing.askAgain))
+    yield* organ("the questions asked again", every(config.repeatMs, alone(syncing.askAgain)))
     yield* always(
       "what takes progress",
       Effect.flatMap(
@@ -150,12 +149,15 @@ export const layer = Layer.scoped(
 
     return {
       submit: (say) =>
-        Effect.flatMap(election.standing, ({ reign, role }) => {
+        Effect.suspend((): Effect.Effect<void> => {
+          const { reign, role } = election.now()
           if (reign === null || role === "electing") return Effect.void
           const message = say(ref(reign))
-          return role === "host"
-            ? Effect.asVoid(alone(seating.onInput(self, message)))
-            : Effect.asVoid(links.send(reign.host, "input", message))
+          if (role !== "host") return Effect.asVoid(links.send(reign.host, "input", message))
+          const isPlain = message._tag === "inputs" && desk.hosting?.running === true
+          return isPlain
+            ? Effect.succeed(seating.onInputs(self, message))
+            : Effect.asVoid(alone(seating.onInput(self, message)))
         }),
       refusals: Stream.fromPubSub(refusals),
       followers: Effect.sync(() => desk.hosting?.followers.inStep(store) ?? []),

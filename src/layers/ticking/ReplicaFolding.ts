@@ -17,11 +17,15 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { Replica, type ReplicaService } from "../../services/Replica.ts"
 import { RoomOrdering, type RoomOrderingService } from "../../services/RoomOrdering.ts"
-import { handleEach } from "../queues/HandleEach.ts"
+import { handleEach, queued } from "../queues/HandleEach.ts"
 import * as Following from "./Following.ts"
 import * as RoomEnds from "./RoomEnds.ts"
 import { ShownRooms } from "./ShownRooms.ts"
 import * as SyncAnswers from "./SyncAnswers.ts"
+
+const noticesMax = 64
+/** The first tick of a reign leaves before every seat and screen hears of the change; in milliseconds. */
+const tellAfterMs = 5
 
 /** Those who wait until all events up to some cuts are folded. */
 class Reached {
@@ -53,12 +57,15 @@ export const layer = Layer.scopedContext(
     const links = yield* PeerLinks
     const queues = yield* MessageQueues
     const clock = yield* Clock.clockWith(Effect.succeed)
-    const notices = yield* PubSub.sliding<Stream.Stream.Success<ReplicaService["notices"]>>(64)
+    const notices = yield* PubSub.sliding<Stream.Stream.Success<ReplicaService["notices"]>>(noticesMax)
     // Logs do not outlive a process. Who has accepted a reign before may have held what nobody else does.
     let hasForgotten = (yield* NodeIdentity).acceptedBefore !== null
     let framesFenced = 0
 
-    const interregna = new Interregna((change) => void notices.unsafeOffer({ _tag: "host-changed", change }))
+    const tell = yield* queued("changes of host", noticesMax)
+    const interregna = new Interregna((change) =>
+      tell(Effect.delay(notices.offer({ _tag: "host-changed", change }), tellAfterMs))
+    )
     const reached = new Reached()
     const folded: Following.Surroundings["restored"] = ({ clock: ticks, room }, reign) => {
       interregna.folded(room, reign, ticks, Number(clock.unsafeCurrentTimeNanos()) / 1e6)
@@ -113,7 +120,9 @@ export const layer = Layer.scopedContext(
     const replica: ReplicaService = {
       rooms: Effect.sync(() => rooms.ids().map((room) => rooms.get(room)!.state)),
       state: (room) => Effect.sync(() => rooms.get(room)?.state ?? null),
+      now: (room) => rooms.get(room)?.state ?? null,
       shown: (room) => screens.stream(room),
+      follow: (room, listener) => screens.follow(room, listener),
       notices: Stream.fromPubSub(notices),
       reigns: Effect.sync(() => interregna.statuses),
       counters: Effect.sync(() => ({ framesFenced, ...folding.counters }))

@@ -30,17 +30,22 @@ export const make = (
   const isInput = guard(game.Input)
   const counters = { inputsDuplicate: 0, inputsInvalid: 0 }
 
+  /** Whether it is of the present reign, or of one that was handed over to this one. */
+  const counts = ({ reign }: InputMessage): boolean => {
+    const standing = election.now()
+    return equals(standing.reign, reign) || standing.over.some((over) => equals(over, reign))
+  }
+
+  /** Inputs only wait for their tick: nothing is ordered here, so this may be called at any moment. */
+  const onInputs = (from: PeerId, message: MessageOf<InputMessage, "inputs">): void => {
+    if (counts(message) && (desk.hosting !== null || equals(desk.offered, message.reign))) bufferInputs(from, message)
+  }
+
   const onInput = Effect.fnUntraced(function*(from: PeerId, message: InputMessage) {
     if (message._tag === "seat-refused") return yield* refused(message)
-    const standing = yield* election.standing
-    const handedOver = standing.over.some((over) => equals(over, message.reign))
-    if (!equals(standing.reign, message.reign) && !handedOver) return
+    if (message._tag === "inputs") return onInputs(from, message)
     const mine = desk.hosting
-    if (message._tag === "inputs") {
-      if (mine !== null || (desk.offered !== null && equals(desk.offered, message.reign))) bufferInputs(from, message)
-      return
-    }
-    if (mine === null || !mine.running) return
+    if (!counts(message) || mine === null || !mine.running) return
     if (message._tag === "take-seat") return yield* onTakeSeat(mine, from, message)
     if (message._tag === "open-room") return yield* open(mine, message.room, message.options)
     if (message._tag === "moderate") return yield* onModerate(mine, message)
@@ -60,9 +65,9 @@ export const make = (
     else counters.inputsDuplicate += desk.bufferOf(message.room).offer(message.seat, record.lastInput, message.inputs)
   }
 
-  /** Unless it is there already. Options that the game does not take are the sender's mistake, and change nothing. */
+  /** Unless it is there already, or one too many. Options that the game does not take are the sender's mistake, and change nothing. */
   const open = Effect.fnUntraced(function*(mine: Hosting, room: RoomId, options: RoomOptions | undefined) {
-    if (store.get(room) !== undefined) return
+    if (store.get(room) !== undefined || store.ids().length >= desk.roomsMax) return
     if (game.match !== undefined && !Schema.is(game.match.Options)(options)) counters.inputsInvalid++
     else yield* ordering.open(mine, room, game.match === undefined ? undefined : options)
   })
@@ -108,5 +113,5 @@ export const make = (
     yield* order(mine, room, fresh)
   })
 
-  return { onInput, counters }
+  return { onInput, onInputs, counters }
 }

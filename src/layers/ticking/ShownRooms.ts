@@ -1,5 +1,5 @@
 /** Screens' feeds of the rooms that a node shows. */
-import { Effect, Stream } from "effect"
+import { Effect, type Scope, Stream } from "effect"
 import { type Shown, shownAs } from "../../core/replica/Folding.ts"
 import type { RoomState } from "../../core/Room.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
@@ -9,30 +9,42 @@ import { Subscribers } from "../queues/Subscribers.ts"
 const shownWaitingMax = 16
 
 export class ShownRooms {
-  private readonly watchers = new Map<RoomId, Subscribers<Shown>>()
+  private readonly watchers = new Map<RoomId, { readonly subscribers: Subscribers<Shown>; count: number }>()
 
   /** `newest`: what screens of a room may see just now, if anything. */
   constructor(private readonly newest: (room: RoomId) => RoomState | null | undefined) {}
 
   publish(state: RoomState): void {
-    this.watchers.get(state.room)?.publish(shownAs(state))
+    this.watchers.get(state.room)?.subscribers.publish(shownAs(state))
   }
 
   /** The newest state, then each new one; who is slow misses some, never the newest. */
   stream(room: RoomId): Stream.Stream<Shown> {
-    return Stream.suspend(() => {
-      const watching = this.watchers.get(room) ?? new Subscribers<Shown>("a room", shownWaitingMax, "sliding")
-      this.watchers.set(room, watching)
-      const first = () => {
-        const state = this.newest(room)
-        return state == null ? [] : [shownAs(state)]
-      }
-      return Stream.ensuring(
-        watching.stream(first),
-        Effect.sync(() => {
-          if (watching.isEmpty && this.watchers.get(room) === watching) this.watchers.delete(room)
-        })
-      )
-    })
+    return Stream.unwrapScoped(Effect.map(this.of(room), (subscribers) => subscribers.stream(() => this.first(room))))
+  }
+
+  /** The same states, told at once. */
+  follow(room: RoomId, listener: (shown: Shown) => void): Effect.Effect<void, never, Scope.Scope> {
+    return Effect.flatMap(this.of(room), (subscribers) => subscribers.listen(() => this.first(room), listener))
+  }
+
+  private first(room: RoomId): ReadonlyArray<Shown> {
+    const state = this.newest(room)
+    return state == null ? [] : [shownAs(state)]
+  }
+
+  /** A room's subscribers are there as long as anybody's scope is open. */
+  private of(room: RoomId): Effect.Effect<Subscribers<Shown>, never, Scope.Scope> {
+    const { watchers } = this
+    return Effect.acquireRelease(
+      Effect.sync(() => {
+        const watching = watchers.get(room) ??
+          { subscribers: new Subscribers<Shown>("a room", shownWaitingMax, "sliding"), count: 0 }
+        watchers.set(room, watching)
+        watching.count++
+        return watching.subscribers
+      }),
+      () => Effect.sync(() => --watchers.get(room)!.count === 0 && watchers.delete(room))
+    )
   }
 }

@@ -44,6 +44,8 @@ export interface Options {
   readonly connected: boolean
   /** The most connections that one address may have, of strangers. Default: 32. */
   readonly perAddressMax?: number | undefined
+  /** The most connections of all strangers. Default: 512. */
+  readonly strangersMax?: number | undefined
   /** Told of each datagram that is dropped because too many come that belong to no connection. */
   readonly flooded?: ((address: string) => void) | undefined
   /** Between its own datagrams a connection is silent for at least so long, in milliseconds. Default: `probeMsLeast`. */
@@ -92,7 +94,8 @@ export class UdpEndpoint implements ConnectionOwner, DialOwner {
     this.gate = new AddressValidation(datagrams.mac)
     this.sieve = new Sieve(strange, viewOf(datagrams.mac(new Uint8Array(1))).getUint32(0), datagrams.nowMs())
     const each = options.perAddressMax ?? perAddressMax
-    this.accepted = new Quota({ each, strangers: connectionsMax, here: ownMax })
+    const strangers = options.strangersMax ?? connectionsMax
+    this.accepted = new Quota({ each, strangers, here: ownMax })
     this.remembered = new Quota({ each: each * greetedPerConnection, strangers: greetedMax, here: ownGreetedMax })
     this.open = ({ id }, socket, remote) => this.begin(id, "dialer", pathOf(socket, null, remote))
   }

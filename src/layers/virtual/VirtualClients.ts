@@ -53,7 +53,7 @@ const serverList = (lan: VirtualLan, id: PeerId, cluster: string): Layer.Layer<S
     })
   )
 
-export interface Options extends Pick<GameClientRemote.Options, "games"> {
+export interface Options extends Omit<GameClientRemote.Options, "address"> {
   /** Names its machine, and nothing else. */
   readonly machine: PeerId
   readonly cluster: string
@@ -62,8 +62,8 @@ export interface Options extends Pick<GameClientRemote.Options, "games"> {
 /** A client, as `GameClientRemote.layer`; build each by itself, as nodes. */
 export const layer = (
   lan: VirtualLan,
-  { cluster, games, machine }: Options
+  { cluster, machine, ...options }: Options
 ): Layer.Layer<GameClient | CurrentGame, ServerListError> =>
-  GameClientRemote.layerOn(endpoint(lan, machine, 0), { games }).pipe(
+  GameClientRemote.layerOn(endpoint(lan, machine, 0), options).pipe(
     Layer.provide(serverList(lan, machine, cluster))
   )

@@ -9,7 +9,6 @@ import { type KeptSeat, offered } from "../../core/screen/KeptSeats.ts"
 import type * as NodeLink from "../../core/screen/NodeLink.ts"
 import * as Session from "../../core/screen/State.ts"
 import { step } from "../../core/screen/Step.ts"
-import { viewCodec } from "../../core/screen/ViewCodec.ts"
 import * as Views from "../../core/screen/Views.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import { mainRoom, type Profile, type RoomId, type SeatId } from "../../protocol/Ids.ts"
@@ -37,7 +36,7 @@ import { words } from "./words/words.ts"
 
 const pingEveryMs = 1_000
 /** In a match everybody waits for whom the node does not hear (`freezeAfterMs`), so it hears something this often. */
-const heardEveryMs = 120
+const heardEveryMs = 90
 const pingsKept = 5
 /** Inputs are sent again even when the page draws nothing. */
 const flushEveryMs = 100
@@ -49,7 +48,7 @@ export class Controller {
   readonly controls: Controls
   readonly sounds: Sounds
   readonly play: Play
-  session = Session.initial({ version: protocolVersion, isView })
+  session = Session.initial({ version: protocolVersion, isView, foresees: true })
   private readonly connection: Connection.Connection
   private field: FieldParts | null = null
   private mounted: MountedScene | null = null
@@ -199,8 +198,7 @@ export class Controller {
     const loaded = await loadField(game, () => this.ask("game"))
     if (typeof loaded === "string") return this.set(state.sceneError, loaded)
     this.field = loaded
-    this.play.use(loaded.scene, tickRate)
-    this.put({ _tag: "reads", codec: viewCodec(loaded.scene.game) })
+    this.put({ _tag: "reads", codec: this.play.use(loaded.scene, tickRate) })
     this.describe()
     this.mountScene()
   }

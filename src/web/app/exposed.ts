@@ -31,6 +31,10 @@ const exposed = (controller: Controller, registry: Registry.Registry) => ({
   get link() {
     return registry.get(state.link)._tag
   },
+  /** Names of the nodes whose pages this one may move to. */
+  get elsewhere() {
+    return registry.get(state.cluster)?.elsewhere.map(({ name }) => name) ?? []
+  },
   /** What the banner says, or null for none. */
   get banner() {
     const banner = registry.get(state.banner)

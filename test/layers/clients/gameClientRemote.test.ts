@@ -101,6 +101,7 @@ describe("GameClientRemote", () => {
       yield* eventually(() => views.length > 0)
       const held = yield* client.take(main, player(1))
       assert.strictEqual(held.seat, 1)
+      yield* ticks(game, 1)
       yield* eventually(() => views.at(-1)!.view.acks["1"] !== undefined)
       assert.strictEqual(held.within(views.at(-1)!), 1)
       yield* held.input([input(1, 1)])

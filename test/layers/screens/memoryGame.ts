@@ -164,6 +164,9 @@ export class MemoryGame {
     for (const watcher of room.watchers) watcher(shown)
   }
 
+  /** What views say of a match: nothing comes of it here. */
+  match: RoomView["match"] = null
+
   shown(room: Room): ShownView {
     const seats: Record<string, SeatView> = {}
     const acks: Record<string, readonly [number, number]> = {}
@@ -178,7 +181,7 @@ export class MemoryGame {
       lineage: [{ reign: { epoch: this.line, host: this.self }, seq: 1, clock: 0 }],
       seats,
       acks,
-      match: null,
+      match: this.match,
       ended: false,
       game: this.options.game.view(room.state)
     }
@@ -353,17 +356,17 @@ export class MemoryGame {
       ), { bufferSize: 64, strategy: "sliding" }),
     moderate: () => Effect.void,
     watch: (name) =>
-      Stream.asyncPush<ShownView>((emit) =>
-        Effect.acquireRelease(
-          Effect.sync(() => {
-            const room = this.open(name)
-            const listener = (view: ShownView) => void emit.single(view)
-            room.watchers.add(listener)
-            listener(this.shown(room))
-            return { room, listener }
-          }),
-          ({ listener, room }) => Effect.sync(() => room.watchers.delete(listener))
-        ), { bufferSize: 1, strategy: "sliding" }),
+      Stream.asyncPush<ShownView>((emit) => this.client.follow(name, (view) => emit.single(view)), {
+        bufferSize: 1,
+        strategy: "sliding"
+      }),
+    follow: (name, listener) =>
+      Effect.suspend(() => {
+        const room = this.open(name)
+        room.watchers.add(listener)
+        listener(this.shown(room))
+        return Effect.addFinalizer(() => Effect.sync(() => room.watchers.delete(listener)))
+      }),
     take: (name, { profile, token }) =>
       Effect.uninterruptible(Effect.suspend(() => {
         const room = this.open(name)

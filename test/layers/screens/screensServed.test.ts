@@ -7,9 +7,9 @@ import * as Views from "../../../src/core/screen/Views.ts"
 import { sourceOf } from "../../../src/core/Source.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
 import { Gather } from "../../../src/games/Gather.ts"
-import { strangersMax } from "../../../src/layers/screens/ScreensServed.ts"
 import { protocolVersion } from "../../../src/protocol/Discovery.ts"
 import { RoomView } from "../../../src/protocol/View.ts"
+import { Capacity, ofPlayer } from "../../../src/services/Capacity.ts"
 import { inTime } from "../../cluster/checks.ts"
 import { token } from "./gatewayHouse.ts"
 import { peer } from "./memoryGame.ts"
@@ -213,7 +213,7 @@ describe("Screens: views", () => {
       const clusters = screen.all("cluster").length
       for (let i = 0; i < 3; i++) {
         yield* tick
-        game.tellCluster()
+        game.misses([`Node ${i}`])
       }
       yield* settle
       screen.drained()
@@ -310,11 +310,11 @@ describe("Screens: who is ended", () => {
     Effect.gen(function*() {
       const { open, screens } = yield* house()
       const next = sourceOf("10.9.9.9")
-      const all = Array.from({ length: strangersMax - 1 }, (_, i) => open(false, `10.0.${i >> 3}.1`))
+      const all = Array.from({ length: ofPlayer.screens - 1 }, (_, i) => open(false, `10.0.${i >> 3}.1`))
       assert.isFalse(screens.isFull(next))
       open(false, "10.9.9.8")
       assert.isTrue(screens.isFull(next))
-      assert.strictEqual(yield* screens.count, strangersMax)
+      assert.strictEqual(yield* screens.count, ofPlayer.screens)
       // Of this machine 1,000 more.
       for (let i = 0; i < 1_000; i++) {
         assert.isFalse(screens.isFull(sourceOf("127.0.0.1")))
@@ -485,3 +485,27 @@ describe("Screens: what they may say", () => {
       assert.sameMembers([...memory.rooms.keys()], ["main", "nine"])
     }))
 })
+
+inTime("a node takes on as many screens and rooms as it is told to, and says so beyond", () =>
+  Effect.gen(function*() {
+    const { game, open, screens } = yield* Effect.provideService(house(), Capacity, { screens: 2, rooms: 2 })
+    const [ada, bo] = [open(false, "10.0.0.1"), open(false, "10.0.0.2")]
+    assert.isTrue(screens.isFull(sourceOf("10.0.0.3")))
+    yield* ada.join("second", "a".repeat(32))
+    game.tellCluster()
+    yield* settle
+    yield* bo.join("third", "b".repeat(32))
+    assert.deepStrictEqual([ada, bo].map((screen) => screen.last("refused")?.reason), [undefined, "too-many-rooms"])
+  }))
+
+inTime(
+  "a player who comes from another node is told of its inputs before this one has its seat",
+  () =>
+    Effect.gen(function*() {
+      const { game, open } = yield* house({ client: (client) => ({ ...client, take: () => Effect.never }) })
+      const { seat } = game.seat(game.rooms.get("main")!, token(1), { name: "Ada", color: "#3355aa" })!
+      const screen = open()
+      yield* screen.say({ ...joining("main", token(1)), views: viewCodec(Gather).hash, had: seat })
+      assert.deepStrictEqual<unknown>(screen.last("view")?.ack, { seat, at: [0, 0] })
+    })
+)

@@ -418,5 +418,41 @@ export const mutants: ReadonlyArray<Mutant> = [
       }
     ],
     setup: under(["starved"], { durationMs: 60_000 })
+  },
+  {
+    lacks: "the base that a change of a view names: the newest view is taken for it",
+    edits: [{
+      file: "core/screen/Views.ts",
+      from: "named === null ? base : earlier.find(({ number }) => number === named)",
+      to: "base"
+    }],
+    setup: under(["latency", "loss"], { ...servers, nodes: 2, players: 2, durationMs: 15_000 })
+  },
+  {
+    lacks: "acknowledgements told anew where views get lost",
+    edits: [{
+      file: "core/screen/ViewSender.ts",
+      from: "this.isLossy || this.base === null ? null",
+      to: "this.base === null ? null"
+    }],
+    setup: under(["latency", "loss"], { ...servers, nodes: 2, players: 2, durationMs: 15_000 })
+  },
+  {
+    lacks: "a heartbeat for screens that foresee",
+    edits: [{
+      file: "core/screen/RoomFeed.ts",
+      from: " || view.clock - before.view.clock >= this.heartbeatTicks",
+      to: ""
+    }],
+    setup: under([], { ...servers, nodes: 2, players: 2, durationMs: 15_000 })
+  },
+  {
+    lacks: "all ticks foreseen between a base and its view, where views were left out",
+    edits: [{
+      file: "core/screen/ViewCodec.ts",
+      from: "after(expected, further)",
+      to: "after(expected, Math.min(1, further))"
+    }],
+    setup: under(["latency", "loss"], { ...servers, nodes: 2, players: 2, durationMs: 15_000 })
   }
 ]

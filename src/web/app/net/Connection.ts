@@ -14,7 +14,7 @@ import { beside, headersWith } from "./Place.ts"
 
 /** Waits between attempts, in milliseconds. */
 const againMs = { first: 250, max: 2_000 }
-/** A node tells of its cluster every second: one that says nothing for `silentMsMax` is stuck, or the network is. */
+/** A node answers a ping every second: one that says nothing for `silentMsMax` is stuck, or the network is. */
 const times: KeepAlive.Times = {
   openMsMax: 2_000,
   silentMsMax: 3_500,

@@ -5,11 +5,13 @@
 import * as InputLedger from "../../../core/InputLedger.ts"
 import { Prediction } from "../../../core/Prediction.ts"
 import * as SeatInputs from "../../../core/screen/SeatInputs.ts"
+import { foresee, type ViewCodec, viewCodec } from "../../../core/screen/ViewCodec.ts"
 import type { ReceivedView } from "../../../core/screen/Views.ts"
-import { type Points, Smoothing } from "../../../core/smoothing/Smoothing.ts"
+import { foreseenMsMax, type Points, Smoothing } from "../../../core/smoothing/Smoothing.ts"
 import type { SeatId } from "../../../protocol/Ids.ts"
 import type { NumberedInput } from "../../../protocol/Input.ts"
 import type { Inputs } from "../../../protocol/Session.ts"
+import type { SharedView } from "../../../protocol/View.ts"
 import type { SceneDescription } from "../../Scene.ts"
 
 /** Without a newer view for so long, the game counts as standing still. */
@@ -30,6 +32,9 @@ export class Play {
   private smoothing: Smoothing
   private prediction: Prediction<unknown> | null = null
   private scene: SceneDescription | null = null
+  private codec: ViewCodec | null = null
+  /** The ticks after the newest view, as the rules let one expect them: drawn, and never counted as shown. */
+  private foreseen: ReadonlyArray<SharedView> = []
   private wish: { readonly input: unknown } | null = null
   private pushedAtMs = -Infinity
 
@@ -61,11 +66,17 @@ export class Play {
   }
 
   /** How to read the game's views; until it is told nothing is smoothed or predicted. */
-  use(scene: SceneDescription, tickRate: number): void {
+  use(scene: SceneDescription, tickRate: number): ViewCodec {
     this.scene = scene
+    this.codec = viewCodec(scene.game)
     this.tickRate = tickRate
     this.smoothing = this.freshSmoothing()
     this.prediction = this.freshPrediction()
+    return this.codec
+  }
+
+  private get foreseenTicks(): number {
+    return this.codec?.next == null ? 0 : Math.floor(foreseenMsMax * this.tickRate / 1_000)
   }
 
   /** Another room: nothing of the one before counts. */
@@ -111,7 +122,11 @@ export class Play {
     this.viewedAtMs = nowMs
     if (seat !== null && seat === this.seat) this.hear(shown, nowMs)
     if (wasAway && !view.seats[seat]!.away) this.insist()
-    if (this.scene?.track !== undefined) this.smoothing.push(view.clock, this.scene.track(view.game), nowMs)
+    this.foreseen = this.codec === null ? [] : foresee(this.codec, view, this.foreseenTicks)
+    const track = this.scene?.track
+    if (track !== undefined) {
+      this.smoothing.push(view.clock, track(view.game), nowMs, this.foreseen.map(({ game }) => track(game)))
+    }
     this.flush(nowMs)
   }
 
@@ -143,9 +158,13 @@ export class Play {
   draw(nowMs: number): Drawn | null {
     if (this.shown === null) return null
     const others = this.smoothing.sample(nowMs)
+    // News of a tick may be half a tick late before that one is taken to have gone as foreseen.
+    const ticks = Math.floor((nowMs - this.viewedAtMs) * this.tickRate / 1_000 - 0.5)
+    const { clock, game } = this.foreseen[Math.min(ticks, this.foreseen.length) - 1] ?? this.shown.view
+    this.prediction?.assume(game, clock)
     const own = this.prediction?.sample(nowMs) ?? null
     return own === null
-      ? { view: this.shown.view.game, points: others }
+      ? { view: game, points: others }
       : { view: own.view, points: { ...others, ...own.points } }
   }
 
@@ -198,7 +217,8 @@ export class Play {
         return scene?.predicts === "everything" ? all : { [seat]: own }
       },
       snapBeyond: scene?.snapBeyond ?? Infinity,
-      aheadMsMax: scene?.aheadMsMax
+      aheadMsMax: scene?.aheadMsMax,
+      unsentTicks: this.foreseenTicks
     })
   }
 }

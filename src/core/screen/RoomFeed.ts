@@ -1,0 +1,139 @@
+/**
+ * The views of one room on their way to all screens that watch it. A view is encoded once for each base that screens hold, and
+ * nearly always they all hold the same one.
+ */
+import { encodeBody } from "../../protocol/Frame.ts"
+import type { RoomView } from "../../protocol/View.ts"
+import { basesMax, encodeView, heartbeatMs } from "../../protocol/ViewBits.ts"
+import { BitWriter } from "../codec/Bits.ts"
+import { diff } from "../Delta.ts"
+import type { ViewCodec } from "./ViewCodec.ts"
+import type { ReceivedView } from "./Views.ts"
+
+/** Whoever wants each new view. */
+export interface Watcher {
+  readonly viewed: () => void
+}
+
+/** The messages that lead from one base to the view with this number, each once it was wanted. Null: it cannot be said so. */
+interface Encoded {
+  readonly number: number
+  asBits: Uint8Array | null | undefined
+  asMsgpack: Uint8Array | null | undefined
+}
+
+/** A view that screens may hold. */
+export interface Base {
+  readonly number: number
+  readonly shown: ReceivedView
+  writer: ReturnType<ViewCodec["writerFrom"]> | null
+  encoded: Encoded | null
+}
+
+const out = new BitWriter()
+
+const sameAcks = (a: RoomView["acks"], b: RoomView["acks"]): boolean =>
+  a === b || Object.keys(b).every((seat) => a[seat]?.[0] === b[seat]![0])
+
+export class RoomFeed {
+  readonly watchers = new Set<Watcher>()
+  /** The newest view. */
+  head: Base | null = null
+
+  private readonly heartbeatTicks: number
+  private readonly nothing: Pick<Base, "encoded"> = { encoded: null }
+  private news: Base | null = null
+  /** The number of the last view of which it is known whether it is news. */
+  private judged = 0
+
+  /**
+   * `counts`: raised with each message that is made. `number`: the newest view's; 0 before the first of all. A feed that is opened
+   * again goes on from where it ended.
+   */
+  constructor(
+    readonly codec: ViewCodec,
+    tickRate: number,
+    private readonly counts: { encoded: number },
+    public number = 0
+  ) {
+    this.heartbeatTicks = Math.floor(heartbeatMs * tickRate / 1_000)
+  }
+
+  get newest(): ReceivedView | null {
+    return this.head?.shown ?? null
+  }
+
+  /** A newer view is there: tells all watchers. */
+  show(shown: ReceivedView): void {
+    this.head = { number: ++this.number, shown, writer: null, encoded: null }
+    for (const watcher of this.watchers) watcher.viewed()
+  }
+
+  /** The number of the newest view that a screen needs which foresees: all since went as the game's `ahead` has it. */
+  get newsNumber(): number {
+    const { head, news, number } = this
+    if (head !== null && this.judged < number && (news === null || this.isNews(head.shown, news))) this.news = head
+    this.judged = number
+    return this.news?.number ?? 0
+  }
+
+  /**
+   * The message that brings a screen from its base (null: from nothing) to the newest view, or null before the first; but for
+   * the subscription that it belongs to. `asBits`: for who reads them.
+   */
+  message(base: Base | null, asBits: boolean): Uint8Array | null {
+    if (this.head === null) return null
+    const isNear = base !== null && this.number - base.number <= (asBits ? basesMax : 1)
+    return (isNear ? this.once(base, asBits) : null) ?? this.once(null, asBits) ?? this.once(null, false)
+  }
+
+  private isNews({ epoch, view }: ReceivedView, since: Base): boolean {
+    const before = since.shown
+    if (epoch !== before.epoch || !sameAcks(before.view.acks, view.acks)) return true
+    if (this.codec.next === null || view.clock - before.view.clock >= this.heartbeatTicks) return true
+    try {
+      return this.write(view, since)
+    } catch {
+      return true
+    }
+  }
+
+  private once(base: Base | null, asBits: boolean): Uint8Array | null {
+    const { number } = this
+    const from = base ?? this.nothing
+    if (from.encoded?.number !== number) from.encoded = { number, asBits: undefined, asMsgpack: undefined }
+    const { encoded } = from
+    const form = asBits ? "asBits" : "asMsgpack"
+    const known = encoded[form]
+    return known === undefined ? encoded[form] = this.encode(base, asBits) : known
+  }
+
+  /** Into `out`. False: the view is as was to be expected. */
+  private write(view: RoomView, base: Base | null): boolean {
+    out.clear()
+    if (base === null) return this.codec.write(out, view)
+    base.writer ??= this.codec.writerFrom(base.shown.view)
+    return base.writer(out, view)
+  }
+
+  /** Null where it cannot be said so: a patch does not describe every view, nor does every view fit what its game says of them. */
+  private encode(from: Base | null, asBits: boolean): Uint8Array | null {
+    const { number, shown: { epoch, view } } = this.head!
+    const base = from?.number ?? null
+    this.counts.encoded++
+    try {
+      if (!asBits) {
+        return encodeBody(
+          from === null
+            ? { _tag: "snapshot", epoch, number, view }
+            : { _tag: "delta", epoch, base, number, patch: diff(from.shown.view, view) },
+          "msgpack"
+        )
+      }
+      this.write(view, from)
+      return encodeView({ epoch, number, base, bits: out.taken() })
+    } catch {
+      return null
+    }
+  }
+}

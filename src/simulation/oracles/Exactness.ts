@@ -1,0 +1,69 @@
+/** What a screen has made of bits, bases and the game's `ahead` is exactly what a server had folded. */
+import * as Room from "../../core/Room.ts"
+import { viewCodec } from "../../core/screen/ViewCodec.ts"
+import { firstDifferences } from "../../core/StateHash.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import type { RoomView } from "../../protocol/View.ts"
+import { heartbeatMs } from "../../protocol/ViewBits.ts"
+import type { ShownView } from "../../services/GameClient.ts"
+import type { SimulatedPlayer } from "../SimulatedPlayer.ts"
+import { keyOf } from "./Known.ts"
+import type { World } from "./World.ts"
+
+/** States remembered for comparison: no view is on its way for longer. */
+const rememberedMax = 16_384
+/** A cluster that nothing has befallen for so long has found together, in milliseconds. */
+const calmMs = 12_000
+/** Ticks that come to a server together are one view. */
+const conflatedTicks = 2
+
+const nameOf = ({ lineage, seq }: Pick<RoomView, "lineage" | "seq">): string => `${keyOf(lineage.at(-1)!.reign)}/${seq}`
+
+export class ExactnessOracle {
+  /** Nearly always one of a name: a server that has missed a room's end closes the log where it stands. */
+  private readonly states = new Map<string, ReadonlyArray<Room.RoomState>>()
+  private readonly newest = new WeakMap<SimulatedPlayer, ShownView>()
+  private readonly held: ReturnType<typeof viewCodec>["held"]
+
+  constructor(private readonly game: AnyGame, private readonly world: Pick<World, "disturbances" | "fail" | "nowMs">) {
+    this.held = viewCodec(game).held
+  }
+
+  readonly served = (state: Room.RoomState): void => {
+    const name = nameOf(state)
+    const known = this.states.get(name) ?? []
+    if (!known.some(({ ended, seed }) => ended === state.ended && seed === state.seed)) {
+      this.states.set(name, [...known, state])
+    }
+    if (this.states.size > rememberedMax) this.states.delete(this.states.keys().next().value!)
+  }
+
+  readonly confirmed = (player: SimulatedPlayer, shown: ShownView): void => {
+    const { view } = shown
+    const differences = (this.states.get(nameOf(view)) ?? []).map((state) => this.differences(state, view))
+    if (!differences.includes("")) {
+      const what = differences.length === 0 ? "which no server has shown" : `with another ${differences[0]}`
+      this.world.fail("exact", `${player.name} has a view of event ${view.seq}, ${what}`)
+    }
+    this.beats(player, shown)
+    this.newest.set(player, shown)
+  }
+
+  /** Of inputs a screen knows its own seat's. */
+  private differences(state: Room.RoomState, view: RoomView): string {
+    const folded = Room.view(this.game, state)
+    const acks = Object.fromEntries(Object.keys(view.acks).map((seat) => [seat, folded.acks[seat]!]))
+    return firstDifferences(this.held({ ...folded, acks }), this.held(view), 3).map(({ path }) => path).join(", ")
+  }
+
+  private beats(player: SimulatedPlayer, { epoch, view }: ShownView): void {
+    const { disturbances, fail, nowMs } = this.world
+    const before = this.newest.get(player)
+    if (before?.epoch !== epoch) return
+    const ticks = view.clock - before.view.clock
+    if (ticks <= heartbeatMs * this.game.tickRate / 1_000 + conflatedTicks) return
+    if (Math.min(nowMs(), disturbances.calmMs(() => true)) > calmMs) {
+      fail("exact", `${player.name} was told nothing for ${ticks} ticks, though all was well`)
+    }
+  }
+}

@@ -3,22 +3,36 @@
  * this one.
  */
 import { Command, Options } from "@effect/cli"
-import { Effect, Schedule } from "effect"
-import { readFileSync } from "node:fs"
-import type { RoomId } from "../../protocol/Ids.ts"
+import { Effect, Option } from "effect"
+import { pongRules } from "../../games/pong/Board.ts"
 import * as ExitCode from "../ExitCode.ts"
 import * as OptionChecks from "../OptionChecks.ts"
-import * as BenchCluster from "./BenchCluster.ts"
 import * as Figures from "./Figures.ts"
-import { HostedScreen, Tally } from "./hosted/HostedScreen.ts"
-import * as Lateness from "./hosted/Lateness.ts"
-import * as NodeProcess from "./NodeProcess.ts"
+import type { Load } from "./hosted/Contender.ts"
+import * as Hostless from "./hosted/Hostless.ts"
+import { measure, type Measured } from "./hosted/Measuring.ts"
+import * as Others from "./hosted/Others.ts"
+import { BenchError } from "./NodeProcess.ts"
 
 const options = {
-  rooms: OptionChecks.count("rooms", 1, 255, 28, "how many rooms are played in"),
-  players: OptionChecks.count("players", 1, 16, 8, "how many play in each"),
-  inputsPerSecond: OptionChecks.count("inputs-per-second", 0, 60, 2, "how often a player runs in another direction"),
+  game: Options.choice("game", ["gather", "pong"] as const).pipe(
+    Options.withDescription("what is played; by default gather"),
+    Options.withDefault("gather" as const)
+  ),
+  rooms: OptionChecks.count("rooms", 1, 1_000, 28, "how many rooms are played in"),
+  players: OptionChecks.optional(
+    OptionChecks.integer("players", 1, 16),
+    "N",
+    "how many play in each; by default 8, and 4 of pong"
+  ),
+  inputsPerSecond: OptionChecks.count("inputs-per-second", 1, 60, 2, "how often a player runs in another direction"),
   seconds: OptionChecks.count("seconds", 1, 3_600, 15, "how long is measured"),
+  beside: OptionChecks.optional(
+    Options.text("beside"),
+    "LIST",
+    `other servers that get the same load in turns, in a clone: ${Others.names.join(",")}`
+  ),
+  rounds: OptionChecks.count("rounds", 1, 100, 1, "how often each server has its turn"),
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
 }
 type Given = Command.Command.ParseConfig<typeof options>
@@ -29,103 +43,81 @@ export const command = Command.make("hosted", options, (given) =>
     Effect.catchTag("BenchError", ExitCode.complain)
   )).pipe(Command.withDescription("Measures what a server costs that hosts many rooms for browsers."))
 
-/** What code is compiled by use is over after so long, in milliseconds. */
-const warmUpMs = 5_000
-/** So many seats are asked for at a time. */
-const seatsAtOnce = 64
-
-/** Linux counts processor time in hundredths of a second; null where there is no such count. */
-const processorSeconds = (pid: number): number | null => {
-  try {
-    const [user, system] = readFileSync(`/proc/${pid}/stat`, "latin1").split(") ")[1]!.split(" ").slice(11, 13)
-    return (Number(user) + Number(system)) / 100
-  } catch {
-    return null
+const checked = Effect.fnUntraced(function*({ beside, game, inputsPerSecond, rooms, seconds, ...given }: Given) {
+  const { seatsMax, seatsMin } = pongRules
+  const players = Option.getOrElse(given.players, () => game === "pong" ? seatsMax : 8)
+  if (game === "pong" && (players < seatsMin || players > seatsMax)) {
+    return yield* new BenchError({ detail: `Pong is played by ${seatsMin} to ${seatsMax}, not by ${players}.` })
   }
-}
+  const asked = Option.getOrUndefined(beside)?.split(",") ?? []
+  const others = Others.names.filter((name) => asked.includes(name))
+  if (others.length < asked.length) {
+    return yield* new BenchError({ detail: `--beside takes ${Others.names.join(", ")} or both, with a comma between.` })
+  }
+  yield* Effect.forEach(others, Others.find)
+  return { load: { game, rooms, players, inputsPerSecond, seconds } satisfies Load, others }
+})
 
-const seated = (screens: ReadonlyArray<HostedScreen>): Effect.Effect<unknown, NodeProcess.BenchError> =>
-  Effect.gen(function*() {
-    const refused = screens.find(({ refusal }) => refusal !== null)
-    if (refused !== undefined) {
-      return yield* new NodeProcess.BenchError({ detail: `A screen is refused: ${refused.refusal}` })
-    }
-    yield* NodeProcess.until(Effect.sync(() => screens.every(({ isSeated }) => isSeated) || null), "seats for all", {
-      everyMs: 20
-    })
+/** The round in which the server took the median of processor time. */
+const typical = (rounds: ReadonlyArray<Measured>): Measured =>
+  rounds.toSorted((a, b) => (a.cpuCores ?? 0) - (b.cpuCores ?? 0))[rounds.length >> 1]!
+
+/** hostless over the other one, round by round. */
+const ratios = (
+  ours: ReadonlyArray<Measured>,
+  theirs: ReadonlyArray<Measured>,
+  of: "cpuCores" | "bytesPerClientPerSecond"
+) =>
+  ours.flatMap(({ [of]: own }, round) => {
+    const other = theirs[round]![of]
+    return own === null || other === null ? [] : [Number((own / other).toFixed(2))]
   })
 
-const run = Effect.fnUntraced(function*({ inputsPerSecond, players, rooms, seconds }: Given) {
-  const cluster = yield* BenchCluster.make(1, { command: ["serve", "--game", "gather"], isSettled: () => true })
-  yield* cluster.settle
-  const server = cluster.nodes()[0]!
-  const tally = new Tally()
-  const screens: Array<HostedScreen> = []
-  yield* Effect.addFinalizer(() => Effect.sync(() => screens.forEach((screen) => screen.close())))
-  const count = rooms * players
-  while (screens.length < count) {
-    const some = Array.from({ length: Math.min(seatsAtOnce, count - screens.length) }, (_, at) => {
-      const number = screens.length + at
-      const room = number < players ? "main" : `room-${Math.floor(number / players)}`
-      return new HostedScreen({ page: server.page, room: room as RoomId, number }, tally)
-    })
-    screens.push(...some)
-    yield* seated(some)
-    Figures.progress(screens.length, count, "players have a seat")
+const run = Effect.fnUntraced(function*(given: Given) {
+  const { load, others } = yield* checked(given)
+  const ours: Array<Measured> = []
+  const theirs = others.map((name) => ({ name, rounds: [] as Array<Measured> }))
+  const servers = [{ name: "hostless" as const, rounds: ours }, ...theirs]
+  const turns = given.rounds * servers.length
+  for (let turn = 0; turn < turns; turn++) {
+    const { name, rounds } = servers[turn % servers.length]!
+    Figures.progress(turn, turns, `${name} hosts`)
+    const server = name === "hostless" ? Hostless.start(load) : Others.start(name, load)
+    rounds.push(yield* Effect.scoped(Effect.flatMap(server, (started) => measure(started, load))))
   }
-  if (inputsPerSecond > 0) {
-    // Each at a moment of its own, as people do.
-    for (const [at, screen] of screens.entries()) {
-      const turns = Effect.repeat(Effect.sync(() => screen.turn()), Schedule.fixed(1_000 / inputsPerSecond))
-      yield* Effect.forkScoped(Effect.delay(turns, 1_000 * at / inputsPerSecond / count))
-    }
-  }
-  yield* Effect.sleep(warmUpMs)
-
-  const waited = yield* Lateness.waiter
-  yield* Effect.sleep(200)
-  yield* Effect.promise(waited)
-  tally.clear()
-  const [before, beganMs, spent] = [
-    yield* Lateness.look(server),
-    performance.now(),
-    processorSeconds(server.child.pid!)
-  ]
-  yield* Effect.sleep(seconds * 1_000)
-  const took = (performance.now() - beganMs) / 1_000
-  const { bytes, latencyMs, messages } = tally
-  const [after, spentAfter] = [yield* Lateness.look(server), processorSeconds(server.child.pid!)]
-  const rounded = (value: number, digits = 2): number => Number(value.toFixed(digits))
-  const late = (share: number): number => Lateness.percentile(share, before, after)
-  return {
-    rooms,
-    players,
-    inputsPerSecond,
-    seconds,
-    cpuCores: spent === null || spentAfter === null ? null : rounded((spentAfter - spent) / took),
-    bytesPerClientPerSecond: rounded(bytes / count / took, 0),
-    messagesPerClientPerSecond: rounded(messages / count / took, 1),
-    lateMs: { p50: late(0.5), p99: late(0.99) },
-    waitingLateMs: Figures.distribution(yield* Effect.promise(waited)),
-    latencyMs: Figures.distribution(latencyMs),
-    rssMb: rounded(after.residentMB, 0)
-  }
+  Figures.progress(turns, turns, "measured")
+  const beside = theirs.map(({ name, rounds }) => ({
+    name,
+    ...typical(rounds),
+    cpuRatios: ratios(ours, rounds, "cpuCores"),
+    bytesRatios: ratios(ours, rounds, "bytesPerClientPerSecond")
+  }))
+  return { ...load, ...typical(ours), beside }
 })
 
 type Report = Effect.Effect.Success<ReturnType<typeof run>>
 
-const describe = (report: Report): string =>
-  [
-    `${report.rooms} rooms of Gather with ${report.players} players each, ${report.inputsPerSecond} inputs a second from each player`,
-    "",
+const describe = (report: Report): string => {
+  const { beside, game, inputsPerSecond, players, rooms } = report
+  const row = (
+    title: string,
+    of: (server: Measured) => string | number
+  ) => [title, ...[report, ...beside].map((server) => `${of(server)}`)]
+  const pair = ({ p50, p99 }: Measured["lateMs"]): string => `${Figures.cell(p50)} / ${Figures.cell(p99)}`
+  return [
+    `${rooms} rooms of ${game} with ${players} players each, ${inputsPerSecond} inputs a second from each player`,
     Figures.table([
-      ["the server", ""],
-      ["processor (cores)", Figures.cell(report.cpuCores)],
-      ["memory (MB)", `${report.rssMb}`],
-      ["to each player, bytes a second", `${report.bytesPerClientPerSecond}`],
-      ["to each player, messages a second", `${report.messagesPerClientPerSecond}`],
-      ["ticks late, p50 and p99 (ms)", `${report.lateMs.p50}  ${report.lateMs.p99}`],
-      ["a process that only waits (ms)", `${report.waitingLateMs.p50}  ${report.waitingLateMs.p99}`],
-      ["input to view, p50 and p99 (ms)", `${report.latencyMs.p50}  ${report.latencyMs.p99}`]
-    ])
-  ].join("\n")
+      ["", "hostless", ...beside.map(({ name }) => name)],
+      row("processor (cores)", ({ cpuCores }) => Figures.cell(cpuCores)),
+      row("memory (MB)", ({ rssMb }) => rssMb),
+      row("to each player, bytes a second", (server) => server.bytesPerClientPerSecond),
+      row("to each player, messages a second", (server) => server.messagesPerClientPerSecond),
+      row("ticks late, p50 / p99 (ms)", ({ lateMs }) => pair(lateMs)),
+      row("a process that only waits (ms)", ({ waitingLateMs }) => pair(waitingLateMs)),
+      row("input to view, p50 / p99 (ms)", ({ latencyMs }) => pair(latencyMs))
+    ]),
+    ...beside.map(({ bytesRatios, cpuRatios, name }) =>
+      `hostless over ${name}, round by round: processor ${cpuRatios.join(", ")}; bytes ${bytesRatios.join(", ")}`
+    )
+  ].join("\n\n")
+}

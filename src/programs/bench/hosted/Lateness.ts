@@ -1,7 +1,7 @@
 /** How late things are: a node's ticks by its metrics, and a process that does nothing but wait for its turn. */
-import { Effect, Schedule, type Scope } from "effect"
-import { spawn } from "node:child_process"
+import { Effect, Schedule } from "effect"
 import * as NodeProcess from "../NodeProcess.ts"
+import * as AskedProcess from "./AskedProcess.ts"
 
 export interface Look {
   /** Up to how many seconds, and how many ticks were no later than that. */
@@ -36,37 +36,24 @@ export const percentile = (share: number, before: Look, after: Look): number => 
   return Math.round(10_000 * (low + (high - low) * (wanted - below) / Math.max(1, upTo - below))) / 10
 }
 
-/** Wakes as often as a game ticks, and tells by how much it was late when it is asked. */
+/** Wakes as often as a game ticks, and tells by how much the times between were off, as a host's metrics do. */
 const waiting = `
   const [everyMs, all] = [1000 / 60, []]
   let due = performance.now()
-  const wait = () => {
+  const wait = (last) => {
     due += everyMs
     setTimeout(() => {
-      all.push(performance.now() - due)
-      wait()
+      const now = performance.now()
+      all.push(Math.abs(now - last - everyMs))
+      wait(now)
     }, Math.max(0, due - performance.now()))
   }
-  wait()
-  process.stdin.on("data", () => process.stdout.write(JSON.stringify(all.splice(0)) + "\\n"))
+  wait(due)
+  process.stdin.on("data", () => console.log(JSON.stringify(all.splice(0)))).on("end", () => process.exit())
 `
 
 /** What a process that does nothing else was late by since it was last asked: what the machine allows. There as long as the scope is open. */
-export const waiter: Effect.Effect<() => Promise<ReadonlyArray<number>>, never, Scope.Scope> = Effect.map(
-  Effect.acquireRelease(
-    Effect.sync(() => spawn(process.execPath, ["-e", waiting], { stdio: ["pipe", "pipe", "inherit"] })),
-    (child) => Effect.sync(() => child.kill("SIGKILL"))
-  ),
-  (child) => () =>
-    new Promise((resolve) => {
-      let text = ""
-      const take = (chunk: Buffer): void => {
-        text += chunk.toString()
-        if (!text.endsWith("\n")) return
-        child.stdout.off("data", take)
-        resolve(JSON.parse(text) as ReadonlyArray<number>)
-      }
-      child.stdout.on("data", take)
-      child.stdin.write("?")
-    })
+export const waiter = Effect.map(
+  AskedProcess.start<ReadonlyArray<number>>("the process that waits", ["-e", waiting]),
+  ({ ask }) => ask
 )

@@ -1,0 +1,54 @@
+/** Colyseus with places quantised to 16 bits, and a patch right after each tick. */
+import { Room, Server } from "@colyseus/core"
+import { schema, t } from "@colyseus/schema"
+import { WebSocketTransport } from "@colyseus/ws-transport"
+import { Match, serve } from "./rooms.mjs"
+
+const place = () => t.quantized({ min: 0, max: 2_048 })
+const Thing = schema({ x: place(), y: place(), score: t.uint8(), applied: t.uint16() }, "Thing")
+const State = schema({ things: t.map(Thing) }, "State")
+
+const rooms = new Set()
+
+class Played extends Room {
+  #match = new Match()
+  #things = []
+
+  onCreate() {
+    this.state = new State()
+    this.patchRate = null
+    this.onMessage(0, (client, numbered) => this.#match.input(client.userData, numbered))
+    rooms.add(this)
+  }
+
+  onJoin(client) {
+    client.userData = this.#match.join()
+    this.#add(client.userData, client.sessionId)
+  }
+
+  onDispose() {
+    rooms.delete(this)
+  }
+
+  step() {
+    this.#match.tick((id, x, y, score) => {
+      const thing = this.#things[id] ?? this.#add(id, `${id}`)
+      thing.x = x
+      thing.y = y
+      thing.score = score
+      thing.applied = this.#match.applied.get(id) ?? 0
+    })
+    this.broadcastPatch()
+  }
+
+  #add(id, key) {
+    this.state.things.set(key, this.#things[id] = new Thing())
+    return this.#things[id]
+  }
+}
+
+const transport = new WebSocketTransport()
+const server = new Server({ transport, greet: false })
+server.define("played", Played)
+await server.listen(0, "127.0.0.1")
+serve(transport.server.address().port, () => rooms.forEach((room) => room.step()))

@@ -1,0 +1,54 @@
+/** What the other servers have in common with hostless, so that only hosting differs: the games' own rules, and 60 ticks a second. */
+import { games } from "../../dist/games/index.js"
+
+const game = games[process.argv[2]]
+const seats = Number(process.argv[3])
+const periodMs = 1_000 / game.tickRate
+
+export class Match {
+  state = game.initial(1, game.name === "pong" ? { seats, points: 99 } : undefined)
+  /** By seat: the number of the last input. */
+  applied = new Map()
+  #inputs = []
+
+  join() {
+    const seat = this.applied.size + 1
+    this.applied.set(seat, 0)
+    this.state = game.join(this.state, seat)
+    return seat
+  }
+
+  input(seat, [number, input]) {
+    this.applied.set(seat, number)
+    this.#inputs.push({ seat, input })
+  }
+
+  /** One tick; then `place(id, x, y, score)` for all that screens draw. A player's id is its seat. */
+  tick(place) {
+    this.state = game.step(this.state, this.#inputs.splice(0))
+    const { ball, gatherables, paddles, players, scoreboard, scores } = this.state
+    for (let seat = 1; seat <= this.applied.size; seat++) {
+      if (ball) place(seat, paddles[seat].at, 0, scores[seat])
+      else place(seat, players[seat].x, players[seat].y, scoreboard[seat].score)
+    }
+    if (ball) place(seats + 1, ball.x, ball.y, 0)
+    else gatherables.forEach(({ x, y }, at) => place(seats + 1 + at, x, y, 0))
+  }
+}
+
+/** Ticks for ever, and answers the bench (src/programs/bench/hosted/Others.ts). */
+export const serve = (port, tick) => {
+  const lateMs = []
+  let due = performance.now()
+  const next = (last) => {
+    const now = performance.now()
+    lateMs.push(Math.abs(now - last - periodMs))
+    tick()
+    due = Math.max(due + periodMs, now - 8 * periodMs)
+    setTimeout(next, Math.max(0, due - performance.now()), now)
+  }
+  next(due)
+  process.stdin.on("end", () => process.exit()).on("data", () => {
+    console.log(JSON.stringify({ port, lateMs: lateMs.splice(0), rssMb: process.memoryUsage.rss() / 1e6 }))
+  })
+}

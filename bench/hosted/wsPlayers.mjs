@@ -1,0 +1,19 @@
+/** Players of `wsServer.mjs`. A view has six bytes for each seat, the first of them the lowest byte of its last input's number. */
+import { WebSocket } from "ws"
+
+export const playersAt = (port) => (room, _player, ears) =>
+  new Promise((resolve, reject) => {
+    const socket = new WebSocket(`ws://127.0.0.1:${port}/${room}`)
+    let sent = 0
+    socket.on("error", reject).once("message", (seat) => {
+      const at = 6 * (Number(seat) - 1)
+      socket.on("message", (view) => {
+        ears.took(view.length)
+        ears.applied(sent - (sent - view[at] & 255))
+      })
+      resolve({
+        send: (number, input) => socket.send(JSON.stringify([sent = number, input])),
+        close: () => socket.terminate()
+      })
+    })
+  })

@@ -6,10 +6,13 @@ import { mkdirSync, readFileSync, rmSync } from "node:fs"
 import { createRequire } from "node:module"
 import type { BrowserContextOptions, Page } from "playwright-core"
 import { afterAll, assert, describe, it } from "vitest"
+import * as Match from "../../src/core/Match.ts"
 import { Gather } from "../../src/games/Gather.ts"
 import { gatherRules } from "../../src/games/gather/Field.ts"
 import type { GatherState } from "../../src/games/gather/Schemas.ts"
 import { Pong } from "../../src/games/index.ts"
+import { english } from "../../src/web/app/words/English.ts"
+import { sliceOf } from "../setup/slice.ts"
 import { browsing, join, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { type Fixture, type FixtureOptions, nodes, start } from "./fixture/server.ts"
@@ -47,7 +50,8 @@ const winning = ({ game }: Fixture, of: "round" | "game"): void => {
   main.state = {
     ...state,
     phase,
-    ticks: gatherRules.celebrationTicks,
+    // However long the pictures take.
+    ticks: 100 * gatherRules.celebrationTicks,
     scoreboard: { ...state.scoreboard, [seat!]: won }
   }
 }
@@ -57,9 +61,21 @@ interface State extends FixtureOptions {
   readonly context?: BrowserContextOptions
   /** Brings the page there. */
   readonly reach?: (fixture: Fixture, page: Page) => unknown
+  /** States that the same page is brought to afterwards, one after the other. */
+  readonly later?: { readonly [name: string]: (page: Page) => Promise<unknown> }
 }
 
 const seen = (text: string | RegExp) => (page: Page): Promise<void> => page.getByText(text).first().waitFor()
+
+/** The page's clock stands still from now on, so many milliseconds later than it is: what passes by stays for its picture. */
+const stopClock = (page: Page, laterMs = 0): Promise<unknown> =>
+  page.evaluate(`{ const nowMs = performance.now() + ${laterMs}; performance.now = () => nowMs }`)
+
+/** No WebSocket is to be had, and over HTTP the node says this of its door. */
+const doorSays = (door: string, title: string) => async (page: Page): Promise<void> => {
+  await page.route("**/api/door", (route) => route.fulfill({ json: { door } }))
+  await seen(title)(page)
+}
 
 const states: { readonly [name: string]: State } = {
   lobby: { bots: 3, rooms: ["main", "garden"] },
@@ -118,6 +134,48 @@ const states: { readonly [name: string]: State } = {
     reach: async ({ kill }, page) => {
       await kill()
       await until(page, ({ halt }) => halt !== null)
+    }
+  },
+  lost: {
+    plays: true,
+    reach: async ({ kill }, page) => {
+      // A process that is killed says no farewell.
+      await page.evaluate(() => void Object.defineProperty(CloseEvent.prototype, "reason", { value: "" }))
+      await stopClock(page)
+      await kill()
+      await until(page, ({ link }) => link === "lost")
+    },
+    later: {
+      gone: (page) => stopClock(page, 7_000).then(() => seen(english.halt.goneHere)(page)),
+      renewed: doorSays("key", english.halt.renewedBecause),
+      full: doorSays("full", english.halt.full),
+      walled: doorSays("open", english.halt.walled)
+    }
+  },
+  moving: {
+    plays: true,
+    reach: async ({ another, kill }, page) => {
+      const other = await another("127.0.0.2")
+      await until(page, ({ elsewhere }) => elsewhere.length > 0)
+      // A browser that is answered with no content stays where it is.
+      await page.route(new URL("/", other.page).href, (route) => route.fulfill({ status: 204 }))
+      await kill()
+      await until(page, ({ link }) => link === "moving")
+    }
+  },
+  connecting: {
+    reach: async (_, page) => {
+      await page.addInitScript("WebSocket = class extends EventTarget { close() {} }; performance.now = () => 0")
+      await page.reload()
+      await until(page, ({ link }) => link === "connecting")
+    }
+  },
+  waiting: {
+    game: Pong,
+    plays: true,
+    reach: async ({ game }, page) => {
+      game.match = Match.opened
+      await seen(english.match.waitingForPlayer)(page)
     }
   },
   broker: {
@@ -204,7 +262,9 @@ describe.skipIf(findChromium() === null)("pictures", () => {
     return [...wrong, ...cut.map(({ text, what }) => `${name}: “${text}” ${what}`)]
   }
 
-  for (const [state, { context: own, plays = false, reach, ...options }] of Object.entries(states)) {
+  for (
+    const [state, { context: own, later = {}, plays = false, reach, ...options }] of sliceOf(Object.entries(states), 6)
+  ) {
     it.each(Object.entries(machines))(`${state}, on a %s`, async (machine, context) => {
       const fixture = await start({ game: Gather, ...options })
       atEnd(fixture.stop)
@@ -213,7 +273,11 @@ describe.skipIf(findChromium() === null)("pictures", () => {
       if (plays) await join(page, "Cleopatra Selene")
       await reach?.(fixture, page)
       await page.evaluate(axe)
-      const wrong = await look(page, `${state}-${machine}`)
+      const wrong = [...await look(page, `${state}-${machine}`)]
+      for (const [next, goOn] of Object.entries(later)) {
+        await goOn(page)
+        wrong.push(...await look(page, `${next}-${machine}`))
+      }
       found.push(...wrong)
       assert.isEmpty(wrong, wrong.join("\n"))
     })

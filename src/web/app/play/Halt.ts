@@ -78,7 +78,12 @@ const ended = (why: NodeLink.End, around: Surroundings, nowMs: number): Halt => 
         { seat }
       )
     case "renewed":
-      return halt(words.halt.renewed(name), words.halt.renewedBecause, open(around), { seat })
+      return halt(
+        words.halt.renewed(name),
+        words.halt.renewedBecause,
+        isHere ? words.halt.keyTodo : words.halt.askThere,
+        { seat }
+      )
     case "key":
       return halt(
         words.halt.key,

@@ -23,7 +23,7 @@ export const App = (): JSX.Element => {
         <Header />
         <main className="table">
           <Field />
-          <aside className="side">
+          <aside className="side" inert={!isLive}>
             <Scoreboard />
             <EveningPanel />
             <NodesPanel />

@@ -22,15 +22,15 @@ const once = async (chance: Chance): Promise<string> => {
   const { host, others } = split(nodes, voters)
   const [gone, left] = chance.shuffled(others)
   const newcomer = lan.launch(raft)
+  // Its modules load first, which may take longer than all that follows.
+  await newcomer.up()
   const began = now()
-  const spanMs = chance.pick([300, 1_000, 3_000])
-  // Its modules load first.
-  const deaths = [host, gone!].map((node) => ({ node, atMs: 400 + chance.float() * spanMs }))
+  const spanMs = chance.pick([100, 500, 2_000])
+  const deaths = [host, gone!].map((node) => ({ node, atMs: chance.float() * spanMs }))
   for (const { atMs, node } of deaths.sort((a, b) => a.atMs - b.atMs)) {
     await sleep(Math.max(0, atMs - (now() - began)))
     node.signal("SIGKILL")
   }
-  await newcomer.up()
   const both = [left!, newcomer]
   const settledMs = 4_000
   await sleep(settledMs)

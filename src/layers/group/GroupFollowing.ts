@@ -11,7 +11,8 @@ import type { GroupMembership } from "./GroupMembership.ts"
 
 /**
  * A newcomer whom its group has forgotten after so long looks for another, in milliseconds; but not while it sees a voter: that
- * one may know more than the newcomer would go on from.
+ * one may know more than the newcomer would go on from. Nor once it is a learner: it may have been made a voter without hearing of
+ * it, and its group would wait for that vote for ever.
  */
 const forgottenMs = 3_000
 
@@ -66,7 +67,7 @@ export const make = (desk: GroupDesk, { begin, found, leave, recover }: GroupDoo
         return
       }
       if (heard !== null) yield* desk.ask(heard, mine.group, stage)
-      else if (mine.stage !== "voter" && nowMs() - desk.sinceMs >= forgottenMs && !around.seesVoter(mine.group)) {
+      else if (mine.stage === "welcomed" && nowMs() - desk.sinceMs >= forgottenMs && !around.seesVoter(mine.group)) {
         yield* leave(mine)
       }
     })

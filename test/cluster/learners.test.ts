@@ -1,0 +1,43 @@
+/** A leader makes a learner a voter, and needs its vote from then on, before the learner hears of it. */
+import { Context, Effect } from "effect"
+import { assert, describe } from "vitest"
+import { Election } from "../../src/services/Election.ts"
+import { inTime } from "./checks.ts"
+import { advance, agreedHost, makeCluster, stateOf, type TestNode } from "./cluster.ts"
+import { tallyOf } from "./tally.ts"
+
+const votersAt = (node: TestNode) =>
+  Effect.map(Context.get(node.context, Election).status, ({ voters }) => voters.length)
+
+const cutOffUnawares = Effect.gen(function*() {
+  const cluster = yield* makeCluster({ election: "raft", game: tallyOf({ tickRate: 5 }) })
+  const leader = yield* cluster.start(2)
+  yield* advance(1_000)
+  const { seed } = yield* stateOf(leader)
+  const learner = yield* cluster.start(1)
+  while ((yield* votersAt(leader)) < 2) yield* advance(0.5)
+  yield* cluster.split([1], [2])
+  assert.strictEqual(yield* votersAt(learner), 1)
+  // Their link is given up meanwhile.
+  yield* advance(15_000)
+  return { cluster, leader, learner, seed }
+})
+
+describe("a learner that is cut off just when it is made a voter", () => {
+  inTime("stays in its group, which goes on when they meet again", () =>
+    Effect.gen(function*() {
+      const { cluster, leader, learner, seed } = yield* cutOffUnawares
+      yield* cluster.lan.heal(leader.peerId, learner.peerId)
+      yield* advance(8_000)
+      assert.isNotNull(yield* agreedHost([leader, learner]))
+      assert.strictEqual((yield* stateOf(learner)).seed, seed)
+    }))
+
+  inTime("goes on without the others when a person decides so", () =>
+    Effect.gen(function*() {
+      const { learner } = yield* cutOffUnawares
+      assert.isTrue(yield* Context.get(learner.context, Election).recover)
+      yield* advance(2_000)
+      assert.strictEqual(yield* agreedHost([learner]), learner.peerId)
+    }))
+})

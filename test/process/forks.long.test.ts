@@ -24,8 +24,10 @@ const once = async (chance: Chance): Promise<string> => {
   const newcomer = lan.launch(raft)
   // Its modules load first, which may take longer than all that follows.
   await newcomer.up()
+  // Most often from when it holds the game: before that it has nothing to go on from.
+  if (chance.happens(0.8)) await untilAll("the newcomer to hold the game", [newcomer], ({ clock }) => clock > 600)
   const began = now()
-  const spanMs = chance.pick([100, 500, 2_000])
+  const spanMs = chance.pick([20, 100, 1_000])
   const deaths = [host, gone!].map((node) => ({ node, atMs: chance.float() * spanMs }))
   for (const { atMs, node } of deaths.sort((a, b) => a.atMs - b.atMs)) {
     await sleep(Math.max(0, atMs - (now() - began)))

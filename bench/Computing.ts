@@ -9,6 +9,7 @@ import { games } from "../src/games/index.ts"
 import * as Figures from "../src/programs/bench/Figures.ts"
 import * as OptionChecks from "../src/programs/OptionChecks.ts"
 import { ClusterConfig } from "../src/services/ClusterConfig.ts"
+import { bytes } from "./computing/Bytes.ts"
 import * as Network from "./computing/Network.ts"
 import * as Played from "./computing/Played.ts"
 
@@ -44,7 +45,7 @@ const measure = (players: number, seconds: number) =>
     return {
       game: name,
       players,
-      bytesPerSecond: Played.bytes(played),
+      bytesPerSecond: bytes(played.game, players, seconds),
       divergence: Played.divergence(played, ClusterConfig.defaults.digestEvery),
       latency: Object.entries(networks).map(([network, given]) => ({
         network,

@@ -1,18 +1,21 @@
 /** The studies: what `npm run bench` runs. Each answers one question that playing does not ask. */
 import { Command } from "@effect/cli"
 import * as CommandLine from "../src/programs/CommandLine.ts"
+import * as Blackout from "./Blackout.ts"
 import * as Broker from "./Broker.ts"
 import * as BrokerFailover from "./BrokerFailover.ts"
 import * as Codec from "./Codec.ts"
 import * as Computing from "./Computing.ts"
 import * as Election from "./Election.ts"
 import * as Flood from "./Flood.ts"
+import * as Journal from "./Journal.ts"
 import * as Maelstrom from "./Maelstrom.ts"
 import * as Raft from "./Raft.ts"
 import * as RaftFrames from "./RaftFrames.ts"
 import * as Relay from "./Relay.ts"
 import * as Rooms from "./Rooms.ts"
 import * as Smoothing from "./Smoothing.ts"
+import * as Traffic from "./Traffic.ts"
 import * as Udp from "./Udp.ts"
 import * as Waking from "./Waking.ts"
 
@@ -21,18 +24,21 @@ const studies = Command.make("bench").pipe(
     "Studies of what hostless is made of, beside other ways to do it. bench/README.md tells more."
   ),
   Command.withSubcommands([
+    Blackout.command,
     Broker.command,
     BrokerFailover.command,
     Codec.command,
     Computing.command,
     Election.command,
     Flood.command,
+    Journal.command,
     Maelstrom.command,
     Raft.command,
     RaftFrames.command,
     Relay.command,
     Rooms.command,
     Smoothing.command,
+    Traffic.command,
     Udp.command,
     Waking.command
   ])

@@ -61,7 +61,7 @@ const floors = [
   ["queues", "sockets"],
   ["udp"],
   ["identity", "discovery", "health", "links"],
-  ["raft", "broker"],
+  ["raft", "broker", "journal"],
   ["group"],
   ["election", "ticking"],
   ["committed"],

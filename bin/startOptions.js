@@ -17,6 +17,8 @@ export const startOptions = [
   "-h",
   "--http-port",
   "--ip",
+  "--journal-keep",
+  "--journal-sync",
   "--link-port",
   "--log-file",
   "--log-level",

@@ -16,7 +16,7 @@ describe("the packages", () => {
   })
 
   it("leave Effect, and whatever only some need, to the program that they are installed in", () => {
-    assert.deepStrictEqual(Object.keys(library.dependencies), ["msgpackr", "ws"])
+    assert.deepStrictEqual(Object.keys(library.dependencies), ["fflate", "msgpackr", "ws"])
     for (const [name, range] of Object.entries(library.peerDependencies)) {
       assert.strictEqual(library.devDependencies[name], range, `${name} is what it is tested with`)
     }

@@ -1,11 +1,8 @@
 /** A game played by its bots, tick by tick: what there is to be carried, whoever computes. */
-import * as Delta from "../../src/core/Delta.ts"
 import { source } from "../../src/core/Random.ts"
 import * as StateHash from "../../src/core/StateHash.ts"
 import type { AnyGame, SeatInput } from "../../src/games/Game.ts"
-import { encodeMessage } from "../../src/layers/links/LinkProtocol.ts"
-import { encodeBody } from "../../src/protocol/Frame.ts"
-import { Epoch, InputNumber, PeerId, RoomId, SeatId, Seq } from "../../src/protocol/Ids.ts"
+import { SeatId } from "../../src/protocol/Ids.ts"
 
 export interface Played {
   readonly game: AnyGame
@@ -15,7 +12,6 @@ export interface Played {
 }
 
 const seed = 7
-const host = PeerId.make("00000000-0000-4000-8000-000000000000")
 
 export const begin = (game: AnyGame, players: number): unknown => {
   const options = game.match === undefined ? undefined : { ...(game.match.defaults as object), seats: players }
@@ -46,44 +42,6 @@ export const play = (game: AnyGame, players: number, seconds: number): Played =>
     states.push(state)
   }
   return { game, players, inputs, states }
-}
-
-const perSecond = ({ game, inputs }: Played, bytes: number): number => Math.round(bytes * game.tickRate / inputs.length)
-
-/** Bytes a second that each way carries to one player, and from one, and through the busiest node. */
-export const bytes = (played: Played) => {
-  const { game, inputs, players, states } = played
-  let [views, events, ups, shares] = [0, 0, 0, 0]
-  states.forEach((state, tick) => {
-    const before = states[tick - 1]
-    const patch = before === undefined ? game.view(state) as object : Delta.diff(game.view(before), game.view(state))
-    views += encodeBody({ _tag: "delta", number: tick, base: tick - 1, patch }, "msgpack").length
-    const applied = inputs[tick]!.map(({ input, seat }) => [seat, InputNumber.make(tick + 1), input] as const)
-    events += encodeMessage("replication", {
-      _tag: "events",
-      reign: { epoch: Epoch.make(1), host },
-      logs: [{
-        room: RoomId.make("main"),
-        after: null,
-        events: [{ _tag: "tick", seq: Seq.make(tick + 1), inputs: applied }],
-        shown: Seq.make(tick + 1),
-        digest: null
-      }]
-    }, "msgpack").length
-    for (const { input } of inputs[tick]!) ups += encodeBody({ number: tick, input }, "msgpack").length
-    for (let seat = 1; seat <= players; seat++) {
-      const input = inputs[tick]!.find((one) => one.seat === seat)?.input ?? null
-      shares += encodeBody({ tick, input }, "msgpack").length
-    }
-  })
-  const [up, share] = [perSecond(played, ups / players), perSecond(played, shares / players)]
-  const others = players - 1
-  const [view, event] = [perSecond(played, views), perSecond(played, events)]
-  return {
-    views: { down: view, up, busiest: others * (view + up) },
-    ordered: { down: event, up, busiest: others * (event + up) },
-    lockstep: { down: others * share, up: others * share, busiest: 2 * others * share }
-  }
 }
 
 /** Finds the first number of a state that is not whole-numbered by its key, and adds to it. */

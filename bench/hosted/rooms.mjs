@@ -1,9 +1,9 @@
-/** What the other servers have in common with hostless, so that only hosting differs: the games' own rules, and 60 ticks a second. */
+/** What the other servers have in common with hostless, so that only hosting differs: the games' own rules, and their ticks. */
 import { games } from "../../dist/games/index.js"
 
 const game = games[process.argv[2]]
 const seats = Number(process.argv[3])
-const periodMs = 1_000 / game.tickRate
+const periodMs = 1_000 / Number(process.argv[4])
 
 export class Match {
   state = game.initial(1, game.name === "pong" ? { seats, points: 99 } : undefined)

@@ -75,8 +75,12 @@ export class RecentEvents {
    * which that event was ordered is another one).
    */
   after(head: End): ReadonlyArray<Event> | null {
-    const reign = this.base?.seq === head.seq ? this.base.reign : this.reignOf(head.seq)
-    return reign !== null && equals(reign, head.reign) ? this.from(head.seq) : null
+    return this.has(head) ? this.from(head.seq) : null
+  }
+
+  /** Whether `after` has them. */
+  has(head: End): boolean {
+    return equals(this.base?.seq === head.seq ? this.base.reign : this.reignOf(head.seq), head.reign)
   }
 
   private get oldest(): number {

@@ -28,7 +28,7 @@ export type StoredRoom = Readonly<Omit<Entry, "unshown">>
 /** For whoever may look, and nothing else. */
 export type HeldRooms = Pick<RoomStore, "get" | "head" | "heads" | "ids">
 
-const headOf = ({ reign, room, seed, seq, why }: RoomState): Head => ({
+export const headOf = ({ reign, room, seed, seq, why }: RoomState): Head => ({
   room,
   reign,
   seq,
@@ -47,12 +47,14 @@ export class RoomStore {
    * counting, so that its log goes further than theirs.
    */
   private readonly ends = new Map<RoomId, Head>()
+  /** Asked for with every tick. */
+  private sorted: ReadonlyArray<RoomId> | null = null
 
   /** `remembered`: how many events per room are kept for who missed some. */
   constructor(readonly rules: Room.AnyRules, readonly remembered = 1200) {}
 
   ids(): ReadonlyArray<RoomId> {
-    return [...this.rooms.keys()].sort()
+    return this.sorted ??= [...this.rooms.keys()].sort()
   }
 
   get(room: RoomId): StoredRoom | undefined {
@@ -88,6 +90,7 @@ export class RoomStore {
       if (next.room !== room) return "not-open"
       const recent = new RecentEvents(this.remembered)
       recent.push(event, reign)
+      this.sorted = null
       this.rooms.set(room, { state: next, shown: null, recent, unshown: [next] })
     } else {
       entry.state = next
@@ -105,6 +108,7 @@ export class RoomStore {
     const recent = entry?.recent ?? new RecentEvents(this.remembered)
     recent.reset({ seq: snapshot.seq, reign: snapshot.reign })
     this.rooms.set(snapshot.room, { state: snapshot, shown: entry?.shown ?? null, recent, unshown: [snapshot] })
+    this.sorted = null
     return true
   }
 
@@ -125,6 +129,7 @@ export class RoomStore {
   remove(room: RoomId): void {
     const state = this.rooms.get(room)?.state
     this.rooms.delete(room)
+    this.sorted = null
     if (state !== undefined && !isWornOut(state)) this.conclude(headOf(state))
   }
 
@@ -132,6 +137,7 @@ export class RoomStore {
   conclude(end: Head): void {
     const { room } = end
     this.rooms.delete(room)
+    this.sorted = null
     this.ends.delete(room)
     this.ends.set(room, { ...end, ended: true })
     if (this.ends.size > roomsMax) this.ends.delete(this.ends.keys().next().value!)

@@ -169,7 +169,8 @@ const compare = (
   if (depthLeft === 0) throw new RangeError(`firstDifferences: nested deeper than ${depthMax}`)
   for (const key of keysOfEither(a, b)) {
     if (found.length >= max) return
-    compare(own(a, key), own(b, key), `${path}/${escape(key)}`, max, found, depthLeft - 1)
+    const [ofA, ofB] = [own(a, key), own(b, key)]
+    if (ofA !== ofB) compare(ofA, ofB, `${path}/${escape(key)}`, max, found, depthLeft - 1)
   }
 }
 

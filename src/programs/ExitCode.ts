@@ -43,6 +43,8 @@ const optionOf: Options = {
   "IdentityError:locked": "--data-dir",
   "IdentityError:unreadable": "--data-dir",
   "IdentityError:unwritable": "--data-dir",
+  "JournalError:disk": "--data-dir",
+  "JournalError:format": "--data-dir",
   "LinkError:port": "--link-port",
   "LinkError:address": "--ip",
   "RaftStorageError:io": "--data-dir",

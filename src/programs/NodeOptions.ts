@@ -10,6 +10,7 @@ import { outsideOf } from "../layers/screens/Doorkeeper.ts"
 import { roomsMax } from "../protocol/Event.ts"
 import { ofPlayer, ofServer } from "../services/Capacity.ts"
 import { meant } from "./Guess.ts"
+import * as JournalOptions from "./JournalOptions.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 import * as PerAddress from "./PerAddress.ts"
 
@@ -96,8 +97,9 @@ export const all = {
   dataDir: OptionChecks.optional(
     Options.text("data-dir"),
     "DIR",
-    "keeps this node's id, its accepted reign and a committed game's log here, so that it returns as the same node"
+    "keeps this node's id and its rooms here: it returns as the same node, a match outlives all its machines, and there are replays"
   ),
+  ...JournalOptions.all,
   share: Options.boolean("share").pipe(
     Options.withDescription("lets other machines and phones open this node's page, and shows a QR code of its address")
   ),
@@ -180,6 +182,7 @@ export const layerOptions = (
   discoveryPort: given.discoveryPort,
   peers: given.peer,
   dataDir: Option.getOrUndefined(given.dataDir),
+  journal: { sync: Option.getOrUndefined(given.journalSync), keep: Option.getOrUndefined(given.journalKeep) },
   share: given.share,
   origin: Option.getOrUndefined(given.origin),
   proxies: given.trustProxy || given.proxyIp.length > 0 ? given.proxyIp : undefined,

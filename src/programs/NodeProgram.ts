@@ -1,6 +1,7 @@
 /** What every program that runs a node does: looks at what it was given, shows its page, and ends well. */
 import { FileSystem } from "@effect/platform"
 import { Cause, Console, Effect, FiberSet, Option } from "effect"
+import { spawn } from "node:child_process"
 import { isIPv6 } from "node:net"
 import type { AnyGame } from "../games/Game.ts"
 import * as Networks from "../layers/sockets/Networks.ts"
@@ -20,7 +21,7 @@ export class StartError extends Told<StartError>()("StartError", {}) {}
 
 /** Whether what was asked for can be had, before anything is started. */
 export const check = Effect.fnUntraced(function*(
-  { election, peer, scene, transport }: Pick<Given, "election" | "peer" | "scene"> & {
+  { dataDir, election, journalKeep, journalSync, peer, scene, transport }: Given & {
     readonly transport: string | object
   },
   game: AnyGame
@@ -37,6 +38,9 @@ export const check = Effect.fnUntraced(function*(
       detail: `${game.name} is played by Raft alone: nothing happens in it before a majority has it. `
         + "Leave --election out."
     })
+  }
+  if (Option.isNone(dataDir) && (Option.isSome(journalSync) || Option.isSome(journalKeep))) {
+    return yield* new StartError({ detail: "A journal needs a directory: name one with --data-dir." })
   }
   // With a broker nobody is dialled at an address.
   if (typeof transport === "object" && peer.length > 0) {
@@ -118,3 +122,16 @@ export const untilInterrupted = <E, R>(begin: Effect.Effect<void, E, R>) =>
     Effect.scoped,
     Effect.onInterrupt(() => sayHandover)
   )
+
+/** Opens the page where there is a browser to open it with; where there is none, its address was printed. */
+export const openBrowser = (page: string) =>
+  Effect.sync(() => {
+    const [command, ...args] = process.platform === "darwin"
+      ? ["open", page]
+      : process.platform === "win32"
+      ? ["cmd", "/c", "start", "", page]
+      : ["xdg-open", page]
+    const child = spawn(command!, args, { stdio: "ignore", detached: true })
+    child.on("error", () => {})
+    child.unref()
+  })

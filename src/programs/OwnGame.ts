@@ -51,6 +51,10 @@ const whyNot = (file: string, error: unknown): string => {
 
 const read = (file: string) => async (address: string): Promise<AnyGame> => gameOf(file, await import(address))
 
+/** The game as its file is now; fails with a sentence. */
+export const load = (file: string): Effect.Effect<AnyGame, string> =>
+  Effect.tryPromise({ try: () => read(file)(pathToFileURL(resolve(file)).href), catch: (error) => whyNot(file, error) })
+
 /** The game's file, as the first argument. Play goes on by what it becomes. */
 export const argument = Args.text({ name: "file" }).pipe(
   Args.withDescription("the module that exports your game, in a project that has hostless installed"),

@@ -3,7 +3,7 @@
  */
 import { type Args, Command, Options } from "@effect/cli"
 import { Console, Effect, Layer, Option, Schedule, Stream } from "effect"
-import { spawn } from "node:child_process"
+import { createHash } from "node:crypto"
 import { closeSync, openSync, writeSync } from "node:fs"
 import * as BotProfiles from "../core/BotProfiles.ts"
 import type { AnyGame } from "../games/Game.ts"
@@ -11,12 +11,13 @@ import * as BotsPlaying from "../layers/clients/BotsPlaying.ts"
 import { afterMatch } from "../layers/clients/Latecomer.ts"
 import * as LanNode from "../layers/node/LanNode.ts"
 import * as ProcessMetrics from "../layers/node/ProcessMetrics.ts"
-import { mainRoom, type Profile } from "../protocol/Ids.ts"
+import { mainRoom, type Profile, type SeatToken } from "../protocol/Ids.ts"
 import { Moderator } from "../services/Moderator.ts"
 import { NodeIdentity } from "../services/NodeIdentity.ts"
 import { ProgramTimes } from "../services/ProgramTimes.ts"
 import { Replica } from "../services/Replica.ts"
 import * as ExitCode from "./ExitCode.ts"
+import * as JournalOptions from "./JournalOptions.ts"
 import * as LogFile from "./LogFile.ts"
 import * as ModeratorKey from "./ModeratorKey.ts"
 import * as NodeOptions from "./NodeOptions.ts"
@@ -54,19 +55,6 @@ const options = {
   )
 }
 
-/** Opens the page where there is a browser to open it with; where there is none, its address was printed. */
-const openBrowser = (page: string) =>
-  Effect.sync(() => {
-    const [command, ...args] = process.platform === "darwin"
-      ? ["open", page]
-      : process.platform === "win32"
-      ? ["cmd", "/c", "start", "", page]
-      : ["xdg-open", page]
-    const child = spawn(command!, args, { stdio: "ignore", detached: true })
-    child.on("error", () => {})
-    child.unref()
-  })
-
 const play = (given: Command.Command.ParseConfig<typeof options> & { readonly game: AnyGame }) =>
   Effect.gen(function*() {
     const loadMs = performance.now()
@@ -88,6 +76,7 @@ const play = (given: Command.Command.ParseConfig<typeof options> & { readonly ga
       Effect.provide(Layer.merge(node, ProcessMetrics.layer)),
       Effect.provideService(ProgramTimes, { loadMs }),
       Effect.provideService(Moderator, yield* ModeratorKey.own),
+      Effect.provide(JournalOptions.desyncReports(given.dataDir)),
       RunningNodes.known,
       Effect.provide(yield* LogFile.layerOf(given.logFile))
     )
@@ -105,7 +94,7 @@ const run = Effect.fnUntraced(
   function*(given: Pick<Command.Command.ParseConfig<typeof options>, "bots" | "headless" | "botLog">) {
     const record = Option.isSome(given.botLog) ? yield* openBotLog(given.botLog.value) : undefined
     yield* NodeProgram.showPage
-    if (!given.headless) yield* openBrowser(yield* NodeProgram.pageToOpen)
+    if (!given.headless) yield* NodeProgram.openBrowser(yield* NodeProgram.pageToOpen)
     yield* NodeProgram.untilInterrupted(startBots(given.bots, record))
   }
 )
@@ -133,10 +122,15 @@ const startBots = Effect.fnUntraced(function*(many: number, record: BotsPlaying.
     const seats = (yield* replica.state(mainRoom))?.seats ?? []
     const profile = BotProfiles.choose(peerId, [...seats.map((seat) => seat.profile), ...mine])
     mine.push(profile)
+    // A node that returns with its id finds its bots' seats again; no screen can guess them.
+    const token = createHash("sha256").update(`${yield* Moderator} ${peerId} ${i}`).digest("hex").slice(
+      0,
+      32
+    ) as SeatToken
     const bot = Effect.retry(
       afterMatch(
         mainRoom,
-        BotsPlaying.play({ room: mainRoom, profile, ...(record === undefined ? {} : { record }) }),
+        BotsPlaying.play({ room: mainRoom, profile, token, ...(record === undefined ? {} : { record }) }),
         Effect.void
       ),
       // Where the room has ended, there is another one soon.

@@ -13,6 +13,7 @@ import { Moderator } from "../services/Moderator.ts"
 import { PeerLinks } from "../services/PeerLinks.ts"
 import { ProgramTimes } from "../services/ProgramTimes.ts"
 import * as ExitCode from "./ExitCode.ts"
+import * as JournalOptions from "./JournalOptions.ts"
 import * as LogFile from "./LogFile.ts"
 import * as ModeratorKey from "./ModeratorKey.ts"
 import * as NodeOptions from "./NodeOptions.ts"
@@ -25,6 +26,11 @@ const options = {
   game: Options.choice("game", Object.keys(games)).pipe(
     Options.withDescription("what is played; by default pong"),
     Options.withDefault("pong")
+  ),
+  hz: OptionChecks.optional(
+    OptionChecks.integer("hz", 1, 240),
+    "N",
+    "ticks a second, for measuring: the game runs so much faster or slower; the same for all servers; by default the game's own"
   ),
   transport: NodeOptions.transport("udp"),
   controlPort: OptionChecks.optional(
@@ -42,7 +48,7 @@ const options = {
 export const command = Command.make("serve", options, (given) =>
   Effect.gen(function*() {
     const loadMs = performance.now()
-    const game = games[given.game]!
+    const game = { ...games[given.game]!, ...(Option.isSome(given.hz) && { tickRate: given.hz.value }) }
     yield* NodeProgram.check(given, game)
     const address = yield* NodeProgram.ownAddress(given)
     const server = LanNode.serverLayer({
@@ -56,6 +62,7 @@ export const command = Command.make("serve", options, (given) =>
       Effect.provide(Layer.merge(server, ProcessMetrics.layer)),
       Effect.provideService(ProgramTimes, { loadMs }),
       Effect.provideService(Moderator, yield* ModeratorKey.own),
+      Effect.provide(JournalOptions.desyncReports(given.dataDir)),
       RunningNodes.known,
       Effect.provide(yield* LogFile.layerOf(given.logFile))
     )

@@ -1,5 +1,6 @@
 /** A node's status as people read it. */
 import * as Advice from "../core/Advice.ts"
+import { readable } from "../protocol/Ids.ts"
 import type { PeerStatus, ReignStatus, Status } from "../protocol/Status.ts"
 import { slowness } from "../web/app/play/Slowness.ts"
 import { asIs, type Ink } from "./Ink.ts"
@@ -179,6 +180,7 @@ export const format = (status: Status, ink: Ink): string => {
     ...(status.waitsFor === null ? [] : [ink.odd(`everybody waits for ${status.waitsFor}`)]),
     ...(status.missing.length === 0 ? [] : [ink.quiet("if they are gone for good: hostless recover")]),
     ...status.unanswered.map((one) => ink.odd(Advice.ofUnanswered(one))),
+    ...(status.trouble === undefined ? [] : [ink.odd(readable(status.trouble.detail))]),
     ...(status.tooSlow.length === 0 ? [] : [ink.odd(slowness(status.tooSlow))]),
     ...(status.behind === null
       ? []

@@ -10,6 +10,7 @@ import * as New from "./New.ts"
 import * as Play from "./Play.ts"
 import * as Recover from "./Recover.ts"
 import * as Relay from "./Relay.ts"
+import * as Replay from "./Replay.ts"
 import * as Rooms from "./Rooms.ts"
 import * as Serve from "./Serve.ts"
 import * as Simulate from "./Simulate.ts"
@@ -27,6 +28,7 @@ const hostless = Command.make("hostless").pipe(
     Play.command,
     Recover.command,
     Relay.command,
+    Replay.command,
     Rooms.command,
     Serve.command,
     Simulate.command,
@@ -38,6 +40,6 @@ CommandLine.run(hostless, "hostless", {
   Play: ["play", "join", "list", "rooms"],
   Make: ["new"],
   Host: ["serve", "relay", "lobby", "recover"],
-  Look: ["status", "demo"],
+  Look: ["status", "replay", "demo"],
   Measure: ["bench", "simulate"]
 })

@@ -6,10 +6,11 @@ import { Command } from "@effect/cli"
 import * as CommandLine from "./CommandLine.ts"
 import * as OwnGame from "./OwnGame.ts"
 import * as Play from "./Play.ts"
+import * as Replay from "./Replay.ts"
 
 const hostless = Command.make("hostless").pipe(
   Command.withDescription("Multiplayer games that outlive their host."),
-  Command.withSubcommands([Play.commandOf(OwnGame.argument)])
+  Command.withSubcommands([Play.commandOf(OwnGame.argument), Replay.command])
 )
 
 CommandLine.run(hostless, "hostless")

@@ -30,6 +30,8 @@ export const Beat = Schema.Struct({
   behind: Schema.optionalWith(Count, { exact: true }),
   /** The sender is about to end: whatever would be decided with it is to be decided without it, while it is still there. */
   leaving: Schema.optionalWith(Schema.Literal(true), { exact: true }),
+  /** The sender hears its host well, and would do with few beats of the recipient, another follower. */
+  rests: Schema.optionalWith(Schema.Literal(true), { exact: true }),
   /** Authentication code, once there are keys. */
   mac: Schema.NullOr(Schema.String.pipe(Schema.maxLength(64)))
 })

@@ -159,7 +159,9 @@ export const Head = Schema.Struct({
   seq: Seq,
   seed: Schema.optionalWith(Schema.Int, { exact: true }),
   ended: Schema.optionalWith(Schema.Literal(true), { exact: true }),
-  why: Schema.optionalWith(EndReason, { exact: true })
+  why: Schema.optionalWith(EndReason, { exact: true }),
+  /** It is as the node's journal had it at the start: nobody has played on since, for all that the node knows. */
+  restored: Schema.optionalWith(Schema.Literal(true), { exact: true })
 })
 export type Head = typeof Head.Type
 

@@ -1,6 +1,7 @@
 /**
  * Bytes on a stream: a 4-byte big-endian length, then that many bytes of body. A body's first byte says how the rest is
- * written: 0 MessagePack, 1 JSON (for people who debug); 2 is reserved for sealed bodies, 3 are views (`ViewBits`). Each frame says its own, so
+ * written: 0 MessagePack, 1 JSON (for people who debug); 2 is reserved for sealed bodies, 3 are views (`ViewBits`), 4 to 6
+ * packed events and their acknowledgements (`LinkBody`). Each frame says its own, so
  * nodes that write either understand one another. Datagrams and WebSocket messages are bodies without the length.
  */
 import { Packr } from "msgpackr/pack"
@@ -19,6 +20,9 @@ export const lengthBytes = 4
 const formatMsgpack = 0
 const formatJson = 1
 export const formatView = 3
+export const formatPacked = 4
+export const formatPackedAsking = 5
+export const formatHolds = 6
 
 const packr = new Packr({
   useRecords: false,
@@ -93,15 +97,18 @@ export const frameOf = (body: Uint8Array): Uint8Array => {
 }
 
 /** A whole frame: length and body. */
-export const encodeFrame = (value: unknown, format: Format): Uint8Array => {
-  const payload = format === "json" ? utf8.encode(toJson(value)) : packr.pack(value)
+export const encodeFrame = (value: unknown, format: Format): Uint8Array =>
+  format === "json" ? framed(formatJson, utf8.encode(toJson(value))) : framed(formatMsgpack, packr.pack(value))
+
+/** The frame of what is written in that format already. */
+export const framed = (format: number, payload: Uint8Array): Uint8Array => {
   const length = payload.length + 1
   const frame = new Uint8Array(lengthBytes + length)
   frame[0] = length >>> 24
   frame[1] = length >>> 16
   frame[2] = length >>> 8
   frame[3] = length
-  frame[4] = format === "json" ? formatJson : formatMsgpack
+  frame[4] = format
   frame.set(payload, lengthBytes + 1)
   return frame
 }

@@ -1,6 +1,6 @@
 /** A schema's values as plain data, where they are something else: dates, maps, instances of classes. */
 import { Either, Schema, type SchemaAST } from "effect"
-import { decoder, guard } from "./Validation.ts"
+import { decoder, exactGuard, guard } from "./Validation.ts"
 
 /** What the schema encodes to, and the value of what came from outside. Both throw what the schema says against it. */
 export const plainForm = (ast: SchemaAST.AST) => {
@@ -15,4 +15,4 @@ export const guardOf = (ast: SchemaAST.AST): (value: unknown) => boolean =>
 
 /** The same, but one with more fields than the schema names is none. */
 export const exactGuardOf = (ast: SchemaAST.AST): (value: unknown) => boolean =>
-  Schema.is(Schema.make<unknown, unknown, never>(ast), { onExcessProperty: "error" })
+  exactGuard(Schema.make<unknown, unknown, never>(ast))

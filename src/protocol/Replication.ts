@@ -6,7 +6,9 @@
  */
 import { Schema } from "effect"
 import { Cuts, Event, Head, roomsMax, RoomSnapshot } from "./Event.ts"
+import { bodyBytesMax } from "./Frame.ts"
 import { Count, RoomId, Seq } from "./Ids.ts"
+import { bytesUpTo } from "./PlainData.ts"
 import { marks, ReignRef } from "./Reign.ts"
 
 /** The most events in one frame; a follower that lacks more gets a snapshot. */
@@ -32,6 +34,8 @@ export const SyncAnswer = Schema.TaggedStruct("sync-answer", {
   ...marks,
   reign: ReignRef,
   forgot: Schema.Boolean,
+  /** The hash of the codec by which it reads `packed` events. With another one than the host's, or none, it gets `events`. */
+  codec: Schema.optionalWith(Count, { exact: true }),
   heads: Schema.Array(Head).pipe(Schema.maxItems(roomsMax))
 })
 
@@ -44,16 +48,24 @@ const Reached = Cuts.pipe(Schema.minItems(1))
 /** The node has folded the rooms' logs up to here, and holds them. Cumulative. */
 export const Held = Schema.TaggedStruct("held", { reign: ReignRef, logs: Reached })
 
+/** The same as bits (`core/codec/Logs`), to a host that sends `packed` events. */
+export const Holds = Schema.TaggedStruct("holds", { bits: bytesUpTo(bodyBytesMax) })
+
 /**
  * The node's log ends at `head`, and what it got does not go on from there (NACK): it gets exactly what comes after that,
  * or a snapshot where that is gone, or the head is no part of the host's log. Null: it has no such room.
  */
 export const Missing = Schema.TaggedStruct("missing", { reign: ReignRef, room: RoomId, head: Schema.NullOr(LogEnd) })
 
-/** The node folded the same events to another state: it gets a snapshot. */
-export const Differs = Schema.TaggedStruct("differs", { reign: ReignRef, room: RoomId, seq: Seq })
+/** The node folded the same events to another state: it gets a snapshot. `hashes`: its state hashes after the last events up to `seq`. */
+export const Differs = Schema.TaggedStruct("differs", {
+  reign: ReignRef,
+  room: RoomId,
+  seq: Seq,
+  hashes: Schema.optionalWith(Schema.Array(Count).pipe(Schema.maxItems(eventsPerFrameMax)), { exact: true })
+})
 
-export const ProgressMessage = Schema.Union(SyncAnswer, SyncState, Held, Missing, Differs)
+export const ProgressMessage = Schema.Union(SyncAnswer, SyncState, Held, Holds, Missing, Differs)
 export type ProgressMessage = typeof ProgressMessage.Type
 
 /** The hash of a room's folded state after event `seq`, sent now and then. */
@@ -79,16 +91,21 @@ export const Events = Schema.TaggedStruct("events", {
   logs: Schema.Array(LogEvents).pipe(Schema.minItems(1), Schema.maxItems(roomsMax))
 })
 
+/** The same as bits (`core/codec/Logs`). `asks`: the host wants to hear at once that they are held. */
+export const Packed = Schema.TaggedStruct("packed", { asks: Schema.Boolean, bits: bytesUpTo(bodyBytesMax) })
+
 /** The room's state stands for all events up to its `seq`; a node takes it whatever it held before. */
 export const Snapshot = Schema.TaggedStruct("snapshot", {
   reign: ReignRef,
   snapshot: RoomSnapshot,
   shown: Seq,
-  why: Schema.Literal("join", "lag", "differs")
+  why: Schema.Literal("join", "lag", "differs"),
+  /** To `differs`: the host's state after the first event at which the two have parted. */
+  compared: Schema.optionalWith(RoomSnapshot, { exact: true })
 })
 
 /** Screens may see more than was said before, without a new event (with a quorum). */
 export const Shown = Schema.TaggedStruct("shown", { reign: ReignRef, logs: Reached })
 
-export const ReplicationMessage = Schema.Union(Events, Shown, Snapshot)
+export const ReplicationMessage = Schema.Union(Events, Packed, Shown, Snapshot)
 export type ReplicationMessage = typeof ReplicationMessage.Type

@@ -12,6 +12,7 @@ import { Schema } from "effect"
 import { Port, Unanswered } from "./Discovery.ts"
 import { Count, Epoch, Name, PeerId, Profile, RoomId, SeatId, SeatToken } from "./Ids.ts"
 import { inputsPerMessageMax, NumberedInput, SeatRefusal } from "./Input.ts"
+import { Trouble } from "./Journal.ts"
 import { Act, RoomOptions, Stage } from "./Match.ts"
 import { membersMax, ReignCause } from "./Reign.ts"
 import { NodeState } from "./Status.ts"
@@ -150,6 +151,8 @@ export const Cluster = Schema.TaggedStruct("cluster", {
   voters: Schema.optionalWith(Count, { exact: true }),
   /** Nodes that are announced, and answer no dial. */
   unanswered: Schema.optionalWith(Schema.Array(Unanswered).pipe(Schema.minItems(1)), { exact: true }),
+  /** What is amiss at this node though play goes on. */
+  trouble: Schema.optionalWith(Trouble.fields.what, { exact: true }),
   /** Names of the nodes whose machines have too much to do. */
   tooSlow: Schema.optionalWith(Schema.Array(Name).pipe(Schema.minItems(1), Schema.maxItems(membersMax)), {
     exact: true

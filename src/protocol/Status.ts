@@ -2,6 +2,7 @@
 import { Schema } from "effect"
 import { Unanswered } from "./Discovery.ts"
 import { Clock, Count, Epoch, GroupId, Name, PeerId, RoomId, SeatId, Seq } from "./Ids.ts"
+import { Trouble } from "./Journal.ts"
 import { Stage } from "./Match.ts"
 import { ReignCause } from "./Reign.ts"
 
@@ -119,6 +120,8 @@ export const Status = Schema.Struct({
   unanswered: Schema.Array(Unanswered),
   /** Names of the nodes whose machines have too much to do: they beat less than half as often as they should. */
   tooSlow: Schema.Array(Name),
+  /** What is amiss at this node though play goes on. */
+  trouble: Schema.optionalWith(Trouble, { exact: true }),
   /** Of the room `main`, or of the first there is. */
   seq: Seq,
   clock: Clock,

@@ -165,6 +165,13 @@ export const decoder = <A, I>(
   return check === null ? decode : (value) => check(value) ? Either.right(value as A) : decode(value)
 }
 
+/** As `Schema.is`, but a value with more fields than the schema names is none. */
+export const exactGuard = <A, I>(schema: Schema.Schema<A, I>): (value: unknown) => boolean => {
+  const check = compile(Schema.typeSchema(schema).ast)
+  const is = Schema.is(schema, { onExcessProperty: "error" })
+  return (value) => check?.(value) === true || is(value)
+}
+
 /** As `Schema.is`. */
 export const guard = <A, I>(schema: Schema.Schema<A, I>): (value: unknown) => value is A => {
   const check = compile(Schema.typeSchema(schema).ast)

@@ -15,6 +15,8 @@ export interface ClusterSettings extends Bully.Options, Health.Options {
   readonly stallMs: number
   /** How long a seat is kept for a player who vanished. */
   readonly seatKeptMs: number
+  /** For so long after a start from its journal a host takes nobody's seat away: the other machines may still boot. */
+  readonly seatKeptAfterRestartMs: number
   /** A match is frozen once a player was silent for so long. */
   readonly freezeAfterMs: number
   /** A player for whom a match was frozen so long is played by the program, or forfeits. */
@@ -61,6 +63,7 @@ export class ClusterConfig extends Context.Tag("hostless/ClusterConfig")<Cluster
     preemptAfterMs: 2_000,
     handoverMs: 500,
     seatKeptMs: 10_000,
+    seatKeptAfterRestartMs: 120_000,
     freezeAfterMs: 500,
     dropAfterMs: 15_000,
     inputsPerTick: 4,

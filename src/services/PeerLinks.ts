@@ -45,6 +45,8 @@ export type LinkCounters = Pick<Counters, "framesIn" | "framesOut" | "framesReje
 export interface Links {
   /** Where this node takes links. */
   readonly place: Place
+  /** People read along (`--wire json`): nothing is to be packed into bits. */
+  readonly isReadable?: boolean
   /** All peers whose link is up, at most one link each. */
   readonly peers: Effect.Effect<ReadonlyArray<Peer>>
   /** Starts with `up` for each peer that is up, then tells changes, in order, none missing. */

@@ -8,6 +8,7 @@ import type { ReignChange } from "../core/replica/ReignHistory.ts"
 import type { RoomState } from "../core/Room.ts"
 import type { EndReason } from "../protocol/Event.ts"
 import type { RoomId } from "../protocol/Ids.ts"
+import type { Trouble } from "../protocol/Journal.ts"
 import type { Lost } from "../protocol/Session.ts"
 import type { Counters, ReignStatus } from "../protocol/Status.ts"
 
@@ -32,6 +33,8 @@ export interface ReplicaService {
     | { readonly _tag: "lost"; readonly room: RoomId; readonly lost: Lost }
     | { readonly _tag: "ended"; readonly room: RoomId; readonly why: EndReason }
   >
+  /** What is amiss with its journal; or, for a while, that a room was folded to another state here than at its host. */
+  readonly trouble?: () => Trouble | null
   /** The last 64 reigns, newest last. */
   readonly reigns: Effect.Effect<ReadonlyArray<ReignStatus>>
   readonly counters: Effect.Effect<ReplicaCounters>

@@ -5,11 +5,14 @@
 import { Context, type Effect } from "effect"
 import type { Draft, RoomState } from "../core/Room.ts"
 import type { HeldRooms } from "../core/RoomStore.ts"
+import type { Restart } from "../core/sync/ColdStart.ts"
 import type { Cut, Event, Head } from "../protocol/Event.ts"
 import type { Epoch, RoomId, Seq } from "../protocol/Ids.ts"
 import type { ReignRef } from "../protocol/Reign.ts"
 
 export interface RoomOrderingService {
+  /** Null where no room came back from a journal. */
+  readonly restart: Restart | null
   /** To look at. */
   readonly store: HeldRooms
   /**
@@ -21,7 +24,7 @@ export interface RoomOrderingService {
   readonly adopt: (snapshot: RoomState, reign: ReignRef) => boolean
   /** The room has ended there, as a peer tells: what was folded of it here goes. */
   readonly conclude: (end: Head) => void
-  /** Lets screens of this node see the room up to that event, if no newer reign was accepted meanwhile. */
+  /** Lets screens of this node see the room up to that event, once its journal has that, if no newer reign was accepted meanwhile. */
   readonly show: (room: RoomId, seq: Seq, epoch: Epoch) => void
   /** Whether this node has held logs before its start that it does not hold any more, nor what came of them. */
   readonly forgot: () => boolean

@@ -2,7 +2,8 @@
 import * as Chunks from "../core/udp/Chunks.ts"
 import * as Packet from "../core/udp/Packet.ts"
 import type { Delivery } from "../layers/virtual/VirtualNetwork.ts"
-import { decodeBody, formatView, FrameError, lengthBytes } from "../protocol/Frame.ts"
+import { formatView, FrameError, lengthBytes } from "../protocol/Frame.ts"
+import { decodeLinkBody } from "../protocol/LinkBody.ts"
 import { toJson } from "../protocol/PlainData.ts"
 import { readFromNode } from "../protocol/ViewBits.ts"
 
@@ -22,7 +23,7 @@ const body = (bytes: Uint8Array): string | null => {
     } of epoch ${view.epoch}, ${view.bits.length} bytes`
   }
   try {
-    return toJson(decodeBody(bytes))
+    return toJson(decodeLinkBody(bytes))
   } catch (error) {
     if (!(error instanceof FrameError)) throw error
     return null

@@ -31,6 +31,8 @@ export interface Options {
   readonly bots: number
   /** Whether nodes keep their ids and accepted reigns over a restart. */
   readonly kept: boolean
+  /** How their journals sync, if they keep their rooms too. */
+  readonly journal: "100ms" | "ack" | null
   readonly driftPpm: ReadonlyArray<number>
   readonly base: Conditions
   readonly verbose: boolean
@@ -139,7 +141,9 @@ export class SimulatedCluster {
   private newNode(slot: Slot): SimulatedNode {
     const { bots, election, kept, players, settings } = this.options
     const name = `${letterOf(slot.index)}${slot.starts}`
-    if (kept) slot.disk ??= new SimulatedDisk(this.freshId(), this.chance.stream(`disk ${slot.index}`))
+    if (kept) {
+      slot.disk ??= new SimulatedDisk(this.freshId(), this.chance.stream(`disk ${slot.index}`), this.options.journal)
+    }
     const peerId = slot.disk?.peerId ?? this.freshId()
     return new SimulatedNode({
       ...this.shell(slot, name, peerId),
@@ -149,6 +153,8 @@ export class SimulatedCluster {
       settings,
       election,
       identity: slot.disk?.identity(name) ?? NodeIdentityFixed.layer({ peerId, name }),
+      disk: slot.disk,
+      journal: slot.disk?.journal(),
       groups: slot.disk?.groups() ?? RaftGroupStorageMemory.layer
     })
   }
@@ -175,11 +181,19 @@ export class SimulatedCluster {
   }
 
   /** At once; false where nobody runs. */
-  crash(index: number, torn: boolean): boolean {
+  crash(index: number, torn: boolean, power = false): boolean {
     const process = this.at(index)
     process?.crash(torn)
-    if (process !== null) this.slots[index]!.disk?.crash()
+    if (process !== null) this.slots[index]!.disk?.crash(power)
     return process !== null
+  }
+
+  /** The node dies, and its journal is not what it has written. False where no node runs, or nothing is kept. */
+  spoilDisk(index: number, how: "flipped" | "lost"): boolean {
+    const { disk } = this.slots[index]!
+    if (disk === null || !this.crash(index, true)) return false
+    disk.spoil(how)
+    return true
   }
 
   /** Before the n-th task from now on that it would run. */

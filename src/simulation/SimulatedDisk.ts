@@ -1,11 +1,13 @@
 /**
- * What of a node outlives its process: its id, how often it was started, and the reign that it has accepted. Written as
+ * What of a node outlives its process: its id, how often it was started, the reign that it has accepted, and its journal. Written as
  * a disk does it: later, and what had not been written when the process died is gone.
  */
 import { Duration, Effect, Layer } from "effect"
 import * as RaftGroupStorageMemory from "../layers/group/RaftGroupStorageMemory.ts"
+import * as JournalMemory from "../layers/journal/JournalMemory.ts"
 import type { PeerId } from "../protocol/Ids.ts"
 import type { Reign } from "../protocol/Reign.ts"
+import { JournalError } from "../services/Journal.ts"
 import { IdentityError, NodeIdentity } from "../services/NodeIdentity.ts"
 import type { RaftGroupStorage } from "../services/RaftGroupStorage.ts"
 import { RaftStorageError } from "../services/RaftStorage.ts"
@@ -36,7 +38,47 @@ export class SimulatedDisk {
     sync: this.synced(new RaftStorageError({ reason: "io", detail }))
   })
 
-  constructor(readonly peerId: PeerId, private readonly chance: Chance) {}
+  private readonly refusal = new JournalError({ reason: "disk", detail })
+  private readonly journaled = Effect.tapError(
+    this.synced(this.refusal),
+    () => Effect.sync(() => this.wasHarmed = true)
+  )
+  private readonly files = new JournalMemory.MemoryDisk({
+    // Most writes only go to the kernel's memory.
+    write: Effect.suspend(() =>
+      this.hangs > 0 || this.isFull || this.chance.happens(0.05) ? this.journaled : Effect.void
+    ),
+    sync: this.journaled
+  })
+
+  /** What excuses the journal, since the oracles last looked: it was refused or changed; a power cut took what was not synced; it hung. */
+  wasHarmed = false
+  lostUnsynced = false
+  wasSlow = false
+
+  constructor(readonly peerId: PeerId, private readonly chance: Chance, readonly sync: "100ms" | "ack" | null) {}
+
+  /** For the next start. */
+  journal() {
+    return this.sync === null ? undefined : JournalMemory.layer({ disk: this.files, sync: this.sync })
+  }
+
+  /** Of a write to the log that others have followed: a lost last one nobody could tell from one that was never made. */
+  spoil(how: "flipped" | "lost"): void {
+    const logs = [...this.files.files].filter(([name, { writes }]) => name.endsWith(".log") && writes.length > 2)
+    if (logs.length === 0) return
+    const [, { writes }] = this.chance.pick(logs)
+    const at = this.chance.below(writes.length - 2)
+    const bytes = writes[at] = how === "lost" ? new Uint8Array(0) : Uint8Array.from(writes[at]!)
+    if (bytes.length > 0) bytes[this.chance.below(bytes.length)]! ^= 1 << this.chance.below(8)
+    this.wasHarmed = true
+  }
+
+  /** The oracles have seen what came of it. */
+  looked(): void {
+    this.wasSlow = this.hangs > 0
+    this.wasHarmed = this.lostUnsynced = false
+  }
 
   get isFull(): boolean {
     return this.fills > 0
@@ -54,6 +96,7 @@ export class SimulatedDisk {
   /** No write ends until `release`. */
   hang(): void {
     this.hangs++
+    this.wasSlow = true
     this.writing.unsafeClose()
   }
 
@@ -90,7 +133,9 @@ export class SimulatedDisk {
   }
 
   /** The process dies: of the writes that it had not synced, some first ones are there. */
-  crash(): void {
+  crash(power: boolean): void {
+    if (power) this.files.cutPower((bytes) => this.chance.happens(0.5) ? 0 : this.chance.below(bytes + 1))
+    if (power && this.sync === "100ms") this.lostUnsynced = true
     const { waiting } = this.group
     this.group.crash(waiting === 0 ? 0 : this.chance.below(waiting + 1))
   }

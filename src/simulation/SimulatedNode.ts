@@ -7,14 +7,18 @@ import { mainRoom, type PeerId } from "../protocol/Ids.ts"
 import { Election, type Standing } from "../services/Election.ts"
 import { FailureDetector } from "../services/FailureDetector.ts"
 import { type Client, GameClient } from "../services/GameClient.ts"
+import { Journal, type JournalService } from "../services/Journal.ts"
 import { Organs, type OrgansService } from "../services/Organs.ts"
 import { Replica } from "../services/Replica.ts"
 import { RoomOrdering } from "../services/RoomOrdering.ts"
+import type { SimulatedDisk } from "./SimulatedDisk.ts"
 import { play, type ProcessObserver, type ProcessOptions, SimulatedProcess } from "./SimulatedProcess.ts"
 
 export interface NodeObserver extends ProcessObserver {
   /** A server lets its screens see this. */
   readonly served: (state: RoomState) => void
+  /** Its layers are built, and this is what its journal has brought back. */
+  readonly restored: (node: SimulatedNode, journal: JournalService) => void
   readonly stood: (node: SimulatedNode, standing: Standing) => void
 }
 
@@ -28,6 +32,7 @@ type Layers = Parameters<typeof VirtualNode.layerOf>[1]
 
 export interface Options extends ProcessOptions, Layers {
   readonly observer: NodeObserver
+  readonly disk: SimulatedDisk | null
   /** How many play at it. */
   readonly bots: number
   /** Whether it takes thin clients. */
@@ -37,6 +42,8 @@ export interface Options extends ProcessOptions, Layers {
 export class SimulatedNode extends SimulatedProcess {
   /** Null until its layers are built. */
   room: MainRoom | null = null
+  /** Whether it knows that it lacks what an earlier process had held. */
+  forgot = (): boolean => false
   private organs: OrgansService | null = null
   private client: Client | null = null
   private detector: FailureDetector["Type"] | null = null
@@ -45,16 +52,22 @@ export class SimulatedNode extends SimulatedProcess {
     super(options)
   }
 
+  get disk(): SimulatedDisk | null {
+    return this.options.disk
+  }
+
   protected override main() {
     const { game, lan, serves } = this.options
     const ticking: Effect.Effect<Context.Context<VirtualNode.Services>, never, Scope.Scope> = Effect.map(
       Layer.build(serves ? VirtualNode.serverLayerOf(lan, this.options) : VirtualNode.layerOf(lan, this.options)),
       (context) => {
-        const { store } = Context.get(context, RoomOrdering)
+        const { forgot, store } = Context.get(context, RoomOrdering)
+        this.forgot = forgot
         this.room = {
           state: () => store.get(mainRoom)?.state ?? null,
           shown: () => store.get(mainRoom)?.shown ?? null
         }
+        this.options.observer.restored(this, Context.get(context, Journal))
         return context
       }
     )

@@ -16,6 +16,7 @@ import { FaultInjector } from "./faults/FaultInjector.ts"
 import * as Plan from "./faults/Plan.ts"
 import { Liveness } from "./Liveness.ts"
 import { ExactnessOracle } from "./oracles/Exactness.ts"
+import { JournalOracle } from "./oracles/Journals.ts"
 import { Oracles } from "./oracles/Oracles.ts"
 import { SimulatedCluster } from "./SimulatedCluster.ts"
 import { SimulatedNode } from "./SimulatedNode.ts"
@@ -129,13 +130,11 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
     const names = new Map<string, string>()
     const named = (id: string): string => names.get(id) ?? id
     const note = (who: string | null, words: string): void => trace.note(time.elapsedMs, who, words)
-    const { confirmed, served } = new ExactnessOracle(settings.game, {
-      disturbances,
-      fail,
-      nowMs: () => time.elapsedMs
-    })
+    const nowOf = () => time.elapsedMs
+    const { confirmed, served } = new ExactnessOracle(settings.game, { disturbances, fail, nowMs: nowOf })
     const observer = {
       confirmed,
+      restored: new JournalOracle({ fail, quorum }).restored,
       served,
       started: (process: SimulatedProcess) => {
         names.set(process.peerId, process.name)
@@ -165,6 +164,7 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
       election,
       bots: settings.players === 0 ? 1 : 0,
       kept: isKept,
+      journal: isKept && !isCommitted ? journalOf(chance.stream("journal"), plan) : null,
       driftPpm: driftOf(plan),
       base: baseOf(chance.stream("cables")),
       verbose
@@ -235,7 +235,16 @@ const rulesOf = ({ election, game, quorum }: Settings) => {
 
 /** Whether nodes must come back as they were for what is asked of them. */
 const needsDisks = ({ mode }: Settings, quorum: boolean, plan: ReadonlyArray<PlannedFault>): boolean =>
-  (quorum && mode === "liveness") || plan.some(({ fault }) => fault.kind === "disk" || fault.kind === "full-disk")
+  (quorum && mode === "liveness") || plan.some(({ fault }) => fault.kind === "disk" || fault.kind === "full-disk") ||
+  needsJournals(plan)
+
+const needsJournals = (plan: ReadonlyArray<PlannedFault>): boolean =>
+  plan.some(({ fault }) => fault.kind === "blackout" || fault.kind === "lying-disk")
+
+const journalOf = (chance: Chance, plan: ReadonlyArray<PlannedFault>) => {
+  const sync = chance.pick(["100ms", "ack"] as const)
+  return chance.happens(0.5) || needsJournals(plan) ? sync : null
+}
 
 /** The main room is opened as the game has it. */
 const gameOf = ({ game, room }: Settings): AnyGame =>

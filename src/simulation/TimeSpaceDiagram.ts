@@ -9,7 +9,7 @@ const wordsMax = 110
 
 /** What tells little, and comes often. */
 const isNoise = ({ words }: Entry): boolean =>
-  /^(?:beat|announcement) |"_tag":"held"|link (?:up|down)|^link #\d+(?: · ack [^·]*)?$/.test(words)
+  /^(?:beat|announcement) |"_tag":"(?:held|holds|packed)"|link (?:up|down)|^link #\d+(?: · ack [^·]*)?$/.test(words)
 
 /** At most so many of the last entries. */
 export const draw = (entries: ReadonlyArray<Entry>, linesMax: number): string => {

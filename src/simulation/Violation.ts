@@ -10,6 +10,7 @@ export const promises = {
   "6": "nothing enters unvalidated, and everything is bounded",
   "seen": "screens see only what survives the death of their host",
   "exact": "what a screen has confirmed is what the fold was at that event, and a heartbeat confirms the clock",
+  "kept": "a node comes back from its journal with all that its screens were shown, or knows that it does not",
   "majority": "with a quorum, a reign begins with a majority of its members, and is left by consent only",
   "asks": "a host that stood still orders nothing before its peers have said that it still hosts",
   "elects": "without a quorum nobody is without a host for long, whoever does not answer",

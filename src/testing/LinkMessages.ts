@@ -1,9 +1,9 @@
 /** What the suites of links say, and look at. */
 import { Effect, type Scope } from "effect"
 import type { YieldWrap } from "effect/Utils"
-import { encodeMessage } from "../layers/links/LinkProtocol.ts"
 import type { Conversation, MessageOf } from "../protocol/Conversation.ts"
 import { Epoch, InputNumber, RoomId, SeatId, Seq } from "../protocol/Ids.ts"
+import { encodeMessage } from "../protocol/LinkBody.ts"
 import { idOf, type TestNode, type Wiring, type World } from "./LinkNodes.ts"
 
 /** One test of a suite, over the suite's network. */

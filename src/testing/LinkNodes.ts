@@ -10,6 +10,7 @@ import { type Announcement, protocolVersion } from "../protocol/Discovery.ts"
 import { bodyBytesMax, FrameSplitter } from "../protocol/Frame.ts"
 import type { HandshakeMessage, Introduction } from "../protocol/Handshake.ts"
 import { PeerId } from "../protocol/Ids.ts"
+import { encodeMessage } from "../protocol/LinkBody.ts"
 import { Application } from "../services/Application.ts"
 import type { BeatChannel } from "../services/BeatChannel.ts"
 import { ClusterConfig } from "../services/ClusterConfig.ts"
@@ -105,7 +106,7 @@ export class RawConnection {
   }
 
   say<C extends Conversation>(conversation: C, message: MessageOf<C>): void {
-    this.write(LinkProtocol.encodeMessage(conversation, message, "msgpack"))
+    this.write(encodeMessage(conversation, message, "msgpack"))
   }
 
   /** Waits until something holds of this connection. */

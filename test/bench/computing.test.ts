@@ -1,4 +1,5 @@
 import { assert, describe, it } from "vitest"
+import { bytes } from "../../bench/computing/Bytes.ts"
 import * as Network from "../../bench/computing/Network.ts"
 import * as Played from "../../bench/computing/Played.ts"
 import { games } from "../../src/games/index.ts"
@@ -39,7 +40,7 @@ describe("who computes", () => {
   it("plays on where a match is over, and counts bytes of all three ways", () => {
     const played = Played.play(games["pong"]!, 4, 10)
     assert.lengthOf(played.states, 600)
-    const { lockstep, ordered, views } = Played.bytes(played)
+    const { lockstep, ordered, views } = bytes(played.game, 4, 10)
     for (const { busiest, down } of [lockstep, ordered, views]) assert.isAtLeast(busiest, down)
   })
 })

@@ -6,6 +6,7 @@ import type { AnyGame } from "../../src/games/Game.ts"
 import * as BotsPlaying from "../../src/layers/clients/BotsPlaying.ts"
 import type { ElectionBy } from "../../src/layers/engine/Engine.ts"
 import type { GroupDisk } from "../../src/layers/group/RaftGroupStorageMemory.ts"
+import * as JournalMemory from "../../src/layers/journal/JournalMemory.ts"
 import * as VirtualLan from "../../src/layers/virtual/VirtualLan.ts"
 import * as VirtualNode from "../../src/layers/virtual/VirtualNode.ts"
 import { mainRoom, PeerId, type RoomId, type TokenHash } from "../../src/protocol/Ids.ts"
@@ -48,6 +49,10 @@ export interface NodeOptions {
   readonly acceptedBefore?: Reign
   /** What it keeps of a committed game's log. */
   readonly disk?: GroupDisk
+  /** Where it keeps its journal. */
+  readonly journal?: JournalMemory.MemoryDisk
+  /** Rules that only this node has. */
+  readonly rules?: AnyGame
   /** By which its people are in charge of what it begins. Default: nobody is. */
   readonly moderator?: TokenHash
 }
@@ -87,7 +92,10 @@ export const makeCluster = (
     const fibers = new FiberCount()
     const game = options.game ?? tallyOf()
 
-    const start = (n: number, { acceptedBefore, bots = 0, disk, moderator, settings }: NodeOptions = {}) =>
+    const start = (
+      n: number,
+      { acceptedBefore, bots = 0, disk, journal, moderator, rules = game, settings }: NodeOptions = {}
+    ) =>
       Effect.gen(function*() {
         const process = yield* VirtualTime.process
         const scope = yield* Scope.make()
@@ -96,7 +104,8 @@ export const makeCluster = (
           VirtualNode.layer(lan, {
             peerId,
             name: `node ${n}`,
-            game,
+            game: rules,
+            journal: journal && JournalMemory.layer({ disk: journal }),
             election: options.election ?? "bully",
             settings: { ...options.settings, ...settings },
             ...(acceptedBefore === undefined ? {} : { acceptedBefore }),

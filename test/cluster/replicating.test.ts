@@ -1,6 +1,7 @@
 /** How a log gets from its host to a follower: one side real, the other moved by hand. */
 import { Context, Effect, Stream } from "effect"
 import { assert, describe } from "vitest"
+import { logsCodec } from "../../src/core/codec/Logs.ts"
 import * as Room from "../../src/core/Room.ts"
 import type { Event, Head } from "../../src/protocol/Event.ts"
 import { mainRoom, type Seq } from "../../src/protocol/Ids.ts"
@@ -220,6 +221,7 @@ describe("a follower", () => {
       yield* advance(20)
       assert.deepStrictEqual(puppet.heard.progress, [{
         _tag: "sync-answer",
+        codec: logsCodec(tallyOf().Input).hash,
         reign: ref(reign),
         forgot: false,
         heads: []

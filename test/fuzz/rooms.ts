@@ -1,5 +1,7 @@
 /** The logs of rooms: what a host replicates to a node that follows it, and what anybody may have put into the log of a committed game. */
 import { strict as assert } from "node:assert"
+import { Unreadable } from "../../src/core/codec/Bits.ts"
+import { logsCodec } from "../../src/core/codec/Logs.ts"
 import { CommittedRooms } from "../../src/core/CommittedRooms.ts"
 import { Folding, type Observer } from "../../src/core/replica/Folding.ts"
 import * as Room from "../../src/core/Room.ts"
@@ -55,6 +57,14 @@ const seeing = (): Observer => {
   }
 }
 
+const codec = logsCodec(Gather.Input)
+
+const unpacked = (message: ReplicationMessage | null) => {
+  if (message?._tag !== "packed") return message
+  const said = codec.unpack(message.bits)
+  return said instanceof Unreadable ? null : { _tag: "events", reign: reignOf(said.epoch), logs: said.logs } as const
+}
+
 export const followed: Target = {
   name: "rooms of a follower",
   seeds: () => {
@@ -72,13 +82,18 @@ export const followed: Target = {
     })
     const events = said.map(([event]) => event)
     const joined = said.map(([, snapshot], i) => stream([snapshot, ...events.slice(i + 1, i + 3)]))
-    return [stream(events), ...joined, ...streamsOf(ReplicationMessage)]
+    const packed = events.map(({ logs, reign }) => ({
+      _tag: "packed",
+      asks: true,
+      bits: codec.pack({ epoch: reign.epoch, logs })
+    }))
+    return [stream(events), stream(packed), ...joined, ...streamsOf(ReplicationMessage)]
   },
   run: (input) => {
     const folding = new Folding(Gather, isInput, seeing())
     const { rooms } = folding
     for (const body of bodiesOf(input)) {
-      const message = readReplication(body)
+      const message = unpacked(readReplication(body))
       if (message === null) continue
       if (message._tag === "events") {
         for (const log of message.logs) {

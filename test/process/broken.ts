@@ -1,5 +1,5 @@
 /** Disks and processes that break when a test says so. */
-import { spawnSync } from "node:child_process"
+import { execFileSync, spawnSync } from "node:child_process"
 import { rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { onTestFinished } from "vitest"
@@ -47,10 +47,6 @@ export interface Disk {
   readonly isMended: () => void
 }
 
-const remounted = (at: string, how: "ro" | "rw") => {
-  spawnSync("mount", ["-o", `remount,${how}`, at])
-}
-
 /** By what its node is told: the error's code. */
 export const disks: Readonly<Record<"ENOSPC" | "EROFS" | "EIO" | "ENOENT", () => Disk>> = {
   ENOSPC: () => {
@@ -68,8 +64,9 @@ export const disks: Readonly<Record<"ENOSPC" | "EROFS" | "EIO" | "ENOENT", () =>
     return {
       directory: join(at, "node"),
       env: {},
-      breaks: () => remounted(at, "ro"),
-      isMended: () => remounted(at, "rw")
+      // Mounted over itself: a disk on which a journal is open refuses to be remounted.
+      breaks: () => void execFileSync("mount", ["--bind", "-o", "ro", at, at]),
+      isMended: () => void execFileSync("umount", [at])
     }
   },
   EIO: () => ({

@@ -34,6 +34,8 @@ describe("help", () => {
     "relay",
     "demo",
     "demo relay",
+    "replay",
+    ...["record", "list", "export", "show", "verify", "diff", "watch"].map((name) => `replay ${name}`),
     "bench",
     "bench failover",
     "bench hosted",

@@ -43,7 +43,7 @@ test("the id stays, the incarnation grows, and the accepted reign is never forgo
     // The other plays on, and links the node anew when it is back.
     await untilAll("the other to host", [other], (status) => status.role === "host")
   }
-  const rest = readdirSync(directory).filter((name) => name !== "identity.json")
+  const rest = readdirSync(directory).filter((name) => name !== "identity.json" && name !== "journal")
   assert.ok(rest.length <= 1 && rest.every((name) => name.startsWith("lock-")), `left behind: ${rest.join(", ")}`)
 })
 

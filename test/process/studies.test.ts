@@ -6,18 +6,21 @@ import { run } from "./nodes.ts"
 import * as Studies from "./studies.ts"
 
 const names = [
+  "blackout",
   "broker",
   "broker-failover",
   "codec",
   "computing",
   "election",
   "flood",
+  "journal",
   "maelstrom",
   "raft",
   "raft-frames",
   "relay",
   "rooms",
   "smoothing",
+  "traffic",
   "udp",
   "waking"
 ]

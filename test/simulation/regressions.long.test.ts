@@ -40,7 +40,9 @@ const later: ReadonlySet<FaultKind> = new Set([
   "narrow",
   "sparse",
   "readdress",
-  "second-network"
+  "second-network",
+  "blackout",
+  "lying-disk"
 ])
 
 const findings: ReadonlyArray<Finding> = [

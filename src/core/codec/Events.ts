@@ -1,117 +1,129 @@
 /**
- * Events of a room's log, one behind the other, for whoever holds the state that they come after: their numbers, and those of
- * inputs that come in turn, need not be said. A tick without inputs is one bit.
+ * Events of a room's log, one behind the other. Whoever knows the first one's number can read them, whatever state it holds. Ticks
+ * without inputs are run lengths.
  */
 import type { Schema } from "effect"
-import { type AppliedInput, Event, type EventOf, inputsPerTickMax, type RoomSnapshot } from "../../protocol/Event.ts"
+import { type AppliedInput, Event, type EventOf, inputsPerTickMax } from "../../protocol/Event.ts"
 import { InputNumber, SeatId, type Seq } from "../../protocol/Ids.ts"
+import { exactGuardOf, guardOf } from "../../protocol/PlainForm.ts"
+import { eventsPerFrameMax } from "../../protocol/Replication.ts"
 import { hash } from "../StateHash.ts"
 import { type BitReader, type BitWriter, Unreadable } from "./Bits.ts"
 import { type Codec, compile } from "./Codec.ts"
-import { readLength } from "./Collections.ts"
-import { writeWhole } from "./Numbers.ts"
-
-/**
- * The room's state before the first event, the same at both ends. Where it is not known an empty list of seats does, and each
- * seat's first input takes two or three bytes more.
- */
-export type Before = Pick<RoomSnapshot, "seq" | "seats">
+import { readBody, writeBody } from "./Foreign.ts"
+import { readCount, writeCount } from "./Numbers.ts"
 
 export interface EventsCodec {
   /** As of a `Codec`. */
   readonly hash: number
-  /** Appends events, each one's number the one after that of the event before. */
-  readonly write: (out: BitWriter, events: ReadonlyArray<Event>, before: Before) => void
-  /** The events, given the same state. Within `readAll`. */
-  readonly read: (from: BitReader, before: Before) => ReadonlyArray<Event>
+  /** Appends 1 to `eventsPerFrameMax` events, each one's number the one after that of the event before. */
+  readonly write: (out: BitWriter, events: ReadonlyArray<Event>) => void
+  /** The events, given the first one's number. Within `readAll`. */
+  readonly read: (from: BitReader, first: Seq) => ReadonlyArray<Event>
 }
 
-/** By seat, the number that the next input has if none is missing. */
-class Turns {
-  private readonly next = new Map<number, InputNumber>()
-
-  constructor({ seats }: Before) {
-    for (const { lastInput, seat } of seats) this.next.set(seat, lastInput + 1 as InputNumber)
-  }
-
-  of(seat: SeatId): InputNumber {
-    return this.next.get(seat) ?? 1 as InputNumber
-  }
-
-  /** What the program plays for a seat has no turn. */
-  taken(seat: SeatId, number: InputNumber): void {
-    if (number > 0) this.next.set(seat, number + 1 as InputNumber)
-  }
-}
+/** Raised with every change of what the bits mean. */
+const layout = 2
 
 const seats = compile(SeatId)
 const numbers = compile(InputNumber)
-const others = compile(Event)
+const isEvent = guardOf(Event.ast)
 
 type Applied = EventOf<"tick">["inputs"]
+type Inputs = Pick<Codec<unknown>, "hash" | "read" | "write">
+/** By seat, the number that the next input has if none is missing. */
+type Turns = Map<SeatId, InputNumber>
 
-const writeInputs = (out: BitWriter, applied: Applied, input: Codec<unknown>, turns: Turns): void => {
-  let before: SeatId | undefined
-  for (const [seat, number, wanted] of applied) {
-    out.bits(1, 1)
-    seats.write(out, seat, before)
-    numbers.write(out, number, turns.of(seat))
-    input.write(out, wanted)
-    turns.taken(seat, number)
-    before = seat
+/**
+ * All nodes must fold the very input that the host has folded. One that the schema's bits would change, since it has a field more or
+ * a number between two steps, goes as MessagePack.
+ */
+const exactly = (schema: Schema.Schema<unknown>): Inputs => {
+  const codec = compile(schema)
+  const [fits, fitsExactly] = [guardOf(schema.ast), exactGuardOf(schema.ast)]
+  return {
+    hash: codec.hash,
+    write: (out, input) => {
+      const isExact = fitsExactly(input) && codec.held(input) === input
+      out.bits(isExact ? 0 : 1, 1)
+      if (isExact) codec.write(out, input)
+      else writeBody(out, input)
+      return true
+    },
+    read: (from) => {
+      if (from.bits(1) === 0) return codec.read(from)
+      const input = readBody(from)
+      if (!fits(input)) throw new Unreadable("an input that the game's schema refuses")
+      return input
+    }
   }
-  out.bits(0, 1)
 }
 
-const readInputs = (from: BitReader, input: Codec<unknown>, turns: Turns): Applied => {
+const writeInputs = (out: BitWriter, applied: Applied, inputs: Inputs, turns: Turns): void =>
+  applied.forEach(([seat, number, input], at) => {
+    seats.write(out, seat, applied[at - 1]?.[0])
+    numbers.write(out, number, turns.get(seat))
+    inputs.write(out, input)
+    turns.set(seat, number + 1 as InputNumber)
+    out.bits(at + 1 < applied.length ? 1 : 0, 1)
+  })
+
+const readInputs = (from: BitReader, inputs: Inputs, turns: Turns): Applied => {
   const applied: Array<AppliedInput> = []
-  while (from.bits(1) === 1) {
+  do {
     if (applied.length === inputsPerTickMax) throw new Unreadable("too many inputs in one tick")
     const seat = seats.read(from, applied.at(-1)?.[0])
-    const number = numbers.read(from, turns.of(seat))
-    applied.push([seat, number, input.read(from)])
-    turns.taken(seat, number)
-  }
+    const number = numbers.read(from, turns.get(seat))
+    applied.push([seat, number, inputs.read(from)])
+    turns.set(seat, number + 1 as InputNumber)
+  } while (from.bits(1) === 1)
   return applied
 }
 
-/** What an event begins with. */
-const idle = 0
-const busy = 1
-const other = 3
+/** Rare, and as MessagePack: so a replay can still be read when events have got another field. */
+const readOther = (from: BitReader, seq: Seq): Event => {
+  const event = readBody(from) as Event
+  // As another event a tick could have any inputs.
+  if (!isEvent(event) || event.seq !== seq || event._tag === "tick") throw new Unreadable("an event out of its turn")
+  return event
+}
+
+/** Whether it is a tick in which nobody does anything new. */
+export const isIdle = (event: Event | undefined): boolean => event?._tag === "tick" && event.inputs.length === 0
+
+const noInputs: Applied = []
 
 /** Of a game with such inputs. */
 export const compileEvents = <Input>(schema: Schema.Schema<Input>): EventsCodec => {
-  const input: Codec<unknown> = compile(schema as Schema.Schema<unknown>)
+  const inputs = exactly(schema as Schema.Schema<unknown>)
   return {
-    hash: hash([seats.hash, numbers.hash, input.hash, others.hash]),
-    write: (out, events, before) => {
-      writeWhole(out, events.length, 0)
+    hash: hash([layout, seats.hash, numbers.hash, inputs.hash]),
+    write: (out, events) => {
+      writeCount(out, events.length - 1)
       let turns: Turns | undefined
-      for (const event of events) {
-        if (event._tag !== "tick") {
-          out.bits(other, 2)
-          others.write(out, event)
-        } else if (event.inputs.length === 0) out.bits(idle, 1)
-        else {
-          out.bits(busy, 2)
-          writeInputs(out, event.inputs, input, turns ??= new Turns(before))
-        }
+      for (let at = 0; at < events.length; at++) {
+        const first = at
+        while (isIdle(events[at])) at++
+        writeCount(out, at - first)
+        const event = events[at]
+        if (event === undefined) break
+        out.bits(event._tag === "tick" ? 0 : 1, 1)
+        if (event._tag === "tick") writeInputs(out, event.inputs, inputs, turns ??= new Map())
+        else writeBody(out, event)
       }
     },
-    read: (from, before) => {
+    read: (from, first) => {
       const events: Array<Event> = []
+      const length = 1 + readCount(from, eventsPerFrameMax - 1)
       let turns: Turns | undefined
-      const length = readLength(from, 0)
-      for (let seq = before.seq + 1 as Seq; events.length < length; seq++) {
-        const kind = from.bits(1) === 0 ? idle : from.bits(1) === 0 ? busy : other
-        const inputs = kind === busy ? readInputs(from, input, turns ??= new Turns(before)) : []
-        const event: Event = kind === other ? others.read(from) : { _tag: "tick", seq, inputs }
-        // As another event a tick could have any inputs.
-        if (event.seq !== seq || (kind === other && event._tag === "tick")) {
-          throw new Unreadable("an event out of its turn")
+      while (events.length < length) {
+        for (let idle = readCount(from, length - events.length); idle > 0; idle--) {
+          events.push({ _tag: "tick", inputs: noInputs, seq: first + events.length as Seq })
         }
-        events.push(event)
+        if (events.length === length) break
+        const seq = first + events.length as Seq
+        if (from.bits(1) === 1) events.push(readOther(from, seq))
+        else events.push({ _tag: "tick", inputs: readInputs(from, inputs, turns ??= new Map()), seq })
       }
       return events
     }

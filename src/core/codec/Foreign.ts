@@ -8,13 +8,14 @@ import { type BitReader, type BitWriter, Unreadable } from "./Bits.ts"
 import { readWhole, writeWhole } from "./Numbers.ts"
 import type { Part } from "./Part.ts"
 
-const writeBody = (out: BitWriter, value: unknown): void => {
+/** Any plain data. */
+export const writeBody = (out: BitWriter, value: unknown): void => {
   const body = encodeBody(value, "msgpack")
   writeWhole(out, body.length, 0)
   for (const byte of body) out.bits(byte, 8)
 }
 
-const readBody = (from: BitReader): unknown => {
+export const readBody = (from: BitReader): unknown => {
   const length = readWhole(from, 0)
   if (length < 0 || length * 8 > from.left) throw new Unreadable("more bytes than there are")
   const body = new Uint8Array(length)

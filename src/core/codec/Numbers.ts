@@ -33,6 +33,26 @@ export const readWhole = (from: BitReader, base: number): number => {
   return (kind < 3 ? base : 0) + (head & 4 ? -size : size)
 }
 
+const lengthOf = (value: number): number => value < 2 ** 32 ? 32 - Math.clz32(value) : 64 - Math.clz32(value / 2 ** 32)
+
+/** A number from 0 to 2⁴⁸ in few bits where it is small: 0 in one, 1 in four, a million in 28 (Elias' delta code). */
+export const writeCount = (out: BitWriter, count: number): void => {
+  const length = lengthOf(count + 1)
+  const zeros = lengthOf(length) - 1
+  out.bits(1 << zeros, zeros + 1)
+  out.bits(length, zeros)
+  out.wide(count + 1, length - 1)
+}
+
+export const readCount = (from: BitReader, max: number): number => {
+  let zeros = 0
+  while (from.bits(1) === 0) if (++zeros > 5) throw new Unreadable("no count")
+  const rest = (1 << zeros | from.bits(zeros)) - 1
+  const count = (rest < 31 ? 1 << rest : 2 ** rest) + from.wide(rest) - 1
+  if (count > max) throw new Unreadable(`${count} is more than ${max}`)
+  return count
+}
+
 /** How many values a range may have whose numbers always take the same bits. */
 const smallMax = 256
 /** So many bits and more are worth one that says whether it is the next number or the one before, as of whatever counts. */

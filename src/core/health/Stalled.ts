@@ -6,7 +6,7 @@
  * then if large packets passed (`protocol/Handshake`). So that there is something to come, all say every now and then that they are here.
  */
 import { equals } from "../../protocol/Reign.ts"
-import type { Linked, Output, Sight, State } from "./State.ts"
+import { isAtRest, type Linked, type Output, type Sight, type State } from "./State.ts"
 
 /** After these shares of `stalledAfterMs` a link that brings nothing is made anew, and given up. */
 const renewShare = 0.5
@@ -35,7 +35,7 @@ const lookAtLinks = <P extends Linked>(state: State<P>, { now, streamed }: Sight
   const { lookedAt, options: { stalledAfterMs, suspectAfterMs }, peers, sent } = state
   const outputs: Array<Output<P>> = []
   for (const [peerId, entry] of peers) {
-    if (sent % hereEvery === 0) outputs.push({ _tag: "here", peerId })
+    if (sent % hereEvery === 0 && !isAtRest(entry)) outputs.push({ _tag: "here", peerId })
     const bytes = streamed(peerId)
     // Where nothing is counted, nothing is known; nor of who is not heard at all.
     const isHeard = bytes > 0 && now - entry.heardAt < suspectAfterMs

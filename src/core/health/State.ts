@@ -67,6 +67,9 @@ export interface Watched<P extends Linked> {
   eventsBehind: number | null
   /** It has said that it is about to end. */
   leaving: boolean
+  /** Whether its last beat said that it rests; and since which of this node's beats those to it say so, if they do (`Resting`). */
+  rests: boolean
+  offeredSince: number | null
   /** How many bytes have come by its link, and when the last of them, or since when that matters. */
   streamed: number
   streamedAt: number
@@ -120,7 +123,7 @@ export type Input<P extends Linked> =
 /** What a beat says, but for whose it is. */
 export type BeatContent = Pick<
   Beat,
-  "number" | "echo" | "echoAgeMs" | "passed" | "reign" | "held" | "behind" | "leaving"
+  "number" | "echo" | "echoAgeMs" | "passed" | "reign" | "held" | "behind" | "leaving" | "rests"
 >
 
 /** To be carried out in order. */
@@ -178,6 +181,10 @@ export const initial = <P extends Linked>(options: Options, reign: ReignRef | nu
 
 /** How much longer than its silence a peer's deafness is borne: its echo takes a beat there and one back. */
 export const deafFactor = 2
+
+/** Both have said that they need few beats of each other: silence says nothing meanwhile. */
+export const isAtRest = <P extends Linked>({ offeredSince, rests }: Watched<P>): boolean =>
+  rests && offeredSince !== null
 
 export const isSilent = <P extends Linked>({ heardAt, patience }: Watched<P>, now: number): boolean =>
   now - heardAt >= patience.ms

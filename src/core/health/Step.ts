@@ -2,11 +2,13 @@
 import type { PeerId } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
 import * as Patience from "./Patience.ts"
+import * as Resting from "./Resting.ts"
 import { look } from "./Stalled.ts"
 import {
   type BeatContent,
   deafFactor,
   type Input,
+  isAtRest,
   isDeaf,
   isSilent,
   type Linked,
@@ -64,7 +66,8 @@ const onUp = <P extends Linked>(state: State<P>, peer: P, now: number): void => 
     known.peer = peer
     known.heardAt = known.echoedAt = known.streamedAt = now
     known.suspect = false
-    known.leaving = false
+    known.leaving = known.rests = false
+    known.offeredSince = null
     return
   }
   state.peers.set(peer.peerId, {
@@ -88,6 +91,8 @@ const onUp = <P extends Linked>(state: State<P>, peer: P, now: number): void => 
     held: 0,
     eventsBehind: null,
     leaving: false,
+    rests: false,
+    offeredSince: null,
     streamed: 0,
     streamedAt: now
   })
@@ -128,9 +133,10 @@ const onHeard = <P extends Linked>(
     ]
   }
   if (beat.number <= entry.heardNumber && !isTrueCount(entry, beat.number)) return outputs ?? nothing
-  if (endsCut(entry, beat)) (outputs ??= []).push({ _tag: "renew", peerId: from })
+  if (endsCut(entry, beat) && !entry.rests) (outputs ??= []).push({ _tag: "renew", peerId: from })
   entry.heardNumber = beat.number
   entry.heardNumberAt = now
+  entry.rests = beat.rests === true
   entry.echoed = Math.max(entry.echoed, beat.echo)
   measure(state, entry, beat, now)
   entry.held = beat.held ?? 0
@@ -186,10 +192,17 @@ const measure = <P extends Linked>({ sent }: State<P>, entry: Watched<P>, beat: 
 const onTick = <P extends Linked>(state: State<P>, sight: Sight): ReadonlyArray<Output<P>> => {
   const { options, peers } = state
   const { now } = sight
+  const mayRest = Resting.mayRest(state, now)
+  for (const entry of peers.values()) {
+    entry.offeredSince = mayRest && Resting.offersRest(state, entry, now) ? entry.offeredSince ?? state.sent + 1 : null
+    if (isAtRest(entry)) entry.heardAt = entry.echoedAt = entry.streamedAt = now
+  }
   const outputs = [...look(state, sight)]
   state.sent++
   state.lookedAt = now
-  for (const entry of peers.values()) outputs.push(beatTo(state, entry, now))
+  for (const entry of peers.values()) {
+    if (!isAtRest(entry) || Resting.isDue(state, entry)) outputs.push(beatTo(state, entry, now))
+  }
   for (const [peerId, entry] of peers) {
     if (entry.suspect) {
       if (now - entry.suspectAt >= options.abandonAfterMs) outputs.push({ _tag: "abandon", peerId })
@@ -240,7 +253,9 @@ const pass = <P extends Linked>({ options, sent }: State<P>, entry: Watched<P>, 
 const beatTo = <P extends Linked>(state: State<P>, entry: Watched<P>, now: number): Output<P> => {
   const { eventsBehind, held, leaving, reign, sent } = state
   const { direct, heardNumber, heardNumberAt, peer, sentAt } = entry
-  const way = peer.via.length === 0 && pass(state, entry, now) ? "datagram" : "both"
+  const way = peer.via.length === 0 && (isAtRest(entry) ? entry.passed >= entry.echoed : pass(state, entry, now))
+    ? "datagram"
+    : "both"
   sentAt[sent % rememberedBeats] = now
   return {
     _tag: "beat",
@@ -253,7 +268,8 @@ const beatTo = <P extends Linked>(state: State<P>, entry: Watched<P>, now: numbe
       reign,
       held,
       ...(eventsBehind === null ? {} : { behind: eventsBehind }),
-      ...(leaving ? { leaving } : {})
+      ...(leaving ? { leaving } : {}),
+      ...(entry.offeredSince === null ? {} : { rests: true })
     },
     way
   }

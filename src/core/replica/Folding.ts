@@ -24,8 +24,8 @@ export const shownAs = (state: Room.RoomState): Shown => ({ epoch: state.reign.e
 
 /** What is told of it, at once. */
 export interface Observer {
-  /** An event of this reign, or a snapshot, was folded to this state. */
-  readonly folded: (state: Room.RoomState, reign: ReignRef) => void
+  /** An event of this reign was folded to this state. */
+  readonly folded: (state: Room.RoomState, reign: ReignRef, event: Event) => void
   readonly shown: (state: Room.RoomState) => void
   /** What screens were shown is no part of what is held from now on. */
   readonly lost: (room: RoomId, lost: Lost) => void
@@ -50,11 +50,15 @@ export const matches = (before: Room.RoomState | undefined, first: Event | undef
   before === undefined || first === undefined || first.seq > before.seq + 1
   || Room.contains(before, { reign: after, seq: first.seq - 1 as Seq })
 
+/** What screens are told of an end that this node has not folded: nothing where the room has ended for being empty. */
+const toldOf = (why: EndReason | undefined, { seats }: Room.RoomState): EndReason | null =>
+  why ?? (seats.length > 0 ? "elsewhere" : null)
+
 /** Why the room that is held has ended, by a snapshot of it, or of the next room of its name; null: it has not, or was empty. */
 const endOf = (before: Room.RoomState | null, after: Room.RoomState): EndReason | null => {
   if (before === null || before.ended) return null
   if (Room.follows(after, before)) return after.predecessor?.why ?? null
-  return after.seed === before.seed && after.ended && after.seats.length > 0 ? after.why ?? "elsewhere" : null
+  return after.seed === before.seed && after.ended ? toldOf(after.why, after) : null
 }
 
 export class Folding {
@@ -101,12 +105,15 @@ export class Folding {
   adopt(snapshot: Room.RoomState, reign: ReignRef): boolean {
     const { room } = snapshot
     const { shown = null, state: before = null } = this.store.get(room) ?? {}
+    // Its end may still wait to be shown, for a journal.
+    const isOver = before?.ended === true && before.seed !== snapshot.seed
+    if (isOver || (before !== null && Room.follows(snapshot, before))) this.store.remove(room)
     if (!this.store.adopt(snapshot)) return false
     const why = endOf(before, snapshot)
     if (why !== null) this.observer.ended({ room, why, fault: null })
     // What no screen was shown is nobody's loss, nor what a room had that has ended.
     if (
-      shown === null || Room.follows(snapshot, shown) ||
+      shown === null || isOver || Room.follows(snapshot, shown) ||
       (shown.seed === snapshot.seed && Room.contains(snapshot, shown))
     ) return true
     this.parted.add(room)
@@ -119,9 +126,8 @@ export class Folding {
   conclude(end: Head): void {
     const state = this.store.get(end.room)?.state
     this.store.conclude(end)
-    if (state?.ended === false && state.seats.length > 0) {
-      this.observer.ended({ room: end.room, why: end.why ?? "elsewhere", fault: null })
-    }
+    const why = state?.ended === false ? toldOf(end.why, state) : null
+    if (why !== null) this.observer.ended({ room: end.room, why, fault: null })
   }
 
   /** Lets screens see a room up to this event. An ended room is forgotten by it. */
@@ -145,7 +151,7 @@ export class Folding {
       this.observer.ended({ room, why: event.why, fault: fault && { event, ...fault } })
     }
     if (event._tag === "tick") this.counters.inputsApplied += event.inputs.length
-    this.observer.folded(result, reign)
+    this.observer.folded(result, reign, event)
     return result
   }
 }

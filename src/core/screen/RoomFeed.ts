@@ -92,7 +92,16 @@ export class RoomFeed {
     if (epoch !== before.epoch || !sameAcks(before.view.acks, view.acks)) return true
     if (this.codec.next === null || view.clock - before.view.clock >= this.heartbeatTicks) return true
     try {
-      return this.write(view, since)
+      if (!this.write(view, since)) return false
+      // Nearly all screens hold that base, and ask for these very bits next.
+      const { number } = this
+      this.counts.encoded++
+      since.encoded = {
+        number,
+        asBits: encodeView({ epoch, number, base: since.number, bits: out.taken() }),
+        asMsgpack: undefined
+      }
+      return true
     } catch {
       return true
     }

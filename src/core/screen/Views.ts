@@ -177,7 +177,8 @@ const take = (before: Views, { epoch, number }: ViewMessage, view: RoomView, now
   const received: ReceivedView = { epoch: epoch as Epoch, view }
   if (over !== null && epoch === over.epoch && goesOn(over.view, view)) return [views, "kept"]
   if (shown !== null && epoch <= shown.epoch && !follows(shown, received)) {
-    if (!before.reconnected) return [views, "kept"]
+    // A node that lags, as its disk does, has not started anew: what it shows has led to what was seen.
+    if (!before.reconnected || goesOn(view, shown.view)) return [views, "kept"]
     const olderSinceMs = before.olderSinceMs ?? nowMs
     if (nowMs - olderSinceMs < startedAnewAfterMs) return [{ ...views, olderSinceMs }, "kept"]
   }

@@ -13,18 +13,50 @@ const inStepEvents = 60
 /** A live peer that has not answered for so long is not waited for any more. */
 const expectedMs = 1_000
 
+/** With so many followers, each half of them is enough to say at once that a tick is held. */
+const inTurnsFrom = 4
+
+/** Who is sent the next events as MessagePack, and who as bits: with the question whether they are held, or without. */
+export type Audience = Readonly<Record<"plain" | "asked" | "unasked", Array<PeerId>>>
+
 export class Followers {
   private readonly held = new Map<PeerId, Map<RoomId, Seq>>()
   /** The first event that each room had under this reign: whoever holds it holds all that was shown before. */
   private readonly beganWith = new Map<RoomId, Seq>()
   /** Live peers that may follow soon, and since when they were asked. */
   private readonly expected = new Map<PeerId, number>()
+  private readonly readers = new Set<PeerId>()
+  private turn = 0
 
   constructor(private readonly quorum: Quorum | null) {}
 
   /** Whoever gets everything. */
   get peers(): Iterable<PeerId> {
     return this.held.keys()
+  }
+
+  get size(): number {
+    return this.held.size
+  }
+
+  /** Whether the peer reads packed events. */
+  reads(peer: PeerId, doesRead: boolean): void {
+    if (doesRead) this.readers.add(peer)
+    else this.readers.delete(peer)
+  }
+
+  /**
+   * Of the next events. Screens need one holder, unless there is a quorum: so of B, C, D and E, B and D acknowledge one tick, and C
+   * and E the next. `isTick`: the next one will follow in a moment.
+   */
+  audience(isTick: boolean): Audience {
+    const audience: Audience = { plain: [], asked: [], unasked: [] }
+    const isInTurns = isTick && this.quorum === null && this.held.size >= inTurnsFrom
+    let turn = isInTurns ? this.turn ^= 1 : 0
+    for (const peer of this.peers) {
+      audience[!this.readers.has(peer) ? "plain" : isInTurns && turn++ % 2 === 1 ? "unasked" : "asked"].push(peer)
+    }
+    return audience
   }
 
   has(peer: PeerId): boolean {
@@ -44,6 +76,7 @@ export class Followers {
   remove(peer: PeerId): void {
     this.held.delete(peer)
     this.expected.delete(peer)
+    this.readers.delete(peer)
   }
 
   /** The follower holds the room's log up to there, at least. */
@@ -65,6 +98,7 @@ export class Followers {
   shownSeq(room: RoomId, tip: Seq, nowMs: number): Seq {
     if (this.quorum === null && this.held.size === 0) {
       for (const askedAt of this.expected.values()) if (nowMs - askedAt < expectedMs) return 0 as Seq
+      return tip
     }
     const held = new Map<PeerId, Seq>()
     for (const [peer, rooms] of this.held) held.set(peer, rooms.get(room) ?? (0 as Seq))

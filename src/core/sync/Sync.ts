@@ -12,6 +12,7 @@ import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import { majority } from "../raft/Quorum.ts"
 import { compareHeads } from "../Room.ts"
 import { isEndOf } from "../RoomStore.ts"
+import * as ColdStart from "./ColdStart.ts"
 
 /** How long a sync waits for the answers of suspected peers, in milliseconds. */
 export const suspectsAskedMs = 300
@@ -101,6 +102,8 @@ export interface Surroundings {
   readonly health: ReadonlyMap<PeerId, { readonly state: "up" | "suspect" }>
   /** How far this node's own log of a room goes. */
   readonly head: (room: RoomId) => Head | undefined
+  /** Where this node has come back from its journal. */
+  readonly restart?: ColdStart.Restart | null
 }
 
 export interface Step {
@@ -198,6 +201,9 @@ const settle = (state: State, around: Surroundings): Step => {
   const isLate = (since: number) => quorum === null && around.nowMs - since >= patienceMs
   const waits = awaited(state, around).some((peer) => counts(state, peer) && !state.answers.has(peer))
   if (waits && !isLate(sinceMs)) return { state, outputs: [] }
+  if (quorum === null && around.restart != null && ColdStart.waits(around.restart, state.answers)) {
+    return { state, outputs: [] }
+  }
   const mute = new Set(state.mute)
   let now: State = { ...state, fetching: null, mute }
   // Each turn either fetches, or gives up on one peer's answer: at most one turn a peer.

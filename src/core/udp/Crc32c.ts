@@ -18,9 +18,9 @@ const tables: ReadonlyArray<Uint32Array> = (() => {
 })()
 const [t0, t1, t2, t3, t4, t5, t6, t7] = tables as Types.TupleOf<8, Uint32Array>
 
-/** The sum of the first `length` bytes: 0 ≤ n < 2^32. */
-export const crc32c = (bytes: Uint8Array, length: number): number => {
-  let crc = -1
+/** The sum of the first `length` bytes: 0 ≤ n < 2^32. `before`: the sum of what came before them. */
+export const crc32c = (bytes: Uint8Array, length: number, before = 0): number => {
+  let crc = ~before
   let at = 0
   for (; at + 8 <= length; at += 8) {
     const low = crc ^ (bytes[at]! | (bytes[at + 1]! << 8) | (bytes[at + 2]! << 16) | (bytes[at + 3]! << 24))

@@ -67,20 +67,30 @@ export const writeUint48 = (view: DataView, at: number, value: number): void => 
   view.setUint32(at + 2, value >>> 0)
 }
 
+// A `DataView` of a small array moves the array out of V8's heap, which takes longer than all the rest of a packet.
+const put = (bytes: Uint8Array, at: number, length: 2 | 4, value: number): void => {
+  for (let byte = 0; byte < length; byte++) bytes[at + byte] = value >>> 8 * (length - 1 - byte)
+}
+
+const get = (bytes: Uint8Array, at: number, length: number): number => {
+  let value = 0
+  for (let byte = 0; byte < length; byte++) value = value * 256 + (bytes[at + byte] ?? 0)
+  return value
+}
+
 /** So many bytes, of which the header is written. */
 const begun = (length: number, kind: number, dialer: number, acceptor: number): Uint8Array => {
   const bytes = new Uint8Array(length)
-  const view = viewOf(bytes)
-  view.setUint8(0, version)
-  view.setUint8(1, kind)
-  view.setUint32(2, dialer)
-  view.setUint32(6, acceptor)
+  bytes[0] = version
+  bytes[1] = kind
+  put(bytes, 2, 4, dialer)
+  put(bytes, 6, 4, acceptor)
   return bytes
 }
 
 const sealed = (bytes: Uint8Array): Uint8Array => {
   const end = bytes.length - sumBytes
-  viewOf(bytes).setUint32(end, crc32c(bytes, end))
+  put(bytes, end, 4, crc32c(bytes, end))
   return bytes
 }
 
@@ -96,7 +106,7 @@ export const encode = (packet: Exclude<Packet, DataPacket>): Uint8Array => {
     }
     case "accept": {
       const bytes = begun(acceptBytes, kinds.accept, packet.id.dialer, packet.id.acceptor)
-      viewOf(bytes).setUint16(headerBytes, packet.port)
+      put(bytes, headerBytes, 2, packet.port)
       return sealed(bytes)
     }
     case "reset":
@@ -107,16 +117,15 @@ export const encode = (packet: Exclude<Packet, DataPacket>): Uint8Array => {
 /** The datagram of a data packet with these chunks, at most `chunksBytesMax` of them. */
 export const encodeData = (id: ConnectionId, number: number, awaited: number, chunks: Uint8Array): Uint8Array => {
   const bytes = begun(dataHeaderBytes + chunks.length + sumBytes, kinds.data, id.dialer, id.acceptor)
-  const view = viewOf(bytes)
-  writeUint48(view, headerBytes, number)
-  view.setUint16(headerBytes + 6, Math.min(awaited, 0xffff))
+  put(bytes, headerBytes, 2, Math.floor(number / 2 ** 32))
+  put(bytes, headerBytes + 2, 4, number)
+  put(bytes, headerBytes + 6, 2, Math.min(awaited, 0xffff))
   bytes.set(chunks, dataHeaderBytes)
   return sealed(bytes)
 }
 
 /** The acceptor's half of the connection id that a datagram seems to have, unchecked: to know before all else whose it may be. */
-export const acceptorOf = (bytes: Uint8Array): number =>
-  ((bytes[6]! << 24) | (bytes[7]! << 16) | (bytes[8]! << 8) | bytes[9]!) >>> 0
+export const acceptorOf = (bytes: Uint8Array): number => get(bytes, 6, 4)
 
 /** The packet of a datagram, or null where it is none. Never throws; keeps nothing but a view. */
 export const parse = (bytes: Uint8Array): Packet | null => {
@@ -124,9 +133,8 @@ export const parse = (bytes: Uint8Array): Packet | null => {
   if (length < resetBytes || length > datagramBytesMax || bytes[0] !== version) return null
   const kind = bytes[1]!
   if (!hasLengthOf(kind, length)) return null
-  const view = viewOf(bytes)
-  if (view.getUint32(length - sumBytes) !== crc32c(bytes, length - sumBytes)) return null
-  const id = { dialer: view.getUint32(2), acceptor: view.getUint32(6) }
+  if (get(bytes, length - sumBytes, 4) !== crc32c(bytes, length - sumBytes)) return null
+  const id = { dialer: get(bytes, 2, 4), acceptor: acceptorOf(bytes) }
   const { dialer } = id
   switch (kind) {
     case kinds.hello:
@@ -136,12 +144,12 @@ export const parse = (bytes: Uint8Array): Packet | null => {
     case kinds.claim:
       return { _tag: "hello", dialer, cookie: bytes.slice(headerBytes, headerBytes + cookieBytes) }
     case kinds.accept: {
-      const port = view.getUint16(headerBytes)
+      const port = get(bytes, headerBytes, 2)
       return port === 0 ? null : { _tag: "accept", id, port }
     }
     case kinds.data: {
       const body = bytes.subarray(dataHeaderBytes, length - sumBytes)
-      return { _tag: "data", id, number: readUint48(view, headerBytes), awaited: view.getUint16(headerBytes + 6), body }
+      return { _tag: "data", id, number: get(bytes, headerBytes, 6), awaited: get(bytes, headerBytes + 6, 2), body }
     }
     default:
       return { _tag: "reset", id }

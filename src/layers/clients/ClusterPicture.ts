@@ -68,6 +68,7 @@ export const make = Effect.gen(function*() {
       epoch: reign?.epoch ?? null
     })
     nodes.sort((a, b) => a.peerId < b.peerId ? 1 : -1)
+    const trouble = replica.trouble?.()
     const view: ClusterView = {
       epoch: reign?.epoch ?? null,
       host: host === null ? null : {
@@ -81,6 +82,7 @@ export const make = Effect.gen(function*() {
       ...(unanswered.length === 0 ? {} : { unanswered }),
       ...(tooSlow.length === 0 ? {} : { tooSlow: tooSlow.slice(0, membersMax).map(waitedFor.nameOf) }),
       ...behindOf(states.behind),
+      ...(trouble && { trouble: trouble.what }),
       nodes,
       rooms: (yield* replica.rooms).map((state) => ({
         room: state.room,

@@ -46,6 +46,16 @@ const playersOf = (game: AnyGame, state: RoomState): Status["players"] => {
   })
 }
 
+const roomOf = (game: AnyGame, state: RoomState, lag: ReadonlyMap<PeerId, number>): Status["rooms"][number] => ({
+  room: state.room,
+  game: game.name,
+  state: state.ended ? "ended" : state.match?.stage ?? "open",
+  seq: state.seq,
+  clock: state.clock,
+  seats: state.seats.length,
+  lag: Object.fromEntries(lag)
+})
+
 /** A host has not waited for itself. */
 const seenBy = (self: PeerId, reign: Status["reigns"][number]): Status["reigns"][number] =>
   reign.host === self ? { ...reign, interregnumMs: null } : reign
@@ -120,6 +130,7 @@ export const layer = Layer.scoped(
         const { address, name } = peer
         peers.push({ peerId, name, address, state: "down", behind: null, rttMs: null, via: null })
       }
+      const trouble = replica.trouble?.()
       const result: Status = {
         peerId: identity.peerId,
         name: identity.name,
@@ -135,6 +146,7 @@ export const layer = Layer.scoped(
         missing,
         unanswered: yield* unanswered,
         tooSlow: (yield* detector.tooSlow).map(waitedFor.nameOf),
+        ...(trouble && { trouble }),
         seq: main?.seq ?? (0 as Status["seq"]),
         clock: main?.clock ?? (0 as Status["clock"]),
         tickRate: game.tickRate,
@@ -145,16 +157,7 @@ export const layer = Layer.scoped(
         players: rooms.flatMap((state) => playersOf(game, state)),
         rooms: yield* Effect.forEach(
           rooms,
-          (state) =>
-            Effect.map(server.lag(state.room), (lag): Status["rooms"][number] => ({
-              room: state.room,
-              game: game.name,
-              state: state.ended ? "ended" : state.match?.stage ?? "open",
-              seq: state.seq,
-              clock: state.clock,
-              seats: state.seats.length,
-              lag: Object.fromEntries(lag)
-            }))
+          (state) => Effect.map(server.lag(state.room), (lag) => roomOf(game, state, lag))
         ),
         reigns: (yield* replica.reigns).map((entry) => seenBy(identity.peerId, entry)),
         counters: {

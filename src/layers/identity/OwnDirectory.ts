@@ -14,7 +14,7 @@ const [anything, writing] = [0o077, 0o022]
 
 /** What this program keeps. Where there is anything else, a person may have meant others to see it. */
 const ours =
-  /^(?:(?:identity|group|seat-[\da-f]+-\d+)\.json(?:\.[\da-f]+\.tmp)?|(?:lock|new|log)-[\da-f-]+|raft(?:\.(?:sqlite|mark)[\w.-]*)?|moderator|nodes)$/
+  /^(?:(?:identity|group|seat-[\da-f]+-\d+)\.json(?:\.[\da-f]+\.tmp)?|(?:lock|new|log)-[\da-f-]+|raft(?:\.(?:sqlite|mark)[\w.-]*)?|moderator|nodes|journal|election|desyncs)$/
 
 const isOurs = (uid: number): boolean => uid === process.getuid?.()
 

@@ -24,7 +24,8 @@ export const replace = async (directory: string, name: string, text: string): Pr
   await syncDirectory(directory)
 }
 
-const syncDirectory = async (directory: string): Promise<void> => {
+/** Afterwards its names survive a power cut. */
+export const syncDirectory = async (directory: string): Promise<void> => {
   // Windows has no such thing.
   if (process.platform === "win32") return
   const handle = await Fs.open(directory, "r")

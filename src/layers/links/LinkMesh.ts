@@ -11,6 +11,7 @@ import { protocolVersion, type Unanswered } from "../../protocol/Discovery.ts"
 import { bodyBytesMax, type Format } from "../../protocol/Frame.ts"
 import type { HandshakeMessage, Introduction, RefusalReason } from "../../protocol/Handshake.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
+import { encodeMessage } from "../../protocol/LinkBody.ts"
 import { AddressLimits, usual } from "../../services/AddressLimits.ts"
 import { Application } from "../../services/Application.ts"
 import { BeatChannel } from "../../services/BeatChannel.ts"
@@ -25,14 +26,7 @@ import { SharedPage } from "../../services/SharedPage.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import * as Networks from "../sockets/Networks.ts"
 import { type DialOutcome, Link, type LinkEnd, type LinkOwner, type Wire } from "./Link.ts"
-import {
-  encodeMessage,
-  handshakeTimeoutMs,
-  type Incoming,
-  type Refusal,
-  type Role,
-  type Stage
-} from "./LinkProtocol.ts"
+import { handshakeTimeoutMs, type Incoming, type Refusal, type Role, type Stage } from "./LinkProtocol.ts"
 import { LinkRelay } from "./LinkRelay.ts"
 import * as LinkRules from "./LinkRules.ts"
 import * as ProvenPlace from "./ProvenPlace.ts"
@@ -347,6 +341,7 @@ export class LinkMesh implements LinkOwner {
 
   readonly service = (): Links => ({
     place: this.options.place,
+    isReadable: this.options.format === "json",
     peers: Effect.sync(() => Array.from(this.links.values(), (link) => link.peer!)),
     changes: this.subscribers.stream(() => this.ups()),
     watch: (observer) => this.subscribers.watch(() => this.ups(), observer),

@@ -4,7 +4,7 @@
  */
 import { Either, ParseResult, Record as Rec, type Schema } from "effect"
 import { type Conversation, conversations, isConversation, type MessageOf } from "../../protocol/Conversation.ts"
-import { decodeBody, encodeFrame, type Format, FrameError } from "../../protocol/Frame.ts"
+import { FrameError } from "../../protocol/Frame.ts"
 import {
   type HandshakeMessage,
   type Introduction,
@@ -13,6 +13,7 @@ import {
   type Refused
 } from "../../protocol/Handshake.ts"
 import { countMax, readable } from "../../protocol/Ids.ts"
+import { decodeLinkBody } from "../../protocol/LinkBody.ts"
 import { decoder } from "../../protocol/Validation.ts"
 
 /** How long a connection may take to become a link, in milliseconds, from the first SYN on. */
@@ -30,7 +31,7 @@ const decoders = Rec.map(conversations, ({ schema }) => decoder(schema as Schema
  * that is none tells of more than anybody can have counted: a peer may err, but not like this.
  */
 export const decodeMessage = (body: Uint8Array): Incoming | string => {
-  const frame = decodeBody(body)
+  const frame = decodeLinkBody(body)
   const incoming = messageOf(frame)
   if (typeof incoming === "string" && isBeyondCounts(frame)) throw new FrameError(`beyond all counts: ${incoming}`)
   return incoming
@@ -52,12 +53,6 @@ export const messageOf = (frame: unknown): Incoming | string => {
     ? { conversation, message: message.right } as Incoming
     : `${conversation}: ${brief(message.left)}`
 }
-
-export const encodeMessage = <C extends Conversation>(
-  conversation: C,
-  message: MessageOf<C>,
-  format: Format
-): Uint8Array => encodeFrame([conversation, message], format)
 
 const brief = (error: ParseResult.ParseError): string =>
   ParseResult.ArrayFormatter.formatErrorSync(error)

@@ -6,10 +6,12 @@ import { AddressLimits, type PerAddress, usual } from "../../services/AddressLim
 import { Capacity, ofPlayer, ofServer } from "../../services/Capacity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
+import { Journal, noJournal } from "../../services/Journal.ts"
 import { layerConfig } from "../../services/LayerConfig.ts"
 import { labelled } from "../../services/NodeLabels.ts"
 import { Organs } from "../../services/Organs.ts"
 import type { RaftStorageError } from "../../services/RaftStorage.ts"
+import * as GameClientReplay from "../clients/GameClientReplay.ts"
 import * as AtEnd from "../engine/AtEnd.ts"
 import * as Engine from "../engine/Engine.ts"
 import * as EngineCommitted from "../engine/EngineCommitted.ts"
@@ -17,6 +19,8 @@ import * as RaftGroupStorageKept from "../group/RaftGroupStorageKept.ts"
 import * as RaftGroupStorageMemory from "../group/RaftGroupStorageMemory.ts"
 import * as NodeIdentityFresh from "../identity/NodeIdentityFresh.ts"
 import * as NodeIdentityKept from "../identity/NodeIdentityKept.ts"
+import * as JournalFiles from "../journal/JournalFiles.ts"
+import type * as JournalOver from "../journal/JournalOver.ts"
 import * as ClientGatewayUdp from "../screens/ClientGatewayUdp.ts"
 import * as PageServerHttp from "../screens/PageServerHttp.ts"
 import * as ScreensServed from "../screens/ScreensServed.ts"
@@ -32,8 +36,10 @@ export interface Options extends NodeTransport.Options {
   readonly cluster?: string | undefined
   /** The page's port. Default: the first free one from 8080; 0: any. */
   readonly httpPort?: number | undefined
-  /** Keeps the node's id and accepted reign, and a committed game's log. Default: all are new with each start. */
+  /** Keeps the node's id and accepted reign, and its rooms: a journal, or a committed game's log. Default: all are new with each start. */
   readonly dataDir?: string | undefined
+  /** How the journal in `dataDir` syncs, and how much it keeps. */
+  readonly journal?: JournalOver.Options | undefined
   /** Whether other machines may open the page. Default: no. */
   readonly share?: boolean | undefined
   /** The page's address where a proxy stands before it, such as `https://game.example/pong/`. Default: there is none. */
@@ -83,11 +89,16 @@ type EngineServices = Extract<
  */
 const committedLog: EngineCommitted.Options = { raft: { tickMs: 30, snapshotEvery: 1_024 } }
 
-/** A committed game's log is all that there is of it. One that says no more than who hosts need not be kept. */
+const journalOf = ({ dataDir, game, journal }: Options) =>
+  dataDir === undefined || game.ordering === "committed"
+    ? Layer.succeed(Journal, noJournal)
+    : JournalFiles.layer({ ...journal, directory: JournalFiles.within(dataDir) })
+
+/** A committed game's log is all that there is of it. Of other games it says who may vote, and no more. */
 const groupOf = ({ dataDir, game }: Options) =>
-  dataDir === undefined || game.ordering !== "committed"
+  dataDir === undefined
     ? RaftGroupStorageMemory.layer
-    : RaftGroupStorageKept.layer({ directory: join(dataDir, "raft") })
+    : RaftGroupStorageKept.layer({ directory: join(dataDir, game.ordering === "committed" ? "raft" : "election") })
 
 const engineOf = (
   options: Options
@@ -104,25 +115,28 @@ const rehearsalOf = ({ game, rehearse = false }: Options) =>
 
 /** Who the node is and what it plays. */
 const selfOf = (options: Options, capacity = ofPlayer) =>
-  Layer.mergeAll(
-    ClusterConfig.layer({
-      preemptAfterMs,
-      cluster: options.cluster ?? ClusterConfig.defaults.cluster,
-      preempt: !byRaft(options) && (options.preempt ?? ClusterConfig.defaults.preempt),
-      election: byRaft(options) ? "raft" : "bully",
-      quorum: byRaft(options) || (options.quorum ?? ClusterConfig.defaults.quorum)
-    }),
-    CurrentGame.layer(options.game),
-    Layer.succeed(AddressLimits, { ...usual, ...options.perAddress }),
-    Layer.succeed(Capacity, {
-      screens: options.screensMax ?? capacity.screens,
-      rooms: options.roomsMax ?? capacity.rooms
-    }),
-    // Two nodes in one program are two.
-    Layer.fresh(Organs.layer),
-    options.dataDir === undefined
-      ? NodeIdentityFresh.layer({ name: options.name })
-      : NodeIdentityKept.layer({ directory: options.dataDir, name: options.name })
+  Layer.provideMerge(
+    journalOf(options),
+    Layer.mergeAll(
+      ClusterConfig.layer({
+        preemptAfterMs,
+        cluster: options.cluster ?? ClusterConfig.defaults.cluster,
+        preempt: !byRaft(options) && (options.preempt ?? ClusterConfig.defaults.preempt),
+        election: byRaft(options) ? "raft" : "bully",
+        quorum: byRaft(options) || (options.quorum ?? ClusterConfig.defaults.quorum)
+      }),
+      CurrentGame.layer(options.game),
+      Layer.succeed(AddressLimits, { ...usual, ...options.perAddress }),
+      Layer.succeed(Capacity, {
+        screens: options.screensMax ?? capacity.screens,
+        rooms: options.roomsMax ?? capacity.rooms
+      }),
+      // Two nodes in one program are two.
+      Layer.fresh(Organs.layer),
+      options.dataDir === undefined
+        ? NodeIdentityFresh.layer({ name: options.name })
+        : NodeIdentityKept.layer({ directory: options.dataDir, name: options.name })
+    )
   )
 
 const pageOf = ({ address, httpPort, origin, proxies, scene, share }: Options) =>
@@ -134,6 +148,7 @@ const nodeOf = <A, R>(options: Options, gateways: Layer.Layer<A, never, R>, serv
     Layer.merge(rehearsalOf(options)),
     Layer.provideMerge(gateways),
     Layer.provideMerge(ScreensServed.layer),
+    Layer.provideMerge(GameClientReplay.layer),
     Layer.provideMerge(engineOf(options)),
     Layer.provideMerge(NodeTransport.layer(options, servesClients)),
     Layer.provideMerge(pageOf(options)),

@@ -11,12 +11,15 @@ import { mainRoom, SeatToken } from "../../protocol/Ids.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient } from "../../services/GameClient.ts"
+import { Journal } from "../../services/Journal.ts"
 import { errand } from "../../services/Organs.ts"
 import * as VirtualLan from "../virtual/VirtualLan.ts"
 import * as VirtualNode from "../virtual/VirtualNode.ts"
 
 /** After the first view, and after the first players have come. */
 const startAfter = Duration.millis(300)
+/** After a cold start there is a real election to be held first, and a match to be taken up. */
+const restartAfter = Duration.seconds(8)
 /** Long enough for three nodes to settle, and for some ticks. */
 const play = Duration.millis(100)
 const interregnum = Duration.millis(60)
@@ -54,10 +57,16 @@ const tidy = Effect.sync(() => {
   runInNewContext("gc")()
 }).pipe(Effect.delay(pause), Effect.repeatN(1))
 
+const leisure = Effect.flatMap(
+  Journal,
+  ({ found }) => Effect.sleep(found.rooms.length === 0 ? startAfter : restartAfter)
+)
+
 export const layer = Layer.scopedDiscard(
   errand(
     "the rehearsal",
-    Effect.delay(Effect.repeatN(Effect.delay(once, pause), times - 1), startAfter).pipe(
+    leisure.pipe(
+      Effect.zipRight(Effect.repeatN(Effect.delay(once, pause), times - 1)),
       // Nodes that are not there have nothing to say.
       Logger.withMinimumLogLevel(LogLevel.None),
       Effect.catchAllCause((cause) => Effect.logDebug("the rehearsal of a change of host failed", cause)),

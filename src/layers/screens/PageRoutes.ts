@@ -18,6 +18,7 @@ import { urlOf } from "./Doorkeeper.ts"
 import * as PageAccess from "./PageAccess.ts"
 import * as PageFiles from "./PageFiles.ts"
 import * as PageMoves from "./PageMoves.ts"
+import type * as PageReplays from "./PageReplays.ts"
 import * as Prometheus from "./Prometheus.ts"
 
 /** Everything comes from the page's own address; nothing is written inline. */
@@ -166,7 +167,8 @@ export const make = (
   { recover }: Pick<ElectionService, "recover">,
   { isFull }: Pick<ScreensService, "isFull">,
   { moderate }: Pick<Client, "moderate">,
-  game: AnyGame
+  game: AnyGame,
+  replays: PageReplays.Routes
 ) => {
   const files = PageFiles.make(socket.webRoot, socket.scene)
   const encodeStatus = Schema.encode(Status)
@@ -185,7 +187,7 @@ export const make = (
     (request) => files.client("index.html", takesGzip(request))
   )
 
-  return HttpRouter.empty.pipe(
+  return replays.pipe(
     HttpRouter.get("/", index),
     HttpRouter.get("/api/page", page(socket)),
     HttpRouter.get("/game", toLook(Effect.succeed(aboutGame(socket, game)))),

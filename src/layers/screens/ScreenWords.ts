@@ -6,6 +6,7 @@ import type { NumberedInput } from "../../protocol/Input.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { type BotLevel, ScreenMessage } from "../../protocol/Session.ts"
+import { isShowing } from "../../protocol/Showing.ts"
 import { guard } from "../../protocol/Validation.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient } from "../../services/GameClient.ts"
@@ -75,7 +76,8 @@ export const make = Effect.fnUntraced(function*(
     }
     screen.subscription = subscription
     screen.views.readsBits = views === feeds.codec.hash
-    screen.views.foresees = join.foresees === true
+    // Nobody can foresee when a replay pauses, or how fast it goes.
+    screen.views.foresees = join.foresees === true && !isShowing(room)
     screen.had = join.had ?? null
     feeds.watch(screen, room)
     if (seat === null) seats.release(screen)

@@ -16,6 +16,7 @@ import { Rejections } from "../../services/Rejections.ts"
 import { type ScreenEnd, Screens } from "../../services/Screens.ts"
 import { WebGateway } from "../../services/WebGateway.ts"
 import { refuseUpgrade } from "./Doorkeeper.ts"
+import * as PageReplays from "./PageReplays.ts"
 import * as PageRoutes from "./PageRoutes.ts"
 import { atOnce } from "./Screen.ts"
 
@@ -78,7 +79,15 @@ const make = Effect.gen(function*() {
     })
   }
 
-  const routes = PageRoutes.make(socket, nodeStatus, yield* Election, screens, yield* GameClient, yield* CurrentGame)
+  const routes = PageRoutes.make(
+    socket,
+    nodeStatus,
+    yield* Election,
+    screens,
+    yield* GameClient,
+    yield* CurrentGame,
+    yield* PageReplays.make(socket)
+  )
   const request = yield* NodeHttpServer.makeHandler(routes)
   yield* socket.attach({ request, upgrade })
 

@@ -1,10 +1,11 @@
 /**
  * How a host's followers get what they lack of the logs: the events after what they hold, or the whole room where those are
- * gone, or where what they hold is another log's. And what may be shown once they tell how far they hold them.
+ * gone, or where what they hold is another log's.
  */
 import { Effect } from "effect"
 import { isEndOf } from "../../core/RoomStore.ts"
-import type { Cut, Event, Head } from "../../protocol/Event.ts"
+import { TokenBucket } from "../../core/TokenBucket.ts"
+import type { Event, Head, RoomSnapshot } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
 import type { ProgressMessage } from "../../protocol/Replication.ts"
@@ -14,7 +15,10 @@ import type { Ordering } from "./Ordering.ts"
 
 type MessageOf<T> = Extract<ProgressMessage, { readonly _tag: T }>
 
-export const make = ({ links, nowMs, store }: Desk, { showWhatIsHeld }: Ordering) => {
+export const make = (desk: Desk, { compared }: Ordering) => {
+  const { links, nowMs, store } = desk
+  /** Each folds some seconds once more: nobody is to keep a host busy with that. */
+  const searches = new TokenBucket(1, 8, nowMs())
   const counters = { eventsResent: 0, snapshotsSent: 0 }
 
   /** Events that come after a head which is part of this log. */
@@ -33,16 +37,24 @@ export const make = ({ links, nowMs, store }: Desk, { showWhatIsHeld }: Ordering
     })
   }
 
-  const sendSnapshot = (mine: Hosting, peer: PeerId, room: RoomId, why: "join" | "lag" | "differs") => {
+  const sendSnapshot = (
+    mine: Hosting,
+    peer: PeerId,
+    room: RoomId,
+    why: "join" | "lag" | "differs",
+    other?: RoomSnapshot
+  ) => {
     const state = store.get(room)?.state
     if (state === undefined) return Effect.void
     counters.snapshotsSent += 1
+    compared.add(state)
     return links.send(peer, "replication", {
       _tag: "snapshot",
       reign: mine.reign,
       snapshot: state,
-      shown: mine.followers.shownThere(room, state.seq, nowMs()),
-      why
+      shown: mine.followers.shownThere(room, desk.tipOf(state), nowMs()),
+      why,
+      ...(other && { compared: other })
     })
   }
 
@@ -57,7 +69,7 @@ export const make = ({ links, nowMs, store }: Desk, { showWhatIsHeld }: Ordering
     if (events.length === 0) return Effect.void
     return resend(mine, peer, room, head, {
       events,
-      shown: mine.followers.shownThere(room, stored.state.seq, nowMs())
+      shown: mine.followers.shownThere(room, desk.tipOf(stored.state), nowMs())
     })
   }
 
@@ -77,7 +89,16 @@ export const make = ({ links, nowMs, store }: Desk, { showWhatIsHeld }: Ordering
 
   return {
     counters,
-    sendSnapshot,
+
+    /** A follower has folded the same events to another state. */
+    differs: (mine: Hosting, peer: PeerId, { hashes, room, seq }: MessageOf<"differs">) =>
+      sendSnapshot(
+        mine,
+        peer,
+        room,
+        "differs",
+        hashes && searches.take(1, nowMs()) ? compared.firstOther(room, seq, hashes) : undefined
+      ),
 
     /** Brings a peer that has told its heads to the end of all logs; from then on it gets everything. */
     activate: (mine: Hosting, peer: PeerId, told: ReadonlyArray<Head>): Effect.Effect<void> =>
@@ -90,20 +111,6 @@ export const make = ({ links, nowMs, store }: Desk, { showWhatIsHeld }: Ordering
         const others = heads.filter(({ room }) => store.get(room) === undefined)
         return Effect.all([...each, ...others.map((head) => settle(mine, peer, head))], { discard: true })
       }),
-
-    /** A follower holds more than before. */
-    held: (mine: Hosting, from: PeerId, message: MessageOf<"held">): Effect.Effect<unknown> => {
-      if (!mine.followers.has(from)) return Effect.void
-      const logs: Array<Cut> = []
-      for (const { room, seq } of message.logs) {
-        mine.followers.holds(from, room, seq)
-        const shown = showWhatIsHeld(mine, room)
-        if (shown !== null) logs.push({ room, seq: shown })
-      }
-      return logs.length === 0 || mine.sync.quorum === null
-        ? Effect.void
-        : links.broadcast(mine.followers.peers, "replication", { _tag: "shown", reign: mine.reign, logs })
-    },
 
     /** What a follower got does not go on from where its log ends. */
     missing: (mine: Hosting, peer: PeerId, { head, room }: MessageOf<"missing">) => {

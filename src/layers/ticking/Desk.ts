@@ -5,13 +5,15 @@ import { Clock, Effect } from "effect"
 import { InputBuffer } from "../../core/InputBuffer.ts"
 import type { HeldRooms } from "../../core/RoomStore.ts"
 import type { AnyGame } from "../../games/Game.ts"
-import type { PeerId, RoomId } from "../../protocol/Ids.ts"
+import type { Cut } from "../../protocol/Event.ts"
+import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import { Capacity } from "../../services/Capacity.ts"
 import { ClusterConfig, type ClusterSettings } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { type Detector, FailureDetector } from "../../services/FailureDetector.ts"
 import { Invariants, type InvariantsService } from "../../services/Invariants.ts"
+import { Journal, type JournalService } from "../../services/Journal.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { type Links, PeerLinks } from "../../services/PeerLinks.ts"
 import { RoomOrdering, type RoomOrderingService } from "../../services/RoomOrdering.ts"
@@ -37,6 +39,7 @@ export class Desk {
     readonly links: Links,
     readonly detector: Detector,
     readonly rooms: RoomOrderingService,
+    readonly journal: JournalService,
     readonly invariants: InvariantsService,
     /** Monotonic milliseconds. */
     readonly nowMs: () => number
@@ -48,6 +51,11 @@ export class Desk {
 
   get periodMs(): number {
     return 1000 / this.game.tickRate
+  }
+
+  /** How far this node holds a room's log, as far as that counts: for a majority only what a restart would not take. */
+  tipOf({ room, seq }: Cut): Seq {
+    return this.config.quorum ? Math.min(seq, this.journal.keptUpTo(room)) as Seq : seq
   }
 
   bufferOf(room: RoomId): InputBuffer {
@@ -75,6 +83,7 @@ export const make = Effect.gen(function*() {
     yield* PeerLinks,
     yield* FailureDetector,
     yield* RoomOrdering,
+    yield* Journal,
     yield* Invariants,
     () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
   )

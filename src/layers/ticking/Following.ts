@@ -1,17 +1,20 @@
 /** What a peer does with what its host replicates: folds it, shows it, and tells how far it holds it. */
 import { Effect } from "effect"
+import { Unreadable } from "../../core/codec/Bits.ts"
+import { logsCodec, packHeld } from "../../core/codec/Logs.ts"
 import type { Folding } from "../../core/replica/Folding.ts"
 import * as Room from "../../core/Room.ts"
-import { firstDifferences } from "../../core/StateHash.ts"
 import { wear, wornMax } from "../../core/Wear.ts"
 import type { AnyGame } from "../../games/Game.ts"
+import type { Cut } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
 import { equals, type ReignRef } from "../../protocol/Reign.ts"
-import type { ReplicationMessage } from "../../protocol/Replication.ts"
+import type { LogEvents, ProgressMessage, ReplicationMessage } from "../../protocol/Replication.ts"
 import { guard } from "../../protocol/Validation.ts"
 import type { ElectionService } from "../../services/Election.ts"
 import type { Links } from "../../services/PeerLinks.ts"
-import type { RoomOrderingService } from "../../services/RoomOrdering.ts"
+import type { Desyncs } from "./Desyncs.ts"
+import type { Keeping } from "./Keeping.ts"
 
 type MessageOf<T> = Extract<ReplicationMessage, { readonly _tag: T }>
 
@@ -20,18 +23,25 @@ export interface Surroundings {
   readonly election: ElectionService
   readonly links: Links
   readonly folding: Folding
-  readonly show: RoomOrderingService["show"]
+  readonly keeping: Keeping
+  readonly desyncs: Desyncs
   /** A snapshot of this reign stands for all that was folded before. */
   readonly restored: (state: Room.RoomState, reign: ReignRef) => void
   /** A message of another reign came to nothing. */
   readonly fenced: () => void
 }
 
+const acknowledgement = (_tag: "held" | "holds", reign: ReignRef, held: ReadonlyArray<Cut>): ProgressMessage =>
+  _tag === "holds"
+    ? { _tag, bits: packHeld(reign.epoch, held) }
+    : { _tag, reign, logs: held.map(({ room, seq }) => ({ room, seq })) }
+
 /** How a message of the host is followed. */
 export const make = (
-  { election, fenced, folding, game, links, restored, show }: Surroundings
+  { desyncs, election, fenced, folding, game, keeping: { adopt, show, vouch }, links, restored }: Surroundings
 ): (from: PeerId, message: ReplicationMessage) => Effect.Effect<void> => {
   const { rooms } = folding
+  const codec = logsCodec(game.Input)
   const isState = guard(game.State)
 
   const sayMissing = (from: PeerId, reign: ReignRef, room: RoomId) => {
@@ -40,60 +50,80 @@ export const make = (
     return links.send(from, "progress", { _tag: "missing", reign, room, head })
   }
 
-  const onEvents = Effect.fnUntraced(function*(from: PeerId, { logs, reign }: MessageOf<"events">) {
-    const held: Array<{ readonly room: RoomId; readonly seq: Seq; readonly shown: Seq }> = []
-    for (const log of logs) {
-      const { digest, room, shown } = log
-      const followed = folding.follow(reign, log)
-      if (followed === "missing") yield* sayMissing(from, reign, room)
-      else if (followed === "invalid") yield* links.reject(from, "an input that the game's schema refuses")
-      const state = rooms.get(room)?.state
-      if (followed !== "held" || state === undefined) continue
-      const { seq } = state
-      if (digest !== null && digest.seq === seq && digest.hash !== Room.hash(state)) {
-        yield* Effect.logWarning(`room ${room} folded to another state than its host's at event ${seq}`)
-        yield* links.send(from, "progress", { _tag: "differs", reign, room, seq })
+  const onEvents = Effect.fnUntraced(
+    function*(from: PeerId, reign: ReignRef, logs: ReadonlyArray<LogEvents>, answer: "held" | "holds" | null) {
+      const held: Array<{ readonly room: RoomId; readonly seq: Seq; readonly shown: Seq }> = []
+      for (const log of logs) {
+        const { digest, room, shown } = log
+        const followed = folding.follow(reign, log)
+        if (followed === "missing") yield* sayMissing(from, reign, room)
+        else if (followed === "invalid") yield* links.reject(from, "an input that the game's schema refuses")
+        const state = rooms.get(room)?.state
+        if (followed !== "held" || state === undefined) continue
+        const { seq } = state
+        if (digest !== null && digest.seq === seq) {
+          if (digest.hash === Room.hash(state)) desyncs.agreed(state)
+          else {yield* links.send(from, "progress", {
+              _tag: "differs",
+              reign,
+              room,
+              seq,
+              ...yield* desyncs.found(state)
+            })}
+        }
+        held.push({ room, seq, shown })
       }
-      held.push({ room, seq, shown })
+      if (held.length === 0) return
+      if (answer !== null) yield* vouch(links.send(from, "progress", acknowledgement(answer, reign, held)))
+      for (const { room, shown } of held) show(room, shown, reign.epoch)
     }
-    if (held.length === 0) return
-    yield* links.send(from, "progress", { _tag: "held", reign, logs: held.map(({ room, seq }) => ({ room, seq })) })
-    for (const { room, shown } of held) show(room, shown, reign.epoch)
-  })
+  )
 
   const onSnapshot = Effect.fnUntraced(function*(
     from: PeerId,
-    { reign, shown, snapshot, why }: MessageOf<"snapshot">
+    { compared, reign, shown, snapshot }: MessageOf<"snapshot">
   ) {
     if (!isState(snapshot.game) || wear(snapshot) > wornMax) {
       return yield* links.reject(from, "a room's state that cannot be")
     }
     const { room, seq } = snapshot
-    const before = rooms.get(room)
-    if (why === "differs" && before !== undefined && before.state.seq === seq) {
-      const differences = firstDifferences(before.state, snapshot, 5)
-      yield* Effect.logWarning(`room ${room} differed in ${differences.map((d) => d.path).join(", ")}`)
-    }
-    if (!folding.adopt(snapshot, reign)) return
+    if (compared !== undefined) yield* desyncs.answered(compared)
+    if (!adopt(snapshot, reign)) return
+    desyncs.agreed(snapshot)
     restored(snapshot, reign)
-    yield* links.send(from, "progress", { _tag: "held", reign, logs: [{ room, seq }] })
+    yield* vouch(links.send(from, "progress", { _tag: "held", reign, logs: [{ room, seq }] }))
     show(room, shown, reign.epoch)
   })
 
-  return Effect.fnUntraced(function*(from: PeerId, message: ReplicationMessage) {
-    const { reign, role } = yield* election.standing
-    if (role !== "peer" || from !== message.reign.host || !equals(reign, message.reign)) return fenced()
+  const onShown = ({ logs, reign }: MessageOf<"shown">): void => {
+    for (const { room, seq } of logs) {
+      // What this node holds of another reign may be no part of the host's log.
+      if (equals(rooms.head(room)?.reign ?? null, reign)) show(room, seq, reign.epoch)
+    }
+  }
+
+  const isFollowed = (from: PeerId, said: ReignRef): boolean => {
+    const { reign, role } = election.now()
+    return role === "peer" && from === said.host && equals(reign, said)
+  }
+
+  const onPacked = (from: PeerId, { asks, bits }: MessageOf<"packed">): Effect.Effect<void> => {
+    const said = codec.unpack(bits)
+    if (said instanceof Unreadable) return links.reject(from, `packed events: ${said.reason}`)
+    const reign = { epoch: said.epoch, host: from }
+    return isFollowed(from, reign) ? onEvents(from, reign, said.logs, asks ? "holds" : null) : Effect.sync(fenced)
+  }
+
+  return (from, message) => {
+    if (message._tag === "packed") return onPacked(from, message)
+    if (!isFollowed(from, message.reign)) return Effect.sync(fenced)
     switch (message._tag) {
       case "events":
-        return yield* onEvents(from, message)
+        return onEvents(from, message.reign, message.logs, "held")
       case "snapshot":
-        return yield* onSnapshot(from, message)
+        return onSnapshot(from, message)
       case "shown":
-        for (const { room, seq } of message.logs) {
-          // What this node holds of another reign may be no part of the host's log.
-          const own = rooms.head(room)?.reign ?? null
-          if (equals(own, message.reign)) show(room, seq, message.reign.epoch)
-        }
+        return Effect.sync(() => onShown(message))
     }
-  })
+  }
 }

@@ -98,6 +98,7 @@ export const layer = Layer.scoped(
     yield* election.holders((reign) =>
       desk.hosting !== null && equals(desk.hosting.reign, reign) ? desk.hosting.holders : new Set()
     )
+    if (config.quorum) desk.journal.watch(syncing.onKept)
     yield* election.watch((standing) => alone(onStanding(standing)))
     yield* errand(
       "the wishes for another host",
@@ -127,12 +128,21 @@ export const layer = Layer.scoped(
           return Effect.void
       }
     })
-    yield* organ("the questions asked again", every(config.repeatMs, alone(syncing.askAgain)))
+    const askAgain = alone(syncing.askAgain)
+    yield* organ(
+      "the questions asked again",
+      every(config.repeatMs, Effect.suspend(() => desk.hosting === null ? Effect.void : askAgain))
+    )
     yield* always(
       "what takes progress",
       Effect.flatMap(
         queues.take("progress"),
-        (envelopes) => inTurn(envelopes, ({ from, message }) => syncing.onProgress(from, message))
+        // That events are held orders nothing, and is said with every tick: it waits for nobody.
+        (envelopes) =>
+          (envelopes.every(({ message }) => message._tag === "holds") ? inOrder : inTurn)(
+            envelopes,
+            ({ from, message }) => syncing.onProgress(from, message)
+          )
       )
     )
     yield* always(

@@ -3,7 +3,7 @@
  */
 import { Followers } from "../../core/sync/Followers.ts"
 import * as Sync from "../../core/sync/Sync.ts"
-import type { PeerId } from "../../protocol/Ids.ts"
+import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import { ref, type Reign, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
 
 export interface Options extends Pick<Parameters<typeof Sync.initial>[0], "deposed" | "forgot" | "self" | "sinceMs"> {
@@ -23,6 +23,8 @@ export class Hosting {
   nextTickAt = 0
   sync: Sync.State
   readonly followers: Followers
+  /** The rooms that peers were asked for whose journals came late (`LateLogs`). */
+  readonly late = new Map<PeerId, Set<RoomId>>()
 
   constructor({ cause, knownStall, needsQuorum, reign, ...rest }: Options) {
     const quorum = needsQuorum ? { members: reign.members, self: rest.self } : null

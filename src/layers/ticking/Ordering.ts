@@ -2,9 +2,11 @@
  * The host's sequencer: decides what comes next in the rooms' logs, replicates it, and shows what is held elsewhere too.
  */
 import { Effect, Random } from "effect"
+import { isPackable, logsCodec } from "../../core/codec/Logs.ts"
+import { Compared } from "../../core/replica/Compared.ts"
 import * as Room from "../../core/Room.ts"
 import type { Head } from "../../protocol/Event.ts"
-import { mainRoom, type PeerId, type RoomId, type Seq, type TokenHash } from "../../protocol/Ids.ts"
+import { mainRoom, type RoomId, type Seq, type TokenHash } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { equals } from "../../protocol/Reign.ts"
 import type { LogEvents } from "../../protocol/Replication.ts"
@@ -35,11 +37,33 @@ const opening = (
   })
 })
 
+/** To all followers, each as it reads them. */
+const send = (
+  { game, links }: Desk,
+  { followers, reign }: Hosting,
+  logs: ReadonlyArray<LogEvents>,
+  isTick: boolean
+): Effect.Effect<void> => {
+  const whole = { _tag: "events", reign, logs } as const
+  if (!isPackable(logs)) return links.broadcast(followers.peers, "replication", whole)
+  const { asked, plain, unasked } = followers.audience(isTick)
+  const toPlain = plain.length === 0 ? Effect.void : links.broadcast(plain, "replication", whole)
+  if (asked.length + unasked.length === 0) return toPlain
+  const bits = logsCodec(game.Input).pack({ epoch: reign.epoch, logs })
+  const toAsked = links.broadcast(asked, "replication", { _tag: "packed", asks: true, bits })
+  if (asked.length === followers.size) return toAsked
+  return toAsked.pipe(
+    Effect.zipRight(links.broadcast(unasked, "replication", { _tag: "packed", asks: false, bits })),
+    Effect.zipRight(toPlain)
+  )
+}
+
 export type Ordering = ReturnType<typeof make>
 
 /** `own`: by which this node's people are in charge of what it opens, unless somebody is already. */
 export const make = (desk: Desk, own: TokenHash | null) => {
-  const { absentSince, buffers, config, detector, game, links, nowMs, rooms, self, store } = desk
+  const { buffers, config, detector, game, nowMs, rooms, store } = desk
+  const compared = new Compared(game, store)
   const plans = new Plans(desk)
   const emptySince = new Map<RoomId, number>()
 
@@ -49,27 +73,25 @@ export const make = (desk: Desk, own: TokenHash | null) => {
     const events = rooms.append(room, drafts, mine.reign)
     if (events.length === 0) return null
     const state = store.get(room)!.state
-    const digest = state.seq % config.digestEvery === 0 ? { seq: state.seq, hash: Room.hash(state) } : null
-    const shown = mine.followers.shownThere(room, state.seq, nowMs())
+    const isCompared = state.seq % config.digestEvery === 0 && mine.followers.size > 0
+    if (isCompared) compared.add(state)
+    const digest = isCompared ? { seq: state.seq, hash: Room.hash(state) } : null
+    const shown = mine.followers.shownThere(room, desk.tipOf(state), nowMs())
     return { room, after: equals(before, mine.reign) ? null : before, events, shown, digest }
   }
 
-  const replicate = (mine: Hosting, logs: ReadonlyArray<LogEvents>): Effect.Effect<void> => {
+  const replicate = (mine: Hosting, logs: ReadonlyArray<LogEvents>, isTick: boolean): Effect.Effect<void> => {
     if (logs.length === 0) return Effect.void
-    const sent = links.broadcast(mine.followers.peers, "replication", { _tag: "events", reign: mine.reign, logs })
-    return Effect.zipRight(
-      sent,
-      Effect.sync(() => {
-        for (const { room } of logs) showWhatIsHeld(mine, room)
-      })
-    )
+    return Effect.map(mine.followers.size === 0 ? Effect.void : send(desk, mine, logs, isTick), () => {
+      for (const { room } of logs) showWhatIsHeld(mine, room)
+    })
   }
 
   /** Appends the events to the room's log and replicates them. */
   const order = (mine: Hosting, room: RoomId, drafts: ReadonlyArray<Room.Draft>): Effect.Effect<void> =>
     Effect.suspend(() => {
       const log = append(mine, room, drafts)
-      return log === null ? Effect.void : replicate(mine, [log])
+      return log === null ? Effect.void : replicate(mine, [log], false)
     })
 
   /**
@@ -80,7 +102,7 @@ export const make = (desk: Desk, own: TokenHash | null) => {
     const before = store.get(room)
     if (before === undefined) return null
     const { shown: seen, state } = before
-    const shown = mine.followers.shownSeq(room, state.seq, nowMs())
+    const shown = mine.followers.shownSeq(room, desk.tipOf(state), nowMs())
     // They may have seen more of another log, which this one has taken the place of.
     rooms.show(room, shown, mine.reign.epoch)
     return store.get(room)?.shown === seen ? null : shown
@@ -125,31 +147,19 @@ export const make = (desk: Desk, own: TokenHash | null) => {
     return append(mine, room, plans.next(state, now))
   }
 
-  const watchAbsence = Effect.fnUntraced(function*(now: number) {
-    const health = yield* detector.health
-    const nodes = new Set<PeerId>()
-    for (const id of store.ids()) for (const record of store.get(id)!.state.seats) nodes.add(record.node)
-    for (const node of nodes) {
-      const state = node === self ? "up" : health.get(node)?.state
-      if (state === "up") absentSince.delete(node)
-      else absentSince.set(node, { sinceMs: absentSince.get(node)?.sinceMs ?? now, isGone: state !== "suspect" })
-    }
-    for (const node of absentSince.keys()) if (!nodes.has(node)) absentSince.delete(node)
-  })
-
   /** One tick of every room, in one frame. */
   const tick = Effect.fnUntraced(function*(mine: Hosting) {
     const now = nowMs()
-    yield* watchAbsence(now)
+    plans.watchAbsence(yield* detector.health, now)
     const logs: Array<LogEvents> = []
     for (const room of store.ids()) {
       const log = tickRoom(mine, room, now)
       if (log !== null) logs.push(log)
     }
-    yield* replicate(mine, logs)
-    yield* plans.tellFaults
+    yield* replicate(mine, logs, true)
+    if (plans.hasFaults) yield* plans.tellFaults
     yield* keepMainRoom(mine, now)
   })
 
-  return { open, order, showWhatIsHeld, tick }
+  return { compared, open, order, showWhatIsHeld, tick }
 }

@@ -3,7 +3,8 @@ import { Cause, Effect } from "effect"
 import * as Match from "../../core/Match.ts"
 import type * as Room from "../../core/Room.ts"
 import type { AppliedInput } from "../../protocol/Event.ts"
-import type { RoomId } from "../../protocol/Ids.ts"
+import type { PeerId, RoomId } from "../../protocol/Ids.ts"
+import type { PeerHealth } from "../../services/FailureDetector.ts"
 import type { Desk } from "./Desk.ts"
 import { Substitutes } from "./Substitutes.ts"
 
@@ -12,7 +13,7 @@ export const absentAfterMs = 1_000
 
 /** Who is found missing, and who was for too long. */
 const absences = (desk: Desk, state: Room.RoomState, now: number): Array<Room.Draft> => {
-  const { absentSince, config, game, periodMs } = desk
+  const { absentSince, config, game, periodMs, rooms: { restart } } = desk
   const drafts: Array<Room.Draft> = []
   const { match } = state
   for (const { awaySince, node, seat } of state.seats) {
@@ -22,7 +23,8 @@ const absences = (desk: Desk, state: Room.RoomState, now: number): Array<Room.Dr
       // In a match everybody waits: the player may come back by way of another node before.
       const missedAfterMs = match !== null ? config.freezeAfterMs : absence.isGone ? 0 : absentAfterMs
       if (now - absence.sinceMs >= missedAfterMs) drafts.push({ _tag: "away", seat })
-    } else if (match === null || !Match.isOn(match) || !match.players.includes(seat)) {
+    } else if (restart !== null && restart.ranMs() < config.seatKeptAfterRestartMs) continue
+    else if (match === null || !Match.isOn(match) || !match.players.includes(seat)) {
       if (state.clock - awaySince >= Math.round(config.seatKeptMs / periodMs)) drafts.push({ _tag: "left", seat })
     } else if (match.awaited.includes(seat) && state.clock - awaySince >= Math.round(config.dropAfterMs / periodMs)) {
       drafts.push({ _tag: game.match?.absence(state.options) === "bot" && game.bot ? "substituted" : "left", seat })
@@ -38,6 +40,25 @@ export class Plans {
 
   constructor(private readonly desk: Desk) {
     this.substitutes = new Substitutes(desk.game)
+  }
+
+  /** Notes since when the nodes of seats have been missing. */
+  watchAbsence(health: ReadonlyMap<PeerId, PeerHealth>, now: number): void {
+    const { absentSince, self, store } = this.desk
+    const missing = new Set<PeerId>()
+    for (const room of store.ids()) {
+      for (const { node } of store.get(room)!.state.seats) {
+        if (node !== self && health.get(node)?.state !== "up") missing.add(node)
+      }
+    }
+    for (const node of absentSince.keys()) if (!missing.has(node)) absentSince.delete(node)
+    for (const node of missing) {
+      absentSince.set(node, { sinceMs: absentSince.get(node)?.sinceMs ?? now, isGone: !health.has(node) })
+    }
+  }
+
+  get hasFaults(): boolean {
+    return this.faults.length > 0
   }
 
   /** The next tick, and what comes before it; or the room's end, where the game fails to say what absent players do. */

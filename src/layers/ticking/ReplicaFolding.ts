@@ -2,7 +2,8 @@
  * `Replica`: folds what the host replicates, answers a new host's questions, and tells how each change of host went. What
  * follows and what is shown is decided by `core/replica`.
  */
-import { Clock, Context, Deferred, Effect, Layer, PubSub, Stream } from "effect"
+import { Clock, Context, Deferred, Effect, Layer, PubSub, Stream, Struct } from "effect"
+import { logsCodec } from "../../core/codec/Logs.ts"
 import { Folding } from "../../core/replica/Folding.ts"
 import { Interregna } from "../../core/replica/Interregna.ts"
 import { weigh } from "../../core/replica/Weighing.ts"
@@ -13,12 +14,13 @@ import { guard } from "../../protocol/Validation.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
-import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { Replica, type ReplicaService } from "../../services/Replica.ts"
 import { RoomOrdering, type RoomOrderingService } from "../../services/RoomOrdering.ts"
 import { handleEach, queued } from "../queues/HandleEach.ts"
+import * as Desyncs from "./Desyncs.ts"
 import * as Following from "./Following.ts"
+import * as Keeping from "./Keeping.ts"
 import * as RoomEnds from "./RoomEnds.ts"
 import { ShownRooms } from "./ShownRooms.ts"
 import * as SyncAnswers from "./SyncAnswers.ts"
@@ -58,8 +60,6 @@ export const layer = Layer.scopedContext(
     const queues = yield* MessageQueues
     const clock = yield* Clock.clockWith(Effect.succeed)
     const notices = yield* PubSub.sliding<Stream.Stream.Success<ReplicaService["notices"]>>(noticesMax)
-    // Logs do not outlive a process. Who has accepted a reign before may have held what nobody else does.
-    let hasForgotten = (yield* NodeIdentity).acceptedBefore !== null
     let framesFenced = 0
 
     const tell = yield* queued("changes of host", noticesMax)
@@ -71,8 +71,11 @@ export const layer = Layer.scopedContext(
       interregna.folded(room, reign, ticks, Number(clock.unsafeCurrentTimeNanos()) / 1e6)
       reached.look(rooms)
     }
-    const folding = new Folding(game, guard(game.Input), {
-      folded,
+    const folding: Folding = new Folding(game, guard(game.Input), {
+      folded: (state, reign, event) => {
+        keeping.folded(state, event)
+        folded(state, reign)
+      },
       shown: (state) => screens.publish(state),
       lost: (room, lost) => {
         interregna.parted(room)
@@ -82,26 +85,11 @@ export const layer = Layer.scopedContext(
     })
     const { rooms } = folding
     const screens = new ShownRooms((room) => rooms.get(room)?.shown)
-    const show: RoomOrderingService["show"] = (room, seq, epoch) => {
-      // A newer reign may have been accepted since it was decided: what screens see is its matter from then on.
-      if ((election.now().reign?.epoch ?? 0) <= epoch) folding.show(room, seq)
-    }
-
-    const forgot = () => hasForgotten
+    const keeping = yield* Keeping.make(folding)
+    const desyncs = yield* Desyncs.make(rooms)
     const fenced = () => void framesFenced++
-    const follow = Following.make({
-      game,
-      election,
-      links,
-      folding,
-      show,
-      fenced,
-      restored: (state, reign) => {
-        hasForgotten = false
-        folded(state, reign)
-      }
-    })
-    const answers = SyncAnswers.make({ rooms, election, links, forgot, fenced })
+    const follow = Following.make({ game, election, links, folding, keeping, desyncs, fenced, restored: folded })
+    const answers = SyncAnswers.make({ rooms, election, links, keeping, fenced, codec: logsCodec(game.Input).hash })
     yield* handleEach("replication", queues.take("replication"), ({ from, message }) => follow(from, message))
     yield* handleEach(
       "questions of a new host",
@@ -124,16 +112,14 @@ export const layer = Layer.scopedContext(
       shown: (room) => screens.stream(room),
       follow: (room, listener) => screens.follow(room, listener),
       notices: Stream.fromPubSub(notices),
+      trouble: () => desyncs.trouble() ?? keeping.trouble(),
       reigns: Effect.sync(() => interregna.statuses),
       counters: Effect.sync(() => ({ framesFenced, ...folding.counters }))
     }
     const ordering: RoomOrderingService = {
       store: rooms,
       append: (room, drafts, reign) => folding.append(room, drafts, reign),
-      adopt: (snapshot, reign) => folding.adopt(snapshot, reign),
-      conclude: (end) => folding.conclude(end),
-      show,
-      forgot,
+      ...Struct.pick(keeping, "adopt", "conclude", "forgot", "restart", "show"),
       lastTickAt: () => interregna.lastTickAt,
       reached: (cuts) => reached.wait(rooms, cuts)
     }

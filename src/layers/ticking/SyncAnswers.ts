@@ -6,23 +6,31 @@ import { compare, equals, type Reign, type ReignRef } from "../../protocol/Reign
 import type { SyncMessage } from "../../protocol/Replication.ts"
 import type { ElectionService } from "../../services/Election.ts"
 import type { Links } from "../../services/PeerLinks.ts"
+import type { Keeping } from "./Keeping.ts"
 
 export interface Surroundings {
   readonly rooms: HeldRooms
   readonly election: ElectionService
   readonly links: Links
-  /** Whether this node does not hold any more what it held before its start. */
-  readonly forgot: () => boolean
+  /** The hash of the codec by which this node reads packed events. */
+  readonly codec: number
+  readonly keeping: Keeping
   /** A message of another reign came to nothing. */
   readonly fenced: () => void
 }
 
-export const make = ({ election, fenced, forgot, links, rooms }: Surroundings) => {
+export const make = ({ codec, election, fenced, keeping, links, rooms }: Surroundings) => {
   /** Sync requests of reigns that this node has not accepted yet, the newest per peer. */
   const early = new Map<PeerId, ReignRef>()
 
   const answer = (from: PeerId, reign: ReignRef) =>
-    links.send(from, "progress", { _tag: "sync-answer", reign, forgot: forgot(), heads: rooms.heads() })
+    keeping.vouch(links.send(from, "progress", {
+      _tag: "sync-answer",
+      reign,
+      forgot: keeping.forgot(),
+      heads: keeping.heads(),
+      ...(links.isReadable !== true && { codec })
+    }))
 
   return {
     onSync: Effect.fnUntraced(function*(from: PeerId, message: SyncMessage) {

@@ -2,6 +2,7 @@
  * The host's sync, driven: what `core/sync` wants asked and fetched is sent, what comes of it is folded.
  */
 import { Effect } from "effect"
+import { logsCodec } from "../../core/codec/Logs.ts"
 import * as Room from "../../core/Room.ts"
 import * as Sync from "../../core/sync/Sync.ts"
 import { isWornOut, wear, wornMax } from "../../core/Wear.ts"
@@ -11,24 +12,40 @@ import type { ProgressMessage } from "../../protocol/Replication.ts"
 import { guard } from "../../protocol/Validation.ts"
 import * as CatchingUp from "./CatchingUp.ts"
 import type { Desk } from "./Desk.ts"
+import * as Holding from "./Holding.ts"
 import type { Hosting } from "./Hosting.ts"
+import * as LateLogs from "./LateLogs.ts"
 import type { Ordering } from "./Ordering.ts"
 
 type MessageOf<T> = Extract<ProgressMessage, { readonly _tag: T }>
 
 export type Syncing = ReturnType<typeof make>
 
+/** The room's log goes on under this reign. */
+const goingOn = ({ store }: Desk, { order }: Ordering) =>
+  Effect.fnUntraced(function*(mine: Hosting, room: RoomId) {
+    const { ended, reign } = store.get(room)!.state
+    if (!ended && !equals(reign, mine.reign)) {
+      yield* order(mine, room, [{ _tag: "reigned", reign: mine.reign, cause: mine.cause }])
+    }
+    mine.followers.began(room, store.get(room)!.state.seq)
+  })
+
 export const make = (desk: Desk, ordering: Ordering, running: Effect.Latch) => {
   const { open, order, showWhatIsHeld } = ordering
   const { detector, game, links, nowMs, periodMs, rooms, store } = desk
   const isState = guard(game.State)
-  const { activate, counters, held, missing, sendSnapshot } = CatchingUp.make(desk, ordering)
+  const { activate, counters, differs, missing } = CatchingUp.make(desk, ordering)
+  const { held, kept } = Holding.make(desk, ordering)
+  const goOn = goingOn(desk, ordering)
+  const late = LateLogs.make(desk, activate)
 
   const step = (mine: Hosting, input: Sync.Input): Effect.Effect<void> =>
     Effect.flatMap(detector.health, (health) => {
       const { outputs, state } = Sync.step(mine.sync, input, {
         nowMs: nowMs(),
         health,
+        restart: rooms.restart,
         head: (room) => store.head(room)
       })
       mine.sync = state
@@ -47,7 +64,7 @@ export const make = (desk: Desk, ordering: Ordering, running: Effect.Latch) => {
         rooms.conclude(output.end)
         return step(mine, { _tag: "taken", from: output.peer, head: output.end })
       case "follow":
-        return mine.followers.has(output.peer) ? Effect.void : activate(mine, output.peer, output.heads)
+        return mine.followers.has(output.peer) ? Effect.void : late.welcome(mine, output.peer, output.heads)
       case "begin":
         return begin(mine)
     }
@@ -60,19 +77,10 @@ export const make = (desk: Desk, ordering: Ordering, running: Effect.Latch) => {
     for (const room of store.ids()) {
       if (isWornOut(store.get(room)!.state)) yield* order(mine, room, [{ _tag: "ended", why: "numbers" }])
     }
-    for (const [peer, heads] of mine.sync.answers) yield* activate(mine, peer, heads)
+    for (const [peer, heads] of mine.sync.answers) yield* late.welcome(mine, peer, heads)
     if (store.get(mainRoom) === undefined) yield* open(mine, mainRoom, game.match?.defaults)
     for (const room of store.ids()) yield* goOn(mine, room)
     yield* running.open
-  })
-
-  /** The room's log goes on under this reign. */
-  const goOn = Effect.fnUntraced(function*(mine: Hosting, room: RoomId) {
-    const { ended, reign } = store.get(room)!.state
-    if (!ended && !equals(reign, mine.reign)) {
-      yield* order(mine, room, [{ _tag: "reigned", reign: mine.reign, cause: mine.cause }])
-    }
-    mine.followers.began(room, store.get(room)!.state.seq)
   })
 
   const onSyncState = Effect.fnUntraced(function*(
@@ -80,16 +88,18 @@ export const make = (desk: Desk, ordering: Ordering, running: Effect.Latch) => {
     from: PeerId,
     { snapshot }: MessageOf<"sync-state">
   ) {
-    // While it orders events it takes in what only another side of a split has had.
-    if (mine.running && store.get(snapshot.room) !== undefined) return
+    // While it orders events it takes in what only another side of a split has had, or a journal that comes late.
+    const wins = mine.running && late.wins(mine, from, snapshot)
+    if (mine.running && !wins && store.get(snapshot.room) !== undefined) return
     if (!isState(snapshot.game) || wear(snapshot) > wornMax) {
       yield* links.reject(from, "a room's state that cannot be")
       return yield* step(mine, { _tag: "unusable", from })
     }
     const { reign, room, seq } = snapshot
     const own = store.head(room)
-    if (own === undefined || Room.compareHeads(snapshot, own) > 0) {
+    if (wins || own === undefined || Room.compareHeads(snapshot, own) > 0) {
       rooms.adopt(snapshot, mine.reign)
+      if (wins) desk.buffers.delete(room)
       yield* Effect.logDebug(`adopted room ${room} up to ${seq} from ${from}`)
     }
     if (mine.running) {
@@ -105,27 +115,31 @@ export const make = (desk: Desk, ordering: Ordering, running: Effect.Latch) => {
   return {
     counters,
     step,
+    onKept: whileHosting(kept),
 
     onProgress: (from: PeerId, message: ProgressMessage) =>
       whileHosting((mine) => {
-        if (!equals(mine.reign, message.reign)) return Effect.void
+        if (message._tag !== "holds" && !equals(mine.reign, message.reign)) return Effect.void
         switch (message._tag) {
           case "sync-answer":
+            mine.followers.reads(from, message.codec === logsCodec(game.Input).hash && links.isReadable !== true)
             return step(mine, { _tag: "answered", from, heads: message.heads, forgot: message.forgot })
           case "sync-state":
-            return onSyncState(mine, from, message)
+            return Effect.flatMap(onSyncState(mine, from, message), () => late.came(mine, from, message.snapshot))
           case "held":
+          case "holds":
             return held(mine, from, message)
           case "missing":
             return missing(mine, from, message)
           case "differs":
-            return sendSnapshot(mine, from, message.room, "differs")
+            return differs(mine, from, message)
         }
       }),
 
     peerGone: (peer: PeerId) =>
       whileHosting((mine) => {
         mine.followers.remove(peer)
+        mine.late.delete(peer)
         for (const room of store.ids()) showWhatIsHeld(mine, room)
         return step(mine, { _tag: "gone", peer })
       }),

@@ -27,6 +27,7 @@ export const make = (
   Effect.gen(function*() {
     const { nowMs, periodMs } = desk
     const pace = new Pace(periodMs, yield* NodeLabels.ofMetrics)
+    const clock = yield* Effect.clock
     let restedAtMs = nowMs()
     while (true) {
       const mine = desk.hosting
@@ -39,12 +40,12 @@ export const make = (
       }
       const wait = Math.max(mine.nextTickAt - nowMs(), nowMs() - restedAtMs > periodMs ? restMs : 0)
       if (wait > 0.5) {
-        yield* Effect.sleep(Duration.millis(wait))
+        yield* clock.sleep(Duration.millis(wait))
         restedAtMs = nowMs()
         continue
       }
       // What nobody hears is not ordered.
-      yield* medium.there
+      if (medium.away() !== null) yield* medium.there
       // A host that lost time asks before it ticks on: the election has noticed too, and stops it.
       const stallEnd = yield* stalls.lastEnd
       if (stallEnd > mine.knownStall) {
@@ -54,7 +55,7 @@ export const make = (
         mine.nextTickAt = nowMs()
         continue
       }
-      if (desk.hosting !== mine || (yield* election.standing).role !== "host") {
+      if (desk.hosting !== mine || election.now().role !== "host") {
         yield* Effect.sleep(Duration.millis(1))
         continue
       }
@@ -62,6 +63,6 @@ export const make = (
       yield* tick(mine)
       mine.nextTickAt += periodMs
       if (nowMs() - mine.nextTickAt > ticksBehindMax * periodMs) mine.nextTickAt = nowMs()
-      yield* Effect.yieldNow()
+      if (mine.nextTickAt - nowMs() <= restMs) yield* Effect.yieldNow()
     }
   })

@@ -13,8 +13,8 @@ export class VirtualAgenda {
   post(at: number, run: (now: number) => void): void {
     const { items } = this
     let i = items.length
-    while (i > 0 && items[i - 1]!.at > at) i--
-    items.splice(i, 0, { at, run })
+    for (; i > 0 && items[i - 1]!.at > at; i--) items[i] = items[i - 1]!
+    items[i] = { at, run }
     if (this.wakes.has(at)) return
     this.wakes.add(at)
     this.wake(at, Math.max(0, at - this.nowNanos()))

@@ -9,6 +9,7 @@ import type { Reign } from "../../protocol/Reign.ts"
 import { ClusterConfig, type ClusterSettings } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameServer } from "../../services/GameServer.ts"
+import { Journal, noJournal } from "../../services/Journal.ts"
 import type { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { Organs } from "../../services/Organs.ts"
 import type { RaftGroupStorage } from "../../services/RaftGroupStorage.ts"
@@ -22,6 +23,8 @@ import * as ScreensServed from "../screens/ScreensServed.ts"
 import * as VirtualClients from "./VirtualClients.ts"
 import type { VirtualLan } from "./VirtualLan.ts"
 
+type JournalLayer = Layer.Layer<Journal, never, ClusterConfig | CurrentGame>
+
 export interface Options {
   /** Of the live nodes the one with the highest id hosts. */
   readonly peerId: PeerId
@@ -34,6 +37,8 @@ export interface Options {
   readonly election?: Engine.ElectionBy
   /** The reign that this node had accepted before it starts, as if it had been kept. */
   readonly acceptedBefore?: Reign
+  /** For a game that ticks: what the node keeps of its rooms; they come back if `acceptedBefore` is given too. Default: nothing. */
+  readonly journal?: JournalLayer | undefined
   /** For a committed game: what the node keeps of its log. Default: nothing that outlives it. */
   readonly disk?: RaftGroupStorageMemory.GroupDisk | undefined
   /** For a committed game: how its log's group behaves. */
@@ -45,14 +50,17 @@ interface Basics {
   readonly identity: Layer.Layer<NodeIdentity>
   readonly game: AnyGame
   readonly settings?: Partial<ClusterSettings> | undefined
+  readonly journal?: JournalLayer | undefined
 }
 
 /** All that an engine stands on. */
-const groundOf = (lan: VirtualLan, { game, identity, settings }: Basics) =>
+const groundOf = (lan: VirtualLan, { game, identity, journal, settings }: Basics) =>
   lan.links.pipe(
     Layer.provideMerge(lan.discovery),
     Layer.provideMerge(lan.beats),
     Layer.provideMerge(MessageQueuesBounded.layer),
+    // Never that of a real node around it.
+    Layer.provideMerge(journal ?? Layer.succeed(Journal, noJournal)),
     Layer.provideMerge(identity),
     Layer.provideMerge(ClusterConfig.layer(settings)),
     Layer.provideMerge(CurrentGame.layer(game)),
@@ -106,7 +114,7 @@ export type Services = Extract<
 /** A node with this id. Build each by itself, as with `layerOf`. */
 export const layer = (
   lan: VirtualLan,
-  { acceptedBefore, disk, election, game, log, name, peerId, settings }: Options
+  { acceptedBefore, disk, election, game, journal, log, name, peerId, settings }: Options
 ): Layer.Layer<Services> => {
   const identity = NodeIdentityFixed.layer({
     peerId,
@@ -115,7 +123,7 @@ export const layer = (
   })
   return game.ordering === "committed"
     ? committedLayerOf(lan, { identity, game, settings, groups: disk && RaftGroupStorageMemory.layerOf(disk), log })
-    : layerOf(lan, { identity, game, settings, election })
+    : layerOf(lan, { identity, game, settings, election, journal })
 }
 
 /** A node that runs. */

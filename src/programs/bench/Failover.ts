@@ -16,8 +16,6 @@ import * as Lineage from "./Lineage.ts"
 import * as NodeProcess from "./NodeProcess.ts"
 import * as Transport from "./Transport.ts"
 
-export type Mode = "kill" | "silent" | "handover"
-
 const signals = { kill: "SIGKILL", silent: "SIGSTOP", handover: "SIGTERM" } as const
 
 /** Longer than a change of host takes. */
@@ -54,9 +52,12 @@ const options = {
     Options.withDescription("on a cluster: so many packets in a hundred get lost (Linux, as root); by default none"),
     Options.withDefault(0)
   ),
-  transport: Transport.option
+  transport: Transport.option,
+  journal: Options.boolean("journal").pipe(Options.withDescription("in a mesh: every node keeps a journal on disk"))
 }
 type Given = Command.Command.ParseConfig<typeof options>
+
+type InMesh = Rounds & { readonly journal?: boolean }
 
 export const command = Command.make("failover", options, (given) => {
   const problem = problemOf(given)
@@ -75,8 +76,8 @@ export const command = Command.make("failover", options, (given) => {
 }).pipe(Command.withDescription("Measures how long play stands still when the host goes, and what is lost by it."))
 
 /** Where every player is a node: measured and told. */
-export const inMesh = (given: Rounds, linked: Transport.Linked) =>
-  Effect.flatMap(run(given.nodes, given.kills, given.mode, linked), Figures.tell(given, describe, isSound))
+export const inMesh = (given: InMesh, linked: Transport.Linked) =>
+  Effect.flatMap(run(given, linked), Figures.tell(given, describe, isSound))
 
 /** The same where packets get lost. */
 const withLoss = Effect.fnUntraced(function*({ json, kills, loss, nodes }: Given) {
@@ -90,19 +91,22 @@ const withLoss = Effect.fnUntraced(function*({ json, kills, loss, nodes }: Given
 })
 
 /** What does not go together, or null. */
-const problemOf = ({ game, loss, mode, shape, transport }: Given): string | null => {
+const problemOf = ({ game, journal, loss, mode, shape, transport }: Given): string | null => {
   if (mode === "silent" && process.platform === "win32") {
     return "Windows cannot stop a process for a while: leave --mode silent out."
   }
   if (loss > 0 && Option.isSome(transport)) return "Losses are measured over UDP: leave --transport out."
+  if (journal && shape === "cluster") return "Journals are measured in a mesh: leave --journal out."
   const played = shape === "cluster" ? "pong" : "gather"
   if (Option.isSome(game) && game.value !== played) return `A ${shape} plays ${played} here: leave --game out.`
   if (shape === "mesh" && loss > 0) return "Losses in a mesh are measured by \"bench lan\": leave --loss out."
   return shape === "cluster" && mode !== "kill" ? "On a cluster leaders are killed: leave --mode out." : null
 }
 
-const run = Effect.fnUntraced(function*(nodes: number, kills: number, mode: Mode, { env, name }: Transport.Linked) {
-  const cluster = yield* BenchCluster.make(nodes, { env })
+const run = Effect.fnUntraced(function*({ journal, kills, mode, nodes }: InMesh, { env, name }: Transport.Linked) {
+  let starts = 0
+  const more = (_: number, directory: string) => journal === true ? ["--data-dir", `${directory}/data-${starts++}`] : []
+  const cluster = yield* BenchCluster.make(nodes, { env, more })
   const tally = Audit.tally()
   const interregna: Array<number> = []
   const reignsByCause: Record<string, number> = {}

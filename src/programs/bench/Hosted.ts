@@ -4,10 +4,12 @@
  */
 import { Command, Options } from "@effect/cli"
 import { Effect, Option } from "effect"
+import { writeFileSync } from "node:fs"
 import { pongRules } from "../../games/pong/Board.ts"
 import * as ExitCode from "../ExitCode.ts"
 import * as OptionChecks from "../OptionChecks.ts"
 import * as Figures from "./Figures.ts"
+import { chart } from "./hosted/Chart.ts"
 import type { Load } from "./hosted/Contender.ts"
 import * as Hostless from "./hosted/Hostless.ts"
 import { measure, type Measured } from "./hosted/Measuring.ts"
@@ -25,6 +27,7 @@ const options = {
     "N",
     "how many play in each; by default 8, and 4 of pong"
   ),
+  hz: OptionChecks.count("hz", 1, 240, 60, "ticks a second"),
   inputsPerSecond: OptionChecks.count("inputs-per-second", 1, 60, 2, "how often a player runs in another direction"),
   seconds: OptionChecks.count("seconds", 1, 3_600, 15, "how long is measured"),
   beside: OptionChecks.optional(
@@ -33,17 +36,19 @@ const options = {
     `other servers that get the same load in turns, in a clone: ${Others.names.join(",")}`
   ),
   rounds: OptionChecks.count("rounds", 1, 100, 1, "how often each server has its turn"),
+  chart: OptionChecks.optional(Options.text("chart"), "FILE", "draws the report as SVG"),
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
 }
 type Given = Command.Command.ParseConfig<typeof options>
 
 export const command = Command.make("hosted", options, (given) =>
   Effect.scoped(run(given)).pipe(
-    Effect.flatMap(Figures.tell(given, describe, () => true)),
+    Effect.tap(Figures.tell(given, describe, () => true)),
+    Effect.flatMap((report) => Option.isNone(given.chart) ? Effect.void : draw(given.chart.value, report)),
     Effect.catchTag("BenchError", ExitCode.complain)
   )).pipe(Command.withDescription("Measures what a server costs that hosts many rooms for browsers."))
 
-const checked = Effect.fnUntraced(function*({ beside, game, inputsPerSecond, rooms, seconds, ...given }: Given) {
+const checked = Effect.fnUntraced(function*({ beside, game, hz, inputsPerSecond, rooms, seconds, ...given }: Given) {
   const { seatsMax, seatsMin } = pongRules
   const players = Option.getOrElse(given.players, () => game === "pong" ? seatsMax : 8)
   if (game === "pong" && (players < seatsMin || players > seatsMax)) {
@@ -55,7 +60,7 @@ const checked = Effect.fnUntraced(function*({ beside, game, inputsPerSecond, roo
     return yield* new BenchError({ detail: `--beside takes ${Others.names.join(", ")} or both, with a comma between.` })
   }
   yield* Effect.forEach(others, Others.find)
-  return { load: { game, rooms, players, inputsPerSecond, seconds } satisfies Load, others }
+  return { load: { game, rooms, players, hz, inputsPerSecond, seconds } satisfies Load, others }
 })
 
 /** The round in which the server took the median of processor time. */
@@ -97,15 +102,24 @@ const run = Effect.fnUntraced(function*(given: Given) {
 
 type Report = Effect.Effect.Success<ReturnType<typeof run>>
 
+const titleOf = ({ game, hz, inputsPerSecond, players, rooms }: Report): string =>
+  `${rooms} rooms of ${game} at ${hz} Hz with ${players} players each, ${inputsPerSecond} inputs a second from each player`
+
+const draw = (file: string, report: Report) =>
+  Effect.try({
+    try: () => writeFileSync(file, chart(titleOf(report), [{ ...report, name: "hostless" }, ...report.beside])),
+    catch: (error) => new BenchError({ detail: ExitCode.unwritable(file, error, "--chart") })
+  })
+
 const describe = (report: Report): string => {
-  const { beside, game, inputsPerSecond, players, rooms } = report
+  const { beside } = report
   const row = (
     title: string,
     of: (server: Measured) => string | number
   ) => [title, ...[report, ...beside].map((server) => `${of(server)}`)]
   const pair = ({ p50, p99 }: Measured["lateMs"]): string => `${Figures.cell(p50)} / ${Figures.cell(p99)}`
   return [
-    `${rooms} rooms of ${game} with ${players} players each, ${inputsPerSecond} inputs a second from each player`,
+    titleOf(report),
     Figures.table([
       ["", "hostless", ...beside.map(({ name }) => name)],
       row("processor (cores)", ({ cpuCores }) => Figures.cell(cpuCores)),

@@ -12,8 +12,8 @@ export interface Worker {
 
 /** Built next to the program itself. */
 const built = fileURLToPath(new URL("./simulation.js", import.meta.url))
-/** A simulation makes much short-lived garbage. */
-const flags = ["--max-semi-space-size=64", "--enable-source-maps"]
+/** A simulation makes much short-lived garbage; left to itself, the old generation would grow to gigabytes before it is collected. */
+const flags = ["--max-semi-space-size=64", "--heap-growing-percent=100", "--enable-source-maps"]
 
 /** Ends with the scope. `script`: by default the one that is built with the program. */
 export const start = (setup: Setup, script = built): Effect.Effect<Worker, never, Scope.Scope> =>

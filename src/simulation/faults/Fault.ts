@@ -106,6 +106,16 @@ export type Fault =
     readonly isOnly: boolean
     readonly forMs: number
   }
+  /** All nodes die in the same moment, and start again in this order, `apartMs` one after the other. `power`: what was not synced is torn. */
+  | {
+    readonly kind: "blackout"
+    readonly order: ReadonlyArray<number>
+    readonly power: boolean
+    readonly downMs: number
+    readonly apartMs: number
+  }
+  /** A node dies, and finds its journal changed: a bit is `flipped`, or a write in the middle is `lost`. */
+  | { readonly kind: "lying-disk"; readonly slot: number; readonly how: "flipped" | "lost"; readonly downMs: number }
 
 export type FaultKind = Fault["kind"]
 
@@ -156,7 +166,9 @@ const kinds: Readonly<
   "narrow": [2, "holes", true],
   "sparse": [2, "cuts", true],
   "readdress": [2, "rest", true],
-  "second-network": [2, "cuts", true]
+  "second-network": [2, "cuts", true],
+  "blackout": [2, "rest", true],
+  "lying-disk": [2, "rest", false]
 }
 
 export const faultKinds = Object.keys(kinds) as ReadonlyArray<FaultKind>

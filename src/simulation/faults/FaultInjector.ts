@@ -105,6 +105,12 @@ export class FaultInjector {
         return true
       case "storm":
         return this.storm(fault)
+      case "blackout":
+        return this.blackout(fault)
+      case "lying-disk":
+        if (!cluster.spoilDisk(fault.slot, fault.how)) return false
+        this.later(scope, fault.downMs, () => cluster.start(fault.slot))
+        return true
       case "pause":
         if (!cluster.pause(fault.slot)) return false
         this.until(scope, fault.forMs, () => cluster.resume(fault.slot))
@@ -209,6 +215,14 @@ export class FaultInjector {
       this.cluster.inSecondNetwork(slots, false)
     })
     return many > 0
+  }
+
+  /** Thin clients stay, and see what becomes of it. */
+  private blackout({ apartMs, downMs, order, power }: Extract<Fault, { readonly kind: "blackout" }>): boolean {
+    const { cluster } = this
+    const struck = order.filter((slot) => slot < cluster.options.nodes && cluster.crash(slot, true, power))
+    struck.forEach((slot, i) => this.later("rest", downMs + i * apartMs, () => cluster.start(slot)))
+    return struck.length > 0
   }
 
   /** They all end, and come back, one soon after the other. */

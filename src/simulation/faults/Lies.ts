@@ -1,7 +1,8 @@
 /** What a peer says that cannot be: its own messages with other numbers in them. They still parse. */
 import { stepMax } from "../../core/Believed.ts"
-import { decodeBody, encodeFrame, lengthBytes } from "../../protocol/Frame.ts"
+import { encodeFrame, lengthBytes } from "../../protocol/Frame.ts"
 import { countMax } from "../../protocol/Ids.ts"
+import { decodeLinkBody } from "../../protocol/LinkBody.ts"
 
 /**
  * What a node says of itself and others that may be wrong without anybody's game being lost by it. A host's word, a vote
@@ -15,7 +16,7 @@ const harmless: Readonly<Record<string, ReadonlyArray<string>>> = {
 
 /** The same frame with some of its numbers replaced, where it is one of those. */
 export const lieIn = (frame: Uint8Array, chance: () => number): Uint8Array => {
-  const said = decodeBody(frame.subarray(lengthBytes)) as readonly [string, { readonly _tag?: string }]
+  const said = decodeLinkBody(frame.subarray(lengthBytes)) as readonly [string, { readonly _tag?: string }]
   const [conversation, message] = said
   if (harmless[conversation]?.includes(message._tag ?? conversation) !== true) return frame
   return encodeFrame([conversation, lie(message, chance)], "msgpack")

@@ -14,10 +14,10 @@ export interface PlanOptions {
 }
 
 /**
- * What gets through a hole for large packets, besides beats: as good as nothing, as in a game with large ticks; small ticks; or
+ * What gets through a hole for large packets, besides beats: as good as nothing, as in a game with large ticks; small messages; or
  * what every IPv4 network must let pass.
  */
-const passingBytes = [50, 250, 524]
+const passingBytes = [12, 250, 524]
 
 /** The mean time between two faults is drawn from this range, in milliseconds: calm runs, and stormy ones. */
 const pauseMsMin = 300
@@ -113,7 +113,9 @@ const make = (chance: Chance, kind: FaultKind, { machines }: PlanOptions, restMs
       slots: chance.shuffled(all).slice(0, whole(2, machines)),
       isOnly: chance.happens(0.5),
       forMs: whole(1_000, 10_000)
-    })
+    }),
+    "blackout": () => ({ order: chance.shuffled(all), power: chance.happens(0.5), downMs, apartMs: lasting(3_000) }),
+    "lying-disk": () => ({ slot: slot(), how: chance.pick(["flipped", "lost"] as const), downMs })
   }
   return { kind, ...details[kind]() } as Fault
 }

@@ -8,10 +8,11 @@ import { heartbeatMs } from "../../protocol/ViewBits.ts"
 import type { ShownView } from "../../services/GameClient.ts"
 import type { SimulatedPlayer } from "../SimulatedPlayer.ts"
 import { keyOf } from "./Known.ts"
+import { Remembered } from "./Remembered.ts"
 import type { World } from "./World.ts"
 
 /** States remembered for comparison: no view is on its way for longer. */
-const rememberedMax = 16_384
+const rememberedMin = 16_384
 /** A cluster that nothing has befallen for so long has found together, in milliseconds. */
 const calmMs = 12_000
 /** Ticks that come to a server together are one view. */
@@ -21,7 +22,7 @@ const nameOf = ({ lineage, seq }: Pick<RoomView, "lineage" | "seq">): string => 
 
 export class ExactnessOracle {
   /** Nearly always one of a name: a server that has missed a room's end closes the log where it stands. */
-  private readonly states = new Map<string, ReadonlyArray<Room.RoomState>>()
+  private readonly states = new Remembered<ReadonlyArray<Room.RoomState>>(rememberedMin)
   private readonly newest = new WeakMap<SimulatedPlayer, ShownView>()
   private readonly held: ReturnType<typeof viewCodec>["held"]
 
@@ -35,7 +36,6 @@ export class ExactnessOracle {
     if (!known.some(({ ended, seed }) => ended === state.ended && seed === state.seed)) {
       this.states.set(name, [...known, state])
     }
-    if (this.states.size > rememberedMax) this.states.delete(this.states.keys().next().value!)
   }
 
   readonly confirmed = (player: SimulatedPlayer, shown: ShownView): void => {

@@ -2,12 +2,13 @@
 import * as Room from "../../core/Room.ts"
 import { compare, equals } from "../../protocol/Reign.ts"
 import { keyOf, type Known } from "./Known.ts"
+import { Remembered } from "./Remembered.ts"
 import { isLossless, type World } from "./World.ts"
 
 /** Every so manieth state is compared whole with those of others; the rest by what changes with every event. */
 const hashEvery = 16
 /** States remembered for comparison; older ones are held by nobody any more. */
-const rememberedMax = 8_192
+const rememberedMin = 8_192
 /** Nobody is stopped for so long without noticing it. */
 const noticedMs = 250
 /** Who has been in reach for so long is live to all. */
@@ -15,7 +16,7 @@ const knownMs = 1_000
 
 export class LogOracle {
   /** By reign and seq: what the first node that had it had. */
-  private readonly seen = new Map<string, { readonly node: string; readonly print: number }>()
+  private readonly seen = new Remembered<{ readonly node: string; readonly print: number }>(rememberedMin)
 
   constructor(private readonly world: World) {}
 
@@ -36,7 +37,8 @@ export class LogOracle {
         `the log of ${node.name} went back from ${headOf(before)} to ${headOf(state)}`
       )
     }
-    this.same(node.name, state)
+    // A node that has missed a room's end closes the log where it stands.
+    if (!state.ended) this.same(node.name, state)
     // What is committed is folded, whoever hosts.
     if (this.world.isCommitted) return
     const accepted = standing?.reign ?? null
@@ -76,7 +78,6 @@ export class LogOracle {
     const first = this.seen.get(key)
     if (first === undefined) {
       this.seen.set(key, { node, print })
-      if (this.seen.size > rememberedMax) this.seen.delete(this.seen.keys().next().value!)
     } else if (first.print !== print) {
       this.world.fail("4", `${node} and ${first.node} have different states at ${headOf(state)}`)
     }

@@ -18,6 +18,9 @@ import { ThinScreenOracle } from "./ThinScreens.ts"
 import { WayOracle } from "./Ways.ts"
 import type { World } from "./World.ts"
 
+/** What may take seconds is not looked at after each of a millisecond's messages. */
+const clocksEveryMs = 15
+
 export class Oracles {
   readonly known = new Map<PeerId, Known>()
   private readonly reigns: ReignOracle
@@ -30,6 +33,7 @@ export class Oracles {
   private readonly memory: Memory
   /** By epoch; nearly always one. */
   private readonly reignsByEpoch = new Map<number, Array<Reign>>()
+  private clocksDueAtMs = 0
 
   constructor(private readonly world: Omit<World, "known" | "alive" | "memory" | "reignsOf" | "endedRooms">) {
     this.memory = new Memory(this.known, world)
@@ -80,6 +84,7 @@ export class Oracles {
     const before = known.standing?.reign ?? null
     if (!equals(before, standing.reign)) known.reignedAtMs = this.world.nowMs()
     known.standing = standing
+    if (standing.role !== "electing") known.hostedAtMs = this.world.nowMs()
     this.memory.stood(standing)
     const { reign } = standing
     if (reign === null) return
@@ -125,7 +130,9 @@ export class Oracles {
       if (known.node.state === "leaving" || known.node.state === "ended") known.leavesSinceMs ??= this.world.nowMs()
       if (known.node.room !== null) this.lookAt(known)
     }
-    this.memory.look()
+    if (this.world.quorum) this.memory.look()
+    if (this.world.nowMs() < this.clocksDueAtMs) return
+    this.clocksDueAtMs = this.world.nowMs() + clocksEveryMs
     this.screens.look()
     // Nothing ticks where nobody says anything.
     if (!this.world.isCommitted) this.ways.look()
@@ -143,7 +150,7 @@ export class Oracles {
     const state = stateOf(known.node)
     if (state !== null && state !== known.state) {
       // What its players found in the states before this one.
-      if (known.node.disputed > 0) {
+      if (state.seats !== known.state?.seats && known.node.disputed > 0) {
         this.world.fail("3", `${known.node.name} found inputs applied that nobody had sent so`)
       }
       this.logs.folded(known, state)

@@ -72,7 +72,9 @@ export class ReignOracle {
     const { disturbances, fail, nowMs } = this.world
     const { isUp, name, process, slot } = known.node
     const broken = disturbances.calmMs((scope) => scope === "cuts" || scope === "holes" || scope === "cables") < wholeMs
-    const hindered = !process.isRunning || broken || disturbances.lasts(slot) || this.isHeldUp()
+    // While it waits for its disk nothing may happen at all, and nobody looks.
+    const isLoading = known.standing === null && disturbances.calmMs((scope) => scope === slot) < wholeMs
+    const hindered = !process.isRunning || broken || disturbances.lasts(slot) || isLoading || this.isHeldUp()
     if (!isUp || hindered || (known.standing !== null && known.standing.role !== "electing")) {
       known.hostedAtMs = nowMs()
     } else if (nowMs() - known.hostedAtMs > hostWithinMs) {

@@ -23,7 +23,9 @@ export class Setbacks {
 
   constructor(private readonly nowMs: () => number) {}
 
+  /** Over UDP the next room's first view may overtake the word of that. */
   ended(process: SimulatedProcess): void {
+    this.waiting = this.waiting.filter((setback) => setback.process !== process)
     this.roomless.add(process)
   }
 

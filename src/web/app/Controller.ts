@@ -14,6 +14,7 @@ import { protocolVersion } from "../../protocol/Discovery.ts"
 import { mainRoom, type Profile, type RoomId, type SeatId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import type { BotLevel, Cluster, HostChanged, Welcome } from "../../protocol/Session.ts"
+import { isShowing } from "../../protocol/Showing.ts"
 import { guard } from "../../protocol/Validation.ts"
 import { RoomView } from "../../protocol/View.ts"
 import type { MountedScene, ScenePlayer, Told } from "../Scene.ts"
@@ -28,6 +29,7 @@ import { machineOf, seatAtHost } from "./play/Machines.ts"
 import { isSame, matchShown } from "./play/MatchShown.ts"
 import { isMuted, Measures } from "./play/Measures.ts"
 import { Play, waitingAfterMs } from "./play/Play.ts"
+import { Replaying } from "./play/Replaying.ts"
 import { type FieldParts, loadField } from "./scenes/scenes.ts"
 import { Sounds } from "./sound/Sounds.ts"
 import * as state from "./state.ts"
@@ -48,6 +50,7 @@ export class Controller {
   readonly controls: Controls
   readonly sounds: Sounds
   readonly play: Play
+  readonly replaying: Replaying
   session = Session.initial({ version: protocolVersion, isView, foresees: true })
   private readonly connection: Connection.Connection
   private field: FieldParts | null = null
@@ -77,6 +80,12 @@ export class Controller {
       luggage: this.luggage
     })
     this.play = new Play(60, this.connection.send)
+    this.replaying = new Replaying(registry, {
+      ask: (path, method, body) => this.ask(path, method, body),
+      watch: (room) => this.watch(room),
+      sit: (room, profile) => this.enter(room, "joining", { token: Place.token(), profile }),
+      lobby: (room) => this.enter(room, "lobby")
+    })
     const moved = this.arrival.moved
     if (moved !== null) Place.rememberProfile(moved.profile)
     const room = moved?.room ?? Place.playedRoom()
@@ -91,6 +100,7 @@ export class Controller {
     setInterval(() => this.connection.send({ _tag: "ping", at: performance.now() }), pingEveryMs)
     setInterval(() => this.play.flush(performance.now()), flushEveryMs)
     requestAnimationFrame(this.frame)
+    this.replaying.start()
   }
 
   // ------------------------------------------------------------------ what the player asks for
@@ -106,6 +116,7 @@ export class Controller {
   /** Shows a room without playing in it. */
   watch(room: RoomId): void {
     Place.rememberRoom(null)
+    this.play.unseat()
     this.enter(room, "watching")
   }
 
@@ -166,7 +177,7 @@ export class Controller {
   }
 
   /** Asks this page's node for something, with its key. */
-  ask(path: string, method: "GET" | "POST" = "GET", body?: string): Promise<Response> {
+  ask(path: string, method: "GET" | "POST" = "GET", body?: string | Blob): Promise<Response> {
     const headers = Place.headersWith(this.arrival.key)
     return fetch(Place.beside(path), { method, headers, cache: "no-store", ...(body !== undefined && { body }) })
   }
@@ -267,7 +278,9 @@ export class Controller {
   private readonly luggage = (): Arrival["moved"] => {
     const { seat } = this.session
     const profile = seat?.profile ?? Place.profile()
-    if (this.room === null || profile === null || this.get(state.presence).stance === "lobby") return null
+    if (this.room === null || isShowing(this.room) || profile === null || this.get(state.presence).stance === "lobby") {
+      return null
+    }
     return { room: this.room, token: seat?.token ?? null, profile }
   }
 
@@ -334,7 +347,9 @@ export class Controller {
 
   private keepSeat(number: SeatId): void {
     const { room, seat } = this.session
-    if (room !== null && seat !== null) Place.keepSeat({ room, seat: number, token: seat.token, profile: seat.profile })
+    if (room !== null && seat !== null && !isShowing(room)) {
+      Place.keepSeat({ room, seat: number, token: seat.token, profile: seat.profile })
+    }
   }
 
   /** The quickest of the last answers tells of the way; the others tell what this page was busy with. */
@@ -349,6 +364,7 @@ export class Controller {
     this.play.reconnected()
     // A browser keeps in mind what it could not load: only with the page is it asked for again.
     if (this.get(state.sceneError) !== null) return location.reload()
+    void this.replaying.look(true)
     if (this.field === null) void this.prepareField(node.game, node.tickRate)
   }
 
@@ -408,6 +424,7 @@ export class Controller {
 
   private viewed(): void {
     this.set(state.hasView, true)
+    if (isShowing(this.room)) this.set(state.showingAt, this.play.shown!.view.clock)
     this.describe()
     this.updatePlayers()
     this.updateMatch()
@@ -464,7 +481,7 @@ export class Controller {
     this.set(state.hostName, cluster?.host == null ? null : this.machineOf(cluster.host))
     const view = this.play.shown?.view
     if (view === undefined) return
-    const hosting = seatAtHost(cluster, view)
+    const hosting = isShowing(view.room) ? null : seatAtHost(cluster, view)
     const players = new Map<number, ScenePlayer>()
     for (const [key, { away, profile }] of Object.entries(view.seats)) {
       players.set(Number(key), { seat: Number(key), ...profile, away, hosts: Number(key) === hosting })
@@ -488,7 +505,7 @@ export class Controller {
   }
 
   private remember(winners: ReturnType<typeof Evening.winners>): void {
-    if (winners.length === 0) return
+    if (winners.length === 0 || isShowing(this.room)) return
     const evening = Evening.including(this.get(state.evening), winners, this.get(state.hostName))
     Place.rememberEvening(Evening.toText(evening))
     this.set(state.evening, evening)
@@ -497,7 +514,7 @@ export class Controller {
   /** For how long the game has been standing still, as far as views tell. */
   private silentMs(nowMs: number): number {
     const isHosted = this.get(state.link)._tag === "open" && this.get(state.cluster)?.host != null
-    return this.play.isCommitted && isHosted ? 0 : nowMs - this.play.viewedAtMs
+    return this.play.isRecorded || (this.play.isCommitted && isHosted) ? 0 : nowMs - this.play.viewedAtMs
   }
 
   private machineOf(node: Parameters<typeof machineOf>[0]): string {

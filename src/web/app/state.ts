@@ -8,6 +8,7 @@ import type * as NodeLink from "../../core/screen/NodeLink.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { ModerationView } from "../../protocol/Moderation.ts"
 import type { Cluster, HostChanged, Welcome } from "../../protocol/Session.ts"
+import type { Programme, Showing } from "../../protocol/Showing.ts"
 import type { RoomOptions, ScenePlayer, Standing } from "../Scene.ts"
 import type { Banner } from "./play/Banner.ts"
 import type { Evening } from "./play/Evening.ts"
@@ -89,3 +90,10 @@ export const goal = kept<string | null>(null)
 export const scoreMax = kept<number | null>(null)
 /** Whether the first view of the room has come. */
 export const hasView = kept(false)
+/** The replay that is watched, and the tick that it is at. */
+export const showing = kept<Showing | null>(null)
+export const showingAt = kept(0)
+/** The matches that this page's node keeps, for who runs it. */
+export const recordings = kept<Programme["recordings"]>([])
+/** Why the last replay could not be opened. */
+export const replayRefusal = kept<string | null>(null)

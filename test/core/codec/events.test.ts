@@ -1,72 +1,111 @@
 /** A room's log arrives as it is, in bits. */
 import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
+import { history } from "../../../bench/journal/History.ts"
 import { BitWriter, readAll, Unreadable } from "../../../src/core/codec/Bits.ts"
-import { compile } from "../../../src/core/codec/Codec.ts"
-import { type Before, compileEvents } from "../../../src/core/codec/Events.ts"
-import { writeWhole } from "../../../src/core/codec/Numbers.ts"
-import { GatherInput } from "../../../src/games/gather/Schemas.ts"
-import { Event } from "../../../src/protocol/Event.ts"
+import { compileEvents } from "../../../src/core/codec/Events.ts"
+import { writeBody } from "../../../src/core/codec/Foreign.ts"
+import { logsCodec, packHeld, unpackHeld } from "../../../src/core/codec/Logs.ts"
+import { readCount, writeCount } from "../../../src/core/codec/Numbers.ts"
+import { Gather } from "../../../src/games/Gather.ts"
+import type { Event } from "../../../src/protocol/Event.ts"
+import { lengthBytes } from "../../../src/protocol/Frame.ts"
+import { countMax, type Epoch, mainRoom, type RoomId, type Seq } from "../../../src/protocol/Ids.ts"
+import { encodeMessage } from "../../../src/protocol/LinkBody.ts"
+import * as Wire from "../../../src/protocol/Wire.ts"
 import { fc } from "../../setup/chance.ts"
-import { foldAll, logs } from "../logs.ts"
+import { logs, rules } from "../logs.ts"
 
 const out = new BitWriter()
-const codec = compileEvents(Schema.Struct({ add: Schema.Int }))
-const gather = compileEvents(GatherInput)
-const nothing = { seq: 0, seats: [] } as unknown as Before
+const codec = compileEvents(rules.Input)
+const first = 1 as Seq
 
-const written = ({ write }: typeof codec, events: ReadonlyArray<Event>, before: Before): Uint8Array => {
+const written = ({ write }: typeof codec, events: ReadonlyArray<Event>): Uint8Array => {
   out.clear()
-  write(out, events, before)
+  write(out, events)
   return out.taken()
 }
+const read = (bytes: Uint8Array, by = codec, seq = first) => readAll(bytes, (from) => by.read(from, seq))
+const tickWith = (input: unknown) => ({ _tag: "tick", seq: 1, inputs: [[3, 1, input]] }) as unknown as Event
 
-/** So many ticks; every sixtieth has an input of seat 3. */
-const ticks = (many: number): ReadonlyArray<Event> =>
-  Array.from({ length: many }, (_, at) =>
-    ({
-      _tag: "tick",
-      seq: at + 1,
-      inputs: at % 60 === 59 ? [[3, 1_000 + (at + 1) / 60, { dx: 1, dy: 0 }]] : []
-    }) as unknown as Event)
+it("counts arrive as they are, up to the highest", () => {
+  fc.assert(fc.property(fc.nat(48), fc.integer({ min: -2, max: 1_000 }), (power, off) => {
+    const count = Math.min(Math.max(0, 2 ** power + off), countMax)
+    out.clear()
+    writeCount(out, count)
+    assert.strictEqual(readAll(out.taken(), (from) => readCount(from, countMax)), count)
+  }))
+})
 
 describe("events", () => {
-  it("arrive as they are: a whole log, or what comes after a state that both ends hold", () => {
+  it("arrive as they are, from any of them on", () => {
     fc.assert(fc.property(logs, fc.nat(), (log, at) => {
-      const cut = 1 + at % log.length
-      for (const [events, before] of [[log, nothing], [log.slice(cut), foldAll(log.slice(0, cut))]] as const) {
-        const bytes = written(codec, events, before)
-        assert.deepStrictEqual(readAll(bytes, (from) => codec.read(from, before)), events)
-      }
+      const events = log.slice(at % log.length)
+      assert.deepStrictEqual(read(written(codec, events), codec, events[0]!.seq), events)
     }))
   })
 
   it("make sense by themselves only where they are whole", () => {
     fc.assert(fc.property(logs, fc.uint8Array({ maxLength: 80 }), (log, noise) => {
-      const bytes = written(codec, log, nothing)
-      const cut = readAll(bytes.subarray(0, bytes.length - 1), (from) => codec.read(from, nothing))
-      assert.instanceOf(cut, Unreadable)
-      const made = readAll(noise, (from) => codec.read(from, nothing))
+      assert.instanceOf(read(written(codec, log).subarray(0, -1)), Unreadable)
+      const made = read(noise)
       assert.isTrue(made instanceof Unreadable || made.every(({ seq }, at) => seq === at + 1))
     }))
   })
 
-  it("have inputs that the game takes, and no others", () => {
-    const forged = { _tag: "tick", seq: 1, inputs: [[3, 1, { add: "everything" }]] } as unknown as Event
-    assert.throws(() => written(codec, [forged], nothing), TypeError)
-    out.clear()
-    // One event, of another kind than a tick: whoever says so must not get past the game's schema.
-    writeWhole(out, 1, 0)
-    out.bits(3, 2)
-    compile(Event).write(out, forged)
-    assert.instanceOf(readAll(out.taken(), (from) => codec.read(from, nothing)), Unreadable)
+  it("have the very input that the host has folded, also with a field more, or between two steps", () => {
+    const stepped = compileEvents(
+      Schema.Struct({ x: Schema.Number.annotations(Wire.fixed({ min: 0, max: 9, step: 1 })) })
+    )
+    for (const input of [{ x: 2 }, { x: 2.5 }, { x: 2, more: true }]) {
+      assert.deepStrictEqual(read(written(stepped, [tickWith(input)]), stepped), [tickWith(input)])
+    }
   })
 
-  it("take a bit a tick, and less than three bytes an input", () => {
-    const idle = ticks(59)
-    assert.isAtMost(written(gather, idle, nothing).length, 10)
-    assert.strictEqual(written(gather, idle.slice(0, 1), nothing).length, 1)
-    const seats = [{ seat: 3, lastInput: 1_000 }] as unknown as Before["seats"]
-    assert.isAtMost(written(gather, [ticks(60)[59]!], { seq: 59, seats } as Before).length, 3)
+  it("have inputs that the game takes, and no others", () => {
+    const forged = tickWith({ add: "everything" })
+    assert.instanceOf(read(written(codec, [forged])), Unreadable)
+    out.clear()
+    // One event, after no idle tick, of another kind than a tick: whoever says so must not get past the game's schema.
+    out.bits(0b111, 3)
+    writeBody(out, forged)
+    assert.deepEqual(read(out.taken()), new Unreadable("an event out of its turn"))
+  })
+})
+
+describe("what a host replicates", () => {
+  it("arrives as it is, for many rooms at once", () => {
+    const { pack, unpack } = logsCodec(rules.Input)
+    fc.assert(fc.property(fc.array(logs, { minLength: 1, maxLength: 3 }), fc.nat(), (all, number) => {
+      const said = {
+        epoch: number as Epoch,
+        logs: all.map((events, at) => ({
+          room: at === 0 ? mainRoom : `room-${at}` as RoomId,
+          after: null,
+          events,
+          shown: number % (events.length + 1) as Seq,
+          digest: at === 1 ? null : { seq: events.at(-1)!.seq, hash: 2 * number }
+        }))
+      }
+      assert.deepStrictEqual(unpack(pack(said)), said)
+      const cuts = said.logs.map(({ room, shown }) => ({ room, seq: shown }))
+      assert.deepStrictEqual(unpackHeld(packHeld(said.epoch, cuts)), { epoch: number, logs: cuts })
+    }))
+  })
+
+  it("takes no more than 8 bytes a tick with four bots", () => {
+    const sizes = Array.from(history(Gather, 4, 3_600), ({ event }) => {
+      const { seq } = event
+      const log = {
+        room: mainRoom,
+        after: null,
+        events: [event],
+        shown: seq,
+        digest: seq % 60 ? null : { seq, hash: 0 }
+      }
+      const bits = logsCodec(Gather.Input).pack({ epoch: 3 as Epoch, logs: [log] })
+      return encodeMessage("replication", { _tag: "packed", asks: true, bits }, "msgpack").length - lengthBytes
+    })
+    assert.isAtMost(sizes.reduce((sum, size) => sum + size) / sizes.length, 8)
   })
 })

@@ -217,3 +217,31 @@ describe("a snapshot", () => {
     assert.deepStrictEqual(told.lost, [])
   })
 })
+
+it("nothing is lost with a room whose end screens had yet to see when later ones came", () => {
+  const { folding, told } = make()
+  folding.append(room, [opened, seated, tick, { _tag: "ended", why: "rules" }], reignOf(1))
+  folding.show(room, 3 as Seq)
+  for (const seed of [2, 3]) {
+    folding.adopt(
+      foldAll([{ _tag: "opened", seq: 10 * seed as Seq, room, seed, predecessor: { seed: seed - 1 } }]),
+      reignOf(1)
+    )
+  }
+  assert.isEmpty(told.lost)
+})
+
+it("who only watches is told too that the rules have ended a room elsewhere", () => {
+  const host = make()
+  host.folding.append(room, [opened, tick, { _tag: "ended", why: "rules" }], reignOf(1))
+  const ways = [
+    (folding: Folding) => folding.adopt(host.state(), reignOf(1)),
+    (folding: Folding) => folding.conclude({ ...host.state(), ended: true })
+  ]
+  for (const learn of ways) {
+    const { folding, told } = make()
+    folding.append(room, [opened, tick], reignOf(1))
+    learn(folding)
+    assert.deepStrictEqual(told.ended, [{ room, why: "rules", fault: null }])
+  }
+})

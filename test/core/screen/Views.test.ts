@@ -33,6 +33,12 @@ const delta = (epoch: number, number: number, base: RoomView, next: RoomView): V
   patch: diff(base, next)
 })
 
+/** Of a cluster that was started anew: another node hosts it. */
+const anew = (seq: number, clock: number) => ({
+  ...view(seq, clock),
+  lineage: [{ reign: { epoch: 1, host: host.replace(/1$/, "2") }, seq: 1, clock: 0 }] as never
+})
+
 describe("whether a view goes on from another one's log", () => {
   const entry = (epoch: number, seq: number) => ({ reign: { epoch, host }, seq, clock: 0 })
   const of = (seq: number, ...lineage: ReadonlyArray<object>) => ({ ...view(seq, 0), lineage }) as unknown as RoomView
@@ -223,10 +229,10 @@ describe("the views of a room", () => {
     receiver.reconnect()
     assert.strictEqual(receiver.receive(lacking, 1), "resync")
     // Older views, for a while; then another connection, which has its own while.
-    assert.strictEqual(receiver.receive(snapshot(1, 1, view(1, 0)), 10), "kept")
+    assert.strictEqual(receiver.receive(snapshot(1, 1, anew(1, 0)), 10), "kept")
     receiver.reconnect()
-    assert.strictEqual(receiver.receive(snapshot(1, 1, view(2, 1)), 10 + startedAnewAfterMs), "kept")
-    assert.strictEqual(receiver.receive(snapshot(1, 2, view(3, 2)), 10 + 2 * startedAnewAfterMs), "shown")
+    assert.strictEqual(receiver.receive(snapshot(1, 1, anew(2, 1)), 10 + startedAnewAfterMs), "kept")
+    assert.strictEqual(receiver.receive(snapshot(1, 2, anew(3, 2)), 10 + 2 * startedAnewAfterMs), "shown")
     assert.strictEqual(receiver.regressions, 0, "only a new epoch that takes something back is counted")
   })
 
@@ -244,11 +250,20 @@ describe("the views of a room", () => {
     }
   })
 
+  it("waits for a node that only lags, however long", () => {
+    const receiver = new ViewReceiver()
+    receiver.receive(snapshot(1, 900, view(100, 90)), 0)
+    receiver.reconnect()
+    for (let i = 0; i < 3; i++) {
+      assert.strictEqual(receiver.receive(snapshot(1, 1 + i, view(95 + i, 85 + i)), i * startedAnewAfterMs), "kept")
+    }
+  })
+
   it("sees in the end that a cluster was started anew", () => {
     const receiver = new ViewReceiver()
     receiver.receive(snapshot(3, 900, view(100, 90)), 0)
     receiver.reconnect()
-    assert.strictEqual(receiver.receive(snapshot(1, 1, view(1, 0)), 10), "kept")
-    assert.strictEqual(receiver.receive(snapshot(1, 2, view(2, 1)), 10 + startedAnewAfterMs), "shown")
+    assert.strictEqual(receiver.receive(snapshot(1, 1, anew(1, 0)), 10), "kept")
+    assert.strictEqual(receiver.receive(snapshot(1, 2, anew(2, 1)), 10 + startedAnewAfterMs), "shown")
   })
 })

@@ -1,11 +1,13 @@
 /** A replica whose election goes on while it is at work. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, Layer, Option, Stream } from "effect"
+import * as StallsWatch from "../../../src/layers/health/StallsWatch.ts"
 import * as NodeIdentityFixed from "../../../src/layers/identity/NodeIdentityFixed.ts"
 import * as MessageQueuesBounded from "../../../src/layers/queues/MessageQueuesBounded.ts"
 import * as ReplicaFolding from "../../../src/layers/ticking/ReplicaFolding.ts"
 import type { RoomId, Seq } from "../../../src/protocol/Ids.ts"
 import { ref, type Reign } from "../../../src/protocol/Reign.ts"
+import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
 import { CurrentGame } from "../../../src/services/CurrentGame.ts"
 import { Election, type ElectionService, type Standing } from "../../../src/services/Election.ts"
 import { MessageQueues } from "../../../src/services/MessageQueues.ts"
@@ -37,19 +39,20 @@ describe("a replica", () => {
   ) {
     it.scoped(`${what}${isOver ? " under a reign that is over by the time it has folded" : ""}`, () =>
       Effect.gen(function*() {
+        let hasAcknowledged = false
         const election = {
-          standing: Effect.succeed(standingIn(5)),
-          now: () => standingIn(isOver ? 6 : 5),
+          now: () => standingIn(isOver && hasAcknowledged ? 6 : 5),
           watch: () => Effect.void,
           weigh: () => Effect.void
         } as Partial<ElectionService> as ElectionService
-        const links = { send: () => Effect.succeed(true) } as Partial<Links> as Links
+        const links = { send: () => Effect.sync(() => hasAcknowledged = true) } as Partial<Links> as Links
         const context = yield* Layer.build(
           ReplicaFolding.layer.pipe(
             Layer.provideMerge(Layer.mergeAll(
               Layer.succeed(Election, election),
               Layer.succeed(PeerLinks, links),
               MessageQueuesBounded.layer,
+              Layer.provideMerge(StallsWatch.layer, ClusterConfig.layer()),
               NodeIdentityFixed.layer({ peerId: peer(1) }),
               CurrentGame.layer(tallyOf())
             ))

@@ -17,8 +17,8 @@ it.live("ticks that take longer than their period do not shut out all else", () 
     setImmediate(turn)
     const running = yield* Effect.makeLatch(true)
     const loop = TickLoop.make({ hosting, nowMs, periodMs: 5 } as unknown as Desk, {
-      election: { standing: Effect.succeed({ role: "host" }) } as never,
-      medium: { there: Effect.void } as never,
+      election: { now: () => ({ role: "host" }) } as never,
+      medium: { away: () => null } as never,
       running,
       stalls: { lastEnd: Effect.succeed(0) } as never,
       tick: () =>

@@ -30,8 +30,8 @@ export const mutants: ReadonlyArray<Mutant> = [
     lacks: "fencing: what a host of another reign replicates is folded",
     edits: [{
       file: "layers/ticking/Following.ts",
-      from: "if (role !== \"peer\" || from !== message.reign.host || !equals(reign, message.reign)) return",
-      to: "if (reign === null || role === reign) return"
+      from: "return role === \"peer\" && from === said.host && equals(reign, said)",
+      to: "return reign !== null"
     }],
     setup: under(["one-way", "partition", "flapping", "pause"])
   },
@@ -105,8 +105,8 @@ export const mutants: ReadonlyArray<Mutant> = [
     lacks: "a look at whose log it is when the host lets screens see more",
     edits: [{
       file: "layers/ticking/Following.ts",
-      from: "if (equals(own, message.reign)) show(",
-      to: "if (own !== null) show("
+      from: "equals(rooms.head(room)?.reign ?? null, reign)",
+      to: "rooms.head(room) !== undefined"
     }],
     setup: under(["one-way", "flapping", "clog-reign"], { quorum: true, mode: "safety" })
   },
@@ -330,7 +330,7 @@ export const mutants: ReadonlyArray<Mutant> = [
     lacks: "the checksum of datagrams",
     edits: [{
       file: "core/udp/Packet.ts",
-      from: "if (view.getUint32(length - sumBytes) !== crc32c(bytes, length - sumBytes)) return null",
+      from: "if (get(bytes, length - sumBytes, 4) !== crc32c(bytes, length - sumBytes)) return null",
       to: "if (length < sumBytes) return null"
     }],
     setup: under(["corruption"], servers)
@@ -357,8 +357,8 @@ export const mutants: ReadonlyArray<Mutant> = [
     lacks: "beats over the link where datagrams do not pass",
     edits: [{
       file: "core/health/Step.ts",
-      from: "pass(state, entry, now) ? \"datagram\" : \"both\"",
-      to: "pass(state, entry, now) ? \"datagram\" : \"datagram\""
+      from: ": \"both\"",
+      to: ": \"datagram\""
     }],
     setup: under(["blocked"], { nodes: 2 })
   },
@@ -454,5 +454,52 @@ export const mutants: ReadonlyArray<Mutant> = [
       to: "after(expected, Math.min(1, further))"
     }],
     setup: under(["latency", "loss"], { ...servers, nodes: 2, players: 2, durationMs: 15_000 })
+  },
+  {
+    lacks: "a look at what came otherwise than `ahead` has it: screens are told that all went as foreseen",
+    edits: [{
+      file: "core/screen/ViewCodec.ts",
+      from: "codec.write(out, view, expected)",
+      to: "codec.write(out, { ...view, game: expected.game }, expected)"
+    }],
+    setup: under([], { ...servers, nodes: 2, players: 2, durationMs: 15_000 })
+  },
+  {
+    lacks: "a sync of the journal before anything is acknowledged (`ack`)",
+    edits: [{ file: "layers/journal/JournalOver.ts", from: "sync === \"ack\" || !isWhole", to: "!isWhole" }],
+    setup: under(["blackout"], { nodes: 1 })
+  },
+  {
+    lacks: "screens that wait for the journal",
+    edits: [{ file: "layers/ticking/Keeping.ts", from: "journal.keptUpTo(room)", to: "Infinity" }],
+    setup: under(["blackout", "disk"], { nodes: 1 })
+  },
+  {
+    lacks: "a chain of checksums in the journal: frames count wherever they stand",
+    edits: [
+      { file: "core/journal/Frames.ts", from: "chain ^ kind", to: "kind" },
+      // The numbers of events are a second guard against the same.
+      { file: "core/journal/WriteAhead.ts", from: " || event.seq !== state.seq + 1", to: "" }
+    ],
+    setup: under(["lying-disk"], { nodes: 2 })
+  },
+  {
+    lacks: "checkpoints with all events before them: a snapshot is of the state before the last write",
+    edits: [{
+      file: "core/journal/WriteAhead.ts",
+      from: "this.rooms.set(to.room, to)",
+      to: "this.rooms.set(to.room, stretch.from)"
+    }],
+    setup: under(["blackout"], { nodes: 1 })
+  },
+  {
+    lacks: "an order of the journal's files: the older one wins",
+    edits: [{ file: "layers/journal/Reading.ts", from: "id === null))", to: "id === null).reverse())" }, {
+      // Otherwise two of them are there for some milliseconds in ten seconds.
+      file: "layers/journal/LogFiles.ts",
+      from: "Effect.forEach(older,",
+      to: "Effect.forEach(older.slice(0, -1),"
+    }],
+    setup: under(["blackout"], { nodes: 1 })
   }
 ]

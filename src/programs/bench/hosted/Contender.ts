@@ -7,6 +7,8 @@ export interface Load {
   readonly rooms: number
   /** In each room. */
   readonly players: number
+  /** Ticks a second. */
+  readonly hz: number
   readonly inputsPerSecond: number
   readonly seconds: number
 }

@@ -73,7 +73,7 @@ const screensOf = (page: URL, codec: ViewCodec, { game, players }: Load): Conten
 /** There as long as the scope is open. */
 export const start = Effect.fnUntraced(function*(load: Load) {
   const cluster = yield* BenchCluster.make(1, {
-    command: ["serve", "--game", load.game],
+    command: ["serve", "--game", load.game, "--hz", `${load.hz}`],
     isSettled: () => true,
     startedMs: 0
   })

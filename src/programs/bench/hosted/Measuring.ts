@@ -7,7 +7,7 @@ import type { Contender, Load, Player } from "./Contender.ts"
 import * as Lateness from "./Lateness.ts"
 
 /** After so long matches have begun, and hot code is compiled, in milliseconds. */
-const warmUpMs = 12_000
+const warmUpMs = 25_000
 /** So many seats are asked for at a time. */
 const seatsAtOnce = 32
 

@@ -35,10 +35,10 @@ export const find = (name: Name): Effect.Effect<Players, BenchError> =>
   })
 
 /** There as long as the scope is open. */
-export const start = Effect.fnUntraced(function*(name: Name, { game, players }: Load) {
+export const start = Effect.fnUntraced(function*(name: Name, { game, hz, players }: Load) {
   const { playersAt } = yield* find(name)
   const script = fileURLToPath(fileOf(`/${name}Server.mjs`))
-  const { ask, pid } = yield* AskedProcess.start<Answer>(`the server of ${name}`, [script, game, `${players}`])
+  const { ask, pid } = yield* AskedProcess.start<Answer>(`the server of ${name}`, [script, game, `${players}`, `${hz}`])
   return {
     pid,
     connect: playersAt((yield* ask).port),

@@ -11,6 +11,7 @@ import { foreseenMsMax, type Points, Smoothing } from "../../../core/smoothing/S
 import type { SeatId } from "../../../protocol/Ids.ts"
 import type { NumberedInput } from "../../../protocol/Input.ts"
 import type { Inputs } from "../../../protocol/Session.ts"
+import { isShowing } from "../../../protocol/Showing.ts"
 import type { SharedView } from "../../../protocol/View.ts"
 import type { SceneDescription } from "../../Scene.ts"
 
@@ -63,6 +64,11 @@ export class Play {
   /** Whether views come only when something was committed: silence says nothing then. */
   get isCommitted(): boolean {
     return this.scene?.game.ordering === "committed"
+  }
+
+  /** Whether a replay is watched: it pauses and jumps, and each view is drawn as it is. */
+  get isRecorded(): boolean {
+    return this.seat === null && isShowing(this.shown?.view.room ?? null)
   }
 
   /** How to read the game's views; until it is told nothing is smoothed or predicted. */
@@ -122,6 +128,7 @@ export class Play {
     this.viewedAtMs = nowMs
     if (seat !== null && seat === this.seat) this.hear(shown, nowMs)
     if (wasAway && !view.seats[seat]!.away) this.insist()
+    if (this.isRecorded) return this.smoothing.restart()
     this.foreseen = this.codec === null ? [] : foresee(this.codec, view, this.foreseenTicks)
     const track = this.scene?.track
     if (track !== undefined) {
@@ -157,6 +164,7 @@ export class Play {
   /** What to draw now, or null before the first view. */
   draw(nowMs: number): Drawn | null {
     if (this.shown === null) return null
+    if (this.isRecorded) return { view: this.shown.view.game, points: this.scene?.track?.(this.shown.view.game) ?? {} }
     const others = this.smoothing.sample(nowMs)
     // News of a tick may be half a tick late before that one is taken to have gone as foreseen.
     const ticks = Math.floor((nowMs - this.viewedAtMs) * this.tickRate / 1_000 - 0.5)

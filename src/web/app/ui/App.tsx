@@ -8,6 +8,8 @@ import { Header } from "./Header.tsx"
 import { HostLine } from "./HostLine.tsx"
 import { Lobby } from "./Lobby.tsx"
 import { NodesPanel } from "./NodesPanel.tsx"
+import { ReplayBar } from "./ReplayBar.tsx"
+import { ReplayRefusal } from "./ReplayList.tsx"
 import { Scoreboard } from "./Scoreboard.tsx"
 
 export const App = (): JSX.Element => {
@@ -15,23 +17,25 @@ export const App = (): JSX.Element => {
   const spoken = useAtomValue(state.spoken)
   const halt = useAtomValue(state.halt)
   const link = useAtomValue(state.link)
+  const showing = useAtomValue(state.showing)
   const isCovered = stance === "lobby" || stance === "elsewhere" || halt !== null
   const isLive = link._tag === "open" && halt === null
   return (
     <>
       <div className={isLive ? "page" : "page page-still"} inert={isCovered}>
         <Header />
-        <main className="table">
+        <main className={showing === null ? "table" : "table table-replay"}>
           <Field />
           <aside className="side" inert={!isLive}>
             <Scoreboard />
-            <EveningPanel />
-            <NodesPanel />
+            {showing === null && <EveningPanel />}
+            {showing === null && <NodesPanel />}
           </aside>
-          <HostLine />
+          {showing === null ? <HostLine /> : <ReplayBar showing={showing} />}
         </main>
       </div>
       {isCovered && <Lobby />}
+      <ReplayRefusal />
       <p className="only-heard" role="log" aria-live="polite">{spoken}</p>
     </>
   )

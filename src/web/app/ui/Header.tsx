@@ -27,15 +27,17 @@ export const Header = (): JSX.Element => {
   const controller = useController()
   const node = useAtomValue(state.node)
   const { refusal, room, stance } = useAtomValue(state.presence)
+  const showing = useAtomValue(state.showing)
   // Then it stands where that is said.
   const isAlone = useAtomValue(state.isAlone)
   return (
     <header className="head">
       <p className="wordmark">
         <span className="wordmark-game">{node?.game ?? "hostless"}</span>
-        {room !== null && <span className="wordmark-room">{room}</span>}
+        {room !== null && <span className="wordmark-room">{showing === null ? room : words.replay.of(showing.of)}
+        </span>}
       </p>
-      {stance === "watching" && (
+      {stance === "watching" && showing === null && (
         <button
           type="button"
           className="tool tool-call"
@@ -46,13 +48,13 @@ export const Header = (): JSX.Element => {
         </button>
       )}
       <nav className="tools" aria-label={words.page.tools}>
-        {!isAlone && <InviteButton className="tool" />}
+        {!isAlone && showing === null && <InviteButton className="tool" />}
         <Sound />
-        {(stance === "playing" || stance === "joining") && (
+        {(stance === "playing" || stance === "joining" || showing !== null) && (
           <button
             type="button"
             className="tool"
-            onClick={() => controller.leave()}
+            onClick={() => showing === null ? controller.leave() : controller.replaying.close()}
           >
             <Icon name="leave" />
             <span>{words.page.leave}</span>

@@ -51,6 +51,7 @@ export const HostLine = (): JSX.Element => {
         )}
       </p>
       <Keys />
+      {cluster?.trouble !== undefined && <p role="status">{words.trouble[cluster.trouble]}</p>}
       {cluster?.unanswered?.map((one) => <p key={one.name + one.address} role="status">{words.host.unanswered(one)}
       </p>)}
     </footer>

@@ -12,6 +12,7 @@ import { words } from "../words/words.ts"
 import { useController } from "./context.ts"
 import { Halted } from "./Halted.tsx"
 import { Face } from "./marks.tsx"
+import { ReplayList } from "./ReplayList.tsx"
 
 const nameMax = 16
 
@@ -244,6 +245,7 @@ const JoinForm = (): JSX.Element => {
             {words.lobby.watch}
           </button>
         </div>
+        <ReplayList />
       </div>
     </form>
   )

@@ -23,6 +23,45 @@ export const english = {
     noAnswer: "This node does not answer."
   },
 
+  replay: {
+    watch: "Watch a replay",
+    drop: "…or drop a replay file on this page",
+    close: "Close",
+    timeLine: "Time line",
+    back: "One tick back",
+    forth: "One tick on",
+    pause: "Pause",
+    play: "Play",
+    speed: "Speed",
+    playOn: "Play on from here",
+    return: "Back to the replay",
+    keys: "Space pauses · ← → 5 s · , . a tick · ↑ ↓ speed · P N marks",
+    of: (room: string) => `replay of ${room}`,
+    tick: (tick: number) => `tick ${tick}`,
+    as: (name: string) => `as ${name}`,
+    playingOn: (name: string) => `${name} plays on from here. The recording stays as it is.`,
+    marks: {
+      joined: (name: string) => `${name} joins`,
+      left: (name: string) => `${name} leaves`,
+      away: (name: string) => `${name} drops out`,
+      point: (name: string) => `${name} scores`,
+      won: (name: string) => `${name} wins`,
+      crash: (): string => "The host dies, another goes on",
+      silence: (): string => "The host falls silent, another goes on",
+      handover: (): string => "The host hands over",
+      heal: (): string => "A split network heals",
+      start: (): string => "Everybody was down, play goes on",
+      gap: (): string => "The recording jumps here"
+    }
+  },
+
+  trouble: {
+    slow: "This machine's disk is slow: the last moments may not be saved yet.",
+    stopped: "This machine's disk takes nothing more: play goes on, but is not saved here.",
+    differed:
+      "This machine had computed another state than the host, and has taken the host's. Its log says where they parted."
+  },
+
   lobby: {
     name: "Name",
     namePlaceholder: "How shall we call you?",

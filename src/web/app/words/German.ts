@@ -20,6 +20,46 @@ export const german: Words = {
     noAnswer: "Dieser Knoten antwortet nicht."
   },
 
+  replay: {
+    watch: "Aufzeichnung ansehen",
+    drop: "… oder eine Datei auf diese Seite ziehen",
+    close: "Schließen",
+    timeLine: "Zeitleiste",
+    back: "Einen Takt zurück",
+    forth: "Einen Takt vor",
+    pause: "Anhalten",
+    play: "Abspielen",
+    speed: "Tempo",
+    playOn: "Ab hier weiterspielen",
+    return: "Zurück zur Aufzeichnung",
+    keys: "Leertaste hält an · ← → 5 s · , . ein Takt · ↑ ↓ Tempo · P N Marken",
+    of: (room) => `Aufzeichnung von ${room}`,
+    tick: (tick) => `Takt ${tick}`,
+    as: (name) => `als ${name}`,
+    playingOn: (name) => `${name} spielt ab hier weiter. Die Aufzeichnung bleibt, wie sie ist.`,
+    marks: {
+      joined: (name) => `${name} kommt dazu`,
+      left: (name) => `${name} geht`,
+      away: (name) => `${name} fällt aus`,
+      point: (name) => `${name} punktet`,
+      won: (name) => `${name} gewinnt`,
+      crash: () => "Der Host fällt aus, ein anderer macht weiter",
+      silence: () => "Der Host verstummt, ein anderer macht weiter",
+      handover: () => "Der Host übergibt",
+      heal: () => "Ein geteiltes Netz findet zusammen",
+      start: () => "Alle waren aus, das Spiel geht weiter",
+      gap: () => "Hier springt die Aufzeichnung"
+    }
+  },
+
+  trouble: {
+    slow: "Die Platte dieses Rechners ist langsam: Die letzten Momente sind vielleicht noch nicht gespeichert.",
+    stopped:
+      "Die Platte dieses Rechners nimmt nichts mehr an: Das Spiel geht weiter, wird hier aber nicht gespeichert.",
+    differed:
+      "Dieser Rechner hatte einen anderen Stand berechnet als der Host und hat dessen Stand übernommen. Sein Log sagt, wo."
+  },
+
   lobby: {
     name: "Name",
     namePlaceholder: "Wie heißt du?",

@@ -20,6 +20,44 @@ export const spanish: Words = {
     noAnswer: "Este nodo no responde."
   },
 
+  replay: {
+    watch: "Ver una repetición",
+    drop: "…o suelta un archivo en esta página",
+    close: "Cerrar",
+    timeLine: "Línea de tiempo",
+    back: "Un paso atrás",
+    forth: "Un paso adelante",
+    pause: "Pausa",
+    play: "Reproducir",
+    speed: "Velocidad",
+    playOn: "Seguir jugando desde aquí",
+    return: "Volver a la repetición",
+    keys: "Espacio pausa · ← → 5 s · , . un paso · ↑ ↓ velocidad · P N marcas",
+    of: (room) => `repetición de ${room}`,
+    tick: (tick) => `paso ${tick}`,
+    as: (name) => `como ${name}`,
+    playingOn: (name) => `${name} sigue jugando desde aquí. La grabación no cambia.`,
+    marks: {
+      joined: (name) => `${name} entra`,
+      left: (name) => `${name} se va`,
+      away: (name) => `${name} se desconecta`,
+      point: (name) => `${name} marca`,
+      won: (name) => `${name} gana`,
+      crash: () => "El anfitrión cae, otro continúa",
+      silence: () => "El anfitrión calla, otro continúa",
+      handover: () => "El anfitrión da el relevo",
+      heal: () => "Una red dividida se reúne",
+      start: () => "Todos estaban apagados, el juego sigue",
+      gap: () => "La grabación salta aquí"
+    }
+  },
+
+  trouble: {
+    slow: "El disco de este equipo es lento: puede que los últimos instantes aún no estén guardados.",
+    stopped: "El disco de este equipo no admite más: el juego sigue, pero aquí no se guarda.",
+    differed: "Este equipo había calculado otro estado que el anfitrión y ha adoptado el suyo. Su registro dice dónde."
+  },
+
   lobby: {
     name: "Nombre",
     namePlaceholder: "¿Cómo te llamas?",

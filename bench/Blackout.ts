@@ -1,0 +1,109 @@
+/** `npm run bench -- blackout`: all nodes are killed in the same moment, and started again in any order. What is lost, and how soon do they play? */
+import { Command, Options } from "@effect/cli"
+import { Chunk, Effect, Random } from "effect"
+import { readFileSync } from "node:fs"
+import { join } from "node:path"
+import * as Replay from "../src/core/replay/Replay.ts"
+import * as Room from "../src/core/Room.ts"
+import { Gather } from "../src/games/Gather.ts"
+import * as JournalFiles from "../src/layers/journal/JournalFiles.ts"
+import * as Reading from "../src/layers/journal/Reading.ts"
+import * as BenchCluster from "../src/programs/bench/BenchCluster.ts"
+import * as Figures from "../src/programs/bench/Figures.ts"
+import * as NodeProcess from "../src/programs/bench/NodeProcess.ts"
+import * as ExitCode from "../src/programs/ExitCode.ts"
+import * as OptionChecks from "../src/programs/OptionChecks.ts"
+import type { Status } from "../src/protocol/Status.ts"
+
+const flags = { bully: ["--no-preempt"], quorum: ["--quorum", "--no-preempt"], raft: ["--election", "raft"] }
+
+const options = {
+  nodes: OptionChecks.nodes(1),
+  rounds: OptionChecks.count("rounds", 1, 1_000, 10, "how often all are killed"),
+  election: Options.choice("election", ["bully", "quorum", "raft"] as const).pipe(
+    Options.withDescription("who hosts; by default bully"),
+    Options.withDefault("bully" as const)
+  ),
+  json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
+}
+
+/** The last input that a bot was told of as applied, with the running hash of all its inputs so far. */
+const acknowledgedIn = (botLog: string): string | undefined => {
+  const line = readFileSync(botLog, "utf8").split("\n").findLast((text) => /"acknowledged".*\}$/.test(text))
+  const { hash, number, seat } = JSON.parse(line ?? "{}")
+  return line && `${seat} ${number} ${hash}`
+}
+
+/** Which of those are in no state of the history that goes on. A node's journal lacks what it has missed, so all are read. */
+const lostOf = Effect.fnUntraced(function*(acknowledged: ReadonlyArray<string>, dataDirs: Iterable<string>) {
+  const open = new Set(acknowledged)
+  for (const dataDir of dataDirs) {
+    const disk = yield* JournalFiles.diskAt(join(JournalFiles.within(dataDir), Gather.name))
+    const segments = yield* Reading.read(disk, Gather, (yield* Reading.recordings(disk))[0]!.id)
+    const states = Array.from(Replay.folded(Gather, segments.slice(-4)), ({ before }) => before)
+    for (const { seats } of states.filter((state) => Room.contains(states.at(-1)!, state))) {
+      for (const { inputHash, lastInput, seat } of seats) open.delete(`${seat} ${lastInput} ${inputHash}`)
+    }
+    if (open.size === 0) break
+  }
+  return open.size
+})
+
+const seatsOf = ({ players }: Status): string =>
+  players.flatMap(({ away, name, seat }) => away ? [] : `${seat} ${name}`).join()
+
+const run = Effect.fnUntraced(function*({ election, nodes, rounds }: Command.Command.ParseConfig<typeof options>) {
+  const dataDirs = new Set<string>()
+  let known: Status | null = null
+  const cluster = yield* BenchCluster.make(nodes, {
+    anyHost: true,
+    startedMs: 0,
+    isSettled: (all) =>
+      BenchCluster.everyBotPlays(all) &&
+      all.every(({ clock, election: { voters }, firstViewMs }) =>
+        firstViewMs !== null && clock > (known?.clock ?? 0) + 60 && (election === "bully" || voters.length === nodes)
+      ),
+    more: (index, directory) => {
+      dataDirs.add(join(directory, `${index}`))
+      return [...flags[election], "--data-dir", join(directory, `${index}`)]
+    }
+  })
+  known = (yield* cluster.settle)[0]!
+  const report = { rounds, checked: 0, lost: 0, otherSeats: 0 }
+  const backMs: Array<number> = []
+  for (let round = 0; round < rounds; round++) {
+    Figures.progress(round, rounds, `${report.lost} lost`)
+    yield* Effect.sleep(yield* Random.nextIntBetween(0, 500))
+    const killed = cluster.nodes()
+    for (const { child } of killed) child.kill("SIGKILL")
+    yield* Effect.forEach(killed, (node) => NodeProcess.ended(node, "a killed node's end"))
+    const acknowledged = killed.flatMap(({ botLog }) => acknowledgedIn(botLog) ?? [])
+    yield* Effect.forEach(Chunk.toArray(yield* Random.shuffle(killed)), cluster.replace, { concurrency: "unbounded" })
+    const all = yield* cluster.settle
+    const uptimesMs = all.map(({ uptimeMs }) => uptimeMs).sort((a, b) => b - a)
+    const playsSinceMs = Math.max(...all.map(({ firstViewMs, uptimeMs }) => uptimeMs - firstViewMs!))
+    backMs.push(uptimesMs[election === "bully" ? 0 : nodes >> 1]! - playsSinceMs)
+    report.checked += acknowledged.length
+    report.lost += yield* lostOf(acknowledged, dataDirs)
+    if (seatsOf(all[0]!) !== seatsOf(known)) report.otherSeats++
+    known = all[0]!
+  }
+  Figures.progress(rounds, rounds, "done")
+  return {
+    ...report,
+    since: election === "bully" ? "the first node" : "a majority",
+    backMs: Figures.distribution(backMs, 0)
+  }
+})
+
+const describe = (
+  { backMs, checked, lost, otherSeats, rounds, since }: Effect.Effect.Success<ReturnType<typeof run>>
+) =>
+  `${Figures.table([Figures.titles("ms"), Figures.row(`from the start of ${since} to play`, backMs)])}\n\n`
+  + `${rounds} times: of ${checked} players' last acknowledged inputs ${lost} are lost; ${otherSeats} times the seats were others`
+
+export const command = Command.make("blackout", options, (given) =>
+  Effect.scoped(run(given)).pipe(
+    Effect.flatMap(Figures.tell(given, describe, ({ lost, otherSeats }) => lost + otherSeats === 0)),
+    Effect.catchAll(ExitCode.complain)
+  )).pipe(Command.withDescription("Kills all nodes at once, again and again: what is lost, and how soon do they play?"))

@@ -1,0 +1,43 @@
+/** `npm run bench -- journal`: what a journal costs, in processor and in bytes, and how fast its replays are. */
+import { Command, Options } from "@effect/cli"
+import { Effect, Option } from "effect"
+import * as Figures from "../src/programs/bench/Figures.ts"
+import * as ExitCode from "../src/programs/ExitCode.ts"
+import * as OptionChecks from "../src/programs/OptionChecks.ts"
+import { manyRooms, sideBySide } from "./journal/Costs.ts"
+import { aMillion, anHour } from "./journal/Hours.ts"
+
+const names = ["tick", "rooms", "hour", "diff"] as const
+
+const options = {
+  only: OptionChecks.optional(
+    Options.choice("only", names),
+    "PART",
+    `one of ${names.join(", ")}; the first two need Linux`
+  ),
+  out: OptionChecks.optional(Options.text("out"), "FILE", "where the replay of the hour is written"),
+  json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
+}
+
+const describe = (report: object): string =>
+  Figures.table([["", ""], ...Object.entries(report).map((row) => row.map(String))])
+
+export const command = Command.make("journal", options, (given) =>
+  Effect.gen(function*() {
+    const parts = {
+      tick: sideBySide,
+      rooms: manyRooms(100),
+      hour: Effect.sync(() => anHour(Option.getOrNull(given.out))),
+      diff: Effect.sync(aMillion)
+    }
+    const chosen = Option.isSome(given.only) ? [given.only.value] : names
+    const report = {}
+    for (const [at, name] of chosen.entries()) {
+      Figures.progress(at, chosen.length, name)
+      Object.assign(report, yield* parts[name])
+    }
+    Figures.progress(chosen.length, chosen.length, "measured")
+    yield* Figures.tell(given, describe, () => true)(report)
+  }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
+    Command.withDescription("Measures a journal's processor time and bytes, and the speed of its replays.")
+  )

@@ -1,0 +1,58 @@
+/** `npm run bench -- traffic`: what real nodes send each other, by their number. Counts all that passes Linux' loopback, headers included. */
+import { Command, Options } from "@effect/cli"
+import { Effect } from "effect"
+import { readFileSync } from "node:fs"
+import * as BenchCluster from "../src/programs/bench/BenchCluster.ts"
+import * as Figures from "../src/programs/bench/Figures.ts"
+import * as ExitCode from "../src/programs/ExitCode.ts"
+import * as OptionChecks from "../src/programs/OptionChecks.ts"
+
+const options = {
+  nodes: OptionChecks.parsed(
+    "nodes",
+    "numbers such as 3,6",
+    (text) => /^[1-9]\d?(?:,[1-9]\d?)*$/.test(text) ? text.split(",").map(Number) : null
+  ).pipe(
+    Options.withPseudoName("LIST"),
+    Options.withDescription("the sizes of the clusters; by default 3,6,9,16"),
+    Options.withDefault([3, 6, 9, 16])
+  ),
+  seconds: OptionChecks.count("seconds", 1, 600, 5, "how long each is measured"),
+  json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
+}
+
+const bots = 4
+
+const loopback = () => /\blo: *(\d+) +(\d+)/.exec(readFileSync("/proc/net/dev", "latin1"))!.slice(1).map(Number)
+
+const measure = Effect.fnUntraced(function*(nodes: number, seconds: number) {
+  const cluster = yield* BenchCluster.make(nodes, {
+    command: ["play", "gather", "--headless", "--no-preempt"],
+    more: (index) => ["--bots", `${Math.ceil(Math.max(0, bots - index) / nodes)}`],
+    anyHost: true,
+    isSettled: () => true
+  })
+  const [first] = yield* cluster.settle
+  yield* Effect.sleep(nodes * 500)
+  const before = loopback()
+  yield* Effect.sleep(seconds * 1_000)
+  const [bytes, packets] = loopback().map((count, at) => Math.round((count - before[at]!) / seconds))
+  const [last] = yield* cluster.settle
+  return {
+    nodes,
+    packets,
+    bytes,
+    ticks: Math.round(1_000 * (last!.clock - first!.clock) / (last!.uptimeMs - first!.uptimeMs))
+  }
+}, Effect.scoped)
+
+const describe = (report: ReadonlyArray<object>): string =>
+  Figures.table([["nodes", "packets/s", "bytes/s", "ticks/s"], ...report.map((row) => Object.values(row).map(String))])
+
+export const command = Command.make("traffic", options, (given) =>
+  Effect.forEach(given.nodes, (nodes, at) => {
+    Figures.progress(at, given.nodes.length, `${nodes} nodes`)
+    return measure(nodes, given.seconds)
+  }).pipe(Effect.flatMap(Figures.tell(given, describe, () => true)), Effect.catchAll(ExitCode.complain))).pipe(
+    Command.withDescription("Counts the packets and bytes between 3 to 16 nodes at which four bots play.")
+  )

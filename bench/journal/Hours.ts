@@ -1,0 +1,77 @@
+/** An hour of Gather through a journal, in virtual time: how large it is, and how long its replay takes to check and to jump in. */
+import { Effect, Struct } from "effect"
+import { writeFileSync } from "node:fs"
+import { diff } from "../../src/core/replay/Diff.ts"
+import * as Replay from "../../src/core/replay/Replay.ts"
+import { ReplayCursor } from "../../src/core/replay/ReplayCursor.ts"
+import { verify } from "../../src/core/replay/Verify.ts"
+import type { AnyGame } from "../../src/games/Game.ts"
+import { Gather } from "../../src/games/Gather.ts"
+import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
+import * as JournalOver from "../../src/layers/journal/JournalOver.ts"
+import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
+import { CurrentGame } from "../../src/services/CurrentGame.ts"
+import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import { history } from "./History.ts"
+
+const hour = 3_600 * Gather.tickRate
+
+/** What is on the disk once the node has ended. */
+const journaled = (game: AnyGame) =>
+  VirtualTime.runSync(
+    Effect.gen(function*() {
+      const disk = new MemoryDisk()
+      const journal = yield* Effect.scoped(
+        Effect.tap(
+          JournalOver.make(disk, {}),
+          Effect.fnUntraced(function*({ append }) {
+            for (const { before, event, state } of history(game, 8, hour)) {
+              if (before.seq === 1) append(before, null)
+              append(state, event)
+              if (event.seq % game.tickRate === 0) yield* Effect.sleep(1_000)
+            }
+          })
+        )
+      )
+      const bytes = (yield* disk.list).reduce((sum, file) => sum + file.bytes, 0)
+      return { kilobytes: Math.round(bytes / 1_000), segments: yield* journal.read((yield* journal.recordings)[0]!.id) }
+    }).pipe(Effect.provide([ClusterConfig.layer(), CurrentGame.layer(game)])),
+    { timeLimit: "2 hours" }
+  )
+
+/** Milliseconds; throws where it does not come out as it should. */
+const timed = (isRight: () => boolean): number => {
+  const beganMs = performance.now()
+  if (!isRight()) throw new Error(`not so: ${isRight}`)
+  return Math.round(performance.now() - beganMs)
+}
+
+/** `out`: where the hour's replay is written. */
+export const anHour = (out: string | null) => {
+  const { kilobytes, segments } = journaled(Gather)
+  const file = Replay.encode(Gather, Replay.seal(Gather, segments))
+  if (out !== null) writeFileSync(out, file)
+  const cursor = new ReplayCursor(Gather, { segments })
+  const jumps = Array.from({ length: 200 }, (_, at) => at * 104_729 % hour)
+  return {
+    "an idle hour with 8 seats, KB": journaled(Struct.omit(Gather, "bot")).kilobytes,
+    "an hour with 8 bots, KB": kilobytes,
+    "its replay, KB": Math.round(file.length / 1_000),
+    "verify, ms": timed(() => verify(Gather, file) === null),
+    "the longest of 200 jumps, ms": Math.max(...jumps.map((tick) => timed(() => cursor.seek(tick).clock === tick)))
+  }
+}
+
+/** They part in their last seconds. */
+export const aMillion = () => {
+  const replay = Replay.of(Gather, history(Gather, 4, 1_000_000))
+  const deaf: AnyGame = { ...Gather, step: (state) => Gather.step(state, []) }
+  const end = Replay.of(Gather, Replay.folded(deaf, replay.segments.slice(-1)))
+  const files = [replay, { ...end, segments: [...replay.segments.slice(0, -1), ...end.segments] }].map((one) =>
+    Replay.encode(Gather, one)
+  )
+  const read = (at: number) => Replay.decode(Gather, files[at]!) as Replay.Replay
+  return {
+    "diff of two files of a million events, ms": timed(() => typeof diff(Gather, read(0), read(1)) === "object")
+  }
+}

@@ -1,0 +1,134 @@
+/** The records of journals' and replays' files, to frames and back. Whatever is read is validated, a game's states by its own schema. */
+import { deflateSync, inflateSync } from "fflate"
+import { bodyBytesMax, encodeBody } from "../../protocol/Frame.ts"
+import { formatVersion, type Header, PlainRecord } from "../../protocol/Journal.ts"
+import { guardOf } from "../../protocol/PlainForm.ts"
+import { bodyReader } from "../../protocol/Reading.ts"
+import { type BitReader, BitWriter, readAll, Unreadable } from "../codec/Bits.ts"
+import { logsCodec, type Run } from "../codec/Logs.ts"
+import { type Ending, type Frame, readFrames } from "./Frames.ts"
+import type { RecordedGame } from "./Recorded.ts"
+import * as Segment from "./Segment.ts"
+
+export type Record =
+  | PlainRecord
+  | { readonly _tag: "runs"; readonly runs: ReadonlyArray<Run> }
+  | { readonly _tag: "segment"; readonly segment: Segment.Segment }
+
+const kinds = { plain: 1, deflated: 2, runs: 3, segment: 4 }
+const out = new BitWriter()
+
+export const headerOf = ({ Input, name, version }: RecordedGame): Header => ({
+  _tag: "header",
+  format: formatVersion,
+  game: name,
+  version,
+  codec: logsCodec(Input).hash
+})
+
+export const frameOf = (game: RecordedGame, record: Record): Frame => {
+  out.clear()
+  if (record._tag === "segment") Segment.write(out, record.segment)
+  else if (record._tag === "runs") {
+    const { writeRun } = logsCodec(game.Input)
+    record.runs.forEach((run, at) => {
+      writeRun(out, run)
+      out.bits(at + 1 < record.runs.length ? 1 : 0, 1)
+    })
+  } else return { kind: kinds.plain, body: encodeBody(record, "msgpack") }
+  return { kind: kinds[record._tag], body: out.taken() }
+}
+
+/** So many times its size a deflated record may have, in bytes: a small file must not fill a machine's memory. */
+const inflationMax = 32
+const deflatedBytesMin = 256
+
+/** Record by record, so that a flipped bit spoils nothing before it. Events are bits already. */
+export const deflated = (frame: Frame): Frame => {
+  if (frame.kind !== kinds.plain || frame.body.length < deflatedBytesMin) return frame
+  const body = deflateSync(frame.body)
+  return frame.body.length > roomFor(body) ? frame : { kind: kinds.deflated, body }
+}
+
+const roomFor = ({ length }: Uint8Array): number => Math.min(length * inflationMax, bodyBytesMax)
+
+/** A segment is its snapshot, if it has one, and the rest. */
+export const ofSegment = (segment: Segment.Segment): ReadonlyArray<Record> => [
+  ...(segment.from === null ? [] : [{ _tag: "snapshot", state: segment.from } as const]),
+  { _tag: "segment", segment }
+]
+
+export const segmentsIn = (records: ReadonlyArray<Record>): ReadonlyArray<Segment.Segment> =>
+  records.flatMap((record, at) => {
+    if (record._tag !== "segment") return []
+    const before = records[at - 1]
+    const isItsOwn = before?._tag === "snapshot" && before.state.seq + 1 === record.segment.first
+    return [isItsOwn ? { ...record.segment, from: before.state } : record.segment]
+  })
+
+const readPlain = bodyReader(PlainRecord)
+
+const readRuns = (game: RecordedGame, from: BitReader): ReadonlyArray<Run> => {
+  const runs: Array<Run> = []
+  do runs.push(logsCodec(game.Input).readRun(from))
+  while (from.bits(1) === 1)
+  return runs
+}
+
+const inflated = (body: Uint8Array): PlainRecord | null => {
+  try {
+    return readPlain(inflateSync(body, { out: new Uint8Array(roomFor(body)) }))
+  } catch {
+    return null
+  }
+}
+
+const recordOf = (game: RecordedGame, { body, kind }: Frame, isLog: boolean): Record | null => {
+  if (kind === kinds.plain) return readPlain(body)
+  if (kind === kinds.deflated) return inflated(body)
+  if (kind !== (isLog ? kinds.runs : kinds.segment)) return null
+  const record = readAll(
+    body,
+    (from): Record =>
+      isLog ? { _tag: "runs", runs: readRuns(game, from) } : { _tag: "segment", segment: Segment.read(from) }
+  )
+  return record instanceof Unreadable ? null : record
+}
+
+const headerBytesMax = 512
+
+/** What a file says that it is; null where it is none of ours. */
+export const headerIn = (bytes: Uint8Array): Header | null => {
+  const [first] = readFrames(bytes.subarray(0, headerBytesMax)).frames
+  const record = first?.kind === kinds.plain ? readPlain(first.body) : null
+  return record?._tag === "header" ? record : null
+}
+
+/** Why this program cannot read such a file with this game, as the end of a sentence; null: it can. */
+export const misfitOf = (game: RecordedGame, header: Header): string | null => {
+  if (header.format !== formatVersion) {
+    return `is of format ${header.format}, and this hostless reads format ${formatVersion}`
+  }
+  if (header.game !== game.name) return `is of ${header.game}, not of ${game.name}`
+  if (header.version !== game.version) return `is of version ${header.version} of ${game.name}, not of ${game.version}`
+  return header.codec === headerOf(game).codec ? null : `has other inputs than this ${game.name} of the same version`
+}
+
+/** All records up to the first that is none. `of`: a write-ahead log, or anything with segments. Never throws. */
+export const read = (
+  game: RecordedGame,
+  bytes: Uint8Array,
+  of: "log" | "segments"
+): { readonly records: ReadonlyArray<Record>; readonly ending: Ending } => {
+  const { ending, frames } = readFrames(bytes)
+  const isState = guardOf(game.State.ast)
+  const records: Array<Record> = []
+  for (const frame of frames) {
+    const record = recordOf(game, frame, of === "log")
+    if (record === null || (record._tag === "snapshot" && !isState(record.state.game))) {
+      return { records, ending: "damaged" }
+    }
+    records.push(record)
+  }
+  return { records, ending }
+}

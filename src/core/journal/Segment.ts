@@ -1,0 +1,104 @@
+/** Some seconds of a room as they are kept for good, in a journal's archive and in replays. Its events stay bits until they are asked for. */
+import type { Event } from "../../protocol/Event.ts"
+import { type Clock, countMax, type Seq } from "../../protocol/Ids.ts"
+import { eventsPerFrameMax } from "../../protocol/Replication.ts"
+import { type BitReader, BitWriter, readAll, Unreadable } from "../codec/Bits.ts"
+import { logsCodec } from "../codec/Logs.ts"
+import { readCount, writeCount } from "../codec/Numbers.ts"
+import type { RoomState } from "../Room.ts"
+import { hashEvery, hashOf, type RecordedGame, withoutSecret, withoutSecrets } from "./Recorded.ts"
+import type { Stretch } from "./Stretch.ts"
+
+export interface Segment {
+  /** The state before its first event. Null: that is what the segment before comes to. */
+  readonly from: RoomState | null
+  /** Its first and its last event. */
+  readonly first: Seq
+  readonly last: Seq
+  /** The clock and the state hash after the last one. */
+  readonly clock: Clock
+  readonly hash: number
+  /** After every `hashEvery`th event; none where nothing but time has passed. */
+  readonly hashes: ReadonlyArray<number>
+  /** `printOf` after each event, in a replay that was exported; else none. */
+  readonly prints: Uint8Array
+  readonly bits: Uint8Array
+}
+
+const out = new BitWriter()
+
+/** Of a stretch with at least one event. `standsAlone`: it has its snapshot even if it is idle. */
+export const of = (game: RecordedGame, stretch: Stretch, standsAlone: boolean): Segment => {
+  const { from, isIdle, isNew, to } = stretch
+  out.clear()
+  logsCodec(game.Input).events.write(out, stretch.events.map(withoutSecret))
+  return {
+    from: standsAlone || isNew || !isIdle ? withoutSecrets(from) : null,
+    first: from.seq + 1 as Seq,
+    last: to.seq,
+    clock: to.clock,
+    hash: hashOf(to),
+    hashes: isIdle ? [] : stretch.hashes,
+    prints: new Uint8Array(0),
+    bits: out.taken()
+  }
+}
+
+/** None where its bits are not the events that it says they are. */
+export const eventsOf = (game: RecordedGame, { bits, first, last }: Segment): ReadonlyArray<Event> => {
+  const events = readAll(bits, (from) => logsCodec(game.Input).events.read(from, first))
+  return events instanceof Unreadable || events.at(-1)!.seq !== last ? [] : events
+}
+
+/** The state hash after that event of it, if it is kept. */
+export const hashAt = ({ first, hash, hashes, last }: Segment, seq: number): number | undefined =>
+  seq === last ? hash : seq % hashEvery === 0 ? hashes[seq / hashEvery - Math.ceil(first / hashEvery)] : undefined
+
+/** All but its snapshot. */
+export const write = (out: BitWriter, { bits, clock, first, hash, hashes, last, prints }: Segment): void => {
+  for (const count of [first, last - first, clock]) writeCount(out, count)
+  out.bits(hash, 32)
+  for (const [list, width] of [[hashes, 32], [prints, 8], [bits, 8]] as const) {
+    writeCount(out, list.length)
+    for (let at = 0; at < list.length; at++) out.bits(list[at]!, width)
+  }
+}
+
+const readBytes = (from: BitReader): Uint8Array => {
+  const bytes = new Uint8Array(readCount(from, from.left / 8))
+  for (let at = 0; at < bytes.length; at++) bytes[at] = from.bits(8)
+  return bytes
+}
+
+/** Within `readAll`. */
+export const read = (from: BitReader): Segment => {
+  const first = readCount(from, countMax - eventsPerFrameMax) as Seq
+  return {
+    from: null,
+    first,
+    last: first + readCount(from, eventsPerFrameMax - 1) as Seq,
+    clock: readCount(from, countMax) as Clock,
+    hash: from.bits(32),
+    hashes: Array.from({ length: readCount(from, from.left / 32) }, () => from.bits(32)),
+    prints: readBytes(from),
+    bits: readBytes(from)
+  }
+}
+
+/** Whether the second one begins with the state that the first one ends with. */
+export const goesOn = (before: Segment, { first, from }: Segment): boolean =>
+  first === before.last + 1 && (from === null || hashOf(from) === before.hash)
+
+/**
+ * Segments in the order in which they were written, as one history. A node has events 1 to 600, and 601 to 1,200, and then takes a
+ * snapshot of event 900 from the other side of a split: the second segment gives way.
+ */
+export const joined = (segments: Iterable<Segment>): ReadonlyArray<Segment> => {
+  const all: Array<Segment> = []
+  for (const segment of segments) {
+    const { first, from } = segment
+    if (from !== null) all.length = 1 + all.findLastIndex(({ clock, last }) => last < first && clock <= from.clock)
+    if (from !== null || all.at(-1)?.last === first - 1) all.push(segment)
+  }
+  return all
+}

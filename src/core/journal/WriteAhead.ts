@@ -1,0 +1,173 @@
+/**
+ * The write-ahead log of all rooms, as data: what waits to be written, what is on its way, and what a checkpoint has to say. One log for
+ * all rooms makes one write a tick, and one sync. Synchronous, without a clock or a disk.
+ */
+import { type Event, type Head, roomsMax } from "../../protocol/Event.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
+import type { Run } from "../codec/Logs.ts"
+import type { RoomState } from "../Room.ts"
+import { headOf } from "../RoomStore.ts"
+import { isWornOut } from "../Wear.ts"
+import { after, type RecordedGame } from "./Recorded.ts"
+import type { Record } from "./Records.ts"
+import { Stretch } from "./Stretch.ts"
+
+type Changes = Map<RoomId, Array<Stretch | Head>>
+
+/** Of one room so many stretches wait for the disk, and so many for the archive. Beyond that there is a gap. */
+const waitingMax = 4
+const unarchivedMax = 64
+
+/** All rooms as of some record. */
+export interface Held {
+  readonly rooms: ReadonlyArray<RoomState>
+  readonly ends: ReadonlyArray<Head>
+}
+
+export class WriteAhead {
+  /** Events that were left out since the disk took too long; a snapshot stands for them. */
+  shed = 0
+  private readonly newest = new Map<RoomId, RoomState>()
+  private waiting: Changes = new Map()
+  private onItsWay: Changes | null = null
+  /** As of all that was taken. */
+  private readonly rooms = new Map<RoomId, RoomState>()
+  private readonly ends = new Map<RoomId, Head>()
+  private unarchived = new Map<RoomId, Array<Stretch>>()
+
+  get hasWaiting(): boolean {
+    return this.waiting.size > 0
+  }
+
+  /** The room's next event, and what it was folded to. Without an event: a snapshot in place of all that was there. */
+  append(state: RoomState, event: Event | null): void {
+    const before = this.newest.get(state.room)
+    if (state.ended) this.newest.delete(state.room)
+    else this.newest.set(state.room, state)
+    const changes = this.changesOf(state.room)
+    if (event === null || before === undefined) changes.push(new Stretch(state, true))
+    else {
+      let last = changes.at(-1)
+      if (!(last instanceof Stretch && last.takes(1))) changes.push(last = new Stretch(before, false))
+      last.push(event, state)
+    }
+    if (changes.length <= waitingMax) return
+    for (const change of changes.splice(0, Infinity, new Stretch(state, true))) {
+      if (change instanceof Stretch) this.shed += change.length
+    }
+  }
+
+  /** The room has ended there, out of this node's sight. */
+  conclude(end: Head): void {
+    this.newest.delete(end.room)
+    this.changesOf(end.room).push(end)
+  }
+
+  /** The event up to which the room's log is kept; Infinity where all of it is. */
+  keptUpTo(room: RoomId): number {
+    return Math.min(keptBefore(this.onItsWay?.get(room)), keptBefore(this.waiting.get(room)))
+  }
+
+  /** The records of all that waits, which is on its way from now on, until `kept`. */
+  take(): ReadonlyArray<Record> {
+    const records: Array<Record> = []
+    let runs: Array<Run> | null = null
+    for (const [room, changes] of this.waiting) {
+      for (const change of changes) {
+        const isStretch = change instanceof Stretch
+        if (!isStretch || change.isNew) {
+          records.push(isStretch ? { _tag: "snapshot", state: change.from } : { _tag: "end", head: change })
+          runs = null
+        }
+        if (isStretch && change.length > 0) {
+          if (runs === null) records.push({ _tag: "runs", runs: runs = [] })
+          runs.push({ room, events: change.events })
+        }
+        if (isStretch) this.advance(change)
+        else this.end(change)
+      }
+    }
+    this.onItsWay = this.waiting
+    this.waiting = new Map()
+    return records
+  }
+
+  kept(): void {
+    this.onItsWay = null
+  }
+
+  get held(): Held {
+    return { rooms: [...this.rooms.values()], ends: [...this.ends.values()] }
+  }
+
+  /** Records that stand for all that was taken, and the stretches since the last checkpoint, by room. */
+  checkpoint(): { readonly records: ReadonlyArray<Record>; readonly stretches: ReadonlyArray<Stretch> } {
+    const { ends, rooms } = this.held
+    const stretches = [...this.unarchived.values()].flat()
+    this.unarchived = new Map()
+    return {
+      stretches,
+      records: [
+        ...ends.map((head): Record => ({ _tag: "end", head })),
+        ...rooms.map((state): Record => ({ _tag: "snapshot", state })),
+        { _tag: "checkpoint" }
+      ]
+    }
+  }
+
+  /** Folds a file's records as if they had just been written. False where they stop making sense. `only`: this room. */
+  replay(game: RecordedGame, records: ReadonlyArray<Record>, only?: RoomId): boolean {
+    for (const record of records) {
+      if (record._tag === "snapshot") this.append(record.state, null)
+      if (record._tag === "end") this.conclude(record.head)
+      const follows = record._tag !== "runs"
+        || record.runs.every((run) => run.room !== (only ?? run.room) || this.fold(game, run))
+      this.take()
+      this.kept()
+      if (!follows) return false
+    }
+    return true
+  }
+
+  private fold(game: RecordedGame, { events, room }: Run): boolean {
+    return events.every((event) => {
+      const state = this.newest.get(room)
+      if (state === undefined || event.seq !== state.seq + 1) return false
+      this.append(after(game, state, event), event)
+      return true
+    })
+  }
+
+  private changesOf(room: RoomId): Array<Stretch | Head> {
+    let changes = this.waiting.get(room)
+    if (changes === undefined) this.waiting.set(room, changes = [])
+    return changes
+  }
+
+  private advance(stretch: Stretch): void {
+    const { to } = stretch
+    const all = this.unarchived.get(to.room)
+    if (all === undefined) this.unarchived.set(to.room, [stretch])
+    else if (!all.at(-1)!.absorbs(stretch) && all.push(stretch) > unarchivedMax) all.shift()
+    if (!to.ended) this.rooms.set(to.room, to)
+    else if (isWornOut(to)) this.rooms.delete(to.room)
+    else this.end(headOf(to))
+  }
+
+  private end(head: Head): void {
+    this.rooms.delete(head.room)
+    this.ends.delete(head.room)
+    this.ends.set(head.room, head)
+    if (this.ends.size > roomsMax) this.ends.delete(this.ends.keys().next().value!)
+  }
+}
+
+const keptBefore = (changes: ReadonlyArray<Stretch | Head> | undefined): number => {
+  let seq = Infinity
+  for (const change of changes ?? []) {
+    seq = change instanceof Stretch && !change.isNew
+      ? Math.min(seq, change.from.seq)
+      : 0
+  }
+  return seq
+}

@@ -1,0 +1,94 @@
+/** Where two replays of one room part, or a node and its host did. Only the seconds around that place are folded. */
+import type { Event } from "../../protocol/Event.ts"
+import type { Desync } from "../../protocol/Journal.ts"
+import { hashOf, printOf, type RecordedGame } from "../journal/Recorded.ts"
+import { eventsOf, hashAt, type Segment } from "../journal/Segment.ts"
+import type { RoomState } from "../Room.ts"
+import { type Difference, firstDifferences, isContainer, own } from "../StateHash.ts"
+import { folded, type Replay } from "./Replay.ts"
+
+type Both<A> = readonly [a: A, b: A]
+
+export interface Parting {
+  /** The first tick at which they differ. */
+  readonly tick: number
+  /** What each has folded there: of a tick, its inputs. */
+  readonly events: Both<Event>
+  /** The first fields that differ, and the tick that they are of: a later one where only a snapshot has the other state. */
+  readonly fields: ReadonlyArray<Difference>
+  readonly fieldsAt: number
+  /** The game's `random` before that event, and on each side at `fieldsAt`; undefined where its state has none. */
+  readonly generator: { readonly before: unknown; readonly after: Both<unknown> }
+}
+
+const fieldsMax = 8
+
+const generatorOf = ({ game }: RoomState): unknown => isContainer(game) ? own(game, "random") : undefined
+
+const partingOf = (before: RoomState, events: Both<Event>, [a, b]: Both<RoomState>): Parting => ({
+  tick: before.clock + (events[0]._tag === "tick" ? 1 : 0),
+  events,
+  fields: firstDifferences(a, b, fieldsMax),
+  fieldsAt: a.clock,
+  generator: { before: generatorOf(before), after: [generatorOf(a), generatorOf(b)] }
+})
+
+/** Of the file that a node has written when its state differed: `a` is that node, `b` its host. */
+export const ofDesync = ({ before, event, ours, theirs }: Desync): Parting =>
+  partingOf(before, [event, event], [ours, theirs])
+
+const printAt = ({ first, prints }: Segment, seq: number): number | undefined => prints[seq - first]
+
+const differ = (a: number | undefined, b: number | undefined): boolean => a !== undefined && b !== undefined && a !== b
+
+const isSame = (a: Event | undefined, b: Event | undefined): boolean =>
+  a?._tag === "tick" && b?._tag === "tick"
+    ? a.inputs === b.inputs || JSON.stringify(a.inputs) === JSON.stringify(b.inputs)
+    : firstDifferences(a, b, 1).length === 0
+
+/**
+ * All in turn, and not by bisection: states that have differed may be the same again, as in Pong after the next serve. -1: they have
+ * no event in common. Null: none differs.
+ */
+const firstOther = (game: RecordedGame, a: Replay, b: Replay): number | null => {
+  let none: -1 | null = -1
+  let [ofA, ofB]: Array<ReadonlyArray<Event> | undefined> = []
+  for (let i = 0, j = 0; i < a.segments.length && j < b.segments.length;) {
+    const [x, y] = [a.segments[i]!, b.segments[j]!]
+    for (let seq = Math.max(x.first, y.first); seq <= Math.min(x.last, y.last); seq++) {
+      none = null
+      ofA ??= eventsOf(game, x)
+      ofB ??= eventsOf(game, y)
+      const isOther = differ(printAt(x, seq), printAt(y, seq)) || differ(hashAt(x, seq), hashAt(y, seq))
+      if (isOther || !isSame(ofA[seq - x.first], ofB[seq - y.first])) return seq
+    }
+    if (x.last <= y.last) [i, ofA] = [i + 1, undefined]
+    if (y.last <= x.last) [j, ofB] = [j + 1, undefined]
+  }
+  return none
+}
+
+const foldedAt = (game: RecordedGame, { segments }: Replay, seq: number) => {
+  const start = segments.findLastIndex(({ first, from }) => from !== null && first <= seq)
+  for (const step of folded(game, segments.slice(start))) if (step.event.seq >= seq) return step
+  return undefined
+}
+
+/** Whether the rules here come to what the replay has recorded. */
+const agrees = ({ segments }: Replay, state: RoomState): boolean => {
+  const segment = segments.find(({ last }) => last >= state.seq)!
+  return !differ(printAt(segment, state.seq), printOf(state)) && !differ(hashAt(segment, state.seq), hashOf(state))
+}
+
+/** `same`: as far as both go. `unrelated`: they have no readable event in common. */
+export const diff = (game: RecordedGame, a: Replay, b: Replay): Parting | "same" | "unrelated" => {
+  const seq = a.segments[0]!.from!.seed === b.segments[0]!.from!.seed ? firstOther(game, a, b) : -1
+  if (seq === null) return "same"
+  const [x, y] = seq < 0 ? [] : [foldedAt(game, a, seq), foldedAt(game, b, seq)]
+  if (x === undefined || y === undefined) return "unrelated"
+  // Where one machine has computed otherwise, this one cannot tell what: that shows in the next snapshot from there.
+  const odd = !agrees(a, x.state) ? a : !agrees(b, y.state) ? b : null
+  const next = odd?.segments.find(({ first, from }) => from !== null && first > seq)?.first
+  const [p, q] = next === undefined ? [] : [foldedAt(game, a, next)?.before, foldedAt(game, b, next)?.before]
+  return partingOf(x.before, [x.event, y.event], p !== undefined && q?.seq === p.seq ? [p, q] : [x.state, y.state])
+}

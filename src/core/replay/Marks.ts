@@ -1,0 +1,42 @@
+/** The moments of a replay that a time line shows, and `hostless replay show` lists. */
+import type { Mark } from "../../protocol/Showing.ts"
+import type { RecordedGame } from "../journal/Recorded.ts"
+import { type RoomState, standingsOf } from "../Room.ts"
+import type { Replay } from "./Replay.ts"
+import { ReplayCursor } from "./ReplayCursor.ts"
+
+/** Scores are looked at once in so many ticks. */
+const scoresEvery = 10
+
+const nameIn = ({ seats }: RoomState, seat: number): string =>
+  seats.find((one) => one.seat === seat)?.profile.name ?? ""
+
+/** Who has more than before. */
+export const gains = (game: RecordedGame, before: RoomState, state: RoomState): ReadonlyArray<Mark> => {
+  const known = before.game === state.game ? [] : standingsOf(game, before)
+  return (known.length === 0 ? [] : standingsOf(game, state)).flatMap(({ gamesWon, score, seat }) => {
+    const was = known.find((one) => one.seat === seat)
+    const kind = was === undefined ? null : gamesWon > was.gamesWon ? "won" : score > was.score ? "point" : null
+    return kind === null ? [] : [{ kind, clock: state.clock, who: nameIn(state, seat) }]
+  })
+}
+
+/** In their order. Null now and then, for whoever has other things to do in between. */
+export function* marksOf(game: RecordedGame, replay: Pick<Replay, "segments">): Generator<Mark | null> {
+  const cursor = new ReplayCursor(game, replay)
+  let [before, scored] = [cursor.state, cursor.state]
+  for (let event = cursor.step(); event !== null; before = cursor.state, event = cursor.step()) {
+    const { state } = cursor
+    const { clock } = state
+    if (event.seq !== before.seq + 1) yield { kind: "gap", clock, who: "" }
+    if (event._tag === "seated") yield { kind: "joined", clock, who: event.profile.name }
+    if (event._tag === "left" || event._tag === "away") {
+      yield { kind: event._tag, clock, who: nameIn(before, event.seat) }
+    }
+    if (event._tag === "reigned") yield { kind: event.cause, clock, who: "" }
+    if (clock - scored.clock < scoresEvery && clock < cursor.last) continue
+    yield* gains(game, scored, state)
+    scored = state
+    yield null
+  }
+}

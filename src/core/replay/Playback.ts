@@ -1,0 +1,85 @@
+/** A replay as it is watched: where it is, how fast it goes, and what screens are to see. Synchronous; time is passed in. */
+import type { Epoch, RoomId } from "../../protocol/Ids.ts"
+import type { Mark, Showing, Steering } from "../../protocol/Showing.ts"
+import * as Room from "../Room.ts"
+import type { ReceivedView } from "../screen/Views.ts"
+import { marksOf } from "./Marks.ts"
+import type { Replay } from "./Replay.ts"
+import { ReplayCursor } from "./ReplayCursor.ts"
+import { type PlayableGame, Sequel } from "./Sequel.ts"
+
+/** Of one kind a time line has room for about so many marks. */
+const marksOfKindMax = 200
+/** So many steps of the search for marks are done at a time: some milliseconds. */
+const searchSteps = 60
+
+export class Playback {
+  /** While somebody plays on. */
+  sequel: Sequel | null = null
+  private readonly cursor: ReplayCursor
+  private speed: Showing["speed"] = 1
+  private isPlaying = true
+  /** The part of a tick that has passed. */
+  private owed = 0
+  /** Raised by every jump: within one epoch a screen's clock never goes back. */
+  private epoch = 1
+  private readonly marks: Array<Mark> = []
+  private readonly search: ReturnType<typeof marksOf>
+
+  constructor(private readonly game: PlayableGame, replay: Pick<Replay, "segments">, readonly room: RoomId) {
+    this.cursor = new ReplayCursor(game, replay)
+    this.search = marksOf(game, replay)
+  }
+
+  get state(): Room.RoomState {
+    return (this.sequel ?? this.cursor).state
+  }
+
+  /** Throws what the game's view throws. */
+  get shown(): ReceivedView {
+    return { epoch: this.epoch as Epoch, view: { ...Room.view(this.game, this.state), room: this.room, ended: false } }
+  }
+
+  get showing(): Showing {
+    const { cursor: { first, last, state }, isPlaying, marks, room, sequel, speed } = this
+    return { room, of: state.room, first, last, speed, isPlaying, playedAs: sequel?.seat ?? null, marks: [...marks] }
+  }
+
+  steer({ by, isPlaying, playAs, speed, to }: Steering): void {
+    const { cursor } = this
+    const { clock } = cursor.state
+    const goal = to ?? (by !== undefined ? clock + by : isPlaying === true && clock >= cursor.last ? 0 : null)
+    if (goal !== null) {
+      this.sequel = null
+      cursor.seek(goal)
+    }
+    if (cursor.state.seats.some(({ seat }) => seat === playAs)) {
+      this.sequel = new Sequel(this.game, cursor.state, playAs!)
+    }
+    this.speed = speed ?? this.speed
+    this.isPlaying = isPlaying ?? this.isPlaying
+    this.epoch++
+  }
+
+  /** So many milliseconds have passed. Throws what the game's bot throws. */
+  pass(ms: number): void {
+    const { cursor, sequel } = this
+    this.findMarks()
+    this.owed += ms * this.game.tickRate / 1_000 * (sequel !== null ? 1 : this.isPlaying ? this.speed : 0)
+    const ticks = Math.floor(this.owed)
+    this.owed -= ticks
+    if (sequel !== null) { for (let tick = 0; tick < ticks; tick++) sequel.tick() }
+    else if (ticks > 0) this.isPlaying = cursor.seek(cursor.state.clock + ticks).clock < cursor.last
+  }
+
+  private findMarks(): void {
+    const apart = (this.cursor.last - this.cursor.first) / marksOfKindMax
+    for (let step = 0; step < searchSteps; step++) {
+      const { done, value: mark } = this.search.next()
+      if (done === true) return
+      if (mark === null) continue
+      const last = this.marks.findLast(({ kind }) => kind === mark.kind)
+      if (last === undefined || mark.clock - last.clock > apart) this.marks.push(mark)
+    }
+  }
+}

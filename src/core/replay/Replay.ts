@@ -1,0 +1,141 @@
+/** A `.hostless-replay`: one room's history, with all that it takes to prove it by the game's rules. `docs/journal.md` has its layout. */
+import type { About, Desync, Trailer } from "../../protocol/Journal.ts"
+import { FrameWriter } from "../journal/Frames.ts"
+import { after, hashOf, printOf, type RecordedGame, withoutSecret, withoutSecrets } from "../journal/Recorded.ts"
+import * as Records from "../journal/Records.ts"
+import * as Segment from "../journal/Segment.ts"
+import { Stretch } from "../journal/Stretch.ts"
+import type { Folded } from "../replica/Compared.ts"
+import type { RoomState } from "../Room.ts"
+
+export const extension = ".hostless-replay"
+
+export interface Replay {
+  /** At least one, in their order; the first has a snapshot. */
+  readonly segments: ReadonlyArray<Segment.Segment>
+  /** Null where the file is damaged or cut short: then the segments are those before that place. */
+  readonly trailer: Trailer | null
+  readonly desync: Desync | null
+}
+
+/** Nothing of a file can be used. `detail` ends a sentence that begins with the file's name. */
+export class NoReplay {
+  readonly _tag = "NoReplay"
+  constructor(readonly detail: string) {}
+}
+
+/** Every event in turn, folded on from the last snapshot before it. */
+export function* folded(game: RecordedGame, segments: ReadonlyArray<Segment.Segment>): Generator<Folded> {
+  let state = segments[0]!.from!
+  for (const segment of segments) {
+    state = segment.from ?? state
+    for (const event of Segment.eventsOf(game, segment)) {
+      const before = state
+      yield { before, event, state: state = after(game, before, event) }
+    }
+  }
+}
+
+/** What a trailer says of a replay that ends so. Where the rules throw, nobody has won. */
+export const trailerOf = (game: RecordedGame, state: RoomState): Trailer => {
+  const end = { _tag: "trailer", seq: state.seq, hash: hashOf(state) } as const
+  try {
+    const { over, standings, winner } = game.outcome(state.game)
+    return {
+      ...end,
+      outcome: { over, winner, standings: standings.map(({ gamesWon, score, seat }) => ({ seat, score, gamesWon })) }
+    }
+  } catch {
+    return { ...end, outcome: { over: true, winner: null, standings: [] } }
+  }
+}
+
+/** Of at least one segment, as a journal has them. Folds everything, for the outcome and for a print of each state: some seconds an hour. */
+export const seal = (game: RecordedGame, segments: ReadonlyArray<Segment.Segment>): Replay => {
+  let state = segments[0]!.from!
+  const printed = segments.map((segment) => {
+    const prints: Array<number> = []
+    for (const step of folded(game, [{ ...segment, from: segment.from ?? state }])) {
+      state = step.state
+      if (segment.from !== null) prints.push(printOf(state))
+    }
+    return { ...segment, prints: Uint8Array.from(prints) }
+  })
+  return { segments: printed, trailer: trailerOf(game, state), desync: null }
+}
+
+/** Of at least one event that follow one another, with the states that somebody has folded them to. */
+export const of = (game: RecordedGame, history: Iterable<Folded>): Replay => {
+  const segments: Array<Segment.Segment> = []
+  let stretch: Stretch | undefined
+  const prints: Array<number> = []
+  const close = () => segments.push({ ...Segment.of(game, stretch!, true), prints: Uint8Array.from(prints.splice(0)) })
+  for (const { before, event, state } of history) {
+    if (stretch?.takes(1) === false) close()
+    if (prints.length === 0) stretch = new Stretch(before, false)
+    stretch!.push(event, state)
+    prints.push(printOf(state))
+  }
+  close()
+  return { segments, trailer: trailerOf(game, stretch!.to), desync: null }
+}
+
+/** Of a node's history up to the event that its host has folded to `theirs`. */
+export const ofDesync = (game: RecordedGame, history: ReadonlyArray<Folded>, theirs: RoomState): Replay => {
+  const { before, event, state } = history.at(-1)!
+  const states = { before: withoutSecrets(before), ours: withoutSecrets(state), theirs: withoutSecrets(theirs) }
+  return { ...of(game, history), desync: { _tag: "desync", event: withoutSecret(event), ...states } }
+}
+
+/** By its snapshots. */
+export const aboutOf = ({ Input, State, tickRate }: RecordedGame, { segments }: Pick<Replay, "segments">): About => {
+  const states = segments.flatMap(({ from }) => from ?? [])
+  const { options, room, seed } = states[0]!
+  const players = new Map(states.flatMap(({ seats }) => seats.map(({ profile }) => [profile.name, profile])))
+  const reigns = new Map(states.flatMap(({ lineage }) => lineage.map((entry) => [entry.seq, entry])))
+  const schemas = { State: String(State), Input: String(Input) }
+  return {
+    _tag: "about",
+    room,
+    seed,
+    options,
+    tickRate,
+    schemas,
+    players: [...players.values()],
+    reigns: [...reigns.values()]
+  }
+}
+
+/** The bytes of its file. */
+export const encode = (game: RecordedGame, replay: Replay): Uint8Array => {
+  const { desync, segments, trailer } = replay
+  const records = [
+    Records.headerOf(game),
+    aboutOf(game, replay),
+    ...segments.flatMap(Records.ofSegment),
+    desync,
+    trailer
+  ]
+  return new FrameWriter().write(
+    records.flatMap((record) => record ? Records.deflated(Records.frameOf(game, record)) : [])
+  )
+}
+
+/** What a file says that it is of; null where it is no replay. */
+export const gameIn = (bytes: Uint8Array): string | null => Records.headerIn(bytes)?.game ?? null
+
+/** As much of a file as is sound. Never throws, whatever the bytes. */
+export const decode = (game: RecordedGame, bytes: Uint8Array): Replay | NoReplay => {
+  const header = Records.headerIn(bytes)
+  const misfit = header === null ? "is no replay, or is damaged at its beginning" : Records.misfitOf(game, header)
+  if (misfit !== null) return new NoReplay(misfit)
+  const { ending, records } = Records.read(game, bytes, "segments")
+  const segments = Segment.joined(Records.segmentsIn(records))
+  if (segments.length === 0) return new NoReplay("is damaged or cut short before its first tick")
+  const last = records.at(-1)!
+  return {
+    segments,
+    trailer: ending === "whole" && last._tag === "trailer" ? last : null,
+    desync: records.find((record) => record._tag === "desync") ?? null
+  }
+}

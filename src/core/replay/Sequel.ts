@@ -1,0 +1,55 @@
+/** "Play on from here": a room that goes on from a replay's state, at one node alone. A person plays one seat, the game's bot the others. */
+import type { InputNumber, SeatId } from "../../protocol/Ids.ts"
+import type { NumberedInput } from "../../protocol/Input.ts"
+import { InputBuffer } from "../InputBuffer.ts"
+import { after, type RecordedGame } from "../journal/Recorded.ts"
+import * as Match from "../Match.ts"
+import { source } from "../Random.ts"
+import * as Room from "../Room.ts"
+
+/** Every `Game` is one. */
+export interface PlayableGame extends RecordedGame {
+  readonly bot?: {
+    readonly start: unknown
+    // oxlint-disable-next-line typescript/no-explicit-any -- a game's views and its bot's memory are their own
+    readonly think: (view: any, seat: SeatId, memory: any, random: () => number) => { input: unknown; memory: unknown }
+  }
+}
+
+const inputsPerTick = 4
+
+export class Sequel {
+  private readonly inputs = new InputBuffer()
+  private readonly memories = new Map<SeatId, unknown>()
+  private readonly chance: () => number
+
+  constructor(private readonly game: PlayableGame, public state: Room.RoomState, readonly seat: SeatId) {
+    this.chance = source(state.clock + 1)
+    for (const { awaySince, node, seat } of state.seats) if (awaySince !== null) this.fold({ _tag: "back", seat, node })
+  }
+
+  fold(draft: Room.Draft): void {
+    this.state = after(this.game, this.state, Room.numbered(draft, this.state))
+  }
+
+  /** The person's. */
+  offer(inputs: ReadonlyArray<NumberedInput>): void {
+    this.inputs.offer(this.seat, this.state.seats.find(({ seat }) => seat === this.seat)!.lastInput, inputs)
+  }
+
+  /** Throws what the game's view or its bot throws. */
+  tick(): void {
+    const { bot } = this.game
+    const { game, match, seats } = this.state
+    const view = this.game.view(game)
+    for (const { lastInput, seat } of seats.filter((record) => record.seat !== this.seat)) {
+      const due = match && Match.due(match, seat, true)
+      if (due !== null) this.fold({ _tag: "acted", seat, ...due })
+      if (bot === undefined || (match !== null && match.stage !== "playing")) continue
+      const { input, memory } = bot.think(view, seat, this.memories.get(seat) ?? bot.start, this.chance)
+      this.memories.set(seat, memory)
+      if (input !== null) this.inputs.offer(seat, lastInput, [[lastInput + 1 as InputNumber, input]])
+    }
+    this.fold({ _tag: "tick", inputs: this.inputs.take(inputsPerTick) })
+  }
+}

@@ -1,0 +1,52 @@
+/**
+ * The last states of each room whose hashes a host and its followers have compared. When one differs, both fold once more from the one
+ * before, each on its own machine, and so find the very event at which they part.
+ */
+import type { Event } from "../../protocol/Event.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
+import { after } from "../journal/Recorded.ts"
+import * as Room from "../Room.ts"
+import type { HeldRooms } from "../RoomStore.ts"
+
+const keptMax = 11
+
+/** One event, and the states around it. */
+export interface Folded {
+  readonly before: Room.RoomState
+  readonly event: Event
+  readonly state: Room.RoomState
+}
+
+export class Compared {
+  private readonly states = new Map<RoomId, ReadonlyArray<Room.RoomState>>()
+
+  constructor(private readonly game: Room.AnyRules, private readonly rooms: HeldRooms) {}
+
+  add(state: Room.RoomState): void {
+    const known = this.states.get(state.room)
+    if (known === undefined) {
+      for (const room of this.states.keys()) if (this.rooms.get(room) === undefined) this.states.delete(room)
+    }
+    this.states.set(state.room, [...known?.slice(1 - keptMax) ?? [], state])
+  }
+
+  /** The events after `since` and up to `upTo`, as far as they are still known. States that were compared are as they were then. */
+  history(room: RoomId, since: number, upTo: number): ReadonlyArray<Folded> {
+    const recent = this.rooms.get(room)?.recent
+    const known = this.states.get(room)?.filter((state) => recent?.has(state)) ?? []
+    const first = known.findLast(({ seq }) => seq <= since) ?? known[0]
+    if (first === undefined) return []
+    let state = first
+    return recent!.after(first)!.filter(({ seq }) => seq <= upTo).map((event) => {
+      const before = state
+      state = known.findLast(({ seq }) => seq === event.seq) ?? after(this.game, before, event)
+      return { before, event, state }
+    }).filter(({ event }) => event.seq > since)
+  }
+
+  /** This node's first state that has another hash than a follower says. `hashes`: the follower's, after the last events up to `upTo`. */
+  firstOther(room: RoomId, upTo: number, hashes: ReadonlyArray<number>): Room.RoomState | undefined {
+    return this.history(room, upTo - hashes.length, upTo)
+      .find(({ state }) => Room.hash(state) !== hashes.at(state.seq - upTo - 1))?.state
+  }
+}

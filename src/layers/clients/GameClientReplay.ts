@@ -1,0 +1,117 @@
+/** `GameClient` with replays among its rooms, and `Replays`, which opens and steers them. All other rooms are those of the client below it. */
+import { Context, Effect, Layer, Stream } from "effect"
+import { Playback } from "../../core/replay/Playback.ts"
+import type { Sequel } from "../../core/replay/Sequel.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
+import { isShowing, showingPrefix } from "../../protocol/Showing.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
+import { type Client, GameClient, type HeldSeat, SeatError, type ShownView } from "../../services/GameClient.ts"
+import { organ, repeatedly } from "../../services/Organs.ts"
+import { Replays, type ReplaysService } from "../../services/Replays.ts"
+
+const showingsMax = 4
+/** Views are made so often, and no more time than that of some counts at once; in milliseconds. */
+const frameMs = 15
+const passedMsMax = 100
+
+interface Stage {
+  readonly playback: Playback
+  readonly listeners: Set<(shown: ShownView) => void>
+}
+
+/** What a game throws at a replay stops the replay, and not the node. */
+const tell = ({ listeners, playback }: Stage, isNews: () => boolean = () => true): void => {
+  try {
+    const shown = isNews() ? playback.shown : null
+    if (shown !== null) { for (const listener of listeners) listener(shown) }
+  } catch {
+    playback.steer({ by: 0, isPlaying: false })
+  }
+}
+
+const seatIn = (playback: Playback, sequel: Sequel): HeldSeat => ({
+  seat: sequel.seat,
+  seats: Stream.concat(Stream.make(sequel.seat), Stream.never),
+  within: () => playback.sequel === sequel ? sequel.seat : null,
+  input: (inputs) => Effect.sync(() => sequel.offer(inputs)),
+  act: (act, ballot) => Effect.sync(() => sequel.fold({ _tag: "acted", seat: sequel.seat, act, ballot })),
+  present: () => Effect.void,
+  leave: Effect.void
+})
+
+export const layer = Layer.scopedContext(Effect.gen(function*() {
+  const live = yield* GameClient
+  const game = yield* CurrentGame
+  const clock = yield* Effect.clock
+  const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const stages = new Map<RoomId, Stage>()
+  const isWatched = Effect.unsafeMakeLatch(false)
+  let [opened, framedAtMs] = [0, 0]
+  let featured: RoomId | null = null
+
+  const frame = Effect.sync(() => {
+    const passedMs = Math.min(nowMs() - framedAtMs, passedMsMax)
+    framedAtMs = nowMs()
+    const watched = [...stages.values()].filter(({ listeners }) => listeners.size > 0)
+    if (watched.length === 0) isWatched.unsafeClose()
+    for (const stage of watched) {
+      tell(stage, () => {
+        const { state } = stage.playback
+        stage.playback.pass(passedMs)
+        return stage.playback.state !== state
+      })
+    }
+  })
+  yield* organ("the replays that are watched", repeatedly(isWatched.whenOpen(Effect.delay(frame, frameMs))))
+
+  const follow: Client["follow"] = (room, listener) =>
+    !isShowing(room) ? live.follow(room, listener) : Effect.suspend(() => {
+      const stage = stages.get(room)
+      if (stage === undefined) return Effect.void
+      stage.listeners.add(listener)
+      isWatched.unsafeOpen()
+      tell({ ...stage, listeners: new Set([listener]) })
+      return Effect.addFinalizer(() => Effect.sync(() => stage.listeners.delete(listener)))
+    }).pipe(Effect.uninterruptible)
+
+  const client: Client = {
+    ...live,
+    follow,
+    watch: (room) =>
+      isShowing(room)
+        ? Stream.asyncPush((emit) => follow(room, (shown) => emit.single(shown)), {
+          bufferSize: 1,
+          strategy: "sliding"
+        })
+        : live.watch(room),
+    open: (room, options) => isShowing(room) ? Effect.void : live.open(room, options),
+    take: (room, player) =>
+      !isShowing(room) ? live.take(room, player) : Effect.suspend(() => {
+        const playback = stages.get(room)?.playback
+        return playback?.sequel == null || player.profile.bot === true
+          ? new SeatError({ reason: playback === undefined ? "no-room" : "full" })
+          : Effect.succeed(seatIn(playback, playback.sequel))
+      })
+  }
+  const replays: ReplaysService = {
+    open: (replay, as) =>
+      Effect.sync(() => {
+        const playback = new Playback(game, replay, `${showingPrefix}${++opened}` as RoomId)
+        stages.set(playback.room, { playback, listeners: new Set() })
+        if (as === "featured") featured = playback.room
+        if (stages.size > showingsMax) stages.delete([...stages.keys()].find((room) => room !== featured)!)
+        return playback.showing
+      }),
+    steer: (room, steering) =>
+      Effect.sync(() => {
+        const stage = stages.get(room)
+        if (stage !== undefined && Object.keys(steering).length > 0) {
+          stage.playback.steer(steering)
+          tell(stage)
+        }
+        return stage?.playback.showing ?? null
+      }),
+    featured: Effect.sync(() => featured)
+  }
+  return Context.make(GameClient, client).pipe(Context.add(Replays, replays))
+}))

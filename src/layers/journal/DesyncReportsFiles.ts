@@ -1,0 +1,21 @@
+/** `DesyncReports` in a directory, which keeps the last eight. */
+import { Clock, Effect, Layer } from "effect"
+import { join } from "node:path"
+import { extension } from "../../core/replay/Replay.ts"
+import { DesyncReports } from "../../services/DesyncReports.ts"
+import { diskAt } from "./JournalFiles.ts"
+
+const filesMax = 8
+
+export const layer = (directory: string): Layer.Layer<DesyncReports> =>
+  Layer.succeed(DesyncReports, {
+    keep: (replay) =>
+      Effect.gen(function*() {
+        const disk = yield* diskAt(directory)
+        const name = `${yield* Clock.currentTimeMillis}-${process.pid}${extension}`
+        yield* disk.append(name, replay)
+        const all = (yield* disk.list).map((file) => file.name).filter((one) => one.endsWith(extension)).sort()
+        yield* Effect.forEach(all.slice(0, -filesMax), disk.remove)
+        return join(directory, name)
+      }).pipe(Effect.scoped, Effect.orElseSucceed(() => null))
+  })

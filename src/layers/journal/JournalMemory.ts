@@ -1,0 +1,66 @@
+/** `Journal` in memory: the same files as on a disk, which outlive a node as long as their `MemoryDisk` is there. */
+import { Clock, Effect, Layer } from "effect"
+import type { JournalError } from "../../services/Journal.ts"
+import type { Disk } from "./Disk.ts"
+import * as JournalOver from "./JournalOver.ts"
+
+export interface MemoryFile {
+  /** One for each write. */
+  writes: Array<Uint8Array>
+  /** So many of them outlive a power cut; null: not even the file's name is sure to. */
+  synced: number | null
+  atMs: number
+}
+
+/** What comes before a write and a sync have their effect: time, or a refusal. */
+export type Delays = Readonly<Record<"write" | "sync", Effect.Effect<void, JournalError>>>
+
+const sizeOf = (writes: ReadonlyArray<Uint8Array>): number => writes.reduce((sum, { length }) => sum + length, 0)
+
+export class MemoryDisk implements Disk {
+  readonly place = "memory"
+  readonly files = new Map<string, MemoryFile>()
+
+  constructor(private readonly delays: Delays = { write: Effect.void, sync: Effect.void }) {}
+
+  readonly list = Effect.sync(() =>
+    Array.from(this.files, ([name, { atMs, writes }]) => ({ name, bytes: sizeOf(writes), atMs }))
+  )
+
+  readonly read = (name: string) => Effect.sync((): Uint8Array => Buffer.concat(this.files.get(name)?.writes ?? []))
+
+  readonly append = (name: string, bytes: Uint8Array) =>
+    Effect.map(this.delays.write, () => {
+      const file = this.files.get(name)
+      if (file === undefined) this.files.set(name, { writes: [bytes], synced: null, atMs: 0 })
+      else file.writes.push(bytes)
+    })
+
+  readonly sync = (name: string) =>
+    Effect.suspend(() => {
+      const file = this.files.get(name)
+      if (file === undefined) return Effect.void
+      const { length } = file.writes
+      return Effect.map(this.delays.sync, () => void (file.synced = Math.max(file.synced ?? 0, length)))
+    })
+
+  readonly close = (name: string) =>
+    Effect.map(Clock.currentTimeMillis, (atMs) => void Object.assign(this.files.get(name) ?? {}, { atMs }))
+
+  readonly remove = (name: string) => Effect.sync(() => void this.files.delete(name))
+
+  /** `survivors`: how many of so many bytes of a file that were not synced are there afterwards. Default: none. */
+  cutPower(survivors: (unsynced: number) => number = () => 0): void {
+    for (const [name, file] of this.files) {
+      const rest = Buffer.concat(file.writes.splice(file.synced ?? 0))
+      const left = rest.length === 0 ? 0 : survivors(rest.length)
+      if (left > 0) file.writes.push(rest.subarray(0, left))
+      else if (file.synced === null) this.files.delete(name)
+      file.synced = file.writes.length
+    }
+  }
+}
+
+/** Default: on a disk of its own. */
+export const layer = (options: JournalOver.Options & { readonly disk?: MemoryDisk | undefined } = {}) =>
+  Layer.orDie(Layer.suspend(() => JournalOver.layer(options.disk ?? new MemoryDisk(), options)))

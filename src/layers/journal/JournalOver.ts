@@ -1,0 +1,157 @@
+/**
+ * `Journal` over any disk, by group commit: whatever was appended while one write was on its way goes with the next. What is written
+ * says `core/journal/WriteAhead`; here is when.
+ */
+import { Cause, Effect, Layer, Mailbox } from "effect"
+import type { Trouble } from "../../protocol/Journal.ts"
+import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
+import { Journal, type JournalError, type JournalService } from "../../services/Journal.ts"
+import { apart, errand, repeatedly } from "../../services/Organs.ts"
+import { inOrder } from "../queues/HandleEach.ts"
+import type { Keep } from "./Archive.ts"
+import { type Disk, numbered, wholeName } from "./Disk.ts"
+import * as LogFiles from "./LogFiles.ts"
+import * as Reading from "./Reading.ts"
+
+export interface Options {
+  /**
+   * What screens wait for; ticks wait for nothing. `100ms`, the default: for the write, and a power cut takes the last 100 ms at most.
+   * `ack`: for the sync, and it takes nothing that was acknowledged. `off`: for the write, and it takes up to 10 s.
+   */
+  readonly sync?: "100ms" | "ack" | "off" | undefined
+  /** Default: 256 MB. */
+  readonly keep?: Keep | undefined
+}
+
+export const usualKeep = { bytes: 256e6 }
+
+/** All in milliseconds. So often a sync begins, which leaves it 20 of the promised 100. */
+const syncEveryMs = 80
+const checkpointEveryMs = 10_000
+/** A disk that takes longer for a write is slow. Screens go on without it, unless `ack` or a quorum has promised more. */
+const patienceMs = 250
+/** How long a node that ends waits for its disk. */
+const lastWriteMs = 2_000
+const deferredMax = 1_024
+
+type Chore = Effect.Effect<unknown, JournalError>
+
+const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep) {
+  const game = yield* CurrentGame
+  const all = yield* disk.list
+  const { flaws, isSound, log } = yield* Reading.recover(disk, game, numbered(all))
+  for (const flaw of flaws) yield* Effect.logWarning(`${flaw} What other nodes hold fills the rest.`)
+  // Before the next checkpoint makes it look sound.
+  if (!isSound) yield* disk.remove(wholeName)
+  const found = { ...log.held, isWhole: isSound && all.some(({ name }) => name === wholeName) }
+  return { game, log, found, files: LogFiles.make(disk, game, keep, numbered(all)) }
+})
+
+const stoppedBy = (cause: Cause.Cause<JournalError>): Trouble => ({
+  what: "stopped",
+  detail:
+    `The journal has stopped: ${
+      Cause.prettyErrors(cause)[0]?.message
+    }. Play goes on, but this node keeps nothing of it `
+    + "until it is started again."
+})
+
+export const make = Effect.fnUntraced(function*(disk: Disk, { keep = usualKeep, sync = "100ms" }: Options) {
+  const { files, found, game, log } = yield* open(disk, keep)
+  const isStrict = sync === "ack" || (yield* ClusterConfig).quorum
+  const clock = yield* Effect.clock
+  const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const [work, unsynced] = [Effect.unsafeMakeLatch(false), Effect.unsafeMakeLatch(false)]
+  const chores = yield* Mailbox.make<Chore>(1)
+  const watchers: Array<Effect.Effect<unknown>> = []
+  /** What waits for the write that is on its way, and for the next. */
+  let [first, next]: [typeof watchers, typeof watchers] = [[], []]
+  let [isWhole, wasSlow, isFailing, checkpointAtMs] = [found.isWhole, false, false, nowMs() + checkpointEveryMs]
+  let writingSinceMs: number | null = null
+  let stopped: Trouble | null = null
+
+  const isSlow = () => wasSlow || (writingSinceMs !== null && nowMs() - writingSinceMs > patienceMs)
+  const tellKept = () => inOrder(first.length === 0 ? watchers : [...first.splice(0), ...watchers], (effect) => effect)
+  const orStop = Effect.catchAllCause(Effect.fnUntraced(function*(cause: Cause.Cause<JournalError>) {
+    if (isFailing || Cause.isInterruptedOnly(cause)) return
+    isFailing = true
+    yield* Effect.ignore(disk.remove(wholeName))
+    stopped = stoppedBy(cause)
+    yield* Effect.logWarning(stopped.detail)
+    first.push(...next.splice(0))
+    yield* tellKept()
+  }))
+
+  const write = Effect.fnUntraced(function*() {
+    work.unsafeClose()
+    if (isFailing || !log.hasWaiting) return
+    ;[first, next, writingSinceMs] = [next, first, nowMs()]
+    yield* files.write(log.take())
+    if (sync === "ack" || !isWhole) yield* files.sync
+    else unsynced.unsafeOpen()
+    // Whoever folds anything has caught up with a host, or is one.
+    if (!isWhole) yield* Effect.zipRight(disk.append(wholeName, new Uint8Array(0)), disk.sync(wholeName))
+    const atMs = nowMs()
+    ;[isWhole, wasSlow, writingSinceMs] = [true, atMs - writingSinceMs > patienceMs, null]
+    log.kept()
+    yield* tellKept()
+    if (atMs < checkpointAtMs) return
+    ;[checkpointAtMs, writingSinceMs] = [Infinity, atMs]
+    const rest = yield* files.checkpoint(log)
+    writingSinceMs = null
+    chores.unsafeOffer(Effect.map(rest, () => checkpointAtMs = atMs + checkpointEveryMs))
+    yield* tellKept()
+  })
+
+  const syncThenPause = Effect.suspend(() => {
+    const untilMs = nowMs() + syncEveryMs
+    unsynced.unsafeClose()
+    return Effect.flatMap(files.sync, () => Effect.sleep(Math.max(0, untilMs - nowMs())))
+  })
+
+  const wholeCheckpoint = orStop(Effect.flatten(files.checkpoint(log)))
+  yield* wholeCheckpoint
+  yield* Effect.addFinalizer(() => {
+    if (isFailing) return Effect.void
+    log.take()
+    return apart(Effect.timeout(wholeCheckpoint, lastWriteMs))
+  })
+  const untilStop = (name: string, chore: Chore) => errand(`the journal's ${name}`, orStop(repeatedly(chore)))
+  yield* untilStop("writes", Effect.flatMap(work.await, write))
+  yield* untilStop("archive", Effect.flatten(Effect.orDie(chores.take)))
+  if (sync === "100ms") yield* untilStop("syncs", unsynced.whenOpen(syncThenPause))
+
+  return {
+    found,
+    append: (state, event) => {
+      if (stopped !== null) return
+      log.append(state, event)
+      work.unsafeOpen()
+    },
+    conclude: (end) => {
+      if (stopped !== null) return
+      log.conclude(end)
+      work.unsafeOpen()
+    },
+    keptUpTo: (room) => stopped !== null || (!isStrict && isSlow()) ? Infinity : log.keptUpTo(room),
+    onceKept: (effect) =>
+      Effect.suspend(() => {
+        if (stopped !== null || (!log.hasWaiting && writingSinceMs === null)) return effect
+        const waiting = log.hasWaiting ? next : first
+        if (waiting.push(effect) > deferredMax) waiting.shift()
+        return Effect.void
+      }),
+    watch: (effect) => void watchers.push(effect),
+    trouble: () =>
+      stopped
+        ?? (isSlow()
+          ? { what: "slow", detail: `The disk of ${disk.place} is slow; ${log.shed} events were left out.` }
+          : null),
+    recordings: Reading.recordings(disk),
+    read: (id) => Reading.read(disk, game, id)
+  } satisfies JournalService as JournalService
+})
+
+/** Fails where the disk cannot be read, or has a journal of another format. Whatever goes wrong later only stops the journal. */
+export const layer = (disk: Disk, options: Options = {}) => Layer.scoped(Journal, make(disk, options))

@@ -1,0 +1,66 @@
+/** A follower whose state differs from its host's: finds the event at which that began, writes it down, and tells people. */
+import { Effect } from "effect"
+import * as Replay from "../../core/replay/Replay.ts"
+import { Compared, type Folded } from "../../core/replica/Compared.ts"
+import * as Room from "../../core/Room.ts"
+import type { HeldRooms } from "../../core/RoomStore.ts"
+import { firstDifferences } from "../../core/StateHash.ts"
+import { readable } from "../../protocol/Ids.ts"
+import type { Trouble } from "../../protocol/Journal.ts"
+import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
+import { DesyncReports } from "../../services/DesyncReports.ts"
+import { runner } from "../../services/Organs.ts"
+
+/** Rules that differ once do so every second: one report in so many milliseconds is enough. */
+const reportEveryMs = 60_000
+/** For so long pages and the status tell of it. */
+const toldMs = 10_000
+
+export type Desyncs = Effect.Effect.Success<ReturnType<typeof make>>
+
+export const make = Effect.fnUntraced(function*(rooms: HeldRooms) {
+  const game = yield* CurrentGame
+  const { digestEvery } = yield* ClusterConfig
+  const reports = yield* DesyncReports
+  const clock = yield* Effect.clock
+  const run = yield* runner("the report of a state that differs")
+  const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const compared = new Compared(game, rooms)
+  /** Until the host has answered. */
+  let history: ReadonlyArray<Folded> = []
+  let reportedAtMs = -Infinity
+  let detail = ""
+
+  const report = Effect.fnUntraced(function*(upToIt: ReadonlyArray<Folded>, theirs: Room.RoomState) {
+    const { state } = upToIt.at(-1)!
+    const fields = readable(firstDifferences(state, theirs, 5).map(({ path }) => path).join(", "))
+    reportedAtMs = nowMs()
+    detail = `Room ${state.room} differed from its host's at tick ${state.clock}, in ${fields}.`
+    const file = yield* reports.keep(
+      yield* Effect.try(() => Replay.encode(game, Replay.ofDesync(game, upToIt, theirs)))
+    )
+    if (file !== null) detail += ` See: hostless replay diff ${file}`
+  }, Effect.ignore)
+
+  return {
+    /** The host has this state too. */
+    agreed: (state: Room.RoomState): void => compared.add(state),
+    /** The host has another one. Gives what the host is to be told. */
+    found: Effect.fnUntraced(function*(state: Room.RoomState) {
+      yield* Effect.logWarning(`room ${state.room} folded to another state than its host's at event ${state.seq}`)
+      if (nowMs() - reportedAtMs < reportEveryMs) return {}
+      compared.add(state)
+      history = compared.history(state.room, 0, state.seq)
+      return { hashes: history.slice(-2 * digestEvery).map((folded) => Room.hash(folded.state)) }
+    }),
+    answered: (theirs: Room.RoomState): Effect.Effect<void> =>
+      Effect.sync(() => {
+        const at = history.findIndex(({ state }) => state.room === theirs.room && state.seq === theirs.seq)
+        if (at < 0) return
+        run(Effect.flatMap(report(history.slice(0, at + 1), theirs), () => Effect.logWarning(detail)))
+        history = []
+      }),
+    trouble: (): Trouble | null => nowMs() - reportedAtMs < toldMs ? { what: "differed", detail } : null
+  }
+})

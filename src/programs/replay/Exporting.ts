@@ -1,0 +1,77 @@
+/** `hostless replay list` and `export`: what a data directory keeps. They only read there, so its node may run meanwhile. */
+import { Args, Command, Options } from "@effect/cli"
+import { Console, Effect, Option } from "effect"
+import { join } from "node:path"
+import { roomOf } from "../../layers/journal/Disk.ts"
+import * as JournalFiles from "../../layers/journal/JournalFiles.ts"
+import * as Reading from "../../layers/journal/Reading.ts"
+import * as ExitCode from "../ExitCode.ts"
+import * as Ink from "../Ink.ts"
+import * as Table from "../Table.ts"
+import * as Files from "./Files.ts"
+
+const dataDir = Options.text("data-dir").pipe(
+  Options.withPseudoName("DIR"),
+  Options.withDescription("the directory that the node was given")
+)
+
+/** Of all games, the newest first; at least one. */
+const kept = Effect.fnUntraced(function*(directory: string) {
+  const journals = JournalFiles.within(directory)
+  const all = yield* Effect.forEach(
+    yield* (yield* JournalFiles.diskAt(journals)).list,
+    ({ name: game }) =>
+      Effect.flatMap(
+        JournalFiles.diskAt(join(journals, game)),
+        (disk) =>
+          Effect.map(Reading.recordings(disk), (found) => found.map((recording) => ({ ...recording, game, disk })))
+      )
+  )
+  if (all.flat().length > 0) return all.flat().sort((a, b) => b.atMs - a.atMs)
+  const detail =
+    `No match is kept in ${directory}. One is there 10 s after "hostless play gather --data-dir ${directory}".`
+  return yield* new Files.ReplayError({ detail })
+})
+
+const columns: ReadonlyArray<Table.Column<Effect.Effect.Success<ReturnType<typeof kept>>[number]>> = [
+  { title: "match", cell: ({ id }) => id },
+  { title: "game", cell: ({ game }) => game },
+  { title: "played until", cell: ({ atMs }) => new Date(atMs).toLocaleString("sv").slice(0, -3) },
+  { title: "KB", cell: ({ bytes }) => `${Math.ceil(bytes / 1_000)}`, align: "right" }
+]
+
+export const list = Command.make("list", { dataDir, json: Files.json }, ({ dataDir, json }) =>
+  kept(dataDir).pipe(
+    Effect.flatMap((all) =>
+      Console.log(
+        json
+          ? JSON.stringify(all, ["id", "game", "atMs", "bytes"], 2)
+          : Table.format(columns, all, Ink.ofOutput()).join("\n")
+      )
+    ),
+    Effect.catchAll(ExitCode.complain)
+  )).pipe(Command.withDescription("Lists the matches that a node's journal keeps, the newest first."))
+
+const match = Args.text({ name: "match" }).pipe(
+  Args.withDescription("as \"replay list\" names it, or a room's name for its newest; by default the newest of all"),
+  Args.optional
+)
+
+export const exportOne = Command.make(
+  "export",
+  { match, dataDir, out: Files.out, game: Files.game },
+  (given) =>
+    Effect.gen(function*() {
+      const wanted = Option.getOrNull(given.match)
+      const found = (yield* kept(given.dataDir)).find(({ id }) =>
+        wanted === null || wanted === id || wanted === roomOf(id)
+      )
+      if (found === undefined) {
+        return yield* new Files.ReplayError({
+          detail: `There is no match ${wanted}: "hostless replay list" names them.`
+        })
+      }
+      const game = yield* Files.gameFor(given.game, found.game)
+      yield* Files.write(game, found.id, yield* Reading.read(found.disk, game, found.id), given.out)
+    }).pipe(Effect.catchAll(ExitCode.complain))
+).pipe(Command.withDescription("Writes a match of a node's journal into a replay file."))

@@ -1,0 +1,115 @@
+/** `hostless replay record` and `watch`: each runs a node of its own. */
+import { Command, Options } from "@effect/cli"
+import { FileSystem } from "@effect/platform"
+import { Console, Effect, Option, Schema, Stream, Struct } from "effect"
+import { randomUUID } from "node:crypto"
+import { idOf } from "../../layers/journal/Disk.ts"
+import * as LanNode from "../../layers/node/LanNode.ts"
+import { mainRoom, RoomId } from "../../protocol/Ids.ts"
+import { Journal } from "../../services/Journal.ts"
+import { PeerLinks } from "../../services/PeerLinks.ts"
+import { Replays } from "../../services/Replays.ts"
+import { Replica } from "../../services/Replica.ts"
+import * as ExitCode from "../ExitCode.ts"
+import * as NodeOptions from "../NodeOptions.ts"
+import * as NodeProgram from "../NodeProgram.ts"
+import * as OptionChecks from "../OptionChecks.ts"
+import * as Files from "./Files.ts"
+
+const recordOptions = {
+  game: Options.text("game").pipe(
+    Options.withPseudoName("NAME|FILE"),
+    Options.withDescription("what is played there; by default gather"),
+    Options.withDefault("gather")
+  ),
+  room: OptionChecks.optional(
+    OptionChecks.parsed("room", "a room's name", (text) => Schema.is(RoomId)(text) ? text : null),
+    "NAME",
+    "which room; by default main"
+  ),
+  seconds: OptionChecks.optional(
+    OptionChecks.integer("seconds", 1, 86_400),
+    "N",
+    "how long; by default until the room ends, or Ctrl-C"
+  ),
+  out: Files.out,
+  transport: NodeOptions.transport("tcp"),
+  ...Struct.pick(NodeOptions.all, "cluster", "ip", "discoveryPort", "peer", "quorum", "election")
+}
+
+export const record = Command.make("record", recordOptions, (given) =>
+  Effect.gen(function*() {
+    const game = yield* Files.gameOf(given.game)
+    if (game.ordering !== "tick") {
+      return yield* new Files.ReplayError({ detail: `${game.name} has no ticks, and so no replays.` })
+    }
+    const room = Option.getOrElse(given.room, () => mainRoom)
+    const recording = Effect.gen(function*() {
+      const [replica, journal] = [yield* Replica, yield* Journal]
+      yield* Console.error(`Looking for room ${room} of ${game.name}…`)
+      yield* Stream.runHead((yield* PeerLinks).changes)
+      let { state: last } = yield* Effect.orDie(Effect.flatten(Stream.runHead(replica.shown(room))))
+      yield* Console.error("Recording. Ctrl-C ends it, and writes the file.")
+      yield* Effect.addFinalizer(() =>
+        journal.read(idOf(last)).pipe(
+          Effect.flatMap((segments) => Files.write(game, idOf(last), segments, given.out)),
+          Effect.catchAll(ExitCode.complain)
+        )
+      )
+      yield* Stream.runForEachWhile(replica.shown(room), ({ state }) => Effect.sync(() => !(last = state).ended)).pipe(
+        Effect.timeoutOption(Option.getOrElse(given.seconds, () => Infinity) * 1_000)
+      )
+    })
+    yield* Effect.provide(
+      Effect.scoped(recording),
+      LanNode.headlessLayer({
+        ...Struct.pick(given, "cluster", "discoveryPort", "quorum", "transport"),
+        game,
+        name: "recorder",
+        address: yield* NodeProgram.ownAddress(given),
+        peers: given.peer,
+        election: Option.getOrUndefined(given.election),
+        preempt: false,
+        dataDir: yield* Effect.orDie(
+          (yield* FileSystem.FileSystem).makeTempDirectoryScoped({ prefix: "hostless-record-" })
+        ),
+        journal: { sync: "off", keep: { bytes: Infinity } }
+      })
+    )
+  }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
+    Command.withDescription("Joins a cluster as a node at which nobody plays, and writes a room's replay.")
+  )
+
+const watchOptions = {
+  file: Files.file,
+  game: Files.game,
+  headless: Options.boolean("headless").pipe(
+    Options.withDescription("prints the page's address, and opens no browser")
+  ),
+  ...Struct.pick(NodeOptions.all, "scene", "httpPort", "share", "ip")
+}
+
+export const watch = Command.make("watch", watchOptions, (given) =>
+  Effect.gen(function*() {
+    const { game, replay } = yield* Files.readAnyway(given.file, given.game)
+    const showing = Effect.gen(function*() {
+      yield* (yield* Replays).open(replay, "featured")
+      yield* NodeProgram.showPage
+      if (!given.headless) yield* NodeProgram.openBrowser(yield* NodeProgram.pageToOpen)
+    })
+    yield* Effect.provide(
+      NodeProgram.untilInterrupted(showing),
+      LanNode.layer({
+        game,
+        // A cluster of its own: it plays with nobody.
+        cluster: randomUUID(),
+        address: given.share ? yield* NodeProgram.ownAddress(given) : "127.0.0.1",
+        linkPort: 0,
+        share: given.share,
+        httpPort: Option.getOrUndefined(given.httpPort),
+        scene: Option.getOrUndefined(given.scene)
+      })
+    )
+  }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
+    Command.withDescription("Shows a replay in the browser, with a time line.")
+  )

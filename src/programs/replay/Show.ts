@@ -1,0 +1,77 @@
+/** `hostless replay show`: what happened in a match, or what one player did and what came of it. */
+import { Command, Options } from "@effect/cli"
+import { Console, Effect, Option } from "effect"
+import { marksOf } from "../../core/replay/Marks.ts"
+import * as Replay from "../../core/replay/Replay.ts"
+import { ReplayCursor } from "../../core/replay/ReplayCursor.ts"
+import { standingsOf } from "../../core/Room.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import { readable } from "../../protocol/Ids.ts"
+import { timeOf } from "../../protocol/Showing.ts"
+import { english } from "../../web/app/words/English.ts"
+import * as ExitCode from "../ExitCode.ts"
+import * as OptionChecks from "../OptionChecks.ts"
+import * as Files from "./Files.ts"
+
+interface Line {
+  readonly tick: number
+  readonly what: string
+}
+
+const story = (game: AnyGame, replay: Replay.Replay): ReadonlyArray<Line> => {
+  const end = new ReplayCursor(game, replay).seek(Infinity)
+  const marks = [...marksOf(game, replay)].filter((mark) => mark !== null).filter(({ kind }) => kind !== "point")
+  const nameOf = (seat: number) => end.seats.find((one) => one.seat === seat)?.profile.name
+  const standings = standingsOf(game, end).map(({ gamesWon, score, seat }) =>
+    `${nameOf(seat)} ${score} (${gamesWon} won)`
+  )
+  return [
+    { tick: replay.segments[0]!.from!.clock, what: `${game.name}, version ${game.version}, in room ${end.room}` },
+    ...marks.map(({ clock, kind, who }) => ({ tick: clock, what: english.replay.marks[kind](who) })),
+    { tick: end.clock, what: `The end: ${standings.join(", ") || "nobody is there"}` }
+  ]
+}
+
+function* deeds(game: AnyGame, { segments }: Replay.Replay, player: string): Generator<Line> {
+  let score = 0
+  for (const { before, event, state } of Replay.folded(game, segments)) {
+    const own = (event._tag === "left" ? before : state).seats.find(({ profile }) => profile.name === player)?.seat
+    if (own === undefined) continue
+    const tick = state.clock
+    if ("seat" in event && event.seat === own) yield { tick, what: event._tag === "acted" ? event.act : event._tag }
+    for (const [seat, number, input] of event._tag === "tick" ? event.inputs : []) {
+      if (seat === own) {
+        yield { tick, what: `${number === 0 ? "by a bot" : `input ${number}`}: ${JSON.stringify(input)}` }
+      }
+    }
+    const now = standingsOf(game, state).find(({ seat }) => seat === own)?.score ?? score
+    if (now !== score) yield { tick, what: `score ${score} → ${now}` }
+    score = now
+  }
+}
+
+const player = OptionChecks.optional(
+  Options.text("player"),
+  "NAME",
+  "lists this player's inputs, and what came of them"
+)
+
+export const show = Command.make(
+  "show",
+  { file: Files.file, game: Files.game, player, json: Files.json },
+  (given) =>
+    Effect.gen(function*() {
+      const { game, replay } = yield* Files.readAnyway(given.file, given.game)
+      const lines = Option.isSome(given.player) ? [...deeds(game, replay, given.player.value)] : story(game, replay)
+      if (lines.length === 0) {
+        return yield* new Files.ReplayError({
+          detail: "Nobody of that name did anything here. Without --player all are named."
+        })
+      }
+      const textOf = ({ tick, what }: Line) =>
+        `${timeOf(tick, game.tickRate).padStart(8)}  ${`tick ${tick}`.padEnd(12)} ${readable(what)}`
+      yield* Console.log(given.json ? JSON.stringify(lines, null, 2) : lines.map(textOf).join("\n"))
+    }).pipe(Effect.catchAll(ExitCode.complain))
+).pipe(
+  Command.withDescription("Tells what happened in a replay, or what one player did, input by input.")
+)

@@ -1,0 +1,16 @@
+/** A map of the newest entries: at least `least` of them, and twice as many at most. */
+export class Remembered<A> {
+  private newer = new Map<string, A>()
+  private older = new Map<string, A>()
+
+  constructor(private readonly least: number) {}
+
+  get(key: string): A | undefined {
+    return this.newer.get(key) ?? this.older.get(key)
+  }
+
+  set(key: string, value: A): void {
+    if (this.newer.size >= this.least) [this.older, this.newer] = [this.newer, new Map()]
+    this.newer.set(key, value)
+  }
+}

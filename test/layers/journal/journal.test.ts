@@ -1,0 +1,161 @@
+/** What a journal gives back after its process, its power or its disk has failed. */
+import { Effect, Layer, Logger, LogLevel } from "effect"
+import { assert, describe, it } from "vitest"
+import { history } from "../../../bench/journal/History.ts"
+import { FrameWriter } from "../../../src/core/journal/Frames.ts"
+import * as Records from "../../../src/core/journal/Records.ts"
+import * as Replay from "../../../src/core/replay/Replay.ts"
+import { verify } from "../../../src/core/replay/Verify.ts"
+import { MemoryDisk } from "../../../src/layers/journal/JournalMemory.ts"
+import * as JournalOver from "../../../src/layers/journal/JournalOver.ts"
+import { mainRoom } from "../../../src/protocol/Ids.ts"
+import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
+import { CurrentGame } from "../../../src/services/CurrentGame.ts"
+import { JournalError, type JournalService } from "../../../src/services/Journal.ts"
+import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
+import { tallyOf } from "../../cluster/tally.ts"
+import { often } from "../../setup/often.ts"
+
+const tally = tallyOf()
+const played = [...history(tally, 1, 6_000)]
+const periodMs = 20
+const stateAt = (seq: number) => played[seq - 2]?.state ?? played[0]!.before
+
+const open = (disk: MemoryDisk, options: JournalOver.Options = {}, game = tally) =>
+  JournalOver.make(disk, options).pipe(
+    Effect.provide(Layer.merge(ClusterConfig.layer(), CurrentGame.layer(game))),
+    Logger.withMinimumLogLevel(LogLevel.None)
+  )
+
+/** As a process finds it that starts after this one was killed now. */
+const copyOf = ({ files }: MemoryDisk): MemoryDisk => {
+  const copy = new MemoryDisk()
+  for (const [name, file] of files) copy.files.set(name, { ...file, writes: [...file.writes] })
+  return copy
+}
+
+const foundOn = (disk: MemoryDisk) => Effect.scoped(Effect.map(open(disk), ({ found }) => found))
+
+const play = Effect.fnUntraced(
+  function*(journal: JournalService, from: number, to: number, told?: (seq: number) => void) {
+    if (from === 0) journal.append(played[0]!.before, null)
+    for (const { event, state } of played.slice(from, to)) {
+      journal.append(state, event)
+      told?.(event.seq)
+      yield* Effect.sleep(periodMs)
+    }
+  }
+)
+
+const logOf = ({ files }: MemoryDisk) => [...files].find(([name]) => name.endsWith(".log"))![1]
+
+describe("a journal", () => {
+  for (const [sync, lostMsMax] of [["ack", 0], ["100ms", 100]] as const) {
+    it(`with ${sync} loses nothing with its process, and ${lostMsMax} ms at most with its power, before each write and sync`, () =>
+      VirtualTime.runSync(Effect.gen(function*() {
+        const cuts: Array<{ readonly left: MemoryDisk; readonly acknowledged: number }> = []
+        let newest = 0
+        const cut = Effect.sync(() => {
+          // A checkpoint is at 500.
+          if (newest === 0 || (newest > often(20, 500) && newest < 497) || newest > 515) return
+          cuts.push({ left: copyOf(disk), acknowledged: Math.min(newest, journal.keptUpTo(mainRoom)) })
+        })
+        const disk: MemoryDisk = new MemoryDisk({ write: Effect.delay(cut, 1), sync: Effect.delay(cut, 15) })
+        const journal: JournalService = yield* open(disk, { sync })
+        yield* play(journal, 0, 520, (seq) => newest = seq)
+        let lostMost = 0
+        for (const { acknowledged, left } of cuts) {
+          for (const share of [0, 0.5, 1]) {
+            const after = copyOf(left)
+            after.cutPower((bytes) => Math.floor(bytes * share))
+            const { isWhole, rooms: [state] } = yield* foundOn(after)
+            if (acknowledged === 0) continue
+            assert.deepEqual([isWhole, state], [true, stateAt(state!.seq)])
+            assert.isAtMost((acknowledged - state!.seq) * periodMs, share === 1 ? 0 : lostMsMax)
+            lostMost = Math.max(lostMost, acknowledged - state!.seq)
+          }
+        }
+        assert.isAbove(cuts.length, 40)
+        assert.equal(lostMost > 0, sync === "100ms")
+      })))
+  }
+
+  it("is taken up to a flipped bit, and says that it is not whole until it has been written to again", () =>
+    VirtualTime.runSync(Effect.gen(function*() {
+      const disk = new MemoryDisk()
+      yield* play(yield* open(disk), 0, 30)
+      const after = copyOf(disk)
+      const { writes } = logOf(after)
+      writes[11] = writes[11]!.with(6, writes[11]![6]! ^ 4)
+      for (let start = 0; start < 2; start++) {
+        assert.deepInclude(yield* foundOn(after), { isWhole: false, rooms: [stateAt(11)] })
+      }
+      yield* play(yield* open(after), 10, 12)
+      assert.deepInclude(yield* foundOn(copyOf(after)), { isWhole: true, rooms: [stateAt(13)] })
+    })))
+
+  it("stops on a full disk, says so, lets screens go on, and knows at the next start", () =>
+    VirtualTime.runSync(Effect.gen(function*() {
+      let isFull = false
+      const write = Effect.suspend(() =>
+        isFull ? new JournalError({ reason: "disk", detail: "no space" }) : Effect.void
+      )
+      const disk = new MemoryDisk({ write, sync: Effect.void })
+      const journal = yield* open(disk, { sync: "ack" })
+      yield* play(journal, 0, 20, (seq) => isFull = seq > 10)
+      assert.match(journal.trouble()!.detail, /has stopped: no space. Play goes on/)
+      assert.equal(journal.keptUpTo(mainRoom), Infinity)
+      assert.deepInclude(yield* foundOn(copyOf(disk)), { isWhole: false, rooms: [stateAt(10)] })
+    })))
+
+  it("on a disk that hangs keeps screens waiting for a moment, sheds what is too much, and has a gap there", () =>
+    VirtualTime.runSync(Effect.gen(function*() {
+      const running = yield* Effect.makeLatch(true)
+      const journal = yield* open(new MemoryDisk({ write: running.await, sync: Effect.void }))
+      yield* play(journal, 0, 10)
+      yield* running.close
+      yield* play(journal, 10, 15)
+      assert.equal(journal.keptUpTo(mainRoom), 11)
+      yield* play(journal, 15, 5_000)
+      assert.equal(journal.keptUpTo(mainRoom), Infinity)
+      assert.match(journal.trouble()!.detail, /slow; 4801 events/)
+      yield* running.open
+      yield* play(journal, 5_000, 5_010)
+      assert.isNull(journal.trouble())
+      assert.include(verify(tally, Replay.seal(tally, yield* journal.read("main-00000007"))), { kind: "gap", tick: 11 })
+    })))
+
+  it("has one replay of a match across kills, up to its last event, and no more than it is to keep", () =>
+    VirtualTime.runSync(Effect.gen(function*() {
+      const disk = new MemoryDisk()
+      yield* play(yield* open(disk), 0, 700)
+      const after = copyOf(disk)
+      const journal = yield* open(after)
+      yield* play(journal, 700, 1_400)
+      const [{ bytes, id }] = yield* journal.recordings
+      const replay = Replay.seal(tally, yield* journal.read(id))
+      assert.deepEqual([verify(tally, replay), replay.segments[0]!.first, replay.trailer!.seq], [null, 2, 1_401])
+      const thrifty = yield* open(copyOf(after), { keep: { bytes: bytes / 2 } })
+      assert.isAtMost((yield* thrifty.recordings)[0]!.bytes, bytes / 2)
+      assert.deepEqual(thrifty.found.rooms, [stateAt(1_401)])
+    })))
+
+  it("that ends in the middle of a checkpoint archives everything all the same", () =>
+    VirtualTime.runSync(Effect.gen(function*() {
+      const disk = new MemoryDisk({ write: Effect.void, sync: Effect.sleep(100) })
+      const journal = yield* Effect.scoped(Effect.tap(open(disk), (opened) => play(opened, 0, 498)))
+      const replay = Replay.seal(tally, yield* journal.read("main-00000007"))
+      assert.deepEqual([verify(tally, replay), replay.segments[0]!.first, replay.trailer!.seq], [null, 2, 499])
+    })))
+
+  it("leaves out the rooms of other rules, and refuses another format in a sentence", () =>
+    VirtualTime.runSync(Effect.gen(function*() {
+      const disk = new MemoryDisk()
+      yield* Effect.scoped(Effect.flatMap(open(disk), (journal) => play(journal, 0, 5)))
+      assert.deepInclude((yield* open(copyOf(disk), {}, { ...tally, version: 2 })).found, { rooms: [], isWhole: false })
+      logOf(disk).writes = [
+        new FrameWriter().write([Records.frameOf(tally, { ...Records.headerOf(tally), format: 2 })])
+      ]
+      assert.match((yield* Effect.flip(open(disk))).detail, /is of format 2, and this hostless reads format 1/)
+    })))
+})

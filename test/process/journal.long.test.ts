@@ -1,0 +1,52 @@
+/** Journals and replays of real processes. */
+import { readFileSync, writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { assert, it } from "vitest"
+import { agreed, allVote, Lan, run, temporaryDirectory, untilAll } from "./nodes.ts"
+
+it("two of a Raft group of three go on after all were killed, with the same seats", async () => {
+  const lan = new Lan()
+  const starts = [1, 2, 3].map(temporaryDirectory).map((directory) => () =>
+    lan.start({ args: ["--data-dir", directory, "--election", "raft"] })
+  )
+  const nodes = await Promise.all(starts.map((start) => start()))
+  const [{ clock, players }] = await untilAll(
+    "play",
+    nodes,
+    (status, all) => allVote(status, all) && status.players.filter(({ away }) => !away).length === 3
+  )
+  const last = await untilAll("another second", nodes, (status) => status.clock > clock + 60)
+  await Promise.all(nodes.map((node) => node.kill()))
+  const back = await Promise.all(starts.filter((_, at) => last[at]!.role !== "host").map((start) => start()))
+  const [after] = await untilAll(
+    "play again",
+    back,
+    (status, all) => agreed(status, all) && status.clock > last[0]!.clock + 120
+  )
+  assert.deepEqual(after!.players.map(({ name }) => name), players.map(({ name }) => name))
+})
+
+it("a match is recorded, listed, exported, shown, verified and compared", async () => {
+  const [lan, directory, files] = [new Lan(), temporaryDirectory(), temporaryDirectory()]
+  const [kept, recorded] = [join(files, "kept"), join(files, "recorded")]
+  const replay = async (code: number, ...args: ReadonlyArray<string>) => {
+    const ended = await run(["replay", ...args])
+    assert.equal(ended.code, code, ended.stdout + ended.stderr)
+    return ended.stdout + ended.stderr
+  }
+  assert.include(await replay(1, "list", "--data-dir", directory), "No match is kept")
+  const node = await lan.start({ bots: 2, args: ["--data-dir", directory] })
+  const where = ["--ip", lan.nextAddress(), "--cluster", lan.cluster, "--discovery-port", `${lan.discoveryPort}`]
+  await replay(0, "record", ...where, "--seconds", "3", "--out", recorded)
+  const [{ name }] = (await node.status()).players
+  node.signal("SIGTERM")
+  await node.end()
+  assert.match(await replay(0, "list", "--data-dir", directory), /main-\w{8} +gather/)
+  await replay(0, "export", "main", "--data-dir", directory, "--out", kept)
+  assert.include(await replay(0, "verify", kept, "--twice"), "Sound: ticks 0 to")
+  assert.include(await replay(0, "show", kept), `${name} joins`)
+  assert.include(await replay(0, "show", kept, "--player", name), "input 1: {")
+  assert.include(await replay(0, "diff", kept, recorded), "the same")
+  writeFileSync(kept, readFileSync(kept).subarray(0, -1))
+  assert.include(await replay(1, "verify", kept), "damaged or cut short from tick")
+})

@@ -372,9 +372,10 @@ export const contains = (state: RoomState, head: { readonly reign: ReignRef; rea
   return at >= 0 && head.seq >= state.lineage[at]!.seq && head.seq < (state.lineage[at + 1]?.seq ?? Infinity)
 }
 
-/** Whether it is the next room of that name, where the other one has ended. */
-export const follows = ({ predecessor, seed }: RoomState, before: RoomState): boolean =>
-  seed !== before.seed && predecessor?.seed === before.seed
+/** Whether it is the next room of that name, or a later one of the same reign: so the other one has ended. */
+export const follows = ({ lineage, predecessor, seed }: RoomState, before: RoomState): boolean =>
+  seed !== before.seed && predecessor != null
+  && (predecessor.seed === before.seed || (equals(lineage[0]!.reign, before.reign) && lineage[0]!.seq > before.seq))
 
 /** The clock up to which two states share their log: what came after it, each has for itself. */
 export const partedAt = (a: RoomState, b: RoomState): Clock => {

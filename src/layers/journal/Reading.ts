@@ -38,7 +38,10 @@ export const recover = Effect.fnUntraced(function*(
   for (const file of files.filter(({ id }) => id === null)) {
     const { flaw, records } = yield* readFile(disk, game, file)
     if (flaw !== null) flaws.push(flaw)
-    hasCheckpoint ||= records.some(({ _tag }) => _tag === "checkpoint")
+    const isComplete = records.some(({ _tag }) => _tag === "checkpoint")
+    // Half a checkpoint may have the end of an earlier room, and not the snapshot of the one that has its name now.
+    if (hasCheckpoint && !isComplete) continue
+    hasCheckpoint = isComplete
     if (!log.replay(game, records, only)) flaws.push(`${file.name} in ${disk.place} has events that follow no state.`)
   }
   return { log, flaws, isSound: hasCheckpoint && flaws.length === 0 }

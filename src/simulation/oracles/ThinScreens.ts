@@ -41,7 +41,9 @@ export class ThinScreenOracle {
       state !== null && state.seq >= view.seq && equals(standing?.reign?.root ?? null, line)
     )
     const seeds = holders.map(({ state }) => state!.seed)
-    this.sights.set(player, { shown, line, atMs: world.nowMs(), holders, seeds })
+    // A player that stood still reads what a reign has sent that is over by now: that counts as of the view before.
+    const isLate = before?.shown.epoch === epoch && world.reignsOf(epoch + 1 as typeof epoch).length > 0
+    this.sights.set(player, { shown, line, atMs: isLate ? before.atMs : world.nowMs(), holders, seeds })
     if (before === undefined) return
     const what = setBack(before.shown, shown)
     if (what === null || this.setbacks.seesAnother(player)) return

@@ -245,3 +245,12 @@ it("who only watches is told too that the rules have ended a room elsewhere", ()
     assert.deepStrictEqual(told.ended, [{ room, why: "rules", fault: null }])
   }
 })
+
+it("who has slept through two ends of its room under one host is told of an end, not of a loss", () => {
+  const { folding, told } = make()
+  folding.append(room, [opened, seated, tick], reignOf(1))
+  folding.show(room, 3 as Seq)
+  const predecessor = { seed: 2, why: "rules" } as const
+  folding.adopt(foldAll([{ _tag: "opened", seq: 30 as Seq, room, seed: 3, predecessor }]), reignOf(1))
+  assert.deepStrictEqual([told.lost, told.ended.length], [[], 1])
+})

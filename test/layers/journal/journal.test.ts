@@ -159,3 +159,21 @@ describe("a journal", () => {
       assert.match((yield* Effect.flip(open(disk))).detail, /is of format 2, and this hostless reads format 1/)
     })))
 })
+
+it("a checkpoint that is torn at any byte takes nothing away, though it begins with the end of an earlier room of that name", () =>
+  VirtualTime.runSync(Effect.gen(function*() {
+    const disk = new MemoryDisk()
+    const journal = yield* open(disk)
+    const { reign, room, seed, seq } = stateAt(1)
+    journal.conclude({ room, reign, seq, seed: seed + 1, ended: true })
+    yield* play(journal, 0, 10)
+    const next = copyOf(disk)
+    yield* foundOn(next)
+    const [name, { writes: [checkpoint] }] = [...next.files].find(([name]) => name.endsWith(".log"))!
+    for (let bytes = 0; bytes <= checkpoint!.length; bytes++) {
+      const torn = copyOf(disk)
+      yield* torn.append(name, checkpoint!.subarray(0, bytes))
+      const { isWhole, rooms } = yield* foundOn(torn)
+      assert.deepEqual([isWhole, rooms], [true, [played[9]!.state]], `after ${bytes} bytes`)
+    }
+  })))

@@ -63,13 +63,10 @@ export const make = (
         const { seq } = state
         if (digest !== null && digest.seq === seq) {
           if (digest.hash === Room.hash(state)) desyncs.agreed(state)
-          else {yield* links.send(from, "progress", {
-              _tag: "differs",
-              reign,
-              room,
-              seq,
-              ...yield* desyncs.found(state)
-            })}
+          else {
+            const found = yield* desyncs.found(state)
+            yield* links.send(from, "progress", { _tag: "differs", reign, room, seq, ...found })
+          }
         }
         held.push({ room, seq, shown })
       }

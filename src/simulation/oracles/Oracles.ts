@@ -154,6 +154,7 @@ export class Oracles {
         this.world.fail("3", `${known.node.name} found inputs applied that nobody had sent so`)
       }
       this.logs.folded(known, state)
+      this.screens.folded(known, state)
       this.inputs.folded(known, state)
       this.order.folded(known, state)
       known.state = state

@@ -27,7 +27,19 @@ export class ScreenOracle {
   /** Of committed rooms, until it shows whether two groups have met. */
   private losses: Array<Loss> = []
 
+  /** Of hosts: the logs that have given way to a journal that came late. Followers show them until they hear of that. */
+  private readonly givenUp = new WeakMap<Known, ReadonlyArray<Room.RoomState>>()
+
   constructor(private readonly world: World) {}
+
+  /** `known.state` is still the one before. */
+  folded(known: Known, state: Room.RoomState): void {
+    const { standing, state: before } = known
+    if (this.world.quorum || standing?.role !== "host" || before?.seed !== state.seed) return
+    if (equals(before.reign, standing.reign) && state.seq > before.seq && !Room.contains(state, before)) {
+      this.givenUp.set(known, [...this.givenUp.get(known) ?? [], before])
+    }
+  }
 
   /** The next room of this name is another one. */
   end({ node, shown }: Known): void {
@@ -90,6 +102,7 @@ export class ScreenOracle {
     if (!equals(host.state.reign, standing.reign) || shown.seq > host.state.seq || Room.contains(host.state, shown)) {
       return
     }
+    if (this.givenUp.get(host)?.some((log) => equals(log.reign, standing.reign) && Room.contains(log, shown))) return
     this.world.fail("seen", `${node.name} shows ${headOf(shown)}, which is no part of its host's ${headOf(host.state)}`)
   }
 

@@ -16,6 +16,7 @@ export default defineConfig({
     outDir: "../../../dist/web",
     emptyOutDir: true,
     target: "es2022",
+    license: { fileName: "licences.md" },
     rollupOptions: {
       // "use client" is for servers that render React; there are none here.
       onwarn: (warning, warn) => {

@@ -1,6 +1,6 @@
 import { dirname, resolve } from "node:path"
 import { fileURLToPath } from "node:url"
-import { defineConfig, type Plugin, type UserConfig } from "vite"
+import { defineConfig, mergeConfig, type Plugin, type UserConfig } from "vite"
 
 /** Libraries apart from the program. A large file takes more memory to compile than several small ones, and keeps it. */
 const chunkOf = (id: string): string | undefined => {
@@ -74,9 +74,10 @@ export default defineConfig(({ mode }) => {
   if (mode === "own") {
     return { ...built("dist/program", { own: "src/programs/own.ts" }), plugins: [withoutLibrary] }
   }
-  return built("dist/program", {
+  const program = built("dist/program", {
     main: "src/programs/main.ts",
     simulation: "src/programs/simulate/worker.ts",
     storageThreadMain: "src/layers/raft/storageThreadMain.ts"
   })
+  return mergeConfig(program, { build: { license: { fileName: "licences.md" }, ssrEmitAssets: true } })
 })

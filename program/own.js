@@ -7,6 +7,7 @@ import { readFileSync, statSync } from "node:fs"
 import module from "node:module"
 import { dirname, join, resolve } from "node:path"
 import { fileURLToPath, pathToFileURL } from "node:url"
+import * as hooks from "./resolve.js"
 
 const version = (/** @type {string} */ directory) =>
   JSON.parse(readFileSync(join(directory, "package.json"), "utf8")).version
@@ -43,9 +44,10 @@ export const takeLibraryOf = (file, program) => {
   if (theirs !== ours) {
     return `This program is hostless ${ours}, and the game's project has ${theirs}: say "npx hostless-cli@${theirs}" instead.`
   }
-  module.register("./resolve.js", {
-    parentURL: import.meta.url,
-    data: { program: pathToFileURL(dirname(program)).href, library: pathToFileURL(library).href }
-  })
+  const data = { program: pathToFileURL(dirname(program)).href, library: pathToFileURL(library).href }
+  hooks.initialize(data)
+  // Node 26 warns of the older way.
+  if (parseInt(process.versions.node) >= 26) Reflect.get(module, "registerHooks")({ resolve: hooks.resolve })
+  else module.register("./resolve.js", { parentURL: import.meta.url, data })
   return null
 }

@@ -1,19 +1,23 @@
 #!/usr/bin/env node
 /**
  * Puts beside this file what its package brings and a clone has elsewhere: the built program, the page, the licence. `--undo` takes
- * it away again. `npm pack` and `npm publish` run both.
+ * it away again. `npm pack` and `npm publish` run both. Given a directory, it puts them there instead.
  */
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
-import { fileURLToPath } from "node:url"
+import { resolve } from "node:path"
 
-const here = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.meta.url))
+const [, , given = "."] = process.argv
+const here = (/** @type {string} */ path) => resolve(import.meta.dirname, given === "--undo" ? "." : given, path)
 
 for (const path of ["dist/program", "dist/web", "LICENSE"]) {
-  if (process.argv.includes("--undo")) rmSync(here(path.split("/")[0] ?? path), { recursive: true, force: true })
-  // Maps without their sources say nothing.
-  else cpSync(here(`../${path}`), here(path), { recursive: true, filter: (source) => !source.endsWith(".map") })
+  if (given === "--undo") rmSync(here(path.split("/")[0] ?? path), { recursive: true, force: true })
+  // Maps without their sources say nothing, and of the page only its bundle is served.
+  else {cpSync(resolve(import.meta.dirname, "..", path), here(path), {
+      recursive: true,
+      filter: (source) => !/\.map$|\bweb.(?:app|Scene\.js|Scene\.d\.ts)$/.test(source)
+    })}
 }
-if (!process.argv.includes("--undo")) {
+if (given !== "--undo") {
   for (const name of readdirSync(here("dist/program"))) {
     const file = here(`dist/program/${name}`)
     writeFileSync(file, readFileSync(file, "utf8").replace(/^\/\/# sourceMappingURL=.*$/m, ""))

@@ -1,4 +1,4 @@
-/** Where the program for a game of the user's own finds modules: a hook of Node's, in a thread of its own. */
+/** Where the program for a game of the user's own finds modules: a hook of Node's. */
 
 /** Their URLs, without a slash at the end. */
 let [program, library] = ["", ""]

@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"
 import { assert, describe, it } from "vitest"
+import { version } from "../src/programs/Version.ts"
 
 const read = (path: string): string => readFileSync(fileURLToPath(new URL(`../${path}`, import.meta.url)), "utf8")
 const library = JSON.parse(read("package.json"))
@@ -20,14 +21,17 @@ describe("the packages", () => {
     for (const [name, range] of Object.entries(library.peerDependencies)) {
       assert.strictEqual(library.devDependencies[name], range, `${name} is what it is tested with`)
     }
-    assert.strictEqual(program.version, library.version)
+    const create = JSON.parse(read("create-hostless/package.json"))
+    for (const told of [version, program.version, create.version, create.dependencies["hostless-cli"]]) {
+      assert.strictEqual(told, library.version)
+    }
     for (const [name, range] of Object.entries(program.dependencies)) {
       assert.strictEqual(range, library.peerDependencies[name])
     }
   })
 
   it("begin a new game with what they are tested with", () => {
-    const { dependencies, devDependencies } = JSON.parse(read("program/template/package.json"))
+    const { dependencies, devDependencies } = JSON.parse(read("program/templates/all/package.json"))
     for (const [name, range] of Object.entries({ ...dependencies, ...devDependencies })) {
       const own = name === "hostless" || name === "hostless-cli"
       assert.strictEqual(range, own ? `^${library.version}` : library.devDependencies[name], name)

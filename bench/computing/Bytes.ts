@@ -9,7 +9,7 @@ import type { AnyGame } from "../../src/games/Game.ts"
 import { encodeBody } from "../../src/protocol/Frame.ts"
 import { SeatId } from "../../src/protocol/Ids.ts"
 import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
-import { history } from "../journal/History.ts"
+import { history } from "../../src/simulation/BotMatch.ts"
 
 /** Bytes a second to the first player, from it, and through the busiest node. */
 export const bytes = (game: AnyGame, players: number, seconds: number) => {

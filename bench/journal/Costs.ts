@@ -10,7 +10,7 @@ import type { RoomId } from "../../src/protocol/Ids.ts"
 import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
 import { CurrentGame } from "../../src/services/CurrentGame.ts"
 import { Journal } from "../../src/services/Journal.ts"
-import { history } from "./History.ts"
+import { history } from "../../src/simulation/BotMatch.ts"
 
 const pairs = 60
 const pairMs = 500

@@ -11,8 +11,8 @@ import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
 import * as JournalOver from "../../src/layers/journal/JournalOver.ts"
 import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
 import { CurrentGame } from "../../src/services/CurrentGame.ts"
+import { history } from "../../src/simulation/BotMatch.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
-import { history } from "./History.ts"
 
 const hour = 3_600 * Gather.tickRate
 

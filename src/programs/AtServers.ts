@@ -14,7 +14,9 @@ export const options = {
   discoveryPort: NodeOptions.discoveryPort,
   peer: OptionChecks.places("peer").pipe(
     Options.withPseudoName("HOST:PORT"),
-    Options.withDescription("a server that broadcast does not reach, and its client port; may be repeated")
+    Options.withDescription(
+      "a server that broadcast does not reach, and its client port; may be repeated; or GAME_PEERS, with commas"
+    )
   )
 }
 

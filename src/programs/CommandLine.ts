@@ -6,6 +6,7 @@ import { failed } from "./ExitCode.ts"
 import * as Help from "./Help.ts"
 import * as Ink from "./Ink.ts"
 import * as Logging from "./Logging.ts"
+import { version } from "./Version.ts"
 
 /**
  * What `--log-level` says, wherever it stands, and everything else. @effect/cli takes it in front of a command, and behind it
@@ -50,7 +51,7 @@ export const run = <Name extends string, E, A>(
     : stranger !== null
     ? refuse(`${stranger}\n\n${Help.hint(root.descriptor, program, args)}`)
     : help === null
-    ? Command.run(root, { name: program, version: "0.1.0" })([...process.argv.slice(0, 2), ...args])
+    ? Command.run(root, { name: program, version })([...process.argv.slice(0, 2), ...args])
     : Console.log(help)
 
   // A terminal that closes is an end like any other: a host hands over, and what was made is removed.

@@ -92,7 +92,9 @@ export const all = {
   ),
   peer: OptionChecks.places("peer").pipe(
     Options.withPseudoName("HOST:PORT"),
-    Options.withDescription("a node that broadcast does not reach, and its link port; may be repeated")
+    Options.withDescription(
+      "a node that broadcast does not reach, and its link port; may be repeated; or GAME_PEERS, with commas"
+    )
   ),
   dataDir: OptionChecks.optional(
     Options.text("data-dir"),

@@ -3,7 +3,7 @@
  * takes and what was given.
  */
 import { HelpDoc, Options, ValidationError } from "@effect/cli"
-import { Effect, Schema } from "effect"
+import { Config, Effect, Schema } from "effect"
 import * as StaticPlaces from "../layers/discovery/StaticPlaces.ts"
 import { Name, Profile } from "../protocol/Ids.ts"
 
@@ -78,11 +78,19 @@ export const parsed = <A>(option: string, what: string, parse: (text: string) =>
 
 const isPlace = (value: string): boolean => StaticPlaces.parse(value) !== null
 
-/** Places to dial, each `HOST:PORT` or `HOST`. */
+const placesOfEnvironment = Config.string("GAME_PEERS").pipe(
+  Config.withDefault(""),
+  Config.map((text): ReadonlyArray<string> => text.split(/[\s,]+/).filter(Boolean)),
+  Effect.orDie
+)
+
+/** Places to dial, each `HOST:PORT` or `HOST`. Where the command line has none: those of GAME_PEERS, with commas between them. */
 export const places = (option: string): Options.Options<ReadonlyArray<string>> =>
   understood(
-    Options.repeated(Options.text(option)),
-    (values) => values.every(isPlace) && values.length <= StaticPlaces.placesMax ? values : null,
+    Options.mapEffect(Options.repeated(Options.text(option)), (given) =>
+      given.length > 0 ? Effect.succeed(given) : placesOfEnvironment),
+    (values) =>
+      values.every(isPlace) && values.length <= StaticPlaces.placesMax ? values : null,
     (values) => {
       const wrong = values.find((value) => !isPlace(value))
       return wrong === undefined

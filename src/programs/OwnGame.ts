@@ -5,6 +5,7 @@ import { spawnSync } from "node:child_process"
 import { basename, resolve } from "node:path"
 import { pathToFileURL } from "node:url"
 import { type AnyGame, define } from "../games/Game.ts"
+import * as ChildNode from "./ChildNode.ts"
 import * as Reloading from "./Reloading.ts"
 
 const isGame = (value: unknown): value is AnyGame =>
@@ -25,9 +26,9 @@ const gameOf = (file: string, module: Readonly<Record<string, unknown>>): AnyGam
 
 /** Where in the file something is wrong, if that can be found. */
 const placeOf = (path: string, error: Error): string => {
-  // Node keeps the place of what it cannot read to itself, but for this.
+  // Node keeps the place of what it cannot read to itself, unless a process dies of it.
   const told = error instanceof SyntaxError
-    ? spawnSync(process.execPath, ["--check", path], { encoding: "utf8" }).stderr
+    ? spawnSync(process.execPath, ChildNode.argsOf(path), { encoding: "utf8", timeout: 5_000 }).stderr
     : /^ +at .*/m.exec(error.stack ?? "")?.[0] ?? ""
   const line = told.split(basename(path)).slice(1).map((after) => /^(?:\?again=\d+)?:(\d+)/.exec(after)?.[1]).find(
     Boolean

@@ -4,7 +4,7 @@
  */
 import { Schema } from "effect"
 import { watch } from "node:fs"
-import { register } from "node:module"
+import module, { type ResolveFnOutput, type ResolveHookContext } from "node:module"
 import { basename, dirname } from "node:path"
 import { pathToFileURL } from "node:url"
 import type { AnyGame } from "../games/Game.ts"
@@ -12,14 +12,22 @@ import type { AnyGame } from "../games/Game.ts"
 /** Editors write in several steps. */
 const settledMs = 100
 
-/** What a module that is read anew imports is read anew too, but for packages. */
-const hooks = `export const resolve = async (specifier, context, next) => {
-  const found = await next(specifier, context)
-  const again = /[?&]again=\\d+/.exec(context.parentURL ?? "")?.[0].slice(1)
+/** What a module that is read anew imports is read anew too, but for packages. It also runs as text, so it uses nothing around it. */
+const anew = (found: ResolveFnOutput, { parentURL }: ResolveHookContext): ResolveFnOutput => {
+  const again = /[?&]again=\d+/.exec(parentURL ?? "")?.[0].slice(1)
   return again === undefined || !found.url.startsWith("file:") || found.url.includes("/node_modules/")
     ? found
-    : { ...found, url: found.url + "?" + again }
-}`
+    : { ...found, url: `${found.url}?${again}` }
+}
+
+/** Node 26 warns of hooks in a thread of their own, and Node 20 has no others. */
+const readAnew = (): void => {
+  const resolve = (name: string, context: ResolveHookContext, next: (...args: [string, object]) => ResolveFnOutput) =>
+    anew(next(name, context), context)
+  if (parseInt(process.versions.node) >= 26) return Reflect.get(module, "registerHooks")({ resolve })
+  const hooks = `export const resolve = async (name, context, next) => (${anew})(await next(name, context), context)`
+  module.register(`data:text/javascript,${encodeURIComponent(hooks)}`)
+}
 
 /** What nodes, rooms and pages have been told of the game: as long as it runs, it stays so. */
 const settled = ({ Input, match, name, ordering, seats, tickRate, version }: AnyGame): string =>
@@ -81,7 +89,7 @@ export const follow = (
     now = next
     tell(`${name} has changed: play goes on by its new rules.`)
   }
-  register(`data:text/javascript,${encodeURIComponent(hooks)}`)
+  readAnew()
   let timer: NodeJS.Timeout | undefined
   const changed = (): void => {
     clearTimeout(timer)

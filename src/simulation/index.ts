@@ -2,6 +2,7 @@
  * Virtual time for any Effect program (`VirtualTime`), and simulations of whole hostless clusters on a hostile network
  * (`Simulation`).
  */
+export * as BotMatch from "./BotMatch.ts"
 export * as Fault from "./faults/Fault.ts"
 export * as Shrinker from "./Shrinker.ts"
 export * as Simulation from "./Simulation.ts"

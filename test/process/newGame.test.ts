@@ -12,13 +12,13 @@ test("a new game is tested, and played by its file alone", async () => {
   const game = join(temporaryDirectory(), "coins")
   const begun = await run(["new", game])
   assert.deepEqual([begun.code, begun.stderr], [0, ""])
-  assert.match(begun.stdout, /^coins is there\. Go on with:\n\n {2}cd .*coins\n {2}npm install\n {2}npm run play\n$/)
+  assert.match(begun.stdout, /^coins is there\. Go on with:\n\n {2}cd .*coins\n {2}npm install\n {2}npm start\n$/)
   mkdirSync(join(game, "node_modules", "@effect"), { recursive: true })
   for (const name of ["effect", "@effect/platform-node"]) {
     symlinkSync(join(root, "node_modules", name), join(game, "node_modules", name))
   }
   symlinkSync(root, join(game, "node_modules", "hostless"))
-  const tested = new Run(["--test", join(game, "game.test.js")], {}, [node])
+  const tested = new Run(["--test", game], {}, [node])
   assert.deepEqual(await tested.end(60_000), { code: 0, signal: null }, tested.stdout)
 
   const lan = new Lan()

@@ -77,6 +77,9 @@ export interface Ended {
   readonly signal: NodeJS.Signals | null
 }
 
+/** A command, and its arguments that come before the program's own. */
+export type Launcher = readonly [string, ...ReadonlyArray<string>]
+
 /** A process of the program, or of another command, whatever it does. */
 export class Run {
   readonly startedAt = now()
@@ -89,7 +92,7 @@ export class Run {
   constructor(
     args: ReadonlyArray<string>,
     env: Readonly<Record<string, string>> = {},
-    [command, ...first]: readonly [string, ...ReadonlyArray<string>] = [node, program],
+    [command, ...first]: Launcher = [node, program],
     input: "ignore" | "pipe" = "ignore"
   ) {
     this.child = spawn(command, [...first, ...args], {
@@ -173,9 +176,10 @@ export class RealNode extends Run {
     readonly name: string,
     readonly address: string,
     args: ReadonlyArray<string>,
-    env: Record<string, string>
+    env: Record<string, string>,
+    launcher?: Launcher
   ) {
-    super(args, env)
+    super(args, env, launcher)
   }
 
   async up(): Promise<this> {
@@ -221,6 +225,7 @@ export class RealNode extends Run {
 export interface StartOptions {
   /** Default: a node that plays Gather. */
   readonly command?: ReadonlyArray<string>
+  readonly launcher?: Launcher
   readonly name?: string
   /** Default: 1, where the command takes any. */
   readonly bots?: number
@@ -260,13 +265,19 @@ export class Lan {
   launch(options: StartOptions = {}): RealNode {
     const address = this.nextAddress()
     const name = options.name ?? `n${this.lastAddress}`
-    const node = new RealNode(name, address, [
-      ...(options.command ?? ["play", "gather", "--headless", "--bots", String(options.bots ?? 1)]),
-      "--http-port",
-      "0",
-      ...this.whereabouts(name, address, options),
-      ...(options.args ?? [])
-    ], options.env ?? {})
+    const node = new RealNode(
+      name,
+      address,
+      [
+        ...(options.command ?? ["play", "gather", "--headless", "--bots", String(options.bots ?? 1)]),
+        "--http-port",
+        "0",
+        ...this.whereabouts(name, address, options),
+        ...(options.args ?? [])
+      ],
+      options.env ?? {},
+      options.launcher
+    )
     this.nodes.push(node)
     return node
   }

@@ -3,7 +3,6 @@
  * examples of the docs.
  */
 import { strict as assert } from "node:assert"
-import { spawnSync } from "node:child_process"
 import {
   copyFileSync,
   mkdirSync,
@@ -19,30 +18,17 @@ import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { afterAll, beforeAll, describe, expect, test } from "vitest"
 import { browsing, join as take, known } from "../browser/browsing.ts"
+import { quietly, root, succeed } from "./commands.ts"
 import { eventually, figure, Lan, now, Run } from "./nodes.ts"
 
-const root = fileURLToPath(new URL("../../", import.meta.url))
 const examples = join(root, "docs", "examples")
 const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8"))
-
-/** Runs a command to its end; fails with what it said unless it succeeds. */
-const succeed = (cwd: string, command: string, args: ReadonlyArray<string>): string => {
-  const { error, status, stderr, stdout } = spawnSync(command, args, {
-    cwd,
-    encoding: "utf8",
-    env: { ...process.env, NO_COLOR: "1", npm_config_update_notifier: "false" }
-  })
-  assert.ok(status === 0, `${command} ${args.join(" ")}: ${error?.message ?? `${stdout}${stderr}`}`)
-  return stdout
-}
 
 /** What a page of the docs has people install. */
 const installLine = (page: string): ReadonlyArray<string> => {
   const text = readFileSync(join(root, "docs", page), "utf8")
   return /^npm install (.+)$/m.exec(text)![1]!.split(" ")
 }
-
-const quietly = ["install", "--no-audit", "--no-fund", "--prefer-offline"]
 
 /** Does as a page of the docs says, with the packed package in place of the published one. */
 const install = (project: string, page: string): void => {

@@ -3,9 +3,9 @@
  */
 import { Duration, Effect, Schedule, Schema, type Scope } from "effect"
 import { type ChildProcess, spawn } from "node:child_process"
-import { fileURLToPath } from "node:url"
 import { Status } from "../../protocol/Status.ts"
 import { Told } from "../../services/Told.ts"
+import * as ChildNode from "../ChildNode.ts"
 
 export class BenchError extends Told<BenchError>()("BenchError", {}) {}
 
@@ -52,8 +52,6 @@ export interface StartOptions {
   readonly env?: Readonly<Record<string, string>> | undefined
 }
 
-/** The `hostless` command, seen from where benches and studies are built to. */
-const program = fileURLToPath(new URL("../../bin/hostless.js", import.meta.url))
 const startTimeout = Duration.seconds(20)
 
 const commandOf = ({ botLog, cluster, command, discoveryPort, ground, index, more }: StartOptions) => {
@@ -67,7 +65,7 @@ const commandOf = ({ botLog, cluster, command, discoveryPort, ground, index, mor
   return [
     ...ground.runner(index),
     process.execPath,
-    program,
+    ...ChildNode.argsOf(ChildNode.ownFile("hostless.js")),
     ...(command ?? ["play", "gather", "--headless", "--bots", "1", "--bot-log", botLog]),
     ...Object.entries(options).flat(),
     ...more

@@ -3,6 +3,7 @@ import { Effect, Queue, type Scope } from "effect"
 import { spawn } from "node:child_process"
 import { createInterface } from "node:readline"
 import { fileURLToPath } from "node:url"
+import * as ChildNode from "../ChildNode.ts"
 import type { Answer, Setup, Task } from "./Protocol.ts"
 
 export interface Worker {
@@ -20,7 +21,9 @@ export const start = (setup: Setup, script = built): Effect.Effect<Worker, never
   Effect.gen(function*() {
     const child = yield* Effect.acquireRelease(
       Effect.sync(() =>
-        spawn(process.execPath, [...flags, script, JSON.stringify(setup)], { stdio: ["pipe", "pipe", 2] })
+        spawn(process.execPath, ChildNode.argsOf(...flags, script, JSON.stringify(setup)), {
+          stdio: ["pipe", "pipe", 2]
+        })
       ),
       (child) => Effect.sync(() => child.kill("SIGKILL"))
     )

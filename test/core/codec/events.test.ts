@@ -1,7 +1,6 @@
 /** A room's log arrives as it is, in bits. */
 import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
-import { history } from "../../../bench/journal/History.ts"
 import { BitWriter, readAll, Unreadable } from "../../../src/core/codec/Bits.ts"
 import { compileEvents } from "../../../src/core/codec/Events.ts"
 import { writeBody } from "../../../src/core/codec/Foreign.ts"
@@ -13,6 +12,7 @@ import { lengthBytes } from "../../../src/protocol/Frame.ts"
 import { countMax, type Epoch, mainRoom, type RoomId, type Seq } from "../../../src/protocol/Ids.ts"
 import { encodeMessage } from "../../../src/protocol/LinkBody.ts"
 import * as Wire from "../../../src/protocol/Wire.ts"
+import { history } from "../../../src/simulation/BotMatch.ts"
 import { fc } from "../../setup/chance.ts"
 import { logs, rules } from "../logs.ts"
 

@@ -1,7 +1,6 @@
 /** Replays prove themselves, tell where they part, and can be gone through in any order. */
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { assert, describe, it } from "vitest"
-import { history } from "../../../bench/journal/History.ts"
 import { FrameWriter, readFrames } from "../../../src/core/journal/Frames.ts"
 import { hashOf } from "../../../src/core/journal/Recorded.ts"
 import { diff, type Parting } from "../../../src/core/replay/Diff.ts"
@@ -13,6 +12,7 @@ import { verify } from "../../../src/core/replay/Verify.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
 import { games, Gather } from "../../../src/games/index.ts"
 import { type InputNumber, mainRoom, SeatId } from "../../../src/protocol/Ids.ts"
+import { history } from "../../../src/simulation/BotMatch.ts"
 import { tallyOf, type TallyState } from "../../cluster/tally.ts"
 import { fc } from "../../setup/chance.ts"
 

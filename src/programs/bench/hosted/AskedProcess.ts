@@ -2,13 +2,14 @@
 import { Effect } from "effect"
 import { spawn } from "node:child_process"
 import { createInterface } from "node:readline"
+import * as ChildNode from "../../ChildNode.ts"
 import { BenchError } from "../NodeProcess.ts"
 
 /** There as long as the scope is open. */
 export const start = <Answer>(name: string, args: ReadonlyArray<string>) =>
   Effect.map(
     Effect.acquireRelease(
-      Effect.sync(() => spawn(process.execPath, args, { stdio: ["pipe", "pipe", "inherit"] })),
+      Effect.sync(() => spawn(process.execPath, ChildNode.argsOf(...args), { stdio: ["pipe", "pipe", "inherit"] })),
       (child) => Effect.sync(() => child.kill("SIGKILL"))
     ),
     (child) => {

@@ -1,6 +1,7 @@
 /** This program run again in a place of its own, where a share of all packets on the loopback gets lost. */
 import { Effect, type Scope } from "effect"
 import { spawn } from "node:child_process"
+import * as ChildNode from "../../ChildNode.ts"
 import { BenchError } from "../NodeProcess.ts"
 import * as LanNetwork from "./LanNetwork.ts"
 
@@ -17,7 +18,11 @@ export const run = Effect.fnUntraced(function*(
 ): Effect.fn.Return<Ended, BenchError, Scope.Scope> {
   const network = yield* LanNetwork.make(1)
   yield* network.lossOnLoopback(0, loss)
-  const [command, ...rest] = [...network.ground.runner(0), process.execPath, process.argv[1]!, ...args]
+  const [command, ...rest] = [
+    ...network.ground.runner(0),
+    process.execPath,
+    ...ChildNode.argsOf(process.argv[1]!, ...args)
+  ]
   return yield* Effect.async<Ended, BenchError>((resume) => {
     const child = spawn(command!, rest, { stdio: ["ignore", "pipe", "inherit"] })
     let output = ""

@@ -4,6 +4,7 @@
  */
 import { Duration, Effect, type Scope } from "effect"
 import { spawn } from "node:child_process"
+import * as ChildNode from "../../ChildNode.ts"
 import type { Read } from "../NodeProcess.ts"
 
 /** What runs inside. It ends with the channel to this process. */
@@ -26,7 +27,7 @@ export const open = (enter: ReadonlyArray<string>): Effect.Effect<Read, never, S
   Effect.gen(function*() {
     const child = yield* Effect.acquireRelease(
       Effect.sync(() => {
-        const [command, ...args] = [...enter, process.execPath, "-e", reader]
+        const [command, ...args] = [...enter, process.execPath, ...ChildNode.argsOf("-e", reader)]
         return spawn(command!, args, { stdio: ["ignore", "ignore", "ignore", "ipc"] })
       }),
       (child) => Effect.sync(() => child.kill("SIGKILL"))

@@ -61,7 +61,7 @@ export default define({
     }
     return { players, coin, random }
   },
-  /** What screens are sent: what has an `x` and a `y` is shown there. */
+  /** What screens are sent. */
   view: ({ coin, players }) => ({ field, players, coin }),
   outcome: ({ players }) => ({
     standings: Object.entries(players).map(([seat, { score }]) => ({ seat: Number(seat), score, gamesWon: 0 })),

@@ -1,0 +1,92 @@
+#!/usr/bin/env node
+/** Makes the files that people run without installing anything. */
+import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, statSync } from "node:fs"
+import { tmpdir } from "node:os"
+import { join, resolve } from "node:path"
+import { parseArgs } from "node:util"
+import { main, readJson, root, run } from "./release/commands.js"
+import { writeImage } from "./release/image.js"
+import { archiveOf, writeExecutable, writeScript } from "./release/oneFile.js"
+import { playOnce } from "./release/trial.js"
+
+/** The newest that starts on a bare Linux: later ones need libatomic, which Debian does not install by itself. */
+const nodeMajor = 24
+
+const help = `Usage: npm run package -- [script] [executable] [image] [--out DIR] [--node FILE]
+
+Makes files that run with nothing to install; by default the first two, each of which plays once before it is kept.
+
+  script       hostless.cjs, for whoever has Node 20 or newer
+  executable   hostless-SYSTEM-PROCESSOR, for systems like this one, with Node in it
+  image        hostless-image.tar, an OCI image; takes Linux and umoci, and no container engine
+
+  --out DIR    where they go; by default release/
+  --node FILE  the Node to put into them; by default the newest Node ${nodeMajor} that npm has
+  --help       this text`
+
+const { arch, platform } = process
+const [system, ending] = platform === "win32" ? ["win", ".exe"] : [platform, ""]
+/** @type {Readonly<Record<string, string>>} */
+const names = { script: "hostless.cjs", executable: `hostless-${system}-${arch}${ending}`, image: "hostless-image.tar" }
+
+const fetchNode = () => {
+  const name = `node-${system === "darwin" && arch === "arm64" ? "bin-" : ""}${system}-${arch}`
+  const prefix = `.cache/node-${nodeMajor}`
+  run("npm", "install", "--prefix", prefix, "--no-save", "--no-audit", "--no-package-lock", `${name}@${nodeMajor}`)
+  return join(root, prefix, "node_modules", name, "bin", `node${ending}`)
+}
+
+/** The program's package as npm would install it. @param {string} directory */
+const install = (directory) => {
+  const { dependencies, files } = readJson("program/package.json")
+  for (const name of ["package.json", ...files].filter((name) => existsSync(join(root, "program", name)))) {
+    cpSync(join(root, "program", name), join(directory, name), { recursive: true })
+  }
+  for (const name of Object.keys(dependencies)) {
+    cpSync(join(root, "node_modules", name), join(directory, "node_modules", name), { recursive: true })
+  }
+  run(process.execPath, "program/pack.js", directory)
+}
+
+/** The file, in `scratch`. @param {string} kind @param {string} scratch @param {string | undefined} givenNode */
+const make = async (kind, scratch, givenNode) => {
+  const [program, file] = [join(scratch, "program"), join(scratch, names[kind])]
+  install(program)
+  if (kind === "script") {
+    writeScript(archiveOf(program), file)
+    await playOnce([process.execPath, file], scratch)
+    return file
+  }
+  const node = resolve(givenNode ?? fetchNode())
+  const licence = ["../LICENSE", "../../LICENSE"].map((path) => join(node, path)).find(existsSync)
+  if (licence === undefined) throw new Error(`There is no LICENSE near ${node}: name a Node as its makers pack it.`)
+  cpSync(licence, join(program, "LICENSE-NODE"))
+  if (kind === "image") writeImage(program, file, { node, scratch })
+  else {
+    writeExecutable(archiveOf(program), file, { node, scratch })
+    await playOnce([file], scratch)
+  }
+  return file
+}
+
+await main(help, async () => {
+  const { positionals, values: { node, out = join(root, "release") } } = parseArgs({
+    allowPositionals: true,
+    options: { out: { type: "string" }, node: { type: "string" } }
+  })
+  const stranger = positionals.find((kind) => !Object.hasOwn(names, kind))
+  if (stranger !== undefined) throw new Error(`"${stranger}" is none of ${Object.keys(names).join(", ")}.`)
+  console.error("Building, if anything has changed…")
+  run(process.execPath, "bin/build.js", "--if-needed")
+  mkdirSync(out, { recursive: true })
+  for (const kind of positionals.length > 0 ? positionals : ["script", "executable"]) {
+    console.error(`Making the ${kind}…`)
+    const [scratch, file] = [mkdtempSync(join(tmpdir(), "hostless-package-")), resolve(out, names[kind])]
+    try {
+      cpSync(await make(kind, scratch, node), file)
+    } finally {
+      rmSync(scratch, { recursive: true, force: true })
+    }
+    console.log(`${file}  ${(statSync(file).size / 1e6).toFixed(1)} MB`)
+  }
+})

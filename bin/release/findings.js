@@ -1,0 +1,48 @@
+/** What stands in the way of a release, each in a sentence that says what to do. */
+
+/** @param {string} changelog @param {string} heading a version, or `Unreleased` */
+export const sectionOf = (changelog, heading) =>
+  changelog.split(/^## /m).find((section) => section.startsWith(`[${heading}]`))?.replace(/.*/, "").trim() ?? ""
+
+/** @param {string} changelog @param {string} version */
+export const ofChangelog = (changelog, version) => [
+  ...(/^- /m.test(sectionOf(changelog, version))
+    ? []
+    : [`CHANGELOG.md has no entry for ${version}: say under "## [Unreleased]" what has changed.`]),
+  ...(/^- /m.test(sectionOf(changelog, "Unreleased"))
+    ? [`CHANGELOG.md has entries that are newer than ${version}: name the next version.`]
+    : [])
+]
+
+const page =
+  /^dist\/web\/(?:(?:relay\/)?index\.html|assets\/[\w.-]+-[\w-]{8}\.(?:js|css)|icon\.(?:png|svg)|manifest\.webmanifest|licences\.md)$/
+const program = /^dist\/program\/(?:(?:main|own|simulation|storageThreadMain|\w+-[\w-]{8})\.js|licences\.md)$/
+
+/**
+ * A file belongs into a package if git knows it or its source, or if it is a part of a bundle.
+ * @param {string} directory the package's, with a slash at its end, or nothing for the root
+ * @param {{ name: string, exports?: Record<string, string>, bin?: Record<string, string> }} manifest
+ * @param {ReadonlyArray<string>} packed
+ * @param {ReadonlySet<string>} tracked
+ */
+export const ofContents = (directory, { bin = {}, exports = {}, name }, packed, tracked) => {
+  /** @param {string} path */
+  const belongs = (path) =>
+    path === "LICENSE" || page.test(path) || (directory === ""
+      ? ["package.json", "README.md"].includes(path)
+        || (path.startsWith("dist/") && tracked.has(path.replace(/^dist(.*?)\.(?:js|d\.ts)$/, "src$1.ts")))
+      : tracked.has(directory + path) || program.test(path))
+  const modules = Object.values(exports).flatMap((path) =>
+    path.includes("*") ? [] : [path, path.replace(/js$/, "d.ts")]
+  )
+  const needed = ["LICENSE", "README.md", ...modules, ...Object.values(bin)].map((path) => path.replace("./", ""))
+  return [
+    ...packed.filter((path) => !belongs(path))
+      .map((path) =>
+        `${name} has a file too many, ${path}: remove it, or leave it out by "files" in ${directory}package.json.`
+      ),
+    ...needed.filter((path) => !packed.includes(path)).map((path) =>
+      `${name} lacks ${path}: see "files" in ${directory}package.json.`
+    )
+  ]
+}

@@ -1,0 +1,59 @@
+/** The program in one file: a script for whoever has Node, and a single executable application for whoever has not. */
+import { createHash } from "node:crypto"
+import { chmodSync, copyFileSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { brotliCompressSync, constants } from "node:zlib"
+import { readJson, root, run } from "./commands.js"
+
+/** All files of a directory, as the launcher reads them. The same files give the same bytes. @param {string} directory */
+export const archiveOf = (directory) => {
+  const contents = new Map(
+    readdirSync(directory, { recursive: true, encoding: "utf8" })
+      .filter((path) => statSync(join(directory, path)).isFile())
+      .map((path) => path.replaceAll("\\", "/")).sort()
+      .map((path) => [path, readFileSync(join(directory, path))])
+  ).set("import.cjs", Buffer.from("module.exports = (url) => import(url)\n"))
+  const files = JSON.stringify(Array.from(contents, ([path, { length }]) => [path, length]))
+  const bytes = brotliCompressSync(Buffer.concat([...contents.values()]), {
+    params: { [constants.BROTLI_PARAM_QUALITY]: 9 }
+  })
+  const hash = createHash("sha256").update(files).update(bytes).digest("hex").slice(0, 16)
+  return { id: `${readJson("package.json").version}-${hash}`, files, bytes }
+}
+
+/** @typedef {ReturnType<typeof archiveOf>} Archive */
+
+/** @param {Archive} archive @param {string} source the arguments of `Buffer.from` that give its bytes */
+const launcher = ({ files, id }, source) =>
+  `${readFileSync(join(import.meta.dirname, "launcher.cjs"), "utf8")}
+exports.launch({ id: "${id}", files: ${files}, bytes: () => Buffer.from(${source}) })
+`
+
+/** @param {Archive} archive @param {string} file */
+export const writeScript = (archive, file) =>
+  writeFileSync(file, `#!/usr/bin/env node\n${launcher(archive, `"${archive.bytes.toString("base64")}", "base64"`)}`, {
+    mode: 0o755
+  })
+
+/** @param {Archive} archive @param {string} file @param {{ node: string, scratch: string }} tools */
+export const writeExecutable = (archive, file, { node, scratch }) => {
+  const [main, program, output, config] = ["main.cjs", "program.br", "blob", "sea.json"].map((name) =>
+    join(scratch, name)
+  )
+  writeFileSync(main, launcher(archive, `require("node:sea").getRawAsset("program")`))
+  writeFileSync(program, archive.bytes)
+  writeFileSync(config, JSON.stringify({ main, output, assets: { program }, disableExperimentalSEAWarning: true }))
+  run(node, "--experimental-sea-config", config)
+  copyFileSync(node, file)
+  chmodSync(file, 0o755)
+  const isMac = process.platform === "darwin"
+  if (isMac) run("codesign", "--remove-signature", file)
+  const marks = [
+    "--sentinel-fuse",
+    "NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2",
+    "--macho-segment-name",
+    "NODE_SEA"
+  ]
+  run(process.execPath, join(root, "node_modules/postject/dist/cli.js"), file, "NODE_SEA_BLOB", output, ...marks)
+  if (isMac) run("codesign", "--sign", "-", file)
+}

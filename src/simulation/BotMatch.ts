@@ -1,0 +1,63 @@
+/** A room in which a game's bots play, event by event, the same each time, without nodes. */
+import * as Match from "../core/Match.ts"
+import { playerColors } from "../core/PlayerColors.ts"
+import { source } from "../core/Random.ts"
+import * as Replay from "../core/replay/Replay.ts"
+import type { Folded } from "../core/replica/Compared.ts"
+import * as Room from "../core/Room.ts"
+import type { AnyGame } from "../games/Game.ts"
+import type { AppliedInput } from "../protocol/Event.ts"
+import { Epoch, type InputNumber, mainRoom, PeerId, type SeatId, type Seq, type TokenHash } from "../protocol/Ids.ts"
+
+const seed = 7
+const host = PeerId.make("00000000-0000-4000-8000-000000000000")
+const names = ["Ada", "Bo", "Cleo", "Dag", "Eve", "Finn", "Gus", "Hope"]
+
+/** Players stand still where the game has no bot. After two thirds of the ticks the host dies. Throws what the rules throw. */
+export function* history(game: AnyGame, players: number, ticks: number): Generator<Folded> {
+  const options = game.match &&
+    { options: { ...game.match.defaults, ...("seats" in game.match.defaults && { seats: players }) } }
+  const opened = { _tag: "opened", seq: 1 as Seq, room: mainRoom, seed, ...options } as const
+  let state = Room.apply(game, null, opened, { epoch: Epoch.make(1), host }) as Room.RoomState
+  const fold = (draft: Room.Draft): Folded => {
+    const [before, event] = [state, Room.numbered(draft, state)]
+    return { before, event, state: state = Room.apply(game, before, event, before.reign) as Room.RoomState }
+  }
+  for (let seat = 1 as SeatId; seat <= players; seat++) {
+    const profile = { name: names[(seat - 1) % names.length]!, color: playerColors[seat % playerColors.length]! }
+    yield fold({ _tag: "seated", seat, tokenHash: `${seat}`.repeat(64).slice(0, 64) as TokenHash, profile, node: host })
+  }
+  const chance = source(seed)
+  const memories = new Map<SeatId, unknown>()
+  for (let tick = 0; tick < ticks; tick++) {
+    if (tick === Math.floor(ticks * 2 / 3)) {
+      yield fold({ _tag: "reigned", reign: { epoch: Epoch.make(2), host }, cause: "crash" })
+    }
+    const view: unknown = game.view(state.game)
+    const inputs: Array<AppliedInput> = []
+    for (const { lastInput, seat } of state.seats) {
+      const due = state.match && Match.due(state.match, seat, true)
+      if (due !== null) yield fold({ _tag: "acted", seat, ...due })
+      if (game.bot === undefined || (state.match?.stage ?? "playing") !== "playing") continue
+      const { input, memory } = game.bot.think(view, seat, memories.get(seat) ?? game.bot.start, chance)
+      memories.set(seat, memory)
+      if (input !== null) inputs.push([seat, lastInput + 1 as InputNumber, input])
+    }
+    if (game.ordering === "tick" || inputs.length > 0) yield fold({ _tag: "tick", inputs })
+  }
+}
+
+/**
+ * The replay's file of such a room, for a test that holds rules to their version (`verifyReplay` of `hostless/core`). By default two
+ * bots play, or as many as the game needs, for 60 seconds of the game's time.
+ */
+export const record = (
+  game: AnyGame,
+  { players, seconds = 60 }: { readonly players?: number; readonly seconds?: number } = {}
+): Uint8Array => {
+  const { max, min } = game.match?.players(game.match.defaults) ?? game.seats
+  return Replay.encode(
+    game,
+    Replay.of(game, history(game, players ?? Math.min(max, Math.max(min, 2)), seconds * game.tickRate))
+  )
+}

@@ -1,0 +1,51 @@
+/** Other programs that tests run to their end. */
+import { strict as assert } from "node:assert"
+import { execFile, spawnSync } from "node:child_process"
+import { mkdtempSync, rmSync } from "node:fs"
+import { tmpdir } from "node:os"
+import { join } from "node:path"
+import { fileURLToPath } from "node:url"
+import { promisify } from "node:util"
+import { afterAll } from "vitest"
+
+export const root = fileURLToPath(new URL("../../", import.meta.url))
+
+export const quietly = ["install", "--no-audit", "--no-fund", "--prefer-offline"]
+
+const env = { ...process.env, NO_COLOR: "1", npm_config_update_notifier: "false" }
+
+/** Runs a command to its end; fails with what it said unless it succeeds. */
+export const succeed = (cwd: string, command: string, args: ReadonlyArray<string>): string => {
+  const { error, status, stderr, stdout } = spawnSync(command, args, { cwd, encoding: "utf8", env })
+  assert.ok(status === 0, `${command} ${args.join(" ")}: ${error?.message ?? `${stdout}${stderr}`}`)
+  return stdout
+}
+
+/** The same for what may take a minute, during which the test's runner wants to be answered. */
+export const complete = (cwd: string, ...[command, ...args]: ReadonlyArray<string>): Promise<string> =>
+  promisify(execFile)(command!, args, { cwd, env }).then(
+    ({ stdout }) => stdout,
+    (error) => assert.fail(`${error.message}${error.stdout}`)
+  )
+
+/** Whether this is root, and has these programs. */
+export const isRootWith = (...commands: ReadonlyArray<string>): boolean =>
+  process.getuid?.() === 0 && commands.every((command) => spawnSync("which", [command]).status === 0)
+
+/** A directory for all tests of the file or suite in which this is called. */
+export const sharedDirectory = (): string => {
+  const directory = mkdtempSync(join(tmpdir(), "hostless-"))
+  afterAll(() => rmSync(directory, { recursive: true, force: true }))
+  return directory
+}
+
+/** The packages as they would be published, in that directory. */
+export const packAll = (directory: string) => {
+  const pack = (which: string) =>
+    join(directory, succeed(root, "npm", ["pack", which, "--silent", "--pack-destination", directory]).trim())
+  return {
+    library: pack("--ignore-scripts"),
+    program: pack("--workspace=program"),
+    create: pack("--workspace=create-hostless")
+  }
+}

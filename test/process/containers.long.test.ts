@@ -1,0 +1,118 @@
+/** The commands of docs/containers.md as they stand there, by Podman, on two machines that are network namespaces. */
+import { Effect, Exit, Scope } from "effect"
+import { strict as assert } from "node:assert"
+import { spawnSync } from "node:child_process"
+import { readFileSync } from "node:fs"
+import { join } from "node:path"
+import { afterEach, beforeAll, describe, test } from "vitest"
+import * as LanNetwork from "../../src/programs/bench/lan/LanNetwork.ts"
+import type { Status } from "../../src/protocol/Status.ts"
+import { sliceOf } from "../setup/slice.ts"
+import { complete, isRootWith, root, sharedDirectory } from "./commands.ts"
+import { agreed, eventually, Run } from "./nodes.ts"
+
+const sections = readFileSync(join(root, "docs/containers.md"), "utf8").split("\n## ")
+const addresses = { ada: "192.168.1.5", bo: "192.168.1.6" }
+
+/** Each with the machine that it is typed at. */
+const linesOf = (heading: string) =>
+  Array.from(
+    sections.find((text) => text.startsWith(heading))!.matchAll(/^(\w+)\$ +(.*)/gm),
+    ([, machine, line]) => [machine!, line!] as const
+  )
+
+const directory = sharedDirectory()
+const namespaces = new Map<string, string>()
+
+/** Each machine has images, networks and containers of its own, and needs no systemd. */
+const commandOf = (machine: string, line: string): ReadonlyArray<string> => {
+  const own = ["root", "runroot", "tmpdir", "network-config-dir"].map((name) =>
+    `--${name}=${directory}/${machine}/${name}`
+  )
+  const podman = `podman ${
+    own.join(" ")
+  } --storage-driver=vfs --cgroup-manager=cgroupfs --events-backend=none --runtime=runc`
+  // Its usual limits are above what some machines have.
+  const limited = line.replace("podman run", "podman run --ulimit=nofile=1024 --ulimit=nproc=1024")
+  return [`--net=/run/netns/${namespaces.get(machine)}`, ...limited.replace("podman", podman).split(" ")]
+}
+const at = (machine: string, line: string) => complete(directory, "nsenter", ...commandOf(machine, line))
+
+type Container = readonly [machine: string, name: string]
+
+/** Does as a section says. */
+const follow = async (heading: string): Promise<ReadonlyArray<Container>> => {
+  const containers: Array<Container> = []
+  for (const [machine, line] of linesOf(heading)) {
+    if (line.startsWith("podman")) await at(machine, line)
+    else new Run(commandOf(machine, line), {}, ["nsenter"])
+    const [, name] = /--name (\w+)/.exec(line) ?? []
+    if (name !== undefined) containers.push([machine, name])
+  }
+  return containers
+}
+
+const untilAll = (
+  containers: ReadonlyArray<Container>,
+  holds: (status: Status, all: ReadonlyArray<Status>) => boolean
+) =>
+  eventually(`${containers.join(" ")}: ${holds}`, async () => {
+    const told = containers.map(([machine, name]) => at(machine, `podman exec ${name} hostless status --json`))
+    const all = await Promise.all(told).then((texts) => texts.map((text): Status => JSON.parse(text)), () => null)
+    return all?.every((status) => holds(status, all)) ? all : null
+  }, { everyMs: 1_000 })
+
+const playing = ({ players }: Status): number => players.filter(({ lastInput }) => lastInput > 0).length
+
+describe.skipIf(!isRootWith("umoci", "podman", "runc", "nats-server"))(
+  "the image (skipped without root, umoci, podman, runc, nats-server)",
+  () => {
+    beforeAll(async () => {
+      await complete(root, "node", "bin/package.js", "image", "--out", join(directory, "release"))
+      const scope = Effect.runSync(Scope.make())
+      const { ground } = await Effect.runPromise(Scope.extend(LanNetwork.make(2), scope))
+      for (const [place, [machine, address]] of Object.entries(addresses).entries()) {
+        namespaces.set(machine, ground.runner(place).at(-1)!)
+        for (
+          const line of ["ip address flush dev eth0", `ip address add ${address}/24 broadcast + dev eth0`]
+        ) await at(machine, line)
+      }
+      await follow("The image")
+      return () => Effect.runPromise(Scope.close(scope, Exit.void))
+    }, 600_000)
+    afterEach(() => {
+      for (const machine of namespaces.keys()) {
+        spawnSync("nsenter", commandOf(machine, "podman rm --all --force --time=0"))
+      }
+    })
+
+    test.each(sliceOf(["On one bridge", "In the machines' own network", "Behind NAT", "Through a broker"], 4))(
+      "%s",
+      async (heading) => {
+        const containers = await follow(heading)
+        const before = await untilAll(containers, (status, all) => agreed(status, all) && playing(status) === 2)
+        const host = before.findIndex(({ role }) => role === "host")
+        await at(containers[host]![0], `podman kill ${containers[host]![1]}`)
+        await untilAll(
+          containers.toSpliced(host, 1),
+          (status, all) => agreed(status, all) && status.clock > before[host]!.clock + 60
+        )
+      }
+    )
+
+    test("a server at a known place has no shell and is not root, is healthy while it answers, and keeps its match", async () => {
+      const server = (await follow("A server at a known place")).slice(0, 1)
+      const [before] = await untilAll(server, (status) => playing(status) === 1)
+      assert.equal(await at("bo", "node -e fetch('http://192.168.1.5:8080').then(({ok})=>console.log(ok))"), "true\n")
+      await assert.rejects(at("ada", "podman exec server sh"), /not found/)
+      const pid = Number(await at("ada", "podman inspect --format={{.State.Pid}} server"))
+      assert.match(readFileSync(`/proc/${pid}/status`, "utf8"), /^Uid:\s+65532\s/m)
+      await follow("Looking after it")
+      assert.equal(await at("ada", "podman wait server"), "0\n")
+      await at("ada", "podman start server")
+      await untilAll(server, ({ clock, peerId }) => peerId === before!.peerId && clock > before!.clock)
+      process.kill(Number(await at("ada", "podman inspect --format={{.State.Pid}} server")), "SIGSTOP")
+      await assert.rejects(at("ada", "podman healthcheck run server"), /unhealthy/)
+    })
+  }
+)

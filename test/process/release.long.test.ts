@@ -1,0 +1,40 @@
+/** `npm run release`, in a repository of its own that has this one's files. */
+import { strict as assert } from "node:assert"
+import { cpSync, existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { test } from "vitest"
+import { complete, root } from "./commands.ts"
+import { temporaryDirectory } from "./nodes.ts"
+
+test("a dry run finds a missing entry and a file too many; without them a version is set and tagged", async () => {
+  const clone = temporaryDirectory()
+  const run = (line: string) => complete(clone, ...line.split(" "))
+  const write = (path: string, text: string) => writeFileSync(join(clone, path), text)
+  const files = (await complete(root, "git", "ls-files", "--cached", "--others", "--exclude-standard")).trim().split(
+    "\n"
+  )
+  for (const path of [...files, "dist"].filter((path) => existsSync(join(root, path)))) {
+    cpSync(join(root, path), join(clone, path), { recursive: true })
+  }
+  symlinkSync(join(root, "node_modules"), join(clone, "node_modules"))
+  write("CHANGELOG.md", "## [Unreleased]\n\n## [0.0.1]\n\n- Old.\n")
+  for (const line of ["init", "config user.name Ada", "config user.email ada@example.org", "add .", "commit -qm All"]) {
+    await run(`git ${line}`)
+  }
+
+  write("dist/web/secrets.env", "")
+  await assert.rejects(
+    run("node bin/release.js 99.0.0 --dry-run"),
+    /no entry for 99\.0\.0[^]*a file too many, dist\/web\/secrets\.env/
+  )
+  assert.equal(await run("git status --short") + await run("git tag"), "")
+
+  rmSync(join(clone, "dist/web/secrets.env"))
+  write("CHANGELOG.md", "## [Unreleased]\n\n- New.\n\n## [0.0.1]\n\n- Old.\n")
+  await run("git commit -qam Changes")
+  await run("node bin/release.js 99.0.0")
+  assert.equal(await run("git describe --dirty"), "v99.0.0\n")
+  assert.equal(await run("node bin/release.js 99.0.0 --notes"), "- New.\n")
+  assert.equal(JSON.parse(readFileSync(join(clone, "package-lock.json"), "utf8")).packages.program.version, "99.0.0")
+  await run("env COUNTS=test-results/counts node_modules/.bin/vitest run --project unit test/package.test.ts")
+})

@@ -4,6 +4,8 @@ import { defineConfig, mergeConfig, type Plugin, type UserConfig } from "vite"
 
 /** Libraries apart from the program. A large file takes more memory to compile than several small ones, and keeps it. */
 const chunkOf = (id: string): string | undefined => {
+  // These go with what loads them: only runners and gateways do.
+  if (/@effect\/(?:cluster|rpc|opentelemetry|sql|experimental)\//.test(id)) return undefined
   const [, name] = /node_modules\/(effect|@effect|msgpackr|ws)\//.exec(id) ?? []
   return name === undefined || name === "effect" ? name : "packages"
 }

@@ -14,6 +14,7 @@ import * as Raft from "./Raft.ts"
 import * as RaftFrames from "./RaftFrames.ts"
 import * as Relay from "./Relay.ts"
 import * as Rooms from "./Rooms.ts"
+import * as Shards from "./Shards.ts"
 import * as Smoothing from "./Smoothing.ts"
 import * as Traffic from "./Traffic.ts"
 import * as Udp from "./Udp.ts"
@@ -37,6 +38,7 @@ const studies = Command.make("bench").pipe(
     RaftFrames.command,
     Relay.command,
     Rooms.command,
+    Shards.command,
     Smoothing.command,
     Traffic.command,
     Udp.command,

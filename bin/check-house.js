@@ -68,6 +68,8 @@ const floors = [
   ["clients"],
   ["screens"],
   ["engine", "eventrelay"],
+  ["cluster"],
+  ["runner", "gateway"],
   ["virtual"],
   ["node"]
 ]

@@ -13,14 +13,17 @@ const version = (/** @type {string} */ directory) =>
   JSON.parse(readFileSync(join(directory, "package.json"), "utf8")).version
 
 /**
- * The file that is to be played: the first argument of `play`, or the `--game` of `replay`, if that is a path.
+ * The file that is to be played: the first argument of `play`, or the `--game` of a command that takes one, if that is a path.
  * @param {ReadonlyArray<string>} args
  */
 export const gameFile = ([command, ...rest]) => {
   const words = rest.flatMap((word) => word.startsWith("--game=") ? ["--game", word.slice("--game=".length)] : word)
-  const name =
-    (command === "play" ? words[0] : command === "replay" ? words.find((_, at) => words[at - 1] === "--game") : "") ??
-      ""
+  const name = (command === "play"
+    ? words[0]
+    : ["replay", "runner", "gateway"].includes(command)
+    ? words.find((_, at) => words[at - 1] === "--game")
+    : "") ??
+    ""
   return !name.startsWith("-") && /[./\\]/.test(name) ? resolve(name) : null
 }
 

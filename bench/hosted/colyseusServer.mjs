@@ -48,7 +48,16 @@ class Played extends Room {
 }
 
 const transport = new WebSocketTransport()
-const server = new Server({ transport, greet: false })
+/** One of several servers, where the address of a Redis is given. The others must know its port before it listens. */
+const redis = process.argv[5]
+const port = redis ? 10_000 + process.pid % 10_000 : 0
+const shared = redis && {
+  presence: new (await import("@colyseus/redis-presence")).RedisPresence(redis),
+  driver: new (await import("@colyseus/redis-driver")).RedisDriver(redis),
+  publicAddress: `127.0.0.1:${port}`,
+  logger: new console.Console(process.stderr)
+}
+const server = new Server({ transport, greet: false, ...shared })
 server.define("played", Played)
-await server.listen(0, "127.0.0.1")
-serve(transport.server.address().port, () => rooms.forEach((room) => room.step()))
+await server.listen(port, "127.0.0.1")
+serve(transport.server.address().port, () => rooms.forEach((room) => room.step()), rooms)

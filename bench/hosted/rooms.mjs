@@ -37,7 +37,7 @@ export class Match {
 }
 
 /** Ticks for ever, and answers the bench (src/programs/bench/hosted/Others.ts). */
-export const serve = (port, tick) => {
+export const serve = (port, tick, rooms) => {
   const lateMs = []
   let due = performance.now()
   const next = (last) => {
@@ -49,6 +49,8 @@ export const serve = (port, tick) => {
   }
   next(due)
   process.stdin.on("end", () => process.exit()).on("data", () => {
-    console.log(JSON.stringify({ port, lateMs: lateMs.splice(0), rssMb: process.memoryUsage.rss() / 1e6 }))
+    console.log(
+      JSON.stringify({ port, rooms: rooms?.size, lateMs: lateMs.splice(0), rssMb: process.memoryUsage.rss() / 1e6 })
+    )
   })
 }

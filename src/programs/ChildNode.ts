@@ -12,7 +12,7 @@ const isExecutable = process.getBuiltinModule?.("node:sea")?.isSea() ?? false
 export const argsOf = (...args: ReadonlyArray<string>): ReadonlyArray<string> =>
   isExecutable ? ["--as-node", ...args.filter((arg) => arg !== "--enable-source-maps")] : args
 
-/** A file of the program's package, seen from where the program and the studies are built to. */
+/** A file of the program's package, seen from where the program and the studies are built to, or from here. */
 export const ownFile = (name: string): string => {
   const [inPackage, inClone] = ["../../", "../../program/"].map((path) =>
     fileURLToPath(new URL(path + name, import.meta.url))

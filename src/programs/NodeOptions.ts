@@ -171,6 +171,14 @@ export const all = {
 
 export type Given = Command.Command.ParseConfig<typeof all>
 
+/** What a page for players takes of it. */
+export const pageOptions = (given: Pick<Given, "origin" | "proxyIp" | "scene" | "screensMax" | "trustProxy">) => ({
+  origin: Option.getOrUndefined(given.origin),
+  proxies: given.trustProxy || given.proxyIp.length > 0 ? given.proxyIp : undefined,
+  screensMax: Option.getOrUndefined(given.screensMax),
+  scene: Option.getOrUndefined(given.scene)
+})
+
 /** What the node's layer takes of it. */
 export const layerOptions = (
   given: Given,
@@ -186,14 +194,11 @@ export const layerOptions = (
   dataDir: Option.getOrUndefined(given.dataDir),
   journal: { sync: Option.getOrUndefined(given.journalSync), keep: Option.getOrUndefined(given.journalKeep) },
   share: given.share,
-  origin: Option.getOrUndefined(given.origin),
-  proxies: given.trustProxy || given.proxyIp.length > 0 ? given.proxyIp : undefined,
   perAddress: given.perAddress,
-  screensMax: Option.getOrUndefined(given.screensMax),
   roomsMax: Option.getOrUndefined(given.roomsMax),
   preempt: !given.noPreempt,
   quorum: given.quorum,
   election: Option.getOrUndefined(given.election),
   format: given.wire,
-  scene: Option.getOrUndefined(given.scene)
+  ...pageOptions(given)
 })

@@ -113,9 +113,12 @@ export const status = (given: string | undefined): Effect.Effect<Status, NodePag
         () => wrongAnswer(url, "what it says is no status")
       ))
 
-/** Has the members go on without those who are gone. Fails with what the node says against it. */
-export const recover = (given: string | undefined): Effect.Effect<void, NodePageError> =>
-  ask(given, "api/recover", (client, url) => client.post(url), (response, url) =>
+/** Has the node do what its operator decides. Fails with what it says against that. */
+export const decide = (
+  given: string | undefined,
+  path: "api/drain" | "api/recover"
+): Effect.Effect<void, NodePageError> =>
+  ask(given, path, (client, url) => client.post(url), (response, url) =>
     response.status === 204
       ? Effect.void
       : response.status !== 403 && response.status !== 409

@@ -5,7 +5,6 @@ import { spawn } from "node:child_process"
 import { isIPv6 } from "node:net"
 import type { AnyGame } from "../games/Game.ts"
 import * as Networks from "../layers/sockets/Networks.ts"
-import { Election } from "../services/Election.ts"
 import { GameServer } from "../services/GameServer.ts"
 import { NodeIdentity } from "../services/NodeIdentity.ts"
 import { Organs } from "../services/Organs.ts"
@@ -19,13 +18,7 @@ import * as RunningNodes from "./RunningNodes.ts"
 /** What was asked for cannot be had. `detail` says why, and what to do. */
 export class StartError extends Told<StartError>()("StartError", {}) {}
 
-/** Whether what was asked for can be had, before anything is started. */
-export const check = Effect.fnUntraced(function*(
-  { dataDir, election, journalKeep, journalSync, peer, scene, transport }: Given & {
-    readonly transport: string | object
-  },
-  game: AnyGame
-) {
+export const checkScene = Effect.fnUntraced(function*(scene: Given["scene"]) {
   if (Option.isSome(scene)) {
     const files = yield* FileSystem.FileSystem
     const info = yield* Effect.option(files.stat(scene.value))
@@ -33,6 +26,16 @@ export const check = Effect.fnUntraced(function*(
       return yield* new StartError({ detail: `There is no scene module ${scene.value}: name its file with --scene.` })
     }
   }
+})
+
+/** Whether what was asked for can be had, before anything is started. */
+export const check = Effect.fnUntraced(function*(
+  { dataDir, election, journalKeep, journalSync, peer, scene, transport }: Given & {
+    readonly transport: string | object
+  },
+  game: AnyGame
+) {
+  yield* checkScene(scene)
   if (game.ordering === "committed" && Option.contains(election, "bully" as const)) {
     return yield* new StartError({
       detail: `${game.name} is played by Raft alone: nothing happens in it before a majority has it. `
@@ -91,9 +94,8 @@ export const pageToOpen = Effect.gen(function*() {
 
 /** For who waits at a terminal. */
 const sayHandover = Effect.gen(function*() {
-  const { role } = yield* (yield* Election).standing
-  const followers = yield* (yield* GameServer).followers
-  if (process.stderr.isTTY && role === "host" && followers.length > 0) {
+  const server = yield* Effect.serviceOption(GameServer)
+  if (process.stderr.isTTY && Option.isSome(server) && (yield* server.value.followers).length > 0) {
     yield* Console.error("\nHanding the game over. Ctrl-C again leaves at once.")
   }
 })

@@ -42,7 +42,7 @@ export const command = Command.make("recover", options, ({ url, yes }) =>
       }
       if (!(yield* isSure(missing))) return
     }
-    yield* NodePage.recover(page)
+    yield* NodePage.decide(page, "api/recover")
     yield* Console.log(`The others go on without ${list.format(missing)}. Whoever comes back joins them.`)
   }).pipe(
     Effect.catchTag("NodePageError", ExitCode.complain),

@@ -15,7 +15,7 @@ interface Running {
   /** With the key of who started it. */
   readonly page: string
   readonly peerId: string
-  /** With the key to play with. */
+  /** With the key to play with; empty for a runner. */
   readonly playersPage: string
 }
 
@@ -64,5 +64,8 @@ export const all: Effect.Effect<ReadonlyArray<string>> = Effect.map(running, (no
 /** Has a node know of the others (`NearbyPages`). */
 export const known = Effect.provideService(
   NearbyPages,
-  Effect.map(running, (nodes) => new Map(nodes.map(({ peerId, playersPage }) => [peerId, playersPage])))
+  Effect.map(
+    running,
+    (nodes) => new Map(nodes.flatMap(({ peerId, playersPage }) => playersPage === "" ? [] : [[peerId, playersPage]]))
+  )
 )

@@ -12,6 +12,7 @@ import { ClientGateway } from "../services/ClientGateway.ts"
 import { Moderator } from "../services/Moderator.ts"
 import { PeerLinks } from "../services/PeerLinks.ts"
 import { ProgramTimes } from "../services/ProgramTimes.ts"
+import * as ClusterOptions from "./cluster/ClusterOptions.ts"
 import * as ExitCode from "./ExitCode.ts"
 import * as JournalOptions from "./JournalOptions.ts"
 import * as LogFile from "./LogFile.ts"
@@ -33,6 +34,9 @@ const options = {
     "ticks a second, for measuring: the game runs so much faster or slower; the same for all servers; by default the game's own"
   ),
   transport: NodeOptions.transport("udp"),
+  storage: ClusterOptions.storage(
+    "every server hosts some rooms, and stands by for others: as of \"hostless runner\"; by default one hosts all"
+  ),
   controlPort: OptionChecks.optional(
     OptionChecks.integer("control-port", 0, NodeOptions.portMax),
     "PORT",
@@ -45,12 +49,43 @@ const options = {
   )
 }
 
+/** A runner and a gateway. */
+const sharded = Effect.fnUntraced(function*(given: Command.Command.ParseConfig<typeof options>, node: LanNode.Options) {
+  if (
+    typeof given.transport === "object" || given.quorum || Option.isSome(given.election) ||
+    Option.contains(given.controlPort, 0)
+  ) {
+    return yield* new NodeProgram.StartError({
+      detail:
+        "With --storage servers are linked over TCP, at ports that are known, and elect nobody: leave a broker, --quorum, --election and --control-port 0 out."
+    })
+  }
+  const { server } = yield* Effect.promise(() => import("./cluster/Running.ts"))
+  const where = yield* ClusterOptions.whereabouts({ ...given, linkPort: given.controlPort }, node.game.name)
+  const sync = node.journal?.sync
+  const runner = {
+    ...node,
+    ...where,
+    httpPort: 0,
+    share: false,
+    journalSync: sync === "ack" ? sync : undefined
+  } as const
+  const gateway = {
+    ...node,
+    peers: [],
+    key: yield* ClusterOptions.key,
+    clientPort: Option.getOrUndefined(given.clientPort)
+  }
+  yield* Effect.provide(server(runner, gateway), yield* LogFile.layerOf(given.logFile))
+})
+
 export const command = Command.make("serve", options, (given) =>
   Effect.gen(function*() {
     const loadMs = performance.now()
     const game = { ...games[given.game]!, ...(Option.isSome(given.hz) && { tickRate: given.hz.value }) }
     yield* NodeProgram.check(given, game)
     const address = yield* NodeProgram.ownAddress(given)
+    if (Option.isSome(given.storage)) return yield* sharded(given, NodeOptions.layerOptions(given, { address, game }))
     const server = LanNode.serverLayer({
       rehearse: true,
       ...NodeOptions.layerOptions(given, { address, game }),

@@ -154,8 +154,33 @@ const counters = (status: Status, ink: Ink): string => {
 
 const seat = (many: number): string => many === 1 ? "1 player" : `${many} players`
 
+/** Of a runner or a gateway. */
+const sharded = (
+  status: Status,
+  { isReady, runners }: NonNullable<Status["sharding"]>,
+  ink: Ink
+): ReadonlyArray<string> => [
+  `${ink.bold(status.game)} in cluster ${ink.bold(status.cluster)}: ${status.name} is ${
+    isReady ? ink.good("ready") : ink.odd("not ready")
+  }`,
+  ink.quiet(`rooms here: ${status.rooms.length}, with ${seat(status.players.length)}; up for ${span(status.uptimeMs)}`),
+  ...(status.waitsFor === null ? [] : [ink.odd(`waiting: ${readable(status.waitsFor)}`)]),
+  "",
+  ...Table.format<typeof runners[number]>(
+    [
+      { title: "runner", cell: ({ isDraining, name }) => isDraining ? `${name} (draining)` : name },
+      { title: "version", cell: ({ group }) => readable(group) },
+      { title: "shards", cell: ({ owns }) => count(owns), align: "right" },
+      { title: "stands by for", cell: ({ standsBy }) => count(standsBy), align: "right" }
+    ],
+    runners,
+    ink
+  )
+]
+
 /** The whole text, without a line end. */
 export const format = (status: Status, ink: Ink): string => {
+  if (status.sharding !== undefined) return sharded(status, status.sharding, ink).join("\n")
   const host = status.host === null
     ? ink.odd("no host: electing")
     : `${ink.good(nameOf(status)(status.host))} hosts${status.host === status.peerId ? " (this node)" : ""}`

@@ -1,6 +1,7 @@
 /** The `hostless` command. */
 import { Command } from "@effect/cli"
 import * as Bench from "./Bench.ts"
+import * as Cluster from "./Cluster.ts"
 import * as CommandLine from "./CommandLine.ts"
 import * as Demo from "./Demo.ts"
 import * as Join from "./Join.ts"
@@ -20,6 +21,9 @@ const hostless = Command.make("hostless").pipe(
   Command.withDescription("Multiplayer games that outlive their host."),
   Command.withSubcommands([
     Bench.command,
+    Cluster.drain,
+    Cluster.gateway,
+    Cluster.runner,
     Demo.command,
     Join.command,
     List.command,
@@ -40,6 +44,7 @@ CommandLine.run(hostless, "hostless", {
   Play: ["play", "join", "list", "rooms"],
   Make: ["new"],
   Host: ["serve", "relay", "lobby", "recover"],
+  Cluster: ["runner", "gateway", "drain"],
   Look: ["status", "replay", "demo"],
   Measure: ["bench", "simulate"]
 })

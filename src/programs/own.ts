@@ -3,6 +3,7 @@
  * the game's project (`program/own.js`), so that the process has one of each.
  */
 import { Command } from "@effect/cli"
+import * as Cluster from "./Cluster.ts"
 import * as CommandLine from "./CommandLine.ts"
 import * as OwnGame from "./OwnGame.ts"
 import * as Play from "./Play.ts"
@@ -10,7 +11,7 @@ import * as Replay from "./Replay.ts"
 
 const hostless = Command.make("hostless").pipe(
   Command.withDescription("Multiplayer games that outlive their host."),
-  Command.withSubcommands([Play.commandOf(OwnGame.argument), Replay.command])
+  Command.withSubcommands([Play.commandOf(OwnGame.argument), Replay.command, Cluster.runner, Cluster.gateway])
 )
 
 CommandLine.run(hostless, "hostless")

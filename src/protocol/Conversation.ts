@@ -9,6 +9,7 @@ import { LeadershipMessage } from "./Leadership.ts"
 import { RaftFrame } from "./Raft.ts"
 import { RelayMessage, WaysMessage } from "./Relay.ts"
 import { ProgressMessage, ReplicationMessage, SyncMessage } from "./Replication.ts"
+import { CallMessage, ShardMessage } from "./Shards.ts"
 
 /**
  * - `control`: never dropped; a peer that cannot take it is disconnected as too slow.
@@ -31,6 +32,8 @@ export const conversations = {
   // In one queue, so that a vote is not told before what it is about. Most of it is entries, which must not take the
   // room that is kept for control; Raft's own windows bound them, and it does without what a broken link loses.
   raft: { schema: RaftFrame, delivery: "replication" },
+  shards: { schema: ShardMessage, delivery: "replication" },
+  call: { schema: CallMessage, delivery: "replication" },
   group: { schema: GroupMessage, delivery: "control" },
   leadership: { schema: LeadershipMessage, delivery: "control" }
   // oxlint-disable-next-line typescript/no-explicit-any -- any schema will do here

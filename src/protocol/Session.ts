@@ -103,6 +103,8 @@ export const RoomSummary = Schema.Struct({
   stage: Schema.NullOr(Stage),
   /** What the room was opened with. */
   options: Schema.NullOr(RoomOptions),
+  /** Where each room has a host of its own. */
+  host: Schema.optionalWith(PeerId, { exact: true }),
   /** Whether this node's own people are in charge there. */
   isOurs: Schema.optionalWith(Schema.Literal(true), { exact: true })
 })
@@ -197,6 +199,8 @@ export const Delta = Schema.TaggedStruct("delta", {
 
 /** What a change of host meant for this screen, told when play goes on. */
 export const HostChanged = Schema.TaggedStruct("host-changed", {
+  /** Where each room has a host of its own. */
+  room: Schema.optionalWith(RoomId, { exact: true }),
   epoch: Epoch,
   cause: ReignCause,
   from: Schema.NullOr(Schema.Struct({ peerId: PeerId, name: Name })),

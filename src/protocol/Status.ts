@@ -98,6 +98,25 @@ export const ElectionStatus = Schema.Struct({
 })
 export type ElectionStatus = typeof ElectionStatus.Type
 
+/** At runners and gateways: who holds how many shards, and stands by for how many. */
+export const ShardingStatus = Schema.Struct({
+  /** Whether players should be sent here; of a runner, whether it has its share of the shards, and each of them a standby. */
+  isReady: Schema.Boolean,
+  /** Whether this runner was asked to drain, and can end now without anybody noticing. */
+  isDrained: Schema.Boolean,
+  runners: Schema.Array(
+    Schema.Struct({
+      peerId: PeerId,
+      name: Name,
+      group: Schema.String,
+      isDraining: Schema.Boolean,
+      owns: Count,
+      standsBy: Count
+    })
+  )
+})
+export type ShardingStatus = typeof ShardingStatus.Type
+
 export const Status = Schema.Struct({
   peerId: PeerId,
   name: Name,
@@ -135,6 +154,7 @@ export const Status = Schema.Struct({
   players: Schema.Array(PlayerStatus),
   rooms: Schema.Array(RoomStatus),
   reigns: Schema.Array(ReignStatus),
-  counters: Counters
+  counters: Counters,
+  sharding: Schema.optionalWith(ShardingStatus, { exact: true })
 })
 export type Status = typeof Status.Type

@@ -28,9 +28,11 @@ export const complete = (cwd: string, ...[command, ...args]: ReadonlyArray<strin
     (error) => assert.fail(`${error.message}${error.stdout}`)
   )
 
+export const has = (command: string): boolean => spawnSync("which", [command]).status === 0
+
 /** Whether this is root, and has these programs. */
 export const isRootWith = (...commands: ReadonlyArray<string>): boolean =>
-  process.getuid?.() === 0 && commands.every((command) => spawnSync("which", [command]).status === 0)
+  process.getuid?.() === 0 && commands.every(has)
 
 /** A directory for all tests of the file or suite in which this is called. */
 export const sharedDirectory = (): string => {

@@ -1,28 +1,17 @@
 /** The commands of docs/containers.md as they stand there, by Podman, on two machines that are network namespaces. */
-import { Effect, Exit, Scope } from "effect"
 import { strict as assert } from "node:assert"
 import { spawnSync } from "node:child_process"
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { afterEach, beforeAll, describe, test } from "vitest"
-import * as LanNetwork from "../../src/programs/bench/lan/LanNetwork.ts"
 import type { Status } from "../../src/protocol/Status.ts"
 import { sliceOf } from "../setup/slice.ts"
 import { complete, isRootWith, root, sharedDirectory } from "./commands.ts"
+import { linesOf, machines } from "./documented.ts"
 import { agreed, eventually, Run } from "./nodes.ts"
 
-const sections = readFileSync(join(root, "docs/containers.md"), "utf8").split("\n## ")
-const addresses = { ada: "192.168.1.5", bo: "192.168.1.6" }
-
-/** Each with the machine that it is typed at. */
-const linesOf = (heading: string) =>
-  Array.from(
-    sections.find((text) => text.startsWith(heading))!.matchAll(/^(\w+)\$ +(.*)/gm),
-    ([, machine, line]) => [machine!, line!] as const
-  )
-
 const directory = sharedDirectory()
-const namespaces = new Map<string, string>()
+let lan: Awaited<ReturnType<typeof machines>>
 
 /** Each machine has images, networks and containers of its own, and needs no systemd. */
 const commandOf = (machine: string, line: string): ReadonlyArray<string> => {
@@ -34,7 +23,7 @@ const commandOf = (machine: string, line: string): ReadonlyArray<string> => {
   } --storage-driver=vfs --cgroup-manager=cgroupfs --events-backend=none --runtime=runc`
   // Its usual limits are above what some machines have.
   const limited = line.replace("podman run", "podman run --ulimit=nofile=1024 --ulimit=nproc=1024")
-  return [`--net=/run/netns/${namespaces.get(machine)}`, ...limited.replace("podman", podman).split(" ")]
+  return [lan.enter(machine), ...limited.replace("podman", podman).split(" ")]
 }
 const at = (machine: string, line: string) => complete(directory, "nsenter", ...commandOf(machine, line))
 
@@ -43,7 +32,7 @@ type Container = readonly [machine: string, name: string]
 /** Does as a section says. */
 const follow = async (heading: string): Promise<ReadonlyArray<Container>> => {
   const containers: Array<Container> = []
-  for (const [machine, line] of linesOf(heading)) {
+  for (const [machine, line] of linesOf("containers.md", heading)) {
     if (line.startsWith("podman")) await at(machine, line)
     else new Run(commandOf(machine, line), {}, ["nsenter"])
     const [, name] = /--name (\w+)/.exec(line) ?? []
@@ -69,19 +58,12 @@ describe.skipIf(!isRootWith("umoci", "podman", "runc", "nats-server"))(
   () => {
     beforeAll(async () => {
       await complete(root, "node", "bin/package.js", "image", "--out", join(directory, "release"))
-      const scope = Effect.runSync(Scope.make())
-      const { ground } = await Effect.runPromise(Scope.extend(LanNetwork.make(2), scope))
-      for (const [place, [machine, address]] of Object.entries(addresses).entries()) {
-        namespaces.set(machine, ground.runner(place).at(-1)!)
-        for (
-          const line of ["ip address flush dev eth0", `ip address add ${address}/24 broadcast + dev eth0`]
-        ) await at(machine, line)
-      }
+      lan = await machines({ ada: "192.168.1.5", bo: "192.168.1.6" })
       await follow("The image")
-      return () => Effect.runPromise(Scope.close(scope, Exit.void))
+      return lan.remove
     }, 600_000)
     afterEach(() => {
-      for (const machine of namespaces.keys()) {
+      for (const machine of ["ada", "bo"]) {
         spawnSync("nsenter", commandOf(machine, "podman rm --all --force --time=0"))
       }
     })

@@ -20,6 +20,7 @@ const names = [
   "relay",
   "rooms",
   "smoothing",
+  "shards",
   "traffic",
   "udp",
   "waking"

@@ -130,6 +130,11 @@ export class Folding {
     if (why !== null) this.observer.ended({ room: end.room, why, fault: null })
   }
 
+  /** Nobody here wants the room any more; it goes on elsewhere. */
+  forget(room: RoomId): void {
+    this.store.remove(room)
+  }
+
   /** Lets screens see a room up to this event. An ended room is forgotten by it. */
   show(room: RoomId, seq: Seq): void {
     const before = this.store.get(room)?.shown ?? null

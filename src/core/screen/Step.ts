@@ -1,6 +1,6 @@
 /** The step function of a screen's session: one input in, the next state and what it wants done out. No clock, no I/O. */
 import type { RoomId, SeatId } from "../../protocol/Ids.ts"
-import type { NodeMessage, Welcome } from "../../protocol/Session.ts"
+import type { Cluster, NodeMessage, Welcome } from "../../protocol/Session.ts"
 import type { FromNode, ViewBits } from "../../protocol/ViewBits.ts"
 import * as HeldSeat from "./HeldSeat.ts"
 import * as Losses from "./Losses.ts"
@@ -122,9 +122,22 @@ const receive = (draft: Draft, message: FromNode): void => {
       return
     case "cluster":
       draft.set({ cluster: message })
-      return draft.out({ _tag: "passed", message })
+      return draft.out({ _tag: "passed", message: seenFrom(draft.state.room, message) })
     default:
       draft.out({ _tag: "passed", message })
+  }
+}
+
+/** Where each room has a host of its own, the host is that of the screen's room. */
+const seenFrom = (own: string | null, cluster: Cluster): Cluster => {
+  const { host } = cluster.rooms.find(({ room }) => room === own) ?? {}
+  const node = cluster.nodes.find(({ peerId }) => peerId === host)
+  if (node === undefined) return cluster
+  const { name, peerId, rttMs, self } = node
+  return {
+    ...cluster,
+    host: { name, peerId, rttMs, self },
+    nodes: cluster.nodes.map((one) => one === node ? one : { ...one, role: "peer" })
   }
 }
 

@@ -1,8 +1,9 @@
 /** The cluster as the node that serves a screen sees it: links, health, the election and the rooms that it follows. */
 import { Effect } from "effect"
-import { seatsMax } from "../../games/Game.ts"
+import type { RoomState } from "../../core/Room.ts"
+import { type AnyGame, seatsMax } from "../../games/Game.ts"
 import { membersMax } from "../../protocol/Reign.ts"
-import type { NodeView } from "../../protocol/Session.ts"
+import type { NodeView, RoomSummary } from "../../protocol/Session.ts"
 import { ClientPort } from "../../services/ClientPort.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
@@ -16,6 +17,16 @@ import { SharedPage } from "../../services/SharedPage.ts"
 import * as NodeStates from "../election/NodeStates.ts"
 import * as WaitedFor from "../election/WaitedFor.ts"
 import * as Networks from "../sockets/Networks.ts"
+
+/** A room as lobbies list it. */
+export const summaryOf = (game: AnyGame, state: RoomState): RoomSummary => ({
+  room: state.room,
+  players: state.seats.filter((record) => record.awaySince === null).length,
+  seatsMax: seatsMax(game, state.options),
+  clock: state.clock,
+  stage: state.match?.stage ?? null,
+  options: state.options
+})
 
 export const make = Effect.gen(function*() {
   const game = yield* CurrentGame
@@ -85,12 +96,7 @@ export const make = Effect.gen(function*() {
       ...(trouble && { trouble: trouble.what }),
       nodes,
       rooms: (yield* replica.rooms).map((state) => ({
-        room: state.room,
-        players: state.seats.filter((record) => record.awaySince === null).length,
-        seatsMax: seatsMax(game, state.options),
-        clock: state.clock,
-        stage: state.match?.stage ?? null,
-        options: state.options,
+        ...summaryOf(game, state),
         ...(moderator !== null && state.moderation?.moderator === moderator ? { isOurs: true as const } : {})
       })),
       log: term === null || index === null ? null : { term, index, voters: voters.length },

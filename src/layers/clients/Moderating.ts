@@ -11,8 +11,8 @@ const withinMs = 5_000
 
 /** `moderator`: by which this node's people are in charge. `repeatMs`: how often a message is said again. */
 export const make = (
-  replica: Replica["Type"],
-  server: GameServer["Type"],
+  replica: Pick<Replica["Type"], "state">,
+  server: Pick<GameServer["Type"], "submit">,
   moderator: TokenHash | null,
   repeatMs: number
 ): Client["moderate"] =>

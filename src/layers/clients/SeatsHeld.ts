@@ -10,10 +10,21 @@ import type { SeatRecord } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, SeatId, SeatToken, TokenHash } from "../../protocol/Ids.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { type Client, endOf, type HeldSeat, SeatError, type ShownView } from "../../services/GameClient.ts"
-import { GameServer } from "../../services/GameServer.ts"
+import type { GameServer } from "../../services/GameServer.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, every, organ } from "../../services/Organs.ts"
-import { Replica } from "../../services/Replica.ts"
+import type { Replica } from "../../services/Replica.ts"
+
+/** Where seats are seen, and where they are asked for: at a node, or at a gateway. */
+export interface Rooms extends Omit<Replica["Type"], "counters" | "reigns"> {
+  /** Of the notices at least those of rooms' ends, where the others are many: every seat listens to these. */
+  readonly ends?: Replica["Type"]["notices"]
+}
+export interface Wishes extends Pick<GameServer["Type"], "submit"> {
+  readonly refusals: Stream.Stream<
+    { readonly room: RoomId; readonly tokenHash: TokenHash; readonly reason: SeatError["reason"] }
+  >
+}
 
 /** What a room keeps of a seat token. */
 const hashToken = (token: SeatToken): TokenHash => createHash("sha256").update(token).digest("hex") as TokenHash
@@ -25,7 +36,7 @@ const standingAt = (self: PeerId, record: SeatRecord | undefined): HeldSeats.Sta
 }
 
 /** What the room has of the token. */
-const recordIn = (replica: Replica["Type"], room: RoomId, tokenHash: TokenHash) => {
+const recordIn = (replica: Rooms, room: RoomId, tokenHash: TokenHash) => {
   const state = replica.now(room)
   return state?.ended === false ? state.seats.find((one) => one.tokenHash === tokenHash) : undefined
 }
@@ -33,8 +44,8 @@ const recordIn = (replica: Replica["Type"], room: RoomId, tokenHash: TokenHash) 
 interface Around {
   readonly config: ClusterConfig["Type"]
   readonly peerId: PeerId
-  readonly replica: Replica["Type"]
-  readonly server: GameServer["Type"]
+  readonly replica: Rooms
+  readonly server: Wishes
   readonly refused: Refused
   readonly layerScope: Scope.Scope
   /** How many hold a seat here, by token. */
@@ -46,8 +57,8 @@ interface Around {
 }
 
 /** Fails when the room ends though people play there. */
-const untilEnd = (replica: Replica["Type"], room: RoomId): Effect.Effect<never, SeatError> =>
-  replica.notices.pipe(
+const untilEnd = (replica: Rooms, room: RoomId): Effect.Effect<never, SeatError> =>
+  (replica.ends ?? replica.notices).pipe(
     Stream.filter((notice) => notice._tag === "ended"),
     Stream.filter((notice) => notice.room === room),
     Stream.runHead,
@@ -58,8 +69,7 @@ const untilEnd = (replica: Replica["Type"], room: RoomId): Effect.Effect<never, 
 type Refused = (room: RoomId, tokenHash: TokenHash) => Effect.Effect<never, SeatError>
 
 /** A thousand screens may ask at once: each refusal is told to the one that it is for, and to no other. */
-const refusals = Effect.gen(function*() {
-  const { refusals } = yield* GameServer
+const refusals = Effect.fnUntraced(function*({ refusals }: Wishes) {
   const waiting = new Map<string, Set<(error: SeatError) => void>>()
   yield* organ(
     "the refusals of seats",
@@ -195,50 +205,50 @@ const take = (around: Around): Client["take"] =>
   })
 
 /** `stateOf`: what a view of this node shows. */
-export const make = Effect.fnUntraced(function*(stateOf: (shown: ShownView) => Room.RoomState | undefined) {
-  const config = yield* ClusterConfig
-  const { peerId } = yield* NodeIdentity
-  const replica = yield* Replica
-  const server = yield* GameServer
-  const layerScope = yield* Effect.scope
-  const refused = yield* refusals
-  /** How many hold a seat here, by token. */
-  const holders = new Map<TokenHash, number>()
-  /** Seats that are this node's by the log, though nobody plays them here, and since when. */
-  const orphans = new Map<TokenHash, number>()
+export const make = Effect.fnUntraced(
+  function*(replica: Rooms, server: Wishes, stateOf: (shown: ShownView) => Room.RoomState | undefined) {
+    const config = yield* ClusterConfig
+    const { peerId } = yield* NodeIdentity
+    const layerScope = yield* Effect.scope
+    const refused = yield* refusals(server)
+    /** How many hold a seat here, by token. */
+    const holders = new Map<TokenHash, number>()
+    /** Seats that are this node's by the log, though nobody plays them here, and since when. */
+    const orphans = new Map<TokenHash, number>()
 
-  const looks: Around["looks"] = new Set()
-  const lookAtAll = Effect.gen(function*() {
-    for (const look of looks) {
-      const wanted = look()
-      // Of a thousand seats nearly all want nothing.
-      if (wanted !== Effect.void) yield* wanted
-    }
-  })
-  yield* organ("the look at seats", every(config.repeatMs, lookAtAll))
-
-  /**
-   * That a player has left is said once, and is lost where nobody hosts just then, or where the log of another side of a
-   * split goes on; then the seat would stay this node's, and its player be heard at no other.
-   */
-  const giveUpOrphans = Effect.gen(function*() {
-    const nowMs = yield* Clock.currentTimeMillis
-    const found = new Set<TokenHash>()
-    for (const { room, seats } of yield* replica.rooms) {
-      for (const { awaySince, node, seat, tokenHash } of seats) {
-        if (node !== peerId || awaySince !== null || holders.has(tokenHash)) continue
-        found.add(tokenHash)
-        const since = orphans.get(tokenHash) ?? nowMs
-        orphans.set(tokenHash, since)
-        if (nowMs - since < config.freezeAfterMs) continue
-        yield* server.submit((reign) => ({ _tag: "quit-seat", reign, room, seat, for: "away" }))
+    const looks: Around["looks"] = new Set()
+    const lookAtAll = Effect.gen(function*() {
+      for (const look of looks) {
+        const wanted = look()
+        // Of a thousand seats nearly all want nothing.
+        if (wanted !== Effect.void) yield* wanted
       }
-    }
-    for (const tokenHash of orphans.keys()) if (!found.has(tokenHash)) orphans.delete(tokenHash)
-  })
+    })
+    yield* organ("the look at seats", every(config.repeatMs, lookAtAll))
 
-  return {
-    giveUpOrphans,
-    take: take({ config, holders, layerScope, looks, peerId, refused, replica, server, stateOf })
+    /**
+     * That a player has left is said once, and is lost where nobody hosts just then, or where the log of another side of a
+     * split goes on; then the seat would stay this node's, and its player be heard at no other.
+     */
+    const giveUpOrphans = Effect.gen(function*() {
+      const nowMs = yield* Clock.currentTimeMillis
+      const found = new Set<TokenHash>()
+      for (const { room, seats } of yield* replica.rooms) {
+        for (const { awaySince, node, seat, tokenHash } of seats) {
+          if (node !== peerId || awaySince !== null || holders.has(tokenHash)) continue
+          found.add(tokenHash)
+          const since = orphans.get(tokenHash) ?? nowMs
+          orphans.set(tokenHash, since)
+          if (nowMs - since < config.freezeAfterMs) continue
+          yield* server.submit((reign) => ({ _tag: "quit-seat", reign, room, seat, for: "away" }))
+        }
+      }
+      for (const tokenHash of orphans.keys()) if (!found.has(tokenHash)) orphans.delete(tokenHash)
+    })
+
+    return {
+      giveUpOrphans,
+      take: take({ config, holders, layerScope, looks, peerId, refused, replica, server, stateOf })
+    }
   }
-})
+)

@@ -28,7 +28,7 @@ import * as WaitedFor from "../election/WaitedFor.ts"
 /** Peers that went down stay in the status for so long, so that people see them go. */
 const downShownMs = 10_000
 
-const playersOf = (game: AnyGame, state: RoomState): Status["players"] => {
+export const playersOf = (game: AnyGame, state: RoomState): Status["players"] => {
   const standings = standingsOf(game, state)
   return state.seats.map((record) => {
     const standing = standings.find((one) => one.seat === record.seat)
@@ -46,7 +46,7 @@ const playersOf = (game: AnyGame, state: RoomState): Status["players"] => {
   })
 }
 
-const roomOf = (game: AnyGame, state: RoomState, lag: ReadonlyMap<PeerId, number>): Status["rooms"][number] => ({
+export const roomOf = (game: AnyGame, state: RoomState, lag: ReadonlyMap<PeerId, number>): Status["rooms"][number] => ({
   room: state.room,
   game: game.name,
   state: state.ended ? "ended" : state.match?.stage ?? "open",

@@ -59,7 +59,12 @@ const onceClosed = (socket: Socket): Effect.Effect<void> =>
     return Effect.sync(() => socket.off("close", done))
   })
 
-const make = Effect.fnUntraced(function*(options: LinkOptions) {
+export interface Options extends LinkOptions {
+  /** Whoever dials this node is hung up on. Default: no. */
+  readonly onlyDials?: boolean | undefined
+}
+
+const make = Effect.fnUntraced(function*(options: Options) {
   const sockets = yield* makeSockets
   const warn = yield* Warnings.make
   let taken: ((socket: Socket) => void) | null = null
@@ -85,7 +90,7 @@ const make = Effect.fnUntraced(function*(options: LinkOptions) {
   const transport: Transport.Transport<Socket> = {
     place: { address: options.address, port },
     listen: (take) => {
-      taken = take
+      taken = options.onlyDials === true ? (socket) => socket.destroy() : take
     },
     connect: ({ address, port }, connected, failed) => {
       const socket = Guarded.connect({ host: address, port, ...kept, ...from })
@@ -108,4 +113,4 @@ const make = Effect.fnUntraced(function*(options: LinkOptions) {
 })
 
 /** Links over TCP, as `PeerLinks` promises them; LinkError where the address or port cannot be had. */
-export const layer = (options: LinkOptions): LinksLayer => Layer.scoped(PeerLinks, make(options))
+export const layer = (options: Options): LinksLayer => Layer.scoped(PeerLinks, make(options))

@@ -3,7 +3,7 @@ import { type Config, Layer } from "effect"
 import { join } from "node:path"
 import type { AnyGame } from "../../games/Game.ts"
 import { AddressLimits, type PerAddress, usual } from "../../services/AddressLimits.ts"
-import { Capacity, ofPlayer, ofServer } from "../../services/Capacity.ts"
+import { Capacity, type NodeCapacity, ofPlayer, ofServer } from "../../services/Capacity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Journal, noJournal } from "../../services/Journal.ts"
@@ -113,6 +113,16 @@ const engineOf = (
 const rehearsalOf = ({ game, rehearse = false }: Options) =>
   !rehearse || game.ordering === "committed" ? Layer.empty : Rehearsal.layer
 
+/** How much a node takes on; `capacity` where nothing is said. */
+export const limitsOf = (options: Pick<Options, "perAddress" | "roomsMax" | "screensMax">, capacity: NodeCapacity) =>
+  Layer.merge(
+    Layer.succeed(AddressLimits, { ...usual, ...options.perAddress }),
+    Layer.succeed(Capacity, {
+      screens: options.screensMax ?? capacity.screens,
+      rooms: options.roomsMax ?? capacity.rooms
+    })
+  )
+
 /** Who the node is and what it plays. */
 const selfOf = (options: Options, capacity = ofPlayer) =>
   Layer.provideMerge(
@@ -126,11 +136,7 @@ const selfOf = (options: Options, capacity = ofPlayer) =>
         quorum: byRaft(options) || (options.quorum ?? ClusterConfig.defaults.quorum)
       }),
       CurrentGame.layer(options.game),
-      Layer.succeed(AddressLimits, { ...usual, ...options.perAddress }),
-      Layer.succeed(Capacity, {
-        screens: options.screensMax ?? capacity.screens,
-        rooms: options.roomsMax ?? capacity.rooms
-      }),
+      limitsOf(options, capacity),
       // Two nodes in one program are two.
       Layer.fresh(Organs.layer),
       options.dataDir === undefined

@@ -35,8 +35,6 @@ const answer = <R>(effect: Effect.Effect<unknown, { readonly detail: string }, R
     onFailure: ({ detail }) => HttpServerResponse.text(`${detail}\n`, { status: 409 })
   })
 
-export type Routes = Effect.Effect.Success<ReturnType<typeof make>>
-
 export const make = Effect.fnUntraced(function*(socket: PageSocket) {
   const game = yield* CurrentGame
   const journal = yield* Journal

@@ -2,24 +2,20 @@
  * What the page's address answers over HTTP.
  */
 import { HttpRouter, HttpServerRequest, HttpServerResponse } from "@effect/platform"
-import { Cause, type Context, Effect, JSONSchema, Metric, Option, Schema } from "effect"
-import { setTimeout } from "node:timers/promises"
+import { Cause, Effect, JSONSchema, Option, type ParseResult, Schema } from "effect"
 import type { Door } from "../../core/screen/NodeLink.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { RoomId } from "../../protocol/Ids.ts"
 import { Measure } from "../../protocol/Moderation.ts"
-import { Status } from "../../protocol/Status.ts"
 import type { ElectionService } from "../../services/Election.ts"
 import type { Client } from "../../services/GameClient.ts"
-import type { NodeStatus } from "../../services/NodeStatus.ts"
 import type { PageSocket } from "../../services/PageServer.ts"
 import type { ScreensService } from "../../services/Screens.ts"
 import { urlOf } from "./Doorkeeper.ts"
 import * as PageAccess from "./PageAccess.ts"
 import * as PageFiles from "./PageFiles.ts"
 import * as PageMoves from "./PageMoves.ts"
-import type * as PageReplays from "./PageReplays.ts"
-import * as Prometheus from "./Prometheus.ts"
+import { decidedHere, fresh } from "./PageOperations.ts"
 
 /** Everything comes from the page's own address; nothing is written inline. */
 const contentSecurityPolicy = (host: string): string =>
@@ -49,16 +45,8 @@ const secured = (host: string) => (response: HttpServerResponse.HttpServerRespon
     "permissions-policy": "camera=(), microphone=(), geolocation=()"
   })
 
-const fresh = { headers: { "cache-control": "no-store" } } as const
-
 const takesGzip = (request: HttpServerRequest.HttpServerRequest): boolean =>
   /\bgzip\b/.test(request.headers["accept-encoding"] ?? "")
-
-/** Pages of other nodes ask this before they move here; they learn nothing but that something answers. */
-const alive = HttpServerResponse.empty({
-  status: 204,
-  headers: { "cache-control": "no-store", "cross-origin-resource-policy": "cross-origin" }
-})
 
 /** What is in the way of a page whose WebSocket does not open (NodeLink.Door): browsers do not say why. */
 const door = (socket: PageSocket, isFull: ScreensService["isFull"]) =>
@@ -112,20 +100,6 @@ const page = (socket: PageSocket) =>
     return HttpServerResponse.unsafeJson({ shared: sharedPages.length > 0, pages }, fresh)
   })
 
-const decidedWhere = "This is decided at the machine itself, on the page whose address was printed there.\n"
-
-/** What is for a person at this machine to decide; fails with what is in the way. */
-const decidedHere = (socket: PageSocket) => <R>(decision: Effect.Effect<unknown, { readonly detail: string }, R>) =>
-  Effect.gen(function*() {
-    if (!PageAccess.mayDecide(socket, yield* HttpServerRequest.HttpServerRequest)) {
-      return HttpServerResponse.text(decidedWhere, { status: 403 })
-    }
-    return yield* Effect.match(decision, {
-      onSuccess: () => HttpServerResponse.empty({ status: 204 }),
-      onFailure: ({ detail }) => HttpServerResponse.text(`${detail}\n`, { status: 409 })
-    })
-  })
-
 /** Goes on without the members who are missing. */
 const recovery = (recover: ElectionService["recover"]) =>
   Effect.filterOrFail(recover, (isUnderWay) => isUnderWay, () => ({ detail: "Nobody is waited for." }))
@@ -139,39 +113,16 @@ const moderation = (moderate: Client["moderate"]) =>
     Effect.flatMap(({ measure, room }) => moderate(room, measure))
   )
 
-/** What takes a millisecond to tell is told anew so often at most, in milliseconds, however many ask for it. */
-const tellEveryMs = 20
-
-/** Who asks again too soon waits, and shares the next answer with all who asked by then: none is older than its question. */
-const shared = <E, R>(answer: Effect.Effect<HttpServerResponse.HttpServerResponse, E, R>) => {
-  let last: { readonly atMs: number; readonly response: HttpServerResponse.HttpServerResponse } | null = null
-  return Effect.gen(function*() {
-    const askedMs = performance.now()
-    for (;;) {
-      if (last !== null && last.atMs >= askedMs) return last.response
-      const waitMs = last === null ? 0 : Math.ceil(last.atMs + tellEveryMs - performance.now())
-      if (waitMs <= 0) break
-      yield* Effect.promise(() => setTimeout(waitMs))
-    }
-    const atMs = performance.now()
-    const response = yield* answer
-    last = { atMs, response }
-    return response
-  })
-}
-
 /** The whole HTTP face, as an app that never fails. */
 export const make = (
   socket: PageSocket,
-  { status }: Context.Tag.Service<NodeStatus>,
   { recover }: Pick<ElectionService, "recover">,
   { isFull }: Pick<ScreensService, "isFull">,
   { moderate }: Pick<Client, "moderate">,
   game: AnyGame,
-  replays: PageReplays.Routes
+  others: HttpRouter.HttpRouter<ParseResult.ParseError>
 ) => {
   const files = PageFiles.make(socket.webRoot, socket.scene)
-  const encodeStatus = Schema.encode(Status)
   const { arrive, move } = PageMoves.make(socket)
   const decided = decidedHere(socket)
   const { toLoad, toLook } = PageAccess.make(socket)
@@ -187,7 +138,7 @@ export const make = (
     (request) => files.client("index.html", takesGzip(request))
   )
 
-  return replays.pipe(
+  return others.pipe(
     HttpRouter.get("/", index),
     HttpRouter.get("/api/page", page(socket)),
     HttpRouter.get("/game", toLook(Effect.succeed(aboutGame(socket, game)))),
@@ -195,22 +146,8 @@ export const make = (
     HttpRouter.post("/arrive", arrive),
     HttpRouter.post("/api/share", decided(socket.share)),
     HttpRouter.get("/api/door", door(socket, isFull)),
-    HttpRouter.get("/alive", Effect.succeed(alive)),
-    HttpRouter.get(
-      "/api/status",
-      toLook(
-        shared(Effect.map(Effect.flatMap(status, encodeStatus), (body) => HttpServerResponse.unsafeJson(body, fresh)))
-      )
-    ),
     HttpRouter.post("/api/recover", decided(recovery(recover))),
     HttpRouter.post("/api/moderate", decided(moderation(moderate))),
-    HttpRouter.get(
-      "/metrics",
-      toLook(shared(Effect.map(
-        Metric.snapshot,
-        (pairs) => HttpServerResponse.text(Prometheus.format(pairs), { ...fresh, contentType: Prometheus.contentType })
-      )))
-    ),
     HttpRouter.get("/qr.svg", qrCode(socket)),
     HttpRouter.get("/scene.js", toLoad(files.scene)),
     HttpRouter.get("/scene/*", toLoad(below("/scene/", files.besideScene))),

@@ -53,6 +53,8 @@ export interface PageServerOptions {
   readonly proxies?: ReadonlyArray<string> | undefined
   /** The file of the user's own scene module, served at /scene.js with the directory beside it that has its name: `scene/`. */
   readonly scene?: string | undefined
+  /** The key to play with, 32 hexadecimal digits: for gateways that share one address. Default: a new one with each start. */
+  readonly key?: string | undefined
   /** Where the built browser client lies; found by itself if not told. */
   readonly webRoot?: string | undefined
 }
@@ -126,7 +128,7 @@ const make = (options: PageServerOptions) =>
     // Shared on a LAN, the page is served on all addresses, so that this machine's own player keeps a loopback address.
     const host = isShared && !Networks.isLoopback(options.address) ? "0.0.0.0" : own
     const metrics = yield* GatewayMetrics.make
-    const [key, ownKey] = [randomBytes(16).toString("hex"), randomBytes(16).toString("hex")]
+    const [key, ownKey] = [options.key ?? randomBytes(16).toString("hex"), randomBytes(16).toString("hex")]
     let addresses: ReadonlyArray<string> = []
     const outside = options.origin === undefined ? null : outsideOf(options.origin)
     if (outside === null && options.origin !== undefined) {

@@ -57,7 +57,7 @@ const lookForSilent = (screen: Screen, nowMs: number, freezeAfterMs: number, run
 const tell = (screens: ReadonlySet<Screen>, notice: Notice): void => {
   if ("_tag" in notice) {
     const body = encode(notice)
-    for (const screen of screens) screen.send(body)
+    for (const screen of screens) if ((notice.room ?? screen.room) === screen.room) screen.send(body)
     return
   }
   if ("ended" in notice) return tellEnd(screens, notice)

@@ -1,8 +1,9 @@
 /**
  * The page for people: HTTP for the client's files, the status and the metrics, and a WebSocket per screen.
  */
+import { HttpRouter } from "@effect/platform"
 import { NodeHttpServer } from "@effect/platform-node"
-import { Effect, Layer } from "effect"
+import { Effect, Layer, Option } from "effect"
 import type { IncomingMessage } from "node:http"
 import type { Duplex } from "node:stream"
 import { WebSocketServer } from "ws"
@@ -10,12 +11,12 @@ import { strangerBodyBytesMax } from "../../protocol/Frame.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
 import { GameClient } from "../../services/GameClient.ts"
-import { NodeStatus } from "../../services/NodeStatus.ts"
 import { PageServer } from "../../services/PageServer.ts"
 import { Rejections } from "../../services/Rejections.ts"
 import { type ScreenEnd, Screens } from "../../services/Screens.ts"
 import { WebGateway } from "../../services/WebGateway.ts"
 import { refuseUpgrade } from "./Doorkeeper.ts"
+import * as PageOperations from "./PageOperations.ts"
 import * as PageReplays from "./PageReplays.ts"
 import * as PageRoutes from "./PageRoutes.ts"
 import { atOnce } from "./Screen.ts"
@@ -38,7 +39,6 @@ const shortFrame = (body: Uint8Array): Buffer => {
 const make = Effect.gen(function*() {
   const socket = yield* PageServer
   const screens = yield* Screens
-  const nodeStatus = yield* NodeStatus
   const rejections = yield* Rejections
 
   const sockets = new WebSocketServer({
@@ -81,12 +81,11 @@ const make = Effect.gen(function*() {
 
   const routes = PageRoutes.make(
     socket,
-    nodeStatus,
-    yield* Election,
+    Option.getOrElse(yield* Effect.serviceOption(Election), () => ({ recover: Effect.succeed(false) })),
     screens,
     yield* GameClient,
     yield* CurrentGame,
-    yield* PageReplays.make(socket)
+    HttpRouter.concat(yield* PageReplays.make(socket), yield* PageOperations.make(socket))
   )
   const request = yield* NodeHttpServer.makeHandler(routes)
   yield* socket.attach({ request, upgrade })

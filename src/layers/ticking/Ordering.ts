@@ -20,7 +20,7 @@ export const emptyRoomMs = 60_000
 const reopenAfterMs = 1_000
 
 /** `before`: the last room of that name. */
-const opening = (
+export const opening = (
   room: RoomId,
   seed: number,
   options: RoomOptions | undefined,

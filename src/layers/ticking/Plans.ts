@@ -11,8 +11,12 @@ import { Substitutes } from "./Substitutes.ts"
 /** A suspected peer's seats are given up for absent after this long without a recovery. */
 export const absentAfterMs = 1_000
 
+export interface Attendance extends Pick<Desk, "absentSince" | "config" | "game" | "periodMs"> {
+  readonly rooms: Pick<Desk["rooms"], "restart">
+}
+
 /** Who is found missing, and who was for too long. */
-const absences = (desk: Desk, state: Room.RoomState, now: number): Array<Room.Draft> => {
+export const absences = (desk: Attendance, state: Room.RoomState, now: number): Array<Room.Draft> => {
   const { absentSince, config, game, periodMs, rooms: { restart } } = desk
   const drafts: Array<Room.Draft> = []
   const { match } = state

@@ -9,7 +9,7 @@ import type { Hosting } from "./Hosting.ts"
 import { Pace } from "./Pace.ts"
 
 /** Ticks that a host may be behind before it lets the rest go. */
-const ticksBehindMax = 8
+export const ticksBehindMax = 8
 /** A host that worked for a whole period without a rest has one, in milliseconds: meanwhile it hears its players. */
 const restMs = 1
 

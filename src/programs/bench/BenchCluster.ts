@@ -25,7 +25,7 @@ const settleTimeoutMs = 60_000
 const settleEveryMs = 150
 
 /** On this machine's loopback, at addresses that no other bench has. */
-const loopback: Effect.Effect<NodeProcess.Ground> = Effect.map(Random.nextIntBetween(1, 250), (subnet) => ({
+export const loopback: Effect.Effect<NodeProcess.Ground> = Effect.map(Random.nextIntBetween(1, 250), (subnet) => ({
   address: (index) => `127.${subnet}.0.${index + 1}`,
   runner: () => [],
   read: () => undefined

@@ -45,7 +45,8 @@ export interface StartOptions {
   readonly index: number
   readonly ground: Ground
   readonly cluster: string
-  readonly discoveryPort: number
+  /** Null for runners and gateways. */
+  readonly discoveryPort: number | null
   readonly botLog: string
   readonly more: ReadonlyArray<string>
   /** More environment than this process's own. */
@@ -59,7 +60,7 @@ const commandOf = ({ botLog, cluster, command, discoveryPort, ground, index, mor
     "--http-port": "0",
     "--ip": ground.address(index),
     "--cluster": cluster,
-    "--discovery-port": String(discoveryPort),
+    ...(discoveryPort !== null && { "--discovery-port": String(discoveryPort) }),
     "--name": `node ${index + 1}`
   }
   return [

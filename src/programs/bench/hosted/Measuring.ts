@@ -12,7 +12,7 @@ const warmUpMs = 25_000
 const seatsAtOnce = 32
 
 /** Linux counts processor time in hundredths of a second; null where there is no such count. */
-const processorSeconds = (pid: number): number | null => {
+export const processorSeconds = (pid: number): number | null => {
   try {
     const [user, system] = readFileSync(`/proc/${pid}/stat`, "latin1").split(") ")[1]!.split(" ").slice(11, 13)
     return (Number(user) + Number(system)) / 100
@@ -34,11 +34,16 @@ const turns = {
 const nothingSent = () => ({ bytes: 0, messages: 0, latencyMs: [] as Array<number> })
 
 /** So often a second in the mean, at moments by chance, as people do. Returns what ends it. */
-const keepTurning = (player: Player, { game, inputsPerSecond }: Load, sentAtMs: Map<number, number>) => {
+export const keepTurning = (
+  player: Player,
+  { game, inputsPerSecond }: Pick<Load, "game" | "inputsPerSecond">,
+  sentAtMs?: Map<number, number>
+) => {
   let number = 0
   const pauseMs = (): number => (0.5 + Math.random()) * 1_000 / inputsPerSecond
   const turn = (): void => {
-    sentAtMs.set(++number, performance.now())
+    number++
+    sentAtMs?.set(number, performance.now())
     player.send(number, turns[game][number % turns[game].length])
     timer = setTimeout(turn, pauseMs())
   }
@@ -46,7 +51,7 @@ const keepTurning = (player: Player, { game, inputsPerSecond }: Load, sentAtMs: 
   return () => clearTimeout(timer)
 }
 
-const rounded = (value: number, digits: number): number => Number(value.toFixed(digits))
+export const rounded = (value: number, digits: number): number => Number(value.toFixed(digits))
 
 export const measure = Effect.fnUntraced(function*({ connect, health, pid }: Contender, load: Load) {
   const count = load.rooms * load.players

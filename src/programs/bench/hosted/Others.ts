@@ -11,7 +11,7 @@ export type Name = typeof names[number]
 
 /** Seen from where the program is built to. */
 const directory = "../../bench/hosted"
-const fileOf = (name: string): URL => new URL(directory + name, import.meta.url)
+export const fileOf = (name: string): URL => new URL(directory + name, import.meta.url)
 
 interface Players {
   readonly playersAt: (port: number) => Contender["connect"]

@@ -1,0 +1,40 @@
+/** Hours of a cluster of runners in virtual time. */
+import { Command, Options } from "@effect/cli"
+import { Console, Effect } from "effect"
+import * as Figures from "../src/programs/bench/Figures.ts"
+import * as ExitCode from "../src/programs/ExitCode.ts"
+import * as OptionChecks from "../src/programs/OptionChecks.ts"
+import * as ShardedSimulation from "../src/simulation/sharded/ShardedSimulation.ts"
+
+const options = {
+  seed: OptionChecks.count("seed", 0, 1e9, 1, "the first run's seed"),
+  seeds: OptionChecks.count("seeds", 1, 1e6, 10, "how many runs"),
+  seconds: OptionChecks.count("seconds", 1, 1_200, 120, "for how long things go wrong in each"),
+  trace: Options.boolean("trace").pipe(
+    Options.withDescription("prints faults, log lines and each version of the registry")
+  )
+}
+
+export const command = Command.make("shards", options, ({ seconds, seed, seeds, trace }) =>
+  Effect.gen(function*() {
+    let [hours, findings] = [0, 0]
+    for (let done = 0; done < seeds; done++) {
+      const lines: Array<string> = []
+      const outcome = ShardedSimulation.run(
+        seed + done,
+        seconds * 1_000,
+        trace ? (line) => lines.push(line) : undefined
+      )
+      yield* Console.log([...lines, JSON.stringify(outcome)].join("\n"))
+      hours += outcome.simulatedMs / 3_600_000
+      findings += Number(outcome.finding !== null)
+      Figures.progress(done + 1, seeds, `${hours.toFixed(1)} hours, ${findings} findings`)
+      // Ctrl-C is heard between runs.
+      yield* Effect.sleep(1)
+    }
+    if (findings > 0) yield* ExitCode.failed
+  })).pipe(
+    Command.withDescription(
+      "Simulates runners and gateways under kills, stops, splits and a slow storage; a line of JSON for each run."
+    )
+  )

@@ -1,0 +1,32 @@
+/** The gateways that watch a room, and what each has been sent of what screens may see. */
+import type { Event, Head } from "../../protocol/Event.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
+import { contains, type RoomState } from "../Room.ts"
+import type { Step } from "./OwnedShard.ts"
+
+/** A gateway that lacks more events gets a snapshot. */
+const recentMax = 24
+
+export class Audience {
+  /** How far the log of each goes. */
+  readonly watchers = new Map<PeerId, Pick<Head, "reign" | "seed" | "seq"> | null>()
+  shown: RoomState | null = null
+  private readonly recent: Array<Event> = []
+
+  show({ events, state }: Step): void {
+    this.shown = state
+    this.recent.push(...events)
+    while (this.recent.length > recentMax) this.recent.shift()
+  }
+
+  /** Tells what each gateway lacks: the events up to that state, or null where it needs the state itself. */
+  send(to: (gateway: PeerId, state: RoomState, events: ReadonlyArray<Event> | null) => void): void {
+    const { recent, shown, watchers } = this
+    if (shown === null) return
+    for (const [gateway, head] of watchers) {
+      const lacks = head !== null && head.seed === shown.seed && contains(shown, head) ? shown.seq - head.seq : Infinity
+      if (lacks > 0) to(gateway, shown, lacks <= recent.length ? recent.slice(-lacks) : null)
+      watchers.set(gateway, shown)
+    }
+  }
+}

@@ -1,0 +1,135 @@
+/**
+ * What commands make of the registry: the configuration master of Vertical Paxos (Lamport, Malkhi and Zhou, 2009). A lock goes only to
+ * its standby, which holds all that screens have seen; or, where there is none, to nobody.
+ */
+import type { Epoch } from "../../protocol/Ids.ts"
+import { type Command, type Lock, type Member, type Registry, shardCount } from "../../protocol/Registry.ts"
+import { membersMax, type ReignCause } from "../../protocol/Reign.ts"
+
+type Locks = ReadonlyArray<Lock | null>
+type CommandOf<T> = Extract<Command, { readonly _tag: T }>
+
+export const empty: Registry = { foundedMs: 0, version: 0, joined: 0, members: [], locks: {} }
+
+const free: Locks = new Array<null>(shardCount).fill(null)
+
+export const locksOf = ({ locks }: Registry, group: string): Locks => locks[group] ?? free
+
+export const memberOf = ({ members }: Registry, number: number): Member | undefined =>
+  members.find((one) => one.number === number)
+
+/** Whether each of its shards has a standby. */
+export const isCovered = (registry: Registry, { group, number }: Member): boolean =>
+  locksOf(registry, group).every((lock) => lock?.owner !== number || lock.standby !== 0)
+
+/** Whether all runners of that version are draining, or gone, while others are not: its rooms finish, and no new ones open. */
+export const isRetiring = ({ members }: Registry, group: string): boolean => {
+  const staying = members.filter(({ isDraining }) => !isDraining)
+  return staying.length > 0 && staying.every((one) => one.group !== group)
+}
+
+const withLocks = (
+  registry: Registry,
+  group: string,
+  change: (lock: Lock | null, shard: number, next: Epoch) => Lock | null
+): Registry => {
+  const before = locksOf(registry, group)
+  const after = before.map((lock, shard) => change(lock, shard, registry.version + 1 as Epoch))
+  return after.every((lock, shard) => lock === before[shard])
+    ? registry
+    : { ...registry, locks: { ...registry.locks, [group]: after } }
+}
+
+const withMember = (registry: Registry, member: Member, change: Partial<Member>): Registry => ({
+  ...registry,
+  members: registry.members.map((one) => one === member ? { ...one, ...change } : one)
+})
+
+const without = (registry: Registry, { group, number }: Member, cause: ReignCause): Registry => {
+  const { locks } = withLocks(registry, group, (lock, _, next) => {
+    if (lock?.standby === number) return { ...lock, turn: next, standby: 0 }
+    if (lock?.owner !== number) return lock
+    return lock.standby === 0 ? null : { epoch: next, turn: next, owner: lock.standby, standby: 0, cause }
+  })
+  return {
+    ...registry,
+    members: registry.members.filter((one) => one.number !== number),
+    locks: Object.fromEntries(Object.entries(locks).filter(([, held]) => held.some(Boolean)))
+  }
+}
+
+/** A member at the applicant's own address and port is a process that has ended. */
+const join = (registry: Registry, { applicant, atMs, joined }: CommandOf<"join">): Registry => {
+  const before = registry.members.find(({ peerId }) => peerId === applicant.peerId)
+  const rest = before === undefined ? registry : without(registry, before, "crash")
+  if (joined !== registry.joined || rest.members.length >= membersMax) return registry
+  const member = {
+    ...applicant,
+    number: joined + 1,
+    isDraining: false,
+    isKnown: before?.isKnown ?? false,
+    challenged: 0
+  }
+  return { ...rest, foundedMs: rest.foundedMs || atMs, joined: member.number, members: [...rest.members, member] }
+}
+
+const change = (registry: Registry, by: Member, { changes }: CommandOf<"change">): Registry =>
+  withLocks(registry, by.group, (lock, shard, next) => {
+    const wanted = changes.find((one) => one.shard === shard)
+    if (wanted === undefined || lock?.owner !== by.number || lock.turn !== wanted.turn) return lock
+    const other = memberOf(registry, wanted.standby ?? lock.standby)
+    if (other?.group !== by.group || other === by) return lock
+    return wanted.standby === null
+      ? { epoch: next, turn: next, owner: other.number, standby: by.number, cause: "handover" }
+      : { ...lock, turn: next, standby: other.number }
+  })
+
+const said = { known: { isKnown: true }, alive: { challenged: 0 }, draining: { isDraining: true } }
+
+const changed = (registry: Registry, command: Command): Registry => {
+  if (command._tag === "join") return join(registry, command)
+  const member = memberOf(registry, "whom" in command ? command.whom : command.by)
+  if (member === undefined) return registry
+  switch (command._tag) {
+    case "say":
+      return command.what === "leaving"
+        ? without(registry, member, "handover")
+        : withMember(registry, member, said[command.what])
+    // On suspicion alone, which may be wrong: so only where nothing is lost by it.
+    case "remove":
+      return memberOf(registry, command.by) && isCovered(registry, member)
+        ? without(registry, member, command.cause)
+        : registry
+    case "challenge":
+      return member.challenged === 0 ? withMember(registry, member, { challenged: registry.version + 1 }) : registry
+    case "expel":
+      return member.challenged === command.challenged ? without(registry, member, "silence") : registry
+    case "acquire":
+      return withLocks(
+        registry,
+        member.group,
+        (lock, shard, next) =>
+          lock === null && command.shards.includes(shard)
+            ? { epoch: next, turn: next, owner: member.number, standby: 0, cause: "start" }
+            : lock
+      )
+    case "change":
+      return change(registry, member, command)
+  }
+}
+
+/** The next version; the very same registry where the command is void. */
+export const apply = (registry: Registry, command: Command): Registry => {
+  const next = changed(registry, command)
+  return next === registry ? registry : { ...next, version: registry.version + 1 }
+}
+
+/** Whether every lock is held by members of its group, as `apply` leaves them. */
+export const isSound = (registry: Registry): boolean =>
+  Object.entries(registry.locks).every(([group, locks]) => {
+    const numbers = new Set(registry.members.filter((one) => one.group === group).map(({ number }) => number))
+    return locks.every((lock) =>
+      lock === null ||
+      (numbers.has(lock.owner) && lock.standby !== lock.owner && (lock.standby === 0 || numbers.has(lock.standby)))
+    )
+  })

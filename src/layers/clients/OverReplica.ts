@@ -1,0 +1,89 @@
+/** All of a `GameClient` but its picture of the cluster: views from a replica, wishes to whoever orders events. */
+import { Duration, Effect, Option, Stream } from "effect"
+import type { Shown } from "../../core/replica/Folding.ts"
+import * as Room from "../../core/Room.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
+import type { RoomView } from "../../protocol/View.ts"
+import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
+import type { Client, Notice, ShownView } from "../../services/GameClient.ts"
+import { Moderator } from "../../services/Moderator.ts"
+import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import * as Moderating from "./Moderating.ts"
+import * as SeatsHeld from "./SeatsHeld.ts"
+
+/** A view with the state that it shows, which knows more than screens may (hashes of seat tokens). */
+class LocalView implements ShownView {
+  readonly #state: Room.RoomState
+
+  constructor(readonly epoch: ShownView["epoch"], readonly view: RoomView, state: Room.RoomState) {
+    this.#state = state
+  }
+
+  static readonly stateOf = (shown: ShownView): Room.RoomState | undefined => #state in shown ? shown.#state : undefined
+}
+
+/** `giveUpOrphans` is to be run about once a second. */
+export const make = Effect.fnUntraced(
+  function*(replica: SeatsHeld.Rooms, server: SeatsHeld.Wishes, nameOf: (peer: PeerId) => string) {
+    const config = yield* ClusterConfig
+    const game = yield* CurrentGame
+    const { peerId } = yield* NodeIdentity
+    const { giveUpOrphans, take } = yield* SeatsHeld.make(replica, server, LocalView.stateOf)
+    const disputes = { count: 0 }
+
+    /** Nothing where the game's rules throw: then its host ends the room. */
+    const viewed = (): (shown: Shown) => Option.Option<ShownView> => {
+      let previous: { readonly state: Room.RoomState; readonly view: RoomView } | undefined
+      return Option.liftThrowable(({ epoch, state }: Shown) => {
+        const view = Room.view(game, state, previous)
+        previous = { state, view }
+        return new LocalView(epoch, view, state)
+      })
+    }
+
+    const notices: Stream.Stream<Notice> = Stream.map(
+      replica.notices,
+      (notice): Notice => {
+        if (notice._tag === "lost") return { room: notice.room, lost: notice.lost }
+        if (notice._tag === "ended") return { room: notice.room, ended: notice.why }
+        const { from, to: { host } } = notice.change
+        return {
+          _tag: "host-changed",
+          ...notice.change,
+          from: from && { peerId: from.host, name: nameOf(from.host) },
+          to: { peerId: host, name: nameOf(host), self: host === peerId }
+        }
+      }
+    )
+
+    const client: Omit<Client, "cluster"> = {
+      open: (room, options) =>
+        Effect.gen(function*() {
+          while ((yield* replica.state(room)) === null) {
+            yield* server.submit((reign) => ({ _tag: "open-room", reign, room, options }))
+            yield* Effect.sleep(Duration.millis(config.repeatMs / 2))
+          }
+        }),
+      notices,
+      watch: (room) => Stream.suspend(() => Stream.filterMap(replica.shown(room), viewed())),
+      follow: (room, listener) =>
+        Effect.suspend(() => {
+          const viewOf = viewed()
+          return replica.follow(room, (shown) => {
+            const view = viewOf(shown)
+            if (Option.isSome(view)) listener(view.value)
+          })
+        }),
+      take,
+      dispute: (room, seat, detail) =>
+        Effect.suspend(() => {
+          disputes.count++
+          return Effect.logWarning(`seat ${seat} of room ${room} disputes its inputs: ${detail}`)
+        }),
+      disputed: Effect.sync(() => disputes.count),
+      moderate: Moderating.make(replica, server, yield* Moderator, config.repeatMs)
+    }
+    return { client, giveUpOrphans }
+  }
+)

@@ -1,0 +1,65 @@
+/** Questions with one answer each, over links. There are no streams: nothing is left behind when either side dies. */
+import { Context, Deferred, Effect, Layer, Random } from "effect"
+import type { PeerId } from "../../protocol/Ids.ts"
+import type { Callee } from "../../protocol/Shards.ts"
+import { MessageQueues } from "../../services/MessageQueues.ts"
+import { runner } from "../../services/Organs.ts"
+import { PeerLinks } from "../../services/PeerLinks.ts"
+import { handleEach } from "../queues/HandleEach.ts"
+
+const answerWithinMs = 2_000
+const servedAtOnceMax = 1_024
+
+type Answer = Uint8Array | null
+type Handler = (body: Uint8Array) => Effect.Effect<Answer, unknown>
+
+const inTime = (answer: Effect.Effect<Answer, unknown>) =>
+  Effect.orElseSucceed(Effect.timeout(Effect.interruptible(answer), answerWithinMs), () => null)
+
+const make = Effect.gen(function*() {
+  const links = yield* PeerLinks
+  const run = yield* runner("calls")
+  const handlers = new Map<typeof Callee.Type, Handler>()
+  const asked = new Map<number, { readonly to: PeerId; readonly answer: Deferred.Deferred<Answer> }>()
+  // Far from those of the process that was here before.
+  let lastId = (yield* Random.nextIntBetween(0, 2 ** 21)) * 2 ** 26
+  let served = 0
+
+  yield* handleEach("calls", (yield* MessageQueues).take("call"), ({ from, message }) => {
+    const { id } = message
+    if (message._tag === "answer") {
+      const call = asked.get(id)
+      return call?.to === from ? Deferred.succeed(call.answer, message.body) : Effect.void
+    }
+    const reply = (body: Answer) => links.send(from, "call", { _tag: "answer", id, body })
+    const handler = handlers.get(message.callee)
+    if (handler === undefined || served >= servedAtOnceMax) return reply(null)
+    served++
+    return Effect.sync(() => run(Effect.flatMap(inTime(handler(message.body)), reply)).addObserver(() => served--))
+  })
+  yield* links.watch((change) =>
+    Effect.forEach(
+      [...asked.values()].filter(({ to }) => change._tag === "down" && to === change.peerId),
+      ({ answer }) => Deferred.succeed(answer, null),
+      { discard: true }
+    )
+  )
+
+  return {
+    serve: (callee: typeof Callee.Type, handler: Handler): void => void handlers.set(callee, handler),
+    /** Null where the link ends, the handler fails, or 2 s pass. */
+    ask: (to: PeerId, callee: typeof Callee.Type, body: Uint8Array): Effect.Effect<Answer> =>
+      Effect.flatMap(Deferred.make<Answer>(), (answer) => {
+        const id = ++lastId
+        asked.set(id, { to, answer })
+        return links.send(to, "call", { _tag: "call", id, callee, body }).pipe(
+          Effect.flatMap((isSent) => isSent ? inTime(answer) : Effect.succeed(null)),
+          Effect.ensuring(Effect.sync(() => asked.delete(id)))
+        )
+      })
+  }
+})
+
+export class Calls extends Context.Tag("hostless/cluster/Calls")<Calls, Effect.Effect.Success<typeof make>>() {
+  static readonly layer = Layer.scoped(Calls, make)
+}

@@ -1,0 +1,72 @@
+/** The status of a runner or gateway, in the form of every node's. */
+import { Clock, Effect } from "effect"
+import type { RoomState } from "../../core/Room.ts"
+import { locksOf } from "../../core/standby/Registry.ts"
+import type { Clock as Ticks, Epoch, Seq } from "../../protocol/Ids.ts"
+import { Counters, type ShardingStatus, type Status } from "../../protocol/Status.ts"
+import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
+import { FailureDetector } from "../../services/FailureDetector.ts"
+import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { PeerLinks } from "../../services/PeerLinks.ts"
+import { playersOf, roomOf } from "../engine/NodeStatusLive.ts"
+import { KnownRegistry } from "./KnownRegistry.ts"
+
+export interface Own extends Pick<Status, "role" | "waitsFor">, Omit<ShardingStatus, "runners"> {
+  readonly rooms: ReadonlyArray<RoomState>
+  readonly counters: Partial<Counters>
+}
+
+const zeros = Object.fromEntries(Object.keys(Counters.fields).map((name) => [name, 0])) as Counters
+
+/** What tells of one host for all rooms. */
+const hostless = {
+  shape: "cluster",
+  behind: null,
+  host: null,
+  missing: [],
+  unanswered: [],
+  tooSlow: [],
+  firstViewMs: null,
+  loadMs: null,
+  reigns: [],
+  election: { by: "bully", group: null, term: null, voters: [], index: null }
+} as const
+
+export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>) {
+  const [{ cluster }, game, { name, peerId }] = yield* Effect.all([ClusterConfig, CurrentGame, NodeIdentity])
+  const [links, detector, known] = yield* Effect.all([PeerLinks, FailureDetector, KnownRegistry])
+  const startedMs = yield* Clock.currentTimeMillis
+  const status = Effect.gen(function*() {
+    const { counters, isDrained, isReady, role, rooms, waitsFor } = yield* own
+    const health = yield* detector.health
+    const runners = known.now.members.map(({ group, isDraining, name, number, peerId }) => {
+      const count = (as: "owner" | "standby") =>
+        locksOf(known.now, group).filter((lock) => lock?.[as] === number).length
+      return { peerId, name, group, isDraining, owns: count("owner"), standsBy: count("standby") }
+    })
+    return {
+      ...hostless,
+      peerId,
+      name,
+      cluster,
+      role,
+      waitsFor,
+      game: game.name,
+      tickRate: game.tickRate,
+      epoch: known.now.version as Epoch,
+      seq: rooms[0]?.seq ?? 0 as Seq,
+      clock: rooms[0]?.clock ?? 0 as Ticks,
+      uptimeMs: (yield* Clock.currentTimeMillis) - startedMs,
+      peers: (yield* links.peers).map(({ address, name, peerId }) => {
+        const { rttMs = null, state = "up" } = health.get(peerId) ?? {}
+        return { peerId, name, address, state, rttMs, behind: null, via: null }
+      }),
+      players: rooms.flatMap((state) => playersOf(game, state)),
+      rooms: rooms.map((state) => roomOf(game, state, new Map())),
+      counters: { ...zeros, ...yield* links.counters, ...counters },
+      sharding: { isReady, isDrained, runners }
+    } satisfies Status as Status
+  })
+  return { status }
+})

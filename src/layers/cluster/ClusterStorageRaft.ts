@@ -1,0 +1,89 @@
+/** `ClusterStorage` without a database: some runners are the voters of a Raft log, and the others ask one of those. */
+import { Effect, Layer, Random, Schema } from "effect"
+import { encodeBody } from "../../protocol/Frame.ts"
+import { GroupId, type PeerId } from "../../protocol/Ids.ts"
+import { bodyReader } from "../../protocol/Reading.ts"
+import { JournalRows, Registry, type StorageRequest } from "../../protocol/Registry.ts"
+import { ClusterStorage, ClusterStorageError, type ClusterStorageService } from "../../services/ClusterStorage.ts"
+import { FailureDetector } from "../../services/FailureDetector.ts"
+import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { RaftStorage } from "../../services/RaftStorage.ts"
+import * as RaftLogLinks from "../raft/RaftLogLinks.ts"
+import { Calls } from "./Calls.ts"
+import { piecesOf, readRequest, StorageMachine } from "./StorageMachine.ts"
+import { KnownRegistry } from "./KnownRegistry.ts"
+
+const away = new ClusterStorageError({
+  reason: "away",
+  detail: "no majority of the runners that --storage names answers"
+})
+
+type Ask = <A>(request: StorageRequest, read: (body: Uint8Array) => A | null) => Effect.Effect<A, unknown>
+
+const [readRegistry, readRows, readBoolean] = [
+  bodyReader(Registry),
+  bodyReader(JournalRows),
+  bodyReader(Schema.Boolean)
+]
+
+const storageOf = (anyhow: Ask): ClusterStorageService => {
+  const ask = <A>(request: StorageRequest, read: (body: Uint8Array) => A | null) =>
+    Effect.orElseFail(anyhow(request, read), () => away)
+  return {
+    outageMs: 0,
+    registry: ask({ _tag: "registry" }, readRegistry),
+    commit: (command) => ask({ _tag: "commit", command }, readRegistry),
+    append: (group, rows) => ask({ _tag: "append", group, rows }, readBoolean),
+    journal: (group, room) => ask({ _tag: "journal", group, room }, readRows)
+  }
+}
+
+/** Asks the voters that are there, in turns. */
+const byOthers = (voters: ReadonlyArray<PeerId>) =>
+  Effect.map(Effect.all([Calls, FailureDetector]), ([calls, detector]): Ask => {
+    let turn = 0
+    return (request, read) =>
+      detector.health.pipe(
+        Effect.map((health) => voters.filter((voter) => health.get(voter)?.state === "up")),
+        Effect.flatMap((live) => Effect.fromNullable(live[turn++ % live.length])),
+        Effect.flatMap((voter) => calls.ask(voter, "storage", encodeBody(request, "msgpack"))),
+        Effect.flatMap((body) => Effect.fromNullable(body && read(body)))
+      )
+  })
+
+/** At one of `voters`, which are the same everywhere. */
+export const voterLayer = (voters: ReadonlyArray<PeerId>, options: Partial<RaftLogLinks.Options> = {}) =>
+  Layer.scoped(
+    ClusterStorage,
+    Effect.gen(function*() {
+      const [{ peerId }, known, detector, askOthers] = yield* Effect.all([NodeIdentity, KnownRegistry, FailureDetector, byOthers(voters)])
+      const machine = new StorageMachine()
+      const settings = { group: GroupId.make("runners"), voters, snapshotEvery: 2_048, committedMax: 1, ...options }
+      const { log } = yield* RaftLogLinks.run(settings, { storage: yield* RaftStorage, machine, turned: () => known.learn(machine.store.registry) })
+      let lastId = (yield* Random.nextIntBetween(0, 2 ** 21)) * 2 ** 26
+
+      const answer = (request: StorageRequest): Effect.Effect<unknown, unknown> => {
+        if (request._tag === "registry") return log.read(() => machine.store.registry)
+        if (request._tag === "journal") return log.read(() => machine.store.journal(request.group, request.room))
+        return Effect.map(
+          Effect.suspend(() =>
+            Effect.forEach(piecesOf(peerId, ++lastId, request), log.propose, { concurrency: "unbounded" })
+          ),
+          (results) => request._tag === "commit" ? machine.store.registry : results.some(([isDone]) => isDone === 1)
+        )
+      }
+      const calls = yield* Calls
+      calls.serve("storage", (body) =>
+        Effect.map(Effect.flatMap(Effect.fromNullable(readRequest(body)), answer), (found) =>
+          encodeBody(found, "msgpack")))
+      // A leads, and B reaches only C. Then B asks C: otherwise it could not show that it lives.
+      return storageOf((request, read) =>
+        Effect.flatMap(Effect.zip(log.leader, detector.health), ([leader, health]) => {
+          const isLed = voters.length === 1 || leader === peerId || (leader !== null && health.get(leader)?.state === "up")
+          return (isLed ? answer as Ask : askOthers)(request, read)
+        }))
+    })
+  )
+
+/** At any other runner. */
+export const clientLayer = (voters: ReadonlyArray<PeerId>) => Layer.effect(ClusterStorage, Effect.map(byOthers(voters), storageOf))

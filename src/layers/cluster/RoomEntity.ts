@@ -1,0 +1,56 @@
+/** A room as the engine knows it: where it is opened, woken and closed. Play itself goes by links. */
+import * as ClusterSchema from "@effect/cluster/ClusterSchema"
+import * as Entity from "@effect/cluster/Entity"
+import * as Rpc from "@effect/rpc/Rpc"
+import { Cause, Effect, Random, Schema } from "effect"
+import { RoomId } from "../../protocol/Ids.ts"
+import { RoomOptions } from "../../protocol/Match.ts"
+import { Placement, PlacementError, type RoomPlacementService } from "../../services/RoomPlacement.ts"
+import { entityIdOf } from "./Ring.ts"
+
+const answer = { success: Placement, error: PlacementError }
+
+export const Room = Entity.make("Room", [
+  Rpc.make("Open", { ...answer, payload: { options: Schema.NullOr(RoomOptions) } }),
+  Rpc.make("Attach", answer),
+  Rpc.make("Close", answer),
+  Rpc.make("Status", answer)
+]).annotate(ClusterSchema.ShardGroup, (id) => id.split("/")[0]!)
+  // Calls end by themselves. The engine would send an interruption after them, and die where no runner is left to take it.
+  .annotateRpcs(ClusterSchema.Uninterruptible, "client")
+
+const answerWithinMs = 2_000
+const choices = 3
+
+export const away = new PlacementError({
+  reason: "away",
+  detail: "No runner answers for this room just now: try again."
+})
+
+const freshName = Effect.map(Random.nextIntBetween(36 ** 5, 36 ** 6), (number) => RoomId.make(number.toString(36)))
+
+/** Also where the entity ends in the middle of a call, which interrupts that. */
+const inTime = (call: Effect.Effect<Placement, unknown>) =>
+  Effect.catchAllCause(Effect.timeout(call, answerWithinMs), (cause) => {
+    const error = Cause.squash(cause)
+    return Effect.fail(error instanceof PlacementError ? error : away)
+  })
+
+export const placement = (group: string) =>
+  Effect.map(Room.client, (client): RoomPlacementService => {
+    const of = (room: RoomId) => client(entityIdOf(group, room))
+    const status = (room: RoomId) => inTime(of(room).Status())
+    const open: RoomPlacementService["open"] = (room, options) => inTime(of(room).Open({ options }))
+    const choice = Effect.flatMap(freshName, (room) => Effect.map(status(room), (found) => ({ ...found, room })))
+    return {
+      status,
+      open,
+      attach: (room) => inTime(of(room).Attach()),
+      close: (room) => inTime(of(room).Close()),
+      reserve: Effect.fnUntraced(function*(options) {
+        const found = yield* Effect.allSuccesses(Effect.replicate(choice, choices), { concurrency: choices })
+        const [best] = found.filter(({ isOpen }) => !isOpen).sort((a, b) => b.free - a.free)
+        return best === undefined ? yield* away : yield* Effect.as(open(best.room, options), best.room)
+      })
+    }
+  })

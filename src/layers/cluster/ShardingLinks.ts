@@ -1,0 +1,120 @@
+/** The engine, `Sharding` of @effect/cluster, over hostless' links and registry: one port, and it runs in virtual time too. */
+import { RunnerUnavailable } from "@effect/cluster/ClusterError"
+import * as Envelope from "@effect/cluster/Envelope"
+import * as MachineId from "@effect/cluster/MachineId"
+import * as Message from "@effect/cluster/Message"
+import * as MessageStorage from "@effect/cluster/MessageStorage"
+import * as Reply from "@effect/cluster/Reply"
+import * as Runner from "@effect/cluster/Runner"
+import * as RunnerHealth from "@effect/cluster/RunnerHealth"
+import * as Runners from "@effect/cluster/Runners"
+import type { RunnerStorage } from "@effect/cluster/RunnerStorage"
+import * as Sharding from "@effect/cluster/Sharding"
+import * as ShardingConfig from "@effect/cluster/ShardingConfig"
+import * as Snowflake from "@effect/cluster/Snowflake"
+import { Deferred, Duration, Effect, Layer, Option, Random, Schema } from "effect"
+import type { PeerId } from "../../protocol/Ids.ts"
+import { jsonReader } from "../../protocol/Reading.ts"
+import { type Member, type Registry, shardCount } from "../../protocol/Registry.ts"
+import { Calls } from "./Calls.ts"
+import * as Ring from "./Ring.ts"
+
+const bodyBytesMax = 16 * 1024
+const utf8 = new TextEncoder()
+const written = (value: unknown): Uint8Array => utf8.encode(JSON.stringify(value))
+const readRequest = jsonReader(Envelope.PartialEncodedRequest, bodyBytesMax)
+const readJson = jsonReader(Schema.Unknown, bodyBytesMax)
+const encodeRequest = Schema.encode(Envelope.PartialEncodedRequest)
+
+type Self = Pick<Member, "group" | "peerId">
+
+/** Whatever goes wrong, the runner is unavailable: then the engine asks again, whoever has the shard by then. */
+const runners = Layer.scoped(
+  Runners.Runners,
+  Effect.flatMap(Calls, ({ ask }) =>
+    Runners.make({
+      ping: () => Effect.void,
+      notify: () => Effect.void,
+      onRunnerUnavailable: () => Effect.void,
+      send: ({ address, message }) =>
+        // The other kind acknowledges a stream, or interrupts a call: there are none, and calls end by themselves.
+        message._tag !== "OutgoingRequest" ? Effect.void : Message.serializeRequest(message).pipe(
+          Effect.flatMap(encodeRequest),
+          Effect.flatMap((request) => ask(address.host.split("/")[0] as PeerId, "entity", written(request))),
+          Effect.flatMap((body) => Schema.decodeUnknown(Reply.Reply(message.rpc))(body && readJson(body))),
+          Effect.provide(message.context),
+          Effect.mapError(() => new RunnerUnavailable({ address })),
+          Effect.flatMap(message.respond)
+        ) as Effect.Effect<void, RunnerUnavailable>
+    }))
+)
+
+/** Hands the calls of others to this runner's entities. */
+export const serve = Effect.map(
+  Effect.all([Calls, Sharding.Sharding]),
+  ([calls, sharding]) =>
+    calls.serve(
+      "entity",
+      Effect.fnUntraced(function*(body) {
+        const envelope = yield* Effect.fromNullable(readRequest(body))
+        const replied = yield* Deferred.make<unknown, unknown>()
+        yield* sharding.send(
+          new Message.IncomingRequest({
+            envelope,
+            lastSentReply: Option.none(),
+            respond: (reply) => Effect.asVoid(Deferred.complete(replied, Reply.serialize(reply)))
+          })
+        )
+        return written(yield* replied)
+      })
+    )
+)
+
+/**
+ * A `RunnerStorage` that lists the runners of a group and holds no lock: all that a gateway needs. Runners come and go by
+ * `core/standby/Membership`, so what the engine says of that is passed over; it only insists on finding `self` in the list.
+ */
+export const listing = (registry: () => Registry, group: string, self: Self | null): RunnerStorage["Type"] => {
+  const entry = (member: Self, isHealthy: boolean) =>
+    [Runner.make({ address: Ring.addressOf(member), groups: [group], weight: 1 }), isHealthy] as const
+  let last: { readonly members: Registry["members"]; readonly list: Array<ReturnType<typeof entry>> } | undefined
+  return {
+    getRunners: Effect.sync(() => {
+      const { members } = registry()
+      if (last?.members === members) return last.list
+      const healthy = Ring.eligible(Ring.membersOf(registry(), group))
+      const list = healthy.map((member) => entry(member, true))
+      if (self !== null && !healthy.some(({ peerId }) => peerId === self.peerId)) {
+        list.push(entry(self, list.length === 0))
+      }
+      last = { members, list }
+      return list
+    }),
+    register: () => Effect.map(Random.nextIntBetween(0, 1_024), MachineId.make),
+    unregister: () => Effect.void,
+    setRunnerHealth: () => Effect.void,
+    acquire: () => Effect.succeed([]),
+    refresh: () => Effect.succeed([]),
+    release: () => Effect.void,
+    releaseAll: () => Effect.void
+  }
+}
+
+/** `self` null: as a client only. Lists and refreshes are answered from memory, so they may be frequent, and are never late. */
+export const layer = (group: string, self: Self | null) =>
+  Layer.fresh(Sharding.layer.pipe(
+    Layer.provide(runners),
+    Layer.provide([RunnerHealth.layerNoop, MessageStorage.layerNoop, Snowflake.layerGenerator]),
+    Layer.provide(ShardingConfig.layer({
+      runnerAddress: Option.fromNullable(self && Ring.addressOf(self)),
+      shardsPerGroup: shardCount,
+      availableShardGroups: [group],
+      assignedShardGroups: [group],
+      refreshAssignmentsInterval: Duration.millis(250),
+      shardLockRefreshInterval: Duration.seconds(2),
+      entityTerminationTimeout: Duration.seconds(2),
+      entityMaxIdleTime: Duration.seconds(10),
+      entityMailboxCapacity: 128,
+      simulateRemoteSerialization: false
+    }))
+  ))

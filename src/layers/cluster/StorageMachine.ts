@@ -1,0 +1,82 @@
+/** Registry and journal as the state machine of a Raft log. A request that is larger than a command goes in pieces. */
+import { Schema } from "effect"
+import { Store } from "../../core/standby/Store.ts"
+import { joined } from "../../protocol/Bytes.ts"
+import { bodyBytesMax, encodeBody } from "../../protocol/Frame.ts"
+import { Count, PeerId } from "../../protocol/Ids.ts"
+import { bytesUpTo } from "../../protocol/PlainData.ts"
+import { commandBytesMax } from "../../protocol/Raft.ts"
+import { bodyReader } from "../../protocol/Reading.ts"
+import { JournalRows, Registry, StorageRequest } from "../../protocol/Registry.ts"
+import type { StateMachineService } from "../../services/StateMachine.ts"
+
+const pieceBytes = commandBytesMax - 256
+/** Pieces of requests that were given up stay until so many others wait. */
+const piecesMax = 2 * Math.ceil(bodyBytesMax / pieceBytes)
+
+const Piece = Schema.Struct({ from: PeerId, id: Count, at: Count, of: Count, bytes: bytesUpTo(pieceBytes) })
+const readPiece = bodyReader(Piece)
+export const readRequest = bodyReader(StorageRequest)
+
+/** A snapshot is one head and then each room's journal, all as frames: together they may be larger than one. */
+const readHead = bodyReader(Schema.Struct({ registry: Registry, pieces: Count }))
+const readJournal = bodyReader(Schema.Tuple(Schema.String, JournalRows))
+
+const framed = (value: unknown): ReadonlyArray<Uint8Array> => {
+  const [length, body] = [new Uint8Array(4), encodeBody(value, "msgpack")]
+  new DataView(length.buffer).setUint32(0, body.length)
+  return [length, body]
+}
+
+function* framesOf(bytes: Uint8Array): Generator<Uint8Array> {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
+  for (let at = 0; at < bytes.length;) yield bytes.subarray(at + 4, at += 4 + view.getUint32(at))
+}
+
+/** The commands, which may be applied in any order. */
+export const piecesOf = (from: PeerId, id: number, request: StorageRequest): ReadonlyArray<Uint8Array> => {
+  const bytes = encodeBody(request, "msgpack")
+  const of = Math.ceil(bytes.length / pieceBytes)
+  return Array.from(
+    { length: of },
+    (_, at) =>
+      encodeBody({ from, id, at, of, bytes: bytes.subarray(at * pieceBytes, (at + 1) * pieceBytes) }, "msgpack")
+  )
+}
+
+export class StorageMachine implements StateMachineService {
+  store = new Store()
+  private waiting: ReadonlyArray<typeof Piece.Type> = []
+
+  /** One byte: 1 where this piece has completed a request, of which nothing was fenced. */
+  readonly apply = (command: Uint8Array): Uint8Array => {
+    const piece = readPiece(command)
+    const request = piece && this.complete(piece)
+    if (request?._tag === "commit") this.store.commit(request.command)
+    return Uint8Array.of(
+      Number(request?._tag === "append" ? this.store.append(request.group, request.rows) : request !== null)
+    )
+  }
+
+  readonly snapshot = (): Uint8Array => {
+    const { store: { journals, registry }, waiting } = this
+    return joined([{ registry, pieces: waiting.length }, ...waiting, ...journals].flatMap(framed))
+  }
+
+  readonly restore = (snapshot: Uint8Array): void => {
+    const [first, ...frames] = framesOf(snapshot)
+    if (first === undefined) return
+    const { pieces, registry } = readHead(first)!
+    this.waiting = frames.slice(0, pieces).map((frame) => readPiece(frame)!)
+    this.store = new Store(registry, frames.slice(pieces).map((frame) => readJournal(frame)!))
+  }
+
+  private complete(piece: typeof Piece.Type): StorageRequest | null {
+    const own = [...this.waiting.filter(({ from, id }) => from === piece.from && id === piece.id), piece]
+    const isWhole = own.length >= piece.of
+    this.waiting = isWhole
+      ? this.waiting.filter((one) => !own.includes(one))
+      : [...this.waiting, piece].slice(-piecesMax)
+    return isWhole ? readRequest(joined(own.sort((a, b) => a.at - b.at).map(({ bytes }) => bytes))) : null
+  }
+}

@@ -1,0 +1,182 @@
+/**
+ * The rooms that a gateway's screens want, each followed at its owner: once, however many screens there are. Whatever ends or goes wrong,
+ * the answer is to watch again, saying how far the log here goes. Synchronous.
+ */
+import { Unreadable } from "../../core/codec/Bits.ts"
+import { logsCodec } from "../../core/codec/Logs.ts"
+import { Folding, type Observer } from "../../core/replica/Folding.ts"
+import type { ReignChange } from "../../core/replica/ReignHistory.ts"
+import * as Room from "../../core/Room.ts"
+import { headOf } from "../../core/RoomStore.ts"
+import { locksOf, memberOf } from "../../core/standby/Registry.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import { type Epoch, mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
+import type { RoomOptions } from "../../protocol/Match.ts"
+import type { Registry } from "../../protocol/Registry.ts"
+import type { ReignCause, ReignRef } from "../../protocol/Reign.ts"
+import type { LogEvents } from "../../protocol/Replication.ts"
+import type { ShardMessageOf } from "../../protocol/Shards.ts"
+import { guard } from "../../protocol/Validation.ts"
+import type { Measure } from "../cluster/ClusterMetrics.ts"
+import type { Post } from "../cluster/Post.ts"
+import { shardOf } from "../cluster/Ring.ts"
+
+/** A room of which nothing comes for so long is watched again. */
+const againMs = 500
+/** A room is followed for so long after its last screen: that one's seat is given up meanwhile. */
+const lingerMs = 3_000
+
+export interface Attached {
+  readonly shard: number
+  users: number
+  usedAtMs: number
+  /** What it is to be opened with if it is not there, null for the game's usual options; undefined: nobody wants that. */
+  options: RoomOptions | null | undefined
+  /** Whom it is watched at, and when that was said or answered last. */
+  reign: ReignRef | null
+  heardAtMs: number
+  /** The last tick that was shown, for interregna. */
+  last: { reign: ReignRef; clock: number; atMs: number; isLost: boolean } | null
+}
+
+interface Ground extends Omit<Observer, "folded"> {
+  readonly game: AnyGame
+  readonly group: string
+  readonly post: Post
+  readonly measure: Measure
+  readonly registry: () => Registry
+  readonly hostChanged: (change: ReignChange) => void
+  readonly reject: (peer: PeerId, detail: string) => void
+}
+
+export class AttachedRooms {
+  readonly all = new Map<RoomId, Attached>()
+  readonly folding: Folding
+  private readonly isState: (state: unknown) => boolean
+
+  constructor(private readonly ground: Ground) {
+    const { ended, game, shown } = ground
+    this.isState = guard(game.State)
+    const lost: Observer["lost"] = (room, what) => {
+      const { last } = this.all.get(room)!
+      if (last !== null) last.isLost = true
+      ground.lost(room, what)
+    }
+    this.folding = new Folding(game, guard(game.Input), { folded: () => {}, shown, ended, lost })
+  }
+
+  readonly stateOf = (room: RoomId): Room.RoomState | null => this.folding.rooms.get(room)?.state ?? null
+
+  /** It is followed from now on, and for a while after the last such call or user. */
+  want(room: RoomId): Attached {
+    const usedAtMs = this.ground.post.nowMs()
+    let attached = this.all.get(room)
+    if (attached === undefined) {
+      attached = {
+        shard: shardOf(this.ground.group, room),
+        users: 0,
+        usedAtMs,
+        options: undefined,
+        reign: null,
+        heardAtMs: 0,
+        last: null
+      }
+      this.all.set(room, attached)
+      this.watch(room)
+    }
+    attached.usedAtMs = usedAtMs
+    return attached
+  }
+
+  /** How the room is to be opened where no runner has it. One that was played here may have died before the journal had it. */
+  optionsOf(room: RoomId): RoomOptions | null | undefined {
+    const state = this.stateOf(room)
+    const wanted = state === null ? this.all.get(room)?.options : state.options
+    return room === mainRoom ? wanted ?? null : wanted
+  }
+
+  watch(room: RoomId, from = this.stateOf(room)): void {
+    const attached = this.all.get(room)
+    if (attached === undefined) return
+    const { post, registry } = this.ground
+    const lock = this.lockOf(attached)
+    const reign = attached.reign = lock && { epoch: lock.epoch, host: memberOf(registry(), lock.owner)!.peerId }
+    attached.heardAtMs = post.nowMs()
+    if (reign !== null) post.send(reign.host, { _tag: "watch", room, epoch: reign.epoch, head: from && headOf(from) })
+  }
+
+  /** After each change of the registry, and now and then. `relinked`: a runner whose link is new. */
+  look(relinked?: PeerId): void {
+    const { post } = this.ground
+    const nowMs = post.nowMs()
+    for (const [room, attached] of this.all) {
+      const { heardAtMs, reign, usedAtMs, users } = attached
+      if (users === 0 && nowMs - usedAtMs > lingerMs) {
+        this.all.delete(room)
+        this.folding.forget(room)
+        if (reign !== null) post.send(reign.host, { _tag: "unwatch", room })
+      } else if (
+        this.lockOf(attached)?.epoch !== reign?.epoch || reign?.host === relinked || nowMs - heardAtMs > againMs
+      ) this.watch(room)
+    }
+  }
+
+  events(from: PeerId, { bits, epochs }: ShardMessageOf<"events">): void {
+    const { game, post, reject } = this.ground
+    const read = logsCodec(game.Input).unpack(bits)
+    if (read instanceof Unreadable) return reject(from, "events that cannot be read")
+    const nowMs = post.nowMs()
+    for (const [at, log] of read.logs.entries()) {
+      if (this.isOwner(from, log.room, epochs[at]!)) this.follow(log, epochs[at]!, nowMs)
+    }
+  }
+
+  room(from: PeerId, { epoch, state }: ShardMessageOf<"room">): void {
+    if (!this.isOwner(from, state.room, epoch)) return
+    if (!this.isState(state.game)) return this.ground.reject(from, "a room that cannot be")
+    const before = this.stateOf(state.room)
+    if (before !== null && Room.compareHeads(state, before) < 0) return
+    if (this.folding.adopt(state, state.reign)) this.show(state, this.ground.post.nowMs())
+  }
+
+  private lockOf({ shard }: Attached) {
+    return locksOf(this.ground.registry(), this.ground.group)[shard] ?? null
+  }
+
+  private isOwner(from: PeerId, room: RoomId, epoch: Epoch): boolean {
+    const attached = this.all.get(room)
+    if (attached === undefined) this.ground.post.send(from, { _tag: "unwatch", room })
+    return attached?.reign?.host === from && attached.reign.epoch === epoch
+  }
+
+  private follow(log: LogEvents, epoch: Epoch, nowMs: number): void {
+    const { digest, events, room } = log
+    const before = this.stateOf(room)
+    // Without the reign's first event their numbers may fit by chance, where a snapshot was lost with its link.
+    if (before === null || (before.reign.epoch !== epoch && !events.some(({ _tag }) => _tag === "reigned"))) return
+    const fresh = events[0]!.seq > before.seq ? log : { ...log, events: events.filter(({ seq }) => seq > before.seq) }
+    if (this.folding.follow(before.reign, fresh) !== "held") return
+    const state = this.stateOf(room)!
+    if (digest?.seq !== state.seq || digest.hash === Room.hash(state)) return this.show(state, nowMs)
+    this.ground.measure("desyncs", 1)
+    this.watch(room, null)
+  }
+
+  private show({ clock, reign, room, seq }: Room.RoomState, nowMs: number): void {
+    const attached = this.all.get(room)!
+    const { last } = attached
+    attached.heardAtMs = nowMs
+    attached.options = undefined
+    this.folding.show(room, seq)
+    if (last?.clock === clock) return
+    attached.last = { reign, clock, atMs: nowMs, isLost: false }
+    if (last === null || last.reign.epoch === reign.epoch || this.ground.game.ordering === "committed") return
+    const cause: ReignCause = this.lockOf(attached)!.cause
+    const interregnumMs = nowMs - last.atMs
+    this.ground.measure("interregna", interregnumMs / 1_000, cause)
+    // Of a planned move players need not know.
+    if (cause === "handover") return
+    const change = { room, epoch: reign.epoch, from: last.reign, to: reign, interregnumMs, nothingLost: !last.isLost }
+    this.ground.hostChanged({ ...change, cause: cause === "start" ? "crash" : cause })
+  }
+}

@@ -1,0 +1,120 @@
+/** A gateway's rooms as its `GameClient` needs them: followed while somebody looks, opened when somebody wants to play. */
+import { Effect, Either, PubSub, Stream } from "effect"
+import { roomsMax } from "../../protocol/Event.ts"
+import type { Epoch, RoomId } from "../../protocol/Ids.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
+import type { SeatError } from "../../services/GameClient.ts"
+import { refusalsMax } from "../../services/GameServer.ts"
+import { MessageQueues } from "../../services/MessageQueues.ts"
+import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { runner } from "../../services/Organs.ts"
+import { PeerLinks } from "../../services/PeerLinks.ts"
+import type { RoomPlacementService } from "../../services/RoomPlacement.ts"
+import type { Rooms, Wishes } from "../clients/SeatsHeld.ts"
+import type { Measure } from "../cluster/ClusterMetrics.ts"
+import { KnownRegistry } from "../cluster/KnownRegistry.ts"
+import type { Post } from "../cluster/Post.ts"
+import { handleEach } from "../queues/HandleEach.ts"
+import * as RoomEnds from "../ticking/RoomEnds.ts"
+import { ShownRooms } from "../ticking/ShownRooms.ts"
+import { type Attached, AttachedRooms } from "./AttachedRooms.ts"
+
+/** So many calls of entities at a time. */
+const callsMax = 32
+
+export const make = Effect.fnUntraced(
+  function*(group: string, post: Post, placement: RoomPlacementService, measure: Measure) {
+    const [game, known, links, { peerId }] = yield* Effect.all([CurrentGame, KnownRegistry, PeerLinks, NodeIdentity])
+    const notices = yield* PubSub.sliding<Stream.Stream.Success<Rooms["notices"]>>(2 * roomsMax)
+    const changes = yield* PubSub.sliding<Stream.Stream.Success<Rooms["notices"]>>(roomsMax)
+    const refusals = yield* PubSub.sliding<Stream.Stream.Success<Wishes["refusals"]>>(refusalsMax)
+    const run = yield* runner("the rooms that are woken")
+    const inTurn = (yield* Effect.makeSemaphore(callsMax)).withPermits(1)
+    const screens: ShownRooms = new ShownRooms((room) => rooms.stateOf(room))
+    const rooms = new AttachedRooms({
+      game,
+      group,
+      post,
+      measure,
+      registry: () => known.now,
+      shown: (state) => screens.publish(state),
+      lost: (room, lost) => changes.unsafeOffer({ _tag: "lost", room, lost }),
+      ended: yield* RoomEnds.make(notices),
+      hostChanged: (change) => changes.unsafeOffer({ _tag: "host-changed", change }),
+      reject: (peer, detail) => post.run(links.reject(peer, detail))
+    })
+    yield* handleEach(
+      "refusals",
+      (yield* MessageQueues).take("input"),
+      ({ message }) => message._tag === "seat-refused" ? refusals.publish(message) : Effect.void
+    )
+
+    const waking = new Set<RoomId>()
+    /** Why a room was not opened the last time. */
+    const refused = new WeakMap<Attached, SeatError["reason"]>()
+
+    /** Its owner does not have it: its entity is asked. */
+    const wake = (room: RoomId): void => {
+      const attached = rooms.all.get(room)
+      if (attached === undefined || waking.has(room)) {
+        return
+      }
+      waking.add(room)
+      const options = rooms.optionsOf(room)
+      run(
+        Effect.either(inTurn(options === undefined ? placement.attach(room) : placement.open(room, options))).pipe(
+          Effect.map((result) => {
+            waking.delete(room)
+            refused.delete(attached)
+            if (Either.isRight(result)) {
+              rooms.watch(room)
+            } else if (options === undefined) {
+              if (rooms.optionsOf(room) !== undefined) wake(room)
+            } else if (result.left.reason !== "away") refused.set(attached, result.left.reason)
+          })
+        )
+      )
+    }
+
+    const use = (room: RoomId) =>
+      Effect.acquireRelease(
+        Effect.sync(() => rooms.want(room).users++),
+        () => Effect.sync(() => rooms.want(room).users--)
+      )
+    const states = () => rooms.folding.rooms.ids().map((room) => rooms.stateOf(room)!)
+    const replica: Rooms = {
+      rooms: Effect.sync(states),
+      state: (room) => Effect.sync(() => rooms.stateOf(room)),
+      now: rooms.stateOf,
+      shown: (room) => Stream.unwrapScoped(Effect.as(use(room), screens.stream(room))),
+      follow: (room, listener) => Effect.zipRight(use(room), screens.follow(room, listener)),
+      notices: Stream.merge(Stream.fromPubSub(notices), Stream.fromPubSub(changes)),
+      ends: Stream.fromPubSub(notices)
+    }
+
+    /** The room of a wish tells its reign, so that is put in afterwards. */
+    const unknown = { epoch: 0 as Epoch, host: peerId }
+    const wishes: Wishes = {
+      refusals: Stream.fromPubSub(refusals),
+      submit: (say) =>
+        Effect.suspend(() => {
+          const message = say(unknown)
+          const state = rooms.stateOf(message.room)
+          if (state !== null) return links.send(state.reign.host, "input", { ...message, reign: state.reign })
+          if (message._tag !== "take-seat" && message._tag !== "open-room") return Effect.void
+          if (!rooms.all.has(message.room) && message._tag === "open-room" && rooms.all.size >= roomsMax) {
+            return Effect.void
+          }
+          const attached = rooms.want(message.room)
+          const isNews = attached.options === undefined
+          attached.options = message._tag === "open-room" ? message.options : attached.options ?? null
+          if (isNews) rooms.watch(message.room)
+          const reason = refused.get(attached)
+          return reason !== undefined && message._tag === "take-seat"
+            ? refusals.publish({ ...message, reason })
+            : Effect.void
+        })
+    }
+    return { replica, rooms, states, use, wake, wishes }
+  }
+)

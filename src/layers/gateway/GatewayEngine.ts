@@ -1,0 +1,105 @@
+/** A gateway, between its links and its screens: a `GameClient` for the rooms of all runners. It holds nothing that they do not. */
+import { RunnerStorage } from "@effect/cluster/RunnerStorage"
+import { Context, Effect, Layer, SubscriptionRef } from "effect"
+import { isRetiring } from "../../core/standby/Registry.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
+import type { ShardMessage } from "../../protocol/Shards.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
+import { GameClient } from "../../services/GameClient.ts"
+import { MessageQueues } from "../../services/MessageQueues.ts"
+import { NodeStatus } from "../../services/NodeStatus.ts"
+import { every, organ, repeatedly } from "../../services/Organs.ts"
+import { PeerLinks } from "../../services/PeerLinks.ts"
+import { RoomPlacement } from "../../services/RoomPlacement.ts"
+import { summaryOf } from "../clients/ClusterPicture.ts"
+import * as OverReplica from "../clients/OverReplica.ts"
+import * as ClusterMetrics from "../cluster/ClusterMetrics.ts"
+import * as ClusterStatus from "../cluster/ClusterStatus.ts"
+import { KnownRegistry } from "../cluster/KnownRegistry.ts"
+import * as Post from "../cluster/Post.ts"
+import * as Ring from "../cluster/Ring.ts"
+import * as RoomEntity from "../cluster/RoomEntity.ts"
+import * as ShardingLinks from "../cluster/ShardingLinks.ts"
+import * as Attaching from "./Attaching.ts"
+import * as GatewayPicture from "./GatewayPicture.ts"
+
+const lookEveryMs = 250
+const clusterEveryMs = 1_000
+
+export const layer = Layer.scopedContext(Effect.gen(function*() {
+  const [game, known, links, queues] = yield* Effect.all([CurrentGame, KnownRegistry, PeerLinks, MessageQueues])
+  const [post, measure] = yield* Effect.all([Post.make, ClusterMetrics.make])
+  const group = Ring.groupOf(game)
+  const listing = Layer.succeed(RunnerStorage, ShardingLinks.listing(() => known.now, group, null))
+  const sharding = yield* Layer.build(Layer.provide(ShardingLinks.layer(group, null), listing))
+  const placement = yield* Effect.provide(RoomEntity.placement(group), sharding)
+  const { replica, rooms, states, use, wake, wishes } = yield* Attaching.make(group, post, placement, measure)
+  const picture = yield* GatewayPicture.make(group, () => states().map((state) => summaryOf(game, state)))
+  const { client, giveUpOrphans } = yield* OverReplica.make(replica, wishes, picture.nameOf)
+
+  known.watch(() => rooms.look())
+  yield* post.watch((peer, isFresh) => {
+    if (!isFresh) return
+    post.send(peer, { _tag: "gateway", group })
+    rooms.look(peer)
+  })
+  const hear = (from: PeerId, message: ShardMessage): unknown => {
+    switch (message._tag) {
+      case "events":
+        return rooms.events(from, message)
+      case "room":
+        return rooms.room(from, message)
+      case "absent":
+        return wake(message.room)
+      case "lobby":
+        return picture.lobbies.set(from, message)
+      case "registry":
+        return known.hear(message)
+    }
+  }
+  yield* organ(
+    "what takes shards",
+    repeatedly(Effect.map(queues.take("shards"), (all) => all.forEach(({ from, message }) => hear(from, message))))
+  )
+  yield* organ("the look at rooms", every(lookEveryMs, Effect.sync(() => rooms.look())))
+
+  const cluster = yield* SubscriptionRef.make(yield* picture.lookAround)
+  let received = new Map<PeerId, number>()
+  yield* organ(
+    "the picture of the cluster",
+    every(
+      clusterEveryMs,
+      Effect.gen(function*() {
+        const before = received
+        received = new Map(Array.from(post.health.keys(), (peer) => [peer, links.received(peer)]))
+        measure(
+          "received",
+          [...received].reduce((sum, [peer, bytes]) => sum + Math.max(0, bytes - (before.get(peer) ?? 0)), 0)
+        )
+        yield* links.broadcast(post.health.keys(), "shards", { _tag: "gateway", group })
+        yield* SubscriptionRef.set(cluster, yield* picture.lookAround)
+        yield* giveUpOrphans
+      })
+    )
+  )
+
+  const status = yield* ClusterStatus.make(Effect.map(client.disputed, (inputsDisputed) => {
+    const isLinked = Ring.membersOf(known.now, group).some(({ peerId }) => post.health.get(peerId) === "up")
+    return {
+      rooms: states(),
+      counters: { ...rooms.folding.counters, inputsDisputed },
+      role: isLinked ? "peer" : "electing",
+      waitsFor: isLinked ? null : `a runner of ${game.name}, version ${game.version}`,
+      isReady: isLinked && !isRetiring(known.now, group),
+      isDrained: false
+    }
+  }))
+  return Context.make(NodeStatus, status).pipe(
+    Context.add(RoomPlacement, placement),
+    Context.add(GameClient, {
+      ...client,
+      cluster: cluster.changes,
+      take: (room, player) => Effect.zipRight(use(room), client.take(room, player))
+    })
+  )
+}))

@@ -1,0 +1,162 @@
+/** A whole runner, and a whole gateway: what `hostless runner` and `hostless gateway` start (docs/run-a-cluster.md). */
+import { HttpServerResponse } from "@effect/platform"
+import { NodeHttpServer } from "@effect/platform-node"
+import { Clock, Effect, Layer } from "effect"
+import { createHash } from "node:crypto"
+import { join } from "node:path"
+import { nameOf, PeerId } from "../../protocol/Ids.ts"
+import { usualPorts } from "../../protocol/Ports.ts"
+import { ofServer } from "../../services/Capacity.ts"
+import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
+import { Discovery, type Place } from "../../services/Discovery.ts"
+import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { labelled } from "../../services/NodeLabels.ts"
+import { PageServer } from "../../services/PageServer.ts"
+import { PeerLinks } from "../../services/PeerLinks.ts"
+import * as ClusterGround from "../cluster/ClusterGround.ts"
+import * as ClusterStoragePostgres from "../cluster/ClusterStoragePostgres.ts"
+import * as ClusterStorageRaft from "../cluster/ClusterStorageRaft.ts"
+import { KnownRegistry } from "../cluster/KnownRegistry.ts"
+import * as DiscoveryStatic from "../discovery/DiscoveryStatic.ts"
+import * as DiscoveryUdp from "../discovery/DiscoveryUdp.ts"
+import * as GatewayEngine from "../gateway/GatewayEngine.ts"
+import * as BeatChannelNone from "../health/BeatChannelNone.ts"
+import * as NodeIdentityFixed from "../identity/NodeIdentityFixed.ts"
+import * as NodeIdentityFresh from "../identity/NodeIdentityFresh.ts"
+import * as PeerLinksTcp from "../links/PeerLinksTcp.ts"
+import * as RaftStorageSqlite from "../raft/RaftStorageSqlite.ts"
+import * as RunnerEngine from "../runner/RunnerEngine.ts"
+import * as ClientGatewayUdp from "../screens/ClientGatewayUdp.ts"
+import * as PageOperations from "../screens/PageOperations.ts"
+import * as PageServerHttp from "../screens/PageServerHttp.ts"
+import * as ScreensServed from "../screens/ScreensServed.ts"
+import * as WebGatewayHttp from "../screens/WebGatewayHttp.ts"
+import { withPort } from "../sockets/Networks.ts"
+import * as LanNode from "./LanNode.ts"
+
+interface Options
+  extends
+    Pick<LanNode.Options, "address" | "cluster" | "game" | "httpPort" | "name" | "perAddress" | "roomsMax" | "share">,
+    Pick<PageServerHttp.PageServerOptions, "key">
+{}
+
+export interface RunnerOptions extends Options, Pick<RunnerEngine.Options, "journalSync"> {
+  /** With `address`, which is one address here: where all others reach it, and who it is. Default: 43234. */
+  readonly linkPort?: number | undefined
+  /** The same for all runners: a database, or the runners that are the voters of a Raft log, and where this one keeps its part of that. */
+  readonly storage: ClusterStoragePostgres.Options | { readonly voters: ReadonlyArray<Place>; readonly dataDir: string }
+}
+
+export interface GatewayOptions extends Options, Pick<LanNode.Options, "origin" | "proxies" | "scene" | "screensMax"> {
+  /** Link ports of runners, each `HOST:PORT` or `HOST`. One that lives is enough: it tells of the others. */
+  readonly peers: ReadonlyArray<string>
+}
+
+const textOf = ({ address, port }: Place): string => withPort(address, port)
+
+const idAt = (place: Place): PeerId =>
+  PeerId.make(
+    createHash("sha256").update(textOf(place)).digest("hex").replace(
+      /^(.{8})(.{4})(.{4})(.{4})(.{12}).*/,
+      "$1-$2-$3-$4-$5"
+    )
+  )
+
+const linksOf = ({ address, port }: Place, peers: ReadonlyArray<string>, onlyDials = false) =>
+  ClusterGround.above.pipe(
+    Layer.provideMerge(PeerLinksTcp.layer({ address, port, onlyDials })),
+    Layer.provide([KnownRegistry.discovery, BeatChannelNone.layer]),
+    Layer.provide(DiscoveryStatic.layer({ peers }))
+  )
+
+const selfOf = (options: Options, identity: Layer.Layer<NodeIdentity>) =>
+  Layer.mergeAll(
+    identity,
+    ClusterGround.below(options.game),
+    ClusterConfig.layer({ cluster: options.cluster ?? ClusterConfig.defaults.cluster, announceEveryMs: 500 }),
+    LanNode.limitsOf(options, ofServer),
+    PageServerHttp.layer({ ...options, port: options.httpPort })
+  )
+
+type Storage = ReturnType<typeof ClusterStoragePostgres.layer | typeof ClusterStorageRaft.clientLayer | typeof voterOf>
+const voterOf = (voters: ReadonlyArray<PeerId>, dataDir: string) =>
+  Layer.provide(ClusterStorageRaft.voterLayer(voters), RaftStorageSqlite.layer({ directory: join(dataDir, "runners") }))
+
+const storageOf = (
+  { storage }: RunnerOptions,
+  self: PeerId
+): Layer.Layer<Layer.Layer.Success<Storage>, Layer.Layer.Error<Storage>, Layer.Layer.Context<Storage>> => {
+  if ("url" in storage) return ClusterStoragePostgres.layer(storage)
+  const voters = storage.voters.map(idAt)
+  return voters.includes(self) ? voterOf(voters, storage.dataDir) : ClusterStorageRaft.clientLayer(voters)
+}
+
+const noPage = HttpServerResponse.text(
+  "This is a runner: it has /alive, /ready, /metrics and /api/status. Players go to a gateway.\n",
+  { status: 404 }
+)
+
+const operations = Layer.scopedDiscard(Effect.gen(function*() {
+  const socket = yield* PageServer
+  const request = yield* NodeHttpServer.makeHandler(
+    Effect.catchTag(yield* PageOperations.make(socket), "RouteNotFound", () => noPage)
+  )
+  yield* socket.attach({ request, upgrade: (_, duplex) => duplex.destroy() })
+}))
+
+/** When its scope closes it hands its rooms over first. Its errors say in `detail` what to do. */
+export const runnerLayer = (options: RunnerOptions) => {
+  const place = { address: options.address, port: options.linkPort ?? usualPorts.linksTcp }
+  const [peerId, name] = [idAt(place), options.name ?? nameOf(textOf(place), 48)]
+  const identity = Effect.map(
+    Clock.currentTimeMillis,
+    (incarnation) => NodeIdentityFixed.make({ peerId, name, incarnation })
+  )
+  return operations.pipe(
+    Layer.provideMerge(RunnerEngine.layer(options)),
+    Layer.provide(storageOf(options, peerId)),
+    Layer.provide(
+      linksOf(
+        place,
+        "url" in options.storage ? [] : options.storage.voters.filter((one) => idAt(one) !== peerId).map(textOf)
+      )
+    ),
+    labelled,
+    Layer.provideMerge(selfOf(options, Layer.effect(NodeIdentity, identity))),
+    Layer.fresh
+  )
+}
+
+/** The page for players, `GameClient` and `RoomPlacement`. */
+export const gatewayLayer = (options: GatewayOptions) =>
+  WebGatewayHttp.layer.pipe(
+    Layer.provideMerge(ScreensServed.layer),
+    Layer.provideMerge(GatewayEngine.layer),
+    Layer.provideMerge(dialling(options)),
+    labelled,
+    Layer.provideMerge(selfOf(options, NodeIdentityFresh.layer({ name: options.name }))),
+    Layer.fresh
+  )
+
+/** A gateway faces players, and believes what comes by its links: so it takes none, and only dials. */
+const dialling = ({ address, peers }: GatewayOptions) => linksOf({ address, port: 0 }, peers, true)
+
+/** The same, which takes thin clients too, and answers those that look for servers by broadcast. */
+export const serverGatewayLayer = (
+  options: GatewayOptions & Pick<LanNode.ServerOptions, "clientPort" | "discoveryPort">
+) =>
+  Layer.scopedDiscard(
+    Effect.flatMap(Effect.all([Discovery, PeerLinks]), ([{ announce }, { place }]) => announce(place))
+  ).pipe(
+    Layer.provide(
+      Layer.provide(
+        DiscoveryUdp.layer({ address: options.address, port: options.discoveryPort }),
+        CurrentGame.layer(options.game)
+      )
+    ),
+    Layer.provideMerge(ClientGatewayUdp.layer),
+    Layer.provideMerge(gatewayLayer(options)),
+    Layer.provide(ClientGatewayUdp.endpointLayer({ address: options.address, port: options.clientPort })),
+    Layer.provide(LanNode.limitsOf(options, ofServer))
+  )

@@ -1,0 +1,42 @@
+/** The events of many rooms, gathered so that each peer gets them in one message. */
+import type { LogsCodec } from "../../core/codec/Logs.ts"
+import * as Room from "../../core/Room.ts"
+import type { Event } from "../../protocol/Event.ts"
+import type { Epoch } from "../../protocol/Ids.ts"
+import type { LogEvents } from "../../protocol/Replication.ts"
+
+/** Rooms in one message: with the most events that each may bring, no more than its reader takes. */
+const logsMax = 256
+
+interface Bundle {
+  readonly logs: Array<LogEvents>
+  readonly epochs: Array<Epoch>
+  readonly steps: Array<number>
+}
+
+export class Bundles<To> {
+  private readonly waiting = new Map<To, Bundle>()
+
+  constructor(
+    private readonly codec: LogsCodec,
+    private readonly digestEvery: number,
+    private readonly send: (to: To, bits: Uint8Array, bundle: Bundle) => void
+  ) {}
+
+  add(to: To, epoch: Epoch, events: ReadonlyArray<Event>, state: Room.RoomState, step = 0): void {
+    const { room, seq } = state
+    let bundle = this.waiting.get(to)
+    if (bundle === undefined) this.waiting.set(to, bundle = { logs: [], epochs: [], steps: [] })
+    const digest = seq % this.digestEvery === 0 ? { seq, hash: Room.hash(state) } : null
+    bundle.epochs.push(epoch)
+    bundle.steps.push(step)
+    if (bundle.logs.push({ room, events, after: null, shown: seq, digest }) === logsMax) this.flush()
+  }
+
+  flush(): void {
+    for (const [to, bundle] of this.waiting) {
+      this.send(to, this.codec.pack({ epoch: 0 as Epoch, logs: bundle.logs }), bundle)
+    }
+    this.waiting.clear()
+  }
+}

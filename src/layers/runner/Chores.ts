@@ -1,0 +1,74 @@
+/** What a runner does again and again: ticks, the journal, and the lobby. */
+import { Duration, Effect, Struct } from "effect"
+import type { RoomState } from "../../core/Room.ts"
+import { roomsMax } from "../../protocol/Event.ts"
+import type { JournalRow } from "../../protocol/Registry.ts"
+import * as NodeLabels from "../../services/NodeLabels.ts"
+import { PeerLinks } from "../../services/PeerLinks.ts"
+import { summaryOf } from "../clients/ClusterPicture.ts"
+import { Pace } from "../ticking/Pace.ts"
+import { ticksBehindMax } from "../ticking/TickLoop.ts"
+import type { HostedRoom } from "./HostedRoom.ts"
+import type { Ground, Shards } from "./Shards.ts"
+import type { Storing } from "./Storing.ts"
+
+/** More than this waits for the next write. */
+const writeBytesMax = 256 * 1024
+
+/** One ticker for all rooms. It rests after each tick, however late it is: meanwhile peers are heard. */
+export const ticking = Effect.fnUntraced(function*({ game, nowMs }: Ground, shards: Shards, afterwards: () => void) {
+  const periodMs = 1_000 / game.tickRate
+  const pace = new Pace(periodMs, yield* NodeLabels.ofMetrics)
+  const clock = yield* Effect.clock
+  for (let dueMs = nowMs();; dueMs += periodMs) {
+    yield* clock.sleep(Duration.millis(Math.max(1, Math.round(dueMs - nowMs()))))
+    if (nowMs() - dueMs > ticksBehindMax * periodMs) dueMs = nowMs()
+    pace.ticked(nowMs())
+    shards.tick()
+    afterwards()
+    shards.flush()
+  }
+})
+
+/** One write of what the journal lacks. One at a time. */
+export const journaling = (
+  { group }: Ground,
+  shards: Shards,
+  { ask, storage, trouble }: Storing
+): Effect.Effect<void> =>
+  Effect.suspend(() => {
+    const taken = new Map<HostedRoom, JournalRow>()
+    let bytes = 0
+    for (const room of trouble() === null ? shards.rooms.values() : []) {
+      if (room.journal.kept === room.state.seq) continue
+      const row = room.journal.take(room.state)
+      taken.set(room, row)
+      if ((bytes += row.bytes.length) > writeBytesMax) break
+    }
+    return taken.size === 0 ? Effect.void : Effect.map(ask(storage.append(group, [...taken.values()])), (isKept) => {
+      for (const [room, row] of taken) {
+        room.journal.written(row, isKept === true)
+        if (shards.owned.get(row.shard) === room.shard) shards.touch(room.shard)
+      }
+      shards.flush()
+    })
+  })
+
+export const shownOf = ({ rooms }: Shards): ReadonlyArray<RoomState> =>
+  [...rooms.values()].flatMap(({ audience }) => audience.shown ?? [])
+
+/** Tells the gateways of this version which rooms are here, and of each other; and the metrics how it goes. */
+export const telling = ({ game, gateways: linked, measure, nowMs }: Ground, shards: Shards) =>
+  Effect.gen(function*() {
+    const links = yield* PeerLinks
+    const gateways = (yield* links.peers).filter(({ peerId }) => linked.has(peerId))
+      .map(Struct.pick("peerId", "name", "address", "clientPort", "page"))
+    const rooms = shownOf(shards).filter(({ ended }) => !ended).slice(0, roomsMax).map((state) =>
+      summaryOf(game, state)
+    )
+    yield* links.broadcast(linked, "shards", { _tag: "lobby", rooms, gateways })
+    const [hosted, now] = [[...shards.rooms.values()], nowMs()]
+    measure("rooms", hosted.length)
+    measure("unprotected", hosted.filter(({ shard }) => shard.lock.standby === 0).length)
+    measure("lag", Math.max(0, ...hosted.map(({ shard }) => shard.lagMs(now))) / 1_000)
+  })

@@ -1,0 +1,101 @@
+/** What the entity `Room` does at a runner. The engine has one call of a room run at a time. */
+import * as Entity from "@effect/cluster/Entity"
+import { Effect, Random, Schema } from "effect"
+import * as Room from "../../core/Room.ts"
+import { headOf } from "../../core/RoomStore.ts"
+import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
+import { isRetiring, memberOf } from "../../core/standby/Registry.ts"
+import { RoomId } from "../../protocol/Ids.ts"
+import type { RoomOptions } from "../../protocol/Match.ts"
+import { Capacity } from "../../services/Capacity.ts"
+import { type Placement, PlacementError } from "../../services/RoomPlacement.ts"
+import { KnownRegistry } from "../cluster/KnownRegistry.ts"
+import { shardOf } from "../cluster/Ring.ts"
+import { away, Room as RoomEntity } from "../cluster/RoomEntity.ts"
+import { opening } from "../ticking/Ordering.ts"
+import { restore } from "./RoomJournal.ts"
+import type { Ground, Shards } from "./Shards.ts"
+import type { Storing } from "./Storing.ts"
+
+const refusals = {
+  "no-room": "There is no such room, or the game opens none with these options.",
+  "too-many-rooms": "This room's runner has as many as it takes: start another runner, or raise --max-rooms.",
+  "version": "This version of the game opens no more rooms: go by a gateway of the new one."
+}
+const refuse = (reason: keyof typeof refusals) => new PlacementError({ reason, detail: refusals[reason] })
+const isRoom = Schema.is(RoomId)
+
+export const layer = ({ game, group, measure, nowMs, threw }: Ground, shards: Shards, { ask, storage }: Storing) =>
+  RoomEntity.toLayer(Effect.gen(function*() {
+    const known = yield* KnownRegistry
+    const capacity = yield* Capacity
+    const room = (yield* Entity.CurrentAddress).entityId.slice(group.length + 1) as RoomId
+
+    const owned = (): OwnedShard | undefined => isRoom(room) ? shards.owned.get(shardOf(group, room)) : undefined
+
+    const status = Effect.suspend((): Effect.Effect<Placement, PlacementError> => {
+      const shard = owned()
+      shards.flush()
+      return shard === undefined ? away : Effect.succeed({
+        reign: shards.reignOf(shard),
+        standby: memberOf(known.now, shard.lock.standby)?.peerId ?? null,
+        isOpen: shards.rooms.get(room)?.state.ended === false,
+        free: Math.max(0, capacity.rooms - shards.rooms.size)
+      })
+    })
+
+    const begin = (shard: OwnedShard, seed: number, given: RoomOptions | null, before: Room.RoomState | null) => {
+      const options = game.match && (given ?? game.match.defaults)
+      if (isRetiring(known.now, group)) return refuse("version")
+      if (game.match !== undefined && !Schema.is(game.match.Options)(options)) return refuse("no-room")
+      const event = Room.numbered(
+        opening(room, seed, options, null, before === null ? undefined : headOf(before)),
+        before
+      )
+      const state = Room.fold(game, null, event, shards.reignOf(shard), (thrown) => threw(room, thrown))
+      if (typeof state === "string") return refuse("no-room")
+      shards.host(shard, state, [])
+      measure("placements", 1, "opened")
+      return status
+    }
+
+    /** `options` undefined: no new room is to be opened. */
+    const wake = Effect.fnUntraced(function*(options?: RoomOptions | null) {
+      const [shard, hosted] = [owned(), shards.rooms.get(room)]
+      // A room that has ended goes as soon as the journal has its end.
+      if (hosted !== undefined) return yield* hosted.state.ended ? away : status
+      const seed = yield* Random.nextIntBetween(0, 0xffffffff)
+      const rows = shard && (yield* ask(storage.journal(group, room)))
+      if (
+        shard === undefined || rows == null || owned() !== shard || shards.rooms.has(room) ||
+        !shards.mayOrder(shard, nowMs())
+      ) {
+        return yield* away
+      }
+      if (shards.rooms.size >= capacity.rooms) return yield* refuse("too-many-rooms")
+      const state = restore(game, rows)
+      if (state === null || state.ended) {
+        return yield* options === undefined
+          ? refuse("no-room")
+          : begin(shard, seed, options, state)
+      }
+      // A room that has slept here goes on under the reign that it had.
+      const reign = shards.reignOf(shard)
+      shards.host(shard, state, state.reign.epoch === reign.epoch ? [] : [{ _tag: "reigned", reign, cause: "start" }])
+      measure("placements", 1, "woken")
+      return yield* status
+    })
+
+    const close = Effect.suspend(() => {
+      const hosted = shards.rooms.get(room)
+      if (hosted?.state.ended === false) shards.order(hosted, [{ _tag: "ended", why: "closed" }])
+      return status
+    })
+
+    return {
+      Status: () => status,
+      Attach: () => wake(),
+      Open: ({ payload }) => wake(payload.options),
+      Close: () => Effect.zipRight(wake(), close)
+    }
+  }))

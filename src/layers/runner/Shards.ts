@@ -1,0 +1,293 @@
+/**
+ * The shards that a runner owns or stands by for, as the registry says. Synchronous; `flush` sends what has come of it.
+ *
+ * A takeover and a handover are the same here. A owns a shard and B stands by; the registry makes B the owner. From the moment that B
+ * knows, it confirms nothing of A's, and goes on from its copy. Screens saw only what B had confirmed.
+ */
+import { Unreadable } from "../../core/codec/Bits.ts"
+import { logsCodec } from "../../core/codec/Logs.ts"
+import type { Draft, RoomState } from "../../core/Room.ts"
+import { Copies } from "../../core/standby/Copies.ts"
+import type { Membership } from "../../core/standby/Membership.ts"
+import { OwnedShard } from "../../core/standby/OwnedShard.ts"
+import { empty, locksOf, memberOf } from "../../core/standby/Registry.ts"
+import { roomsMax } from "../../protocol/Event.ts"
+import type { Epoch, PeerId, RoomId } from "../../protocol/Ids.ts"
+import type { InputMessage } from "../../protocol/Input.ts"
+import type { Lock, Registry } from "../../protocol/Registry.ts"
+import type { ShardMessageOf } from "../../protocol/Shards.ts"
+import type { Measure } from "../cluster/ClusterMetrics.ts"
+import type { Post } from "../cluster/Post.ts"
+import { shardOf } from "../cluster/Ring.ts"
+import { emptyRoomMs } from "../ticking/Ordering.ts"
+import { Bundles } from "./Bundles.ts"
+import { HostedRoom, type Surroundings } from "./HostedRoom.ts"
+
+export interface Ground extends Surroundings {
+  readonly group: string
+  readonly post: Post
+  readonly membership: Membership
+  /** Those of this version that are linked. */
+  readonly gateways: Set<PeerId>
+  readonly measure: Measure
+  readonly isState: (state: unknown) => boolean
+  /** Whether screens see an event only once the journal has it too. */
+  readonly waitsForJournal: boolean
+  /** Told of each state that screens may see from now on, and how long ago it was ordered. */
+  readonly released: (state: RoomState, ageMs: number) => void
+  readonly reject: (peer: PeerId, detail: string) => void
+}
+
+export class Shards {
+  readonly owned = new Map<number, OwnedShard>()
+  readonly rooms = new Map<RoomId, HostedRoom>()
+  /** Nothing is ordered any more. */
+  isStopped = false
+  private registry = empty
+  /** This runner's number; 0 while it is no member. */
+  private self = 0
+  private readonly copies: Copies
+  /** Shards and rooms of which there may be something to send. */
+  private readonly changed = new Set<OwnedShard>()
+  private readonly shown = new Set<HostedRoom>()
+  private readonly unconfirmed = new Set<number>()
+  /** Of gateways that have heard of a newer registry before this runner. */
+  private readonly early: Array<readonly [PeerId, ShardMessageOf<"watch">]> = []
+  private readonly toStandbys: Bundles<number>
+  private readonly toGateways: Bundles<PeerId>
+
+  constructor(private readonly ground: Ground) {
+    const { config: { digestEvery }, game, post } = ground
+    this.copies = new Copies(game)
+    this.toStandbys = new Bundles(
+      logsCodec(game.Input),
+      digestEvery,
+      (to, bits, { epochs, steps }) => post.send(this.peerOf(to), { _tag: "steps", to, bits, epochs, steps })
+    )
+    this.toGateways = new Bundles(
+      logsCodec(game.Input),
+      digestEvery,
+      (to, bits, { epochs }) => post.send(to, { _tag: "events", bits, epochs })
+    )
+  }
+
+  learn(registry: Registry): void {
+    const { copies, ground: { group, membership }, owned } = this
+    const locks = locksOf(this.registry = registry, group)
+    this.self = membership.me?.number ?? 0
+    for (const [shard, lock] of locks.entries()) {
+      const held = owned.get(shard)
+      if (held !== undefined && held.lock.epoch === lock?.epoch) {
+        held.locked(lock, (number) => memberOf(registry, number) !== undefined)
+        this.changed.add(held)
+        continue
+      }
+      if (held !== undefined) this.stepDown(held)
+      if (lock?.owner === this.self) this.takeOver(shard, lock)
+    }
+    if (this.self === 0) copies.byShard.clear()
+    copies.tidy(locks, this.self)
+    for (const [from, message] of this.early.splice(0)) this.watch(from, message)
+  }
+
+  /** Whether events may be ordered there now. */
+  mayOrder(shard: OwnedShard, nowMs: number): boolean {
+    return !this.isStopped && !shard.isHeldUp(nowMs) && this.ground.membership.hasLease(nowMs)
+  }
+
+  /** Goes on from that state, or begins with it. */
+  host(shard: OwnedShard, state: RoomState, first: ReadonlyArray<Draft>): HostedRoom {
+    const room = new HostedRoom(this.ground, shard, this.reignOf(shard), state)
+    this.rooms.set(state.room, room)
+    this.order(room, first)
+    return room
+  }
+
+  order(room: HostedRoom, drafts: ReadonlyArray<Draft>): void {
+    room.order(drafts)
+    this.changed.add(room.shard)
+  }
+
+  reignOf({ lock }: OwnedShard) {
+    return { epoch: lock.epoch, host: this.peerOf(lock.owner) }
+  }
+
+  tick(rooms: Iterable<HostedRoom> = this.rooms.values()): void {
+    const nowMs = this.ground.nowMs()
+    for (const room of rooms) {
+      const { audience, journal, shard, state } = room
+      this.changed.add(shard)
+      if (!state.ended && state.seats.length + audience.watchers.size > 0) room.usedAtMs = nowMs
+      if (!state.ended && nowMs - room.usedAtMs < emptyRoomMs) {
+        if (this.mayOrder(shard, nowMs)) room.tick(nowMs)
+      } else if (journal.kept === state.seq && audience.shown === state) {
+        this.rooms.delete(state.room)
+        shard.drop(state.room)
+        if (!state.ended) this.ground.measure("passivations", 1)
+      }
+    }
+  }
+
+  /** Something may have changed for that shard: its followers, or what the journal has. */
+  touch(shard: OwnedShard): void {
+    this.changed.add(shard)
+  }
+
+  /** What was on its way to that peer may be lost. */
+  relinked(peer: PeerId): void {
+    const number = this.registry.members.find(({ peerId }) => peerId === peer)?.number ?? 0
+    for (const shard of this.owned.values()) shard.copyAgain(number)
+  }
+
+  // ---------------------------------------------------------------- gateways
+
+  watch(from: PeerId, message: ShardMessageOf<"watch">): void {
+    const { epoch, head, room } = message
+    if (epoch > this.registry.version) return void (this.early.length < roomsMax && this.early.push([from, message]))
+    const hosted = this.rooms.get(room)
+    if (hosted === undefined || (hosted.state.ended && head === null)) {
+      return this.ground.post.send(from, { _tag: "absent", room })
+    }
+    if (hosted.reign.epoch !== epoch) return
+    hosted.audience.watchers.set(from, head)
+    this.shown.add(hosted)
+  }
+
+  wish(from: PeerId, message: InputMessage): void {
+    const { reign, room } = message
+    const hosted = this.rooms.get(room)
+    if (hosted?.reign.epoch !== reign.epoch || hosted.state.ended) return
+    if (message._tag === "inputs") return void hosted.wish(from, message)
+    if (!this.mayOrder(hosted.shard, this.ground.nowMs())) return
+    const reason = hosted.wish(from, message)
+    this.changed.add(hosted.shard)
+    if (reason && "tokenHash" in message) {
+      this.ground.post.sendInput(from, { _tag: "seat-refused", reign, room, tokenHash: message.tokenHash, reason })
+    }
+  }
+
+  // ---------------------------------------------------------------- other runners
+
+  copy(from: PeerId, { epoch, rooms, shard, step, to, turn }: ShardMessageOf<"copy">): void {
+    const { group, isState, reject } = this.ground
+    if (to !== this.self || !this.follows(from, shard, epoch)) return
+    if (!rooms.every(({ game, room }) => isState(game) && shardOf(group, room) === shard)) {
+      return reject(from, "a room that cannot be")
+    }
+    this.copies.keep(shard, { epoch, turn, step, rooms: new Map(rooms.map((state) => [state.room, state])) })
+    this.unconfirmed.add(shard)
+  }
+
+  steps(from: PeerId, { bits, epochs, steps, to }: ShardMessageOf<"steps">): void {
+    const { game, group, measure, reject } = this.ground
+    if (to !== this.self) return
+    const read = logsCodec(game.Input).unpack(bits)
+    if (read instanceof Unreadable) return reject(from, "events that cannot be read")
+    for (const [at, log] of read.logs.entries()) {
+      const shard = shardOf(group, log.room)
+      if (!this.follows(from, shard, epochs[at]!)) continue
+      if (this.copies.follow(shard, epochs[at]!, steps[at]!, log) === "differs") measure("desyncs", 1)
+      this.unconfirmed.add(shard)
+    }
+  }
+
+  held(from: PeerId, { by, shards }: ShardMessageOf<"held">): void {
+    if (memberOf(this.registry, by)?.peerId !== from) return
+    const nowMs = this.ground.nowMs()
+    for (const [number, epoch, step] of shards) {
+      const shard = this.owned.get(number)
+      if (shard?.lock.epoch !== epoch) continue
+      shard.confirm(by, step, nowMs)
+      this.changed.add(shard)
+    }
+  }
+
+  flush(): void {
+    const { changed, ground: { nowMs, post }, shown, toGateways, toStandbys } = this
+    if (changed.size + shown.size + this.unconfirmed.size === 0) return
+    const now = nowMs()
+    this.confirm(now)
+    for (const shard of changed) this.replicate(shard, now)
+    changed.clear()
+    toStandbys.flush()
+    for (const { audience, reign: { epoch } } of shown) {
+      audience.send((to, state, events) =>
+        events === null ? post.send(to, { _tag: "room", epoch, state }) : toGateways.add(to, epoch, events, state)
+      )
+    }
+    shown.clear()
+    toGateways.flush()
+  }
+
+  private peerOf(number: number): PeerId {
+    return memberOf(this.registry, number)!.peerId
+  }
+
+  /** The fence. */
+  private follows(from: PeerId, shard: number, epoch: Epoch): boolean {
+    const lock = locksOf(this.registry, this.ground.group)[shard]
+    return lock != null && lock.epoch === epoch && this.peerOf(lock.owner) === from
+  }
+
+  private stepDown(held: OwnedShard): void {
+    const { lock: { epoch, turn }, rooms, shard, step } = held
+    this.owned.delete(shard)
+    this.changed.delete(held)
+    for (const room of rooms.keys()) this.rooms.delete(room)
+    this.copies.keep(shard, { epoch, turn, step, rooms })
+  }
+
+  private takeOver(number: number, lock: Lock): void {
+    const { cause } = lock
+    const states = cause === "start" ? [] : [...this.copies.byShard.get(number)!.rooms.values()]
+    const shard = new OwnedShard(number, lock, new Map())
+    this.owned.set(number, shard)
+    // At once: the next tick of this runner may be a whole period away, as the last one of the other may have been.
+    this.tick(states.map((state) => this.host(shard, state, [{ _tag: "reigned", reign: this.reignOf(shard), cause }])))
+    if (states.length > 0) this.ground.measure("takeovers", states.length, cause)
+  }
+
+  /** Only with a lease: its owner and this runner may both be gone from the registry, and not know. */
+  private confirm(nowMs: number): void {
+    const { copies, ground: { group, membership, post }, unconfirmed } = this
+    if (unconfirmed.size === 0 || !membership.hasLease(nowMs)) return
+    const byOwner = new Map<number, Array<readonly [number, Epoch, number]>>()
+    for (const shard of unconfirmed) {
+      const [lock, copy] = [locksOf(this.registry, group)[shard], copies.byShard.get(shard)]
+      if (lock == null || copy?.epoch !== lock.epoch) continue
+      if (!byOwner.has(lock.owner)) byOwner.set(lock.owner, [])
+      byOwner.get(lock.owner)!.push([shard, lock.epoch, copy.step])
+    }
+    unconfirmed.clear()
+    for (const [owner, shards] of byOwner) post.send(this.peerOf(owner), { _tag: "held", by: this.self, shards })
+  }
+
+  private readonly isKept = ({ room, seq }: RoomState): boolean =>
+    !this.ground.waitsForJournal || this.rooms.get(room)!.journal.kept >= seq
+
+  private replicate(owned: OwnedShard, nowMs: number): void {
+    const { membership, post, released } = this.ground
+    const { lock: { epoch, turn }, rooms, shard } = owned
+    owned.send(nowMs, (to, next) => {
+      if (next !== null) this.toStandbys.add(to, epoch, next.events, next.state, next.step)
+      else if (post.health.get(this.peerOf(to)) === "up") {
+        post.send(this.peerOf(to), {
+          _tag: "copy",
+          to,
+          shard,
+          epoch,
+          turn,
+          step: owned.step,
+          rooms: [...rooms.values()]
+        })
+      }
+    })
+    if (!membership.hasLease(nowMs)) return
+    for (let step = owned.release(this.isKept); step !== undefined; step = owned.release(this.isKept)) {
+      const room = this.rooms.get(step.state.room)!
+      room.audience.show(step)
+      this.shown.add(room)
+      released(step.state, nowMs - step.atMs)
+    }
+  }
+}

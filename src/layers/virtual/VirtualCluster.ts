@@ -1,0 +1,38 @@
+/** Runners and gateways on a virtual LAN, for tests and simulations: all that real ones run, but for sockets and pages. */
+import { Layer } from "effect"
+import type { AnyGame } from "../../games/Game.ts"
+import { ClusterConfig, type ClusterSettings } from "../../services/ClusterConfig.ts"
+import type { ClusterStorage } from "../../services/ClusterStorage.ts"
+import * as ClusterGround from "../cluster/ClusterGround.ts"
+import * as GatewayEngine from "../gateway/GatewayEngine.ts"
+import * as BeatChannelNone from "../health/BeatChannelNone.ts"
+import * as NodeIdentityFixed from "../identity/NodeIdentityFixed.ts"
+import * as RunnerEngine from "../runner/RunnerEngine.ts"
+import type { VirtualLan } from "./VirtualLan.ts"
+
+export interface Options extends NodeIdentityFixed.Options {
+  readonly game: AnyGame
+  readonly settings?: Partial<ClusterSettings> | undefined
+}
+
+const groundOf = (lan: VirtualLan, options: Options) =>
+  ClusterGround.above.pipe(
+    Layer.provideMerge(lan.links),
+    Layer.provide([lan.discovery, BeatChannelNone.layer]),
+    Layer.provideMerge(
+      Layer.mergeAll(
+        ClusterGround.below(options.game),
+        NodeIdentityFixed.layer(options),
+        ClusterConfig.layer(options.settings)
+      )
+    )
+  )
+
+/** A storage that may use the runner's links. */
+export type Storage = Layer.Layer<ClusterStorage, unknown, Layer.Layer.Success<ReturnType<typeof groundOf>>>
+
+export const runnerLayer = (lan: VirtualLan, storage: Storage, options: Options & RunnerEngine.Options) =>
+  Layer.fresh(RunnerEngine.layer(options).pipe(Layer.provideMerge(storage), Layer.provideMerge(groundOf(lan, options))))
+
+export const gatewayLayer = (lan: VirtualLan, options: Options) =>
+  Layer.fresh(Layer.provideMerge(GatewayEngine.layer, groundOf(lan, options)))

@@ -1,0 +1,138 @@
+/** `hostless bench cluster`: what rooms cost on runners and gateways, and what becomes of them when runners go. */
+import { Command, Options } from "@effect/cli"
+import { Effect, Option, Struct } from "effect"
+import { Gather } from "../../games/Gather.ts"
+import * as ExitCode from "../ExitCode.ts"
+import * as OptionChecks from "../OptionChecks.ts"
+import * as Colyseus from "./cluster/Colyseus.ts"
+import * as Crowd from "./cluster/Crowd.ts"
+import * as Machines from "./cluster/Machines.ts"
+import * as Rounds from "./cluster/Rounds.ts"
+import * as Figures from "./Figures.ts"
+import * as Others from "./hosted/Others.ts"
+import { BenchError, type NodeProcess } from "./NodeProcess.ts"
+
+const options = {
+  runners: OptionChecks.count("runners", 1, 16, 3, "how many runners"),
+  gateways: OptionChecks.count("gateways", 1, 16, 2, "how many gateways"),
+  rooms: OptionChecks.count("rooms", 1, 900, 100, "rooms of Gather, at 60 Hz"),
+  players: OptionChecks.count("players", 1, 8, 8, "players in each room, who turn twice a second"),
+  seconds: OptionChecks.count(
+    "seconds",
+    1,
+    600,
+    10,
+    "for how long it warms up, and for how long costs are measured then"
+  ),
+  kill: OptionChecks.count("kill", 0, 1_000, 0, "how often a runner goes after that, each in its turn"),
+  mode: Options.choice("mode", Struct.keys(Rounds.signals)).pipe(
+    Options.withDescription(
+      "how: kill (by default), silent (stopped), drain (asked to end), both (two are killed at once; takes a database)"
+    ),
+    Options.withDefault("kill" as const)
+  ),
+  storage: OptionChecks.optional(
+    Options.text("storage"),
+    "URL",
+    "a PostgreSQL database, as postgres://…; by default the runners' own Raft"
+  ),
+  beside: OptionChecks.optional(
+    Options.choice("beside", ["colyseus"]),
+    "NAME",
+    "the same load and kills on colyseus; takes a clone and redis-server"
+  ),
+  json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
+}
+type Given = Command.Command.ParseConfig<typeof options>
+
+const measure = Effect.fnUntraced(
+  function*({ gateways, kill, mode, players, rooms, runners, seconds, storage }: Given) {
+    Figures.progress(0, kill + 1, "starting, and warming up")
+    const machines = yield* Machines.make({ runners, gateways, storage: Option.getOrNull(storage) })
+    const crowd = yield* Crowd.make(machines.gateways.map(({ page }) => page), rooms, players)
+    const received = Rounds.metric(machines.gateways, "hostless_gateway_received_bytes_total")
+    const cores = (nodes: ReadonlyArray<NodeProcess>) => Rounds.cores(nodes.map(({ child }) => child.pid!), seconds)
+    const before = yield* Effect.delay(received, seconds * 1_000)
+    const cpuCores = yield* Effect.all({ runners: cores(machines.runners), gateways: cores(machines.gateways) }, {
+      concurrency: 2
+    })
+    const bytes = (yield* received) - before
+    const rounds = yield* Effect.forEach(Array(kill).keys(), (turn) => {
+      Figures.progress(turn + 1, kill + 1, mode)
+      return Rounds.round(machines, crowd, mode, turn)
+    })
+    Figures.progress(kill + 1, kill + 1, "measured")
+    const all = (what: keyof typeof rounds[number]) => rounds.flatMap((round) => round[what])
+    const missed = [...all("back"), ...(mode === "drain" ? all("own") : [])].map((ms) =>
+      Math.max(0, Math.floor(ms * Gather.tickRate / 1_000) - 1)
+    )
+    const { ticksLost, ...account } = crowd.account
+    return {
+      runners,
+      gateways,
+      rooms,
+      players,
+      mode,
+      kills: kill,
+      cpuCores,
+      storage: Option.isSome(storage) ? "postgres" : "raft",
+      bytesPerRoomAndGatewayPerSecond: Math.round(bytes / seconds / rooms / Math.min(gateways, players)),
+      interregnumMs: Figures.distribution(all("own")),
+      othersLongestPauseMs: Figures.distribution(all("others")),
+      calmLongestPauseMs: Figures.distribution(all("calm")),
+      plannedMoves: {
+        count: missed.length,
+        withoutMissedTick: missed.filter((ticks) => ticks === 0).length,
+        missedTicksMax: Math.max(0, ...missed)
+      },
+      ticksLost: Figures.distribution(ticksLost),
+      ...account
+    }
+  },
+  Effect.scoped
+)
+
+const run = Effect.fnUntraced(function*(given: Given) {
+  const [hasDatabase, isBoth] = [Option.isSome(given.storage), given.mode === "both"]
+  if (given.kill > 0 && (given.runners < (hasDatabase && !isBoth ? 2 : 3) || (isBoth && !hasDatabase))) {
+    return yield* new BenchError({
+      detail:
+        "Nobody would be left to go on: Raft needs two of three runners, a database one. See --runners and --storage."
+    })
+  }
+  if (Option.isSome(given.beside)) yield* Others.find("colyseus")
+  return { ...yield* measure(given), colyseus: Option.isSome(given.beside) ? yield* Colyseus.measure(given) : null }
+})
+
+export type Report = Effect.Effect.Success<ReturnType<typeof run>>
+
+const describe = ({ colyseus, cpuCores, plannedMoves: moves, ...report }: Report): string =>
+  [
+    `${report.rooms} rooms of ${report.players} on ${report.runners} runners over ${report.storage}, and ${report.gateways} gateways`,
+    `cores: runners ${cpuCores.runners}, gateways ${cpuCores.gateways}; ${report.bytesPerRoomAndGatewayPerSecond} bytes a second for each room and gateway`,
+    ...(report.kills === 0 ? [] : [
+      Figures.table([
+        Figures.titles(`${report.kills} times ${report.mode}`),
+        Figures.row("its rooms: from tick to tick, ms", report.interregnumMs),
+        Figures.row("other rooms: longest pause, ms", report.othersLongestPauseMs),
+        Figures.row("all rooms before it: longest pause, ms", report.calmLongestPauseMs),
+        Figures.row("ticks that were lost", report.ticksLost)
+      ]),
+      `${moves.withoutMissedTick} of ${moves.count} planned moves missed no tick, and none more than ${moves.missedTicksMax}`
+    ]),
+    `${report.acknowledged} inputs acknowledged: ${report.undone} taken back, ${report.disputed} lost or doubled; ${report.disconnected} players disconnected`,
+    ...(colyseus === null
+      ? []
+      : [
+        `Colyseus: ${colyseus.cpuCores} cores; killed servers had ${colyseus.roomsOfKilled} rooms, and ${colyseus.roomsGone} are gone`
+      ])
+  ].join("\n")
+
+const isSound = ({ disconnected, disputed, mode, ticksLost, undone }: Report): boolean =>
+  disconnected === 0 && (mode === "both" || disputed + undone + ticksLost.samples === 0)
+
+export const command = Command.make(
+  "cluster",
+  options,
+  (given) => run(given).pipe(Effect.flatMap(Figures.tell(given, describe, isSound)), Effect.catchAll(ExitCode.complain))
+).pipe(Command.withDescription("Measures rooms on runners and gateways, and kills runners under that load."))

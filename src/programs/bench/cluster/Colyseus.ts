@@ -1,0 +1,73 @@
+/** The same load and the same kills on Colyseus, with its Redis presence and driver. */
+import { Effect, Exit, Random, Scope } from "effect"
+import { spawn } from "node:child_process"
+import { fileURLToPath } from "node:url"
+import * as Figures from "../Figures.ts"
+import * as AskedProcess from "../hosted/AskedProcess.ts"
+import * as Others from "../hosted/Others.ts"
+import { BenchError } from "../NodeProcess.ts"
+import { seat } from "./Crowd.ts"
+import { cores } from "./Rounds.ts"
+
+/** A room that has sent nothing for so long after a kill is gone. */
+const goneAfterMs = 3_000
+
+const redis = Effect.gen(function*() {
+  const port = yield* Random.nextIntBetween(20_000, 30_000)
+  const child = yield* Effect.acquireRelease(
+    Effect.sync(() => spawn("redis-server", ["--bind", "127.0.0.1", "--port", `${port}`, "--save", ""])),
+    (child) => Effect.sync(() => child.kill("SIGKILL"))
+  )
+  yield* Effect.async<void, BenchError>((resume) => {
+    const fail = () =>
+      resume(new BenchError({ detail: "--beside colyseus takes Redis, which does not start: install redis-server." }))
+    child.once("error", fail).once("exit", fail).stdout.on(
+      "data",
+      (said) => /Ready to accept/.test(said) && resume(Effect.void)
+    )
+  })
+  return { pid: child.pid!, url: `redis://127.0.0.1:${port}` }
+})
+
+export const measure = Effect.fnUntraced(
+  function*(
+    { kill, players, rooms, runners, seconds }: Record<"kill" | "players" | "rooms" | "runners" | "seconds", number>
+  ) {
+    const { playersAt } = yield* Others.find("colyseus")
+    const { pid, url } = yield* redis
+    const start = Effect.flatMap(
+      AskedProcess.start<{ port: number; rooms: number }>("a server of Colyseus", [
+        fileURLToPath(Others.fileOf("/colyseusServer.mjs")),
+        "gather",
+        `${players}`,
+        "60",
+        url
+      ]),
+      (server) => Effect.map(server.ask, ({ port }) => ({ ...server, port }))
+    )
+    const servers = yield* Effect.replicateEffect(start, runners)
+    const open = Effect.fnUntraced(function*(port: number) {
+      const room = { heardAtMs: 0, scope: yield* Scope.fork(yield* Effect.scope, { _tag: "Sequential" }) }
+      const [connect, ears] = [playersAt(port), { took: () => room.heardAtMs = performance.now(), applied: () => {} }]
+      yield* Scope.extend(Effect.replicateEffect(seat(() => connect(0, 0, ears)), players), room.scope)
+      return room
+    })
+    const all = yield* Effect.replicateEffect(open(servers[0]!.port), rooms)
+    const cpuCores = yield* Effect.delay(cores([pid, ...servers.map((server) => server.pid)], seconds), seconds * 1_000)
+    const counts = { roomsOfKilled: 0, roomsGone: 0 }
+    for (let turn = 0; turn < kill; turn++) {
+      Figures.progress(turn, kill, "Colyseus")
+      const victim = servers[turn % runners]!
+      counts.roomsOfKilled += (yield* victim.ask).rooms
+      process.kill(victim.pid, "SIGKILL")
+      const { port } = servers[turn % runners] = yield* Effect.delay(start, goneAfterMs)
+      for (const room of all.filter(({ heardAtMs }) => performance.now() - heardAtMs > goneAfterMs)) {
+        counts.roomsGone++
+        yield* Scope.close(room.scope, Exit.void)
+        all[all.indexOf(room)] = yield* open(port)
+      }
+    }
+    return { cpuCores, ...counts }
+  },
+  Effect.scoped
+)

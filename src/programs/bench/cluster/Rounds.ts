@@ -1,0 +1,61 @@
+/** What is done to a cluster under load, and what its players see of it. */
+import { Effect } from "effect"
+import { processorSeconds, rounded } from "../hosted/Measuring.ts"
+import * as NodeProcess from "../NodeProcess.ts"
+import type { Crowd } from "./Crowd.ts"
+import type { Machines } from "./Machines.ts"
+
+export const signals = { kill: "SIGKILL", silent: "SIGSTOP", drain: "SIGTERM", both: "SIGKILL" } as const
+export type Mode = keyof typeof signals
+
+/** Pauses are looked at for at least so long, before a fault and after it. */
+const windowMs = 500
+
+/** The share of a core that these processes take together in the next seconds. */
+export const cores = Effect.fnUntraced(function*(pids: ReadonlyArray<number>, seconds: number) {
+  const spent = () => pids.reduce((sum, pid) => sum + (processorSeconds(pid) ?? NaN), 0)
+  const [before, beganMs] = [spent(), performance.now()]
+  yield* Effect.sleep(seconds * 1_000)
+  return rounded((spent() - before) * 1_000 / (performance.now() - beganMs), 3)
+})
+
+/** The sum of a metric over these processes. */
+export const metric = (nodes: ReadonlyArray<NodeProcess.NodeProcess>, name: string) =>
+  Effect.map(
+    Effect.forEach(nodes, ({ read, url }) => read(`${url}/metrics`, 10_000)),
+    (texts) =>
+      [...texts.join("\n").matchAll(new RegExp(`^${name}\\b.* (\\S+)$`, "gm"))].reduce(
+        (sum, [, value]) => sum + Number(value),
+        0
+      )
+  )
+
+/** One runner goes, or with `both` two; then they come back. Times in milliseconds, one for each room. */
+export const round = Effect.fnUntraced(
+  function*({ restart, runners, settle }: Machines, { forget, witnesses }: Crowd, mode: Mode, turn: number) {
+    const statuses = yield* settle
+    const victims = (mode === "both" ? [turn, turn + 1] : [turn]).map((at) => runners[at % runners.length]!)
+    const theirs = witnesses.filter(({ room }) =>
+      victims.some(({ index }) => statuses[index]!.rooms.some((one) => one.room === room))
+    )
+    yield* Effect.delay(forget, 3 * windowMs)
+    yield* Effect.sleep(windowMs)
+    const calm = witnesses.map(({ longestMs }) => longestMs)
+
+    yield* forget
+    for (const { child } of victims) child.kill(signals[mode])
+    yield* Effect.sleep(windowMs)
+    const haveMoved = Effect.sync(() => theirs.every(({ interregnaMs }) => interregnaMs.length > 0) || null)
+    yield* NodeProcess.until(haveMoved, "the rooms of a runner to go on")
+    const own = theirs.map(({ interregnaMs }) => interregnaMs[0]!)
+    const others = witnesses.filter((one) => !theirs.includes(one)).map(({ atMs, longestMs }) =>
+      Math.max(longestMs, performance.now() - atMs)
+    )
+
+    yield* forget
+    if (mode === "silent") victims[0]!.child.kill("SIGCONT")
+    else yield* Effect.forEach(victims, restart)
+    yield* settle
+    return { calm, own, others, back: witnesses.flatMap(({ interregnaMs }) => interregnaMs) }
+  }
+)

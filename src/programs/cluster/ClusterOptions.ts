@@ -1,0 +1,97 @@
+/** What runners and gateways are told. */
+import { Options } from "@effect/cli"
+import { Config, Effect, Hash, Option } from "effect"
+import { lookup } from "node:dns/promises"
+import { join } from "node:path"
+import * as StaticPlaces from "../../layers/discovery/StaticPlaces.ts"
+import type { RunnerOptions } from "../../layers/node/ClusterNode.ts"
+import * as Networks from "../../layers/sockets/Networks.ts"
+import { usualPorts } from "../../protocol/Ports.ts"
+import type * as NodeOptions from "../NodeOptions.ts"
+import { StartError } from "../NodeProgram.ts"
+import * as OptionChecks from "../OptionChecks.ts"
+import * as OwnAddress from "../OwnAddress.ts"
+import { stateDirectory } from "../StateDirectory.ts"
+
+export type Storage = { readonly url: string } | { readonly voters: ReadonlyArray<string> }
+
+const parse = (text: string): Storage | null => {
+  if (/^postgres(?:ql)?:\/\//.test(text)) return { url: text }
+  if (text === "raft") return { voters: [] }
+  const voters = /^raft:(.+)/.exec(text)?.[1]!.split(",")
+  return voters?.every((one) => StaticPlaces.parse(one) !== null) ? { voters } : null
+}
+
+/** What was given is not repeated, since it may hold a password. */
+export const storage = (description: string) =>
+  OptionChecks.optional(
+    OptionChecks.understood(
+      Options.withFallbackConfig(Options.text("storage"), Config.string("GAME_STORAGE")),
+      parse,
+      () => "--storage takes raft:HOST:PORT,HOST:PORT,… or postgres://USER:PASSWORD@HOST:PORT/DATABASE."
+    ),
+    "URL",
+    description
+  )
+
+/** The key of pages and metrics, where it is to be the same for all and with every start. */
+export const key = Config.string("GAME_KEY").pipe(
+  Config.withDefault(undefined),
+  Effect.orDie,
+  Effect.filterOrFail(
+    (given) => given === undefined || /^[0-9a-f]{32}$/.test(given),
+    () => new StartError({ detail: "GAME_KEY takes 32 hexadecimal digits, as \"openssl rand -hex 16\" makes them." })
+  )
+)
+
+const resolve = (text: string) => {
+  const { host, port } = StaticPlaces.parse(text)!
+  return Effect.tryPromise({
+    try: async () => ({
+      address: (await lookup(host, { verbatim: false })).address,
+      port: port ?? usualPorts.linksTcp
+    }),
+    catch: () => new StartError({ detail: `${host}, which --storage names, has no address.` })
+  })
+}
+
+interface Given extends Pick<NodeOptions.Given, "cluster" | "dataDir" | "ip"> {
+  readonly storage: Option.Option<Storage>
+  readonly linkPort: Option.Option<number>
+}
+
+/** Where a runner is, and its storage. One that is told of neither is a cluster by itself, on loopback. */
+export const whereabouts = Effect.fnUntraced(function*(given: Given, game: string) {
+  const chosen = Option.getOrElse(given.storage, (): Storage => ({ voters: [] }))
+  const named = yield* Effect.forEach("url" in chosen ? [] : chosen.voters, resolve)
+  const asked = yield* OwnAddress.find(Option.getOrUndefined(given.ip))
+  const isAnywhere = asked === Networks.everywhere
+  const own = named.filter(({ address, port }) =>
+    (isAnywhere ? Networks.isLoopback(address) || Networks.ownAddresses().includes(address) : address === asked) &&
+    Option.getOrElse(given.linkPort, () => port) === port
+  )
+  if (own.length > 1) {
+    return yield* new StartError({
+      detail: "--storage names several runners on this machine: say which this one is, by --ip or by its port."
+    })
+  }
+  const place = own[0] ?? {
+    address: isAnywhere && Option.isNone(given.storage) ? "127.0.0.1" : Networks.addressesOf(asked)[0],
+    port: Option.getOrElse(given.linkPort, () => usualPorts.linksTcp)
+  }
+  const voters = named.length > 0 ? named : [place]
+  // Other voters are another log.
+  const name = [
+    game,
+    given.cluster,
+    place.address,
+    place.port,
+    Hash.string(voters.map(({ address, port }) => `${address} ${port}`).sort().join()) >>> 0
+  ]
+  const dataDir = join(
+    Option.getOrNull(given.dataDir) ?? join(yield* stateDirectory, "runners"),
+    encodeURIComponent(name.join("-"))
+  )
+  const storage: RunnerOptions["storage"] = "url" in chosen ? chosen : { voters, dataDir }
+  return { address: place.address, linkPort: place.port, storage }
+})

@@ -1,0 +1,65 @@
+/** Runs runners and gateways. Loaded when one is asked for: a node on a LAN has no use for the engine. */
+import * as Otlp from "@effect/opentelemetry/Otlp"
+import { FetchHttpClient } from "@effect/platform"
+import { Config, Console, Context, Effect, Layer } from "effect"
+import * as ClusterNode from "../../layers/node/ClusterNode.ts"
+import * as ProcessMetrics from "../../layers/node/ProcessMetrics.ts"
+import { withPort } from "../../layers/sockets/Networks.ts"
+import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { Organs } from "../../services/Organs.ts"
+import { PageServer } from "../../services/PageServer.ts"
+import * as NodeProgram from "../NodeProgram.ts"
+import * as RunningNodes from "../RunningNodes.ts"
+import { version } from "../Version.ts"
+
+/** Metrics, spans and log lines, by OTLP over HTTP, where OpenTelemetry's own variables say. */
+const telemetry = (serviceName: string) =>
+  Layer.unwrapEffect(Effect.orDie(Effect.gen(function*() {
+    const baseUrl = yield* Config.withDefault(Config.string("OTEL_EXPORTER_OTLP_ENDPOINT"), "")
+    const metricsExportInterval = yield* Config.withDefault(Config.integer("OTEL_METRIC_EXPORT_INTERVAL"), 10_000)
+    return baseUrl === "" ?
+      Layer.empty
+      : Layer.provide(
+        Otlp.layerJson({ baseUrl, metricsExportInterval, resource: { serviceName, serviceVersion: version } }),
+        FetchHttpClient.layer
+      )
+  })))
+
+const around = (role: string) => Effect.provide(Layer.merge(telemetry(`hostless-${role}`), ProcessMetrics.layer))
+
+/** So that `hostless drain` and `hostless status` find it. */
+const tellRunner = Effect.gen(function*() {
+  const [{ page }, { peerId }] = yield* Effect.all([PageServer, NodeIdentity])
+  yield* RunningNodes.tell({ page, peerId, playersPage: "" })
+  yield* Console.log(page)
+})
+
+export const runner = (options: ClusterNode.RunnerOptions) =>
+  NodeProgram.untilInterrupted(
+    Effect.zipRight(tellRunner, Console.log(`gateways: --peer ${withPort(options.address, options.linkPort!)}`))
+  ).pipe(
+    Effect.provide(ClusterNode.runnerLayer(options)),
+    around("runner")
+  )
+
+export const gateway = (options: ClusterNode.GatewayOptions) =>
+  NodeProgram.untilInterrupted(NodeProgram.showPage).pipe(
+    Effect.provide(ClusterNode.gatewayLayer(options)),
+    around("gateway"),
+    RunningNodes.known
+  )
+
+/** Both in one process; it ends when a part of either does. */
+export const server = (
+  ofRunner: ClusterNode.RunnerOptions,
+  ofGateway: Parameters<typeof ClusterNode.serverGatewayLayer>[0]
+) =>
+  Effect.flatMap(
+    Layer.build(ClusterNode.runnerLayer(ofRunner)),
+    (services) =>
+      NodeProgram.untilInterrupted(Effect.zipRight(NodeProgram.showPage, Context.get(services, Organs).failure)).pipe(
+        Effect.provide(
+          ClusterNode.serverGatewayLayer({ ...ofGateway, peers: [withPort(ofRunner.address, ofRunner.linkPort!)] })
+        )
+      )
+  ).pipe(Effect.scoped, around("server"), RunningNodes.known)

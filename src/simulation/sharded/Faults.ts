@@ -1,0 +1,108 @@
+/** What goes wrong in a simulated cluster of runners. Each fault ends by itself, and they overlap. */
+import { Effect } from "effect"
+import type { VirtualLan } from "../../layers/virtual/VirtualLan.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
+import type { Chance } from "../time/Chance.ts"
+import type { Machine } from "./Machine.ts"
+import type { VirtualDatabase } from "./VirtualDatabase.ts"
+
+export interface World {
+  readonly lan: VirtualLan
+  readonly chance: Chance
+  readonly runners: ReadonlyArray<Machine>
+  readonly gateways: ReadonlyArray<Machine>
+  readonly database: VirtualDatabase
+  /** How long disks or the database take at most, in milliseconds. */
+  readonly storage: { slowMs: number }
+  /** The id by which a machine comes back: its own, or that of another address. */
+  readonly nextId: (machine: Machine) => PeerId
+  readonly say: (what: string) => void
+}
+
+export const weights = {
+  kill: 4,
+  "kill-two": 1,
+  stop: 4,
+  leave: 2,
+  split: 4,
+  cut: 2,
+  "slow-storage": 2,
+  "no-storage": 2,
+  jitter: 1,
+  gateway: 1
+}
+export type Kind = keyof typeof weights
+
+/** Short ones are suspicions, long ones outlast leases and links. */
+const lengthsMs = [50, 400, 1_000, 2_000, 2_000, 5_000, 5_000, 14_000]
+
+export const inflict = (
+  { chance, database, gateways, lan: { network, setConditions }, nextId, runners, say, storage }: World,
+  kind: Kind
+): Effect.Effect<unknown> => {
+  const ms = Math.round(chance.pick(lengthsMs) * (0.5 + chance.float()))
+  const all = chance.shuffled([...runners, ...gateways])
+  const lasting = (whom: ReadonlyArray<Machine>, begin: () => unknown, end: () => unknown) =>
+    Effect.suspend(() => {
+      say(`${kind} ${whom.map(({ options }) => options.name)} for ${ms} ms`)
+      begin()
+      return Effect.delay(Effect.sync(end), ms)
+    })
+  const some = (among: ReadonlyArray<Machine>, count: number, fault: (machine: Machine) => Effect.Effect<unknown>) => {
+    const chosen = chance.shuffled(among.filter(({ isTaken }) => !isTaken)).slice(0, count)
+    for (const machine of chosen) machine.isTaken = true
+    return Effect.forEach(chosen, (machine) => Effect.map(fault(machine), () => machine.isTaken = false), {
+      concurrency: "unbounded"
+    })
+  }
+  const restart = (machine: Machine) => () => {
+    machine.peerId = nextId(machine)
+    machine.start()
+  }
+  const kill = (machine: Machine) => lasting([machine], () => machine.kill(), restart(machine))
+  const idsOf = (machines: ReadonlyArray<Machine>) => machines.map(({ peerId }) => peerId)
+  const apart = (
+    whom: ReadonlyArray<Machine>,
+    ways: ReadonlyArray<ReadonlyArray<PeerId>>,
+    fromDatabase: ReadonlyArray<PeerId>
+  ) =>
+    lasting(
+      whom,
+      () => [ways.forEach(([from, to]) => network.cut(from!, to!)), database.cuts.add(fromDatabase)],
+      () => [ways.forEach(([from, to]) => network.heal(from!, to!)), database.cuts.delete(fromDatabase)]
+    )
+
+  switch (kind) {
+    case "kill":
+      return some(runners, 1, kill)
+    case "kill-two":
+      return some(runners, 2, kill)
+    case "gateway":
+      return some(gateways, 1, kill)
+    case "stop":
+      return some(all, 1, (machine) => lasting([machine], () => machine.stop(), () => machine.resume()))
+    case "leave":
+      return some(runners, 1, (machine) =>
+        lasting([machine], () => machine.process.leave(), () => {}).pipe(
+          Effect.zipRight(Effect.repeat(Effect.sleep(100), { until: () => machine.process.state === "ended" })),
+          Effect.map(restart(machine))
+        ))
+    case "split": {
+      const side = all.splice(0, 1 + chance.below(all.length - 1))
+      const ways = idsOf(side).flatMap((one) => idsOf(all).flatMap((other) => [[one, other], [other, one]]))
+      return apart(side, ways, chance.happens(0.75) ? idsOf(side) : [])
+    }
+    case "cut":
+      return apart(all.slice(0, 2), [idsOf(all)], [])
+    case "no-storage":
+      return apart([], [], idsOf(runners))
+    case "slow-storage":
+      return lasting([], () => storage.slowMs = chance.pick([50, 500, 3_000]), () => storage.slowMs = 0)
+    case "jitter":
+      return Effect.all([
+        setConditions({ jitterMs: 60, loss: 0.03 }),
+        lasting([], () => {}, () => {}),
+        setConditions({ jitterMs: 0, loss: 0 })
+      ])
+  }
+}

@@ -1,0 +1,66 @@
+/** A machine of a simulated cluster, whose process is started, stopped, killed and started again. */
+import { Context, Effect, type Scope } from "effect"
+import type { Disk } from "../../layers/raft/RaftStorageMemory.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
+import type { NodeStatus } from "../../services/NodeStatus.ts"
+import { Organs } from "../../services/Organs.ts"
+import { type ProcessOptions, SimulatedProcess } from "../SimulatedProcess.ts"
+import type { VirtualProcess } from "../time/VirtualScheduler.ts"
+
+/** Builds what runs there, in the process's scope. */
+export type Program = (machine: Machine) => Effect.Effect<Context.Context<NodeStatus>, unknown, Scope.Scope>
+
+class Process extends SimulatedProcess {
+  services: Context.Context<NodeStatus> | null = null
+
+  constructor(options: ProcessOptions, private readonly build: ReturnType<Program>) {
+    super(options)
+  }
+
+  protected main() {
+    return Effect.flatMap(this.build, (services) => {
+      this.services = services
+      this.runs()
+      return Effect.raceFirst(this.asksToLeave, Context.get(services, Organs).failure)
+    })
+  }
+}
+
+export class Machine {
+  peerId: PeerId
+  starts = 0
+  /** A fault has its process, and no other may. */
+  isTaken = false
+  process!: Process
+
+  constructor(
+    readonly options: Omit<ProcessOptions, "process">,
+    readonly disk: Disk,
+    private readonly program: Program,
+    private readonly spawn: () => VirtualProcess
+  ) {
+    this.peerId = options.peerId
+  }
+
+  start(): void {
+    this.starts++
+    this.process = new Process({ ...this.options, peerId: this.peerId, process: this.spawn() }, this.program(this))
+    this.process.start()
+  }
+
+  kill(): void {
+    const { chance } = this.options
+    this.process.crash(chance.happens(0.2))
+    this.disk.crash(chance.below(this.disk.waiting + 1))
+  }
+
+  stop(): void {
+    this.process.process.pause()
+    this.options.lan.network.pause(this.peerId)
+  }
+
+  resume(): void {
+    this.process.process.resume()
+    this.options.lan.network.resume(this.peerId)
+  }
+}

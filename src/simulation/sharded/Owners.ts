@@ -1,0 +1,80 @@
+/** The oracle of a cluster of runners, over all that any of them lets screens see. */
+import { contains, type RoomState } from "../../core/Room.ts"
+import { shardOf } from "../../layers/cluster/Ring.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
+import type { Registry } from "../../protocol/Registry.ts"
+
+interface Reign {
+  readonly sinceMs: number
+  readonly first: RoomState
+  last: RoomState
+}
+
+/** Machines' clocks drift: so much of an age may be wrong. */
+const ageErrorMax = 0.03
+
+export class Owners {
+  readonly counts = { hot: 0, cold: 0 }
+  private readonly reigns = new Map<RoomId, Map<number, Reign>>()
+  /** By shard: the epochs in which it began without a standby. */
+  private readonly coldStarts = new Map<number, Set<number>>()
+
+  /** `losesNothing`: screens wait for the journal. */
+  constructor(
+    private readonly group: string,
+    private readonly losesNothing: boolean,
+    private readonly fail: (what: string) => void
+  ) {}
+
+  learned({ locks }: Registry): void {
+    for (const [shard, lock] of (locks[this.group] ?? []).entries()) {
+      if (lock?.cause === "start") {
+        this.coldStarts.set(shard, (this.coldStarts.get(shard) ?? new Set<number>()).add(lock.epoch))
+      }
+    }
+  }
+
+  released(state: RoomState, ageMs: number, nowMs: number): void {
+    const { ended, reign: { epoch, host }, room, seq } = state
+    // A room's end keeps the reign that ordered it, whoever shows it.
+    if (ended) return
+    const reigns = this.reigns.get(room) ?? new Map<number, Reign>()
+    const own = reigns.get(epoch)
+    if (own !== undefined && (own.last.reign.host !== host || own.last.seq > seq)) {
+      this.fail(`one owner: ${room} has two logs in epoch ${epoch}`)
+    }
+    for (const [other, { first, last, sinceMs }] of reigns) {
+      if (other < epoch && own === undefined) this.goesOn(last, state)
+      if (other <= epoch) continue
+      if (nowMs - ageMs * (1 + ageErrorMax) > sinceMs) {
+        this.fail(`one owner: ${room} ticks on in epoch ${epoch} while ${other} is shown`)
+      }
+      this.goesOn(state, first)
+    }
+    if (own !== undefined) return void (own.last = state)
+    if (reigns.size > 0) this.counts[this.isColdBetween(room, Math.max(...reigns.keys()), epoch) ? "cold" : "hot"]++
+    this.reigns.set(room, reigns.set(epoch, { sinceMs: nowMs, first: state, last: state }))
+  }
+
+  /** A gateway shows that. */
+  seen(room: RoomId, epoch: number, seq: number, game: unknown): void {
+    const last = this.reigns.get(room)?.get(epoch)?.last
+    if (last === undefined || last.seq < seq || (last.seq === seq && last.game !== game)) {
+      this.fail(`same state: a gateway shows event ${seq} of ${room} otherwise than its owner of epoch ${epoch}`)
+    }
+  }
+
+  private isColdBetween(room: RoomId, from: number, to: number): boolean {
+    return [...this.coldStarts.get(shardOf(this.group, room)) ?? []].some((epoch) => epoch > from && epoch <= to)
+  }
+
+  private goesOn(older: RoomState, newer: RoomState): void {
+    const [from, to] = [older.reign.epoch, newer.reign.epoch]
+    if (older.seed === newer.seed ? contains(newer, older) : newer.predecessor !== undefined && newer.seq > older.seq) {
+      return
+    }
+    if (this.losesNothing || !this.isColdBetween(older.room, from, to)) {
+      this.fail(`nothing lost: event ${older.seq} of ${older.room} was shown in epoch ${from}, and is no part of ${to}`)
+    }
+  }
+}

@@ -1,0 +1,220 @@
+/**
+ * A cluster of runners and gateways in virtual time, the engine's own `Sharding` included, under kills, stops, splits and a slow storage.
+ * The seed chooses its size, its storage, and all that goes wrong. When the faults are over, every room must be played again.
+ */
+import { Context, Deferred, Effect, Fiber, FiberRef, Layer, Random, Schedule } from "effect"
+import * as BotsPlaying from "../../layers/clients/BotsPlaying.ts"
+import * as ClusterStorageRaft from "../../layers/cluster/ClusterStorageRaft.ts"
+import { KnownRegistry } from "../../layers/cluster/KnownRegistry.ts"
+import { groupOf } from "../../layers/cluster/Ring.ts"
+import * as RaftStorageMemory from "../../layers/raft/RaftStorageMemory.ts"
+import * as VirtualCluster from "../../layers/virtual/VirtualCluster.ts"
+import * as VirtualLan from "../../layers/virtual/VirtualLan.ts"
+import { peerIdOf } from "../../layers/virtual/VirtualNode.ts"
+import { RoomId } from "../../protocol/Ids.ts"
+import { GameClient } from "../../services/GameClient.ts"
+import { NodeStatus } from "../../services/NodeStatus.ts"
+import { RoomPlacement } from "../../services/RoomPlacement.ts"
+import { Chance } from "../time/Chance.ts"
+import { MachineClock } from "../time/VirtualClock.ts"
+import { VirtualProcess, type VirtualScheduler } from "../time/VirtualScheduler.ts"
+import * as VirtualTime from "../time/VirtualTime.ts"
+import * as Faults from "./Faults.ts"
+import { Machine, type Program } from "./Machine.ts"
+import { Owners } from "./Owners.ts"
+import { sumsOf } from "./Sums.ts"
+import { VirtualDatabase } from "./VirtualDatabase.ts"
+
+export interface Outcome {
+  readonly seed: number
+  readonly storage: "raft" | "database"
+  readonly runners: number
+  /** The first promise that broke, and when. */
+  readonly finding: string | null
+  readonly simulatedMs: number
+  /** Of faults by their kind; and of rooms that went on from a standby (`hot`), or from the journal (`cold`). */
+  readonly counts: Readonly<Record<string, number>>
+}
+
+const rooms = ["main", "north", "south"].map((name) => RoomId.make(name))
+const settlesWithinMs = 60_000
+/** Beats are most of what a run costs. */
+const settings = { beatEveryMs: 150, suspectAfterMs: 450, stallMs: 600, repeatMs: 400 }
+
+/** A bot in each room. Now and then one of the rooms is closed. */
+const play = (owners: Owners, played: Set<RoomId>) =>
+  Effect.forEach(
+    rooms,
+    Effect.fnUntraced(function*(room) {
+      yield* (yield* GameClient).follow(
+        room,
+        ({ epoch, view }) => view.ended || owners.seen(room, epoch, view.seq, view.game)
+      )
+      const record = ({ _tag }: BotsPlaying.BotRecord) => _tag === "acknowledged" && played.add(room)
+      const bot = BotsPlaying.play({ room, profile: { name: "Ada", color: "#3f9bdc" }, record })
+      yield* Effect.forkScoped(Effect.retry(bot, Schedule.spaced(500)))
+      yield* Effect.forkScoped(
+        Effect.delay(Effect.ignore((yield* RoomPlacement).close(room)), yield* Random.nextIntBetween(0, 600_000))
+      )
+    })
+  )
+
+const worldOf = Effect.fnUntraced(
+  function*(chance: Chance, fail: (what: string) => void, trace: ((line: string) => void) | undefined) {
+    const time = yield* VirtualTime.clock
+    const scheduler = (yield* FiberRef.get(FiberRef.currentScheduler)) as VirtualScheduler
+    const lan = yield* VirtualLan.make({
+      backsOff: true,
+      chance: () => chance.float(),
+      timer: (nanos, fire) => time.at(time.elapsedNanos + nanos, fire)
+    })
+    const say = (what: string) => trace?.(`${time.elapsedMs.toFixed(0).padStart(7)} ${what}`)
+    const isRaft = chance.happens(0.4)
+    const size = chance.pick(isRaft ? [3, 3, 3, 4] : [2, 2, 3, 3, 3, 4])
+    const voters = isRaft ? [0, 1, 2].map(peerIdOf) : []
+    const game = sumsOf(chance.happens(0.15) ? "committed" : "tick")
+    const journalSync = chance.happens(0.15) ? "ack" : 500
+    const owners = new Owners(groupOf(game), journalSync === "ack" || game.ordering === "committed", fail)
+    const storage = { slowMs: 0 }
+    const latencyMs = () => 1 + storage.slowMs * chance.float()
+    const database = new VirtualDatabase(time, latencyMs)
+    const identityOf = ({ options: { name }, peerId, starts }: Machine) => ({
+      game,
+      settings,
+      name,
+      peerId,
+      incarnation: starts
+    })
+
+    const storageOf = ({ disk, peerId }: Machine): VirtualCluster.Storage =>
+      !isRaft ? database.layer(peerId) : !voters.includes(peerId) ?
+        ClusterStorageRaft.clientLayer(voters)
+        : Layer.provide(
+          ClusterStorageRaft.voterLayer(voters, { tickMs: 60, resendTicks: 16, snapshotEvery: 64 }),
+          RaftStorageMemory.layerOf(disk)
+        )
+    let version = 0
+    const runner: Program = (machine) =>
+      Layer.build(VirtualCluster.runnerLayer(lan, storageOf(machine), {
+        ...identityOf(machine),
+        journalSync,
+        released: (state, ageMs) => owners.released(state, ageMs, time.elapsedMs)
+      })).pipe(Effect.tap((services) =>
+        Context.get(services, KnownRegistry).watch((registry) => {
+          owners.learned(registry)
+          if (registry.version <= version) return
+          version = registry.version
+          say(
+            `version ${version}: ${
+              registry.members.map(({ challenged, name, number }) => `${name}#${number}${challenged ? "?" : ""}`)
+            }`
+          )
+        })
+      ))
+    /** For each gateway, the rooms in which an input was acknowledged. */
+    const played = Array.from({ length: chance.pick([1, 1, 2]) }, () => new Set<RoomId>())
+    const gateway = (own: Set<RoomId>): Program => (machine) =>
+      Effect.tap(
+        Layer.build(VirtualCluster.gatewayLayer(lan, identityOf(machine))),
+        (services) => Effect.provide(play(owners, own), services)
+      )
+
+    let ranks = 0
+    const broke = ({ name }: { readonly name: string }, what: string) => fail(`nothing dies: ${name}: ${what}`)
+    const machineOf = (kind: string, program: Program) => {
+      const slot = ranks++
+      const said = ({ name }: { readonly name: string }, words: string) =>
+        words.includes("disputes") ? fail(`exactly once: ${words}`) : say(`${name}: ${words}`)
+      const observer = { noticed: () => {}, played: () => {}, died: broke, broke, said }
+      const clock = new MachineClock(time, chance.between(-20_000, 20_000))
+      const disk = new RaftStorageMemory.Disk({
+        sync: Effect.suspend(() => Effect.sleep(latencyMs()))
+      })
+      const options = {
+        slot,
+        peerId: peerIdOf(slot),
+        name: `${kind}${slot}`,
+        lan,
+        clock,
+        chance,
+        observer,
+        verbose: false
+      }
+      return new Machine(options, disk, program, () => new VirtualProcess(scheduler))
+    }
+    const runners = Array.from({ length: size }, () => machineOf("runner", runner))
+    const gateways = played.map((own) => machineOf("gateway", gateway(own)))
+    const nextId = (machine: Machine) =>
+      voters.includes(machine.peerId) || (runners.includes(machine) && chance.happens(0.7))
+        ? machine.peerId
+        : peerIdOf(ranks++)
+    return { lan, chance, runners, gateways, database, storage, nextId, say, isRaft, owners, played, time }
+  }
+)
+
+/** What is not as it should be when all is calm. */
+const unsettled = Effect.fnUntraced(
+  function*({ gateways, played, runners }: Effect.Effect.Success<ReturnType<typeof worldOf>>) {
+    const found = played.flatMap((own) =>
+      rooms.filter((room) => !own.has(room)).map((room) => `nobody plays in ${room}`)
+    )
+    for (const { process: { name, services } } of [...runners, ...gateways]) {
+      const { counters, sharding, waitsFor } = yield* Context.get(services!, NodeStatus).status
+      if (!sharding!.isReady || sharding!.runners.length !== runners.length) {
+        found.push(
+          `${name} is not ready (${waitsFor})`
+        )
+      }
+      if (counters.regressions > 0) found.push(`a clock went back at ${name}, and nobody was told`)
+    }
+    return found
+  }
+)
+
+/** Faults begin during the first `durationMs`. `trace` is told what happens, a line each. */
+export const run = (seed: number, durationMs: number, trace?: (line: string) => void): Outcome =>
+  VirtualTime.runSync(
+    Effect.gen(function*() {
+      const chance = new Chance(BigInt(seed)).stream("cluster")
+      const broken = yield* Deferred.make<string | null>()
+      const world = yield* worldOf(chance, (what) => Deferred.unsafeDone(broken, Effect.succeed(what)), trace)
+      const counts: Record<string, number> = {}
+      const life = Effect.gen(function*() {
+        for (const machine of [...world.runners, ...world.gateways]) machine.start()
+        const faults: Array<Fiber.Fiber<unknown>> = []
+        const pauseMsMax = chance.pick([3_000, 6_000, 12_000])
+        while (world.time.elapsedMs < durationMs) {
+          yield* Effect.sleep(1 + chance.below(chance.happens(0.25) ? 300 : pauseMsMax))
+          const kind = chance.weighted({ ...Faults.weights, ...(world.isRaft && { "no-storage": 0 }) })
+          counts[kind] = (counts[kind] ?? 0) + 1
+          faults.push(yield* Effect.fork(Faults.inflict(world, kind)))
+        }
+        yield* Effect.forEach(faults, Fiber.join)
+        yield* Effect.sleep(1_000)
+        for (const own of world.played) own.clear()
+        const left = yield* Effect.repeat(Effect.delay(unsettled(world), 1_000), {
+          until: (found) => found.length === 0,
+          times: settlesWithinMs / 1_000
+        })
+        return left.length === 0 ? null : `settles: ${left.join("; ")}`
+      })
+      const finding = yield* Effect.raceFirst(
+        broken,
+        Effect.catchTag(
+          Effect.timeout(life, durationMs + 3 * settlesWithinMs),
+          "TimeoutException",
+          () => Effect.succeed("settles: a runner never ends")
+        )
+      )
+      const { isRaft, owners, runners, time } = world
+      return {
+        seed,
+        storage: isRaft ? "raft" : "database",
+        runners: runners.length,
+        finding,
+        simulatedMs: Math.round(time.elapsedMs),
+        counts: { ...counts, ...owners.counts }
+      } as const
+    }),
+    { seed, timeLimit: durationMs + 4 * settlesWithinMs }
+  )

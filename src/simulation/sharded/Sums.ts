@@ -1,0 +1,24 @@
+/** A game that costs nearly nothing, and in which every tick and input leaves a mark: hours of a cluster are about the cluster. */
+import { Schema } from "effect"
+import { define } from "../../games/Game.ts"
+
+export const sumsOf = (ordering: "tick" | "committed") =>
+  define<number, number, number>({
+    name: "sums",
+    version: 1,
+    tickRate: 5,
+    ordering,
+    seats: { min: 1, max: 8 },
+    State: Schema.Int,
+    Input: Schema.Int,
+    initial: (seed) => seed | 0,
+    join: (sum) => sum,
+    leave: (sum) => sum,
+    step: (sum, inputs) => inputs.reduce((mixed, { input }) => Math.imul(mixed, 31) + input | 0, sum + 1 | 0),
+    view: (sum) => sum,
+    outcome: () => ({ standings: [], winner: null, over: false }),
+    bot: {
+      start: null,
+      think: (_view, _seat, memory, random) => ({ input: random() < 0.3 ? Math.floor(random() * 100) : null, memory })
+    }
+  })

@@ -1,0 +1,108 @@
+/** Runners and gateways over a real PostgreSQL, which is stopped and restarted under them. */
+import { NodeContext } from "@effect/platform-node"
+import { Effect } from "effect"
+import { assert, describe, test } from "vitest"
+import * as ClusterStoragePostgres from "../../src/layers/cluster/ClusterStoragePostgres.ts"
+import * as Crowd from "../../src/programs/bench/cluster/Crowd.ts"
+import * as Machines from "../../src/programs/bench/cluster/Machines.ts"
+import * as Rounds from "../../src/programs/bench/cluster/Rounds.ts"
+import { until } from "../sharded/fleet.ts"
+import { storageSuite } from "../sharded/storageSuite.ts"
+import { stopwatch } from "./machine.ts"
+import { figure, Lan, run } from "./nodes.ts"
+import { hasPostgres, postgres } from "./postgres.ts"
+
+const playing = Effect.gen(function*() {
+  const database = yield* Effect.promise(() => postgres())
+  const machines = yield* Machines.make({ runners: 3, gateways: 2, storage: database.url })
+  const crowd = yield* Crowd.make(machines.gateways.map(({ page }) => page), 12, 2)
+  const [{ epoch }] = yield* Effect.delay(machines.settle, "2 seconds")
+  yield* crowd.forget
+  return { ...crowd, crowd, database, machines, epoch }
+})
+
+const whilePlaying = (
+  name: string,
+  body: (given: Effect.Effect.Success<typeof playing>) => Effect.Effect<unknown, unknown>
+) =>
+  test(
+    name,
+    () => Effect.flatMap(playing, body).pipe(Effect.scoped, Effect.provide(NodeContext.layer), Effect.runPromise)
+  )
+
+const nothingLost = { undone: 0, disputed: 0, disconnected: 0, ticksLost: [] }
+
+describe.skipIf(!hasPostgres)("a storage in PostgreSQL (skipped where none is installed)", () => {
+  storageSuite(async (test) => {
+    const { url } = await postgres()
+    await Effect.runPromise(Effect.scoped(test(() => ClusterStoragePostgres.layer({ url }))))
+  })
+
+  test("that refuses the password ends a runner with a sentence", async () => {
+    const storage = (await postgres()).url.replace("secret", "guess")
+    const { code, stderr } = await run([
+      "runner",
+      "--ip",
+      new Lan().nextAddress(),
+      "--http-port",
+      "0",
+      "--storage",
+      storage
+    ])
+    assert.equal(code, 1)
+    assert.match(stderr, /^hostless: PostgreSQL says: password authentication failed/)
+    assert.notInclude(stderr, "guess")
+  })
+
+  whilePlaying(
+    "may stand still for 30 s: play goes on, and nothing moves",
+    Effect.fnUntraced(function*({ account, database, epoch, machines, witnesses }) {
+      const watch = stopwatch()
+      database.signal("SIGSTOP")
+      yield* Effect.sleep("30 seconds")
+      database.signal("SIGCONT")
+      const [after] = yield* until(
+        Effect.delay(machines.settle, "3 seconds"),
+        (all) => all.every(({ waitsFor }) => waitsFor === null)
+      )
+      const longestMs = Math.max(...witnesses.map((one) => one.longestMs))
+      figure("the longest pause of any room", longestMs, "ms")
+      watch.within("the longest pause", longestMs, 1_000)
+      assert.deepEqual([after.epoch, witnesses.flatMap(({ interregnaMs }) => interregnaMs)], [epoch, []])
+      assert.deepInclude(account, nothingLost)
+    })
+  )
+
+  whilePlaying(
+    "may crash while a runner dies: each room has one log all along",
+    Effect.fnUntraced(function*({ account, database, machines, witnesses }) {
+      yield* Effect.promise(database.crash)
+      machines.runners[0].child.kill("SIGKILL")
+      yield* Effect.sleep("3 seconds")
+      assert.isEmpty(witnesses.flatMap(({ interregnaMs }) => interregnaMs))
+      yield* Effect.promise(database.start)
+      const backMs = performance.now()
+      yield* until(Effect.succeed(witnesses), (all) => all.every(({ atMs }) => atMs > backMs))
+      yield* machines.restart(machines.runners[0])
+      assert.sameMembers(
+        (yield* machines.settle).flatMap(({ rooms }) => rooms.map(({ room }): string => room)),
+        witnesses.map(({ room }) => room)
+      )
+      // Both gateways fold every log: one that forked would be told as a loss, or by its hash.
+      assert.equal(yield* Rounds.metric([...machines.gateways, ...machines.runners], "hostless_desyncs_total"), 0)
+      assert.deepInclude(account, nothingLost)
+    })
+  )
+
+  whilePlaying(
+    "brings back rooms whose owner and standby die together",
+    Effect.fnUntraced(function*({ account, crowd, machines }) {
+      const watch = stopwatch()
+      const longestMs = Math.max(...(yield* Rounds.round(machines, crowd, "both", 0)).own)
+      figure("back from the journal", longestMs, "ms")
+      watch.within("back from the journal", longestMs, 3_000)
+      watch.within("play that was lost", Math.max(0, ...account.ticksLost) * 1_000 / 60, 250)
+      assert.equal(account.disconnected, 0)
+    })
+  )
+})

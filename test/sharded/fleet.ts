@@ -1,0 +1,76 @@
+/** Runners and gateways on a LAN in memory, in virtual time or in real. */
+import { Cause, Context, Effect, Exit, Layer, Logger, LogLevel, Scope } from "effect"
+import { assert } from "vitest"
+import type { AnyGame } from "../../src/games/Game.ts"
+import * as BotsPlaying from "../../src/layers/clients/BotsPlaying.ts"
+import * as ClusterStorageRaft from "../../src/layers/cluster/ClusterStorageRaft.ts"
+import * as RaftStorageMemory from "../../src/layers/raft/RaftStorageMemory.ts"
+import * as VirtualCluster from "../../src/layers/virtual/VirtualCluster.ts"
+import * as VirtualLan from "../../src/layers/virtual/VirtualLan.ts"
+import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
+import { type PeerId, RoomId } from "../../src/protocol/Ids.ts"
+import { NodeStatus } from "../../src/services/NodeStatus.ts"
+import { Organs } from "../../src/services/Organs.ts"
+import { tallyOf } from "../cluster/tally.ts"
+
+export const game = tallyOf({ tickRate: 10 })
+
+export type StorageOf = (peerId: PeerId) => VirtualCluster.Storage
+
+/** The runners of the first ranks, from 0, are its voters. */
+export const raftOf = (count: number): StorageOf => (peerId) => {
+  const voters = Array.from({ length: count }, (_, rank) => peerIdOf(rank))
+  return voters.includes(peerId)
+    ? Layer.provide(ClusterStorageRaft.voterLayer(voters, { tickMs: 30 }), RaftStorageMemory.layer)
+    : ClusterStorageRaft.clientLayer(voters)
+}
+
+export const until = <A, E>(look: Effect.Effect<A, E>, holds: (found: A) => unknown) =>
+  Effect.tap(
+    Effect.repeat(Effect.delay(look, 100), { until: (found) => Boolean(holds(found)), times: 900 }),
+    (found) => assert.isOk(holds(found), `${holds}: ${JSON.stringify(found)}`)
+  )
+
+export const bot = (room: string) =>
+  BotsPlaying.play({ room: RoomId.make(room), profile: { name: "Ada", color: "#3f9bdc" } })
+
+export const fleet = Effect.fnUntraced(function*(storageOf: StorageOf) {
+  const lan = yield* VirtualLan.make()
+  let ranks = 0
+  const start = Effect.fnUntraced(function*<A>(layerOf: (peerId: PeerId) => Layer.Layer<A | NodeStatus, unknown>) {
+    const [peerId, scope] = [peerIdOf(ranks++), yield* Scope.make()]
+    const services = yield* Layer.buildWithScope(layerOf(peerId), scope)
+    const end = Scope.close(scope, Exit.void)
+    // A runner of which an organ has ended hands nothing over.
+    const broken = Logger.withMinimumLogLevel(
+      Context.get(services, Organs).ended("the test", Cause.die("killed")),
+      LogLevel.None
+    )
+    const kill = Effect.all([lan.crash(peerId), broken, end])
+    yield* Effect.addFinalizer(() => kill)
+    return {
+      peerId,
+      services,
+      end,
+      kill,
+      run: Effect.provide(services),
+      status: Context.unsafeGet(services, NodeStatus).status
+    }
+  })
+  return {
+    lan,
+    runner: (own: AnyGame = game) =>
+      start((peerId) => VirtualCluster.runnerLayer(lan, storageOf(peerId), { peerId, game: own })),
+    gateway: (own: AnyGame = game) => start((peerId) => VirtualCluster.gatewayLayer(lan, { peerId, game: own }))
+  }
+})
+
+/** Waits until these are all runners that there are, and each has its share. */
+export const settle = (runners: ReadonlyArray<NodeStatus["Type"]>) =>
+  until(
+    Effect.forEach(runners, ({ status }) => status),
+    (all) =>
+      all.every(({ epoch, sharding }) =>
+        sharding!.isReady && sharding!.runners.length === all.length && epoch === all[0]!.epoch
+      )
+  )

@@ -1,0 +1,118 @@
+/** What every storage of a cluster promises, as the engine's `RunnerStorage` and as a journal. */
+import { RunnerStorage } from "@effect/cluster/RunnerStorage"
+import * as ShardId from "@effect/cluster/ShardId"
+import { Context, Effect, Logger, LogLevel, type Scope } from "effect"
+import { assert, it } from "vitest"
+import { locksOf } from "../../src/core/standby/Registry.ts"
+import { addressOf, groupOf } from "../../src/layers/cluster/Ring.ts"
+import { type Epoch, mainRoom, Seq } from "../../src/protocol/Ids.ts"
+import { shardCount } from "../../src/protocol/Registry.ts"
+import { ClusterStorage } from "../../src/services/ClusterStorage.ts"
+import { fleet, game, settle, type StorageOf, until } from "./fleet.ts"
+
+const group = groupOf(game)
+const shards = Array.from({ length: shardCount }, (_, at) => ShardId.make(group, at + 1))
+
+const three = Effect.fnUntraced(function*(storageOf: StorageOf) {
+  const { lan, runner } = yield* fleet(storageOf)
+  const runners = yield* Effect.replicateEffect(
+    Effect.map(runner(), (one) => {
+      const [locks, address] = [Context.get(one.services, RunnerStorage), addressOf({ group, peerId: one.peerId })]
+      return {
+        ...one,
+        address,
+        locks,
+        storage: Context.get(one.services, ClusterStorage),
+        held: locks.refresh(address, shards)
+      }
+    }),
+    3
+  )
+  yield* settle(runners)
+  const [a, b, c] = runners
+  const locks = Effect.map(c.storage.registry, (registry) => locksOf(registry, group).map((lock) => lock!))
+  return { lan, runners, a, b, c, locks, before: yield* locks, ofA: (yield* a.held).map(({ id }) => id - 1) }
+})
+
+const row = (shard: number, epoch: Epoch, seq: number, isSnapshot: boolean, size = 3) => ({
+  room: mainRoom,
+  shard,
+  epoch,
+  seq: Seq.make(seq),
+  isSnapshot,
+  bytes: new Uint8Array(size).map((_, at) => at % 251)
+})
+
+export const storageSuite = (
+  run: (test: (storageOf: StorageOf) => Effect.Effect<unknown, unknown, Scope.Scope>) => unknown
+) => {
+  const test = (
+    name: string,
+    body: (given: Effect.Effect.Success<ReturnType<typeof three>>) => Effect.Effect<unknown, unknown>
+  ) =>
+    it(
+      name,
+      () => run((storageOf) => Logger.withMinimumLogLevel(Effect.flatMap(three(storageOf), body), LogLevel.Error))
+    )
+
+  test(
+    "grants each shard to one, and a false alarm of the engine moves none",
+    Effect.fnUntraced(function*({ a, before, locks, ofA, runners }) {
+      const granted = yield* Effect.forEach(runners, ({ address, locks }) => locks.acquire(address, shards), {
+        concurrency: 3
+      })
+      assert.sameMembers(granted.flat().map(String), shards.map(String))
+      yield* a.locks.releaseAll(a.address)
+      yield* a.locks.release(a.address, shards[ofA[0]])
+      assert.deepEqual(yield* locks, before)
+    })
+  )
+
+  test(
+    "gives a runner's shards to their standbys when its links end, and fences its journal",
+    Effect.fnUntraced(function*({ a, before, c, locks, ofA }) {
+      const [shard] = ofA
+      const old = before[shard].epoch
+      const rows = [row(shard, old, 1, true, 100_000), row(shard, old, 2, false)]
+      assert.isTrue(yield* a.storage.append(group, rows))
+      yield* a.kill
+      const after = yield* until(locks, (now) => now[shard].epoch > old)
+      for (const at of ofA) assert.deepInclude(after[at], { owner: before[at].standby, cause: "crash" })
+      assert.isFalse(yield* c.storage.append(group, [row(shard, old, 3, true)]))
+      const kept = Effect.map(
+        c.storage.journal(group, mainRoom),
+        (all) => all.map((one) => ({ ...one, bytes: new Uint8Array(one.bytes) }))
+      )
+      assert.deepEqual(yield* kept, rows)
+      const newer = [row(shard, after[shard].epoch, 2, true)]
+      assert.isTrue(yield* c.storage.append(group, newer))
+      assert.deepEqual(yield* kept, newer)
+    })
+  )
+
+  test(
+    "takes nothing from a runner that only one other suspects",
+    Effect.fnUntraced(function*({ a, b, before, c, lan, locks }) {
+      yield* lan.cut(a.peerId, b.peerId)
+      yield* until(a.status, ({ peers }) => peers.some(({ state }) => state === "suspect"))
+      yield* Effect.sleep("3 seconds")
+      assert.deepEqual((yield* locks).map(({ epoch }) => epoch), before.map(({ epoch }) => epoch))
+      assert.lengthOf((yield* c.storage.registry).members, 3)
+    })
+  )
+
+  test(
+    "goes on without an owner that is silent, whose late commands change nothing",
+    Effect.fnUntraced(function*({ a, b, before, c, lan, locks, ofA: [shard], runners }) {
+      yield* lan.detach(a.peerId)
+      yield* settle([b, c])
+      const [after, { owner, turn }] = [yield* locks, before[shard]]
+      yield* c.storage.commit({ _tag: "change", by: owner, changes: [{ shard, turn, standby: null }] })
+      yield* c.storage.commit({ _tag: "remove", by: owner, whom: after[shard].owner, cause: "silence" })
+      assert.deepEqual(yield* locks, after)
+      yield* until(a.status, ({ role }) => role !== "host")
+      yield* lan.attach(a.peerId)
+      yield* settle(runners)
+    })
+  )
+}

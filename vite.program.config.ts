@@ -31,7 +31,7 @@ export const built = (outDir: string, input: Readonly<Record<string, string>>): 
     minifyWhitespace: true
   },
   // SQLite finds its machine code next to its own file; only Raft's storage loads it, in a thread of its own.
-  ssr: { noExternal: true, external: ["@parcel/watcher", "node-sqlite3-wasm"] },
+  ssr: { noExternal: true, external: ["@parcel/watcher", "node-sqlite3-wasm", "pg-native"] },
   build: {
     ssr: true,
     outDir,

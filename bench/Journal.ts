@@ -4,8 +4,9 @@ import { Effect, Option } from "effect"
 import * as Figures from "../src/programs/bench/Figures.ts"
 import * as ExitCode from "../src/programs/ExitCode.ts"
 import * as OptionChecks from "../src/programs/OptionChecks.ts"
-import { manyRooms, sideBySide } from "./journal/Costs.ts"
+import { manyRooms } from "./journal/Costs.ts"
 import { aMillion, anHour } from "./journal/Hours.ts"
+import { sideBySide } from "./SideBySide.ts"
 
 const names = ["tick", "rooms", "hour", "diff"] as const
 
@@ -25,7 +26,7 @@ const describe = (report: object): string =>
 export const command = Command.make("journal", options, (given) =>
   Effect.gen(function*() {
     const parts = {
-      tick: sideBySide,
+      tick: sideBySide("a journal", 1, (has, directory) => ["--bots", "8", ...(has ? ["--data-dir", directory] : [])]),
       rooms: manyRooms(100),
       hour: Effect.sync(() => anHour(Option.getOrNull(given.out))),
       diff: Effect.sync(aMillion)

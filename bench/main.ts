@@ -9,6 +9,7 @@ import * as Computing from "./Computing.ts"
 import * as Election from "./Election.ts"
 import * as Flood from "./Flood.ts"
 import * as Journal from "./Journal.ts"
+import * as Lab from "./Lab.ts"
 import * as Maelstrom from "./Maelstrom.ts"
 import * as Raft from "./Raft.ts"
 import * as RaftFrames from "./RaftFrames.ts"
@@ -33,6 +34,7 @@ const studies = Command.make("bench").pipe(
     Election.command,
     Flood.command,
     Journal.command,
+    Lab.command,
     Maelstrom.command,
     Raft.command,
     RaftFrames.command,

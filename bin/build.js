@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
- * Builds dist: the library and the programs with tsc, the browser client with vite. Plain Node, no dependencies but
- * those two.
+ * Builds dist: the library and the programs with tsc, the browser client with vite.
+ * The lab is built by build-lab.js.
  *
  * Everything is written to a directory next to dist, which takes dist's place at the end: a build that fails leaves the
  * old dist as it was, what has no source any more is gone, and two builds at once do not mix.
@@ -14,7 +14,7 @@ import { fileURLToPath } from "node:url"
 
 const help = `Usage: node bin/build.js [--if-needed] [--to-play | --studies]
 
-Builds dist/ from src/: the library with tsc, the programs and the browser client (dist/web/) with vite.
+Builds dist/ from src/: the library with tsc, the programs and the browser client (dist/web/) with vite, and the lab.
 
   --if-needed  build nothing that is newer than everything that it is built from
   --to-play    build no more than the games here need: no library, and no program for games of one's own
@@ -41,7 +41,10 @@ const page = join(root, "src", "web", "app", "index.html")
 const toPlay = (next) => [
   bundle("program", "vite.program.config.ts", join(next, "program")),
   ...(existsSync(page)
-    ? [bundle("browser client", "vite.config.ts", join(next, "web"), "--emptyOutDir", "false")]
+    ? [
+      bundle("browser client", "vite.config.ts", join(next, "web"), "--emptyOutDir", "false"),
+      step("lab", join(root, "bin", "build-lab.js"), [join(next, "lab")])
+    ]
     : [])
 ]
 
@@ -50,10 +53,19 @@ const dist = {
   what: "the library, the program and its page",
   directory: join(root, "dist"),
   stamp: stamps.all,
-  inputs: ["src", "package.json", "tsconfig.json", "tsconfig.build.json", "vite.config.ts", "vite.program.config.ts"],
+  inputs: [
+    "src",
+    "docs/tutorial",
+    "docs/lab.md",
+    "package.json",
+    "tsconfig.json",
+    "tsconfig.build.json",
+    "vite.config.ts",
+    "vite.program.config.ts"
+  ],
   steps: async (next) => {
     await together([
-      step("library", "typescript", "tsc", ["-p", "tsconfig.build.json", "--outDir", next]),
+      step("library", scriptOf("typescript", "tsc"), ["-p", "tsconfig.build.json", "--outDir", next]),
       bundle("program for own games", "vite.program.config.ts", join(next, "program"), "--mode", "own"),
       ...toPlay(next)
     ])
@@ -121,14 +133,13 @@ const running = new Set()
 
 /**
  * @param {string} what
- * @param {string} name
- * @param {string} command
+ * @param {string} script
  * @param {ReadonlyArray<string>} args
  */
-const step = async (what, name, command, args) => {
+const step = async (what, script, args) => {
   const began = performance.now()
   // Bundling makes garbage faster than young generations of the usual size can hold.
-  const run = ["--max-semi-space-size=64", scriptOf(name, command), ...args]
+  const run = ["--max-semi-space-size=64", script, ...args]
   const tool = spawn(process.execPath, run, { cwd: root, stdio: "inherit" })
   running.add(tool)
   const code = await new Promise((done, failed) => {
@@ -161,7 +172,7 @@ const together = async (steps) => {
  * @param {ReadonlyArray<string>} more
  */
 const bundle = (what, config, outDir, ...more) =>
-  step(what, "vite", "vite", ["build", "--config", config, "--outDir", outDir, "--logLevel", "warn", ...more])
+  step(what, scriptOf("vite", "vite"), ["build", "--config", config, "--outDir", outDir, "--logLevel", "warn", ...more])
 
 /**
  * Puts a finished build in its place. Another build may be doing the same, so this is tried a few times.

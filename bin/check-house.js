@@ -13,7 +13,7 @@ const help = `Usage: node bin/check-house.js [--root DIR]
 Checks the rules of the house that neither the compiler nor the linter knows:
 
   imports     who may import whom: protocol ← core ← games ← services ← layers ← simulation ← programs,
-              never the other way; web takes protocol, core, games and services; src/index.ts may take all;
+              never the other way; web takes protocol, core, games and services, lab all but programs; src/index.ts may take all;
               nothing of src imports what is outside of it, and bench takes anything of src
   floors      src/layers has folders only, each on a floor, and imports the floors below its own; the table is in
               bin/check-house.js
@@ -53,6 +53,7 @@ const mayTake = {
   simulation: ["protocol", "core", "games", "services", "layers"],
   testing: ["protocol", "core", "games", "services", "layers"],
   programs: ["protocol", "core", "games", "services", "layers", "simulation", "web"],
+  lab: ["protocol", "core", "games", "services", "layers", "simulation", "web"],
   web: ["protocol", "core", "games", "services"]
 }
 

@@ -9,7 +9,7 @@ import { resolve } from "node:path"
 const [, , given = "."] = process.argv
 const here = (/** @type {string} */ path) => resolve(import.meta.dirname, given === "--undo" ? "." : given, path)
 
-for (const path of ["dist/program", "dist/web", "LICENSE"]) {
+for (const path of ["dist/program", "dist/web", "dist/lab", "LICENSE"]) {
   if (given === "--undo") rmSync(here(path.split("/")[0] ?? path), { recursive: true, force: true })
   // Maps without their sources say nothing, and of the page only its bundle is served.
   else {cpSync(resolve(import.meta.dirname, "..", path), here(path), {

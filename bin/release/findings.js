@@ -16,6 +16,7 @@ export const ofChangelog = (changelog, version) => [
 
 const page =
   /^dist\/web\/(?:(?:relay\/)?index\.html|assets\/[\w.-]+-[\w-]{8}\.(?:js|css)|icon\.(?:png|svg)|manifest\.webmanifest|licences\.md)$/
+const lab = /^dist\/lab\/(?:index\.html|\w+-\w{8}\.(?:js|css)|offline\.js|icon\.svg|licences\.md)$/
 const program = /^dist\/program\/(?:(?:main|own|simulation|storageThreadMain|\w+-[\w-]{8})\.js|licences\.md)$/
 
 /**
@@ -28,7 +29,7 @@ const program = /^dist\/program\/(?:(?:main|own|simulation|storageThreadMain|\w+
 export const ofContents = (directory, { bin = {}, exports = {}, name }, packed, tracked) => {
   /** @param {string} path */
   const belongs = (path) =>
-    path === "LICENSE" || page.test(path) || (directory === ""
+    path === "LICENSE" || page.test(path) || lab.test(path) || (directory === ""
       ? ["package.json", "README.md"].includes(path)
         || (path.startsWith("dist/") && tracked.has(path.replace(/^dist(.*?)\.(?:js|d\.ts)$/, "src$1.ts")))
       : tracked.has(directory + path) || program.test(path))

@@ -42,6 +42,8 @@ interface Wanted {
 }
 
 export class Prediction<View> {
+  /** By how far views have corrected what was predicted, all added up, in the units of its points. */
+  mispredicted = 0
   private readonly tickMs: number
   private readonly errors: FadingErrors
   /** The newest view's clock, and when it came. */
@@ -93,7 +95,7 @@ export class Prediction<View> {
     // Small differences of pace are evened out, a pause is not.
     this.time = first || Math.abs(off) > 6 ? clock + this.leadTicks : Math.max(clock, this.time + off * 0.1)
     this.replay()
-    this.glide(before, nowMs)
+    this.mispredicted += this.glide(before, nowMs)
   }
 
   /**
@@ -106,12 +108,17 @@ export class Prediction<View> {
     this.replay()
   }
 
-  private glide(before: Points, nowMs: number): void {
+  /** Tells how far, along the axes. */
+  private glide(before: Points, nowMs: number): number {
+    let far = 0
     const after = this.exact()
     for (const name of Object.keys(after)) {
       const was = before[name]
-      if (was !== undefined) this.errors.moved(name, was, after[name]!, nowMs)
+      if (was === undefined) continue
+      this.errors.moved(name, was, after[name]!, nowMs)
+      far += was.reduce((sum, value, axis) => sum + Math.abs(value - (after[name]![axis] ?? value)), 0)
     }
+    return far
   }
 
   /** Another lineage goes on, or another seat's story: nothing of what was wanted counts. */

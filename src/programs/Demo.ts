@@ -2,13 +2,14 @@
 import { Command, Options } from "@effect/cli"
 import { Config, Console, Effect, Option } from "effect"
 import * as EventRelayTcp from "../layers/eventrelay/EventRelayTcp.ts"
-import * as RelayDemoPage from "../layers/eventrelay/RelayDemoPage.ts"
+import { built } from "../layers/screens/PageFiles.ts"
+import * as StaticPage from "../layers/screens/StaticPage.ts"
 import { EventRelay } from "../services/EventRelay.ts"
 import * as ExitCode from "./ExitCode.ts"
 import * as NodeOptions from "./NodeOptions.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 
-const options = {
+export const options = {
   httpPort: OptionChecks.integer("http-port", 0, NodeOptions.portMax).pipe(
     Options.withPseudoName("PORT"),
     Options.withDescription("the page's port; by default any"),
@@ -17,16 +18,18 @@ const options = {
 }
 
 /** Loopback, whatever GAME_IP says, unless that is loopback too. */
-const loopback = Effect.map(
+export const loopback = Effect.map(
   Effect.option(Config.nonEmptyString("GAME_IP")),
   (ip) => Option.getOrElse(Option.filter(ip, (address) => address.startsWith("127.")), () => "127.0.0.1")
 )
 
+const index = "relay/index.html"
+
 const serve = (host: string, httpPort: number) =>
   Effect.gen(function*() {
     const { place } = yield* EventRelay
-    const page = yield* RelayDemoPage.serve(host, httpPort)
-    yield* Console.log(`${page}?relay=ws://${place.address}:${place.port}/`)
+    const page = yield* StaticPage.serve(built(index), index, host, httpPort)
+    yield* Console.log(`${page}relay/?relay=ws://${place.address}:${place.port}/`)
     return yield* Effect.never
   })
 

@@ -145,6 +145,9 @@ export const all = {
   noPreempt: Options.boolean("no-preempt").pipe(
     Options.withDescription("leaves a host in place although this node has a higher id")
   ),
+  noTrace: Options.boolean("no-trace").pipe(
+    Options.withDescription("keeps no trace of the last 30 s, which pages and \"hostless trace\" show")
+  ),
   quorum: Options.boolean("quorum").pipe(
     Options.withDescription("a host needs a majority of the last reign's members; the same for all nodes of a cluster")
   ),
@@ -198,6 +201,7 @@ export const layerOptions = (
   roomsMax: Option.getOrUndefined(given.roomsMax),
   preempt: !given.noPreempt,
   quorum: given.quorum,
+  trace: !given.noTrace,
   election: Option.getOrUndefined(given.election),
   format: given.wire,
   ...pageOptions(given)

@@ -8,6 +8,7 @@ import {
   HttpClientResponse
 } from "@effect/platform"
 import { Duration, Effect, identity, type Scope } from "effect"
+import { recordsIn } from "../core/trace/Merge.ts"
 import { keyHeader } from "../layers/screens/Doorkeeper.ts"
 import { Status } from "../protocol/Status.ts"
 import { Told } from "../services/Told.ts"
@@ -124,3 +125,17 @@ export const decide = (
       : response.status !== 403 && response.status !== 409
       ? oddStatus(url, response)
       : Effect.flatMap(text(response), (detail) => new NodePageError({ detail: detail.trim() })))
+
+/** What the node and its peers have recorded; at least its own. */
+export const trace = (given: string | undefined) =>
+  ask(given, "api/trace", (client, url) => client.get(url), (response, url) =>
+    response.arrayBuffer.pipe(
+      Effect.map((body) => recordsIn(new Uint8Array(body))),
+      Effect.filterOrFail((records) => records.length > 0),
+      Effect.mapError(() =>
+        new NodePageError({
+          detail:
+            `${url.origin} has no trace. Nodes of "hostless play" and "serve" keep one, unless they have --no-trace.`
+        })
+      )
+    ))

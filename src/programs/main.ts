@@ -5,6 +5,7 @@ import * as Cluster from "./Cluster.ts"
 import * as CommandLine from "./CommandLine.ts"
 import * as Demo from "./Demo.ts"
 import * as Join from "./Join.ts"
+import * as Lab from "./Lab.ts"
 import * as List from "./List.ts"
 import * as Lobby from "./Lobby.ts"
 import * as New from "./New.ts"
@@ -26,6 +27,8 @@ const hostless = Command.make("hostless").pipe(
     Cluster.runner,
     Demo.command,
     Join.command,
+    Lab.lab,
+    Lab.trace,
     List.command,
     Lobby.command,
     New.command,
@@ -45,6 +48,6 @@ CommandLine.run(hostless, "hostless", {
   Make: ["new"],
   Host: ["serve", "relay", "lobby", "recover"],
   Cluster: ["runner", "gateway", "drain"],
-  Look: ["status", "replay", "demo"],
+  Look: ["status", "replay", "trace", "lab", "demo"],
   Measure: ["bench", "simulate"]
 })

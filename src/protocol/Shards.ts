@@ -57,7 +57,7 @@ export const ShardMessage = Schema.Union(
 export type ShardMessage = typeof ShardMessage.Type
 export type ShardMessageOf<T extends ShardMessage["_tag"]> = Extract<ShardMessage, { readonly _tag: T }>
 
-export const Callee = Schema.Literal("entity", "storage")
+export const Callee = Schema.Literal("entity", "storage", "trace")
 
 /** A question and its one answer; null where there is none to give. The callee has its own schemas for the bodies. */
 export const CallMessage = Schema.Union(

@@ -1,3 +1,4 @@
+/** What nodes and screens say to each other, as schemas. */
 export * as Beat from "./Beat.ts"
 export * as Bully from "./Bully.ts"
 export * as Conversation from "./Conversation.ts"

@@ -1,3 +1,4 @@
+/** The parts of a node as Effect services, each with its contract. */
 export { AddressLimits, type PerAddress } from "./AddressLimits.ts"
 export * from "./Application.ts"
 export * from "./BeatChannel.ts"
@@ -45,4 +46,5 @@ export * from "./ServerList.ts"
 export * from "./SharedPage.ts"
 export * from "./Stalls.ts"
 export * from "./StateMachine.ts"
+export * from "./Tracing.ts"
 export * from "./WebGateway.ts"

@@ -36,6 +36,10 @@ export interface Options {
   readonly driftPpm: ReadonlyArray<number>
   readonly base: Conditions
   readonly verbose: boolean
+  /** Of nodes that keep theirs. Default: by chance. */
+  readonly idOf?: (slot: number) => PeerId
+  /** What a node has besides, or instead. */
+  readonly extras?: (slot: number) => Pick<ConstructorParameters<typeof SimulatedNode>[0], "beside" | "journal">
 }
 
 interface Slot {
@@ -142,7 +146,11 @@ export class SimulatedCluster {
     const { bots, election, kept, players, settings } = this.options
     const name = `${letterOf(slot.index)}${slot.starts}`
     if (kept) {
-      slot.disk ??= new SimulatedDisk(this.freshId(), this.chance.stream(`disk ${slot.index}`), this.options.journal)
+      slot.disk ??= new SimulatedDisk(
+        this.options.idOf?.(slot.index) ?? this.freshId(),
+        this.chance.stream(`disk ${slot.index}`),
+        this.options.journal
+      )
     }
     const peerId = slot.disk?.peerId ?? this.freshId()
     return new SimulatedNode({
@@ -155,7 +163,8 @@ export class SimulatedCluster {
       identity: slot.disk?.identity(name) ?? NodeIdentityFixed.layer({ peerId, name }),
       disk: slot.disk,
       journal: slot.disk?.journal(),
-      groups: slot.disk?.groups() ?? RaftGroupStorageMemory.layer
+      groups: slot.disk?.groups() ?? RaftGroupStorageMemory.layer,
+      ...this.options.extras?.(slot.index)
     })
   }
 

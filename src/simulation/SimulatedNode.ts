@@ -37,6 +37,8 @@ export interface Options extends ProcessOptions, Layers {
   readonly bots: number
   /** Whether it takes thin clients. */
   readonly serves: boolean
+  /** Run with its services, before anybody plays. */
+  readonly beside?: Effect.Effect<unknown, never, VirtualNode.Services | Scope.Scope>
 }
 
 export class SimulatedNode extends SimulatedProcess {
@@ -124,6 +126,7 @@ export class SimulatedNode extends SimulatedProcess {
       })
     return Effect.gen(this, function*() {
       yield* (yield* Election).watch((standing) => Effect.sync(() => observer.stood(this, standing)))
+      if (this.options.beside !== undefined) yield* this.options.beside
       const { notices } = yield* GameClient
       yield* Effect.forkScoped(
         Stream.runForEach(notices, (notice) => Effect.sync(() => observer.noticed(this, notice)))

@@ -1,3 +1,4 @@
+/** The conformance suites that every transport passes, to run on your own. */
 export * from "./BrokerSuite.ts"
 export { type DiscoveryLayer, discoverySuite } from "./DiscoverySuite.ts"
 export { type Describe } from "./LinkMessages.ts"

@@ -2,8 +2,7 @@
  * `npm run pictures`: the page in each of its states, on machines and phones, light and dark, as pictures in
  * `test-results/pictures`. No text may be cut or lie over another, and axe may find nothing serious.
  */
-import { mkdirSync, readFileSync, rmSync } from "node:fs"
-import { createRequire } from "node:module"
+import { mkdirSync, rmSync } from "node:fs"
 import type { BrowserContextOptions, Page } from "playwright-core"
 import { afterAll, assert, describe, it } from "vitest"
 import * as Match from "../../src/core/Match.ts"
@@ -13,13 +12,13 @@ import type { GatherState } from "../../src/games/gather/Schemas.ts"
 import { Pong } from "../../src/games/index.ts"
 import { english } from "../../src/web/app/words/English.ts"
 import { sliceOf } from "../setup/slice.ts"
+import { barriers } from "./axe.ts"
 import { browsing, join, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { type Fixture, type FixtureOptions, nodes, start } from "./fixture/server.ts"
 import { type Flaw, flaws } from "./flaws.ts"
 
 const directory = "test-results/pictures"
-const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8")
 
 const colors = ["#e8503a", "#3fa35b", "#3f9bdc", "#8257d4", "#ea5f8b", "#70809a"]
 
@@ -244,19 +243,7 @@ describe.skipIf(findChromium() === null)("pictures", () => {
       await page.emulateMedia({ colorScheme })
       await page.waitForTimeout(500)
       await page.screenshot({ path: `${directory}/${name}-${colorScheme}.png` })
-      const { violations } = await page.evaluate(`axe.run({ resultTypes: ["violations"] })`) as {
-        readonly violations: ReadonlyArray<{
-          readonly id: string
-          readonly impact: string
-          readonly nodes: ReadonlyArray<{ readonly html: string; readonly failureSummary: string }>
-        }>
-      }
-      for (const { id, impact, nodes } of violations) {
-        if (impact !== "serious" && impact !== "critical") continue
-        wrong.push(
-          `${name}, ${colorScheme}: ${id}: ${nodes.map((node) => `${node.html}\n${node.failureSummary}`).join("\n")}`
-        )
-      }
+      wrong.push(...await barriers(page, `${name}, ${colorScheme}`))
     }
     const cut: ReadonlyArray<Flaw> = await page.evaluate(flaws)
     return [...wrong, ...cut.map(({ text, what }) => `${name}: “${text}” ${what}`)]
@@ -272,7 +259,6 @@ describe.skipIf(findChromium() === null)("pictures", () => {
       await until(page, ({ view }) => view !== null)
       if (plays) await join(page, "Cleopatra Selene")
       await reach?.(fixture, page)
-      await page.evaluate(axe)
       const wrong = [...await look(page, `${state}-${machine}`)]
       for (const [next, goOn] of Object.entries(later)) {
         await goOn(page)

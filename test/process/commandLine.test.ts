@@ -35,6 +35,8 @@ describe("help", () => {
     "runner",
     "gateway",
     "drain",
+    "lab",
+    "trace",
     "new",
     "demo",
     "demo relay",

@@ -14,6 +14,7 @@ const names = [
   "election",
   "flood",
   "journal",
+  "lab",
   "maelstrom",
   "raft",
   "raft-frames",

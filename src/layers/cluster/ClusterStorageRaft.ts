@@ -8,10 +8,10 @@ import { ClusterStorage, ClusterStorageError, type ClusterStorageService } from 
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { RaftStorage } from "../../services/RaftStorage.ts"
+import { Calls } from "../links/Calls.ts"
 import * as RaftLogLinks from "../raft/RaftLogLinks.ts"
-import { Calls } from "./Calls.ts"
-import { piecesOf, readRequest, StorageMachine } from "./StorageMachine.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
+import { piecesOf, readRequest, StorageMachine } from "./StorageMachine.ts"
 
 const away = new ClusterStorageError({
   reason: "away",
@@ -56,10 +56,19 @@ export const voterLayer = (voters: ReadonlyArray<PeerId>, options: Partial<RaftL
   Layer.scoped(
     ClusterStorage,
     Effect.gen(function*() {
-      const [{ peerId }, known, detector, askOthers] = yield* Effect.all([NodeIdentity, KnownRegistry, FailureDetector, byOthers(voters)])
+      const [{ peerId }, known, detector, askOthers] = yield* Effect.all([
+        NodeIdentity,
+        KnownRegistry,
+        FailureDetector,
+        byOthers(voters)
+      ])
       const machine = new StorageMachine()
       const settings = { group: GroupId.make("runners"), voters, snapshotEvery: 2_048, committedMax: 1, ...options }
-      const { log } = yield* RaftLogLinks.run(settings, { storage: yield* RaftStorage, machine, turned: () => known.learn(machine.store.registry) })
+      const { log } = yield* RaftLogLinks.run(settings, {
+        storage: yield* RaftStorage,
+        machine,
+        turned: () => known.learn(machine.store.registry)
+      })
       let lastId = (yield* Random.nextIntBetween(0, 2 ** 21)) * 2 ** 26
 
       const answer = (request: StorageRequest): Effect.Effect<unknown, unknown> => {
@@ -79,11 +88,14 @@ export const voterLayer = (voters: ReadonlyArray<PeerId>, options: Partial<RaftL
       // A leads, and B reaches only C. Then B asks C: otherwise it could not show that it lives.
       return storageOf((request, read) =>
         Effect.flatMap(Effect.zip(log.leader, detector.health), ([leader, health]) => {
-          const isLed = voters.length === 1 || leader === peerId || (leader !== null && health.get(leader)?.state === "up")
+          const isLed = voters.length === 1 || leader === peerId ||
+            (leader !== null && health.get(leader)?.state === "up")
           return (isLed ? answer as Ask : askOthers)(request, read)
-        }))
+        })
+      )
     })
   )
 
 /** At any other runner. */
-export const clientLayer = (voters: ReadonlyArray<PeerId>) => Layer.effect(ClusterStorage, Effect.map(byOthers(voters), storageOf))
+export const clientLayer = (voters: ReadonlyArray<PeerId>) =>
+  Layer.effect(ClusterStorage, Effect.map(byOthers(voters), storageOf))

@@ -16,7 +16,7 @@ import { Deferred, Duration, Effect, Layer, Option, Random, Schema } from "effec
 import type { PeerId } from "../../protocol/Ids.ts"
 import { jsonReader } from "../../protocol/Reading.ts"
 import { type Member, type Registry, shardCount } from "../../protocol/Registry.ts"
-import { Calls } from "./Calls.ts"
+import { Calls } from "../links/Calls.ts"
 import * as Ring from "./Ring.ts"
 
 const bodyBytesMax = 16 * 1024

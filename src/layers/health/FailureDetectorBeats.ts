@@ -18,6 +18,7 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { organ, repeatedly } from "../../services/Organs.ts"
 import { type Peer, PeerLinks } from "../../services/PeerLinks.ts"
 import { Stalls } from "../../services/Stalls.ts"
+import { MessageTap, type Tap } from "../../services/Tracing.ts"
 import { handleEach } from "../queues/HandleEach.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 
@@ -66,7 +67,7 @@ export const layer = Layer.scoped(
     const queues = yield* MessageQueues
     const channel = yield* BeatChannel
     const { ranMs } = yield* Stalls
-    const invariants = yield* Invariants
+    const [invariants, tap] = [yield* Invariants, yield* MessageTap]
 
     const state = Health.initial<Peer>(config, identity.acceptedBefore)
     const clock = yield* Clock.clockWith(Effect.succeed)
@@ -84,6 +85,7 @@ export const layer = Layer.scoped(
         ...beat,
         mac: null
       }
+      tap?.(true, to.peerId, beat.number, "beat", whole)
       return Effect.flatMap(
         channel.send(to, whole),
         (accepted) => accepted && way === "datagram" ? Effect.void : links.send(to.peerId, "beat", whole)
@@ -114,6 +116,7 @@ export const layer = Layer.scoped(
     }
 
     const take = (input: Health.Input<Peer>): ReadonlyArray<Health.Output<Peer>> => {
+      if (input._tag === "heard" && state.peers.has(input.from)) tapHeard(tap, input)
       const outputs = step(state, input)
       invariants.check("health", Health.invariants, state)
       // Told at once, so that the order of changes is that of the steps.
@@ -178,3 +181,6 @@ export const layer = Layer.scoped(
     }
   })
 )
+
+const tapHeard = (tap: Tap | null, { beat, from }: Extract<Health.Input<Peer>, { _tag: "heard" }>) =>
+  tap?.(false, from, beat.number, "beat", beat)

@@ -60,6 +60,8 @@ export interface LinkOwner {
   readonly over: (link: Link, reason: DownReason, detail: string) => void
 }
 
+const firstNumber = ({ nonce }: Introduction): number => parseInt(nonce.slice(0, 7), 16)
+
 export class Link implements LinkEnd {
   phase: "pending" | "up" | "over" = "pending"
   /** Set as soon as the link is up. */
@@ -67,6 +69,8 @@ export class Link implements LinkEnd {
   /** When the link came up, in the mesh's own count of events. */
   upSerial = 0
   bytesIn = 0
+  /** For traces: the number of the last message in each direction, hints apart. Both ends count on from the sender's nonce. */
+  readonly numbers = { sent: 0, received: 0 }
   readonly gauge = new InvalidGauge()
   readonly handshake: Handshake
   private readonly splitter = new FrameSplitter(strangerBodyBytesMax)
@@ -85,6 +89,7 @@ export class Link implements LinkEnd {
     /** Who carries it, if it is a relayed one. */
     readonly via: Carriers
   ) {
+    this.numbers.sent = firstNumber(me)
     this.handshake = new Handshake(role, me, (other, stage) => owner.judge(this, other, stage))
   }
 
@@ -109,6 +114,7 @@ export class Link implements LinkEnd {
   confirm(peer: Peer, serial: number): void {
     this.phase = "up"
     this.peer = peer
+    this.numbers.received = firstNumber(this.handshake.other!)
     this.upSerial = serial
     this.splitter.allow(bodyBytesMax)
   }

@@ -23,6 +23,7 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { runner } from "../../services/Organs.ts"
 import type { DownReason, LinkChange, Links, Peer } from "../../services/PeerLinks.ts"
 import { SharedPage } from "../../services/SharedPage.ts"
+import { MessageTap, type Tap } from "../../services/Tracing.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import * as Networks from "../sockets/Networks.ts"
 import { type DialOutcome, Link, type LinkEnd, type LinkOwner, type Wire } from "./Link.ts"
@@ -65,6 +66,7 @@ export interface MeshOptions {
   readonly nonce: () => string
   /** The most nodes of one address that are linked. Default: the usual one. */
   readonly perAddressMax?: number | undefined
+  readonly tap?: Tap | null
 }
 
 const peerOf = (other: Introduction, { via, wire }: Link, page: string | null): Peer => {
@@ -307,6 +309,9 @@ export class LinkMesh implements LinkOwner {
   message(link: Link, incoming: Incoming, bytes: number): void {
     this.counters.framesIn += 1
     const from = link.peer!.peerId
+    if (incoming.conversation !== "beat") {
+      this.options.tap?.(false, from, ++link.numbers.received, incoming.conversation, incoming.message)
+    }
     if (incoming.conversation === "relay") {
       return link.via.length === 0
         ? this.relay.take(from, incoming.message)
@@ -379,7 +384,7 @@ export class LinkMesh implements LinkOwner {
     const link = this.links.get(to)
     if (link === undefined) return false
     const frame = this.frame(conversation, message)
-    return frame !== null && link.send(frame, deliveryOf(conversation))
+    return frame !== null && this.put(link, frame, conversation, message)
   }
 
   private broadcast<C extends Conversation>(to: Iterable<PeerId>, conversation: C, message: MessageOf<C>): void {
@@ -389,8 +394,16 @@ export class LinkMesh implements LinkOwner {
       if (link === undefined) continue
       frame ??= this.frame(conversation, message)
       if (frame === null) return
-      link.send(frame, deliveryOf(conversation))
+      this.put(link, frame, conversation, message)
     }
+  }
+
+  private put(link: Link, frame: Uint8Array, conversation: Conversation, message: object): boolean {
+    const isSent = link.send(frame, deliveryOf(conversation))
+    if (isSent && conversation !== "beat" && conversation !== "handshake") {
+      this.options.tap?.(true, link.peer!.peerId, ++link.numbers.sent, conversation, message)
+    }
+    return isSent
   }
 
   /** Null for what no peer would take. */
@@ -515,7 +528,7 @@ export const make = Effect.fnUntraced(function*(options: MeshOptions) {
   }
   const { links: perAddressMax } = yield* AddressLimits
   const mesh = new LinkMesh(
-    { perAddressMax, ...options },
+    { perAddressMax, tap: yield* MessageTap, ...options },
     me,
     yield* MessageQueues,
     nowNanos,

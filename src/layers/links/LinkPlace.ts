@@ -1,6 +1,5 @@
 /** Where a node takes links, and why it cannot, told to people. */
 import { Effect, type Layer, type Scope } from "effect"
-import { randomBytes } from "node:crypto"
 import type { AddressInfo, Server } from "node:net"
 import type { Format } from "../../protocol/Frame.ts"
 import type { Application } from "../../services/Application.ts"
@@ -27,7 +26,7 @@ export type LinkNeeds = NodeIdentity | ClusterConfig | Application | BeatChannel
 export type LinksLayer = Layer.Layer<PeerLinks, LinkError, LinkNeeds>
 
 /** 128 bits in hex, never the same twice. */
-export const nonce = (): string => randomBytes(16).toString("hex")
+export const nonce = (): string => Buffer.from(crypto.getRandomValues(new Uint8Array(16))).toString("hex")
 
 /** Tells all nodes of the place, while in scope. */
 export const announce = (discovery: DiscoveryService, place: Place): Effect.Effect<void, LinkError, Scope.Scope> =>

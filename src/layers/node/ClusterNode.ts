@@ -124,7 +124,7 @@ export const runnerLayer = (options: RunnerOptions) => {
     ),
     labelled,
     Layer.provideMerge(selfOf(options, Layer.effect(NodeIdentity, identity))),
-    Layer.fresh
+    ClusterGround.apart
   )
 }
 
@@ -136,7 +136,7 @@ export const gatewayLayer = (options: GatewayOptions) =>
     Layer.provideMerge(dialling(options)),
     labelled,
     Layer.provideMerge(selfOf(options, NodeIdentityFresh.layer({ name: options.name }))),
-    Layer.fresh
+    ClusterGround.apart
   )
 
 /** A gateway faces players, and believes what comes by its links: so it takes none, and only dials. */

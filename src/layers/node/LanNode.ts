@@ -11,10 +11,12 @@ import { layerConfig } from "../../services/LayerConfig.ts"
 import { labelled } from "../../services/NodeLabels.ts"
 import { Organs } from "../../services/Organs.ts"
 import type { RaftStorageError } from "../../services/RaftStorage.ts"
+import { MessageTap } from "../../services/Tracing.ts"
 import * as GameClientReplay from "../clients/GameClientReplay.ts"
 import * as AtEnd from "../engine/AtEnd.ts"
 import * as Engine from "../engine/Engine.ts"
 import * as EngineCommitted from "../engine/EngineCommitted.ts"
+import * as TraceKept from "../engine/TraceKept.ts"
 import * as RaftGroupStorageKept from "../group/RaftGroupStorageKept.ts"
 import * as RaftGroupStorageMemory from "../group/RaftGroupStorageMemory.ts"
 import * as NodeIdentityFresh from "../identity/NodeIdentityFresh.ts"
@@ -68,6 +70,8 @@ export interface Options extends NodeTransport.Options {
    * It plays the game hidden in its memory for that, and frees memory in the whole process. Default: no; `hostless play` does.
    */
   readonly rehearse?: boolean | undefined
+  /** Whether it keeps a trace of its last 30 s, for its page and `hostless trace`: 1 MB. Default: yes. */
+  readonly trace?: boolean | undefined
   /** The file of the game's own scene module for the page (web/Scene). */
   readonly scene?: string | undefined
 }
@@ -155,8 +159,11 @@ const nodeOf = <A, R>(options: Options, gateways: Layer.Layer<A, never, R>, serv
     Layer.provideMerge(gateways),
     Layer.provideMerge(ScreensServed.layer),
     Layer.provideMerge(GameClientReplay.layer),
+    Layer.provide(options.trace === false ? Layer.empty : Layer.fresh(TraceKept.layer)),
     Layer.provideMerge(engineOf(options)),
     Layer.provideMerge(NodeTransport.layer(options, servesClients)),
+    Layer.provide(options.trace === false ? Layer.succeed(MessageTap, null) : Layer.empty),
+    Layer.provide(Layer.fresh(TraceKept.tap)),
     Layer.provideMerge(pageOf(options)),
     labelled
   )
@@ -179,7 +186,7 @@ export const headlessLayer = (options: HeadlessOptions) =>
     Layer.provideMerge(selfOf(options))
   )
 
-export type HeadlessOptions = Omit<Options, "httpPort" | "share" | "origin" | "proxies" | "scene">
+export type HeadlessOptions = Omit<Options, "httpPort" | "share" | "origin" | "proxies" | "scene" | "trace">
 
 export interface ServerOptions extends Options {
   /** The UDP port that thin clients are taken on. Default: 50020, or any where that is taken; 0: any. */

@@ -13,6 +13,7 @@ import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient } from "../../services/GameClient.ts"
 import { Journal } from "../../services/Journal.ts"
 import { errand } from "../../services/Organs.ts"
+import { MessageTap } from "../../services/Tracing.ts"
 import * as VirtualLan from "../virtual/VirtualLan.ts"
 import * as VirtualNode from "../virtual/VirtualNode.ts"
 
@@ -68,6 +69,7 @@ export const layer = Layer.scopedDiscard(
     leisure.pipe(
       Effect.zipRight(Effect.repeatN(Effect.delay(once, pause), times - 1)),
       // Nodes that are not there have nothing to say.
+      Effect.provideService(MessageTap, null),
       Logger.withMinimumLogLevel(LogLevel.None),
       Effect.catchAllCause((cause) => Effect.logDebug("the rehearsal of a change of host failed", cause)),
       Effect.zipRight(tidy)

@@ -50,7 +50,7 @@ export const make = Effect.fnUntraced(function*(membership: Membership, nowMs: (
         if (registry.version < before) throw emptied()
         known.learn(registry)
         membership.read(registry, askedMs)
- return true
+        return true
       })
     })
 

@@ -1,13 +1,16 @@
 /** What operators and their programs ask of any node, runner or gateway over HTTP. */
 import { HttpRouter, HttpServerRequest, HttpServerResponse } from "@effect/platform"
-import { Effect, Metric, Schema } from "effect"
+import { Effect, Metric, Option, Schema } from "effect"
 import { setTimeout } from "node:timers/promises"
+import { encodeBody } from "../../protocol/Frame.ts"
 import { RoomId } from "../../protocol/Ids.ts"
 import { Status } from "../../protocol/Status.ts"
+import { traceKeptMs, traceNewestMs } from "../../protocol/Trace.ts"
 import { Drain } from "../../services/Drain.ts"
 import { NodeStatus } from "../../services/NodeStatus.ts"
 import type { PageSocket } from "../../services/PageServer.ts"
 import { RoomPlacement } from "../../services/RoomPlacement.ts"
+import { Traces } from "../../services/Tracing.ts"
 import * as PageAccess from "./PageAccess.ts"
 import * as Prometheus from "./Prometheus.ts"
 
@@ -77,6 +80,15 @@ export const make = Effect.fnUntraced(function*(socket: PageSocket) {
     () => ({ detail: "That is asked of a gateway." })
   )
   const reserved = Effect.flatMap(placement, ({ reserve }) => reserve(null))
+  const traces = yield* Effect.serviceOption(Traces)
+  const inTurn = (yield* Effect.makeSemaphore(1)).withPermits(1)
+  // A pause after each, by its size: however many ask, ticks come first.
+  const trace = (lastMs: number) =>
+    Option.isNone(traces)
+      ? Effect.succeed(HttpServerResponse.text("This node keeps no trace.\n", { status: 404 }))
+      : inTurn(Effect.zipLeft(traces.value.collect(lastMs), Effect.sleep(lastMs / 100))).pipe(
+        Effect.map((records) => HttpServerResponse.uint8Array(encodeBody(records, "msgpack"), fresh))
+      )
   const { toLook } = PageAccess.make(socket)
   const decided = decidedHere(socket)
   return HttpRouter.empty.pipe(
@@ -94,6 +106,8 @@ export const make = Effect.fnUntraced(function*(socket: PageSocket) {
         (pairs) => HttpServerResponse.text(Prometheus.format(pairs), { ...fresh, contentType: Prometheus.contentType })
       )))
     ),
+    HttpRouter.get("/api/trace", toLook(trace(traceKeptMs))),
+    HttpRouter.get("/api/trace/newest", toLook(trace(traceNewestMs))),
     HttpRouter.get("/ready", shared(Effect.map(status, readiness))),
     HttpRouter.post("/api/drain", decided(Effect.flatMap(drain, ({ begin }) => begin))),
     HttpRouter.post(

@@ -32,7 +32,9 @@ const groundOf = (lan: VirtualLan, options: Options) =>
 export type Storage = Layer.Layer<ClusterStorage, unknown, Layer.Layer.Success<ReturnType<typeof groundOf>>>
 
 export const runnerLayer = (lan: VirtualLan, storage: Storage, options: Options & RunnerEngine.Options) =>
-  Layer.fresh(RunnerEngine.layer(options).pipe(Layer.provideMerge(storage), Layer.provideMerge(groundOf(lan, options))))
+  ClusterGround.apart(
+    RunnerEngine.layer(options).pipe(Layer.provideMerge(storage), Layer.provideMerge(groundOf(lan, options)))
+  )
 
 export const gatewayLayer = (lan: VirtualLan, options: Options) =>
-  Layer.fresh(Layer.provideMerge(GatewayEngine.layer, groundOf(lan, options)))
+  ClusterGround.apart(Layer.provideMerge(GatewayEngine.layer, groundOf(lan, options)))

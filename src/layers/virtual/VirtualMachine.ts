@@ -123,6 +123,7 @@ export interface EndHandler {
   readonly drained: () => void
 }
 
+type Ended = (isLost: boolean) => void
 type Item = Uint8Array | "end" | "reset"
 
 const sizeOf = (item: Item): number => typeof item === "string" ? 0 : item.length
@@ -141,6 +142,7 @@ export interface Cables {
   /** The same for a stream, which sends again what was lost. */
   streamArrival(from: VirtualMachine, to: VirtualMachine, bytes: number): number
   delivered(from: VirtualMachine, to: VirtualMachine, bytes: Uint8Array): void
+  readonly onSend: ((kind: string, from: PeerId, to: PeerId, bytes: Uint8Array) => Ended) | null
   readonly tamper: ((from: PeerId, frame: Uint8Array) => Uint8Array) | null
   /** A cut holds what this socket said; its process has ended. */
   orphaned(socket: VirtualSocket): void
@@ -151,7 +153,7 @@ export class VirtualSocket {
   handler: EndHandler | null = null
   other!: VirtualSocket
   /** On their way to the other side, in order. */
-  private readonly queue: Array<{ at: number; readonly item: Item }> = []
+  private readonly queue: Array<{ at: number; readonly item: Item; readonly ended: Ended | undefined }> = []
   private queuedBytes = 0
   private ended = false
   private over = false
@@ -178,7 +180,7 @@ export class VirtualSocket {
     if (this.ended) return
     const chunk = this.net.tamper?.(this.machine.peerId, frame) ?? frame
     this.queuedBytes += chunk.length
-    this.push(chunk)
+    this.push(chunk, this.net.onSend?.("frame", this.machine.peerId, this.other.machine.peerId, chunk))
   }
 
   /** The other side hears `closed` after all that was written. */
@@ -223,11 +225,11 @@ export class VirtualSocket {
     this.net.agenda.post(at, this.deliver)
   }
 
-  private push(item: Item): void {
+  private push(item: Item, ended?: Ended): void {
     if (!this.machine.isAlive && item !== "reset") return
     const last = this.queue.at(-1)
     const at = this.net.streamArrival(this.machine, this.other.machine, sizeOf(item))
-    this.queue.push({ at: last !== undefined && last.at > at ? last.at : at, item })
+    this.queue.push({ at: last !== undefined && last.at > at ? last.at : at, item, ended })
     this.net.agenda.post(this.queue.at(-1)!.at, this.deliver)
   }
 
@@ -243,7 +245,8 @@ export class VirtualSocket {
       }
       this.heldSince = null
       if (target.isAlive && !target.isRunning) return
-      const { item } = this.queue.shift()!
+      const { ended, item } = this.queue.shift()!
+      ended?.(!target.isAlive || this.other.over)
       if (!target.isAlive) {
         // The machine answers for the dead process, once it has sent what that had said.
         this.queue.length = 0

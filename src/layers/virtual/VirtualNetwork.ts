@@ -91,6 +91,8 @@ export class VirtualNetwork implements Cables {
   backsOff = false
   /** Called with everything that arrives. */
   onDelivery: ((delivery: Delivery) => void) | null = null
+  /** Called with everything that is sent. What it returns is called when that arrives, or is lost as a datagram. */
+  onSend: Cables["onSend"] = null
   /** What a node's frame is made into before it leaves; null: nothing else. */
   tamper: ((from: PeerId, frame: Uint8Array) => Uint8Array) | null = null
   private readonly machines = new Map<PeerId, VirtualMachine>()
@@ -353,6 +355,7 @@ export class VirtualNetwork implements Cables {
   ): void {
     if (!from.isAlive && unreachable !== null) return
     this.counts.datagrams += 1
+    const ended = unreachable && this.onSend?.(kind, from.peerId, to.peerId, datagram)
     const { corruption, duplication, loss } = this.conditions
     // Beats are small beside most games' ticks, though not beside those of the games that are simulated.
     const isBeat = kind === "beat"
@@ -360,7 +363,7 @@ export class VirtualNetwork implements Cables {
       (isBeat && this.isBlocked(from, to))
     if (vanishes || (loss > 0 && this.chance() < loss)) {
       this.counts.datagramsLost += 1
-      return
+      return ended?.(true)
     }
     const copies = duplication > 0 && this.chance() < duplication ? 2 : 1
     for (let i = 0; i < copies; i++) {
@@ -369,9 +372,11 @@ export class VirtualNetwork implements Cables {
         const arrives = !this.isCut(from, to, address)
         const passes = arrives && to.isAlive && to.enterDatagram(() => {
           if (unreachable !== null) this.onDelivery?.({ kind, from: from.peerId, to: to.peerId, bytes })
+          ended?.(false)
           deliver(bytes)
         })
         if (passes) return
+        ended?.(true)
         this.counts.datagramsLost += 1
         if (arrives && !to.isAlive) unreachable?.()
       })

@@ -75,8 +75,9 @@ export class VirtualClock extends AnyClock {
  */
 export class MachineClock extends AnyClock {
   private wallOffsetMs = 0
+  private offsetNanos = 0
 
-  constructor(private readonly truth: VirtualClock, readonly driftPpm: number) {
+  constructor(private readonly truth: VirtualClock, public driftPpm: number) {
     super()
   }
 
@@ -85,7 +86,14 @@ export class MachineClock extends AnyClock {
   }
 
   private ownNanos(): number {
-    return Math.floor(this.truth.elapsedNanos * this.rate)
+    return Math.floor(this.truth.elapsedNanos * this.rate) + this.offsetNanos
+  }
+
+  /** From now on. */
+  drift(ppm: number): void {
+    const before = this.ownNanos()
+    this.driftPpm = ppm
+    this.offsetNanos += before - this.ownNanos()
   }
 
   get elapsedMs(): number {

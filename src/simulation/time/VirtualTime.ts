@@ -3,20 +3,8 @@
  * order until none is left and then jumps to the next timer, and seeded Random. The same seed gives the same run on every
  * machine. Synchronous: nothing that runs in it may wait for the real world, and what tries to is found.
  */
-import {
-  Cause,
-  Clock,
-  Context,
-  Duration,
-  Effect,
-  Exit,
-  Fiber,
-  FiberId,
-  FiberRef,
-  Option,
-  Random,
-  type Scope
-} from "effect"
+import { Cause, Clock, Context, Duration, Effect, Exit, Fiber, FiberRef, Option, Random, type Scope } from "effect"
+import * as Burial from "./Burial.ts"
 import { Chance } from "./Chance.ts"
 import * as Leaks from "./Leaks.ts"
 import { AnyClock, VirtualClock } from "./VirtualClock.ts"
@@ -83,7 +71,7 @@ export const runExit = <A, E>(effect: Effect.Effect<A, E, Scope.Scope>, options:
     random: () => random.float(),
     entropy: () => crypto.uint32()
   }
-  const before = new Set(Effect.runSync(Fiber.roots))
+  const buryAll = Burial.prepare()
   const body = (check: () => void): Exit.Exit<A, E> => {
     const fiber = Effect.runFork(
       Effect.scoped(effect).pipe(
@@ -104,7 +92,7 @@ export const runExit = <A, E>(effect: Effect.Effect<A, E, Scope.Scope>, options:
   try {
     return Leaks.watched(world, body)
   } finally {
-    for (const fiber of Effect.runSync(Fiber.roots)) if (!before.has(fiber)) bury(fiber)
+    buryAll()
   }
 }
 
@@ -114,15 +102,6 @@ const runningOn = (time: VirtualClock): AnyClock => {
   if (Option.isNone(fiber)) return time
   const found = Context.get(fiber.value.currentDefaultServices, Clock.Clock)
   return found instanceof AnyClock ? found : time
-}
-
-/**
- * A fiber of a run that is over, or of a process that crashed, never goes on. Effect keeps every root fiber that has not
- * ended, with all that hangs on it: so it ends, as far as that goes, without a step of its own.
- */
-const bury = (fiber: Fiber.RuntimeFiber<unknown, unknown>): void => {
-  const { setExitValue } = fiber as { readonly setExitValue?: (exit: Exit.Exit<never>) => void }
-  setExitValue?.call(fiber, Exit.interrupt(FiberId.none))
 }
 
 const whyStuck = (time: VirtualClock, limit: number): string =>

@@ -52,7 +52,7 @@ export class Controller {
   readonly play: Play
   readonly replaying: Replaying
   session = Session.initial({ version: protocolVersion, isView, foresees: true })
-  private readonly connection: Connection.Connection
+  readonly connection: Connection.Connection
   private field: FieldParts | null = null
   private mounted: MountedScene | null = null
   private parent: HTMLElement | null = null

@@ -97,3 +97,5 @@ export const showingAt = kept(0)
 export const recordings = kept<Programme["recordings"]>([])
 /** Why the last replay could not be opened. */
 export const replayRefusal = kept<string | null>(null)
+/** Whether the debug panel is open. */
+export const isDebugging = kept(new URLSearchParams(globalThis.location?.search).has("debug"))

@@ -9,6 +9,7 @@ import { encodeBody } from "../../../protocol/Frame.ts"
 import type { Luggage } from "../../../protocol/Moving.ts"
 import type { Elsewhere, ScreenMessage } from "../../../protocol/Session.ts"
 import { type FromNode, readFromNode } from "../../../protocol/ViewBits.ts"
+import { Cable } from "./Cable.ts"
 import { answerMsMax, leaveAt } from "./Moving.ts"
 import { beside, headersWith } from "./Place.ts"
 
@@ -39,6 +40,7 @@ export interface ConnectionEvents {
 /** Sends if there is a connection. */
 export interface Connection {
   readonly send: (message: ScreenMessage) => boolean
+  readonly cable: Cable
   /** Runs until it is interrupted. */
   readonly run: Effect.Effect<never>
 }
@@ -54,6 +56,7 @@ const door = (key: string): Effect.Effect<NodeLink.Door | null> =>
   }).pipe(Effect.timeout(answerMsMax), Effect.orElseSucceed(() => null))
 
 export const make = (key: string, events: ConnectionEvents): Connection => {
+  const cable = new Cable()
   let socket: WebSocket | null = null
   let link = NodeLink.initial(performance.now())
   const put = (input: NodeLink.Input): void => {
@@ -95,7 +98,7 @@ export const make = (key: string, events: ConnectionEvents): Connection => {
     opened.addEventListener("message", ({ data }) => {
       alive = KeepAlive.heard(alive, performance.now())
       const message = decode(data)
-      if (message !== null) events.message(message)
+      if (message !== null) cable.down.pass(data.byteLength, () => socket === opened && events.message(message))
     }, { signal })
     for (const event of ["close", "error"]) opened.addEventListener(event, end, { signal })
     return Effect.sync(() => end())
@@ -126,9 +129,11 @@ export const make = (key: string, events: ConnectionEvents): Connection => {
 
   return {
     run,
+    cable,
     send: (message) => {
       if (socket === null || socket.readyState !== WebSocket.OPEN) return false
-      socket.send(new Uint8Array(encodeBody(message, "msgpack")))
+      const [by, bytes] = [socket, new Uint8Array(encodeBody(message, "msgpack"))]
+      cable.up.pass(bytes.length, () => socket === by && by.send(bytes))
       return true
     }
   }

@@ -52,6 +52,10 @@ export class Play {
     return this.inputs?.seat ?? null
   }
 
+  get mispredicted(): number {
+    return this.prediction?.mispredicted ?? 0
+  }
+
   /** The own seat's inputs, as soon as a view has shown it. */
   get ledger(): InputLedger.Ledger | null {
     return this.inputs?.ledger ?? null

@@ -2,6 +2,7 @@
 import { useAtomValue } from "@effect-atom/atom-react"
 import type { JSX } from "react"
 import * as state from "../state.ts"
+import { Debugging } from "./Debugging.tsx"
 import { EveningPanel } from "./EveningPanel.tsx"
 import { Field } from "./Field.tsx"
 import { Header } from "./Header.tsx"
@@ -36,6 +37,7 @@ export const App = (): JSX.Element => {
       </div>
       {isCovered && <Lobby />}
       <ReplayRefusal />
+      <Debugging />
       <p className="only-heard" role="log" aria-live="polite">{spoken}</p>
     </>
   )

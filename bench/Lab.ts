@@ -1,0 +1,29 @@
+/** `npm run bench -- lab`: how quick the lab is in Chromium, and what its trace costs a real host. */
+import { Command, Options } from "@effect/cli"
+import { Effect } from "effect"
+import * as Figures from "../src/programs/bench/Figures.ts"
+import * as ExitCode from "../src/programs/ExitCode.ts"
+import { inBrowser } from "./lab/InBrowser.ts"
+import { sideBySide } from "./SideBySide.ts"
+
+const options = {
+  trace: Options.boolean("trace").pipe(
+    Options.withDescription("measures hosts with and without a trace instead; needs Linux")
+  ),
+  json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
+}
+
+const describe = (report: object): string =>
+  Figures.table([["", ""], ...Object.entries(report).map((row) => row.map(String))])
+
+export const command = Command.make("lab", options, (given) =>
+  Effect.gen(function*() {
+    Figures.progress(0, 1, "measuring")
+    const report = given.trace
+      ? yield* sideBySide("a trace", 3, (has) => ["--bots", "1", ...(has ? [] : ["--no-trace"])])
+      : yield* inBrowser
+    Figures.progress(1, 1, "measured")
+    yield* Figures.tell(given, describe, () => true)(report)
+  }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
+    Command.withDescription("Measures the lab in Chromium, or what a node's trace costs.")
+  )

@@ -1,0 +1,136 @@
+#!/usr/bin/env node
+/** Builds the lab: its worker, its page with the tutorial inside, and what lets it work offline. */
+import { build } from "esbuild"
+import highlighter from "highlight.js/lib/common"
+import { Marked } from "marked"
+import { copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
+import { basename, join, resolve } from "node:path"
+import { withExcerpts } from "./excerpts.js"
+
+const help = `Usage: npm run lab:build [-- DIRECTORY]
+
+Builds the lab and its tutorial as static files that any web server can serve, by default into dist/lab.`
+
+const root = resolve(import.meta.dirname, "..")
+const [given, ...more] = process.argv.slice(2)
+if (given?.startsWith("-") || more.length > 0) {
+  console.log(help)
+  process.exit(["--help", "-h"].includes(given) ? 0 : 2)
+}
+const outdir = given === undefined ? join(root, "dist/lab") : resolve(given)
+if (given === undefined) rmSync(outdir, { recursive: true, force: true })
+
+const tutorial = join(root, "docs/tutorial")
+const pages = [
+  "README.md",
+  ...readdirSync(tutorial).filter((name) => /^\d/.test(name)).sort(),
+  "glossary.md",
+  "teachers.md",
+  "solutions.md",
+  "../lab.md"
+]
+  .map((name) => join(tutorial, name))
+
+/** @param {string} file */
+const chapterOf = (file) => {
+  const text = withExcerpts(readFileSync(file, "utf8"), file)
+  const marked = new Marked({
+    renderer: {
+      code({ lang, text: code }) {
+        const block = `<pre tabindex="0"><code>${
+          highlighter.highlight(code, { language: lang === "ts" ? lang : "text" }).value
+        }</code></pre>`
+        return lang === "scenario"
+          ? `<figure>${block}<button class="strong" data-scenario="${
+            encodeURIComponent(code)
+          }">Run this</button></figure>`
+          : block
+      },
+      // Only these pages are here.
+      link({ href, tokens }) {
+        const [page, words] = [resolve(file, "..", href.replace(/#.*/, "")), this.parser.parseInline(tokens)]
+        return pages.includes(page) ? `<a href="#chapter=${basename(page, ".md")}">${words}</a>` : words
+      },
+      image: () => ""
+    }
+  })
+  return {
+    name: basename(file, ".md"),
+    title: /^# (.*)/.exec(text)?.[1],
+    html: marked.parse(text),
+    scenario: /```scenario\n([^`]*)/.exec(text)?.[1] ?? null
+  }
+}
+
+const platform = join(root, "src/lab/worker/platform.ts")
+
+/** @type {import("esbuild").Plugin} */
+const forBrowsers = {
+  name: "for-browsers",
+  setup(bundler) {
+    bundler.onResolve({ filter: /^node:/ }, () => ({ path: platform }))
+    // Through Effect's index, esbuild would keep all of each module that is named.
+    bundler.onLoad({ filter: /\.ts$/ }, ({ path }) => ({
+      loader: "ts",
+      contents: readFileSync(path, "utf8").replace(
+        /^import \{([^}]*)\} from "effect"/m,
+        (_, names) =>
+          names.split(",").map((/** @type {string} */ name) => {
+            const [module, alias = module] = name.trim().split(" as ")
+            return /^[A-Z]/.test(module)
+              ? `import * as ${alias} from "effect/${module}"`
+              : `import {${name}} from "effect"`
+          }).join(";")
+      )
+    }))
+  }
+}
+
+/** @type {Set<string>} */
+const packages = new Set()
+
+/** The names of the files that it has written. @param {string} name @param {string} source @param {import("esbuild").BuildOptions} options */
+const bundle = async (name, source, options) => {
+  const { metafile } = await build({
+    absWorkingDir: root,
+    entryPoints: { [name]: `src/lab/${source}` },
+    outdir,
+    entryNames: "[name]-[hash]",
+    bundle: true,
+    minify: true,
+    target: ["es2022", "safari16"],
+    legalComments: "none",
+    logLevel: "error",
+    plugins: [forBrowsers],
+    ...options,
+    metafile: true
+  })
+  for (const input of Object.values(metafile.outputs).flatMap(({ inputs }) => Object.keys(inputs))) {
+    for (const directory of /.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(input) ?? []) packages.add(directory)
+  }
+  return Object.keys(metafile.outputs).map((path) => basename(path))
+}
+
+const [worker] = await bundle("worker", "worker/main.ts", { inject: [platform] })
+const define = { WORKER: JSON.stringify(worker), CHAPTERS: JSON.stringify(pages.map(chapterOf)) }
+const page = await bundle("main", "page/main.tsx", { define, format: "esm", splitting: true, jsx: "automatic" })
+await bundle("offline", "page/offline.ts", {
+  entryNames: "[name]",
+  define: { FILES: JSON.stringify(["./", "index.html", "icon.svg", worker, ...page]) }
+})
+writeFileSync(
+  join(outdir, "index.html"),
+  readFileSync(join(root, "src/lab/page/index.html"), "utf8").replace(
+    /main(\.\w+)/g,
+    (_, end) => `${page.find((name) => name.startsWith("main-") && name.endsWith(end))}`
+  )
+)
+copyFileSync(join(root, "src/web/app/public/icon.svg"), join(outdir, "icon.svg"))
+const licences = [...packages].sort().flatMap((directory) => [
+  `## ${directory.replace(/.*node_modules\//, "")}`,
+  ...readdirSync(join(root, directory)).filter((name) => /^licen[cs]e/i.test(name)).map((name) =>
+    readFileSync(join(root, directory, name), "utf8")
+  )
+])
+writeFileSync(join(outdir, "licences.md"), ["# What the lab has of others", ...licences].join("\n\n"))
+if (process.env.npm_lifecycle_event === "lab:build") console.log(`The lab is in ${outdir}.`)

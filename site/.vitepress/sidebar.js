@@ -1,0 +1,51 @@
+/** The sidebars. A page goes to the first group that takes it, and the last group takes all that is left. */
+import { readFileSync } from "node:fs"
+import { join } from "node:path"
+import { filesBelow } from "../../bin/sources.js"
+import { staged } from "../documents.js"
+
+/** @param {Array<string>} names */
+const guide = (...names) => names.map((name) => `guide/${name}.md`)
+
+/** Each group names how the paths of its pages begin, in the order of reading. */
+const sidebars = {
+  "/tutorial/": { "Tutorial": ["tutorial/index.md", "tutorial/"] },
+  "/api/": { "API": ["api/index.md", "api/"] },
+  "/": {
+    "Start": guide("overview", "getting-started", "lab", "guarantees"),
+    "Build": guide(
+      "write-your-own-game",
+      "test-your-program",
+      "simulate-your-own-program",
+      "write-your-own-transport",
+      "raft-log",
+      "event-relay"
+    ),
+    "Run": guide("operations", "run-a-cluster", "brokers", "journal", "containers", "one-file"),
+    "Inside": [
+      "guide/architecture/index.md",
+      "guide/architecture/",
+      ...guide("wire", "who-computes", "how-it-is-tested")
+    ],
+    "Project": ["project/contributing.md", "project/", ...guide("release")],
+    "More": [""]
+  }
+}
+
+/** @param {string} page */
+const itemOf = (page) => ({
+  text: /^# (.+)/m.exec(readFileSync(join(staged, page), "utf8"))?.[1].replaceAll("`", "") ?? page,
+  link: `/${page.replace(/(?:(?<=\/)index)?\.md$/, "")}`
+})
+
+export const sidebar = () => {
+  const left = new Set(filesBelow(staged, ".").filter((path) => path.endsWith(".md") && path !== "index.md"))
+  const take = (/** @type {string} */ start) => [...left].filter((page) => page.startsWith(start) && left.delete(page))
+  return Object.fromEntries(
+    Object.entries(sidebars).map(([path, groups]) => [
+      path,
+      Object.entries(groups).map(([text, starts]) => ({ text, items: starts.flatMap(take).map(itemOf) }))
+        .filter(({ items }) => items.length > 0)
+    ])
+  )
+}

@@ -1,0 +1,72 @@
+/** The API reference: a page for each of the package's entry points, read from the declarations that it ships. */
+import { readFileSync } from "node:fs"
+import { basename, join, relative } from "node:path"
+import ts from "typescript"
+import { filesBelow } from "../../bin/sources.js"
+import { root } from "../documents.js"
+import { described, proseOf } from "./declaration.js"
+
+const dist = join(root, "dist")
+
+/** Read from the source: the compiler drops a head comment with the import that it stands on. @param {ts.SourceFile} file */
+const headOf = (file) => {
+  const source = readFileSync(join(root, "src", relative(dist, file.fileName).replace(".d.ts", ".ts")), "utf8")
+  return proseOf(/^\/\*\*[^]*?\*\//.exec(source)?.[0] ?? "")
+}
+
+/** @param {ts.TypeChecker} checker @param {ts.SourceFile} file */
+const exportsOf = (checker, file) => {
+  const module = checker.getSymbolAtLocation(file)
+  return (module === undefined ? [] : checker.getExportsOfModule(module)).map((symbol) => {
+    const nodes = (symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol).declarations
+    if (nodes === undefined) throw new Error(`${file.fileName} exports ${symbol.name}, which dist does not declare.`)
+    return { name: symbol.name, nodes }
+  }).sort((a, b) => a.nodes[0].pos - b.nodes[0].pos)
+}
+
+/** A section for each module that an entry point exports, whole or in part. @param {ts.TypeChecker} checker @param {ts.SourceFile} entry */
+const sectionsOf = (checker, entry) => {
+  /** @type {Map<ts.SourceFile, Array<string>>} */
+  const sections = new Map()
+  for (const { name, nodes } of exportsOf(checker, entry)) {
+    const file = nodes[0].getSourceFile()
+    const isWhole = nodes[0] === file
+    const title = isWhole || file === entry && file.fileName.endsWith("/index.d.ts")
+      ? name
+      : basename(file.fileName, ".d.ts")
+    sections.set(file, [
+      ...sections.get(file) ?? [`## ${title}`, file === entry ? "" : headOf(file)],
+      ...isWhole
+        ? exportsOf(checker, file).map((each) => `### ${name}.${each.name}\n\n${described(each.nodes)}`)
+        : [`### ${name}\n\n${described(nodes)}`]
+    ])
+  }
+  return [...sections.values()].map((parts) => parts.join("\n\n")).sort((a, b) => a.localeCompare(b, "en"))
+}
+
+/** @returns {Array<{ name: string, markdown: string }>} */
+export const apiPages = () => {
+  const files = filesBelow(dist, ".").filter((path) => path.endsWith(".d.ts")).map((path) => join(dist, path))
+  // Only names are followed and no type is computed, so the declarations of Effect need not be read.
+  const program = ts.createProgram(files, { module: ts.ModuleKind.NodeNext, noResolve: true, noLib: true, types: [] })
+  const { exports } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"))
+  const pages = Object.keys(exports).filter((path) => /^\.\/[\w-]+$/.test(path)).map((path) => {
+    const name = basename(path)
+    const entry = program.getSourceFile(join(root, exports[path].replace(/\.js$/, ".d.ts")))
+    if (entry === undefined) throw new Error(`hostless/${name} has no declarations: run "npm run build" first.`)
+    const head = headOf(entry)
+    return {
+      name,
+      head,
+      markdown: [`# hostless/${name}`, head, ...sectionsOf(program.getTypeChecker(), entry)].join("\n\n")
+    }
+  })
+  const index = [
+    "# API reference",
+    "Made from the docstrings. A long type is cut at `…`; your editor shows all of it.",
+    ...pages.map(({ head, name }) => `- [\`hostless/${name}\`](${name}.md)  \n  ${head.split("\n\n")[0]}`),
+    "`hostless` itself exports four of these as `Games`, `Layers`, `Protocol` and `Services`. A layer or a service can also be " +
+    "imported alone, as `hostless/layers/LanNode` or `hostless/services/Election`."
+  ]
+  return [{ name: "index", markdown: index.join("\n\n") }, ...pages]
+}

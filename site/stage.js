@@ -1,0 +1,55 @@
+/** Gathers what VitePress reads. Documents are written to be read in the repository, so their links are led anew here. */
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs"
+import { dirname, join, posix } from "node:path"
+import { withExcerpts } from "../bin/excerpts.js"
+import { apiPages } from "./api/pages.js"
+import { documents, pageOf, root, staged } from "./documents.js"
+import { sourcePage } from "./sourcePage.js"
+
+/** @param {string} path @param {string} text */
+const write = (path, text) => {
+  mkdirSync(dirname(join(staged, path)), { recursive: true })
+  writeFileSync(join(staged, path), text)
+}
+
+/** @param {string} from @param {string} to */
+const publish = (from, to) => cpSync(join(root, from), join(staged, "public", to), { recursive: true })
+
+/** Brings what a link leads to into the site, and gives its address; null for a folder. @param {string} path */
+const bring = (path) => {
+  const document = [path, posix.join(path, "README.md")].find((each) => documents.includes(each))
+  if (document !== undefined) return `/${pageOf(document)}`
+  // The link check tells of it, together with all other dead links.
+  if (!existsSync(join(root, path))) return `/${path}`
+  if (statSync(join(root, path)).isDirectory()) return null
+  if (path.startsWith("docs/images/")) return path.slice("docs".length)
+  // Web servers hide names that begin with a dot.
+  const address = `/source/${path}.html`.replaceAll("/.", "/")
+  write(`public${address}`, sourcePage(path, readFileSync(join(root, path), "utf8")))
+  return address
+}
+
+/** Code comes first, so that what looks like a link in it stays as it is. */
+const codeOrLink = /^ *```[^]*?^ *```|`[^`\n]+`|\[([^[\]]*)\]\((?!\w+:)([^)#\s]+)([^)]*)\)/gm
+
+/** @param {string} document */
+const markdownOf = (document) => {
+  const file = join(root, document)
+  return withExcerpts(readFileSync(file, "utf8"), file).replace(codeOrLink, (code, text, link, anchor) => {
+    if (link === undefined) return code
+    const address = bring(posix.join(posix.dirname(document), link))
+    return address === null ? text : `[${text}](${address}${anchor})`
+  })
+}
+
+export const stage = () => {
+  rmSync(staged, { recursive: true, force: true })
+  write("index.md", readFileSync(join(root, "site/home.md"), "utf8"))
+  for (const document of documents) write(pageOf(document), markdownOf(document))
+  for (const { name, markdown } of apiPages()) write(`api/${name}.md`, markdown)
+  publish("docs/images", "images")
+  publish("dist/lab", "lab")
+  publish("src/web/app/public/icon.svg", "icon.svg")
+  // It comes bundled, which spares the build from bundling it.
+  publish("site/node_modules/@mermaid-js/tiny/dist/mermaid.tiny.js", "mermaid.js")
+}

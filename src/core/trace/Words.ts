@@ -1,0 +1,97 @@
+/** What messages are called in a diagram, and what they say. */
+import type { Entry, Kind } from "../../protocol/Trace.ts"
+
+type Meaning = readonly [kind: Kind, label: string, says: string]
+
+const events: Meaning = ["log", "events", "here are the next events of the log."]
+const held: Meaning = ["log", "held", "I hold the log up to here."]
+
+/** By conversation and tag. */
+const meanings = new Map(Object.entries<Meaning>({
+  "discovery announce": ["discovery", "announce", "I am here. Who else is?"],
+  "discovery answer": ["discovery", "answer", "I am here too."],
+  "handshake hello": ["discovery", "hello", "let us link. This is who I am, and what I play."],
+  "handshake welcome": ["discovery", "welcome", "I hear you, and play the same."],
+  "handshake confirm": ["discovery", "confirm", "I hear you too: the link is up."],
+  "handshake here": ["beat", "here", "this link still carries something."],
+  "beat beat": ["beat", "beat", "I am still here."],
+  "bully election": ["election", "ELECTION", "you are higher than I am. Are you there?"],
+  "bully ok": ["election", "OK", "I am here. Leave it to me."],
+  "bully coordinator": ["election", "COORDINATOR", "I host from now on, under this epoch."],
+  "bully accepted": ["election", "accepted", "I follow you, and take nothing of older epochs any more."],
+  "bully refused": ["election", "refused", "no. This is the reign that I follow."],
+  "bully probe": ["election", "probe", "somebody says that you are gone. Are you?"],
+  "bully reign-query": ["election", "which reign?", "I may have missed something. Who hosts?"],
+  "bully reign-answer": ["election", "this reign", "this is the reign that I follow."],
+  "bully heal-offer": ["election", "heal", "we both host. This is what my side weighs."],
+  "bully heal-yield": ["election", "yield", "your side weighs more: you go on."],
+  "bully hand-over": ["election", "hand over", "I stop after this event. Go on from there."],
+  "sync sync-request": ["sync", "how far?", "how far does your log go?"],
+  "progress sync-answer": ["sync", "this far", "my log ends here."],
+  "sync sync-fetch": ["sync", "fetch", "your log goes furthest. Send me your state."],
+  "progress sync-state": ["sync", "state", "this is my state."],
+  "progress missing": ["sync", "missing", "these events do not follow on my log."],
+  "replication snapshot": ["sync", "snapshot", "take this state in place of yours."],
+  "replication events": events,
+  "replication packed": events,
+  "replication shown": ["log", "shown", "a majority holds the log up to here: screens may see it."],
+  "progress held": held,
+  "progress holds": held,
+  "input inputs": ["input", "inputs", "these are all my inputs that no view has acknowledged."],
+  "raft pre-vote": ["election", "pre-vote", "would you vote for me?"],
+  "raft pre-vote-answer": ["election", "would", "this is how I would vote."],
+  "raft vote": ["election", "vote?", "vote for me in this term."],
+  "raft vote-answer": ["election", "vote", "this is my one vote of this term."],
+  "raft append": ["election", "append", "add these entries to your Raft log."],
+  "raft append-accepted": ["election", "appended", "I have them."],
+  "raft heartbeat": ["beat", "heartbeat", "I still lead."],
+  "raft heartbeat-answer": ["beat", "following", "I still follow."],
+  "group presence": ["beat", "presence", "this is the Raft group that I am in."]
+}))
+
+const kinds = new Map(Object.entries<Kind>({
+  discovery: "discovery",
+  handshake: "discovery",
+  ways: "discovery",
+  bully: "election",
+  raft: "election",
+  group: "election",
+  leadership: "election",
+  input: "input"
+}))
+
+export const nameOf = (conversation: string, tag: string): Pick<Entry, "kind" | "label"> => {
+  const [kind, label] = meanings.get(`${conversation} ${tag}`) ?? [kinds.get(conversation) ?? "log", tag]
+  return { kind, label }
+}
+
+/** Raft's messages come wrapped, and beats have no tag. */
+export const tagOf = (message: object): string => {
+  const { _tag, message: inner } = message as { readonly _tag?: string; readonly message?: { readonly _tag: string } }
+  return _tag ?? inner?._tag ?? "beat"
+}
+
+const sayings = new Map(Array.from(meanings.values(), ([kind, label, says]) => [`${kind} ${label}`, says]))
+
+/** What is said many times a second: drawn thin, and not told. */
+export const isRoutine = ({ kind }: Entry): boolean => kind === "log" || kind === "beat" || kind === "input"
+
+export const sentenceOf = ({ detail, kind, label, lane, to }: Entry, lanes: ReadonlyArray<string>): string =>
+  to === undefined ? detail : `${lanes[lane]} to ${lanes[to]}: ${sayings.get(`${kind} ${label}`) ?? `${label}.`}`
+
+/** For people: nodes by their names, and no more than a screen holds. */
+export const detailOf = (message: unknown, names: ReadonlyMap<string, string>): string =>
+  JSON.stringify(message, function(key, value) {
+    if (this[key] instanceof Uint8Array) return `${this[key].length} bytes`
+    return key === "pad" ? undefined : names.get(value) ?? value
+  }).replaceAll("\"", "").replace(/[,:]/g, "$& ").slice(0, 600)
+
+export const timeOf = (ms: number): string => `${(ms / 1_000).toFixed(3)} s`
+
+/** When it happened, and what has become of a message by `nowMs`. */
+export const fateOf = ({ atMs, endMs = Infinity, isLost, to }: Entry, nowMs: number): string =>
+  to === undefined
+    ? `At ${timeOf(atMs)}.`
+    : `Sent at ${timeOf(atMs)}; ${
+      endMs > nowMs ? "has not arrived" : isLost ? "lost" : `took ${(endMs - atMs).toFixed(1)} ms`
+    }.`

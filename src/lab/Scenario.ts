@@ -1,0 +1,133 @@
+/** What is to happen in a lab, as text: docs/lab.md. The same text gives the same run. */
+import type { Kind } from "../protocol/Trace.ts"
+
+/** A node with a later letter has a higher id. P is a player who is no node. */
+export const lanes = [..."ABCDEFGHIP"]
+export const clientLane = lanes.length - 1
+export const elections = ["bully", "quorum", "raft"] as const
+export type ElectionName = typeof elections[number]
+export const messageKinds: ReadonlyArray<Kind> = ["discovery", "election", "sync", "log", "input", "beat"]
+
+/** Each by an example, which tells what it takes. */
+const examples = {
+  kill: "A",
+  quit: "A",
+  start: "A",
+  stop: "A",
+  resume: "A",
+  split: "A …",
+  cut: "A B",
+  mute: "A B",
+  heal: "",
+  loss: "10%",
+  delay: "50ms",
+  jitter: "20ms",
+  drift: "A 5%",
+  disk: "A 2s",
+  lie: "A 2s",
+  chaos: "20s"
+}
+export type Verb = keyof typeof examples
+
+export interface Action {
+  readonly atMs: number
+  readonly verb: Verb
+  /** Lanes, or whoever hosts then. */
+  readonly whom: ReadonlyArray<number | "host">
+  /** Milliseconds, or per cent. */
+  readonly amount: number
+}
+
+export interface Scenario {
+  readonly seed: number
+  readonly nodes: number
+  /** One run for each, side by side. */
+  readonly elections: ReadonlyArray<ElectionName>
+  readonly actions: ReadonlyArray<Action>
+  /** How it is looked at first: which messages, pixels for a second, and at which moment it waits. */
+  readonly show: ReadonlyArray<Kind>
+  readonly zoom: number
+  readonly openMs: number | null
+}
+
+export const timeMaxMs = 3_600_000
+export const zooms = [30, 100, 300, 1_000, 3_000, 10_000]
+
+const usual: Scenario = {
+  seed: 1,
+  nodes: 5,
+  elections: ["bully"],
+  actions: [],
+  show: ["election", "sync", "log"],
+  zoom: 300,
+  openMs: null
+}
+
+const msOf = (word = ""): number => {
+  const [, number, unit] = /^(\d+(?:\.\d+)?)(m?s)$/.exec(word) ?? []
+  const ms = Math.round(Number(number) * (unit === "s" ? 1e6 : 1e3)) / 1e3
+  return ms <= timeMaxMs ? ms : NaN
+}
+
+const actionOf = (atMs: number, [verb = "", ...words]: ReadonlyArray<string>): Action | string => {
+  if (!Object.hasOwn(examples, verb)) return `after a time comes one of ${Object.keys(examples).join(", ")}`
+  const example = examples[verb as Verb]
+  const amount = example.endsWith("%")
+    ? Number(/^(\d{1,2}|100)%$/.exec(words.pop() ?? "")?.[1])
+    : example.endsWith("s")
+    ? msOf(words.pop())
+    : 0
+  const whom = words.map((word) => word === "host" ? word : lanes.indexOf(word.toUpperCase()))
+  const fits = example.includes("…") ? whom.length > 0 : whom.length === (example.match(/[AB]/g)?.length ?? 0)
+  return fits && !whom.includes(-1) && !Number.isNaN(amount)
+    ? { atMs, verb: verb as Verb, whom, amount }
+    : `write it like "2s ${`${verb} ${example}`.trim()}"`
+}
+
+const lineOf = ({ actions }: Scenario, [first, ...words]: ReadonlyArray<string>): Partial<Scenario> | string => {
+  const count = (name: "nodes" | "seed" | "zoom", min: number, max: number) => {
+    const value = Number(words.join(" ") || NaN)
+    return Number.isInteger(value) && value >= min && value <= max
+      ? { [name]: value }
+      : `${name} takes a number from ${min} to ${max}`
+  }
+  const some = (name: "elections" | "show", all: ReadonlyArray<string>) =>
+    words.length > 0 && words.every((word) => all.includes(word))
+      ? { [name]: [...new Set(words)] }
+      : `${first} takes some of ${all.join(" ")}`
+  switch (first) {
+    case "seed":
+      return count(first, 0, 999_999_999)
+    case "nodes":
+      return count(first, 1, clientLane)
+    case "zoom":
+      return count(first, zooms[0]!, zooms.at(-1)!)
+    case "election":
+      return some("elections", elections)
+    case "show":
+      return some(first, messageKinds)
+    case "open":
+      return msOf(words[0]) >= 0 ? { openMs: msOf(words[0]) } : `write it like "open 2.5s"`
+  }
+  if (Number.isNaN(msOf(first))) {
+    return "a line begins with seed, nodes, election, show, zoom, open, or a time such as 2.5s"
+  }
+  const action = actionOf(msOf(first), words)
+  return typeof action === "string" ? action : { actions: [...actions, action] }
+}
+
+/** Or a sentence about its first mistake. */
+export const parse = (text: string): Scenario | string => {
+  const scenario = { ...usual }
+  for (const [at, line] of text.split("\n").entries()) {
+    const words = line.replace(/#.*/, "").match(/\S+/g)
+    const change = words === null ? {} : lineOf(scenario, words)
+    if (typeof change === "string") return `Line ${at + 1}: ${change}.`
+    Object.assign(scenario, change)
+  }
+  return scenario
+}
+
+/** The text with that line in place of those that begin alike. */
+export const withLine = (text: string, first: string, rest: string): string =>
+  [`${first} ${rest}`, ...text.split("\n").filter((line) => !line.trimStart().startsWith(first))].join("\n")

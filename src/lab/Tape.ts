@@ -1,0 +1,32 @@
+/** The last five minutes of a run, as its page holds them: any moment of them is shown at once. */
+import { countUpTo, Recording } from "../core/trace/Recording.ts"
+import type { Frame, News } from "./News.ts"
+import { lanes } from "./Scenario.ts"
+
+const keptMs = 300_000
+const forgetEveryMs = 10_000
+
+export class Tape {
+  fromMs = 0
+  untilMs = 0
+  readonly frames: ReadonlyArray<Array<Frame>> = lanes.map(() => [])
+
+  constructor(readonly recording = new Recording(lanes)) {}
+
+  add({ ends, entries, frames, untilMs }: News): this {
+    for (const entry of entries) this.recording.add(entry)
+    for (const end of ends) this.recording.end(...end)
+    for (const frame of frames) this.frames[frame.lane]!.push(frame)
+    this.untilMs = untilMs
+    if (untilMs - this.fromMs > keptMs + forgetEveryMs) {
+      this.recording.forget(this.fromMs = untilMs - keptMs)
+      for (const own of this.frames) own.splice(0, countUpTo(own, this.fromMs) - 1)
+    }
+    return this
+  }
+
+  frameAt(lane: number, atMs: number): Frame | undefined {
+    const own = this.frames[lane] ?? []
+    return own[countUpTo(own, atMs) - 1]
+  }
+}

@@ -1,0 +1,69 @@
+/** What leaves the lab, and what comes in. */
+import { type JSX, useRef } from "react"
+import { mermaidOf } from "../../core/trace/Recording.ts"
+import { isRoutine } from "../../core/trace/Words.ts"
+import { Diagram } from "../../web/diagram/Diagram.ts"
+import { download } from "../../web/diagram/download.ts"
+import { palettes } from "../../web/diagram/Palette.ts"
+import { svgOf } from "../../web/diagram/Shapes.ts"
+import { linkOf } from "./Address.ts"
+import { Button } from "./controls.tsx"
+import type { Player, WithPlayer } from "./Player.ts"
+
+const sheet = { width: 800, height: 900, palette: palettes.light }
+/** Mermaid refuses much more. */
+const mermaidMax = 400
+
+const exports: Record<string, (player: Player) => void> = {
+  "Diagram (SVG)": ({ outlook, tape }) =>
+    download("lab.svg", svgOf(sheet.width, sheet.height, new Diagram(tape.recording, outlook, sheet).shapes)),
+  "Sequence (Mermaid)": ({ outlook, tape }) => {
+    const { entries, lanes } = tape.recording.traceAt(outlook.nowMs)
+    download(
+      "lab.mmd",
+      mermaidOf(lanes, entries.filter((entry) => !isRoutine(entry) && entry.kind !== "discovery").slice(-mermaidMax))
+    )
+  },
+  Trace: ({ outlook, tape }) => download("lab.hostless-trace", JSON.stringify(tape.recording.traceAt(outlook.nowMs))),
+  Replay: (player) => player.saveReplay(),
+  Scenario: ({ text }) => download("lab.txt", `${text}\n`)
+}
+
+/** A trace, or a scenario. */
+export const openFile = async (player: Player, file: File | undefined): Promise<unknown> => {
+  if (file === undefined) return
+  const text = await file.text()
+  if (!text.startsWith("{")) return player.open(text)
+  const trace = (await import("../../protocol/Trace.ts")).readTrace(text)
+  return trace === null
+    ? player.set({ notice: `${file.name} is no trace: "hostless trace" makes one.` })
+    : player.openTrace(file.name, trace)
+}
+
+const share = async (player: Player): Promise<void> => {
+  history.replaceState(null, "", linkOf(player))
+  // Pages without TLS have no clipboard.
+  const isCopied = await navigator.clipboard?.writeText(location.href).then(() => true, () => false)
+  player.set({ notice: `The link to this moment is ${isCopied ? "copied" : "in the address bar"}.` })
+}
+
+export const Files = ({ player }: WithPlayer): JSX.Element => {
+  const picker = useRef<HTMLInputElement>(null)
+  return (
+    <div className="row files">
+      <input
+        ref={picker}
+        type="file"
+        hidden
+        onChange={({ target }) => void openFile(player, target.files?.[0]).then(() => target.value = "")}
+      />
+      <Button hint="A trace of a real cluster, or a scenario." does={() => picker.current!.click()}>Open…</Button>
+      <select aria-label="Save" value="" onChange={({ target }) => exports[target.value]!(player)}>
+        <option value="" hidden>Save…</option>
+        {Object.keys(exports).slice(0, player.isFile ? -2 : undefined).map((name) => <option key={name}>{name}
+        </option>)}
+      </select>
+      <Button className="strong" isOff={player.isFile} does={() => share(player)}>Share this moment</Button>
+    </div>
+  )
+}

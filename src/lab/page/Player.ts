@@ -1,0 +1,203 @@
+/** What the lab shows, and when: its runs, the time, and all that is done to either. The scenario's text is the truth about a run. */
+import { countUpTo, Recording } from "../../core/trace/Recording.ts"
+import { why } from "../../core/trace/Why.ts"
+import type { Entry, Trace } from "../../protocol/Trace.ts"
+import { isShown, type Outlook } from "../../web/diagram/Diagram.ts"
+import { download } from "../../web/diagram/download.ts"
+import { parse, type Scenario, timeMaxMs } from "../Scenario.ts"
+import { Tape } from "../Tape.ts"
+import { Engine } from "./Engine.ts"
+
+export const tickMs = 1_000 / 60
+/** In the reader's time: how far runs are ahead of the picture, how long it lingers at each event, how often the page is told. */
+const leadMs = 120
+const lingerMs = 140
+const tellEveryMs = 100
+/** In the run's time: how far a step looks, and what is left out of lingering, as the nodes start. */
+const stepMaxMs = 20_000
+const startMs = 900
+
+const calm = matchMedia("(prefers-reduced-motion: reduce)")
+
+type Choices = Pick<Player, "chosen" | "isPlaying" | "lingers" | "notice" | "side" | "speed">
+
+export class Player {
+  text = ""
+  scenario = parse("") as Scenario
+  /** Whether a real cluster's trace is shown, to which nothing can be done. */
+  isFile = false
+  runs: ReadonlyArray<{ readonly name: string; readonly tape: Tape }> = []
+  /** The run whose story is told, and the node that hands are laid on. */
+  side = 0
+  chosen = "host"
+  outlook: Outlook = { nowMs: 0, zoom: 300, show: [], marked: [] }
+  isPlaying = false
+  speed = 1
+  lingers = true
+  notice = ""
+  /** Where it is going; it stops before that where `find` tells a time. */
+  goal: { readonly atMs: number; readonly find?: () => number } | null = null
+  version = 0
+
+  private readonly engines: Array<Engine> = []
+  private readonly listeners = new Set<() => void>()
+  private askedMs = 0
+  private readonly wall = { framedMs: 0, toldMs: 0, lingersUntilMs: 0 }
+
+  get tape(): Tape {
+    return this.runs[this.side]!.tape
+  }
+
+  /** How far all runs have come. */
+  get untilMs(): number {
+    return Math.min(...this.runs.map(({ tape }) => tape.untilMs))
+  }
+
+  readonly subscribe = (listener: () => void) => {
+    this.listeners.add(listener)
+    return () => void this.listeners.delete(listener)
+  }
+
+  set(choices: Partial<Choices> = {}): void {
+    Object.assign(this, choices).version++
+    for (const listener of this.listeners) listener()
+  }
+
+  look(outlook: Partial<Outlook>): void {
+    this.outlook = { ...this.outlook, ...outlook }
+    this.set()
+  }
+
+  /** False, and a notice, where the text has a mistake. */
+  open(text: string, atMs?: number): boolean {
+    const scenario = parse(text)
+    if (typeof scenario === "string") this.set({ notice: scenario })
+    else {
+      const waitsMs = atMs ?? scenario.openMs
+      Object.assign(this, { text: text.trim(), scenario, isFile: false, side: 0, chosen: "host" })
+      this.outlook = { nowMs: 0, zoom: scenario.zoom, show: scenario.show, marked: [] }
+      this.begin(waitsMs ?? (calm.matches ? startMs : 1))
+      this.set({ isPlaying: waitsMs === null && !calm.matches, notice: "" })
+    }
+    return typeof scenario !== "string"
+  }
+
+  openTrace(name: string, { entries, lanes }: Trace): void {
+    const tape = new Tape(new Recording(lanes, entries.toSorted((a, b) => a.atMs - b.atMs)))
+    tape.untilMs = tape.recording.entries.at(-1)?.atMs ?? 0
+    Object.assign(this, { runs: [{ name, tape }], isFile: true, side: 0, goal: null, isPlaying: false, notice: "" })
+    this.look({
+      nowMs: tape.recording.afterLastChangeMs ?? tape.untilMs,
+      zoom: 300,
+      show: ["election", "sync", "beat"],
+      marked: []
+    })
+  }
+
+  private begin(toMs: number): void {
+    for (const engine of this.engines) engine.wish({ _tag: "advance", toMs: 0 })
+    this.runs = this.scenario.elections.map((name, at) => {
+      const engine = this.engines[at] ??= new Engine(
+        (reason) => this.set({ isPlaying: false, notice: `The run has ended: ${reason}. Load the page again.` }),
+        (replay) =>
+          replay ? download("lab.hostless-replay", replay) : this.set({ notice: "Nothing has been played yet." })
+      )
+      return { name, tape: engine.begin(this.scenario, name) }
+    })
+    this.askedMs = 0
+    this.outlook = { ...this.outlook, nowMs: 0, marked: [] }
+    this.goal = { atMs: toMs }
+    this.ask(toMs)
+  }
+
+  private ask(toMs: number): void {
+    if (this.isFile || toMs <= this.askedMs) return
+    this.askedMs = Math.ceil(toMs)
+    for (const engine of this.engines.slice(0, this.runs.length)) engine.wish({ _tag: "advance", toMs: this.askedMs })
+  }
+
+  /** A line of a scenario without its time. In the past, the run is made anew from its seed, with that line. */
+  act(line: string): void {
+    if (this.isFile) return
+    const nowMs = this.goal === null || this.goal.find ? this.outlook.nowMs : this.goal.atMs
+    const isLive = this.askedMs - nowMs < (this.isPlaying ? 2 * leadMs * this.speed : 1)
+    const atMs = Math.ceil(isLive ? Math.max(nowMs, this.askedMs) : nowMs) + 1
+    const text = `${this.text}\n${atMs / 1_000}s ${line}`.trim()
+    const scenario = parse(text)
+    if (typeof scenario === "string") return this.set({ notice: scenario })
+    Object.assign(this, { text, scenario })
+    if (isLive) { for (const engine of this.engines) engine.wish({ _tag: "act", action: scenario.actions.at(-1)! }) }
+    else this.begin(atMs)
+    if (!this.isPlaying) this.goal = { atMs }
+    this.set({ notice: "" })
+  }
+
+  travel(toMs: number): void {
+    const atMs = Math.max(0, Math.min(toMs, this.isFile ? this.untilMs : timeMaxMs))
+    if (atMs < this.tape.fromMs) this.begin(atMs)
+    this.goal = { atMs }
+    this.set({ isPlaying: false })
+  }
+
+  step(to: "election" | "message"): void {
+    const { nowMs, show } = this.outlook
+    const find = () =>
+      to === "message"
+        ? this.nextMs("entries", nowMs, (entry) => isShown(entry, show))
+        : this.nextMs("story", nowMs, ({ role }) => role === "host") + tickMs
+    this.travel(nowMs + stepMaxMs)
+    this.goal = { ...this.goal!, find }
+  }
+
+  private nextMs(among: "entries" | "story", afterMs: number, fits: (entry: Entry) => boolean): number {
+    return Math.min(
+      ...this.runs.map(({ tape: { recording: { [among]: all } } }) =>
+        all.slice(countUpTo(all, afterMs)).find(fits)?.atMs ?? Infinity
+      )
+    )
+  }
+
+  pick(entry: Entry | undefined, side = this.side): void {
+    this.set({ side, isPlaying: this.isPlaying && entry === undefined })
+    this.look({ marked: entry ? why(this.tape.recording, entry) : [] })
+  }
+
+  saveReplay(): void {
+    this.engines[this.side]!.wish({ _tag: "replay" })
+  }
+
+  /** For each frame of the browser. */
+  frame(wallMs: number): void {
+    const { goal, untilMs, wall } = this
+    const passedMs = Math.min(leadMs, wallMs - wall.framedMs)
+    wall.framedMs = wallMs
+    if (goal !== null) {
+      const atMs = Math.min(goal.atMs, goal.find?.() ?? Infinity)
+      if (untilMs >= atMs) {
+        this.goal = null
+        return this.look({ nowMs: atMs })
+      }
+      this.ask(goal.find ? Math.min(atMs, untilMs + leadMs) : atMs)
+    } else if (this.isPlaying && wallMs >= wall.lingersUntilMs) this.play(passedMs)
+    else return
+    if (wallMs - wall.toldMs < tellEveryMs && (this.isPlaying || goal !== null)) return
+    wall.toldMs = wallMs
+    this.set()
+  }
+
+  private play(passedMs: number): void {
+    const { outlook, speed, untilMs, wall } = this
+    const eventMs = this.lingers
+      ? this.nextMs("story", Math.max(startMs, outlook.nowMs + 1), (entry) => isShown(entry, outlook.show))
+      : Infinity
+    const nowMs = Math.min(outlook.nowMs + passedMs * speed, untilMs, eventMs)
+    if (nowMs === eventMs) wall.lingersUntilMs = wall.framedMs + lingerMs / speed
+    this.outlook = { ...outlook, nowMs }
+    this.isPlaying = nowMs < (this.isFile ? untilMs : timeMaxMs)
+    this.ask(nowMs + leadMs * speed)
+  }
+}
+
+export interface WithPlayer {
+  readonly player: Player
+}

@@ -1,0 +1,114 @@
+/** The runs side by side, and what moves their time. */
+import type { JSX } from "react"
+import { timeOf } from "../../core/trace/Words.ts"
+import { DiagramView } from "../../web/diagram/DiagramView.tsx"
+import { colorOf } from "../../web/diagram/Palette.ts"
+import { usePalette } from "../../web/diagram/useCanvas.ts"
+import { messageKinds, zooms } from "../Scenario.ts"
+import { Button, Choice, Some } from "./controls.tsx"
+import { tickMs, type WithPlayer } from "./Player.ts"
+import { Screens } from "./Screens.tsx"
+
+/** A slider over the reigns. */
+const TimeLine = ({ player }: WithPlayer): JSX.Element => {
+  const [{ goal, outlook: { nowMs }, tape: { fromMs, recording }, untilMs }, palette] = [player, usePalette()]
+  const share = (atMs: number) => `${(100 * (atMs - fromMs) / (untilMs - fromMs || 1)).toFixed(1)}%`
+  const reigns = recording.roles.flat().filter(({ role }) => role === "host").sort((a, b) => a.atMs - b.atMs)
+    .map(({ atMs, lane }, at, all) => `${colorOf(palette, lane)} ${share(atMs)} ${share(all[at + 1]?.atMs ?? untilMs)}`)
+  return (
+    <div className="row">
+      <Button className="strong play" shortcut="Space" does={() => player.set({ isPlaying: !player.isPlaying })}>
+        {player.isPlaying ? "Pause" : "Play"}
+      </Button>
+      <input
+        type="range"
+        aria-label="Time"
+        aria-valuetext={timeOf(nowMs)}
+        min={Math.ceil(fromMs)}
+        max={untilMs}
+        value={goal?.atMs ?? nowMs}
+        style={{ backgroundImage: `linear-gradient(90deg, ${reigns.join() || "transparent 0 0"})` }}
+        onChange={({ target }) => player.travel(target.valueAsNumber)}
+      />
+      <span className="now" role="timer">{timeOf(nowMs)}</span>
+    </div>
+  )
+}
+
+export const Stage = ({ player }: WithPlayer): JSX.Element => {
+  const [{ goal, outlook, runs, untilMs }, palette] = [player, usePalette()]
+  return (
+    <section className="stage" aria-label="The cluster" aria-busy={goal !== null}>
+      <div className="runs">
+        {runs.map(({ name, tape }, side) => (
+          <div key={name} className="run">
+            {(runs.length > 1 || player.isFile) && (
+              <button
+                type="button"
+                className="run-name"
+                aria-pressed={side === player.side}
+                onClick={() => player.pick(undefined, side)}
+              >
+                {name}
+              </button>
+            )}
+            {!player.isFile && <Screens player={player} tape={tape} />}
+            <DiagramView
+              recording={tape.recording}
+              outlook={() => player.outlook}
+              onPick={(entry) => player.pick(entry, side)}
+              onTravel={(toMs) => player.travel(toMs)}
+            />
+          </div>
+        ))}
+      </div>
+      {goal !== null && goal.atMs > untilMs + 200 && (
+        <div className="progress">
+          Running: {timeOf(untilMs)}
+          <progress aria-label="How far the run has come" value={untilMs} max={goal.atMs} />
+        </div>
+      )}
+      <div className="transport">
+        <TimeLine player={player} />
+        <div className="row">
+          <Button shortcut="ArrowLeft" hint="One tick back." does={() => player.travel(outlook.nowMs - tickMs)}>
+            ‹ Tick
+          </Button>
+          <Button shortcut="ArrowRight" hint="One tick on." does={() => player.travel(outlook.nowMs + tickMs)}>
+            Tick ›
+          </Button>
+          <Button shortcut="M" hint="To the next message that is shown." does={() => player.step("message")}>
+            Message ›
+          </Button>
+          <Button shortcut="E" hint="To the next new host, within 20 s." does={() => player.step("election")}>
+            Election ›
+          </Button>
+          <Choice
+            label="Speed"
+            unit="×"
+            among={[0.25, 0.5, 1, 2, 4, 8, 16]}
+            value={player.speed}
+            choose={(speed) => player.set({ speed })}
+          />
+          <label>
+            <input
+              type="checkbox"
+              checked={player.lingers}
+              onChange={({ target }) => player.set({ lingers: target.checked })}
+            />linger at events
+          </label>
+        </div>
+        <div className="row">
+          <Some
+            label="Messages"
+            among={messageKinds}
+            values={outlook.show}
+            colorOf={(kind) => palette[kind]}
+            choose={(show) => player.look({ show })}
+          />
+          <Choice label="Zoom" among={zooms} value={outlook.zoom} choose={(zoom) => player.look({ zoom })} />
+        </div>
+      </div>
+    </section>
+  )
+}

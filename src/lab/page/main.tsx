@@ -1,0 +1,24 @@
+/** Where the lab's page begins. */
+import { createRoot } from "react-dom/client"
+import "../../web/app/styles/base.css"
+import * as Address from "./Address.ts"
+import { pressByKey } from "./controls.tsx"
+import { openFile } from "./Files.tsx"
+import "./chapter.css"
+import "./lab.css"
+import { Lab } from "./Lab.tsx"
+import { Player } from "./Player.ts"
+
+const player = new Player()
+Address.follow(player)
+addEventListener("hashchange", () => [Address.follow(player), scrollTo(0, 0)])
+addEventListener("keydown", pressByKey)
+addEventListener("dragover", (event) => event.preventDefault())
+addEventListener("drop", (event) => [event.preventDefault(), openFile(player, event.dataTransfer?.files[0])])
+requestAnimationFrame(function frame(nowMs) {
+  requestAnimationFrame(frame)
+  player.frame(nowMs)
+})
+createRoot(document.getElementById("lab")!).render(<Lab player={player} />)
+// Browsers allow it over TLS and on this machine only; elsewhere the lab works until its tab is closed.
+navigator.serviceWorker?.register("offline.js").catch(() => {})

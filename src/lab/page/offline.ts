@@ -1,0 +1,26 @@
+/** The lab's service worker: what the network does not bring comes from the last visit. */
+
+/** Told by bin/build-lab.js. */
+declare const FILES: Array<string>
+type Awaiting = (work: Promise<unknown>) => void
+declare const self: {
+  readonly addEventListener: (
+    type: string,
+    on: (event: { request: Request; respondWith: Awaiting; waitUntil: Awaiting }) => void
+  ) => void
+}
+
+export const name = `hostless lab ${location.pathname}`
+
+self.addEventListener(
+  "install",
+  (event) => event.waitUntil(caches.delete(name).then(() => caches.open(name)).then((cache) => cache.addAll(FILES)))
+)
+
+self.addEventListener(
+  "fetch",
+  (event) =>
+    event.respondWith(
+      fetch(event.request).catch(() => caches.match(event.request, { ignoreSearch: true, ignoreVary: true }))
+    )
+)

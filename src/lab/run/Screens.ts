@@ -1,0 +1,58 @@
+/** What each lane's small screen shows. */
+import { Prediction } from "../../core/Prediction.ts"
+import { type Points, Smoothing } from "../../core/smoothing/Smoothing.ts"
+import { Gather } from "../../games/Gather.ts"
+import type { GatherInput, GatherView } from "../../games/gather/Schemas.ts"
+import type { BotRecord } from "../../layers/clients/BotsPlaying.ts"
+import type { SeatId } from "../../protocol/Ids.ts"
+import type { RoomView } from "../../protocol/View.ts"
+import { type Frame, things } from "../News.ts"
+import { lanes } from "../Scenario.ts"
+
+const placesOf = ({ players }: GatherView): Points =>
+  Object.fromEntries(Object.entries(players).map(([seat, { x, y }]) => [seat, [x, y]]))
+
+/** Bots are named after their lanes. */
+export const squaresOf = ({ game, seats }: RoomView, points = placesOf(game as GatherView)): Array<number> => {
+  const squares: Array<number> = []
+  for (const { x, y } of (game as GatherView).gatherables) squares.push(x, y, things.gatherable)
+  for (const seat in points) {
+    if (seats[seat]) squares.push(...points[seat]!, lanes.indexOf(seats[seat].profile.name[0]!))
+  }
+  return squares
+}
+
+const settings = { tickRate: Gather.tickRate, snapBeyond: 120 }
+
+/** The screen of the player who is no node, drawn as a page does: others smoothed, the own square predicted. */
+export class ClientScreen {
+  private readonly smoothing = new Smoothing(settings)
+  private own: { readonly seat: SeatId; readonly prediction: Prediction<GatherView> } | null = null
+  private view: RoomView | null = null
+
+  played(record: BotRecord, nowMs: number): void {
+    const { seat } = record
+    if (record._tag === "input") this.own?.prediction.want(record.number, record.input, nowMs)
+    if (record._tag === "rebased") this.own?.prediction.restart()
+    if (record._tag !== "seated") return
+    const predict = (view: GatherView, inputs: ReadonlyArray<unknown>) =>
+      Gather.predict!(view, seat, inputs as Array<GatherInput>)
+    const points = (view: GatherView): Points => view.players[seat] ? { [seat]: placesOf(view)[seat]! } : {}
+    this.own = { seat, prediction: new Prediction({ ...settings, seat, predict, points }) }
+  }
+
+  viewed(view: RoomView, nowMs: number): void {
+    if (view.clock < (this.view?.clock ?? 0)) this.smoothing.restart()
+    this.view = view
+    this.smoothing.push(view.clock, placesOf(view.game as GatherView), nowMs)
+    this.own?.prediction.push(view.game as GatherView, view.clock, view.acks[this.own.seat]?.[0] ?? 0, nowMs)
+  }
+
+  draw(nowMs: number): Pick<Frame, "clock" | "squares"> | null {
+    const { own, view } = this
+    if (view === null) return null
+    const confirmed = own && placesOf(view.game as GatherView)[own.seat]
+    const squares = squaresOf(view, { ...this.smoothing.sample(nowMs), ...own?.prediction.sample(nowMs)?.points })
+    return { clock: view.clock, squares: confirmed ? [...squares, ...confirmed, things.ghost] : squares }
+  }
+}

@@ -1,0 +1,25 @@
+/** The little of Node that virtual nodes use too: bin/build-lab.js puts this in its place. Sockets and files are other layers'. */
+import { hmac } from "@noble/hashes/hmac"
+import { sha256 } from "@noble/hashes/sha2"
+import { Buffer } from "buffer/index.js"
+
+export { Buffer }
+
+const digesting = (hash: (data: Uint8Array | string) => Uint8Array) => ({
+  update: (data: Uint8Array | string) => ({
+    digest: (as?: "hex") => as ? Buffer.from(hash(data)).toString(as) : hash(data)
+  })
+})
+
+export const createHash = (_: "sha256") => digesting(sha256)
+export const createHmac = (_: "sha256", key: string) => digesting((data) => hmac(sha256, key, data))
+
+/** The virtual network has IPv4 alone. */
+export const isIP = (text: string): number => /^\d+(?:\.\d+){3}$/.test(text) ? 4 : 0
+export const isIPv6 = (): boolean => false
+
+/** Named beside what the lab uses, and never called in it. */
+const absent = (): never => {
+  throw new Error("The lab has no real network.")
+}
+export { absent as networkInterfaces, absent as randomBytes }

@@ -1,0 +1,79 @@
+/** What a node finds and decides, in sentences for a trace. */
+import { Effect, Stream } from "effect"
+import type { RoomState } from "../../core/Room.ts"
+import { mainRoom, type PeerId } from "../../protocol/Ids.ts"
+import type { Note } from "../../protocol/Trace.ts"
+import { Election, type Standing } from "../../services/Election.ts"
+import { FailureDetector, type HealthChange } from "../../services/FailureDetector.ts"
+import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { errand } from "../../services/Organs.ts"
+import { Replica } from "../../services/Replica.ts"
+
+type Words = Omit<Note, "atMs" | "kind">
+type NameOf = (peer: PeerId) => string
+
+const ofStanding = (self: string, { reign, role }: Standing, nameOf: NameOf): Words => {
+  if (role === "electing" || reign === null) return { role, label: "no host", detail: `${self} is sure of no host.` }
+  const [{ epoch }, does] = [reign, role === "host" ? "hosts" : `follows ${nameOf(reign.host)}`]
+  return {
+    role,
+    epoch,
+    host: reign.host,
+    label: role === "host" ? `hosts, epoch ${epoch}` : does,
+    detail: `${self} ${does} in epoch ${epoch}.`
+  }
+}
+
+const ofHealth = (self: string, change: HealthChange, nameOf: NameOf): Words | null => {
+  if (change._tag === "up" || change.peerId === null) return null
+  const [about, other] = [change.peerId, nameOf(change.peerId)]
+  if (change._tag === "suspected") {
+    return {
+      about,
+      label: `suspects ${other}`,
+      detail: `${self} suspects ${other}: beats between them have stayed away.`
+    }
+  }
+  if (change._tag === "recovered") return { about, label: `hears ${other}`, detail: `${self} hears ${other} again.` }
+  return change._tag === "down" && change.reason !== "renewed"
+    ? { about, label: `${other} is gone`, detail: `${self}'s link to ${other} has ended (${change.reason}).` }
+    : null
+}
+
+/** Until the scope closes. */
+export const tell = Effect.fnUntraced(function*(nameOf: NameOf, note: (note: Omit<Note, "atMs">) => void) {
+  const [{ peerId }, election, detector, replica] = yield* Effect.all([
+    NodeIdentity,
+    Election,
+    FailureDetector,
+    Replica
+  ])
+  const self = nameOf(peerId)
+  const say = (words: Words | null): void => void (words && note({ kind: "state", ...words }))
+  let stood = ""
+  yield* election.watch((standing) =>
+    Effect.sync(() => {
+      const words = ofStanding(self, standing, nameOf)
+      if (words.detail !== stood) say(words)
+      stood = words.detail
+    })
+  )
+  yield* detector.watch((change) => Effect.sync(() => say(ofHealth(self, change, nameOf))))
+  let ticked: RoomState["reign"]["epoch"] | null = null
+  yield* replica.follow(mainRoom, ({ epoch, state: { clock, lineage } }) => {
+    if (epoch === ticked || clock === lineage.at(-1)!.clock) return
+    ticked = epoch
+    say({ label: "first tick", detail: `${self} shows tick ${clock}, its first of epoch ${epoch}.` })
+  })
+  yield* errand(
+    "the losses in the trace",
+    Stream.runForEach(replica.notices, (notice) =>
+      Effect.sync(() =>
+        notice._tag === "lost" &&
+        say({
+          label: `loses ${notice.lost.ticks} ticks`,
+          detail: `${self} tells its players that ${notice.lost.ticks} ticks are undone.`
+        })
+      ))
+  )
+})

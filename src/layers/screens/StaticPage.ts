@@ -1,0 +1,34 @@
+/** Serves a built page that needs no node, such as the lab. */
+import { HttpServerRequest } from "@effect/platform"
+import { NodeHttpServer } from "@effect/platform-node"
+import { Effect, type Scope } from "effect"
+import { GatewayError } from "../../services/PageServer.ts"
+import { listen } from "../links/LinkPlace.ts"
+import * as Guarded from "../sockets/Guarded.ts"
+import { closedWithScope, urlOf } from "./Doorkeeper.ts"
+import * as PageFiles from "./PageFiles.ts"
+
+/** The server's address, while in scope. `index`: the page, within `directory`. Port 0 takes any. */
+export const serve = (
+  directory: string | null,
+  index: string,
+  host: string,
+  port: number
+): Effect.Effect<string, GatewayError, Scope.Scope> =>
+  Effect.gen(function*() {
+    const files = PageFiles.make(directory, null)
+    const answer = Effect.flatMap(HttpServerRequest.HttpServerRequest, ({ headers, url }) => {
+      const path = urlOf({ url }).pathname
+      const isPacked = (headers["accept-encoding"] ?? "").includes("gzip")
+      return files.client(path.endsWith("/") ? index : path.slice(1), isPacked)
+    })
+    const handler = yield* NodeHttpServer.makeHandler(answer)
+    const server = Guarded.httpServer(handler)
+    yield* closedWithScope(server)
+    const bound = yield* Effect.mapError(
+      listen(server, host, port),
+      ({ message }) =>
+        new GatewayError({ reason: "port", detail: `No page can be served on ${host}:${port}: ${message}.` })
+    )
+    return `http://${host}:${bound}/`
+  })

@@ -1,0 +1,60 @@
+/** `hostless lab` and `hostless trace`: a cluster to look into, simulated or real. */
+import { Command, Options } from "@effect/cli"
+import { Console, Effect } from "effect"
+import { fileURLToPath } from "node:url"
+import { merge } from "../core/trace/Merge.ts"
+import * as StaticPage from "../layers/screens/StaticPage.ts"
+import * as Networks from "../layers/sockets/Networks.ts"
+import * as Demo from "./Demo.ts"
+import * as ExitCode from "./ExitCode.ts"
+import * as NodePage from "./NodePage.ts"
+import * as NodeProgram from "./NodeProgram.ts"
+
+const built = fileURLToPath(new URL("../lab/", import.meta.url))
+
+const options = {
+  ...Demo.options,
+  headless: Options.boolean("headless").pipe(Options.withDescription("prints the lab's address, and opens no browser")),
+  share: Options.boolean("share").pipe(
+    Options.withDescription("lets other machines and phones open it; each runs a lab of its own")
+  )
+}
+
+export const lab = Command.make("lab", options, ({ headless, httpPort, share }) =>
+  Effect.gen(function*() {
+    const host = share ? Networks.everywhere : yield* Demo.loopback
+    const { port } = new URL(yield* StaticPage.serve(built, "index.html", host, httpPort))
+    const pages = Networks.addressesOf(host).map((address) =>
+      `http://${Networks.withPort(address, Number(port || 80))}/`
+    )
+    yield* Console.log(pages.join("\n"))
+    if (!headless) yield* NodeProgram.openBrowser(pages[0]!)
+    return yield* Effect.never
+  }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
+    Command.withDescription("Opens the lab and its tutorial: a cluster in the browser, to be broken by hand.")
+  )
+
+const from = Options.text("from").pipe(
+  Options.withPseudoName("URL"),
+  Options.withDescription(
+    "the address that a node printed; it asks its peers; may be repeated, for the sides of a split; by default your newest node"
+  ),
+  Options.repeated
+)
+
+export const trace = Command.make("trace", { from }, (given) =>
+  Effect.gen(function*() {
+    if (process.stdout.isTTY) {
+      return yield* new NodePage.NodePageError({
+        detail: "A trace is long: add \"> crash.hostless-trace\", and open that file in \"hostless lab\"."
+      })
+    }
+    const records = yield* Effect.forEach(given.from.length > 0 ? given.from : [undefined], NodePage.trace, {
+      concurrency: "unbounded"
+    })
+    yield* Effect.async<void>((resume) =>
+      void process.stdout.write(JSON.stringify(merge(records.flat())), () => resume(Effect.void))
+    )
+  }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
+    Command.withDescription("Prints the last 30 s of a running cluster, as a file for the lab.")
+  )

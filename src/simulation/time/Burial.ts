@@ -1,0 +1,17 @@
+/** The end of a run. */
+import { Effect, Exit, Fiber, FiberId } from "effect"
+
+/**
+ * A fiber of a run that is over, or of a process that crashed, never goes on. Effect keeps every root fiber that has not
+ * ended, with all that hangs on it: so it ends, as far as that goes, without a step of its own.
+ */
+const bury = (fiber: Fiber.RuntimeFiber<unknown, unknown>): void => {
+  const { setExitValue } = fiber as { readonly setExitValue?: (exit: Exit.Exit<never>) => void }
+  setExitValue?.call(fiber, Exit.interrupt(FiberId.none))
+}
+
+/** Called as a run begins. What it returns buries all fibers that have begun since. */
+export const prepare = (): () => void => {
+  const before = new Set(Effect.runSync(Fiber.roots))
+  return () => Effect.runSync(Fiber.roots).filter((fiber) => !before.has(fiber)).forEach(bury)
+}

@@ -1,0 +1,84 @@
+/** For who makes or studies a game: this screen's connection, made worse at will, and the cluster behind it. */
+import { useAtomValue } from "@effect-atom/atom-react"
+import { type JSX, useEffect, useEffectEvent, useReducer, useState } from "react"
+import * as state from "../state.ts"
+import { useController } from "../ui/context.ts"
+import "./debug.css"
+import { Gauges, sampleEveryMs, samplesMax } from "./Gauges.ts"
+import { LiveDiagram } from "./LiveDiagram.tsx"
+
+const sliders = [["delay", 500, "ms"], ["jitter", 200, "ms"], ["loss", 30, "%"]] as const
+
+const Graph = ({ name, values }: { readonly name: string; readonly values: ReadonlyArray<number> }): JSX.Element => {
+  const top = Math.max(1, ...values)
+  const points = values.map((value, at) => `${samplesMax - values.length + at + 1},${19 - 17 * value / top}`)
+  return (
+    <figure aria-label={name}>
+      <figcaption>
+        {name} <b>{Math.round(values.at(-1)!)}</b>
+      </figcaption>
+      <svg viewBox={`0 0 ${samplesMax} 20`} preserveAspectRatio="none" aria-hidden="true">
+        <polyline points={points.join(" ")} />
+      </svg>
+    </figure>
+  )
+}
+
+const Connection = (): JSX.Element => {
+  const controller = useController()
+  const { conditions } = controller.connection.cable
+  const [gauges] = useState(() => new Gauges(controller))
+  const [, redraw] = useReducer((count) => count + 1, 0)
+  const [pingMs, reigns] = [useAtomValue(state.pingMs), useAtomValue(state.reigns)]
+  const sample = useEffectEvent(() => [gauges.sample(performance.now(), pingMs ?? 0), redraw()])
+  useEffect(() => {
+    const timer = setInterval(() => sample(), sampleEveryMs)
+    let request = requestAnimationFrame(function frame(nowMs) {
+      request = requestAnimationFrame(frame)
+      gauges.frame(nowMs)
+    })
+    return () => {
+      clearInterval(timer)
+      cancelAnimationFrame(request)
+      for (const [name] of sliders) conditions[name] = 0
+    }
+  }, [conditions, gauges])
+  return (
+    <div className="debug-grid">
+      {sliders.map(([name, max, unit]) => (
+        <label key={name}>
+          {name} <b>{conditions[name]} {unit}</b>
+          <input
+            type="range"
+            max={max}
+            value={conditions[name]}
+            onChange={({ target }) => [conditions[name] = target.valueAsNumber, redraw()]}
+            onPointerUp={({ currentTarget }) => currentTarget.blur()}
+          />
+        </label>
+      ))}
+      {Array.from(gauges.graphs, ([name, values]) => <Graph key={name} name={name} values={values} />)}
+      <p className="debug-events">
+        <strong>Last events</strong>
+        {`\n${gauges.events.join("\n")}`}
+      </p>
+      <p>
+        <strong>Reigns</strong>
+        {reigns.slice(-6).map(({ epoch, interregnumMs, to }) =>
+          `\n${epoch}: ${to.name}, ${Math.round(interregnumMs ?? 0)} ms`
+        )}
+      </p>
+    </div>
+  )
+}
+
+export const DebugPanel = ({ close }: { readonly close: () => void }): JSX.Element => (
+  <aside className="debug" lang="en" aria-label="Debug panel">
+    <div className="debug-row">
+      <h2>This screen</h2>
+      <button type="button" onClick={close}>Close</button>
+    </div>
+    <Connection />
+    <LiveDiagram />
+  </aside>
+)

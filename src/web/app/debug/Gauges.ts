@@ -1,0 +1,70 @@
+/** What the debug panel measures, while it is open. */
+import type { RoomView } from "../../../protocol/View.ts"
+import type { Controller } from "../Controller.ts"
+
+export const sampleEveryMs = 1_000
+export const samplesMax = 30
+const eventsMax = 6
+
+/** A screen has views, not the log: these are the events that two views tell of. */
+const between = (before: RoomView, after: RoomView): ReadonlyArray<string> => [
+  ...Object.entries({ ...before.seats, ...after.seats }).flatMap(([seat, { away, profile: { name } }]) => {
+    if (!before.seats[seat] || !after.seats[seat]) return `${name} ${after.seats[seat] ? "joins" : "leaves"}`
+    if (before.seats[seat].away !== away) return `${name} is ${away ? "away" : "back"}`
+    return after.acks[seat]?.[0] > before.acks[seat]?.[0] ? `input ${after.acks[seat]![0]} of ${name}` : []
+  }),
+  ...(before.match?.stage === after.match?.stage ? [] : [`the match: ${after.match?.stage}`])
+]
+
+export class Gauges {
+  /** By name, oldest first. */
+  readonly graphs = new Map<string, ReadonlyArray<number>>()
+  events: ReadonlyArray<string> = []
+  private shown: Controller["play"]["shown"] = null
+  private totals: Record<string, number> = {}
+  private framedMs = performance.now()
+  private sampledMs = this.framedMs
+  private slowestMs = 0
+
+  constructor(private readonly controller: Controller) {}
+
+  frame(nowMs: number): void {
+    this.slowestMs = Math.max(this.slowestMs, nowMs - this.framedMs)
+    this.framedMs = nowMs
+    const [before, after] = [this.shown, this.shown = this.controller.play.shown]
+    if (before === after || !after || before?.view.room !== after.view.room) return
+    const told = [
+      ...between(before.view, after.view),
+      ...(before.epoch === after.epoch ? [] : [`reign ${after.epoch} begins`])
+    ]
+    this.events = [...this.events, ...told.map((text) => `${after.view.seq}: ${text}`)].slice(-eventsMax)
+  }
+
+  sample(nowMs: number, pingMs: number): void {
+    const { connection: { cable: { down, up } }, play } = this.controller
+    const totals = {
+      "Ticks/s": play.shown?.view.clock ?? NaN,
+      "Mispredicted px/s": play.mispredicted,
+      "Bytes in/s": down.bytes,
+      "Bytes out/s": up.bytes,
+      "Messages in/s": down.messages,
+      "Messages out/s": up.messages
+    }
+    const rates = Object.entries(totals).map(([name, total]) =>
+      [name, Math.max(0, 1_000 * (total - this.totals[name]!) / (nowMs - this.sampledMs) || 0)] as const
+    )
+    for (
+      const [name, value] of [
+        ...Object.entries({
+          "Slowest frame, ms": this.slowestMs,
+          "Round trip, ms": pingMs,
+          Reign: play.shown?.epoch ?? 0
+        }),
+        ...rates
+      ]
+    ) {
+      this.graphs.set(name, [...this.graphs.get(name) ?? [], value].slice(-samplesMax))
+    }
+    Object.assign(this, { totals, sampledMs: nowMs, slowestMs: 0 })
+  }
+}

@@ -1,0 +1,81 @@
+/**
+ * Where times lie on the page. An election takes 10 ms between seconds of routine, so no even scale shows both: this one is even where
+ * nothing happens, and stretches as far as labels and arrows need. What is later is never higher up.
+ */
+import { countUpTo } from "../../core/trace/Recording.ts"
+import type { Entry } from "../../protocol/Trace.ts"
+
+const row = 21
+/** An arrow falls at least so far. */
+const fall = 20
+/** What a node says to several within this time has one label. */
+const togetherMs = 1
+
+export interface Placed {
+  readonly entry: Entry
+  y: number
+  /** Null while it is on its way. */
+  endY: number | null
+  isLabelled: boolean
+}
+
+export class Axis {
+  readonly placed: ReadonlyArray<Placed>
+  private readonly knots: Array<{ readonly atMs: number; y: number }> = []
+
+  /** `covers`: the lanes over which an entry's label lies. */
+  constructor(
+    story: ReadonlyArray<Entry>,
+    now: { readonly atMs: number; readonly y: number },
+    private readonly perMs: number,
+    covers: (entry: Entry) => ReadonlyArray<number>
+  ) {
+    const placed = this.placed = story.map((entry): Placed => ({ entry, y: 0, endY: null, isLabelled: true }))
+    const ends = placed.flatMap((one) => [
+      { one, atMs: one.entry.atMs, isArrival: false },
+      ...(one.entry.endMs! <= now.atMs ? [{ one, atMs: one.entry.endMs!, isArrival: true }] : [])
+    ])
+    const [free, said] = [new Map<number, number>(), new Map<number, Placed>()]
+    for (const { atMs, isArrival, one } of ends.sort((a, b) => a.atMs - b.atMs)) {
+      const { label, lane, to } = one.entry
+      const last = said.get(lane)
+      if (isArrival) {
+        one.endY = this.next(atMs, one.y + fall, (free.get(to!) ?? 0) - row / 4)
+        free.set(to!, Math.max(free.get(to!) ?? 0, one.endY + row / 4))
+      } else if (to !== undefined && last?.entry.label === label && atMs - last.entry.atMs < togetherMs) {
+        Object.assign(one, { y: last.y, isLabelled: false })
+      } else {
+        const lanes = covers(one.entry)
+        one.y = this.next(atMs, ...lanes.map((at) => (free.get(at) ?? 0) + row / 3))
+        for (const at of lanes) free.set(at, one.y + row * 2 / 3)
+        said.set(lane, one)
+      }
+    }
+    const shift = now.y - this.next(now.atMs, ...free.values())
+    for (const one of [...this.knots, ...placed]) one.y += shift
+    for (const one of placed) if (one.endY !== null) one.endY += shift
+  }
+
+  private next(atMs: number, ...least: ReadonlyArray<number>): number {
+    const last = this.knots.at(-1) ?? { atMs, y: 0 }
+    const y = Math.max(last.y + (atMs - last.atMs) * this.perMs, ...least)
+    this.knots.push({ atMs, y })
+    return y
+  }
+
+  yOf(atMs: number): number {
+    const count = countUpTo(this.knots, atMs)
+    const [before, after] = [this.knots[count - 1], this.knots[count]]
+    const from = before ?? after!
+    return from.y +
+      (atMs - from.atMs) * (before && after ? (after.y - before.y) / (after.atMs - before.atMs) : this.perMs)
+  }
+
+  timeOf(y: number): number {
+    const at = this.knots.findLastIndex((knot) => knot.y <= y)
+    const [before, after] = [this.knots[at], this.knots[at + 1]]
+    const from = before ?? after!
+    return from.atMs +
+      (y - from.y) * (before && after ? (after.atMs - before.atMs) / (after.y - before.y) : 1 / this.perMs)
+  }
+}

@@ -1,0 +1,74 @@
+/** A diagram on a page: pointing tells what an arrow says, a click picks it, the wheel moves through time. */
+import { type JSX, type MouseEvent, useEffect, useEffectEvent, useRef, useState } from "react"
+import type { Recording } from "../../core/trace/Recording.ts"
+import { fateOf, sentenceOf } from "../../core/trace/Words.ts"
+import type { Entry } from "../../protocol/Trace.ts"
+import "./diagram.css"
+import { Diagram, type Outlook } from "./Diagram.ts"
+import { entryAt } from "./Shapes.ts"
+import { magnification, useCanvas } from "./useCanvas.ts"
+
+interface Props {
+  readonly recording: Recording
+  /** Asked in each frame. */
+  readonly outlook: () => Outlook
+  readonly onPick: (entry: Entry | undefined) => void
+  readonly onTravel: (toMs: number) => void
+}
+
+export const DiagramView = ({ onPick, onTravel, outlook, recording }: Props): JSX.Element => {
+  const drawn = useRef<Diagram>(null)
+  const [tip, setTip] = useState<{ readonly entry: Entry; readonly isHigh: boolean } | null>(null)
+  const canvas = useCanvas(() => outlook().nowMs, (sheet) => {
+    const seen = outlook()
+    drawn.current = new Diagram(recording, tip ? { ...seen, marked: [...seen.marked, tip.entry] } : seen, sheet)
+    return drawn.current.shapes
+  })
+  const travel = useEffectEvent((event: WheelEvent) => {
+    if (event.ctrlKey || Math.abs(event.deltaY) <= Math.abs(event.deltaX) || drawn.current === null) return
+    event.preventDefault()
+    const [{ axis }, { nowMs }] = [drawn.current, outlook()]
+    const toMs = axis.timeOf(axis.yOf(nowMs) + event.deltaY / 2)
+    onTravel(
+      event.deltaY < 0
+        ? Math.min(toMs, nowMs - 0.5)
+        : Math.min(toMs, recording.story.find(({ atMs }) => atMs > nowMs)?.atMs ?? toMs)
+    )
+  })
+  useEffect(() => {
+    const [element, turned] = [canvas.current!, (event: WheelEvent) => travel(event)]
+    element.addEventListener("wheel", turned, { passive: false })
+    return () => element.removeEventListener("wheel", turned)
+  }, [canvas])
+  const under = ({ currentTarget, nativeEvent }: MouseEvent) =>
+    entryAt(
+      drawn.current?.shapes ?? [],
+      nativeEvent.offsetX / magnification(currentTarget),
+      nativeEvent.offsetY / magnification(currentTarget)
+    )
+  const point = (event: MouseEvent) => {
+    const entry = under(event)
+    if (entry !== tip?.entry) {
+      setTip(entry ? { entry, isHigh: event.nativeEvent.offsetY < event.currentTarget.clientHeight / 2 } : null)
+    }
+  }
+  return (
+    <div className="diagram">
+      <canvas
+        ref={canvas}
+        role="img"
+        aria-label="Messages between the nodes. The list of what happened tells the same in words."
+        onMouseMove={point}
+        onMouseLeave={() => setTip(null)}
+        onClick={(event) => onPick(under(event))}
+      />
+      {tip && (
+        <p className="diagram-tip" role="tooltip" style={tip.isHigh ? { bottom: 34 } : { top: 30 }}>
+          <b>{sentenceOf(tip.entry, recording.lanes)}</b>
+          {fateOf(tip.entry, outlook().nowMs)}
+          {tip.entry.to !== undefined && <code>{tip.entry.detail}</code>}
+        </p>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,69 @@
+/** The lab without a browser: scenarios, runs, traces, the diagram. */
+import { assert, test } from "vitest"
+import { merge } from "../../src/core/trace/Merge.ts"
+import { MessageRing } from "../../src/core/trace/MessageRing.ts"
+import { why } from "../../src/core/trace/Why.ts"
+import { Run } from "../../src/lab/run/Run.ts"
+import { parse } from "../../src/lab/Scenario.ts"
+import { Tape } from "../../src/lab/Tape.ts"
+import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
+import { readTrace } from "../../src/protocol/Trace.ts"
+import { Diagram } from "../../src/web/diagram/Diagram.ts"
+import { palettes } from "../../src/web/diagram/Palette.ts"
+import { played, scenarioOf } from "./probes.ts"
+
+test.each(["nodes 10", "2s kill", "2s kill Z", "2 kill A", "2s loss 101%", "2s constructor", "9999s heal", "election"])(
+  "a mistake is told by its line: %s",
+  (line) => assert.match(parse(`# first\n${line}`) as string, /^Line 2: /)
+)
+
+const scenario = scenarioOf("nodes 4\n0.5s jitter 3ms\n1s kill host")
+const { recording } = played(scenario, 1_200)
+
+test("what is done by hand, in steps of any size, gives the trace that its scenario gives", () => {
+  const [run, tape] = [new Run({ ...scenario, actions: [] }, "bully"), new Tape()]
+  for (let atMs = 7; atMs < 1_300; atMs += 7) {
+    for (const action of scenario.actions) if (action.atMs > tape.untilMs && action.atMs <= atMs) run.act(action)
+    tape.add(run.advance(atMs))
+  }
+  run.close()
+  assert.deepEqual(readTrace(JSON.stringify(tape.recording.traceAt(1_200))), recording.traceAt(1_200))
+})
+
+test("why leads from a first tick back to the kill", () => {
+  const chain = why(recording, recording.story.findLast(({ label }) => label === "first tick")!)
+  assert.equal(chain.at(-1)!.label, "killed")
+  assert.isAbove(new Set(chain.map(({ lane }) => lane)).size, 1)
+})
+
+test.each([280, 900])("at %i px no arrow rises, and no label covers another", (width) => {
+  const { shapes } = new Diagram(
+    recording,
+    { nowMs: 1_200, zoom: 300, show: ["election", "sync", "log"], marked: [] },
+    { width, height: 2_000, palette: palettes.light }
+  )
+  assert.isEmpty(shapes.filter((one) => one._tag === "line" && one.entry && one.dy < 0))
+  const labels = shapes.filter((one) => one._tag === "box").filter(({ entry }) => entry)
+  assert.isAbove(labels.length, 20)
+  assert.isEmpty(
+    labels.filter((a) =>
+      labels.some((b) => a !== b && Math.abs(a.y - b.y) < a.dy && a.x < b.x + b.dx && b.x < a.x + a.dx)
+    )
+  )
+})
+
+test("records of nodes whose clocks are an hour apart, and that overlap, give each message once, with its true time", () => {
+  const ids = [peerIdOf(1), peerIdOf(2)]
+  const records = ids.map((peerId, at) => {
+    const [ring, fromMs] = [new MessageRing(), 1 + at * 3_600_000]
+    ring.add(fromMs + 10 + 2 * at, at === 0, ids[1 - at], 1, "bully", { _tag: "election" })
+    ring.add(fromMs + 22 - 2 * at, at === 1, ids[1 - at], 1, "bully", { _tag: "ok" })
+    return { peerId, fromMs, toMs: fromMs + 30, notes: [], ...ring.since(fromMs, new Map()) }
+  })
+  const messages = merge([...records, ...records]).entries.filter(({ to }) => to !== undefined)
+  assert.deepEqual(messages.map(({ atMs, endMs, label }) => [label, atMs, endMs]), [["ELECTION", 10, 12], [
+    "OK",
+    20,
+    22
+  ]])
+})

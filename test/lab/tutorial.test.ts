@@ -1,0 +1,18 @@
+/** What the tutorial claims is so; mutants.long.test.ts shows that each probe can fail. */
+import { assert, test } from "vitest"
+import { hosts, played, probes, scenariosOf, who } from "./probes.ts"
+
+test.each(Object.keys(probes).map(Number))(
+  "the claim of chapter %i",
+  (chapter) => probes[chapter](scenariosOf(chapter)),
+  60_000
+)
+
+test("the solutions solve their exercises", () => {
+  const [stopped, alone, even] = scenariosOf("solutions").map((one) => played(one, one.openMs!))
+  assert.deepEqual([who(stopped, "first tick", 2_250, 2_350), hosts(alone, 3_000), hosts(even, 3_000)], [
+    "AB",
+    "ABC",
+    ""
+  ])
+}, 60_000)

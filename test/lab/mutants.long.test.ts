@@ -18,7 +18,7 @@ test.each<[string, ReadonlyArray<Edit>, string?]>([
   ["4", without("adopting the newest log")],
   ["5", without("fencing"), "older reign"],
   ["6", without("input de-duplication"), "exactly once"],
-  ["7", anyMajority, "Broken"],
+  ["7", anyMajority, "Both sides play"],
   ["8", anyMajority],
   ["9", [{
     file: "core/Prediction.ts",
@@ -33,6 +33,5 @@ test.each<[string, ReadonlyArray<Edit>, string?]>([
     encoding: "utf8",
     timeout: 100_000
   })
-  console.log(stdout)
   assert.match(stdout, new RegExp(`It does not hold.*${says}`), stderr)
 })

@@ -67,7 +67,14 @@ export const probes: Record<number, (scenarios: ReadonlyArray<Scenario>) => void
     assert.equal(who(tape, "loses"), "", "A has lost ticks that it had shown.")
     assert.deepEqual([who(tape, "fetch"), playing(tape, 2_400)], ["B", "AB"])
   },
-  5: ([scenario]) => {
+  5: ([scenario, hardest]) => {
+    const waiting = played(hardest, 2_690)
+    assert.ok(waiting.recording.late.some(({ label, to }) => label === "events" && to === 0))
+    assert.equal(
+      waiting.frameAt(0, 2_690)!.clock,
+      waiting.frameAt(0, 2_300)!.clock,
+      "A has taken events of an older reign."
+    )
     const tape = played(scenario, 3_000)
     assert.ok(tape.recording.late.some(({ label, lane, to }) => label === "events" && lane === 2 && to === 0))
     assert.deepEqual([who(tape, "loses"), playing(tape, 3_000)], ["C", "ABC"])
@@ -84,6 +91,7 @@ export const probes: Record<number, (scenarios: ReadonlyArray<Scenario>) => void
     const found = scenario.elections.map((by) => played(scenario, 4_400, by)).map((
       tape
     ) => [playing(tape, 3_600), who(tape, "loses"), playing(tape, 4_400)])
+    assert.notEqual(found[1][0], "ABCDE", "Both sides play on, with a quorum.")
     assert.deepEqual(found, [["ABCDE", "DE", "ABCDE"], ["ABC", "", "ABCDE"]])
   },
   8: ([scenario]) => {

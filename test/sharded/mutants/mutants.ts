@@ -25,5 +25,11 @@ export const mutants = [
   ),
   without("screens that wait for the journal", 17, shards, "!this.ground.waitsForJournal", "true"),
   without("a standby that goes on from its copy", 1, shards, `cause === "start" ? []`, "true ? []"),
-  without("gateways that watch again", 1, "layers/gateway/AttachedRooms.ts", "nowMs - heardAtMs > againMs", "false")
+  without(
+    "gateways that watch again",
+    1,
+    "layers/gateway/AttachedRooms.ts",
+    "this.lockOf(attached)?.epoch !== reign?.epoch || reign?.host === relinked || nowMs - heardAtMs > againMs",
+    "false"
+  )
 ]

@@ -18,7 +18,7 @@ test.each<[string, ReadonlyArray<Edit>, string?]>([
   ["4", without("adopting the newest log")],
   ["5", without("fencing"), "older reign"],
   ["6", without("input de-duplication"), "exactly once"],
-  ["7", anyMajority, "Both sides play"],
+  ["7", anyMajority, "The minority plays"],
   ["8", anyMajority],
   ["9", [{
     file: "core/Prediction.ts",

@@ -69,12 +69,13 @@ export const probes: Record<number, (scenarios: ReadonlyArray<Scenario>) => void
   },
   5: ([scenario, hardest]) => {
     const waiting = played(hardest, 2_690)
-    assert.ok(waiting.recording.late.some(({ label, to }) => label === "events" && to === 0))
-    assert.equal(
-      waiting.frameAt(0, 2_690)!.clock,
-      waiting.frameAt(0, 2_300)!.clock,
-      "A has taken events of an older reign."
+    assert.ok(
+      !waiting.recording.entries.some(({ atMs, label, lane, to }) =>
+        label === "held" && lane === 0 && to === 2 && atMs > 2_300
+      ),
+      "A holds events of an older reign."
     )
+    assert.ok(waiting.recording.late.some(({ label, to }) => label === "events" && to === 0))
     const tape = played(scenario, 3_000)
     assert.ok(tape.recording.late.some(({ label, lane, to }) => label === "events" && lane === 2 && to === 0))
     assert.deepEqual([who(tape, "loses"), playing(tape, 3_000)], ["C", "ABC"])
@@ -91,7 +92,7 @@ export const probes: Record<number, (scenarios: ReadonlyArray<Scenario>) => void
     const found = scenario.elections.map((by) => played(scenario, 4_400, by)).map((
       tape
     ) => [playing(tape, 3_600), who(tape, "loses"), playing(tape, 4_400)])
-    assert.notEqual(found[1][0], "ABCDE", "Both sides play on, with a quorum.")
+    assert.doesNotMatch(found[1][0], /DE/, "The minority plays on, with a quorum.")
     assert.deepEqual(found, [["ABCDE", "DE", "ABCDE"], ["ABC", "", "ABCDE"]])
   },
   8: ([scenario]) => {

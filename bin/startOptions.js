@@ -24,6 +24,7 @@ export const startOptions = [
   "--log-level",
   "--name",
   "--no-preempt",
+  "--no-trace",
   "--origin",
   "--peer",
   "--per-address",

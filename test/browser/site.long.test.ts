@@ -26,7 +26,8 @@ describe.skipIf(findChromium() === null)("the site", () => {
 
   /** The test fails if the page throws, or asks for anything but a file of the site. */
   const open = async (path: string, options: BrowserContextOptions = {}): Promise<Page> => {
-    const page = await browser.newPage(options)
+    // No server is there, and a route does not reach the lab's service worker: lab.long.test.ts tries that.
+    const page = await browser.newPage({ ...options, serviceWorkers: "block" })
     const wrong: Array<string> = []
     page.setDefaultTimeout(120_000)
     page.on("pageerror", (error) => wrong.push(error.message))

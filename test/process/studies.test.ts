@@ -20,8 +20,8 @@ const names = [
   "raft-frames",
   "relay",
   "rooms",
-  "smoothing",
   "shards",
+  "smoothing",
   "traffic",
   "udp",
   "waking"
@@ -64,6 +64,6 @@ describe("npm run bench", () => {
 test("hostless bench has none of them", async () => {
   assert.deepEqual(
     listed((await run(["bench", "--help"])).stdout, "hostless bench"),
-    ["failover", "hosted", "lan", "soak", "undisturbed"]
+    ["cluster", "failover", "hosted", "lan", "soak", "undisturbed"]
   )
 })

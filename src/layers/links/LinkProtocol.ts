@@ -156,8 +156,11 @@ export class Handshake {
 
   private introduce(other: Introduction, stage: "hello" | "welcome"): Refusal | null {
     if (this.awaited !== stage) return { reason: "invalid", detail: `${stage} out of turn` }
-    const refusal = compareIntroductions(this.me, other) ?? this.judge(other, stage)
-    if (refusal === null) this.other = other
+    const foreign = compareIntroductions(this.me, other)
+    if (foreign !== null) return foreign
+    const refusal = this.judge(other, stage)
+    // Also where it is refused: a dialer that is linked with it already must learn that this place leads there.
+    this.other = other
     return refusal
   }
 }

@@ -1,6 +1,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import {
   compareIntroductions,
+  Handshake,
   InvalidGauge,
   invalidMax,
   invalidWindowMs
@@ -115,4 +116,10 @@ describe("invalid messages", () => {
     const step = Math.ceil(invalidWindowMs / invalidMax) + 1
     for (let i = 0; i < 1_000; i++) assert.isFalse(slow.count(atMs(i * step)))
   })
+})
+
+it("a dialer that is linked with a place's node already learns whose place it is, and so need not dial it for ever", () => {
+  const handshake = new Handshake("dialer", introductionOf(1), () => ({ reason: "duplicate", detail: "linked" }))
+  assert.strictEqual(handshake.receive({ _tag: "welcome", me: introductionOf(2), nonce, proof: null })._tag, "refuse")
+  assert.strictEqual(handshake.other?.peerId, idOf(2))
 })

@@ -61,12 +61,19 @@ const measure = async (browser: Playwright.Browser, address: string) => {
   for (let toMs = 5_000; toMs < pastMs; toMs += 30_000) {
     jumps.push(await timed(toMs, () => page.getByLabel("Time").fill(`${toMs}`)))
   }
+  const playsOnFromMs = await shownMs()
+  const playsOnMs = await timed(playsOnFromMs, async () => {
+    await page.getByRole("button", { name: /^Kill/ }).click()
+    await page.getByRole("progressbar").waitFor()
+    await page.getByRole("progressbar").waitFor({ state: "hidden", timeout: 0 })
+  })
   return {
     "from the address to five running nodes, ms": opensMs,
     "simulated seconds a second, at 1×": pace.toFixed(2),
     "frames a second": Math.round(1_000 * frames.length / playMs),
     "script a frame at p95, ms": frames[Math.floor(0.95 * frames.length)]!.toFixed(1),
     "the slowest of ten jumps within five minutes, ms": Math.max(...jumps),
+    "playing on from a past moment, ms for each 30 s before it": Math.round(playsOnMs * 30_000 / playsOnFromMs),
     "30 simulated seconds from the seed, ms": Math.round(computesMs * 30_000 / pastMs)
   }
 }

@@ -21,9 +21,15 @@ export interface News {
   readonly frames: Array<Frame>
 }
 
-/** `begin` takes the place of the run before; `act` is for a time that has not come yet. */
+/** `begin` takes the place of the run before, and has no news up to `knownMs`; `act` is for a time that has not come yet. */
 export type Wish =
-  | { readonly _tag: "begin"; readonly id: number; readonly scenario: Scenario; readonly election: ElectionName }
+  | {
+    readonly _tag: "begin"
+    readonly id: number
+    readonly scenario: Scenario
+    readonly election: ElectionName
+    readonly knownMs: number
+  }
   | { readonly _tag: "advance"; readonly toMs: number }
   | { readonly _tag: "act"; readonly action: Action }
   | { readonly _tag: "replay" }

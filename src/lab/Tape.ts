@@ -25,6 +25,14 @@ export class Tape {
     return this
   }
 
+  /** Keeps what was known at that moment, for a new run that is the same up to it. `untilMs` tells how far that one has come. */
+  rewind(toMs: number): this {
+    this.recording.rewind(toMs)
+    for (const own of this.frames) own.length = countUpTo(own, toMs)
+    this.untilMs = 0
+    return this
+  }
+
   frameAt(lane: number, atMs: number): Frame | undefined {
     const own = this.frames[lane] ?? []
     return own[countUpTo(own, atMs) - 1]

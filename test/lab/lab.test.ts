@@ -67,3 +67,13 @@ test("records of nodes whose clocks are an hour apart, and that overlap, give ea
     22
   ]])
 })
+
+test("a run that goes on with a rewound tape leaves what a run with a new tape leaves", () => {
+  // Messages are on their way at that moment.
+  const [knownMs, other] = [1_003, scenarioOf("nodes 4\n0.5s jitter 3ms\n1s kill host\n1.004s split C")]
+  const run = new Run(other, "bully", knownMs)
+  const rewound = played(scenario, 1_200).rewind(knownMs).add(run.advance(1_300))
+  run.close()
+  const told = ({ frames, recording }: Tape) => JSON.stringify([frames, recording.roles, recording.traceAt(1_300)])
+  assert.isTrue(told(rewound) === told(played(other, 1_300)))
+})

@@ -51,6 +51,15 @@ export class Recording {
     this.late = this.late.filter(({ atMs }) => atMs > beforeMs)
   }
 
+  /** Forgets all that became known after that moment. */
+  rewind(toMs: number): void {
+    for (const list of [this.entries, this.story, ...this.roles]) list.length = countUpTo(list, toMs)
+    this.late = this.late.filter(({ endMs }) => endMs! <= toMs)
+    for (const entry of this.entries) {
+      if (entry.endMs! > toMs) Object.assign(entry, { endMs: undefined, isLost: undefined })
+    }
+  }
+
   roleAt(lane: number, atMs: number): Entry | undefined {
     return this.roles[lane]![countUpTo(this.roles[lane]!, atMs) - 1]
   }

@@ -79,12 +79,24 @@ export const isRoutine = ({ kind }: Entry): boolean => kind === "log" || kind ==
 export const sentenceOf = ({ detail, kind, label, lane, to }: Entry, lanes: ReadonlyArray<string>): string =>
   to === undefined ? detail : `${lanes[lane]} to ${lanes[to]}: ${sayings.get(`${kind} ${label}`) ?? `${label}.`}`
 
+const detailMax = 600
+
+const written = (value: unknown, names: ReadonlyMap<string, string>): string => {
+  if (typeof value === "string") return names.get(value) ?? value
+  if (typeof value !== "object" || value === null) return `${value}`
+  if (value instanceof Uint8Array) return `${value.length} bytes`
+  if (Array.isArray(value)) return `[${value.map((item) => written(item, names)).join(", ")}]`
+  const fields: Array<string> = []
+  for (const key in value) {
+    const field = value[key as keyof object]
+    if (key !== "pad" && field !== undefined) fields.push(`${key}: ${written(field, names)}`)
+  }
+  return `{${fields.join(", ")}}`
+}
+
 /** For people: nodes by their names, and no more than a screen holds. */
 export const detailOf = (message: unknown, names: ReadonlyMap<string, string>): string =>
-  JSON.stringify(message, function(key, value) {
-    if (this[key] instanceof Uint8Array) return `${this[key].length} bytes`
-    return key === "pad" ? undefined : names.get(value) ?? value
-  }).replaceAll("\"", "").replace(/[,:]/g, "$& ").slice(0, 600)
+  written(message, names).slice(0, detailMax)
 
 export const timeOf = (ms: number): string => `${(ms / 1_000).toFixed(3)} s`
 

@@ -19,9 +19,10 @@ export class Engine {
     })
   }
 
-  begin(scenario: Scenario, election: ElectionName): Tape {
-    this.wish({ _tag: "begin", id: ++this.id, scenario, election })
-    return this.tape = new Tape()
+  /** `knownMs`: up to then it is the same as the run before, whose tape it goes on with; −1 for a new tape. */
+  begin(scenario: Scenario, election: ElectionName, knownMs: number): Tape {
+    this.wish({ _tag: "begin", id: ++this.id, scenario, election, knownMs })
+    return this.tape = knownMs < 0 ? new Tape() : this.tape.rewind(knownMs)
   }
 
   wish(wish: Wish): void {

@@ -94,7 +94,7 @@ export class Player {
     })
   }
 
-  private begin(toMs: number): void {
+  private begin(toMs: number, knownMs = -1): void {
     for (const engine of this.engines) engine.wish({ _tag: "advance", toMs: 0 })
     this.runs = this.scenario.elections.map((name, at) => {
       const engine = this.engines[at] ??= new Engine(
@@ -102,10 +102,10 @@ export class Player {
         (replay) =>
           replay ? download("lab.hostless-replay", replay) : this.set({ notice: "Nothing has been played yet." })
       )
-      return { name, tape: engine.begin(this.scenario, name) }
+      return { name, tape: engine.begin(this.scenario, name, knownMs) }
     })
     this.askedMs = 0
-    this.outlook = { ...this.outlook, nowMs: 0, marked: [] }
+    this.outlook = { ...this.outlook, nowMs: Math.max(0, knownMs), marked: [] }
     this.goal = { atMs: toMs }
     this.ask(toMs)
   }
@@ -127,7 +127,10 @@ export class Player {
     if (typeof scenario === "string") return this.set({ notice: scenario })
     Object.assign(this, { text, scenario })
     if (isLive) { for (const engine of this.engines) engine.wish({ _tag: "act", action: scenario.actions.at(-1)! }) }
-    else this.begin(atMs)
+    else {
+      const knownMs = Math.min(nowMs, this.outlook.nowMs)
+      this.begin(atMs, this.runs.every(({ tape }) => tape.fromMs < knownMs) ? knownMs : -1)
+    }
     if (!this.isPlaying) this.goal = { atMs }
     this.set({ notice: "" })
   }

@@ -35,24 +35,32 @@ export class Recorder {
   private readonly logs = new Map<number, Log>()
   private readonly read = Packets.reader(this.names)
 
-  constructor(private readonly nowMs: () => number) {}
+  /** Of all that happens up to `knownMs` it tells nothing, and only counts the entries. */
+  constructor(private readonly nowMs: () => number, private readonly knownMs: number) {}
+
+  private get isNews(): boolean {
+    return this.nowMs() > this.knownMs
+  }
 
   note(note: Omit<Entry, "atMs">): Entry {
     const entry = { atMs: this.nowMs(), ...note }
-    this.news.entries.push(entry)
+    if (this.isNews) this.news.entries.push(entry)
     this.count++
     if (entry.role !== undefined && entry.role !== "stopped") this.roles.set(entry.lane, entry)
     return entry
   }
 
   show(frame: Omit<Frame, "atMs">): void {
-    this.news.frames.push({ atMs: this.nowMs(), ...frame })
+    if (this.isNews) this.news.frames.push({ atMs: this.nowMs(), ...frame })
   }
 
   readonly sent = (kind: string, from: PeerId, to: PeerId, bytes: Uint8Array) => {
     const { count } = this
-    this.note({ lane: this.laneOf(from), to: this.laneOf(to), ...this.read(kind, from, to, bytes) })
-    return (isLost: boolean): void => void this.news.ends.push([count, this.nowMs(), isLost])
+    if (this.isNews) this.note({ lane: this.laneOf(from), to: this.laneOf(to), ...this.read(kind, from, to, bytes) })
+    else this.count++
+    return (isLost: boolean): void => {
+      if (this.isNews) this.news.ends.push([count, this.nowMs(), isLost])
+    }
   }
 
   /** What the node of a lane gets for this. */
@@ -79,7 +87,10 @@ export class Recorder {
         Effect.flatMap(
           GameClient,
           ({ follow }) =>
-            follow(mainRoom, ({ view }) => this.show({ lane, clock: view.clock, squares: squaresOf(view) }))
+            follow(
+              mainRoom,
+              ({ view }) => this.isNews && this.show({ lane, clock: view.clock, squares: squaresOf(view) })
+            )
         )
       )
     }

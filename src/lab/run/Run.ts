@@ -35,7 +35,7 @@ export class Run {
   readonly close = Burial.prepare()
   private readonly time = new VirtualClock()
   private readonly nowMs = () => this.time.elapsedMs
-  readonly recorder = new Recorder(this.nowMs)
+  readonly recorder: Recorder
   private readonly disturbances = new Disturbances(this.nowMs)
   private readonly chance: Chance
   private readonly entropy: Chance
@@ -48,7 +48,9 @@ export class Run {
   private readonly coming: Array<Action> = []
   private client = new ClientScreen()
 
-  constructor(private readonly scenario: Scenario, by: ElectionName) {
+  /** `knownMs`: up to then it is the same as a run that is on tape already, and has no news. */
+  constructor(private readonly scenario: Scenario, by: ElectionName, knownMs = -1) {
+    this.recorder = new Recorder(this.nowMs, knownMs)
     const { disturbances, fail, nowMs, recorder, time } = this
     const chance = this.chance = new Chance(BigInt(scenario.seed))
     const [election, quorum, cables] = [by === "raft" ? by : "bully", by !== "bully", chance.stream("network")] as const

@@ -20,7 +20,7 @@ addEventListener("message", ({ data: wish }: MessageEvent<Wish>) => {
   switch (wish._tag) {
     case "begin":
       present?.run.close()
-      return present = { id: wish.id, run: new Run(wish.scenario, wish.election), untilMs: 0, toMs: 0 }
+      return present = { id: wish.id, run: new Run(wish.scenario, wish.election, wish.knownMs), untilMs: 0, toMs: 0 }
     case "advance":
       if (present!.untilMs >= present!.toMs) port2.postMessage(null)
       return present!.toMs = wish.toMs

@@ -89,6 +89,11 @@ export class OwnedShard {
     return isHeld && isKept(first.state) ? this.pending.shift() : undefined
   }
 
+  /** Whether no step waits. */
+  get isReleased(): boolean {
+    return this.pending.length === 0
+  }
+
   /** For how long the oldest step has waited. */
   lagMs(nowMs: number): number {
     return nowMs - (this.pending[0]?.atMs ?? nowMs)

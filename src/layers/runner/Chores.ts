@@ -15,18 +15,21 @@ import type { Storing } from "./Storing.ts"
 /** More than this waits for the next write. */
 const writeBytesMax = 256 * 1024
 
-/** One ticker for all rooms. It rests after each tick, however late it is: meanwhile peers are heard. */
+/**
+ * One ticker for all rooms. It rests after each tick, however late it is: meanwhile peers are heard. Runners whose wall clocks agree
+ * tick at the same moments, so that a peer is woken once for several of them. Nothing else depends on that.
+ */
 export const ticking = Effect.fnUntraced(function*({ game, nowMs }: Ground, shards: Shards, afterwards: () => void) {
   const periodMs = 1_000 / game.tickRate
   const pace = new Pace(periodMs, yield* NodeLabels.ofMetrics)
   const clock = yield* Effect.clock
-  for (let dueMs = nowMs();; dueMs += periodMs) {
+  for (let dueMs = nowMs() - clock.unsafeCurrentTimeMillis() % periodMs;; dueMs += periodMs) {
     yield* clock.sleep(Duration.millis(Math.max(1, Math.round(dueMs - nowMs()))))
-    if (nowMs() - dueMs > ticksBehindMax * periodMs) dueMs = nowMs()
+    if (nowMs() - dueMs > ticksBehindMax * periodMs) dueMs += Math.floor((nowMs() - dueMs) / periodMs) * periodMs
     pace.ticked(nowMs())
     shards.tick()
-    afterwards()
     shards.flush()
+    afterwards()
   }
 })
 

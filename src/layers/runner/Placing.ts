@@ -47,6 +47,11 @@ export const make = Effect.fnUntraced(
       const [heirs, standbys] = [owners(), standbysAmong(Ring.eligible(others))]
       const changes: Array<LockChange> = []
       let budget = roomsAtOnce * Math.max(1, 1_000 / game.tickRate / restMs)
+      // Whoever drains has the registry to itself until its rooms are gone.
+      const yields = me?.isDraining === false &&
+        others.some(({ isDraining, number }) =>
+          isDraining && locksOf(known.now, group).some((lock) => lock?.owner === number)
+        )
       isSettled = true
       // Those without a standby first.
       for (
@@ -55,7 +60,7 @@ export const make = Effect.fnUntraced(
         const { lock, rooms, shard } = owned
         const heir = others.find(({ number }) => number === heirs[shard])?.number
         const wanted = heir ?? standbys[shard] ?? 0
-        const isDue = budget > 0 || rooms.size === 0
+        const isDue = (budget > 0 || rooms.size === 0) && !(yields && lock.standby !== 0)
         const waitMs = membership.gatewaysOf(wanted) >= gateways.size ? warmAfterMs : foundWithinMs
         const isFound = rooms.size === 0 || post.nowMs() - joined.atMs > waitMs
         const isHeir = heir !== undefined && isFound && (releasing.has(shard) || me!.isDraining)
@@ -119,11 +124,17 @@ export const make = Effect.fnUntraced(
         if (isSettled) nextLookMs = post.nowMs() + restMs
         isSettled = false
       },
-      /** Right after a tick: a handover that begins then has the most time until the next. */
+      /**
+       * After a tick, and after its confirmations. A handover that begins when screens have that tick has the most time until the
+       * next; one that begins before may fence it. Where something always waits, it begins all the same, a little later.
+       */
       look: (): void => {
         if (isSettled || isCommitting || post.nowMs() < nextLookMs) return
+        const isReleased = [...shards.owned.values()].every((owned) => owned.isReleased)
+        if (!isReleased && post.nowMs() < nextLookMs + restMs) return
         nextLookMs = post.nowMs() + restMs
         const changes = plan()
+        shards.flush()
         if (changes.length === 0) return
         isCommitting = true
         run(storing.commit({ _tag: "change", by: membership.me!.number, changes })).addObserver(() =>

@@ -125,20 +125,20 @@ const listen = Effect.fnUntraced(
           return enrolment.look()
       }
     }
-    const thenFlush = (effect: Effect.Effect<unknown>) => Effect.map(effect, () => shards.flush())
     yield* organ(
       "what takes shards",
-      repeatedly(
-        thenFlush(Effect.map(queues.take("shards"), (all) => all.forEach(({ from, message }) => hear(from, message))))
-      )
+      repeatedly(Effect.map(queues.take("shards"), (all) => {
+        for (const { from, message } of all) hear(from, message)
+        shards.flush()
+        if (all.some(({ message }) => message._tag === "held")) placing.look()
+      }))
     )
     yield* organ(
       "what takes inputs",
-      repeatedly(
-        thenFlush(
-          Effect.map(queues.take("input"), (all) => all.forEach(({ from, message }) => shards.wish(from, message)))
-        )
-      )
+      repeatedly(Effect.map(queues.take("input"), (all) => {
+        for (const { from, message } of all) shards.wish(from, message)
+        shards.flush()
+      }))
     )
     yield* organ(
       "the look at members",

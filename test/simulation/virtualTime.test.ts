@@ -1,6 +1,7 @@
 /** Virtual time: fast, in order, the same for the same seed, and closed to the real world. */
 import { Cause, Clock, Deferred, Effect, Exit, Fiber, Queue, Random, Ref, Schedule } from "effect"
 import { assert, describe, it } from "vitest"
+import { organ, Organs } from "../../src/services/Organs.ts"
 import { LeakError } from "../../src/simulation/time/Leaks.ts"
 import { MachineClock } from "../../src/simulation/time/VirtualClock.ts"
 import { RestlessError } from "../../src/simulation/time/VirtualScheduler.ts"
@@ -176,6 +177,11 @@ describe("a run that is over", () => {
     }))
     assert.throws(() => VirtualTime.runSync(Effect.never))
     assert.strictEqual(Effect.runSync(Fiber.roots).length, before)
+  })
+
+  it("leaves no organ among those of the whole process", () => {
+    assert.throws(() => VirtualTime.runSync(Effect.zipRight(organ("a part", Effect.never), Effect.never)))
+    assert.strictEqual(Effect.runSync(Organs).living.size, 0)
   })
 })
 

@@ -1,5 +1,6 @@
 /** The end of a run. */
 import { Effect, Exit, Fiber, FiberId } from "effect"
+import { Organs } from "../../services/Organs.ts"
 
 /**
  * A fiber of a run that is over, or of a process that crashed, never goes on. Effect keeps every root fiber that has not
@@ -12,6 +13,11 @@ const bury = (fiber: Fiber.RuntimeFiber<unknown, unknown>): void => {
 
 /** Called as a run begins. What it returns buries all fibers that have begun since. */
 export const prepare = (): () => void => {
-  const before = new Set(Effect.runSync(Fiber.roots))
-  return () => Effect.runSync(Fiber.roots).filter((fiber) => !before.has(fiber)).forEach(bury)
+  // Layers without organs of their own share those of the process, which would keep each run in memory too.
+  const { living } = Effect.runSync(Organs)
+  const before = new Set([...Effect.runSync(Fiber.roots), ...living])
+  return () => {
+    for (const fiber of Effect.runSync(Fiber.roots)) if (!before.has(fiber)) bury(fiber)
+    for (const fiber of living) if (!before.has(fiber)) living.delete(fiber)
+  }
 }

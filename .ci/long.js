@@ -52,7 +52,7 @@ const seconds = {
   "test/process/studies.test.ts": 30,
   "test/process/strangers.test.ts": 15,
   "test/simulation/mutants.long.test.ts": 90,
-  "test/simulation/regressions.long.test.ts": 40,
+  "test/simulation/regressions.long.test.ts": 100,
   often: 60
 }
 

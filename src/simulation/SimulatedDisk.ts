@@ -38,7 +38,7 @@ export class SimulatedDisk {
     sync: this.synced(new RaftStorageError({ reason: "io", detail }))
   })
 
-  private readonly refusal = new JournalError({ reason: "disk", detail })
+  private readonly refusal = new JournalError({ reason: "disk", detail: "the disk is full" })
   private readonly journaled = Effect.tapError(
     this.synced(this.refusal),
     () => Effect.sync(() => this.wasHarmed = true)

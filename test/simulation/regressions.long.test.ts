@@ -21,6 +21,8 @@ interface Finding {
   readonly election?: "raft"
   /** Three servers over UDP, and four players who are no nodes. Otherwise: five nodes. */
   readonly cluster?: boolean
+  /** So many servers over TCP, and one player who is no node. */
+  readonly nodes?: number
   /** Four at Pong, instead of Gather. */
   readonly pong?: boolean
   /** Raftian, whose events Raft commits. */
@@ -44,6 +46,21 @@ const later: ReadonlySet<FaultKind> = new Set([
   "blackout",
   "lying-disk"
 ])
+
+const withBlackouts: ReadonlyArray<FaultKind> = [
+  "crash",
+  "quit",
+  "pause",
+  "partition",
+  "latency",
+  "loss",
+  "duplication",
+  "disk",
+  "full-disk",
+  "rules",
+  "blackout",
+  "lying-disk"
+]
 
 const findings: ReadonlyArray<Finding> = [
   {
@@ -321,6 +338,24 @@ const findings: ReadonlyArray<Finding> = [
     quorum: false,
     election: "raft",
     raftian: true
+  },
+  {
+    what: "a host that woke was blamed for an answer that TCP still held back after losses",
+    seed: 1_000_038n,
+    seconds: 180,
+    kinds: withBlackouts,
+    mode: "liveness",
+    quorum: false,
+    nodes: 2
+  },
+  {
+    what: "a host was expected to wait for a follower that had said goodbye",
+    seed: 1_200_006n,
+    seconds: 180,
+    kinds: withBlackouts,
+    mode: "liveness",
+    quorum: false,
+    nodes: 2
   }
 ]
 
@@ -335,6 +370,7 @@ describe("what was found stays right", () => {
       kinds,
       knew = [],
       mode,
+      nodes,
       only = null,
       pong,
       quorum,
@@ -351,6 +387,7 @@ describe("what was found stays right", () => {
       const { violation } = Simulation.run({
         ...Simulation.defaults,
         ...(cluster === true ? servers : {}),
+        ...(nodes === undefined ? {} : { nodes, players: 1 }),
         seed,
         durationMs: seconds * 1_000,
         ...(pong === true ? pongOfFour : { game: raftian === true ? Raftian : Gather }),

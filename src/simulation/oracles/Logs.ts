@@ -13,6 +13,7 @@ const rememberedMin = 8_192
 const noticedMs = 250
 /** Who has been in reach for so long is live to all. */
 const knownMs = 1_000
+const backsOffMs = 5_000
 
 export class LogOracle {
   /** By reign and seq: what the first node that had it had. */
@@ -56,6 +57,8 @@ export class LogOracle {
     if (stop === null || stop.forMs < noticedMs) return
     // What happened to others may keep them from answering.
     if (this.world.nowMs() - stop.endedAtMs >= this.world.disturbances.calmMs((scope) => scope !== node.slot)) return
+    // After losses TCP backs off for seconds, and an answer waits behind what it has to send again.
+    if (this.world.disturbances.calmMs((scope) => scope === "cables") < backsOffMs) return
     const others = this.world.alive().filter((other) => other !== known)
     // Somebody who knows better, and whom this node knew when it was stopped.
     const sinceMs = this.world.nowMs() - stop.endedAtMs + stop.forMs + knownMs

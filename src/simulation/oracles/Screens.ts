@@ -139,8 +139,8 @@ export class ScreenOracle {
     }
     if (world.disturbances.calmMs() < calmMs || world.nowMs() - known.reignedAtMs < followingMs) return
     const followers = world.alive().filter((other) =>
-      other !== known && equals(other.standing?.reign ?? null, shown.reign) && other.standing?.role === "peer"
-      && world.nowMs() - other.reignedAtMs >= followingMs
+      other !== known && other.node.isUp && equals(other.standing?.reign ?? null, shown.reign)
+      && other.standing?.role === "peer" && world.nowMs() - other.reignedAtMs >= followingMs
     )
     const others = [...world.known.values()].filter((other) => other !== known)
     if (followers.length > 0 && !others.some(holds)) {

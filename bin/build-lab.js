@@ -37,7 +37,7 @@ const chapterOf = (file) => {
   const marked = new Marked({
     renderer: {
       code({ lang, text: code }) {
-        const block = `<pre tabindex="0"><code>${
+        const block = `<pre><code>${
           highlighter.highlight(code, { language: lang === "ts" ? lang : "text" }).value
         }</code></pre>`
         return lang === "scenario"

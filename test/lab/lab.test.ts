@@ -77,3 +77,10 @@ test("a run that goes on with a rewound tape leaves what a run with a new tape l
   const told = ({ frames, recording }: Tape) => JSON.stringify([frames, recording.roles, recording.traceAt(1_300)])
   assert.isTrue(told(rewound) === told(played(other, 1_300)))
 })
+
+test("a cause is told before its effect, also within one moment", () => {
+  const { story } = played(scenarioOf("nodes 4\n2s kill D"), 2_010).recording
+  const told = story.filter(({ atMs, lane }) => atMs === 2_000 && lane === 2)
+  assert.deepEqual(told.slice(0, 3).map(({ label }) => label), ["D is gone", "no host", "COORDINATOR"])
+  assert.deepEqual(told.map(({ endMs }) => endMs !== undefined), told.map(({ to }) => to !== undefined))
+})

@@ -95,7 +95,8 @@ export const probes: Record<number, (scenarios: ReadonlyArray<Scenario>) => void
     assert.doesNotMatch(found[1][0], /DE/, "The minority plays on, with a quorum.")
     assert.deepEqual(found, [["ABCDE", "DE", "ABCDE"], ["ABC", "", "ABCDE"]])
   },
-  8: ([scenario]) => {
+  8: ([scenario, both]) => {
+    assert.equal(playing(played(both, both.openMs!), both.openMs!), "A", "The bully does not play on alone.")
     const tape = played({ ...scenario, actions: [...scenario.actions, ...scenarioOf("4s resume B").actions] }, 5_500)
     assert.deepEqual([hosts(tape, 2_050), hosts(tape, 3_990), playing(tape, 5_500)], ["B", "", "AB"])
   },

@@ -14,6 +14,7 @@ const meanings = new Map(Object.entries<Meaning>({
   "handshake welcome": ["discovery", "welcome", "I hear you, and play the same."],
   "handshake confirm": ["discovery", "confirm", "I hear you too: the link is up."],
   "handshake here": ["beat", "here", "this link still carries something."],
+  "ways beat": ["discovery", "ways", "these are the nodes that I hear."],
   "beat beat": ["beat", "beat", "I am still here."],
   "bully election": ["election", "ELECTION", "you are higher than I am. Are you there?"],
   "bully ok": ["election", "OK", "I am here. Leave it to me."],
@@ -21,6 +22,9 @@ const meanings = new Map(Object.entries<Meaning>({
   "bully accepted": ["election", "accepted", "I follow you, and take nothing of older epochs any more."],
   "bully refused": ["election", "refused", "no. This is the reign that I follow."],
   "bully probe": ["election", "probe", "somebody says that you are gone. Are you?"],
+  "bully probe-answer": ["election", "alive", "I am still here."],
+  "bully hosted": ["election", "hosted", "no election is needed: my host has just answered me."],
+  "bully withdrawn": ["election", "withdrawn", "I take my claim back: it has come to nothing."],
   "bully reign-query": ["election", "which reign?", "I may have missed something. Who hosts?"],
   "bully reign-answer": ["election", "this reign", "this is the reign that I follow."],
   "bully heal-offer": ["election", "heal", "we both host. This is what my side weighs."],
@@ -65,7 +69,7 @@ export const nameOf = (conversation: string, tag: string): Pick<Entry, "kind" | 
   return { kind, label }
 }
 
-/** Raft's messages come wrapped, and beats have no tag. */
+/** Raft's messages come wrapped, and beats and ways have no tag. */
 export const tagOf = (message: object): string => {
   const { _tag, message: inner } = message as { readonly _tag?: string; readonly message?: { readonly _tag: string } }
   return _tag ?? inner?._tag ?? "beat"

@@ -26,11 +26,24 @@ function* folded({ events, from }: Log): Generator<Folded> {
   for (const event of events) yield { before: state, event, state: state = after(Gather, state, event) }
 }
 
+const unread = { kind: "log", label: "", detail: "" } as const
+
+/** An entry's place among all, which is final when its moment is over. */
+interface Place {
+  number: number
+}
+
+/** A node's fibers tell of one moment in any order. People read it so: what it has noticed, that it has no host, what it does about it. */
+const rankOf = ({ about, kind, role }: Entry): number =>
+  kind !== "state" ? 2 : about !== undefined ? 0 : role === "electing" ? 1 : 2
+
 export class Recorder {
   readonly names = new Map<string, string>()
   /** Of each lane: the last note that told its role, a stop apart. */
   readonly roles = new Map<number, Entry>()
-  private news: Omit<News, "untilMs"> = { entries: [], ends: [], frames: [] }
+  private readonly entries: Array<Place & { readonly entry: Entry }> = []
+  private readonly ends: Array<readonly [Place, endMs: number, isLost: boolean]> = []
+  private readonly frames: Array<Frame> = []
   private count = 0
   private readonly logs = new Map<number, Log>()
   private readonly read = Packets.reader(this.names)
@@ -42,24 +55,41 @@ export class Recorder {
     return this.nowMs() > this.knownMs
   }
 
-  note(note: Omit<Entry, "atMs">): Entry {
+  note(note: Omit<Entry, "atMs">): Place {
+    const { entries } = this
     const entry = { atMs: this.nowMs(), ...note }
-    if (this.isNews) this.news.entries.push(entry)
-    this.count++
     if (entry.role !== undefined && entry.role !== "stopped") this.roles.set(entry.lane, entry)
-    return entry
+    const at = this.indexFor(entry)
+    const placed = { entry, number: this.count++ - (entries.length - at) }
+    for (let later = at; later < entries.length; later++) entries[later]!.number++
+    entries.splice(at, 0, placed)
+    return placed
+  }
+
+  /** The end; or before what its node has told too early. Never before a fault, or before a role that it has had. */
+  private indexFor(entry: Entry): number {
+    const [{ entries }, rank] = [this, rankOf(entry)]
+    let index = entries.length
+    if (rank === 2) return index
+    for (let at = index - 1; entries[at]?.entry.atMs === entry.atMs; at--) {
+      const other = entries[at]!.entry
+      if (other.kind === "fault") break
+      if (other.lane !== entry.lane) continue
+      if (rankOf(other) <= rank || (other.role !== undefined && entry.role !== undefined)) break
+      index = at
+    }
+    return index
   }
 
   show(frame: Omit<Frame, "atMs">): void {
-    if (this.isNews) this.news.frames.push({ atMs: this.nowMs(), ...frame })
+    if (this.isNews) this.frames.push({ atMs: this.nowMs(), ...frame })
   }
 
   readonly sent = (kind: string, from: PeerId, to: PeerId, bytes: Uint8Array) => {
-    const { count } = this
-    if (this.isNews) this.note({ lane: this.laneOf(from), to: this.laneOf(to), ...this.read(kind, from, to, bytes) })
-    else this.count++
+    const words = this.isNews ? this.read(kind, from, to, bytes) : unread
+    const place = this.note({ lane: this.laneOf(from), to: this.laneOf(to), ...words })
     return (isLost: boolean): void => {
-      if (this.isNews) this.news.ends.push([count, this.nowMs(), isLost])
+      if (this.isNews) this.ends.push([place, this.nowMs(), isLost])
     }
   }
 
@@ -97,9 +127,12 @@ export class Recorder {
   }
 
   take(): News {
-    const { news } = this
-    this.news = { entries: [], ends: [], frames: [] }
-    return { ...news, untilMs: this.nowMs() }
+    return {
+      untilMs: this.nowMs(),
+      entries: this.entries.splice(0).map(({ entry }) => entry).filter(({ atMs }) => atMs > this.knownMs),
+      ends: this.ends.splice(0).map(([{ number }, endMs, isLost]) => [number, endMs, isLost]),
+      frames: this.frames.splice(0)
+    }
   }
 
   /** The longest log that any node has folded in one piece; null before there is one. */

@@ -13,7 +13,9 @@ type Words = Omit<Note, "atMs" | "kind">
 type NameOf = (peer: PeerId) => string
 
 const ofStanding = (self: string, { reign, role }: Standing, nameOf: NameOf): Words => {
-  if (role === "electing" || reign === null) return { role, label: "no host", detail: `${self} is sure of no host.` }
+  if (role === "electing" || reign === null) {
+    return { role, label: "no host", detail: `${self} does not know who hosts.` }
+  }
   const [{ epoch }, does] = [reign, role === "host" ? "hosts" : `follows ${nameOf(reign.host)}`]
   return {
     role,
@@ -31,7 +33,7 @@ const ofHealth = (self: string, change: HealthChange, nameOf: NameOf): Words | n
     return {
       about,
       label: `suspects ${other}`,
-      detail: `${self} suspects ${other}: beats between them have stayed away.`
+      detail: `${self} suspects ${other}: no beats get through.`
     }
   }
   if (change._tag === "recovered") return { about, label: `hears ${other}`, detail: `${self} hears ${other} again.` }

@@ -36,8 +36,8 @@ export const ShardMessage = Schema.Union(
     step: Count,
     rooms: upTo(roomsMax, RoomSnapshot)
   }),
-  // Standby to owner: `[shard, epoch, step]`.
-  Schema.TaggedStruct("held", { by: Count, shards: upTo(shardCount, Schema.Tuple(Shard, Epoch, Count)) }),
+  // Standby to owner: `[shard, epoch, step, turn]`, with the turn of the copy that it began with.
+  Schema.TaggedStruct("held", { by: Count, shards: upTo(shardCount, Schema.Tuple(Shard, Epoch, Count, Count)) }),
   // Gateway to runner.
   Schema.TaggedStruct("gateway", { group: ShardGroup }),
   Schema.TaggedStruct("watch", { room: RoomId, epoch: Epoch, head: Schema.NullOr(Head) }),

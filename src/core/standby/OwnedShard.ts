@@ -75,7 +75,9 @@ export class OwnedShard {
     }
   }
 
-  confirm(number: number, step: number, nowMs: number): void {
+  /** `turn`: of its copy. Only the standby keeps one beyond its turn: what others say of an older one may be true no more. */
+  confirm(number: number, step: number, turn: number, nowMs: number): void {
+    if (number !== this.lock.standby && turn !== this.lock.turn) return
     const one = this.followers.find((each) => each.number === number)
     if (one === undefined || step <= one.held || step > this.step) return
     one.held = step

@@ -194,10 +194,10 @@ export class Shards {
   held(from: PeerId, { by, shards }: ShardMessageOf<"held">): void {
     if (memberOf(this.registry, by)?.peerId !== from) return
     const nowMs = this.ground.nowMs()
-    for (const [number, epoch, step] of shards) {
+    for (const [number, epoch, step, turn] of shards) {
       const shard = this.owned.get(number)
       if (shard?.lock.epoch !== epoch) continue
-      shard.confirm(by, step, nowMs)
+      shard.confirm(by, step, turn, nowMs)
       this.changed.add(shard)
     }
   }
@@ -251,12 +251,12 @@ export class Shards {
   private confirm(nowMs: number): void {
     const { copies, ground: { group, membership, post }, unconfirmed } = this
     if (unconfirmed.size === 0 || !membership.hasLease(nowMs)) return
-    const byOwner = new Map<number, Array<readonly [number, Epoch, number]>>()
+    const byOwner = new Map<number, Array<readonly [number, Epoch, number, number]>>()
     for (const shard of unconfirmed) {
       const [lock, copy] = [locksOf(this.registry, group)[shard], copies.byShard.get(shard)]
       if (lock == null || copy?.epoch !== lock.epoch) continue
       if (!byOwner.has(lock.owner)) byOwner.set(lock.owner, [])
-      byOwner.get(lock.owner)!.push([shard, lock.epoch, copy.step])
+      byOwner.get(lock.owner)!.push([shard, lock.epoch, copy.step, copy.turn])
     }
     unconfirmed.clear()
     for (const [owner, shards] of byOwner) post.send(this.peerOf(owner), { _tag: "held", by: this.self, shards })

@@ -1,0 +1,16 @@
+import { assert, it } from "vitest"
+import { OwnedShard } from "../../src/core/standby/OwnedShard.ts"
+import type { Epoch } from "../../src/protocol/Ids.ts"
+
+// Found by `npm run bench -- shards --seed 700163`.
+it("nobody becomes the standby by a late word about a copy that it has dropped since", () => {
+  const lock = { epoch: 1 as Epoch, turn: 1, owner: 1, standby: 2, cause: "start" } as const
+  const shard = new OwnedShard(0, lock, new Map())
+  assert.equal(shard.towards(3, false), "copy")
+  shard.locked({ ...lock, turn: 2, standby: 0 }, (number) => number !== 2)
+  assert.equal(shard.towards(3, false), "copy")
+  shard.confirm(3, 0, 1, 0)
+  assert.isNull(shard.towards(3, false))
+  shard.confirm(3, 0, 2, 0)
+  assert.deepEqual(shard.towards(3, false), { shard: 0, turn: 2, standby: 3 })
+})

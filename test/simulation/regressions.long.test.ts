@@ -356,6 +356,15 @@ const findings: ReadonlyArray<Finding> = [
     mode: "liveness",
     quorum: false,
     nodes: 2
+  },
+  {
+    what: "a host that woke was expected to ask a peer that it had suspected before",
+    seed: 1_200_053n,
+    seconds: 180,
+    kinds: withBlackouts,
+    mode: "liveness",
+    quorum: false,
+    nodes: 2
   }
 ]
 

@@ -60,10 +60,11 @@ export class LogOracle {
     // After losses TCP backs off for seconds, and an answer waits behind what it has to send again.
     if (this.world.disturbances.calmMs((scope) => scope === "cables") < backsOffMs) return
     const others = this.world.alive().filter((other) => other !== known)
-    // Somebody who knows better, and whom this node knew when it was stopped.
+    // Somebody who knows better, and whom this node took for live when it was stopped: who stood still then is not asked.
     const sinceMs = this.world.nowMs() - stop.endedAtMs + stop.forMs + knownMs
     const knew = (other: Known): boolean =>
       other.followed.has(keyOf(state.reign)) && this.world.cables().wholeForMs(node.slot, other.node.slot) > sinceMs
+      && this.world.nowMs() - (other.node.lastStop?.endedAtMs ?? -Infinity) > sinceMs
     const deposed = others.some(knew) &&
       others.every((other) =>
         other.reignedAtMs < stop.endedAtMs && other.standing?.reign != null &&

@@ -12,13 +12,13 @@ const without = (lacks: string, seed: number, file: string, from: string, to: st
 
 export const mutants = [
   without("screens that wait for the standby", 1, owned, "held >= first.step", "held >= -1"),
-  without("a standby that holds its copy before it is named", 16, owned, "if (candidate.held < 0) return null", ""),
-  without("a lease", 9, membership, "if (nowMs - this.readAtMs < leaseMs) return true", "return true"),
-  without("the wait for a lease's end", 60, membership, "const drift = 1.1", "const drift = 0"),
-  without("echoes while the database is away", 28, membership, "nowMs - this.echoedAtMs(other) < leaseMs", "true"),
+  without("a standby that holds its copy before it is named", 26, owned, "if (candidate.held < 0) return null", ""),
+  without("a lease", 16, membership, "if (nowMs - this.readAtMs < leaseMs) return true", "return true"),
+  without("the wait for a lease's end", 77, membership, "const drift = 1.1", "const drift = 0"),
+  without("echoes while the database is away", 42, membership, "nowMs - this.echoedAtMs(other) < leaseMs", "true"),
   without(
     "removals only where there are standbys",
-    26,
+    83,
     registry,
     "lock?.owner !== number || lock.standby !== 0",
     "true"

@@ -49,7 +49,7 @@ describe("npm run bench", () => {
       assert.deepEqual([code, stderr], [0, ""])
       assert.ok(stdout.startsWith(`npm run bench -- ${name} [options]\n`), stdout)
       // What talks by lines of JSON has no report.
-      if (name !== "maelstrom") assert.match(stdout, /--json .*prints the report as JSON/)
+      if (name !== "maelstrom" && name !== "shards") assert.match(stdout, /--json .*prints the report as JSON/)
     })
   }
 

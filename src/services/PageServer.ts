@@ -5,7 +5,7 @@
 import { Context, type Effect, Schema, type Scope } from "effect"
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from "node:http"
 import type { Duplex } from "node:stream"
-import type { Source } from "../core/Source.ts"
+import type { Source } from "../core/admission/Source.ts"
 import type { Luggage } from "../protocol/Moving.ts"
 import { Told } from "./Told.ts"
 

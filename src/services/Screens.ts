@@ -1,6 +1,6 @@
 /** The screens that this node serves: what they say is checked and done, and what they watch is shown. */
 import { Context, type Effect } from "effect"
-import type { Source } from "../core/Source.ts"
+import type { Source } from "../core/admission/Source.ts"
 
 /** Why a node ends a screen's connection. */
 export type ScreenEnd = "leaving" | "invalid" | "slow" | "silent"

@@ -1,8 +1,8 @@
 /** Who counts as whom, and how much each may have. */
 import { assert, describe, it } from "vitest"
-import { Quota } from "../../src/core/Quota.ts"
-import { sourceOf, strangerOf } from "../../src/core/Source.ts"
-import { WaitingRoom } from "../../src/core/WaitingRoom.ts"
+import { Quota } from "../../src/core/admission/Quota.ts"
+import { sourceOf, strangerOf } from "../../src/core/admission/Source.ts"
+import { WaitingRoom } from "../../src/core/admission/WaitingRoom.ts"
 import { fc } from "../setup/chance.ts"
 
 describe("a source", () => {

@@ -1,6 +1,6 @@
 /** A channel of the event relay and its clients, as the relay's fold knows them. */
 import { type ClientId, historyBytesMax, historyEventsMax } from "../../protocol/EventRelay.ts"
-import type { Source } from "../Source.ts"
+import type { Source } from "../admission/Source.ts"
 import type { KindGate } from "./KindGate.ts"
 import { Recent } from "./Recent.ts"
 

@@ -15,8 +15,8 @@ import {
   parse,
   type Reason
 } from "../../protocol/EventRelay.ts"
-import type { Source } from "../Source.ts"
-import { WaitingRoom } from "../WaitingRoom.ts"
+import type { Source } from "../admission/Source.ts"
+import { WaitingRoom } from "../admission/WaitingRoom.ts"
 import { Channel, type Client } from "./Channel.ts"
 import { FirstMoment } from "./FirstMoment.ts"
 import { KindGate } from "./KindGate.ts"

@@ -3,7 +3,7 @@
  * Nothing is kept for who is asked. Whatever strangers send, little is said to one place, and not much to one address:
  * another may have sent it in their names.
  */
-import { Seldom } from "../../core/Seldom.ts"
+import { KeyRateLimiter } from "../../core/admission/KeyRateLimiter.ts"
 import { AddressValidation, type Mac } from "../../core/udp/AddressValidation.ts"
 import { protocolVersion, type Prove } from "../../protocol/Discovery.ts"
 
@@ -21,13 +21,13 @@ export interface Source {
 
 export class AddressProofs {
   private readonly gate: AddressValidation
-  private readonly places: Seldom
-  private readonly addresses: Seldom
+  private readonly places: KeyRateLimiter
+  private readonly addresses: KeyRateLimiter
 
   constructor(mac: Mac) {
     this.gate = new AddressValidation(mac)
-    this.places = new Seldom(wordsPerPlace, windowMs, mac)
-    this.addresses = new Seldom(wordsPerAddress, windowMs, mac)
+    this.places = new KeyRateLimiter(wordsPerPlace, windowMs, mac)
+    this.addresses = new KeyRateLimiter(wordsPerAddress, windowMs, mac)
   }
 
   /** Whether something may be said to who is not known. */

@@ -3,8 +3,8 @@
  * played around here. Synchronous; all tables are bounded, and nobody fills them for others (see SourceTable).
  */
 import { Schema } from "effect"
-import { type Limits, SourceTable } from "../../core/SourceTable.ts"
-import { TokenBucket } from "../../core/TokenBucket.ts"
+import { type Limits, SourceTable } from "../../core/admission/SourceTable.ts"
+import { TokenBucket } from "../../core/admission/TokenBucket.ts"
 import type { Mac } from "../../core/udp/AddressValidation.ts"
 import { Announcement, announcementBytesMax, protocolVersion, Prove, Seek } from "../../protocol/Discovery.ts"
 import { jsonReader } from "../../protocol/Reading.ts"

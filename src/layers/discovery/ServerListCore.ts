@@ -1,6 +1,6 @@
 /** Looking for servers over any carrier that can send a datagram to all of them: when to ask, and whom to remember. */
 import { Effect, Schedule } from "effect"
-import { type Limits, SourceTable } from "../../core/SourceTable.ts"
+import { type Limits, SourceTable } from "../../core/admission/SourceTable.ts"
 import type { Mac } from "../../core/udp/AddressValidation.ts"
 import { announcementBytesMax, protocolVersion, type Seek } from "../../protocol/Discovery.ts"
 import type { Place } from "../../services/Discovery.ts"

@@ -1,6 +1,6 @@
 /** `Traces` of a real node. Recording is three numbers a message; all else is done when somebody asks, and most of it by whoever asks. */
 import { Context, Effect, Layer } from "effect"
-import { TokenBucket } from "../../core/TokenBucket.ts"
+import { TokenBucket } from "../../core/admission/TokenBucket.ts"
 import { MessageRing } from "../../core/trace/MessageRing.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import { Count } from "../../protocol/Ids.ts"

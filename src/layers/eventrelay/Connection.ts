@@ -3,9 +3,9 @@
  * further for a moment, which its own system makes it feel; who reads too little is spared what is out of date, and ended
  * when that does not help.
  */
+import { TokenBucket } from "../../core/admission/TokenBucket.ts"
 import type { Client } from "../../core/eventrelay/Channel.ts"
 import { Outbox } from "../../core/eventrelay/Outbox.ts"
-import { TokenBucket } from "../../core/TokenBucket.ts"
 import { lineBytesMax, type Reason } from "../../protocol/EventRelay.ts"
 import { LineSplitter, tooLong } from "../../protocol/LineSplitter.ts"
 import type { Wire } from "./RelayWire.ts"

@@ -2,9 +2,9 @@
  * The relay's port: who is let in, and what they speak. The first bytes tell HTTP, with which WebSockets begin, from lines.
  */
 import type { Server, Socket } from "node:net"
+import { Quota } from "../../core/admission/Quota.ts"
+import { type Source, sourceOf } from "../../core/admission/Source.ts"
 import { bye } from "../../core/eventrelay/Lines.ts"
-import { Quota } from "../../core/Quota.ts"
-import { type Source, sourceOf } from "../../core/Source.ts"
 import type { Reason } from "../../protocol/EventRelay.ts"
 import * as Gate from "../sockets/Gate.ts"
 import * as Warnings from "../sockets/Warnings.ts"

@@ -1,10 +1,10 @@
 /** Carries out what the relay's fold wants done, and tells it what happens to connections and how late it is. */
 import { randomUUID } from "node:crypto"
 import { type IntervalHistogram, monitorEventLoopDelay } from "node:perf_hooks"
+import type { Source } from "../../core/admission/Source.ts"
 import type { Client } from "../../core/eventrelay/Channel.ts"
 import type { Hub } from "../../core/eventrelay/Hub.ts"
 import type { Output } from "../../core/eventrelay/Output.ts"
-import type { Source } from "../../core/Source.ts"
 import { ClientId, type Reason } from "../../protocol/EventRelay.ts"
 import type { EventRelayStanding } from "../../services/EventRelay.ts"
 import { Connection, type ConnectionLimits, type ConnectionOwner } from "./Connection.ts"

@@ -5,7 +5,7 @@
 import type { IncomingMessage } from "node:http"
 import type { Socket } from "node:net"
 import { type RawData, type WebSocket, WebSocketServer } from "ws"
-import { type Source, sourceOf } from "../../core/Source.ts"
+import { type Source, sourceOf } from "../../core/admission/Source.ts"
 import { lineBytesMax } from "../../protocol/EventRelay.ts"
 import { refuseUpgrade } from "../screens/Doorkeeper.ts"
 import * as Guarded from "../sockets/Guarded.ts"

@@ -4,7 +4,7 @@
  * what has failed stays known, whatever is said in the name of a node that is or is not there.
  */
 import { Effect } from "effect"
-import { SourceBuckets } from "../../core/SourceBuckets.ts"
+import { SourceBuckets } from "../../core/admission/SourceBuckets.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Place } from "../../services/Discovery.ts"
 import type * as Unanswered from "./Unanswered.ts"

@@ -3,8 +3,8 @@
  * connection becomes a link is in `LinkRules`.
  */
 import { Effect, FiberId, Iterable } from "effect"
-import { type Source, sourceOf } from "../../core/Source.ts"
-import { WaitingRoom } from "../../core/WaitingRoom.ts"
+import { type Source, sourceOf } from "../../core/admission/Source.ts"
+import { WaitingRoom } from "../../core/admission/WaitingRoom.ts"
 import type { Carriers } from "../../core/Ways.ts"
 import { type Conversation, deliveryOf, type MessageOf } from "../../protocol/Conversation.ts"
 import { protocolVersion, type Unanswered } from "../../protocol/Discovery.ts"

@@ -3,7 +3,7 @@
  * handshake of its own, but for its wire: that wraps frames for whoever is next on the way. Who carries them keeps nothing of it.
  */
 import { Schema } from "effect"
-import { TokenBucket } from "../../core/TokenBucket.ts"
+import { TokenBucket } from "../../core/admission/TokenBucket.ts"
 import type { Carriers } from "../../core/Ways.ts"
 import { frameOf, lengthBytes } from "../../protocol/Frame.ts"
 import type { PeerId } from "../../protocol/Ids.ts"

@@ -4,8 +4,8 @@
  */
 import type { Server } from "node:http"
 import type { Socket } from "node:net"
-import type { Source } from "../../core/Source.ts"
-import { WaitingRoom } from "../../core/WaitingRoom.ts"
+import type { Source } from "../../core/admission/Source.ts"
+import { WaitingRoom } from "../../core/admission/WaitingRoom.ts"
 
 /** The most of all strangers, and of this machine, which may open a thousand screens at once: of each kind. */
 const most = { strangers: 512, here: 2_048 } as const

@@ -3,7 +3,7 @@
  * channel. The port is bound early, so that peers can be told of it before there is a game.
  */
 import { Context, Effect, Layer, type Scope } from "effect"
-import { sourceOf } from "../../core/Source.ts"
+import { sourceOf } from "../../core/admission/Source.ts"
 import { FrameError, frameOf, FrameSplitter, strangerBodyBytesMax } from "../../protocol/Frame.ts"
 import { usualPorts } from "../../protocol/Ports.ts"
 import { AddressLimits } from "../../services/AddressLimits.ts"

@@ -9,7 +9,7 @@ import type { IncomingHttpHeaders, IncomingMessage, Server } from "node:http"
 import type { Server as Listener } from "node:net"
 import { isIP } from "node:net"
 import type { Duplex } from "node:stream"
-import { type Source, sourceOf, strangerOf } from "../../core/Source.ts"
+import { type Source, sourceOf, strangerOf } from "../../core/admission/Source.ts"
 import { isLoopback, plain } from "../sockets/Networks.ts"
 
 /** Where screens open their WebSocket. */

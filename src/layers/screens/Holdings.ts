@@ -3,8 +3,8 @@
  * gone, and a room for as long as it is there: so nobody gets more by coming and going.
  */
 import { Effect, Schedule } from "effect"
-import { Quota } from "../../core/Quota.ts"
-import type { Source } from "../../core/Source.ts"
+import { Quota } from "../../core/admission/Quota.ts"
+import type { Source } from "../../core/admission/Source.ts"
 import { mainRoom, type RoomId, type SeatToken } from "../../protocol/Ids.ts"
 import { AddressLimits } from "../../services/AddressLimits.ts"
 import { Capacity } from "../../services/Capacity.ts"

@@ -5,8 +5,8 @@ import { Effect, Layer, Scope } from "effect"
 import { randomBytes } from "node:crypto"
 import type { ServerResponse } from "node:http"
 import type { Server as Listener } from "node:net"
-import { Sieve } from "../../core/Sieve.ts"
-import { sourceOf } from "../../core/Source.ts"
+import { AddressRateLimiter } from "../../core/admission/AddressRateLimiter.ts"
+import { sourceOf } from "../../core/admission/Source.ts"
 import { AddressLimits } from "../../services/AddressLimits.ts"
 import { GatewayError, type PageHandlers, PageServer } from "../../services/PageServer.ts"
 import { SharedPage } from "../../services/SharedPage.ts"
@@ -140,7 +140,7 @@ const make = (options: PageServerOptions) =>
 
     const proxies = options.proxies === undefined ? null : new Set(options.proxies.map(Networks.plain))
     const visitorOf = proxies === null ? visitor : visitorBehind(proxies)
-    const asked = new Sieve(requests, randomBytes(4).readUInt32BE(), performance.now())
+    const asked = new AddressRateLimiter(requests, randomBytes(4).readUInt32BE(), performance.now())
     const server = Guarded.httpServer((request, response) => {
       // It asked for too much at once (Callers).
       if (request.socket.destroyed) return

@@ -2,10 +2,10 @@
  * One screen's connection: what it is sent, and how much. Views are conflated: a screen that does not take them is spared
  * some, and gets the newest when it is ready again; one that takes nothing is closed.
  */
+import type { Source } from "../../core/admission/Source.ts"
+import { TokenBucket } from "../../core/admission/TokenBucket.ts"
 import type { RoomFeed, Watcher } from "../../core/screen/RoomFeed.ts"
 import { ViewSender } from "../../core/screen/ViewSender.ts"
-import type { Source } from "../../core/Source.ts"
-import { TokenBucket } from "../../core/TokenBucket.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { NodeMessage } from "../../protocol/Session.ts"

@@ -3,8 +3,8 @@
  * says is decoded by its schema; what fails is counted, and costs the screen its connection when it goes on.
  */
 import { Effect, Layer, Schedule, Stream } from "effect"
-import { Quota } from "../../core/Quota.ts"
-import type { Source } from "../../core/Source.ts"
+import { Quota } from "../../core/admission/Quota.ts"
+import type { Source } from "../../core/admission/Source.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { EndReason } from "../../protocol/Event.ts"
 import { encodeBody, withNumber } from "../../protocol/Frame.ts"

@@ -3,7 +3,7 @@
  * that costs next to nothing, while who is refused comes again at once.
  */
 import type { Server, ServerOpts, Socket } from "node:net"
-import { Sieve, type SieveRates } from "../../core/Sieve.ts"
+import { AddressRateLimiter, type AddressRates } from "../../core/admission/AddressRateLimiter.ts"
 import * as Guarded from "./Guarded.ts"
 import { plain } from "./Networks.ts"
 import * as Turns from "./Turns.ts"
@@ -14,7 +14,7 @@ const lookEveryMs = 50
 /** What one that is let in takes of a turn, at most, in milliseconds: some are let in in each, however busy the machine is. */
 const letInMs = 0.06
 
-export interface GateRates extends SieveRates {
+export interface GateRates extends AddressRates {
   /** So many may be outside: the oldest has to go. */
   readonly outside: number
 }
@@ -43,7 +43,7 @@ export const server = (
   letIn: (socket: Socket) => void,
   crowded: (address: string) => void
 ): Server => {
-  const sieve = new Sieve(rates, Math.floor(Math.random() * 2 ** 32), performance.now())
+  const limiter = new AddressRateLimiter(rates, Math.floor(Math.random() * 2 ** 32), performance.now())
   /** With their addresses, as far as they were asked for, in the order in which they came. */
   const outside = new Map<Caller, string | null>()
   let timer: NodeJS.Timeout | null = null
@@ -53,7 +53,7 @@ export const server = (
     // A thousand at once hold up nothing else.
     if (Turns.isOver()) return false
     const address = outside.get(caller) ?? addressOf(caller)
-    if (!sieve.passes(address, performance.now())) {
+    if (!limiter.passes(address, performance.now())) {
       outside.set(caller, address)
       return false
     }

@@ -6,7 +6,7 @@
  */
 import type { Socket } from "node:net"
 import { performance } from "node:perf_hooks"
-import { TokenBucket } from "../../core/TokenBucket.ts"
+import { TokenBucket } from "../../core/admission/TokenBucket.ts"
 
 /**
  * Connections are handled for so long in a row, in milliseconds: half as long as everything else took since they were last, so that a

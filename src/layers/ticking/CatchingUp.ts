@@ -3,8 +3,8 @@
  * gone, or where what they hold is another log's.
  */
 import { Effect } from "effect"
+import { TokenBucket } from "../../core/admission/TokenBucket.ts"
 import { isEndOf } from "../../core/RoomStore.ts"
-import { TokenBucket } from "../../core/TokenBucket.ts"
 import type { Event, Head, RoomSnapshot } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"

@@ -4,9 +4,9 @@
  * next datagram that it is closed, which only a connected socket is told.
  */
 import { Effect, type Scope } from "effect"
-import { Quota } from "../../core/Quota.ts"
-import { Sieve } from "../../core/Sieve.ts"
-import { type Source, sourceOf } from "../../core/Source.ts"
+import { AddressRateLimiter } from "../../core/admission/AddressRateLimiter.ts"
+import { Quota } from "../../core/admission/Quota.ts"
+import { type Source, sourceOf } from "../../core/admission/Source.ts"
 import { AddressValidation, cookieLifetimeMs } from "../../core/udp/AddressValidation.ts"
 import { Connection } from "../../core/udp/Connection.ts"
 import { acceptorOf, type ConnectionId, encode, type Packet, parse, viewOf } from "../../core/udp/Packet.ts"
@@ -72,7 +72,7 @@ export class UdpEndpoint implements ConnectionOwner, DialOwner {
   private readonly shared = new Map<number, UdpConnection>()
   private readonly greeted = new Map<string, Greeted>()
   private forgotAtMs = -Infinity
-  private readonly sieve: Sieve
+  private readonly limiter: AddressRateLimiter
   /** What each address has of the connections, and of what is remembered. */
   private readonly accepted: Quota
   private readonly remembered: Quota
@@ -92,7 +92,11 @@ export class UdpEndpoint implements ConnectionOwner, DialOwner {
   ) {
     this.place = { address: options.address, port: socket.place.port }
     this.gate = new AddressValidation(datagrams.mac)
-    this.sieve = new Sieve(strange, viewOf(datagrams.mac(new Uint8Array(1))).getUint32(0), datagrams.nowMs())
+    this.limiter = new AddressRateLimiter(
+      strange,
+      viewOf(datagrams.mac(new Uint8Array(1))).getUint32(0),
+      datagrams.nowMs()
+    )
     const each = options.perAddressMax ?? perAddressMax
     const strangers = options.strangersMax ?? connectionsMax
     this.accepted = new Quota({ each, strangers, here: ownMax })
@@ -193,7 +197,7 @@ export class UdpEndpoint implements ConnectionOwner, DialOwner {
   /** What comes to the listening socket. */
   receive(datagram: Uint8Array, from: Place): void {
     const isKnown = this.shared.get(acceptorOf(datagram))?.remote === nameOf(from)
-    if (!isKnown && !this.sieve.passes(from.address, this.datagrams.nowMs())) {
+    if (!isKnown && !this.limiter.passes(from.address, this.datagrams.nowMs())) {
       this.options.flooded?.(from.address)
       return this.rejected()
     }

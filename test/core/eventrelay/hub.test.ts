@@ -1,9 +1,9 @@
 /** The relay's fold as scripts: what happens to connections, and what others see of it. */
 import { assert, describe, it } from "vitest"
+import { sourceOf } from "../../../src/core/admission/Source.ts"
 import type { Client } from "../../../src/core/eventrelay/Channel.ts"
 import { defaultLimits, Hub, type HubLimits } from "../../../src/core/eventrelay/Hub.ts"
 import type { Output } from "../../../src/core/eventrelay/Output.ts"
-import { sourceOf } from "../../../src/core/Source.ts"
 import { ClientId, decodeFromRelay } from "../../../src/protocol/EventRelay.ts"
 import { fc } from "../../setup/chance.ts"
 

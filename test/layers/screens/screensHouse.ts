@@ -1,6 +1,6 @@
 /** Screens without a transport, over a game in memory: what each is sent, and what it says, all in the test's own time. */
 import { Context, Effect, Layer, type Scope } from "effect"
-import { sourceOf } from "../../../src/core/Source.ts"
+import { sourceOf } from "../../../src/core/admission/Source.ts"
 import { Gather } from "../../../src/games/Gather.ts"
 import * as ScreensServed from "../../../src/layers/screens/ScreensServed.ts"
 import { protocolVersion } from "../../../src/protocol/Discovery.ts"

@@ -1,10 +1,10 @@
 /** What a node lets its screens do, and what it shows them, whatever carries them. */
 import { Effect, Schema } from "effect"
 import { assert, describe } from "vitest"
+import { sourceOf } from "../../../src/core/admission/Source.ts"
 import { apply, type Patch } from "../../../src/core/Delta.ts"
 import { viewCodec } from "../../../src/core/screen/ViewCodec.ts"
 import * as Views from "../../../src/core/screen/Views.ts"
-import { sourceOf } from "../../../src/core/Source.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
 import { Gather } from "../../../src/games/Gather.ts"
 import { protocolVersion } from "../../../src/protocol/Discovery.ts"

@@ -4,7 +4,7 @@
  */
 import { TokenBucket } from "./TokenBucket.ts"
 
-export interface SieveRates {
+export interface AddressRates {
   /** Of one address, a second. */
   readonly each: number
   /** Of all strangers together, a second. */
@@ -15,12 +15,12 @@ export interface SieveRates {
 
 const places = 1_024
 
-export class Sieve {
+export class AddressRateLimiter {
   private readonly each: ReadonlyArray<TokenBucket>
   private readonly strangers: TokenBucket
 
   /** `salt`: by chance, so that nobody can choose an address that shares another's place. */
-  constructor({ all, burst, each }: SieveRates, private readonly salt: number, nowMs: number) {
+  constructor({ all, burst, each }: AddressRates, private readonly salt: number, nowMs: number) {
     this.each = Array.from({ length: places }, () => new TokenBucket(each, each * burst, nowMs))
     this.strangers = new TokenBucket(all, all * burst, nowMs)
   }

@@ -2,12 +2,12 @@
  * Lets something be done so often for one key, whoever invents keys: a keyed hash puts each into one of a fixed number of
  * slots, so that nothing is kept for a key, and nobody can find out which others share its slot.
  */
-import type { Mac } from "./udp/AddressValidation.ts"
+import type { Mac } from "../udp/AddressValidation.ts"
 
 const slots = 4_096
 const utf8 = new TextEncoder()
 
-export class Seldom {
+export class KeyRateLimiter {
   private readonly counts = new Uint16Array(slots)
   private window = -1
 

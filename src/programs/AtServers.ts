@@ -1,4 +1,4 @@
-/** What every program does that is at a cluster's servers without being a node: options to find them by, and the client. */
+/** Shared by the commands that connect to a cluster's servers as a thin client: their options, and the client. */
 import { type Command, Options } from "@effect/cli"
 import { Effect, Layer } from "effect"
 import { games } from "../games/index.ts"
@@ -15,14 +15,14 @@ export const options = {
   peer: OptionChecks.places("peer").pipe(
     Options.withPseudoName("HOST:PORT"),
     Options.withDescription(
-      "a server that broadcast does not reach, and its client port; may be repeated; or GAME_PEERS, with commas"
+      "the address and client port of a server that broadcasts do not reach; repeatable (or GAME_PEERS, comma-separated)"
     )
   )
 }
 
 export type Given = Command.Command.ParseConfig<typeof options>
 
-/** The client, and the game that the servers play; built once one has answered. */
+/** The client and the game that the servers run. The layer finishes building once a server has answered. */
 export const client = (given: Given) =>
   Layer.unwrapEffect(
     Effect.map(NodeProgram.ownAddress(given), (address) =>
@@ -36,5 +36,5 @@ export const client = (given: Given) =>
       ))
   )
 
-/** What to do where none answers. */
-export const advice = "\"hostless serve\" starts one; one that broadcast does not reach is named by --peer."
+/** What to suggest when no server answers. */
+export const advice = "Start one with \"hostless serve\". If broadcasts do not reach it, give its address with --peer."

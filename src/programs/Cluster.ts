@@ -19,7 +19,7 @@ const both = {
   game: Options.text("game").pipe(
     Options.withPseudoName("NAME|FILE"),
     Options.withDescription(
-      `what is played: ${Object.keys(games).join(", ")}, or the file of your own game, as ./game.js; by default gather`
+      `the game to run: ${Object.keys(games).join(", ")}, or a file such as ./game.js (default: gather)`
     ),
     Options.withDefault("gather")
   ),
@@ -42,40 +42,40 @@ const shared = Effect.fnUntraced(
 const runnerOptions = {
   ...both,
   storage: ClusterOptions.storage(
-    "where runners agree, the same for all: raft:HOST:PORT,… names those of them that vote, postgres://… a database; or GAME_STORAGE; by default this runner is alone"
+    "where the runners keep their shared state: raft:HOST:PORT,… lists the voting runners, postgres://… names a database; must be the same on all runners (or GAME_STORAGE; default: this runner runs alone)"
   ),
   linkPort: OptionChecks.optional(
     OptionChecks.integer("link-port", 1, NodeOptions.portMax),
     "PORT",
-    "the TCP port for other runners and gateways; by default 43234"
+    "the TCP port for other runners and gateways (default: 43234)"
   ),
   dataDir: OptionChecks.optional(
     Options.text("data-dir"),
     "DIR",
-    "where a voter keeps its Raft log; by default in your state directory"
+    "where a voting runner keeps its Raft log (default: your state directory)"
   ),
   journalSync: OptionChecks.optional(
     OptionChecks.parsed(
       "journal-sync",
-      "ack, or 10ms to 9999ms",
+      "ack, or a time from 10ms to 9999ms",
       (text) => text === "ack" ? text : /^[1-9]\d{1,3}ms$/.test(text) ? parseInt(text) : null
     ),
     "TIME|ack",
-    "how much play may be lost when a room's owner and standby die together; ack: none, and screens wait for the storage; by default 100ms"
+    "how much play can be lost if a room's owner and standby fail together; with ack nothing is lost, but clients wait for the storage (default: 100ms)"
   ),
   share: Options.boolean("share").pipe(
-    Options.withDescription("lets other machines ask for its health, and with GAME_KEY for its metrics")
+    Options.withDescription("lets other machines read the health check, and the metrics if they have GAME_KEY")
   )
 }
 
 export const runner = Command.make("runner", runnerOptions, (given) =>
   Effect.gen(function*() {
     const options = yield* shared(given)
-    const where = yield* ClusterOptions.whereabouts(given, options.game.name)
+    const where = yield* ClusterOptions.placement(given, options.game.name)
     const run = (yield* running).runner({ ...options, ...where, journalSync: Option.getOrUndefined(given.journalSync) })
     yield* Effect.provide(run, yield* LogFile.layerOf(given.logFile))
   }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
-    Command.withDescription("Hosts a share of a cluster's rooms, and stands by for those of other runners.")
+    Command.withDescription("Hosts some of a cluster's rooms and acts as a standby for other runners.")
   )
 
 const gatewayOptions = {
@@ -83,7 +83,7 @@ const gatewayOptions = {
   peer: OptionChecks.places("peer").pipe(
     Options.withPseudoName("HOST:PORT"),
     Options.withDescription(
-      "a runner, which tells of the others; may be repeated; or GAME_PEERS, with commas; by default one on this machine"
+      "the address of a runner, which reports the others; repeatable (or GAME_PEERS, comma-separated; default: a runner on this machine)"
     )
   ),
   ...Struct.pick(NodeOptions.all, "share", "origin", "trustProxy", "proxyIp", "screensMax", "scene")
@@ -100,7 +100,7 @@ export const gateway = Command.make("gateway", gatewayOptions, (given) =>
     })
     yield* Effect.provide(run, yield* LogFile.layerOf(given.logFile))
   }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
-    Command.withDescription("Serves the page for the rooms of all runners; its players stay when a runner dies.")
+    Command.withDescription("Serves the page for the rooms of all runners. Players stay connected when a runner fails.")
   )
 
 const ownOf = ({ peerId, sharding }: Status) => sharding?.runners.find((one) => one.peerId === peerId)
@@ -112,7 +112,7 @@ const onlyRunner = Effect.gen(function*() {
   )
   if (pages.length === 1) return pages[0]!
   return yield* new NodePage.NodePageError({
-    detail: `You run ${pages.length} runners here: name one with --url, by the address that it printed.`
+    detail: `Found ${pages.length} runners on this machine. Choose one with --url, using the address that it printed.`
   })
 })
 
@@ -120,9 +120,9 @@ const drainOptions = {
   url: OptionChecks.optional(
     Options.text("url"),
     "URL",
-    "the address that the runner printed; by default the only one that you run on this machine"
+    "the address that the runner printed (default: your only runner on this machine)"
   ),
-  noWait: Options.boolean("no-wait").pipe(Options.withDescription("returns at once"))
+  noWait: Options.boolean("no-wait").pipe(Options.withDescription("returns without waiting for the rooms to move"))
 }
 
 export const drain = Command.make("drain", drainOptions, ({ noWait, url }) =>
@@ -130,15 +130,15 @@ export const drain = Command.make("drain", drainOptions, ({ noWait, url }) =>
     const page = Option.getOrNull(url) ?? (yield* onlyRunner)
     yield* NodePage.decide(page, "api/drain")
     if (noWait) return
-    for (let said = "";;) {
+    for (let previous = "";;) {
       const status = yield* Effect.delay(NodePage.status(page), 250)
-      if (status.sharding!.isDrained) return yield* Console.log(`${status.name} is drained: it can be ended now.`)
-      const news = status.waitsFor ??
-        `${status.rooms.length} rooms with ${status.players.length} players are still here`
-      if (news !== said) yield* Console.error(said = news)
+      if (status.sharding!.isDrained) return yield* Console.log(`${status.name} is drained. You can stop it now.`)
+      const progress = status.waitsFor ??
+        `${status.rooms.length} rooms with ${status.players.length} players are still on this runner`
+      if (progress !== previous) yield* Console.error(previous = progress)
     }
   }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
     Command.withDescription(
-      "Moves a runner's rooms to the others; where none has its version of the game, waits until they are empty."
+      "Moves a runner's rooms to other runners. If none runs the same version of the game, waits until the rooms are empty."
     )
   )

@@ -1,4 +1,4 @@
-/** Runs a tree of commands as a program: its help, what it says of a command line that it cannot take, and how it ends. */
+/** Runs a tree of commands as a program: prints help, reports usage errors and sets the exit code. */
 import { Command, ValidationError } from "@effect/cli"
 import { NodeContext, NodeRuntime } from "@effect/platform-node"
 import { Cause, Console, Effect, Layer, type Scope } from "effect"
@@ -9,8 +9,8 @@ import * as Logging from "./Logging.ts"
 import { version } from "./Version.ts"
 
 /**
- * What `--log-level` says, wherever it stands, and everything else. @effect/cli takes it in front of a command, and behind it
- * only before other options. Null: it says nothing.
+ * Extracts `--log-level` from any position; the level is null if the option is absent. @effect/cli alone would accept
+ * it only before the command or before the command's other options.
  */
 const splitLogLevel = (args: ReadonlyArray<string>): readonly [level: string | null, rest: ReadonlyArray<string>] => {
   const end = args.indexOf("--")
@@ -22,7 +22,7 @@ const splitLogLevel = (args: ReadonlyArray<string>): readonly [level: string | n
     : [level, args.toSpliced(at, 1)]
 }
 
-/** `program` is what people write before the names of its commands; `groups`: how its help orders them. */
+/** `program` is the name that users type before a command. `groups` orders the commands in the help. */
 export const run = <Name extends string, E, A>(
   root: Command.Command<Name, NodeContext.NodeContext | Scope.Scope, E, A>,
   program: string,
@@ -31,30 +31,30 @@ export const run = <Name extends string, E, A>(
   const [level, args] = splitLogLevel(process.argv.slice(2))
   const logging = Logging.layerOf(level)
 
-  /** What the command line got wrong has been said by then; whatever else gets here was not foreseen. */
+  /** @effect/cli has already printed usage errors by now. Any other failure is a bug. */
   const explain = (cause: Cause.Cause<unknown>): Effect.Effect<void> => {
     if (Cause.isInterruptedOnly(cause)) return Effect.void
     const error = Cause.squash(cause)
-    // What is wrong with an argument has been said whole.
+    // Errors about an argument are complete without the hint.
     if (ValidationError.isValidationError(error) && ValidationError.isInvalidArgument(error)) return Effect.void
     return ValidationError.isValidationError(error)
       ? Console.error(Help.hint(root.descriptor, program, args))
-      : Console.error(`hostless: this should not have happened, and is to be reported.\n${Cause.pretty(cause)}`)
+      : Console.error(`hostless: unexpected error. Please report this as a bug.\n${Cause.pretty(cause)}`)
   }
 
   const columns = Math.min(process.stdout.columns ?? 100, 120)
   const help = Help.asked(root.descriptor, program, args, Ink.ofOutput(), columns, groups)
-  const stranger = help === null ? Help.stranger(root.descriptor, program, args) : null
+  const usageError = help === null ? Help.usageError(root.descriptor, program, args) : null
   const refuse = (why: string) => Effect.zipRight(Console.error(why), failed)
   const asked = logging === null
     ? refuse(`hostless: --log-level takes ${Logging.levels}, not ${JSON.stringify(level)}.`)
-    : stranger !== null
-    ? refuse(`${stranger}\n\n${Help.hint(root.descriptor, program, args)}`)
+    : usageError !== null
+    ? refuse(`${usageError}\n\n${Help.hint(root.descriptor, program, args)}`)
     : help === null
     ? Command.run(root, { name: program, version })([...process.argv.slice(0, 2), ...args])
     : Console.log(help)
 
-  // A terminal that closes is an end like any other: a host hands over, and what was made is removed.
+  // Treat a closed terminal as a normal shutdown, so that a host hands over and temporary files are removed.
   process.on("SIGHUP", () => process.emit("SIGTERM", "SIGTERM"))
 
   asked.pipe(

@@ -1,4 +1,4 @@
-/** `hostless demo relay`: what the event relay and the smoothing do, to be seen and turned by hand. */
+/** `hostless demo relay`: an interactive demo of the event relay and of smoothing. */
 import { Command, Options } from "@effect/cli"
 import { Config, Console, Effect, Option } from "effect"
 import * as EventRelayTcp from "../layers/eventrelay/EventRelayTcp.ts"
@@ -12,12 +12,12 @@ import * as OptionChecks from "./OptionChecks.ts"
 export const options = {
   httpPort: OptionChecks.integer("http-port", 0, NodeOptions.portMax).pipe(
     Options.withPseudoName("PORT"),
-    Options.withDescription("the page's port; by default any"),
+    Options.withDescription("the port for the page (default: any free port)"),
     Options.withDefault(0)
   )
 }
 
-/** Loopback, whatever GAME_IP says, unless that is loopback too. */
+/** GAME_IP if it is a loopback address, otherwise 127.0.0.1. */
 export const loopback = Effect.map(
   Effect.option(Config.nonEmptyString("GAME_IP")),
   (ip) => Option.getOrElse(Option.filter(ip, (address) => address.startsWith("127.")), () => "127.0.0.1")
@@ -38,10 +38,10 @@ const relay = Command.make("relay", options, ({ httpPort }) =>
     const host = yield* loopback
     yield* Effect.scoped(serve(host, httpPort)).pipe(Effect.provide(EventRelayTcp.layer({ host, port: 0 })))
   }).pipe(Effect.catchAll(ExitCode.complainOf({ "EventRelayError:port": "--http-port" })))).pipe(
-    Command.withDescription("Serves a page of circles that go through a relay, with lag, jitter and loss to turn.")
+    Command.withDescription("Serves a page of circles that move through a relay, with adjustable lag, jitter and loss.")
   )
 
 export const command = Command.make("demo").pipe(
-  Command.withDescription("Shows what can be seen only in motion."),
+  Command.withDescription("Runs interactive demos."),
   Command.withSubcommands([relay])
 )

@@ -1,36 +1,39 @@
-/** How a command ends that could not do what it was asked for. */
+/** How a command reports failure. */
 import { Console, Effect } from "effect"
 
-/** Ends with exit code 1, once everything that runs has ended. */
+/** Sets exit code 1 without exiting, so that finalizers still run. */
 export const failed: Effect.Effect<void> = Effect.sync(() => {
   process.exitCode = 1
 })
 
-/** An error that is told to who runs the command: `detail` says what happened and what to do. */
-interface Told {
+/** An error meant for the user: `detail` says what happened and what to do. */
+interface UserError {
   readonly _tag: string
   readonly reason?: string
   readonly detail: string
 }
 
-/** Says what happened, what to do and which option does it; then as `failed`. `own`: options of this command alone. */
-export const complainOf = (own: Options) => (error: Told): Effect.Effect<void> => {
+/**
+ * Prints the error and the option that can fix it, then sets exit code 1. `own` maps errors to options that only this
+ * command has.
+ */
+export const complainOf = (own: Options) => (error: UserError): Effect.Effect<void> => {
   const key = `${error._tag}:${error.reason}`
   const option = own[key] ?? optionOf[key]
-  const advice = option === undefined ? "" : ` The option is ${option}.`
+  const advice = option === undefined ? "" : ` See ${option}.`
   return Effect.zipRight(Console.error(`hostless: ${error.detail}${advice}`), failed)
 }
 
 export const complain = complainOf({})
 
-/** That a file could not be written, and what to do. */
+/** The message for a file that cannot be written. */
 export const unwritable = (file: string, error: unknown, option: string): string =>
-  `${file} cannot be written (${error instanceof Error ? error.message : String(error)}). `
-  + `Name another file with ${option}.`
+  `Cannot write ${file} (${error instanceof Error ? error.message : String(error)}). `
+  + `Choose another file with ${option}.`
 
 type Options = Readonly<Record<string, string>>
 
-/** What an error of a layer can be put right with: layers know no command line. */
+/** The option that fixes each layer error. Layers know nothing about the command line. */
 const optionOf: Options = {
   "BeatError:port": "--beat-port",
   "BeatError:address": "--ip",

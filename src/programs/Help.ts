@@ -1,6 +1,6 @@
 /**
- * `--help`, one line per option: rendered here from what the commands say of themselves, since @effect/cli's own text
- * takes six lines for each and as many columns as the longest usage.
+ * Renders `--help` from the commands' descriptions, one entry per option. The built-in help of @effect/cli takes six
+ * lines per option and is as wide as the longest usage line.
  */
 import { CliConfig, CommandDescriptor, type HelpDoc, type Span } from "@effect/cli"
 import { meant } from "./Guess.ts"
@@ -8,8 +8,8 @@ import type { Ink } from "./Ink.ts"
 
 type Descriptor = CommandDescriptor.Command<unknown>
 
-/** What @effect/cli says of every option of a kind. */
-const saysNothing = new Set([
+/** Boilerplate that @effect/cli adds to every option of a type. */
+const boilerplate = new Set([
   "A user-defined piece of text.",
   "An integer.",
   "A true or false value.",
@@ -43,13 +43,13 @@ interface Entry {
   readonly text: string
 }
 
-/** The longest name of an option that stands with all its choices, in columns. */
-const nameMost = 60
+/** The most columns that an option's name and choices may take. */
+const nameColumnsMax = 60
 
-/** An option with so many choices that their line would be too long tells them in its text. */
+/** Moves an overlong list of choices from the option's name into its description. */
 const readable = ({ name, text }: Entry): Entry => {
   const [, option, choices, more] = /^(--\S+) (.+ \| .+?)(\.{3})?$/.exec(name) ?? []
-  return option === undefined || choices === undefined || name.length <= nameMost
+  return option === undefined || choices === undefined || name.length <= nameColumnsMax
     ? { name, text }
     : { name: `${option} NAME${more ?? ""}`, text: `${text}: ${choices.split(" | ").join(", ")}` }
 }
@@ -65,10 +65,10 @@ const sectionsOf = (doc: HelpDoc.HelpDoc) => {
     } else if (block._tag === "Paragraph") current.paragraphs.push(textOf(block.value))
     else if (block._tag === "DescriptionList") {
       for (const [name, text] of block.definitions) {
-        const says = paragraphsOf(text).filter((one) =>
-          !saysNothing.has(one) && !(one.startsWith("One of the following:") && textOf(name).includes(" | "))
+        const texts = paragraphsOf(text).filter((one) =>
+          !boilerplate.has(one) && !(one.startsWith("One of the following:") && textOf(name).includes(" | "))
         )
-        current.entries.push(readable({ name: textOf(name), text: says.join("; ") }))
+        current.entries.push(readable({ name: textOf(name), text: texts.join("; ") }))
       }
     }
   }
@@ -78,8 +78,8 @@ const sectionsOf = (doc: HelpDoc.HelpDoc) => {
 const config: CliConfig.CliConfig = { ...CliConfig.defaultConfig, showBuiltIns: false }
 
 /**
- * What commands are made of. Not told by @effect/cli, whose `getSubcommands` looks one level deep only; where this should
- * change, commands below commands are left out of the help.
+ * The internal shape of a command. @effect/cli does not expose it, and its `getSubcommands` goes only one level deep.
+ * If the shape changes, nested commands disappear from the help.
  */
 interface Instruction {
   readonly _tag?: string
@@ -98,7 +98,7 @@ const subcommandsOf = (command: Descriptor): ReadonlyArray<readonly [name: strin
 const describe = (command: Descriptor): string =>
   sectionsOf(CommandDescriptor.getHelp(command, config)).get("DESCRIPTION")?.paragraphs.join(" ") ?? ""
 
-/** The command that arguments begin with, and what comes after it. */
+/** Splits the arguments into the command that they name and the rest. */
 const find = (root: Descriptor, program: string, args: ReadonlyArray<string>) => {
   const path: Array<string> = []
   let command = root
@@ -132,20 +132,20 @@ const wrap = (text: string, columns: number): ReadonlyArray<string> => {
   return lines
 }
 
-const everywhere: ReadonlyArray<Entry> = [
-  { name: "--help, -h", text: "this text; each command has its own" },
-  { name: "--version", text: "the program's version" },
+const globalOptions: ReadonlyArray<Entry> = [
+  { name: "--help, -h", text: "shows help for the program or for a command" },
+  { name: "--version", text: "prints the version" },
   {
     name: "--log-level LEVEL",
-    text: "what is logged, to standard error: debug, info, warning (the default), error, none"
+    text: "how much to log to standard error: debug, info, warning, error or none (default: warning)"
   },
   { name: "--completions SHELL", text: "prints a completion script for sh, bash, fish or zsh" }
 ]
 
-/** Commands by what they are for, in the order of the help. Those that no group names come after them. */
+/** Headings of the help and the commands under each, in order. Commands in no group come last. */
 export type Groups = Readonly<Record<string, ReadonlyArray<string>>>
 
-/** The help that a command line asks for, or null: then it is to be run. `program` stands before the commands' names. */
+/** The help text that the arguments ask for, or null if the command should run. */
 export const asked = (
   root: Descriptor,
   program: string,
@@ -187,14 +187,14 @@ export const asked = (
     ),
     ...section("Arguments", positional),
     ...section("Options", named),
-    ...section("With every command", everywhere)
+    ...section("Global options", globalOptions)
   ].join("\n")
 }
 
-/** A command's options, each with what stands for its value: nothing where it takes none. */
+/** A command's options, each with the placeholder for its value (empty for a flag). */
 export const optionsOf = (command: Descriptor): ReadonlyMap<string, string> =>
   new Map(
-    [...sectionsOf(CommandDescriptor.getHelp(command, config)).get("OPTIONS")?.entries ?? [], ...everywhere].flatMap(
+    [...sectionsOf(CommandDescriptor.getHelp(command, config)).get("OPTIONS")?.entries ?? [], ...globalOptions].flatMap(
       ({ name }) => {
         const words = name.split(/,? /)
         const value = words.filter((word) => !word.startsWith("-")).join(" ")
@@ -203,31 +203,31 @@ export const optionsOf = (command: Descriptor): ReadonlyMap<string, string> =>
     )
   )
 
-/** What is wrong with a command line whose command or option there is not, or whose option lacks its value; or null. */
-export const stranger = (root: Descriptor, program: string, args: ReadonlyArray<string>): string | null => {
+/** Describes an unknown command, an unknown option or a missing value. Returns null if there is none. */
+export const usageError = (root: Descriptor, program: string, args: ReadonlyArray<string>): string | null => {
   const { command, name, rest } = find(root, program, args)
   const names = subcommandsOf(command).map(([sub]) => sub)
-  if (names.length === 0) return strangeOption(command, rest)
-  const [said = "-"] = rest
-  if (said.startsWith("-")) return null
-  return `There is no "${name} ${said.slice(0, 60)}".${meant(said, names)} The commands are ${names.join(", ")}.`
+  if (names.length === 0) return optionError(command, rest)
+  const [word = "-"] = rest
+  if (word.startsWith("-")) return null
+  return `Unknown command "${name} ${word.slice(0, 60)}".${meant(word, names)} The commands are ${names.join(", ")}.`
 }
 
-const strangeOption = (command: Descriptor, args: ReadonlyArray<string>): string | null => {
+const optionError = (command: Descriptor, args: ReadonlyArray<string>): string | null => {
   const options = optionsOf(command)
   for (let at = 0; at < args.length && args[at] !== "--"; at++) {
-    const [said = "", own] = args[at]!.split("=", 2)
-    if (!/^--[a-z]/.test(said)) continue
-    const value = options.get(said)
+    const [word = "", own] = args[at]!.split("=", 2)
+    if (!/^--[a-z]/.test(word)) continue
+    const value = options.get(word)
     if (value === undefined) {
-      return `There is no option ${said.slice(0, 60)}.${meant(said, [...options.keys()])}`
+      return `Unknown option ${word.slice(0, 60)}.${meant(word, [...options.keys()])}`
     }
     if (value === "" || own !== undefined) continue
-    if (args[++at]?.startsWith("--") ?? true) return `${said} needs a value: ${said} ${value}`
+    if (args[++at]?.startsWith("--") ?? true) return `${word} needs a value: ${word} ${value}`
   }
   return null
 }
 
-/** Where to read on when a command line was not understood. */
+/** Points to the help after a usage error. */
 export const hint = (root: Descriptor, program: string, args: ReadonlyArray<string>): string =>
-  `"${find(root, program, args).name} --help" tells what can be said.`
+  `Run "${find(root, program, args).name} --help" for usage.`

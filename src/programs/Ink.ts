@@ -1,8 +1,6 @@
-/**
- * Emphasis on a terminal. Where standard output is none, or `NO_COLOR` is set (no-color.org), text stays plain.
- */
+/** Terminal colours. Text stays plain if standard output is not a terminal or `NO_COLOR` is set (no-color.org). */
 
-/** Text in, text out: the same width on screen. */
+/** Text styles. None of them changes the displayed width. */
 export interface Ink {
   readonly bold: (text: string) => string
   readonly quiet: (text: string) => string
@@ -21,5 +19,5 @@ export const asIs = (text: string): string => text
 
 export const plain: Ink = { bold: asIs, quiet: asIs, good: asIs, odd: asIs, bad: asIs }
 
-/** For what goes to standard output. */
+/** The styles to use for standard output. */
 export const ofOutput = (): Ink => process.stdout.isTTY && (process.env.NO_COLOR ?? "") === "" ? colored : plain

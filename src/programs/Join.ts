@@ -1,6 +1,4 @@
-/**
- * `hostless join`: a player of a cluster of servers, who is no node: at a terminal, by a bot, or without a screen.
- */
+/** `hostless join`: a thin client of a cluster of servers, played in a terminal, by a bot or with no UI. */
 import { Command, Options } from "@effect/cli"
 import { Console, Effect, Layer, Option, Schema, Stream } from "effect"
 import { hostname } from "node:os"
@@ -26,7 +24,7 @@ import * as Terminal from "./terminal/Terminal.ts"
 import * as TerminalPlay from "./terminal/TerminalPlay.ts"
 import { sceneOf } from "./terminal/TerminalScene.ts"
 
-/** After so long without a server it is said what can be done, in milliseconds. */
+/** How long to look for a server before printing advice. */
 const adviseAfterMs = 5_000
 
 const isRoom = Schema.is(RoomId)
@@ -35,12 +33,12 @@ const options = {
   name: OptionChecks.optional(
     OptionChecks.playerName("name"),
     "NAME",
-    "what others call you; by default the machine's name"
+    "your player name (default: this machine's name)"
   ),
   color: OptionChecks.optional(
     OptionChecks.parsed("color", "a colour like #4a63d8", (text) => /^#[0-9a-f]{6}$/.test(text) ? text : null),
     "#RRGGBB",
-    "your colour; by default one that nobody has"
+    "your colour (default: one that is not taken)"
   ),
   cluster: AtServers.options.cluster,
   room: OptionChecks.parsed(
@@ -49,13 +47,13 @@ const options = {
     (text) => isRoom(text) ? text : null
   ).pipe(
     Options.withPseudoName("ROOM"),
-    Options.withDescription("the room to play in, which is opened if it is not there; by default main"),
+    Options.withDescription("the room to play in, created if it does not exist (default: main)"),
     Options.withDefault(mainRoom)
   ),
   set: RoomSet.set,
   ui: Options.choice("ui", ["terminal", "bot", "none"]).pipe(
     Options.withDescription(
-      "terminal: you play here; bot: the program plays; none: a seat that is ready and does nothing, told as JSON lines"
+      "terminal: you play; bot: a bot plays; none: an idle player that is always ready and prints JSON lines (default: terminal)"
     ),
     Options.withDefault("terminal" as const)
   ),
@@ -65,8 +63,8 @@ const options = {
   dataDir: Options.text("data-dir").pipe(
     Options.withPseudoName("DIR"),
     Options.withDescription(
-      "your seat is kept here while you play, so that you have it again should this program be killed; by default "
-        + "hostless in $XDG_STATE_HOME or ~/.local/state"
+      "where your seat is saved, so that you get it back if this program is killed (default: "
+        + "hostless in $XDG_STATE_HOME or ~/.local/state)"
     ),
     Options.optional
   ),
@@ -78,7 +76,7 @@ type Given = Command.Command.ParseConfig<typeof options>
 export const command = Command.make("join", options, (given) =>
   Effect.gen(function*() {
     if (given.ui === "terminal" && !Terminal.isThere()) {
-      const detail = "There is no terminal to play at. Run this in one, or add --ui bot or --ui none."
+      const detail = "Playing needs a terminal. Run this command in one, or add --ui bot or --ui none."
       return yield* new NodeProgram.StartError({ detail })
     }
     yield* play(given).pipe(
@@ -87,16 +85,16 @@ export const command = Command.make("join", options, (given) =>
       Effect.provide(yield* LogFile.layerOf(given.logFile))
     )
   }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
-    Command.withDescription("Plays in a room of a cluster of servers, without being a node of it.")
+    Command.withDescription("Joins a room on a cluster of servers as a player, without running a node.")
   )
 
-/** Tells who waits for what, and what to do where it takes long. */
+/** Builds the client, reporting that it is looking for servers and giving advice if that takes long. */
 const whileLooking = (given: Given) =>
   Layer.unwrapScoped(Effect.gen(function*() {
     yield* Console.error(`Looking for servers of ${given.cluster}…`)
     const advice = Effect.zipRight(
       Effect.sleep(adviseAfterMs),
-      Console.error(`None has answered yet. ${AtServers.advice}`)
+      Console.error(`No server has answered yet. ${AtServers.advice}`)
     )
     const client = Layer.build(AtServers.client(given))
     const context = yield* Effect.raceFirst(client, Effect.zipRight(advice, Effect.never))
@@ -110,12 +108,16 @@ const play = Effect.fnUntraced(function*(given: Given) {
   if (opened !== null) yield* open(room, opened)
   const player = yield* keptPlayer(given)
   const afterMatch = <A, E, R>(playing: Effect.Effect<A, E, R>) =>
-    Latecomer.afterMatch(room, playing, Console.error("A match is on in this room: this player is in the next one."))
+    Latecomer.afterMatch(
+      room,
+      playing,
+      Console.error("A match is in progress in this room. You will play in the next one.")
+    )
   switch (given.ui) {
     case "terminal": {
       const scene = sceneOf(game)
       if (scene === null) {
-        const detail = `${game.name} cannot be drawn in a terminal: open a server's page instead, or add --ui bot.`
+        const detail = `${game.name} cannot be played in a terminal. Open a server's page instead, or add --ui bot.`
         return yield* new NodeProgram.StartError({ detail })
       }
       return yield* TerminalPlay.play({ room, player, scene })
@@ -127,7 +129,7 @@ const play = Effect.fnUntraced(function*(given: Given) {
   }
 })
 
-/** Opens a room, or finds it open as it is wanted. */
+/** Opens the room. Fails if it is already open with different options. */
 const open = Effect.fnUntraced(function*(room: RoomId, wanted: RoomOptions) {
   const client = yield* GameClient
   yield* client.open(room, wanted)
@@ -137,8 +139,8 @@ const open = Effect.fnUntraced(function*(room: RoomId, wanted: RoomOptions) {
   ))
   const options = Option.match(found, { onNone: () => wanted, onSome: ({ options }) => options ?? {} })
   if (Object.entries(wanted).some(([name, value]) => options[name] !== value)) {
-    const detail = `Room ${room} is open already, with ${RoomSet.written(options)}: name another with --room, or ` +
-      "leave --set out."
+    const detail = `Room ${room} is already open with ${RoomSet.written(options)}. Choose another with --room, or ` +
+      "remove --set."
     return yield* new NodeProgram.StartError({ detail })
   }
 })
@@ -146,13 +148,13 @@ const open = Effect.fnUntraced(function*(room: RoomId, wanted: RoomOptions) {
 const startError = (error: Effect.Effect.Error<ReturnType<typeof BotsPlaying.play>>) =>
   new NodeProgram.StartError({
     detail: error._tag === "NoBotError"
-      ? `${error.detail} Leave --ui bot out.`
+      ? `${error.detail} Remove --ui bot.`
       : error._tag === "SeatError" && error.reason === "full"
-      ? `${error.detail} Name another room with --room.`
+      ? `${error.detail} Choose another room with --room.`
       : error.detail
   })
 
-/** Whoever played here by this name when the program was killed, or else somebody new. */
+/** The player saved under this name when the program was last killed, or a new one. */
 const keptPlayer = Effect.fnUntraced(function*(given: Given) {
   const { cluster, dataDir, name, room, ui } = given
   const state = yield* stateDirectory
@@ -160,7 +162,7 @@ const keptPlayer = Effect.fnUntraced(function*(given: Given) {
   return yield* SeatFile.hold(directory, [cluster, room, ui, Option.getOrElse(name, () => "")], newPlayer(given))
 })
 
-/** The name that was asked for, in a colour that nobody in the room has. */
+/** A player with the requested name and a colour that is free in the room. */
 const newPlayer = Effect.fnUntraced(function*({ color, name, room, ui }: Given) {
   const client = yield* GameClient
   const found = yield* Effect.timeoutOption(Stream.runHead(client.watch(room)), 1_000)
@@ -179,18 +181,18 @@ const newPlayer = Effect.fnUntraced(function*({ color, name, room, ui }: Given) 
   return { token, profile } satisfies Player
 })
 
-/** A seat without a player: ready for every match, and what it sees is told, one JSON line for each change. */
+/** Holds an idle seat that is ready for every match, and prints one JSON line for each change. */
 const sit = Effect.fnUntraced(function*(room: RoomId, player: Player) {
   const client = yield* GameClient
   const winnerOf = sceneOf(yield* CurrentGame)?.description.winner
   const held = yield* client.take(room, player)
   yield* Effect.addFinalizer(() => held.leave)
-  let told = ""
-  const tell = (what: object) =>
+  let previous = ""
+  const print = (what: object) =>
     Effect.suspend(() => {
       const text = JSON.stringify(what)
-      if (text === told) return Effect.void
-      told = text
+      if (text === previous) return Effect.void
+      previous = text
       return Console.log(JSON.stringify({ atMs: performance.timeOrigin + performance.now(), ...what }))
     })
   yield* Stream.runForEach(client.watch(room), (shown) =>
@@ -198,7 +200,7 @@ const sit = Effect.fnUntraced(function*(room: RoomId, player: Player) {
       const { match } = shown.view
       const seat = held.within(shown)
       const winner = match?.stage === "over" ? winnerOf?.(shown.view.game) ?? null : null
-      yield* tell({ epoch: shown.epoch, seat, stage: match?.stage ?? null, round: match?.round ?? null, winner })
+      yield* print({ epoch: shown.epoch, seat, stage: match?.stage ?? null, round: match?.round ?? null, winner })
       const due = match === null || seat === null ? null : Match.due(match, seat, true)
       if (due !== null) yield* held.act(due.act, due.ballot)
     }))

@@ -1,4 +1,4 @@
-/** What a node is told about its journal, and where it reports a state that has differed. */
+/** Options for a node's journal, and the location of its desync reports. */
 import { Options } from "@effect/cli"
 import { Effect, Layer, Option } from "effect"
 import { join } from "node:path"
@@ -20,18 +20,16 @@ export const all = {
   journalSync: OptionChecks.optional(
     Options.choice("journal-sync", ["100ms", "ack", "off"]),
     "WHEN",
-    "what a power cut may take of the rooms in --data-dir: 100ms (by default), with ack nothing that a player has seen, with off 10 s"
+    "how much play in --data-dir a power cut can lose: 100ms, ack (nothing that a player has seen) or off (10 s) (default: 100ms)"
   ),
   journalKeep: OptionChecks.optional(
-    OptionChecks.parsed("journal-keep", "a size or days, such as 500MB or 30d", parseKeep),
+    OptionChecks.parsed("journal-keep", "a size or a number of days, such as 500MB or 30d", parseKeep),
     "SIZE|DAYS",
-    `how much of past matches stays in --data-dir for replays, such as 2GB or 30d; by default ${
-      usualKeep.bytes / 1e6
-    }MB`
+    `how much match history to keep in --data-dir for replays, such as 2GB or 30d (default: ${usualKeep.bytes / 1e6}MB)`
   )
 }
 
-/** In the data directory, or where the program keeps things by itself. */
+/** Desync reports go in the data directory if there is one, otherwise in the state directory. */
 export const desyncReports = (dataDir: Option.Option<string>) =>
   Layer.unwrapEffect(
     Effect.map(stateDirectory, (own) => DesyncReportsFiles.layer(join(Option.getOrElse(dataDir, () => own), "desyncs")))

@@ -1,4 +1,4 @@
-/** `hostless lab` and `hostless trace`: a cluster to look into, simulated or real. */
+/** `hostless lab` and `hostless trace`: inspect a simulated or a real cluster. */
 import { Command, Options } from "@effect/cli"
 import { Console, Effect } from "effect"
 import { fileURLToPath } from "node:url"
@@ -14,9 +14,11 @@ const built = fileURLToPath(new URL("../lab/", import.meta.url))
 
 const options = {
   ...Demo.options,
-  headless: Options.boolean("headless").pipe(Options.withDescription("prints the lab's address, and opens no browser")),
+  headless: Options.boolean("headless").pipe(
+    Options.withDescription("prints the lab's address without opening a browser")
+  ),
   share: Options.boolean("share").pipe(
-    Options.withDescription("lets other machines and phones open it; each runs a lab of its own")
+    Options.withDescription("lets other machines and phones open the lab; each runs its own simulation")
   )
 }
 
@@ -31,13 +33,13 @@ export const lab = Command.make("lab", options, ({ headless, httpPort, share }) 
     if (!headless) yield* NodeProgram.openBrowser(pages[0]!)
     return yield* Effect.never
   }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
-    Command.withDescription("Opens the lab and its tutorial: a cluster in the browser, to be broken by hand.")
+    Command.withDescription("Opens the lab and its tutorial: a simulated cluster that you can break in the browser.")
   )
 
 const from = Options.text("from").pipe(
   Options.withPseudoName("URL"),
   Options.withDescription(
-    "the address that a node printed; it asks its peers; may be repeated, for the sides of a split; by default your newest node"
+    "the address that a node printed; that node also collects its peers' traces; repeat it for each side of a split network (default: your newest node)"
   ),
   Options.repeated
 )
@@ -46,7 +48,8 @@ export const trace = Command.make("trace", { from }, (given) =>
   Effect.gen(function*() {
     if (process.stdout.isTTY) {
       return yield* new NodePage.NodePageError({
-        detail: "A trace is long: add \"> crash.hostless-trace\", and open that file in \"hostless lab\"."
+        detail:
+          "A trace is too long for a terminal. Add \"> crash.hostless-trace\", then open that file in \"hostless lab\"."
       })
     }
     const records = yield* Effect.forEach(given.from.length > 0 ? given.from : [undefined], NodePage.trace, {
@@ -56,5 +59,5 @@ export const trace = Command.make("trace", { from }, (given) =>
       void process.stdout.write(JSON.stringify(merge(records.flat())), () => resume(Effect.void))
     )
   }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
-    Command.withDescription("Prints the last 30 s of a running cluster, as a file for the lab.")
+    Command.withDescription("Prints a trace of a running cluster's last 30 s, to open in the lab.")
   )

@@ -1,7 +1,7 @@
 /**
- * `hostless list`: what is played around here.
+ * `hostless list`: the games on the local network.
  *
- * It listens and says nothing: no node is asked to answer, and nobody takes it for a node.
+ * It only listens, so no node answers it or mistakes it for a peer.
  */
 import { Command, Options } from "@effect/cli"
 import { Config, Console, Duration, Effect, Layer, Option } from "effect"
@@ -20,16 +20,16 @@ import * as Table from "./Table.ts"
 
 /** A game that is played on this network. */
 export interface ListedGame extends OtherGame {
-  /** Whether it was heard on loopback only: its nodes are all on this machine, and others cannot join it. */
+  /** True if it was heard only on loopback, so other machines cannot join it. */
   readonly thisMachineOnly: boolean
 }
 
-/** Nodes call at most this often: every 2 s, give or take a fifth (see DiscoveryCore). */
+/** Long enough to hear every node: each announces itself at least every 2 s, ± 20 % (see DiscoveryCore). */
 const listenMs = 2_500
 
-/** What is heard at an address meanwhile. */
+/** The games announced on one address during `listenMs`. */
 const hear = (address: string, port: number) => {
-  // A cluster and an application that nobody else is in: so all others are others.
+  // Use a cluster and an application that no node has, so that every game counts as another game.
   const discovery = DiscoveryUdp.layer({ address, port }).pipe(
     Layer.provide(Layer.mergeAll(
       ClusterConfig.layer({ cluster: randomUUID() }),
@@ -44,10 +44,10 @@ const hear = (address: string, port: number) => {
   )
 }
 
-/** All games heard on this machine and on its network, or at the address that was asked for. */
+/** The games on this machine and its network, or only those on the given address. */
 const listen = Effect.fnUntraced(function*(asked: string | undefined, port: number) {
   const address = yield* OwnAddress.find(asked)
-  // Loopback and network do not hear each other; without --ip both are listened to.
+  // Loopback and the network do not hear each other, so listen on both unless --ip is given.
   const isAlone = Networks.isLoopback(Networks.addressesOf(address)[0])
   const addresses = asked === undefined && !isAlone ? [address, "127.0.0.1"] : [address]
   const heard = yield* Effect.forEach(
@@ -67,13 +67,13 @@ const compare = (a: string, b: string): number => a < b ? -1 : a > b ? 1 : 0
 const options = {
   ip: Options.text("ip").pipe(
     Options.withPseudoName("IP"),
-    Options.withDescription("listens at this address only, or GAME_IP; by default on the network and on loopback"),
+    Options.withDescription("listens on this address only (or GAME_IP; default: the network and loopback)"),
     Options.withFallbackConfig(Config.string("GAME_IP")),
     Options.optional
   ),
   discoveryPort: OptionChecks.integer("discovery-port", 1, 65_535).pipe(
     Options.withPseudoName("PORT"),
-    Options.withDescription("the UDP port that nodes call each other on; by default 50000"),
+    Options.withDescription("the UDP port on which nodes find each other (default: 50000)"),
     Options.withDefault(50_000)
   ),
   json: Options.boolean("json").pipe(Options.withDescription("prints a JSON array"))
@@ -84,14 +84,14 @@ export const command = Command.make("list", options, (given) =>
     const games = yield* listen(Option.getOrUndefined(given.ip), given.discoveryPort)
     yield* Console.log(given.json ? JSON.stringify(games, null, 2) : describe(games, Ink.ofOutput()))
   }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
-    Command.withDescription("Lists the games that are played on this network and on this machine.")
+    Command.withDescription("Lists the games running on this network and on this machine.")
   )
 
-/** As a POSIX shell takes it. */
+/** Quotes text for a POSIX shell. */
 export const quoted = (text: string): string => /^[\w.-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`
 
 const describe = (games: ReadonlyArray<ListedGame>, ink: Ink.Ink): string => {
-  if (games.length === 0) return "Nobody plays around here. \"hostless play gather\" begins."
+  if (games.length === 0) return "No games found. Start one with \"hostless play gather\"."
   return Table.format<ListedGame>(
     [
       { title: "game", cell: (game) => game.game, ink: () => ink.bold },

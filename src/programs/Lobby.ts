@@ -1,7 +1,6 @@
 /**
- * `hostless lobby`: with a broker there is no mesh to meet in, so somebody hands out places: ids, rooms, sides and starting
- * coordinates, and tells everybody the whole list (row C3 of the features). With `--as NAME` it is in such a lobby, and prints
- * what it is told.
+ * `hostless lobby`: assigns ids, rooms, sides and starting coordinates to players who connect through a broker, and
+ * sends the whole list to everyone. With `--as NAME` it joins such a lobby instead and prints what it receives.
  */
 import { Command, Options } from "@effect/cli"
 import { Console, Effect, Option, Stream } from "effect"
@@ -18,21 +17,21 @@ import * as Table from "./Table.ts"
 const options = {
   cluster: NodeOptions.cluster,
   transport: NodeOptions.transport("tcp"),
-  seats: OptionChecks.count("seats", 1, 16, 4, "how many play in a room"),
-  as: OptionChecks.optional(OptionChecks.name("as"), "NAME", "is in the lobby under this name instead of running it"),
-  json: Options.boolean("json").pipe(Options.withDescription("prints each list as a line of JSON; with --as always"))
+  seats: OptionChecks.count("seats", 1, 16, 4, "players per room"),
+  as: OptionChecks.optional(OptionChecks.name("as"), "NAME", "joins the lobby under this name instead of running it"),
+  json: Options.boolean("json").pipe(Options.withDescription("prints each list as a line of JSON (implied by --as)"))
 }
 
 const describe = (members: ReadonlyArray<LobbyMember>, ink: Ink.Ink): string =>
   members.length === 0
-    ? "Nobody is here."
+    ? "The lobby is empty."
     : Table.format<LobbyMember>(
       [
         { title: "id", cell: ({ place }) => `${place.id}`, align: "right" },
         { title: "name", cell: ({ name }) => name, ink: () => ink.bold },
         { title: "room", cell: ({ place }) => place.room },
         { title: "side", cell: ({ place }) => place.side },
-        { title: "begins at", cell: ({ place }) => `${place.x.toFixed(2)}, ${place.y.toFixed(2)}` }
+        { title: "starts at", cell: ({ place }) => `${place.x.toFixed(2)}, ${place.y.toFixed(2)}` }
       ],
       members,
       ink
@@ -43,19 +42,21 @@ export const command = Command.make("lobby", options, (given) =>
     const { as, cluster, json, seats, transport } = given
     if (typeof transport !== "object") {
       return yield* new NodeProgram.StartError({
-        detail: "A lobby is for nodes that meet through a broker: name it with --transport or GAME_TRANSPORT. "
-          + "Others find each other by themselves."
+        detail: "A lobby needs a broker. Give its URL with --transport or GAME_TRANSPORT. "
+          + "Without a broker, nodes find each other and need no lobby."
       })
     }
     const written = (value: unknown) => Console.log(JSON.stringify(value))
-    const told = Option.isSome(as)
-      ? Effect.flatMap(Lobby.join({ cluster, name: as.value }), (told) => Stream.runForEach(told, written))
+    const running = Option.isSome(as)
+      ? Effect.flatMap(Lobby.join({ cluster, name: as.value }), (lists) => Stream.runForEach(lists, written))
       : Effect.flatMap(
         Lobby.run({ cluster, seats }),
         (lists) =>
           Stream.runForEach(lists, (list) => json ? written(list) : Console.log(describe(list, Ink.ofOutput())))
       )
-    yield* Effect.scoped(told).pipe(Effect.provide(BrokerTransport.layer(transport)))
+    yield* Effect.scoped(running).pipe(Effect.provide(BrokerTransport.layer(transport)))
   }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
-    Command.withDescription("Hands out places to players who meet through a broker, and tells all who is there.")
+    Command.withDescription(
+      "Assigns rooms and sides to players who connect through a broker, and sends them the player list."
+    )
   )

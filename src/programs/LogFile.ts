@@ -1,6 +1,6 @@
 /**
- * A node's log in a file, besides what goes to standard error: everything from `info` on, one JSON object a line. A file
- * that has grown to `fileBytesMax` is put aside as FILE.1 (that as FILE.2, and so on), and a new one is begun.
+ * Writes a node's log to a file as well as to standard error: level `info` and above, one JSON object per line. At
+ * `fileBytesMax` the file is rotated to FILE.1 (FILE.1 to FILE.2, and so on).
  */
 import { Effect, FiberRef, Layer, Logger, LogLevel, Option } from "effect"
 import { appendFileSync, renameSync, statSync } from "node:fs"
@@ -8,13 +8,12 @@ import * as ExitCode from "./ExitCode.ts"
 import * as Logging from "./Logging.ts"
 import { StartError } from "./NodeProgram.ts"
 
-/** A full file, in bytes, and how many full ones are kept. */
+/** The size at which a file is rotated, and the number of rotated files that are kept. */
 const fileBytesMax = 8 * 1024 * 1024
 const filesKept = 3
-/** What is logged is written so often, in milliseconds. */
 const writeEveryMs = 250
 
-/** Puts full files one number further; the oldest goes. */
+/** Renames each file to the next number, dropping the oldest. */
 const rotate = (file: string): void => {
   const names = [file, ...Array.from({ length: filesKept }, (_, i) => `${file}.${i + 1}`)]
   for (let i = filesKept - 1; i >= 0; i--) {
@@ -22,7 +21,7 @@ const rotate = (file: string): void => {
   }
 }
 
-/** Appends lines, each whole, and begins a new file where this one is full. */
+/** Returns a function that appends whole lines and rotates the file when it is full. */
 const open = (file: string): (lines: ReadonlyArray<string>) => void => {
   appendFileSync(file, "")
   let bytes = statSync(file).size
@@ -45,7 +44,7 @@ const open = (file: string): (lines: ReadonlyArray<string>) => void => {
   }
 }
 
-/** Whoever cannot write any more goes on without. Standard error gets no more than it got before. */
+/** Write errors are ignored, so a full disk does not stop the node. Standard error keeps its own log level. */
 const layer = (write: (lines: ReadonlyArray<string>) => void): Layer.Layer<never> =>
   Layer.unwrapEffect(Effect.map(FiberRef.get(FiberRef.currentMinimumLogLevel), (before) =>
     Layer.mergeAll(
@@ -61,7 +60,7 @@ const layer = (write: (lines: ReadonlyArray<string>) => void): Layer.Layer<never
       Logger.minimumLogLevel(LogLevel.lessThan(before, LogLevel.Info) ? before : LogLevel.Info)
     )))
 
-/** Nothing where no file was asked for. */
+/** An empty layer if no file is given. */
 export const layerOf = (file: Option.Option<string>): Effect.Effect<Layer.Layer<never>, StartError> =>
   Option.match(file, {
     onNone: () => Effect.succeed(Layer.empty),

@@ -1,6 +1,6 @@
 /**
- * Logs go to standard error, one structured line each; standard output is for what the program has to say. Quiet unless
- * `--log-level` (which every command has) says otherwise.
+ * Logs go to standard error, one structured line each, leaving standard output for results. Only warnings and errors
+ * are logged unless `--log-level` is given.
  */
 import { Layer, Logger, LogLevel } from "effect"
 
@@ -17,12 +17,12 @@ const levelOf: Readonly<Record<string, LogLevel.LogLevel>> = {
   none: LogLevel.None
 }
 
-/** For people. */
+/** The levels, as listed in error messages. */
 export const levels = "debug, info, warning, error or none"
 
-/** Logs from this level on, or from warnings on where none is said; null for what is no level. */
-export const layerOf = (said: string | null): Layer.Layer<never> | null => {
-  const name = said?.toLowerCase() ?? "warning"
+/** Logs at the given level and above (`warning` if null). Returns null for an unknown level. */
+export const layerOf = (level: string | null): Layer.Layer<never> | null => {
+  const name = level?.toLowerCase() ?? "warning"
   return Object.hasOwn(levelOf, name)
     ? Layer.merge(Logger.replace(Logger.defaultLogger, toStandardError), Logger.minimumLogLevel(levelOf[name]!))
     : null

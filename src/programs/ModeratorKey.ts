@@ -1,4 +1,4 @@
-/** By what the people of this machine's user are in charge of the games that they begin: also after a restart. */
+/** The secret that makes this user the moderator of the games they start. It survives restarts. */
 import { Effect } from "effect"
 import { createHash, randomBytes } from "node:crypto"
 import { mkdir } from "node:fs/promises"
@@ -9,7 +9,7 @@ import { stateDirectory } from "./StateDirectory.ts"
 const fileName = "moderator"
 const secretBytes = 32
 
-/** Where nothing can be kept, it is a fresh one each time. */
+/** Returns a new secret on each start if the directory cannot be written. */
 const secretIn = async (directory: string): Promise<string> => {
   const fresh = randomBytes(secretBytes).toString("hex")
   try {
@@ -17,7 +17,7 @@ const secretIn = async (directory: string): Promise<string> => {
     if (kept !== undefined && /^[0-9a-f]{64}$/.test(kept)) return kept
     await mkdir(directory, { recursive: true, mode: 0o700 })
     await WholeFile.replace(directory, fileName, `${fresh}\n`)
-  } catch { /* It holds as long as the program runs. */ }
+  } catch { /* The secret is then valid only until the program exits. */ }
   return fresh
 }
 

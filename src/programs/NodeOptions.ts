@@ -1,4 +1,4 @@
-/** What every node can be told, whatever it is for. */
+/** The options shared by all commands that run a node. */
 import { Args, type Command, HelpDoc, Options } from "@effect/cli"
 import { Config, Effect, Option } from "effect"
 import { isIP } from "node:net"
@@ -16,39 +16,39 @@ import * as PerAddress from "./PerAddress.ts"
 
 export const portMax = 65_535
 
-/** A game that comes with the program, as the first argument. */
+/** The first argument: a built-in game. */
 export const game = (command: string) =>
   Args.text({ name: "game" }).pipe(
-    Args.withDescription(`what to play: ${Object.keys(games).join(", ")}, or the file of your own game, as ./game.js`),
+    Args.withDescription(`the game to play: ${Object.keys(games).join(", ")}, or a file such as ./game.js`),
     Args.optional,
     Args.mapEffect((name): Effect.Effect<AnyGame, HelpDoc.HelpDoc> => {
       const found = Option.isSome(name) && Object.hasOwn(games, name.value) ? games[name.value] : undefined
       if (found !== undefined) return Effect.succeed(found)
       if (Option.isSome(name) && /[./\\]/.test(name.value)) {
         return Effect.fail(
-          HelpDoc.p(`The file of a game comes first: hostless ${command} ${name.value}, then options.`)
+          HelpDoc.p(`Put the game's file first: hostless ${command} ${name.value}, then the options.`)
         )
       }
       const what = Option.isSome(name)
-        ? `There is no game ${JSON.stringify(name.value.slice(0, 60))}.${meant(name.value, Object.keys(games))}`
-        : "Play what?"
+        ? `Unknown game ${JSON.stringify(name.value.slice(0, 60))}.${meant(name.value, Object.keys(games))}`
+        : "No game given."
       return Effect.fail(HelpDoc.p(
-        `${what} Say "hostless ${command}" and one of these: ${Object.keys(games).join(", ")}.`
+        `${what} Run "hostless ${command}" with one of these: ${Object.keys(games).join(", ")}.`
       ))
     })
   )
 
 export const cluster = OptionChecks.name("cluster").pipe(
   Options.withPseudoName("NAME"),
-  Options.withDescription("nodes with the same cluster name and game play together; by default lan"),
+  Options.withDescription("nodes with the same cluster name and game play together (default: lan)"),
   Options.withDefault("lan")
 )
 
 export const ip = Options.text("ip").pipe(
   Options.withPseudoName("IP"),
   Options.withDescription(
-    "the only address that this node is reached at, or GAME_IP; by default each that this machine has; 127.x.y.z for play on "
-      + "one machine"
+    "the address to listen on; use 127.x.y.z to play on one machine (or GAME_IP; default: all of this "
+      + "machine's addresses)"
   ),
   Options.withFallbackConfig(Config.string("GAME_IP")),
   Options.optional
@@ -56,18 +56,20 @@ export const ip = Options.text("ip").pipe(
 
 export const discoveryPort = OptionChecks.integer("discovery-port", 1, portMax).pipe(
   Options.withPseudoName("PORT"),
-  Options.withDescription("the UDP port that nodes call each other on, the same for all; by default 50000"),
+  Options.withDescription(
+    "the UDP port on which nodes find each other; must be the same on all nodes (default: 50000)"
+  ),
   Options.withDefault(50_000)
 )
 
-/** What links run over, or a broker; what was given is not repeated, since it may hold a password. */
+/** The link protocol or a broker URL. The error does not echo the value, which may contain a password. */
 export const transport = (usual: "tcp" | "udp") =>
   OptionChecks.understood(
     Options.text("transport").pipe(
       Options.withPseudoName("NAME|URL"),
       Options.withDescription(
-        "what links run over, the same for all nodes of a cluster: tcp, udp, or a broker as amqp://USER:PASSWORD@HOST or "
-          + `nats://HOST; or GAME_TRANSPORT; by default ${usual}`
+        "how nodes connect: tcp, udp, or a broker such as amqp://USER:PASSWORD@HOST or "
+          + `nats://HOST; must be the same on all nodes (or GAME_TRANSPORT; default: ${usual})`
       ),
       Options.withFallbackConfig(Config.string("GAME_TRANSPORT")),
       Options.withDefault(usual as string)
@@ -80,7 +82,7 @@ export const all = {
   name: OptionChecks.optional(
     OptionChecks.name("name"),
     "NAME",
-    "what others call this node; by default the machine's name"
+    "this node's name (default: this machine's name)"
   ),
   cluster,
   ip,
@@ -88,18 +90,18 @@ export const all = {
   httpPort: OptionChecks.optional(
     OptionChecks.integer("http-port", 0, portMax),
     "PORT",
-    "the page's port; by default the first free one from 8080; 0 takes any"
+    "the port for the page; 0 picks any free port (default: the first free port from 8080)"
   ),
   peer: OptionChecks.places("peer").pipe(
     Options.withPseudoName("HOST:PORT"),
     Options.withDescription(
-      "a node that broadcast does not reach, and its link port; may be repeated; or GAME_PEERS, with commas"
+      "the address and link port of a node that broadcasts do not reach; repeatable (or GAME_PEERS, comma-separated)"
     )
   ),
   dataDir: OptionChecks.optional(
     Options.text("data-dir"),
     "DIR",
-    "keeps this node's id and its rooms here: it returns as the same node, a match outlives all its machines, and there are replays"
+    "stores this node's id and rooms here, so that it restarts as the same node, matches survive a shutdown of every machine, and replays are kept"
   ),
   ...JournalOptions.all,
   share: Options.boolean("share").pipe(
@@ -108,16 +110,16 @@ export const all = {
   origin: OptionChecks.optional(
     OptionChecks.parsed(
       "origin",
-      "the address of a page, such as https://game.example/pong/",
+      "the URL of a page, such as https://game.example/pong/",
       (text) => outsideOf(text)?.href ?? null
     ),
     "URL",
-    "the address that players open, where a proxy stands before this node's page; it may bring TLS and a path"
+    "the URL that players open when the page is behind a proxy; may use HTTPS and include a path"
   ),
   trustProxy: Options.boolean("trust-proxy").pipe(
     Options.withDescription(
-      "takes clients' addresses from the proxy at this machine that stands before the page (X-Forwarded-For or Forwarded); then nobody who comes "
-        + "from this machine has more rights than others"
+      "reads client addresses from a proxy on this machine (X-Forwarded-For or Forwarded); connections "
+        + "from this machine then get no special rights"
     )
   ),
   proxyIp: OptionChecks.understood(
@@ -129,52 +131,56 @@ export const all = {
       }.`
   ).pipe(
     Options.withPseudoName("IP"),
-    Options.withDescription("as --trust-proxy, and this address is such a proxy too; may be repeated")
+    Options.withDescription("like --trust-proxy, and also trusts a proxy at this address; repeatable")
   ),
   perAddress: PerAddress.option,
   screensMax: OptionChecks.optional(
     OptionChecks.integer("max-screens", 1, 65_536),
     "N",
-    `the most screens of other machines, one more is turned away; by default ${ofPlayer.screens}, of a server ${ofServer.screens}`
+    `the maximum number of clients from other machines (default: ${ofPlayer.screens}, or ${ofServer.screens} on a server)`
   ),
   roomsMax: OptionChecks.optional(
     OptionChecks.integer("max-rooms", 1, roomsMax),
     "N",
-    `the most rooms, who wants another is told to play in one of them; by default ${ofPlayer.rooms}, of a server ${ofServer.rooms}`
+    `the maximum number of rooms (default: ${ofPlayer.rooms}, or ${ofServer.rooms} on a server)`
   ),
   noPreempt: Options.boolean("no-preempt").pipe(
-    Options.withDescription("leaves a host in place although this node has a higher id")
+    Options.withDescription("keeps the current host even if this node has a higher id")
   ),
   noTrace: Options.boolean("no-trace").pipe(
-    Options.withDescription("keeps no trace of the last 30 s, which pages and \"hostless trace\" show")
+    Options.withDescription("does not record the trace of the last 30 s that the page and \"hostless trace\" show")
   ),
   quorum: Options.boolean("quorum").pipe(
-    Options.withDescription("a host needs a majority of the last reign's members; the same for all nodes of a cluster")
+    Options.withDescription(
+      "requires a host to have a majority of the previous epoch's members; must be the same on all nodes"
+    )
   ),
   election: OptionChecks.optional(
     Options.choice("election", ["bully", "raft"]),
     "NAME",
-    "who hosts, the same for all nodes of a cluster: bully (by default), or raft, the leader of a majority"
+    "how the host is elected: bully, or raft, which needs a majority; must be the same on all nodes (default: bully)"
   ),
   wire: Options.choice("wire", ["msgpack", "json"]).pipe(
-    Options.withDescription("how this node writes frames, msgpack by default; json is readable for who debugs"),
+    Options.withDescription(
+      "the encoding of the frames that this node sends; json is useful for debugging (default: msgpack)"
+    ),
     Options.withDefault("msgpack" as const)
   ),
   scene: OptionChecks.optional(
     Options.text("scene"),
     "FILE",
-    "a scene module, for a game of your own; what it needs lies in a directory of its name: scene/ for scene.js"
+    "the scene module for your own game; put its assets in a directory of the same name (scene/ for scene.js)"
   ),
   logFile: OptionChecks.optional(
     Options.text("log-file"),
     "FILE",
-    "what happens is written here, a JSON line each; at 8 MB a new file is begun, and the last three are kept"
+    "also logs to this file, as JSON lines; it is rotated at 8 MB and three old files are kept"
   )
 }
 
 export type Given = Command.Command.ParseConfig<typeof all>
 
-/** What a page for players takes of it. */
+/** The options that concern the players' page. */
 export const pageOptions = (given: Pick<Given, "origin" | "proxyIp" | "scene" | "screensMax" | "trustProxy">) => ({
   origin: Option.getOrUndefined(given.origin),
   proxies: given.trustProxy || given.proxyIp.length > 0 ? given.proxyIp : undefined,
@@ -182,7 +188,7 @@ export const pageOptions = (given: Pick<Given, "origin" | "proxyIp" | "scene" | 
   scene: Option.getOrUndefined(given.scene)
 })
 
-/** What the node's layer takes of it. */
+/** Converts the parsed options to those of the node's layer. */
 export const layerOptions = (
   given: Given,
   { address, game }: { readonly address: string; readonly game: AnyGame }

@@ -1,4 +1,4 @@
-/** A running node's page, as commands ask it. */
+/** An HTTP client for a running node's API. */
 import { Options } from "@effect/cli"
 import {
   FetchHttpClient,
@@ -15,20 +15,20 @@ import { Told } from "../services/Told.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 import * as RunningNodes from "./RunningNodes.ts"
 
-/** The node does not answer as one. `detail` says what happened and what to do. */
+/** The node did not answer, or not as expected. `detail` says what happened and what to do. */
 export class NodePageError extends Told<NodePageError>()("NodePageError", {}) {}
 
-/** Where the first node of a machine has its page, whoever runs it. */
+/** The page of the first node on a machine, whichever user runs it. */
 const usualUrl = "http://127.0.0.1:8080"
 const answerTimeoutMs = 5_000
 
 export const urlOption = OptionChecks.optional(
   Options.text("url"),
   "URL",
-  "the address that the node printed; by default the newest node that you run on this machine"
+  "the address that the node printed (default: your newest node on this machine)"
 )
 
-/** What a page has at a path, and its key, where the address is given as the node printed it. */
+/** Resolves a path against the address that a node printed, and extracts the key from that address. */
 const urlOf = (
   given: string,
   path: string
@@ -43,7 +43,7 @@ const urlOf = (
       new NodePageError({
         detail: `${
           JSON.stringify(given)
-        } is no address of a page. Give --url one like ${usualUrl}, as the node printed it.`
+        } is not the address of a page. Give --url the address that the node printed, such as ${usualUrl}.`
       })
   })
 
@@ -51,16 +51,16 @@ const noAnswer = (url: URL, asked: boolean, why: string): NodePageError =>
   new NodePageError({
     detail: `No node answers at ${url.origin} (${why}). ` + (asked
       ? "Is it still running? Its first line of output is the address of its page."
-      : "Start one with \"hostless play gather\", or name the address that a running one printed with --url.")
+      : "Start one with \"hostless play gather\", or give a running node's address with --url.")
   })
 
 const wrongAnswer = (url: URL, what: string): NodePageError =>
   new NodePageError({
     detail: `${url.origin} answers, but ${what}. Is it a hostless node of this version? `
-      + "Name the address that a node printed with --url."
+      + "Give --url the address that the node printed."
   })
 
-/** What a failed `fetch` says, down to the socket's own word. */
+/** The innermost reason for a failed `fetch`, usually the socket error. */
 const reasonOf = (cause: unknown): string => {
   const { cause: inner } = cause as { readonly cause?: unknown }
   const error = inner instanceof Error ? inner : cause
@@ -71,34 +71,34 @@ type Response = HttpClientResponse.HttpClientResponse
 
 const text = (response: Response) => Effect.orElseSucceed(response.text, () => "")
 
-/** Asks the node whose page is at `given`; without it, the newest that this user runs here, or this machine's first. */
+/** Sends a request to the node at `given`, or else to this user's newest node, or else to the machine's first node. */
 const ask = <A>(
   given: string | undefined,
   path: string,
-  say: (
+  send: (
     client: HttpClient.HttpClient,
     url: URL
   ) => Effect.Effect<Response, HttpClientError.HttpClientError, Scope.Scope>,
-  hear: (response: Response, url: URL) => Effect.Effect<A, NodePageError, Scope.Scope>
+  read: (response: Response, url: URL) => Effect.Effect<A, NodePageError, Scope.Scope>
 ): Effect.Effect<A, NodePageError> =>
   Effect.gen(function*() {
     const { key, url } = yield* urlOf(given ?? (yield* RunningNodes.all)[0] ?? usualUrl, path)
     const client = (yield* HttpClient.HttpClient).pipe(
       HttpClient.mapRequest(key === null ? identity : HttpClientRequest.setHeader(keyHeader, key))
     )
-    const response = yield* say(client, url).pipe(
+    const response = yield* send(client, url).pipe(
       Effect.mapError((error) => noAnswer(url, given !== undefined, reasonOf(error.cause))),
       Effect.timeoutFail({
         duration: Duration.millis(answerTimeoutMs),
-        onTimeout: () => noAnswer(url, given !== undefined, `it was silent for ${answerTimeoutMs / 1000} s`)
+        onTimeout: () => noAnswer(url, given !== undefined, `timed out after ${answerTimeoutMs / 1000} s`)
       })
     )
     if (response.status === 401) return yield* new NodePageError({ detail: (yield* text(response)).trim() })
-    if (response.status === 503) return yield* wrongAnswer(url, "its node is still starting: ask again in a moment")
-    return yield* hear(response, url).pipe(
+    if (response.status === 503) return yield* wrongAnswer(url, "the node is still starting; try again in a moment")
+    return yield* read(response, url).pipe(
       Effect.timeoutFail({
         duration: Duration.millis(answerTimeoutMs),
-        onTimeout: () => noAnswer(url, given !== undefined, "it stopped in the middle of its answer")
+        onTimeout: () => noAnswer(url, given !== undefined, "the response was cut short")
       })
     )
   }).pipe(Effect.scoped, Effect.provide(FetchHttpClient.layer))
@@ -111,10 +111,10 @@ export const status = (given: string | undefined): Effect.Effect<Status, NodePag
       ? oddStatus(url, response)
       : Effect.mapError(
         HttpClientResponse.schemaBodyJson(Status)(response),
-        () => wrongAnswer(url, "what it says is no status")
+        () => wrongAnswer(url, "the response is not a node status")
       ))
 
-/** Has the node do what its operator decides. Fails with what it says against that. */
+/** Sends an operator's command to the node. Fails with the node's reason if it refuses. */
 export const decide = (
   given: string | undefined,
   path: "api/drain" | "api/recover"
@@ -126,7 +126,7 @@ export const decide = (
       ? oddStatus(url, response)
       : Effect.flatMap(text(response), (detail) => new NodePageError({ detail: detail.trim() })))
 
-/** What the node and its peers have recorded; at least its own. */
+/** The trace records of the node and of the peers that answered it. */
 export const trace = (given: string | undefined) =>
   ask(given, "api/trace", (client, url) => client.get(url), (response, url) =>
     response.arrayBuffer.pipe(
@@ -135,7 +135,7 @@ export const trace = (given: string | undefined) =>
       Effect.mapError(() =>
         new NodePageError({
           detail:
-            `${url.origin} has no trace. Nodes of "hostless play" and "serve" keep one, unless they have --no-trace.`
+            `${url.origin} has no trace. Nodes started with "hostless play" or "hostless serve" record one unless --no-trace is given.`
         })
       )
     ))

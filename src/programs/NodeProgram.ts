@@ -1,4 +1,4 @@
-/** What every program that runs a node does: looks at what it was given, shows its page, and ends well. */
+/** Steps shared by the commands that run a node: checking options, showing the page and shutting down cleanly. */
 import { FileSystem } from "@effect/platform"
 import { Cause, Console, Effect, FiberSet, Option } from "effect"
 import { spawn } from "node:child_process"
@@ -15,7 +15,7 @@ import type { Given } from "./NodeOptions.ts"
 import * as OwnAddress from "./OwnAddress.ts"
 import * as RunningNodes from "./RunningNodes.ts"
 
-/** What was asked for cannot be had. `detail` says why, and what to do. */
+/** The command cannot start as requested. `detail` says why, and what to do. */
 export class StartError extends Told<StartError>()("StartError", {}) {}
 
 export const checkScene = Effect.fnUntraced(function*(scene: Given["scene"]) {
@@ -23,12 +23,14 @@ export const checkScene = Effect.fnUntraced(function*(scene: Given["scene"]) {
     const files = yield* FileSystem.FileSystem
     const info = yield* Effect.option(files.stat(scene.value))
     if (Option.isNone(info) || info.value.type !== "File") {
-      return yield* new StartError({ detail: `There is no scene module ${scene.value}: name its file with --scene.` })
+      return yield* new StartError({
+        detail: `Cannot find the scene module ${scene.value}. Check the path given with --scene.`
+      })
     }
   }
 })
 
-/** Whether what was asked for can be had, before anything is started. */
+/** Rejects conflicting options before anything starts. */
 export const check = Effect.fnUntraced(function*(
   { dataDir, election, journalKeep, journalSync, peer, scene, transport }: Given & {
     readonly transport: string | object
@@ -38,69 +40,68 @@ export const check = Effect.fnUntraced(function*(
   yield* checkScene(scene)
   if (game.ordering === "committed" && Option.contains(election, "bully" as const)) {
     return yield* new StartError({
-      detail: `${game.name} is played by Raft alone: nothing happens in it before a majority has it. `
-        + "Leave --election out."
+      detail: `${game.name} always uses Raft, because every move needs a majority. `
+        + "Remove --election."
     })
   }
   if (Option.isNone(dataDir) && (Option.isSome(journalSync) || Option.isSome(journalKeep))) {
-    return yield* new StartError({ detail: "A journal needs a directory: name one with --data-dir." })
+    return yield* new StartError({ detail: "A journal needs a directory. Add --data-dir." })
   }
-  // With a broker nobody is dialled at an address.
   if (typeof transport === "object" && peer.length > 0) {
-    return yield* new StartError({ detail: "Through a broker nodes find each other by themselves: leave --peer out." })
+    return yield* new StartError({ detail: "Nodes find each other through the broker. Remove --peer." })
   }
 })
 
-/** Where the node listens. Says so where nobody can be heard there, and what to do. */
+/** The address to listen on. Prints advice if other nodes cannot discover this one there. */
 export const ownAddress = ({ ip }: Pick<Given, "ip">) =>
   Effect.tap(OwnAddress.find(Option.getOrUndefined(ip)), (listening) => {
     const [address] = Networks.addressesOf(listening)
     if (isIPv6(address)) {
       return Console.error(
-        `There is no IPv4 here, by which nodes find each other: start the others with --peer ${address}.`
+        `Discovery needs IPv4, which is not available here. Start the other nodes with --peer ${address}.`
       )
     }
     return listening === Networks.everywhere && Networks.isLoopback(address)
-      ? Console.error("There is no network: this node plays on this machine alone until there is one.")
+      ? Console.error("No network found. Only this machine can play until it is connected to one.")
       : Effect.void
   })
 
-/** Prints a code that phones can scan; and where the page is for who is in another of this machine's networks. */
+/** Prints a QR code for phones, and the page's address on each of this machine's other networks. */
 const printCode = ([page, ...others]: readonly [string, ...ReadonlyArray<string>]) =>
   Effect.gen(function*() {
     const { default: qrcode } = yield* Effect.promise(() => import("qrcode"))
     yield* Console.log(yield* Effect.promise(() => qrcode.toString(page, { type: "terminal", small: true })))
     yield* Console.log(`Phones and other machines: ${page}`)
-    for (const other of others) yield* Console.log(`In another network of this machine: ${other}`)
+    for (const other of others) yield* Console.log(`On another network of this machine: ${other}`)
   })
 
-/** Prints the page's address, as the first line of output, and a code where others may open it. */
+/** Prints the page's address as the first line of output, then a QR code if the page is shared. */
 export const showPage = Effect.gen(function*() {
   const { page, sharedPages: [first, ...others] } = yield* WebGateway
   const [{ peerId }, { key }] = [yield* NodeIdentity, yield* PageServer]
-  yield* RunningNodes.tell({ page, peerId, playersPage: new URL(`#key=${key}`, page).href })
+  yield* RunningNodes.register({ page, peerId, playersPage: new URL(`#key=${key}`, page).href })
   yield* Console.log(page)
   if (first !== undefined) yield* printCode([first, ...others])
 })
 
 /**
- * The page's address with a ticket in place of its key: everybody at a machine sees what its programs were started with, and browsers
- * keep what they were.
+ * The page's address with a one-time ticket instead of the key, because other users can see a process's arguments and
+ * browsers keep a history.
  */
 export const pageToOpen = Effect.gen(function*() {
   const { keep, ownKey, page } = yield* PageServer
   return new URL(`#ticket=${yield* keep({ key: ownKey, seat: null })}`, page).href
 })
 
-/** For who waits at a terminal. */
-const sayHandover = Effect.gen(function*() {
+/** Explains the delay after Ctrl-C, if standard error is a terminal. */
+const announceHandover = Effect.gen(function*() {
   const server = yield* Effect.serviceOption(GameServer)
   if (process.stderr.isTTY && Option.isSome(server) && (yield* server.value.followers).length > 0) {
-    yield* Console.error("\nHanding the game over. Ctrl-C again leaves at once.")
+    yield* Console.error("\nHanding over to another node. Press Ctrl-C again to quit immediately.")
   }
 })
 
-/** What nobody has caught ends the node as any of its organs would: it hands over first. */
+/** Treats an uncaught error like a failed supervised fiber, so that the node hands over before it stops. */
 const uncaught = Effect.gen(function*() {
   const organs = yield* Organs
   const run = yield* FiberSet.makeRuntime<never>()
@@ -111,10 +112,7 @@ const uncaught = Effect.gen(function*() {
   )
 })
 
-/**
- * Runs on and on when this is done, until an organ of the node ends: OrganError. Tells who interrupts it what happens
- * then.
- */
+/** Runs `begin`, then waits until it is interrupted or a supervised fiber of the node ends (OrganError). */
 export const untilInterrupted = <E, R>(begin: Effect.Effect<void, E, R>) =>
   Effect.gen(function*() {
     const { failure } = yield* Organs
@@ -122,10 +120,10 @@ export const untilInterrupted = <E, R>(begin: Effect.Effect<void, E, R>) =>
     yield* Effect.raceFirst(Effect.zipRight(begin, Effect.never), failure)
   }).pipe(
     Effect.scoped,
-    Effect.onInterrupt(() => sayHandover)
+    Effect.onInterrupt(() => announceHandover)
   )
 
-/** Opens the page where there is a browser to open it with; where there is none, its address was printed. */
+/** Opens the page in the default browser, if there is one. */
 export const openBrowser = (page: string) =>
   Effect.sync(() => {
     const [command, ...args] = process.platform === "darwin"

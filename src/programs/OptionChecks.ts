@@ -1,13 +1,10 @@
-/**
- * What options may say, checked before anything is started. A wrong value costs a line that names the option, what it
- * takes and what was given.
- */
+/** Validates option values before anything starts. Each error names the option, what it accepts and what was given. */
 import { HelpDoc, Options, ValidationError } from "@effect/cli"
 import { Config, Effect, Schema } from "effect"
 import * as StaticPlaces from "../layers/discovery/StaticPlaces.ts"
 import { Name, Profile } from "../protocol/Ids.ts"
 
-/** Whatever `parse` makes of what was given; null: it is refused, for the reason that `problem` tells. */
+/** Parses an option's value. If `parse` returns null, the value is rejected with the message from `problem`. */
 export const understood = <A, B>(
   option: Options.Options<A>,
   parse: (given: A) => B | null,
@@ -30,16 +27,15 @@ const printable = (isName: (value: string) => boolean, most: number) => (option:
       }.`
   )
 
-/** A name of a node or a cluster, as the protocol takes it. */
+/** A node or cluster name that the protocol accepts. */
 export const name = printable(Schema.is(Name), 48)
 
-/** Whether a player may be called that. */
 export const isPlayerName: (value: string) => boolean = Schema.is(Profile.fields.name)
 
-/** A player's name, as the protocol takes it. */
+/** A player name that the protocol accepts. */
 export const playerName = printable(isPlayerName, 24)
 
-/** An integer within bounds, both included. */
+/** An integer from `min` to `max`, inclusive. */
 export const integer = (option: string, min: number, max: number): Options.Options<number> =>
   parsed(
     option,
@@ -47,28 +43,28 @@ export const integer = (option: string, min: number, max: number): Options.Optio
     (text) => /^-?\d{1,10}$/.test(text) && Number(text) >= min && Number(text) <= max ? Number(text) : null
   )
 
-/** As `integer`, with what it is for, and what it is where nothing is said. */
+/** An `integer` option with a description and a default. */
 export const count = (
   option: string,
   min: number,
   max: number,
   byDefault: number,
-  says: string
+  description: string
 ): Options.Options<number> =>
   integer(option, min, max).pipe(
     Options.withPseudoName("N"),
-    Options.withDescription(`${says}; by default ${byDefault}`),
+    Options.withDescription(`${description} (default: ${byDefault})`),
     Options.withDefault(byDefault)
   )
 
-/** How many nodes a bench or a simulation starts, at least `min`. */
-export const nodes = (min: number): Options.Options<number> => count("nodes", min, 16, 5, "how many nodes play")
+/** The number of nodes that a benchmark or simulation starts, at least `min`. */
+export const nodes = (min: number): Options.Options<number> => count("nodes", min, 16, 5, "the number of nodes")
 
-/** Whose absence says something too. */
+/** An option without a default value. */
 export const optional = <A>(option: Options.Options<A>, placeholder: string, description: string) =>
   option.pipe(Options.withPseudoName(placeholder), Options.withDescription(description), Options.optional)
 
-/** Whatever `parse` makes of the text; null: nothing. `what` says what the option takes. */
+/** A text option parsed by `parse`, which returns null to reject it. `what` describes the accepted values. */
 export const parsed = <A>(option: string, what: string, parse: (text: string) => A | null): Options.Options<A> =>
   understood(
     Options.text(option),
@@ -84,7 +80,7 @@ const placesOfEnvironment = Config.string("GAME_PEERS").pipe(
   Effect.orDie
 )
 
-/** Places to dial, each `HOST:PORT` or `HOST`. Where the command line has none: those of GAME_PEERS, with commas between them. */
+/** Addresses to dial, each `HOST:PORT` or `HOST`. Falls back to the comma-separated list in GAME_PEERS. */
 export const places = (option: string): Options.Options<ReadonlyArray<string>> =>
   understood(
     Options.mapEffect(Options.repeated(Options.text(option)), (given) =>
@@ -94,7 +90,7 @@ export const places = (option: string): Options.Options<ReadonlyArray<string>> =
     (values) => {
       const wrong = values.find((value) => !isPlace(value))
       return wrong === undefined
-        ? `--${option} may be given ${StaticPlaces.placesMax} times at most, not ${values.length} times.`
+        ? `--${option} can be given at most ${StaticPlaces.placesMax} times, not ${values.length}.`
         : `--${option} takes HOST:PORT, such as 192.168.1.20:43234, not ${JSON.stringify(wrong.slice(0, 80))}.`
     }
   )

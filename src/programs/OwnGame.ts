@@ -1,4 +1,4 @@
-/** A game of the user's own, from its file. */
+/** Loads the user's own game from a file. */
 import { Args, HelpDoc } from "@effect/cli"
 import { Effect, Predicate } from "effect"
 import { spawnSync } from "node:child_process"
@@ -12,51 +12,54 @@ const isGame = (value: unknown): value is AnyGame =>
   Predicate.isRecord(value) &&
   ["initial", "join", "leave", "step", "view", "outcome"].every((name) => typeof value[name] === "function")
 
-/** What its module exports: by default, or as the only game. */
+/** The module's default export, or else the only game that it exports. */
 const gameOf = (file: string, module: Readonly<Record<string, unknown>>): AnyGame => {
   if (isGame(module["default"])) return define(module["default"])
   const [game, ...others] = Object.values(module).filter(isGame)
   if (game !== undefined && others.length === 0) return define(game)
   throw new Error(
     game === undefined
-      ? `${file} exports no game: say "export default define({ … })" there.`
-      : `${file} exports ${others.length + 1} games: export the one to play by default.`
+      ? `${file} does not export a game. Add "export default define({ … })" to it.`
+      : `${file} exports ${others.length + 1} games. Make the one to play the default export.`
   )
 }
 
-/** Where in the file something is wrong, if that can be found. */
-const placeOf = (path: string, error: Error): string => {
-  // Node keeps the place of what it cannot read to itself, unless a process dies of it.
-  const told = error instanceof SyntaxError
+/** The line of the error, as a prefix for its message. Empty if it cannot be found. */
+const lineOf = (path: string, error: Error): string => {
+  // Node reveals the position of a syntax error only when the error ends a process.
+  const report = error instanceof SyntaxError
     ? spawnSync(process.execPath, ChildNode.argsOf(path), { encoding: "utf8", timeout: 5_000 }).stderr
     : /^ +at .*/m.exec(error.stack ?? "")?.[0] ?? ""
-  const line = told.split(basename(path)).slice(1).map((after) => /^(?:\?again=\d+)?:(\d+)/.exec(after)?.[1]).find(
+  const line = report.split(basename(path)).slice(1).map((after) => /^(?:\?again=\d+)?:(\d+)/.exec(after)?.[1]).find(
     Boolean
   )
   return line === undefined ? "" : `line ${line}: `
 }
 
-/** What an error says to whoever writes the file. */
-const said = (path: string, error: unknown): string =>
-  error instanceof Error ? `${placeOf(path, error)}${error.message}` : String(error)
+/** Formats an error for the game's author. */
+const describe = (path: string, error: unknown): string =>
+  error instanceof Error ? `${lineOf(path, error)}${error.message}` : String(error)
 
-const whyNot = (file: string, error: unknown): string => {
+const loadFailure = (file: string, error: unknown): string => {
   const code = Predicate.hasProperty(error, "code") ? error.code : null
   if (code === "ERR_UNKNOWN_FILE_EXTENSION") {
-    return `This Node does not run ${file} as it is: compile it to JavaScript first, and name that file.`
+    return `This version of Node cannot run ${file} directly. Compile it to JavaScript and use that file.`
   }
   return error instanceof Error && error.constructor === Error
     ? error.message
-    : `${file} cannot be played. ${said(resolve(file), error)}`
+    : `Cannot load ${file}. ${describe(resolve(file), error)}`
 }
 
 const read = (file: string) => async (address: string): Promise<AnyGame> => gameOf(file, await import(address))
 
-/** The game as its file is now; fails with a sentence. */
+/** Loads the game once. Fails with a message for the user. */
 export const load = (file: string): Effect.Effect<AnyGame, string> =>
-  Effect.tryPromise({ try: () => read(file)(pathToFileURL(resolve(file)).href), catch: (error) => whyNot(file, error) })
+  Effect.tryPromise({
+    try: () => read(file)(pathToFileURL(resolve(file)).href),
+    catch: (error) => loadFailure(file, error)
+  })
 
-/** The game's file, as the first argument. Play goes on by what it becomes. */
+/** The first argument: the game's file, which is reloaded whenever it changes. */
 export const argument = Args.text({ name: "file" }).pipe(
   Args.withDescription("the module that exports your game, in a project that has hostless installed"),
   Args.mapEffect((file) =>
@@ -65,11 +68,11 @@ export const argument = Args.text({ name: "file" }).pipe(
         const path = resolve(file)
         const game = await read(file)(pathToFileURL(path).href)
         return Reloading.follow(path, game, read(file), (error) =>
-          said(path, error), (what) =>
+          describe(path, error), (what) =>
           console.error(`hostless: ${what}`))
       },
       catch: (error) =>
-        HelpDoc.p(whyNot(file, error))
+        HelpDoc.p(loadFailure(file, error))
     })
   )
 )

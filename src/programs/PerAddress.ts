@@ -1,4 +1,4 @@
-/** `--per-address WHAT=N`: how much one address may have at a node. */
+/** `--per-address WHAT=N`: a node's quotas for each remote address. */
 import { Options } from "@effect/cli"
 import { type PerAddress, usual } from "../services/AddressLimits.ts"
 import * as OptionChecks from "./OptionChecks.ts"
@@ -17,9 +17,9 @@ export const option: Options.Options<Partial<PerAddress>> = OptionChecks.underst
   Options.repeated(Options.text("per-address")).pipe(
     Options.withPseudoName("WHAT=N"),
     Options.withDescription(
-      `how much one address may have at this node, this machine's own apart; by default ${
+      `a quota for each remote address; repeatable (default: ${
         names.map((name) => `${name}=${usual[name]}`).join(", ")
-      } (connections); may be repeated`
+      })`
     )
   ),
   (texts) => {
@@ -27,7 +27,7 @@ export const option: Options.Options<Partial<PerAddress>> = OptionChecks.underst
     return given.length === texts.length ? Object.fromEntries(given) : null
   },
   (texts) =>
-    `--per-address takes ${names.join(", ")} and a number up to ${most}, such as seats=30, not ${
+    `--per-address takes one of ${names.join(", ")} and a number up to ${most}, such as seats=30, not ${
       JSON.stringify(texts.find((text) => limit(text) === null)!.slice(0, 60))
     }.`
 )

@@ -32,26 +32,26 @@ const options = {
   linkPort: OptionChecks.optional(
     OptionChecks.integer("link-port", 0, NodeOptions.portMax),
     "PORT",
-    "the port that this node takes links on; by default 43234 (50010 over UDP), or any if that is taken; 0 takes any"
+    "the port for links from other nodes; 0 picks any free port (default: 43234, or 50010 with UDP; any free port if that is taken)"
   ),
   beatPort: OptionChecks.optional(
     OptionChecks.integer("beat-port", 0, NodeOptions.portMax),
     "PORT",
-    "the UDP port on which others tell this node many times a second that they live, for firewalls; by default any"
+    "the UDP port for heartbeats, in case a firewall needs a fixed one (default: any free port)"
   ),
   transport: NodeOptions.transport("tcp"),
   bots: OptionChecks.integer("bots", 0, botsMax).pipe(
     Options.withPseudoName("N"),
-    Options.withDescription(`players that the program plays at this node, up to ${botsMax}; by default none`),
+    Options.withDescription(`the number of bots that play on this node, up to ${botsMax} (default: 0)`),
     Options.withDefault(0)
   ),
   headless: Options.boolean("headless").pipe(
-    Options.withDescription("opens no browser: nobody but bots plays here, unless somebody opens the page")
+    Options.withDescription("does not open a browser; you can still open the page yourself")
   ),
   botLog: OptionChecks.optional(
     Options.text("bot-log"),
     "FILE",
-    "every bot's inputs and acknowledgements are appended here, as JSON lines"
+    "appends the bots' inputs and acknowledgements to this file, as JSON lines"
   )
 }
 
@@ -59,7 +59,7 @@ const play = (given: Command.Command.ParseConfig<typeof options> & { readonly ga
   Effect.gen(function*() {
     const loadMs = performance.now()
     if (given.bots > 0 && given.game.bot === undefined) {
-      return yield* new NodeProgram.StartError({ detail: `${given.game.name} has no bots: leave --bots out.` })
+      return yield* new NodeProgram.StartError({ detail: `${given.game.name} has no bots. Remove --bots.` })
     }
     yield* NodeProgram.check(given, given.game)
     const address = yield* NodeProgram.ownAddress(given)
@@ -82,10 +82,10 @@ const play = (given: Command.Command.ParseConfig<typeof options> & { readonly ga
     )
   }).pipe(Effect.catchAll(ExitCode.complain))
 
-/** The command, and where its game comes from. */
+/** Builds the command around the argument that supplies its game. */
 export const commandOf = (game: Args.Args<AnyGame>) =>
   Command.make("play", { ...options, game }, play).pipe(
-    Command.withDescription("Plays a game with whoever plays it on this network.")
+    Command.withDescription("Plays a game with everyone else who starts it on this network.")
   )
 
 export const command = commandOf(NodeOptions.game("play"))
@@ -99,7 +99,7 @@ const run = Effect.fnUntraced(
   }
 )
 
-/** A file of what bots sent and what was acknowledged to them, one JSON line each: what was written survives a kill. */
+/** Logs the bots' inputs and acknowledgements as JSON lines. Writes are synchronous, so they survive a kill. */
 const openBotLog = (file: string) =>
   Effect.acquireRelease(
     Effect.try({
@@ -111,18 +111,19 @@ const openBotLog = (file: string) =>
     Effect.map((handle) => (entry: BotsPlaying.BotRecord) => void writeSync(handle, `${JSON.stringify(entry)}\n`))
   )
 
-/** Bots take their seats one after the other, so that each sees what the ones before it are called. */
+/** Seats the bots one at a time, so that each can choose a name that is not taken. */
 const startBots = Effect.fnUntraced(function*(many: number, record: BotsPlaying.BotOptions["record"]) {
   const replica = yield* Replica
   const { peerId } = yield* NodeIdentity
   const mine: Array<Profile> = []
   for (let i = 0; i < many; i++) {
-    // There is a room once there is a host.
+    // The room exists once there is a host.
     yield* Stream.runHead(replica.shown(mainRoom))
     const seats = (yield* replica.state(mainRoom))?.seats ?? []
     const profile = BotProfiles.choose(peerId, [...seats.map((seat) => seat.profile), ...mine])
     mine.push(profile)
-    // A node that returns with its id finds its bots' seats again; no screen can guess them.
+    // Derived from the node's id so that a restarted node reclaims its bots' seats, and from a secret so that clients
+    // cannot guess it.
     const token = createHash("sha256").update(`${yield* Moderator} ${peerId} ${i}`).digest("hex").slice(
       0,
       32
@@ -133,11 +134,11 @@ const startBots = Effect.fnUntraced(function*(many: number, record: BotsPlaying.
         BotsPlaying.play({ room: mainRoom, profile, token, ...(record === undefined ? {} : { record }) }),
         Effect.void
       ),
-      // Where the room has ended, there is another one soon.
+      // A room that has ended is soon replaced.
       { while: (error) => error._tag === "SeatError" && error.reason === "ended", schedule: Schedule.spaced(1_000) }
     )
     yield* Effect.forkScoped(
-      Effect.catchAll(bot, (error) => Console.error(`hostless: ${profile.name} does not play here: ${error.detail}`))
+      Effect.catchAll(bot, (error) => Console.error(`hostless: bot ${profile.name} cannot play: ${error.detail}`))
     )
   }
 })

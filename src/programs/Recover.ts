@@ -1,6 +1,4 @@
-/**
- * `hostless recover`: a person decides that members without whom nobody can host are gone for good.
- */
+/** `hostless recover`: the operator declares that members needed for a majority are permanently gone. */
 import { Command, Options, Prompt } from "@effect/cli"
 import { Console, Effect, Option } from "effect"
 import * as ExitCode from "./ExitCode.ts"
@@ -9,10 +7,10 @@ import * as RunningNodes from "./RunningNodes.ts"
 
 const options = {
   url: NodePage.urlOption,
-  yes: Options.boolean("yes").pipe(Options.withDescription("does not ask whether they are gone for good"))
+  yes: Options.boolean("yes").pipe(Options.withDescription("does not ask for confirmation"))
 }
 
-/** Of several nodes that this user runs here, the one that waits for somebody. */
+/** The first of this user's local nodes that is waiting for missing members. */
 const waiting = Effect.gen(function*() {
   for (const page of yield* RunningNodes.all) {
     const status = yield* Effect.option(NodePage.status(page))
@@ -25,9 +23,9 @@ const list = new Intl.ListFormat("en")
 
 const isSure = (missing: ReadonlyArray<string>) =>
   Prompt.confirm({
-    message: `Is it certain that ${
+    message: `Are you sure that ${
       list.format(missing)
-    } will not be back? What was played there meanwhile will not count.`,
+    } will not come back? Anything played there since the split will be discarded.`,
     initial: false
   })
 
@@ -37,18 +35,22 @@ export const command = Command.make("recover", options, ({ url, yes }) =>
     const { missing } = yield* NodePage.status(page)
     if (missing.length > 0 && !yes) {
       if (!process.stdin.isTTY) {
-        const detail = `${list.format(missing)} will not be waited for any more. Say --yes if that is so.`
+        const detail = `This stops waiting for ${
+          list.format(missing)
+        }. Add --yes to confirm that they are permanently gone.`
         return yield* new NodePage.NodePageError({ detail })
       }
       if (!(yield* isSure(missing))) return
     }
     yield* NodePage.decide(page, "api/recover")
-    yield* Console.log(`The others go on without ${list.format(missing)}. Whoever comes back joins them.`)
+    yield* Console.log(
+      `The cluster continues without ${list.format(missing)}. Any node that comes back will rejoin it.`
+    )
   }).pipe(
     Effect.catchTag("NodePageError", ExitCode.complain),
     Effect.catchTag("QuitException", () => Effect.void)
   )).pipe(
     Command.withDescription(
-      "Goes on without members who are gone for good, where nobody can host without them (--quorum, --election raft)."
+      "Continues without members that are permanently gone, when no majority is possible without them (--quorum, --election raft)."
     )
   )

@@ -1,4 +1,4 @@
-/** `hostless relay`: whatever one client sends, all others on its channel get. */
+/** `hostless relay`: forwards each client's events to the other clients on its channel. */
 import { Command, Options } from "@effect/cli"
 import { Config, Console, Effect } from "effect"
 import * as EventRelayTcp from "../layers/eventrelay/EventRelayTcp.ts"
@@ -12,41 +12,45 @@ import * as OptionChecks from "./OptionChecks.ts"
 const options = {
   port: OptionChecks.integer("port", 0, NodeOptions.portMax).pipe(
     Options.withPseudoName("PORT"),
-    Options.withDescription(`the TCP port, for WebSockets too; by default ${usualPorts.eventRelay}; 0 takes any`),
+    Options.withDescription(
+      `the port for TCP and WebSocket clients; 0 picks any free port (default: ${usualPorts.eventRelay})`
+    ),
     Options.withDefault(usualPorts.eventRelay)
   ),
   host: Options.text("host").pipe(
     Options.withPseudoName("ADDRESS"),
     Options.withFallbackConfig(Config.nonEmptyString("GAME_IP")),
-    Options.withDescription("the address on which clients are taken; by default GAME_IP, or else all of this machine"),
+    Options.withDescription("the address to listen on (or GAME_IP; default: all of this machine's addresses)"),
     Options.withDefault("0.0.0.0")
   ),
-  channelLimit: OptionChecks.count("channel-limit", 2, 10_000, 256, "the most clients on a channel"),
-  channels: OptionChecks.count("channels", 1, 100_000, 1_024, "the most channels"),
+  channelLimit: OptionChecks.count("channel-limit", 2, 10_000, 256, "the maximum number of clients on a channel"),
+  channels: OptionChecks.count("channels", 1, 100_000, 1_024, "the maximum number of channels"),
   connections: OptionChecks.count(
     "connections",
     1,
     100_000,
     4_096,
-    "the most clients of others in all, and as many of this machine"
+    "the maximum number of remote clients, and separately of local ones"
   ),
-  perAddress: OptionChecks.count("per-address", 1, 100_000, 64, "the most clients of one other address"),
-  rate: OptionChecks.count("rate", 1, 1_000, 30, "events of each kind a second that a sender may send at most"),
+  perAddress: OptionChecks.count("per-address", 1, 100_000, 64, "the maximum number of clients per remote address"),
+  rate: OptionChecks.count("rate", 1, 1_000, 30, "the rate limit per sender and kind of event, in events per second"),
   origin: Options.repeated(Options.text("origin")).pipe(
     Options.withPseudoName("ORIGIN"),
-    Options.withDescription("an origin whose pages may connect too, such as https://game.example; * allows all")
+    Options.withDescription(
+      "also accepts pages from this origin, such as https://game.example; * accepts all; repeatable"
+    )
   ),
   logFile: NodeOptions.all.logFile
 }
 
-/** The first line of output tells where clients are taken. */
+/** The first line of output is the address that the relay listens on. */
 const serve = Effect.gen(function*() {
   const { place, standing } = yield* EventRelay
   yield* Console.log(`${place.address}:${place.port}`)
   const sum = Effect.flatMap(
     standing,
     ({ channels, clients, conflated, deliveries, events, refused }) =>
-      Effect.logInfo("so far").pipe(
+      Effect.logInfo("relay totals").pipe(
         Effect.annotateLogs({ clients, channels: channels.length, events, deliveries, conflated, ...refused })
       )
   )
@@ -67,4 +71,4 @@ export const command = Command.make("relay", options, (given) =>
     yield* serve.pipe(Effect.provide(relay), Effect.provide(log))
   }).pipe(
     Effect.catchAll(ExitCode.complainOf({ "EventRelayError:port": "--port", "EventRelayError:address": "--host" }))
-  )).pipe(Command.withDescription("Hands each client's events on to all others on its channel."))
+  )).pipe(Command.withDescription("Relays each client's events to all other clients on its channel."))

@@ -1,6 +1,6 @@
 /**
- * Rules that are written while they are played: whenever the game's file changes it is read anew, and play goes on by it from
- * the same state. Where that does not fit any more the room ends, as with all rules that throw, and a new one is open.
+ * Hot reloading: when the game's file changes, it is imported again and play continues from the same state under the
+ * new rules. If the state no longer fits them, the room ends, as it does whenever rules throw, and a new one opens.
  */
 import { Schema } from "effect"
 import { watch } from "node:fs"
@@ -9,31 +9,35 @@ import { basename, dirname } from "node:path"
 import { pathToFileURL } from "node:url"
 import type { AnyGame } from "../games/Game.ts"
 
-/** Editors write in several steps. */
+/** Editors save a file in several steps, so wait for it to settle. */
 const settledMs = 100
 
-/** What a module that is read anew imports is read anew too, but for packages. It also runs as text, so it uses nothing around it. */
-const anew = (found: ResolveFnOutput, { parentURL }: ResolveHookContext): ResolveFnOutput => {
+/**
+ * Makes the imports of a reloaded module reload too, except for packages. This function is also run from its source
+ * text, so it must not refer to anything outside itself.
+ */
+const bypassCache = (found: ResolveFnOutput, { parentURL }: ResolveHookContext): ResolveFnOutput => {
   const again = /[?&]again=\d+/.exec(parentURL ?? "")?.[0].slice(1)
   return again === undefined || !found.url.startsWith("file:") || found.url.includes("/node_modules/")
     ? found
     : { ...found, url: `${found.url}?${again}` }
 }
 
-/** Node 26 warns of hooks in a thread of their own, and Node 20 has no others. */
-const readAnew = (): void => {
+/** Node 26 warns about off-thread hooks, and Node 20 has no other kind. */
+const registerHooks = (): void => {
   const resolve = (name: string, context: ResolveHookContext, next: (...args: [string, object]) => ResolveFnOutput) =>
-    anew(next(name, context), context)
+    bypassCache(next(name, context), context)
   if (parseInt(process.versions.node) >= 26) return Reflect.get(module, "registerHooks")({ resolve })
-  const hooks = `export const resolve = async (name, context, next) => (${anew})(await next(name, context), context)`
+  const hooks =
+    `export const resolve = async (name, context, next) => (${bypassCache})(await next(name, context), context)`
   module.register(`data:text/javascript,${encodeURIComponent(hooks)}`)
 }
 
-/** What nodes, rooms and pages have been told of the game: as long as it runs, it stays so. */
-const settled = ({ Input, match, name, ordering, seats, tickRate, version }: AnyGame): string =>
+/** The parts of a game that nodes, rooms and pages depend on, which cannot change without a restart. */
+const fixedParts = ({ Input, match, name, ordering, seats, tickRate, version }: AnyGame): string =>
   JSON.stringify([name, version, ordering, seats, tickRate, match?.defaults ?? null, String(Input.ast)])
 
-/** A game whose rules are those of `now`, whatever they are by then. */
+/** A game that always delegates to the rules that `now` returns. */
 const following = (first: AnyGame, now: () => AnyGame): AnyGame => {
   let rules = first
   let known = new WeakSet<object>()
@@ -43,7 +47,7 @@ const following = (first: AnyGame, now: () => AnyGame): AnyGame => {
       known = new WeakSet()
     }
     if (!known.has(state) && !Schema.is(rules.State)(state)) {
-      throw new Error("the game's file has changed, and the state of this room is none by its new rules")
+      throw new Error("the game's file has changed, and the room's state does not match the new State schema")
     }
     return state
   }
@@ -67,13 +71,16 @@ const following = (first: AnyGame, now: () => AnyGame): AnyGame => {
   }
 }
 
-/** `read`: the game of a module, by its address. `said`: what an error says to whoever writes it. `tell`: says it. */
+/**
+ * Watches the game's file. `read` imports a game from a module URL, `describe` formats an error, and `report` prints a
+ * message.
+ */
 export const follow = (
   file: string,
   first: AnyGame,
   read: (address: string) => Promise<AnyGame>,
-  said: (error: unknown) => string,
-  tell: (what: string) => void
+  describe: (error: unknown) => string,
+  report: (what: string) => void
 ): AnyGame => {
   let now = first
   let changes = 0
@@ -81,30 +88,30 @@ export const follow = (
   const again = async (change: number): Promise<void> => {
     const next = await read(`${pathToFileURL(file).href}?again=${change}`)
     if (change !== changes) return
-    if (settled(next) !== settled(first)) {
-      return tell(
-        `${name} has changed in its name, version, seats, tickRate, ordering or Input: start it again for that.`
+    if (fixedParts(next) !== fixedParts(first)) {
+      return report(
+        `${name} has changed its name, version, seats, tickRate, ordering or Input. Restart to apply that.`
       )
     }
     now = next
-    tell(`${name} has changed: play goes on by its new rules.`)
+    report(`Reloaded ${name}. Play continues with the new rules.`)
   }
-  readAnew()
+  registerHooks()
   let timer: NodeJS.Timeout | undefined
   const changed = (): void => {
     clearTimeout(timer)
     timer = setTimeout(() => {
       const change = ++changes
       again(change).catch((error: unknown) => {
-        tell(`${name} cannot be played as it is, and its rules before go on. ${said(error)}`)
+        report(`Cannot reload ${name}, so the previous rules still apply. ${describe(error)}`)
       })
     }, settledMs)
   }
-  const blind = (error: Error): void => tell(`changes of ${name} are not noticed here: ${error.message}`)
+  const unwatchable = (error: Error): void => report(`Cannot watch ${name} for changes: ${error.message}`)
   try {
-    watch(dirname(file), { persistent: false }, changed).on("error", blind)
+    watch(dirname(file), { persistent: false }, changed).on("error", unwatchable)
   } catch (error) {
-    blind(error as Error)
+    unwatchable(error as Error)
   }
   return following(first, () => now)
 }

@@ -1,4 +1,4 @@
-/** `--set NAME=VALUE`: what a new room is opened with. */
+/** `--set NAME=VALUE`: the options of a new room. */
 import { Options } from "@effect/cli"
 import { Effect, Schema } from "effect"
 import type { AnyGame } from "../games/Game.ts"
@@ -6,7 +6,7 @@ import type { RoomOptions } from "../protocol/Match.ts"
 import { StartError } from "./NodeProgram.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 
-/** `points=7`, as the game's options are written. */
+/** Parses an option such as `points=7`. */
 const option = (text: string): readonly [name: string, value: RoomOptions[string]] | null => {
   const match = /^([a-z][A-Za-z0-9]{0,31})=(.{1,64})$/.exec(text)
   if (match === null) return null
@@ -18,7 +18,7 @@ const option = (text: string): readonly [name: string, value: RoomOptions[string
 export const set: Options.Options<RoomOptions> = OptionChecks.understood(
   Options.repeated(Options.text("set")).pipe(
     Options.withPseudoName("NAME=VALUE"),
-    Options.withDescription("what a new room is opened with, such as seats=4 or points=7; may be repeated")
+    Options.withDescription("an option for a new room, such as seats=4 or points=7; repeatable")
   ),
   (texts) => {
     const given = texts.map(option).filter((one) => one !== null)
@@ -27,15 +27,20 @@ export const set: Options.Options<RoomOptions> = OptionChecks.understood(
   (texts) => `--set takes NAME=VALUE, not ${JSON.stringify(texts.find((text) => option(text) === null)!.slice(0, 60))}.`
 )
 
-/** As they are given: `seats=4 points=7`. */
+/** Formats options as they are typed: `seats=4 points=7`. */
 export const written = (options: RoomOptions): string =>
   Object.entries(options).map(([name, value]) => `${name}=${value}`).join(" ")
 
-/** All options of a room of this game, of which some were given; null: none were. StartError where it has no such rooms. */
+/**
+ * Merges the given options with the game's defaults; null if none were given. Fails with StartError if the game rejects
+ * them.
+ */
 export const check = ({ match, name }: AnyGame, given: RoomOptions): Effect.Effect<RoomOptions | null, StartError> => {
   if (Object.keys(given).length === 0) return Effect.succeed(null)
   const all = { ...match?.defaults, ...given }
   if (match !== undefined && Schema.is(match.Options)(all)) return Effect.succeed(all)
-  const takes = match === undefined ? "no options" : written(match.defaults)
-  return new StartError({ detail: `${name} has no rooms like that: it takes ${takes}.` })
+  const takes = match === undefined
+    ? "It has no room options"
+    : `Its options and their defaults are ${written(match.defaults)}`
+  return new StartError({ detail: `${name} does not accept these room options. ${takes}.` })
 }

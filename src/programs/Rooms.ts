@@ -12,7 +12,7 @@ import * as NodeProgram from "./NodeProgram.ts"
 import * as RoomSet from "./RoomSet.ts"
 import * as Table from "./Table.ts"
 
-/** Servers answer at once, and are asked again and again. */
+/** Ample, since servers answer immediately and the request is retried. */
 const answerWithinMs = 5_000
 
 const options = {
@@ -22,7 +22,7 @@ const options = {
 
 type Given = Command.Command.ParseConfig<typeof options>
 
-/** The rooms as a server knows them that follows a host, and what is played in them. */
+/** The game and its rooms, from the first server that knows a host. */
 const find = (given: Given) =>
   Effect.gen(function*() {
     const { cluster } = yield* GameClient
@@ -35,7 +35,7 @@ const find = (given: Given) =>
       duration: Duration.millis(answerWithinMs),
       onTimeout: () =>
         new NodeProgram.StartError({
-          detail: `No server of ${given.cluster} has answered in ${answerWithinMs / 1_000} s. ${AtServers.advice}`
+          detail: `No server of ${given.cluster} answered within ${answerWithinMs / 1_000} s. ${AtServers.advice}`
         })
     })
   )
@@ -45,13 +45,13 @@ const stateOf = ({ players, seatsMax, stage }: RoomSummary): string =>
 
 const describe = (game: string, cluster: string, rooms: ReadonlyArray<RoomSummary>, ink: Ink.Ink): string => {
   const join = `hostless join${cluster === "lan" ? "" : ` --cluster ${List.quoted(cluster)}`}`
-  if (rooms.length === 0) return `No room of ${game} is open. "${join}" opens one.`
+  if (rooms.length === 0) return `No ${game} room is open. Open one with "${join}".`
   return Table.format<RoomSummary>(
     [
       { title: "room", cell: ({ room }) => room, ink: () => ink.bold },
       { title: "players", cell: ({ players, seatsMax }) => `${players} of ${seatsMax}`, align: "right" },
       { title: "state", cell: stateOf, ink: (room) => stateOf(room) === "open" ? ink.good : ink.quiet },
-      { title: "opened with", cell: ({ options }) => RoomSet.written(options ?? {}) },
+      { title: "options", cell: ({ options }) => RoomSet.written(options ?? {}) },
       { title: "to join", cell: ({ room }) => `${join} --room ${room}` }
     ],
     rooms,

@@ -1,6 +1,6 @@
 /**
- * The nodes that this user runs on this machine: each keeps a file with its page's address and key, for the user's own commands and
- * nodes that look for it, and nobody else.
+ * The nodes that this user runs on this machine. Each writes its page's address and key to a file that only this user's
+ * commands and nodes can read.
  */
 import { Effect, type Scope } from "effect"
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs"
@@ -10,17 +10,17 @@ import { stateDirectory } from "./StateDirectory.ts"
 
 const directory = Effect.map(stateDirectory, (state) => join(state, "nodes"))
 
-/** A line each. */
+/** Stored as one line per field. */
 interface Running {
-  /** With the key of who started it. */
+  /** Includes the operator's key. */
   readonly page: string
   readonly peerId: string
-  /** With the key to play with; empty for a runner. */
+  /** Includes the players' key. Empty for a runner. */
   readonly playersPage: string
 }
 
-/** Told until the scope ends. Where nothing can be written, nobody finds it without being told its address. */
-export const tell = ({ page, peerId, playersPage }: Running): Effect.Effect<void, never, Scope.Scope> =>
+/** Registers a node until the scope closes. If the file cannot be written, commands need `--url` to find the node. */
+export const register = ({ page, peerId, playersPage }: Running): Effect.Effect<void, never, Scope.Scope> =>
   Effect.gen(function*() {
     const nodes = yield* directory
     const file = join(nodes, String(process.pid))
@@ -42,7 +42,7 @@ const isAlive = (pid: number): boolean => {
   }
 }
 
-/** The newest first. Files of those who were killed are removed. */
+/** Newest first. Removes the files of processes that no longer exist. */
 const running: Effect.Effect<ReadonlyArray<Running>> = Effect.map(directory, (nodes) => {
   const found: Array<{ readonly text: string; readonly atMs: number }> = []
   try {
@@ -51,17 +51,17 @@ const running: Effect.Effect<ReadonlyArray<Running>> = Effect.map(directory, (no
       if (isAlive(Number(name))) found.push({ text: readFileSync(file, "utf8"), atMs: statSync(file).mtimeMs })
       else rmSync(file, { force: true })
     }
-  } catch { /* None has ever run here, or one ends just now. */ }
+  } catch { /* No node has run here yet, or one is just exiting. */ }
   return found.sort((a, b) => b.atMs - a.atMs).map(({ text }) => {
     const [page = "", peerId = "", playersPage = ""] = text.split("\n")
     return { page, peerId, playersPage }
   })
 })
 
-/** Their pages' addresses, the newest first. */
+/** The addresses of the nodes' pages, newest first. */
 export const all: Effect.Effect<ReadonlyArray<string>> = Effect.map(running, (nodes) => nodes.map(({ page }) => page))
 
-/** Has a node know of the others (`NearbyPages`). */
+/** Provides `NearbyPages`, so that a node knows the others. */
 export const known = Effect.provideService(
   NearbyPages,
   Effect.map(

@@ -1,6 +1,6 @@
 /**
- * `hostless serve`: one server of a cluster, for players who are no nodes themselves. Servers are linked over UDP and find
- * each other by broadcast, or do both through a broker, and elect one of themselves to run all rooms.
+ * `hostless serve`: one server of a cluster for thin clients. Servers find each other by broadcast and link over UDP,
+ * or do both through a broker, and elect one of them to host all rooms.
  */
 import { Command, Options } from "@effect/cli"
 import { Console, Effect, Layer, Option } from "effect"
@@ -25,31 +25,31 @@ import * as RunningNodes from "./RunningNodes.ts"
 const options = {
   ...NodeOptions.all,
   game: Options.choice("game", Object.keys(games)).pipe(
-    Options.withDescription("what is played; by default pong"),
+    Options.withDescription("the game to run (default: pong)"),
     Options.withDefault("pong")
   ),
   hz: OptionChecks.optional(
     OptionChecks.integer("hz", 1, 240),
     "N",
-    "ticks a second, for measuring: the game runs so much faster or slower; the same for all servers; by default the game's own"
+    "ticks per second, for benchmarks: the game runs correspondingly faster or slower; must be the same on all servers (default: the game's tick rate)"
   ),
   transport: NodeOptions.transport("udp"),
   storage: ClusterOptions.storage(
-    "every server hosts some rooms, and stands by for others: as of \"hostless runner\"; by default one hosts all"
+    "spreads the rooms over all servers, with standbys; takes the same values as in \"hostless runner\" (default: one server hosts all rooms)"
   ),
   controlPort: OptionChecks.optional(
     OptionChecks.integer("control-port", 0, NodeOptions.portMax),
     "PORT",
-    "the port for the other servers; by default 50010 (43234 over TCP), or any if that is taken; 0 takes any"
+    "the port for other servers; 0 picks any free port (default: 50010, or 43234 with TCP; any free port if that is taken)"
   ),
   clientPort: OptionChecks.optional(
     OptionChecks.integer("client-port", 0, NodeOptions.portMax),
     "PORT",
-    "the UDP port for players' programs; by default 50020, or any if that is taken; 0 takes any"
+    "the UDP port for \"hostless join\"; 0 picks any free port (default: 50020; any free port if that is taken)"
   )
 }
 
-/** A runner and a gateway. */
+/** Runs a runner and a gateway in one process. */
 const sharded = Effect.fnUntraced(function*(given: Command.Command.ParseConfig<typeof options>, node: LanNode.Options) {
   if (
     typeof given.transport === "object" || given.quorum || Option.isSome(given.election) ||
@@ -57,11 +57,11 @@ const sharded = Effect.fnUntraced(function*(given: Command.Command.ParseConfig<t
   ) {
     return yield* new NodeProgram.StartError({
       detail:
-        "With --storage servers are linked over TCP, at ports that are known, and elect nobody: leave a broker, --quorum, --election and --control-port 0 out."
+        "With --storage, servers link over TCP on fixed ports and hold no election. It cannot be combined with a broker, --quorum, --election or --control-port 0."
     })
   }
   const { server } = yield* Effect.promise(() => import("./cluster/Running.ts"))
-  const where = yield* ClusterOptions.whereabouts({ ...given, linkPort: given.controlPort }, node.game.name)
+  const where = yield* ClusterOptions.placement({ ...given, linkPort: given.controlPort }, node.game.name)
   const sync = node.journal?.sync
   const runner = {
     ...node,
@@ -102,7 +102,7 @@ export const command = Command.make("serve", options, (given) =>
       Effect.provide(yield* LogFile.layerOf(given.logFile))
     )
   }).pipe(Effect.catchAll(ExitCode.complainOf({ "LinkError:port": "--control-port" })))).pipe(
-    Command.withDescription("Runs one server of a cluster, which players join from their own machines.")
+    Command.withDescription("Runs one server of a cluster that players join from their own machines.")
   )
 
 const announce = Effect.gen(function*() {
@@ -113,5 +113,5 @@ const announce = Effect.gen(function*() {
   yield* Console.log(
     `servers: ${Networks.withPort(address, control.port)}  players: ${Networks.withPort(address, clients.port)}`
   )
-  if (others.length > 0) yield* Console.log(`in other networks of this machine: ${others.join(", ")}`)
+  if (others.length > 0) yield* Console.log(`on other networks of this machine: ${others.join(", ")}`)
 })

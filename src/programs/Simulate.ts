@@ -1,6 +1,6 @@
 /**
- * `hostless simulate`: whole clusters of real services in virtual time, on a network where everything goes wrong, with
- * oracles that know every promise.
+ * `hostless simulate`: runs whole clusters of the real services in virtual time, injects faults, and checks every
+ * guarantee with oracles.
  */
 import { Command, Options } from "@effect/cli"
 import { Clock, Console, Duration, Effect, Option, Random, type Scope } from "effect"
@@ -19,7 +19,7 @@ import * as Report from "./simulate/Report.ts"
 import * as Totals from "./simulate/Totals.ts"
 import * as Workers from "./simulate/Workers.ts"
 
-/** With fewer runs it may be chance that a kind of fault does not come. */
+/** With fewer runs, a kind of fault may fail to occur by chance. */
 const coverageRunsMin = 50
 const saveEveryRuns = 10
 
@@ -27,72 +27,80 @@ const options = {
   seed: OptionChecks.optional(
     OptionChecks.parsed("seed", "a number from 0 to 2^64 - 1", parseSeed),
     "N",
-    "the first run's seed; by default one by chance, which is printed"
+    "the seed of the first run (default: a random seed, which is printed)"
   ),
   seeds: OptionChecks.integer("seeds", 1, 100_000_000).pipe(
     Options.withPseudoName("M"),
-    Options.withDescription("how many runs, with this seed and the ones after it; by default 1"),
+    Options.withDescription("the number of runs, with consecutive seeds (default: 1)"),
     Options.withDefault(1)
   ),
   nodes: OptionChecks.nodes(1),
   shape: Options.choice("shape", ["mesh", "cluster"]).pipe(
-    Options.withDescription("mesh: whoever plays is a node; cluster: nodes are servers, and players thin clients"),
+    Options.withDescription(
+      "mesh: every player is a node; cluster: nodes are servers and players are thin clients (default: mesh)"
+    ),
     Options.withDefault("mesh" as const)
   ),
-  players: OptionChecks.count("players", 1, 64, 4, "how many thin clients play in a cluster"),
+  players: OptionChecks.count("players", 1, 64, 4, "the number of thin clients with --shape cluster"),
   transport: Options.choice("transport", ["tcp", "udp"]).pipe(
-    Options.withDescription("what nodes talk over; by default as in life: tcp in a mesh, udp in a cluster"),
+    Options.withDescription("the protocol between nodes (default: tcp in a mesh, udp in a cluster)"),
     Options.optional
   ),
   duration: OptionChecks.parsed("duration", "a time such as 60s or 5m", parseDuration).pipe(
     Options.withPseudoName("TIME"),
-    Options.withDescription("how long each run lasts, simulated; by default 60s"),
+    Options.withDescription("the simulated length of each run (default: 60s)"),
     Options.withDefault(Duration.seconds(60))
   ),
   game: Options.choice("game", Object.keys(games)).pipe(
-    Options.withDescription("what they play"),
+    Options.withDescription("the game to play (default: gather)"),
     Options.withDefault("gather")
   ),
   set: RoomSet.set,
   faults: OptionChecks.parsed("faults", `all, none, or some of ${faultKinds.join(",")}`, parseFaults).pipe(
     Options.withPseudoName("LIST"),
     Options.withDescription(
-      `what may go wrong: all (each seed chooses some), none, or a list of which every kind comes: ${
+      `the faults to inject: all (the default; each seed picks some), none, or a list of kinds that must all occur: ${
         faultKinds.join(", ")
       }`
     ),
     Options.withDefault({ kinds: faultKinds, every: false })
   ),
   mode: Options.choice("mode", ["safety", "liveness"]).pipe(
-    Options.withDescription("safety: faults to the end; liveness: then they stop, and the cluster must settle"),
+    Options.withDescription(
+      "safety: faults continue to the end; liveness: faults stop and the cluster must recover (default: liveness)"
+    ),
     Options.withDefault("liveness" as const)
   ),
   election: Options.choice("election", ["bully", "raft"]).pipe(
-    Options.withDescription("how hosts are elected; by raft they need a majority, and stay"),
+    Options.withDescription(
+      "how the host is elected; with raft it needs a majority and is not preempted (default: bully)"
+    ),
     Options.withDefault("bully" as const)
   ),
-  quorum: Options.boolean("quorum").pipe(Options.withDescription("hosts need a majority")),
-  noPreempt: Options.boolean("no-preempt").pipe(Options.withDescription("hosts stay although a higher node is there")),
+  quorum: Options.boolean("quorum").pipe(Options.withDescription("requires a host to have a majority")),
+  noPreempt: Options.boolean("no-preempt").pipe(
+    Options.withDescription("keeps the host even if a node has a higher id")
+  ),
   only: OptionChecks.optional(
-    OptionChecks.parsed("only", "numbers of faults, such as 3,17", parseNumbers),
+    OptionChecks.parsed("only", "fault numbers, such as 3,17", parseNumbers),
     "LIST",
-    "only these of the planned faults, by number"
+    "injects only these planned faults, by number"
   ),
   trace: OptionChecks.optional(
     Options.text("trace"),
     "FILE",
-    "writes down everything that happens in the first run, a line each"
+    "writes every step of the first run to this file, one per line"
   ),
-  resume: OptionChecks.optional(Options.text("resume"), "FILE", "keeps what was run here, and goes on from there"),
+  resume: OptionChecks.optional(Options.text("resume"), "FILE", "saves progress to this file and resumes from it"),
   within: OptionChecks.optional(
     OptionChecks.parsed("for", "a time such as 60s or 5m", parseDuration),
     "TIME",
-    "begins no run after so much real time"
+    "starts no more runs after this much real time"
   ),
   jobs: OptionChecks.optional(
     OptionChecks.integer("jobs", 1, 256),
     "N",
-    "how many runs at a time; by default one for each core"
+    "the number of parallel runs (default: one per core)"
   ),
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
 }
@@ -131,7 +139,7 @@ export const command = Command.make("simulate", options, (given) =>
     const isMesh = given.shape === "mesh"
     const isCommitted = games[given.game]!.ordering === "committed"
     if (isCommitted && !isMesh) {
-      const detail = `Whoever plays ${given.game} is a node: it is simulated with --shape mesh alone.`
+      const detail = `Every player of ${given.game} is a node, so it can only be simulated with --shape mesh.`
       return yield* new Broken({ detail })
     }
     const setup: Setup = {
@@ -154,17 +162,17 @@ export const command = Command.make("simulate", options, (given) =>
     if (report.totals.findings.length > 0 || report.neverFired.length > 0) yield* ExitCode.failed
   }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
     Command.withDescription(
-      "Runs whole clusters in virtual time while everything goes wrong, and checks every promise."
+      "Runs whole clusters in virtual time, injects faults and checks every guarantee."
     )
   )
 
-/** Not of the present time only: two that start at once must differ. */
+/** Random rather than time-based, so that two commands started together get different seeds. */
 const seedByChance = Effect.map(
   Effect.replicateEffect(Random.nextIntBetween(0, 0x10000), 4),
   (parts) => parts.reduce((seed, part) => (seed << 16n) | BigInt(part), 0n)
 )
 
-/** A mistake of the simulation, not of what it runs. */
+/** A failure of the simulator itself, not of the code under test. */
 class Broken extends Told<Broken>()("Broken", {}) {}
 
 const run = (
@@ -182,7 +190,7 @@ const run = (
     const workers = yield* Effect.replicateEffect(Workers.start(setup), jobs)
     let totals = before
     const ahead = { next: before.runs, stop: false }
-    /** Those that are done before one with a lower seed is. */
+    /** Runs that finished before one with a lower seed. */
     const early = new Map<bigint, Ran>()
 
     const count = (ran: Ran) =>
@@ -199,7 +207,7 @@ const run = (
         }
         const speed = (totals.simulatedMs - before.simulatedMs) / Math.max(1, now - startedAt)
         Figures.progress(totals.runs, seeds, `${speed.toFixed(1)} s simulated per second`)
-        // One is enough to look into; a long run goes on, to see them all.
+        // Stop at the first finding, unless this is a resumable run that collects them all.
         if (totals.findings.length > 0 && resume === null) ahead.stop = true
         if (Option.exists(given.within, (within) => now - startedAt >= Duration.toMillis(within))) ahead.stop = true
       })
@@ -215,7 +223,7 @@ const run = (
         }
       })
     yield* Effect.forEach(workers, work, { concurrency: "unbounded", discard: true })
-    // What was stopped at leaves runs that nobody counted; a finding among them counts all the same.
+    // Stopping early leaves some runs uncounted. Findings among them still count.
     for (const ran of early.values()) if (ran.finding !== null) totals = Totals.add(totals, ran)
     if (resume !== null && early.size === 0) yield* Totals.save(resume, totals)
 

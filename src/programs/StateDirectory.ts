@@ -1,4 +1,4 @@
-/** Where the program keeps what it keeps by itself (XDG Base Directory Specification). */
+/** Where the program keeps its own state (XDG Base Directory Specification). */
 import { Config, Effect } from "effect"
 import { homedir } from "node:os"
 import { join } from "node:path"

@@ -11,7 +11,7 @@ import * as StatusText from "./StatusText.ts"
 
 const options = {
   url: NodePage.urlOption,
-  json: Options.boolean("json").pipe(Options.withDescription("prints it as JSON, as GET /api/status has it"))
+  json: Options.boolean("json").pipe(Options.withDescription("prints the same JSON as GET /api/status"))
 }
 
 export const command = Command.make(
@@ -24,7 +24,7 @@ export const command = Command.make(
       const [, ...others] = Option.isSome(url) ? [] : yield* RunningNodes.all
       if (others.length > 0) {
         yield* Console.error(
-          `\nYou run other nodes here too. Name one with --url: ${
+          `\nYou have other nodes on this machine. Choose one with --url: ${
             others.map((page) => new URL(page).origin).join(", ")
           }.`
         )

@@ -1,4 +1,4 @@
-/** A node's status as people read it. */
+/** Formats a node's status for a terminal. */
 import * as Advice from "../core/Advice.ts"
 import { readable } from "../protocol/Ids.ts"
 import type { PeerStatus, ReignStatus, Status } from "../protocol/Status.ts"
@@ -8,7 +8,7 @@ import * as Table from "./Table.ts"
 
 const none = "–"
 
-/** Digits in groups of three, whatever the machine's language. */
+/** Groups digits in threes, regardless of locale. */
 const count = (value: number): string => String(value).replace(/\B(?=(\d{3})+$)/g, " ")
 
 const ms = (value: number | null): string =>
@@ -31,7 +31,7 @@ const states: Readonly<Record<Node["state"], string>> = {
   up: "up",
   suspect: "silent",
   stalled: "stalled",
-  waiting: "waits for a host",
+  waiting: "waiting for a host",
   down: "gone"
 }
 
@@ -80,7 +80,7 @@ const players = (status: Status, ink: Ink): ReadonlyArray<string> => {
     { title: "player", cell: (player) => player.name, ink: (player) => player.away ? ink.quiet : ink.bold },
     { title: "score", cell: (player) => count(player.score), align: "right" },
     { title: "won", cell: (player) => count(player.gamesWon), align: "right" },
-    { title: "at node", cell: (player) => name(player.node) },
+    { title: "node", cell: (player) => name(player.node) },
     { title: "", cell: (player) => player.away ? "away" : "", ink: () => ink.odd }
   ]
   const room = { title: "room", cell: (player: Status["players"][number]) => player.room }
@@ -104,21 +104,21 @@ const rooms = (status: Status, ink: Ink): ReadonlyArray<string> => {
   )
 }
 
-/** The newest this many are shown; JSON has them all. */
+/** How many of the latest epochs are shown. The JSON has all of them. */
 const reignsShown = 10
 
 const reigns = (status: Status, ink: Ink): ReadonlyArray<string> => {
   const name = nameOf(status)
   return Table.format<ReignStatus>(
     [
-      { title: "reign", cell: (reign) => String(reign.epoch), align: "right" },
+      { title: "epoch", cell: (reign) => String(reign.epoch), align: "right" },
       {
         title: "host",
         cell: (reign) => name(reign.host),
         ink: (reign) => reign.epoch === status.epoch ? ink.good : asIs
       },
-      { title: "began by", cell: (reign) => reign.cause },
-      { title: "interregnum", cell: (reign) => ms(reign.interregnumMs), align: "right" }
+      { title: "cause", cell: (reign) => reign.cause },
+      { title: "failover time", cell: (reign) => ms(reign.interregnumMs), align: "right" }
     ],
     status.reigns.slice(-reignsShown).reverse(),
     ink
@@ -129,17 +129,17 @@ const counterTexts: { readonly [name in keyof Status["counters"]]: string } = {
   framesIn: "frames in",
   framesOut: "frames out",
   framesRejected: "rejected",
-  framesFenced: "of older reigns",
+  framesFenced: "from older epochs",
   inputsApplied: "inputs applied",
-  inputsDuplicate: "came twice",
-  eventsResent: "events sent again",
-  snapshotsSent: "rooms sent whole",
+  inputsDuplicate: "duplicate inputs",
+  eventsResent: "events resent",
+  snapshotsSent: "snapshots sent",
   inputsDisputed: "disputed",
   regressions: "regressions",
-  lossesTold: "undone by healing"
+  lossesTold: "undone after a split"
 }
 
-/** What is 0 unless a promise is broken. */
+/** Counters that stay at 0 unless a guarantee is broken. */
 const promises: ReadonlySet<string> = new Set(["inputsDisputed", "regressions"])
 
 const counters = (status: Status, ink: Ink): string => {
@@ -154,7 +154,7 @@ const counters = (status: Status, ink: Ink): string => {
 
 const seat = (many: number): string => many === 1 ? "1 player" : `${many} players`
 
-/** Of a runner or a gateway. */
+/** The status of a runner or gateway. */
 const sharded = (
   status: Status,
   { isReady, runners }: NonNullable<Status["sharding"]>,
@@ -171,26 +171,26 @@ const sharded = (
       { title: "runner", cell: ({ isDraining, name }) => isDraining ? `${name} (draining)` : name },
       { title: "version", cell: ({ group }) => readable(group) },
       { title: "shards", cell: ({ owns }) => count(owns), align: "right" },
-      { title: "stands by for", cell: ({ standsBy }) => count(standsBy), align: "right" }
+      { title: "standby for", cell: ({ standsBy }) => count(standsBy), align: "right" }
     ],
     runners,
     ink
   )
 ]
 
-/** The whole text, without a line end. */
+/** The whole status, without a trailing newline. */
 export const format = (status: Status, ink: Ink): string => {
   if (status.sharding !== undefined) return sharded(status, status.sharding, ink).join("\n")
   const host = status.host === null
-    ? ink.odd("no host: electing")
-    : `${ink.good(nameOf(status)(status.host))} hosts${status.host === status.peerId ? " (this node)" : ""}`
-  const epoch = status.epoch === null ? "" : `, reign ${status.epoch}`
+    ? ink.odd("no host, election in progress")
+    : `${ink.good(nameOf(status)(status.host))} is the host${status.host === status.peerId ? " (this node)" : ""}`
+  const epoch = status.epoch === null ? "" : `, epoch ${status.epoch}`
   const { by, term, voters } = status.election
   const election = by === "bully"
     ? ""
     : term === null
-    ? ", by Raft"
-    : `, by Raft: term ${term}, ${voters.length} voters`
+    ? ", elected by Raft"
+    : `, elected by Raft: term ${term}, ${voters.length} voters`
   const first = status.firstViewMs === null ? "no view yet" : `first view after ${span(status.firstViewMs)}`
   const section = (title: string, lines: ReadonlyArray<string>): ReadonlyArray<string> =>
     lines.length === 0 ? [] : ["", ink.bold(title), ...lines]
@@ -202,19 +202,19 @@ export const format = (status: Status, ink: Ink): string => {
       }, `
         + `${seat(status.players.length)}; up for ${span(status.uptimeMs)}, ${first}`
     ),
-    ...(status.waitsFor === null ? [] : [ink.odd(`everybody waits for ${status.waitsFor}`)]),
-    ...(status.missing.length === 0 ? [] : [ink.quiet("if they are gone for good: hostless recover")]),
+    ...(status.waitsFor === null ? [] : [ink.odd(`waiting for ${status.waitsFor}`)]),
+    ...(status.missing.length === 0 ? [] : [ink.quiet("if they are permanently gone, run \"hostless recover\"")]),
     ...status.unanswered.map((one) => ink.odd(Advice.ofUnanswered(one))),
     ...(status.trouble === undefined ? [] : [ink.odd(readable(status.trouble.detail))]),
     ...(status.tooSlow.length === 0 ? [] : [ink.odd(slowness(status.tooSlow))]),
     ...(status.behind === null
       ? []
-      : [ink.odd(`stalled: the host is heard, but ${count(status.behind)} of its events have not come`)]),
+      : [ink.odd(`stalled: the host is reachable, but ${count(status.behind)} of its events have not arrived`)]),
     ...section("Nodes", nodes(status, ink)),
     ...section("Rooms", status.rooms.length > 1 ? rooms(status, ink) : []),
     ...section("Players", players(status, ink)),
     ...section(
-      status.reigns.length > reignsShown ? `Reigns (the newest ${reignsShown} of ${status.reigns.length})` : "Reigns",
+      status.reigns.length > reignsShown ? `Epochs (latest ${reignsShown} of ${status.reigns.length})` : "Epochs",
       reigns(status, ink)
     ),
     ...section("Counters", [counters(status, ink)])

@@ -1,22 +1,20 @@
-/**
- * Tables of text for people: columns as wide as their widest cell, numbers to the right.
- */
+/** Text tables for a terminal. Each column is as wide as its widest cell. */
 import { readable } from "../protocol/Ids.ts"
 import { asIs, type Ink } from "./Ink.ts"
 
 export interface Column<Row> {
   readonly title: string
   readonly cell: (row: Row) => string
-  /** Default: left. */
+  /** @default "left" */
   readonly align?: "left" | "right"
-  /** How a cell is emphasised. Default: not at all. */
+  /** The style of a cell. Plain if absent. */
   readonly ink?: (row: Row) => (text: string) => string
 }
 
 const wide =
   /[\u1100-\u115f\u2e80-\u303e\u3041-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6]|\p{Emoji_Presentation}/u
 
-/** How many cells of a terminal a text takes, as terminals commonly count them. */
+/** The number of cells that the text takes in a typical terminal. */
 export const width = (text: string): number => {
   let cells = 0
   for (const sign of text) cells += /\p{M}|[\u200c\u200d]/u.test(sign) ? 0 : wide.test(sign) ? 2 : 1
@@ -28,7 +26,7 @@ const pad = (text: string, cells: number, align: "left" | "right"): string => {
   return align === "left" ? text + space : space + text
 }
 
-/** Lines, the titles first, each indented by two spaces. No rows: nothing. */
+/** The header and the rows, each indented by two spaces. Empty if there are no rows. */
 export const format = <Row>(
   columns: ReadonlyArray<Column<Row>>,
   rows: ReadonlyArray<Row>,

@@ -1,2 +1,2 @@
-/** Of this release; `npm run release` sets it. */
+/** Set by `npm run release`. */
 export const version = "0.1.0"

@@ -1,6 +1,6 @@
 /**
- * `hostless play FILE`: the program for a game of the user's own. It is built without Effect and the library, and takes the ones of
- * the game's project (`program/own.js`), so that the process has one of each.
+ * `hostless play FILE`: the entry point for the user's own game. It is bundled without Effect and the library, and uses
+ * those of the game's project (`program/own.js`), so that the process has one copy of each.
  */
 import { Command } from "@effect/cli"
 import * as Cluster from "./Cluster.ts"

@@ -105,23 +105,23 @@ describe("help", () => {
 describe("what is refused before anything is started", () => {
   type Case = readonly [args: ReadonlyArray<string>, says: RegExp]
   const cases: ReadonlyArray<Case> = [
-    [["nope"], /There is no "hostless nope"\. The commands are .*play/],
+    [["nope"], /Unknown command "hostless nope"\. The commands are .*play/],
     [["plya"], /Did you mean "play"\?/],
-    [["bench", "fialover"], /There is no "hostless bench fialover"\. Did you mean "failover"\?/],
-    [["play", "chess"], /There is no game "chess"\. Say "hostless play" and one of these: gather, pong, raftian\./],
+    [["bench", "fialover"], /Unknown command "hostless bench fialover"\. Did you mean "failover"\?/],
+    [["play", "chess"], /Unknown game "chess"\. Run "hostless play" with one of these: gather, pong, raftian\./],
     [["play", "./nowhere.js"], /There is no file .*nowhere\.js\./],
-    [["play", "gather", "--nope"], /There is no option --nope\./],
+    [["play", "gather", "--nope"], /Unknown option --nope\./],
     [["play", "gather", "--bots", "17"], /--bots takes a number from 0 to 16, not "17"\./],
     [["play", "gather", "--name", ""], /--name takes 1 to 48 printable characters, not ""\./],
     [["play", "gather", "--peer", "somewhere:99999"], /--peer takes HOST:PORT, such as .*, not "somewhere:99999"\./],
-    [["play", "gather", "--scene", "/nowhere.js"], /There is no scene module \/nowhere\.js/],
-    [["play", "gather", "--ip", "192.0.2.77"], /192\.0\.2\.77 is not an address of this machine.*choose one of those/],
-    [["status", "--url", "ftp://here"], /"ftp:\/\/here" is no address of a page\. Give --url one like/]
+    [["play", "gather", "--scene", "/nowhere.js"], /Cannot find the scene module \/nowhere\.js/],
+    [["play", "gather", "--ip", "192.0.2.77"], /192\.0\.2\.77 is not an address of this machine.*to one of those/],
+    [["status", "--url", "ftp://here"], /"ftp:\/\/here" is not the address of a page\. Give --url the address/]
   ]
   const more: ReadonlyArray<Case> = [
-    [["play"], /Play what\? Say "hostless play" and one of these: gather, pong, raftian\./],
-    [["play", "--headless", "./game.js"], /The file of a game comes first: hostless play \.\/game\.js, then options\./],
-    [["play", "./README.md"], /This Node does not run \.\/README\.md as it is: compile it to JavaScript first/],
+    [["play"], /No game given\. Run "hostless play" with one of these: gather, pong, raftian\./],
+    [["play", "--headless", "./game.js"], /Put the game's file first: hostless play \.\/game\.js, then options\./],
+    [["play", "./README.md"], /This version of Node cannot run \.\/README\.md directly\. Compile it to JavaScript/],
     [["play", "gather", "chess"], /unknown argument: 'chess'/],
     [["play", "gather", "--bots", "-1"], /--bots takes a number from 0 to 16, not "-1"\./],
     [["play", "gather", "--bots", "two"], /--bots takes a number from 0 to 16, not "two"\./],
@@ -137,7 +137,7 @@ describe("what is refused before anything is started", () => {
     ],
     [["play", "gather", "--peer", "127.0.0.1:1", "--peer", "a b"], /--peer takes HOST:PORT.*not "a b"\./],
     [["play", "gather", "--wire", "xml"], /msgpack, json/],
-    [["play", "gather", "--ip", "home"], /"home" is no IP address/],
+    [["play", "gather", "--ip", "home"], /"home" is not an IP address/],
     [["relay", "--port", "70000"], /--port takes a number from 0 to 65535/],
     [["relay", "--host", "192.0.2.77", "--port", "0"], /192\.0\.2\.77 is not an address of this machine.*--host/]
   ]
@@ -266,7 +266,7 @@ describe("output", () => {
         second = await lan.start({ bots: 1 })
       }
       await untilAll("the second", [first, second], (status, all) => agreed(status, all) && second.stderr !== "")
-      assert.match(second.stderr, /^hostless: \w+ does not play here: All seats of this room are taken\.\n$/)
+      assert.match(second.stderr, /^hostless: bot \w+ cannot play: All seats of this room are taken\.\n$/)
       assert.ok(second.running)
     })
   })
@@ -276,7 +276,7 @@ describe("output", () => {
     const file = `${temporaryDirectory()}/none/bots.jsonl`
     const { code, stderr } = await run([...lan.headless(), "--bots", "1", "--bot-log", file])
     assert.equal(code, 1)
-    assert.ok(stderr.startsWith(`hostless: ${file} cannot be written`), stderr)
+    assert.ok(stderr.startsWith(`hostless: Cannot write ${file}`), stderr)
   })
 })
 
@@ -295,7 +295,7 @@ test.skipIf(!namespaces)("a machine without a network: the node plays alone on l
     ["unshare"]
   )
   assert.match(await node.firstLine(), /^http:\/\/127\.0\.0\.1:8080\//)
-  assert.match(node.stderr, /^There is no network: this node plays on this machine alone until there is one\.\n$/)
+  assert.match(node.stderr, /^No network found\. Only this machine can play until it is connected to one\.\n$/)
   node.signal("SIGTERM")
   assert.deepEqual(await node.end(), { code: 0, signal: null })
 })
@@ -315,7 +315,7 @@ describe("status", () => {
     const { code, stderr, stdout } = await run(["status", "--url", first!.url])
     assert.deepEqual([code, stderr], [0, ""])
     assert.ok(!stdout.includes("\u001b"))
-    assert.match(stdout, new RegExp(`^gather in cluster ${lan.cluster}: n\\d hosts`))
+    assert.match(stdout, new RegExp(`^gather in cluster ${lan.cluster}: n\\d is the host`))
     for (const node of nodes) assert.match(stdout, new RegExp(`^  ${node.name} +(host|peer) .*`, "m"))
     assert.match(
       stdout,
@@ -325,9 +325,9 @@ describe("status", () => {
 
     // Nobody has to know where their pages are.
     const found = await run(["status"])
-    assert.match(found.stdout, new RegExp(`^gather in cluster ${lan.cluster}: n\\d hosts`))
-    assert.match(found.stderr, /^\nYou run other nodes here too\. Name one with --url: http:[^,]+\.\n$/)
-    assert.match(stdout, /^Reigns\n.*interregnum\n +\d+ +n\d +\w+ /m)
+    assert.match(found.stdout, new RegExp(`^gather in cluster ${lan.cluster}: n\\d is the host`))
+    assert.match(found.stderr, /^\nYou have other nodes on this machine\. Choose one with --url: http:[^,]+\.\n$/)
+    assert.match(stdout, /^Epochs\n.*failover time\n +\d+ +n\d +\w+ /m)
     assert.match(stdout, /frames in [\d ]+ · frames out/)
   })
 
@@ -386,6 +386,6 @@ describe("list", () => {
       String(lan.discoveryPort)
     ])
     assert.equal(code, 0)
-    assert.match(stdout, /^Nobody plays around here\. "hostless play gather" begins\.\n$/)
+    assert.match(stdout, /^No games found\. Start one with "hostless play gather"\.\n$/)
   })
 })

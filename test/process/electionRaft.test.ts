@@ -62,7 +62,7 @@ describe("with --election raft", () => {
     await untilAll("newcomers to play", newcomers, (status) => status.clock > 60)
     const careful = await run(["recover", "--url", last!.url])
     assert.equal(careful.code, 1)
-    assert.match(careful.stderr, /will not be waited for any more\. Say --yes/)
+    assert.match(careful.stderr, /This stops waiting for .*\. Add --yes/)
     const decided = await run(["recover", "--yes", "--url", last!.url])
     assert.equal(decided.code, 0, decided.stderr)
     const all = await untilAll("one game", [last!, ...newcomers], allVote)

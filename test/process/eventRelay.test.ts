@@ -113,7 +113,7 @@ describe("hostless relay", () => {
         async () => ada.events().find(({ _tag }) => _tag === "disconnected") ?? null
       )
       assert.ok(lost._tag === "disconnected" && lost.reason === "closing", JSON.stringify(lost))
-      assert.match(process.stderr, /message="so far"/)
+      assert.match(process.stderr, /message="relay totals"/)
       ada.close()
     }
   })
@@ -125,7 +125,7 @@ describe("hostless relay", () => {
     const { port: taken } = server.address() as { readonly port: number }
     const refused = await run(["relay", "--host", host, "--port", String(taken)])
     assert.equal(refused.code, 1)
-    assert.match(refused.stderr, /TCP port \d+ of 127\.41\.8\.1 is taken by another program.*The option is --port\./)
+    assert.match(refused.stderr, /TCP port \d+ of 127\.41\.8\.1 is taken by another program.*See --port\./)
 
     const { port } = await relay()
     const ada = open(port, "Bo")

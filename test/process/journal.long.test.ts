@@ -34,7 +34,7 @@ it("a match is recorded, listed, exported, shown, verified and compared", async 
     assert.equal(ended.code, code, ended.stdout + ended.stderr)
     return ended.stdout + ended.stderr
   }
-  assert.include(await replay(1, "list", "--data-dir", directory), "No match is kept")
+  assert.include(await replay(1, "list", "--data-dir", directory), "No matches are stored")
   const node = await lan.start({ bots: 2, args: ["--data-dir", directory] })
   const where = ["--ip", lan.nextAddress(), "--cluster", lan.cluster, "--discovery-port", `${lan.discoveryPort}`]
   await replay(0, "record", ...where, "--seconds", "3", "--out", recorded)
@@ -43,7 +43,7 @@ it("a match is recorded, listed, exported, shown, verified and compared", async 
   await node.end()
   assert.match(await replay(0, "list", "--data-dir", directory), /main-\w{8} +gather/)
   await replay(0, "export", "main", "--data-dir", directory, "--out", kept)
-  assert.include(await replay(0, "verify", kept, "--twice"), "Sound: ticks 0 to")
+  assert.include(await replay(0, "verify", kept, "--twice"), "OK: ticks 0 to")
   assert.include(await replay(0, "show", kept), `${name} joins`)
   assert.include(await replay(0, "show", kept, "--player", name), "input 1: {")
   assert.include(await replay(0, "diff", kept, recorded), "the same")

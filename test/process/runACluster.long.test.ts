@@ -67,7 +67,7 @@ describe.skipIf(!isRootWith("ip", "curl") || !hasPostgres)(
       await follow(heading)
       await ready()
       const said = await follow("Looking at it")
-      assert.match(said, /stands by for[^]*hostless_runner_rooms/)
+      assert.match(said, /standby for[^]*hostless_runner_rooms/)
       const { room } = JSON.parse(await follow("Rooms"))
       assert.match(await follow("Restarting"), /is drained/)
       running[0].signal("SIGTERM")

@@ -58,7 +58,7 @@ describe("hostless simulate", () => {
     [["--duration", "5"], /--duration takes a time such as 60s or 5m/],
     [["--faults", "crash,earthquake"], /--faults takes all, none, or some of crash,/],
     [["--nodes", "17"], /--nodes takes a number from 1 to 16/],
-    [["--only", "a"], /--only takes numbers of faults/]
+    [["--only", "a"], /--only takes fault numbers/]
   ]
   for (const [options, says] of wrong) {
     test(options.join(" "), async () => {

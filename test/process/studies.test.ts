@@ -57,7 +57,7 @@ describe("npm run bench", () => {
     const { code, stderr } = await Studies.study(["raft", "--nodes", "10"])
     assert.equal(code, 1)
     assert.match(stderr, /--nodes takes a number from 1 to 9, not "10"/)
-    assert.match(stderr, /"npm run bench -- raft --help" tells what can be said\./)
+    assert.match(stderr, /"npm run bench -- raft --help" for usage\./)
   })
 })
 

@@ -5,13 +5,13 @@ import { command as bench } from "../../src/programs/Bench.ts"
 import * as Help from "../../src/programs/Help.ts"
 import { command as play } from "../../src/programs/Play.ts"
 
-const said = (line: string, { descriptor } = bench) => Help.stranger(descriptor, "hostless bench", line.split(" "))
+const said = (line: string, { descriptor } = bench) => Help.usageError(descriptor, "hostless bench", line.split(" "))
 
 describe("a command line", () => {
   it("is told which command or option there is not, and what may have been meant", () => {
-    assert.match(said("fialover")!, /There is no "hostless bench fialover"\. Did you mean "failover"\?/)
-    assert.strictEqual(said("failover --kill 3"), "There is no option --kill. Did you mean \"--kills\"?")
-    assert.strictEqual(said("failover --quite-another"), "There is no option --quite-another.")
+    assert.match(said("fialover")!, /Unknown command "hostless bench fialover"\. Did you mean "failover"\?/)
+    assert.strictEqual(said("failover --kill 3"), "Unknown option --kill. Did you mean \"--kills\"?")
+    assert.strictEqual(said("failover --quite-another"), "Unknown option --quite-another.")
   })
 
   it("is told what an option lacks", () => {

@@ -216,13 +216,13 @@ describe("the words around the field", () => {
   const said = (change: Partial<MatchShown>) => cardOf({ ...match, ...change })?.map(({ text }) => text) ?? null
 
   it("say what a match waits for, and who has won", () => {
-    assert.deepStrictEqual(said({}), ["Ready?", "Ada (you)  …", "Bo  ready", "Enter: I am ready"])
+    assert.deepStrictEqual(said({}), ["Ready?", "Ada (you)  …", "Bo  ready", "Enter: ready"])
     assert.deepStrictEqual(said({ players: [player(1)], missing: 1, wants: true }), [
       "Waiting for opponents",
       "Ada (you)  …",
       "waiting for a player",
       "Waiting for players.",
-      "Enter: not yet"
+      "Enter: cancel"
     ])
     assert.include(said({ absent: ["Bo"] })!.join(), "Bo did not answer")
     assert.deepStrictEqual(said({ stage: "countdown", secondsLeft: 3 }), ["Get ready", "3"])
@@ -240,6 +240,6 @@ describe("the words around the field", () => {
     assert.strictEqual(shown[0], " pong")
     assert.strictEqual(shown[1], " ■ Ada 3")
     assert.strictEqual(shown[11], " q leaves                          S1 hosts")
-    assert.include(shown.join("\n"), "Enter: I am ready")
+    assert.include(shown.join("\n"), "Enter: ready")
   })
 })

@@ -1,4 +1,4 @@
-/** What runners and gateways are told. */
+/** Options for runners and gateways. */
 import { Options } from "@effect/cli"
 import { Config, Effect, Hash, Option } from "effect"
 import { lookup } from "node:dns/promises"
@@ -22,7 +22,7 @@ const parse = (text: string): Storage | null => {
   return voters?.every((one) => StaticPlaces.parse(one) !== null) ? { voters } : null
 }
 
-/** What was given is not repeated, since it may hold a password. */
+/** The error does not echo the value, which may contain a password. */
 export const storage = (description: string) =>
   OptionChecks.optional(
     OptionChecks.understood(
@@ -34,13 +34,14 @@ export const storage = (description: string) =>
     description
   )
 
-/** The key of pages and metrics, where it is to be the same for all and with every start. */
+/** A fixed key for pages and metrics, shared by all processes and kept across restarts. */
 export const key = Config.string("GAME_KEY").pipe(
   Config.withDefault(undefined),
   Effect.orDie,
   Effect.filterOrFail(
     (given) => given === undefined || /^[0-9a-f]{32}$/.test(given),
-    () => new StartError({ detail: "GAME_KEY takes 32 hexadecimal digits, as \"openssl rand -hex 16\" makes them." })
+    () =>
+      new StartError({ detail: "GAME_KEY takes 32 hexadecimal digits. Generate one with \"openssl rand -hex 16\"." })
   )
 )
 
@@ -51,7 +52,7 @@ const resolve = (text: string) => {
       address: (await lookup(host, { verbatim: false })).address,
       port: port ?? usualPorts.linksTcp
     }),
-    catch: () => new StartError({ detail: `${host}, which --storage names, has no address.` })
+    catch: () => new StartError({ detail: `Cannot resolve ${host}, which is listed in --storage.` })
   })
 }
 
@@ -60,8 +61,8 @@ interface Given extends Pick<NodeOptions.Given, "cluster" | "dataDir" | "ip"> {
   readonly linkPort: Option.Option<number>
 }
 
-/** Where a runner is, and its storage. One that is told of neither is a cluster by itself, on loopback. */
-export const whereabouts = Effect.fnUntraced(function*(given: Given, game: string) {
+/** A runner's address and storage. Without `--ip` and `--storage`, it forms a cluster of one on loopback. */
+export const placement = Effect.fnUntraced(function*(given: Given, game: string) {
   const chosen = Option.getOrElse(given.storage, (): Storage => ({ voters: [] }))
   const named = yield* Effect.forEach("url" in chosen ? [] : chosen.voters, resolve)
   const asked = yield* OwnAddress.find(Option.getOrUndefined(given.ip))
@@ -72,7 +73,7 @@ export const whereabouts = Effect.fnUntraced(function*(given: Given, game: strin
   )
   if (own.length > 1) {
     return yield* new StartError({
-      detail: "--storage names several runners on this machine: say which this one is, by --ip or by its port."
+      detail: "--storage lists several runners on this machine. Use --ip or the port option to say which one this is."
     })
   }
   const place = own[0] ?? {
@@ -80,7 +81,7 @@ export const whereabouts = Effect.fnUntraced(function*(given: Given, game: strin
     port: Option.getOrElse(given.linkPort, () => usualPorts.linksTcp)
   }
   const voters = named.length > 0 ? named : [place]
-  // Other voters are another log.
+  // A different set of voters needs a different log.
   const name = [
     game,
     given.cluster,

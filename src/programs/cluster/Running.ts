@@ -1,4 +1,4 @@
-/** Runs runners and gateways. Loaded when one is asked for: a node on a LAN has no use for the engine. */
+/** Runs runners and gateways. Imported lazily, because a LAN node does not need the cluster engine. */
 import * as Otlp from "@effect/opentelemetry/Otlp"
 import { FetchHttpClient } from "@effect/platform"
 import { Config, Console, Context, Effect, Layer } from "effect"
@@ -12,7 +12,7 @@ import * as NodeProgram from "../NodeProgram.ts"
 import * as RunningNodes from "../RunningNodes.ts"
 import { version } from "../Version.ts"
 
-/** Metrics, spans and log lines, by OTLP over HTTP, where OpenTelemetry's own variables say. */
+/** Exports metrics, spans and logs by OTLP over HTTP, as configured by the standard OpenTelemetry variables. */
 const telemetry = (serviceName: string) =>
   Layer.unwrapEffect(Effect.orDie(Effect.gen(function*() {
     const baseUrl = yield* Config.withDefault(Config.string("OTEL_EXPORTER_OTLP_ENDPOINT"), "")
@@ -27,16 +27,16 @@ const telemetry = (serviceName: string) =>
 
 const around = (role: string) => Effect.provide(Layer.merge(telemetry(`hostless-${role}`), ProcessMetrics.layer))
 
-/** So that `hostless drain` and `hostless status` find it. */
-const tellRunner = Effect.gen(function*() {
+/** Registers the runner so that `hostless drain` and `hostless status` can find it. */
+const registerRunner = Effect.gen(function*() {
   const [{ page }, { peerId }] = yield* Effect.all([PageServer, NodeIdentity])
-  yield* RunningNodes.tell({ page, peerId, playersPage: "" })
+  yield* RunningNodes.register({ page, peerId, playersPage: "" })
   yield* Console.log(page)
 })
 
 export const runner = (options: ClusterNode.RunnerOptions) =>
   NodeProgram.untilInterrupted(
-    Effect.zipRight(tellRunner, Console.log(`gateways: --peer ${withPort(options.address, options.linkPort!)}`))
+    Effect.zipRight(registerRunner, Console.log(`gateways: --peer ${withPort(options.address, options.linkPort!)}`))
   ).pipe(
     Effect.provide(ClusterNode.runnerLayer(options)),
     around("runner")
@@ -49,7 +49,7 @@ export const gateway = (options: ClusterNode.GatewayOptions) =>
     RunningNodes.known
   )
 
-/** Both in one process; it ends when a part of either does. */
+/** Runs a runner and a gateway in one process, which stops if either fails. */
 export const server = (
   ofRunner: ClusterNode.RunnerOptions,
   ofGateway: Parameters<typeof ClusterNode.serverGatewayLayer>[0]

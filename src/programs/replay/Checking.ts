@@ -1,4 +1,4 @@
-/** `hostless replay verify` and `diff`. Both end with 1 where they find something. */
+/** `hostless replay verify` and `diff`. Both exit with code 1 if they find a difference. */
 import { Args, Command, Options } from "@effect/cli"
 import { Effect, Option } from "effect"
 import * as Diff from "../../core/replay/Diff.ts"
@@ -14,48 +14,52 @@ const { file, game, json } = Files
 
 const options = {
   twice: Options.boolean("twice").pipe(
-    Options.withDescription("folds everything once more, saving and loading the state at each snapshot")
+    Options.withDescription("replays everything a second time, saving and loading the state at each snapshot")
   ),
   allowGaps: Options.boolean("allow-gaps").pipe(
-    Options.withDescription("believes the next snapshot where the recording node had missed events, as after a split")
+    Options.withDescription(
+      "trusts the next snapshot wherever the recording node missed events, for example after a network split"
+    )
   )
 }
 
-const soundness = ({ segments }: Replay, allowGaps: boolean): string => {
+const successMessage = ({ segments }: Replay, allowGaps: boolean): string => {
   const from = segments[0]!.from!
-  return `Sound: ticks ${from.clock} to ${segments.at(-1)!.clock} and the outcome follow from the inputs${
-    allowGaps ? ", gaps apart" : ""
+  return `OK: ticks ${from.clock} to ${segments.at(-1)!.clock} and the outcome match the recorded inputs${
+    allowGaps ? ", apart from gaps" : ""
   }.`
-    + (Verify.isOpening(from) ? "" : " The recording began after the room did: nothing proves its first state.")
+    + (Verify.isOpening(from)
+      ? ""
+      : " The recording started after the room opened, so its first state cannot be verified.")
 }
 
 export const verify = Command.make("verify", { file, game, ...options, json }, (given) =>
   Effect.gen(function*() {
     const { game, replay } = yield* Files.read(given.file, given.game)
     const flaw = Verify.verify(game, replay, given)
-    const advice = flaw?.kind === "gap" ? " --allow-gaps checks the rest." : ""
-    const words = flaw === null ? soundness(replay, given.allowGaps) : readable(flaw.detail) + advice
+    const advice = flaw?.kind === "gap" ? " Add --allow-gaps to check the rest." : ""
+    const words = flaw === null ? successMessage(replay, given.allowGaps) : readable(flaw.detail) + advice
     yield* Figures.tell(given, () => words, () => flaw === null)({ flaw })
   }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
     Command.withDescription(
-      "Folds a replay by the rules, and names the first tick at which anything is not as recorded."
+      "Runs a replay's inputs through the rules and reports the first tick that differs from the recording."
     )
   )
 
 const brief = (value: unknown): string => readable(JSON.stringify(value) ?? "–").slice(0, 60)
 
-const wordsOf = (event: Event): string =>
+const inputsOf = (event: Event): string =>
   event._tag !== "tick"
     ? event._tag
     : event.inputs.map(([seat, , input]) => `seat ${seat}: ${brief(input)}`).join(", ") || "none"
 
 const describe = (sides: ReadonlyArray<string>, { events, fields, fieldsAt, generator, tick }: Diff.Parting): string =>
-  `They part at tick ${tick}.${
-    fieldsAt === tick ? "" : ` The fields are those of the next snapshot, at tick ${fieldsAt}.`
+  `The replays diverge at tick ${tick}.${
+    fieldsAt === tick ? "" : ` The fields shown are from the next snapshot, at tick ${fieldsAt}.`
   }\n\n`
   + Figures.table([
     ["", ...sides],
-    ["inputs", ...events.map(wordsOf)],
+    ["inputs", ...events.map(inputsOf)],
     ["generator before", brief(generator.before), brief(generator.before)],
     ["generator after", ...generator.after.map(brief)],
     ...fields.map(({ a, b, path }) => [readable(path), brief(a), brief(b)])
@@ -63,7 +67,7 @@ const describe = (sides: ReadonlyArray<string>, { events, fields, fieldsAt, gene
 
 const other = Args.text({ name: "other" }).pipe(
   Args.withDescription(
-    "another node's replay of that room; none where the file is a node's report of a state that differed"
+    "another node's replay of the same room; omit it if the first file is a desync report"
   ),
   Args.optional
 )
@@ -75,13 +79,13 @@ export const diff = Command.make("diff", { file, other, game, json }, (given) =>
     const parting = second === null
       ? replay.desync && Diff.ofDesync(replay.desync)
       : Diff.diff(game, replay, (yield* Files.readAnyway(second, given.game)).replay)
-    if (parting === null) return yield* new Files.ReplayError({ detail: "Name a second replay to compare it with." })
+    if (parting === null) return yield* new Files.ReplayError({ detail: "Give a second replay to compare with." })
     if (parting === "unrelated") {
-      return yield* new Files.ReplayError({ detail: "They have no tick of one room in common." })
+      return yield* new Files.ReplayError({ detail: "The replays have no room and tick in common." })
     }
     const sides = second === null ? ["this node", "its host"] : [given.file, second]
-    const words = parting === "same" ? "They are the same as far as both go." : describe(sides, parting)
+    const words = parting === "same" ? "The replays are identical where they overlap." : describe(sides, parting)
     yield* Figures.tell(given, () => words, () => parting === "same")({ parting: parting === "same" ? null : parting })
   }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
-    Command.withDescription("Names the tick at which two replays part, its inputs, and the first fields that differ.")
+    Command.withDescription("Shows the tick at which two replays diverge, its inputs and the first fields that differ.")
   )

@@ -1,4 +1,4 @@
-/** `hostless replay list` and `export`: what a data directory keeps. They only read there, so its node may run meanwhile. */
+/** `hostless replay list` and `export`. They only read the data directory, so its node can keep running. */
 import { Args, Command, Options } from "@effect/cli"
 import { Console, Effect, Option } from "effect"
 import { join } from "node:path"
@@ -12,10 +12,10 @@ import * as Files from "./Files.ts"
 
 const dataDir = Options.text("data-dir").pipe(
   Options.withPseudoName("DIR"),
-  Options.withDescription("the directory that the node was given")
+  Options.withDescription("the node's data directory")
 )
 
-/** Of all games, the newest first; at least one. */
+/** The stored matches of all games, newest first. Fails if there are none. */
 const kept = Effect.fnUntraced(function*(directory: string) {
   const journals = JournalFiles.within(directory)
   const all = yield* Effect.forEach(
@@ -29,14 +29,14 @@ const kept = Effect.fnUntraced(function*(directory: string) {
   )
   if (all.flat().length > 0) return all.flat().sort((a, b) => b.atMs - a.atMs)
   const detail =
-    `No match is kept in ${directory}. One is there 10 s after "hostless play gather --data-dir ${directory}".`
+    `No matches are stored in ${directory}. The first appears 10 s after starting "hostless play gather --data-dir ${directory}".`
   return yield* new Files.ReplayError({ detail })
 })
 
 const columns: ReadonlyArray<Table.Column<Effect.Effect.Success<ReturnType<typeof kept>>[number]>> = [
   { title: "match", cell: ({ id }) => id },
   { title: "game", cell: ({ game }) => game },
-  { title: "played until", cell: ({ atMs }) => new Date(atMs).toLocaleString("sv").slice(0, -3) },
+  { title: "last played", cell: ({ atMs }) => new Date(atMs).toLocaleString("sv").slice(0, -3) },
   { title: "KB", cell: ({ bytes }) => `${Math.ceil(bytes / 1_000)}`, align: "right" }
 ]
 
@@ -50,10 +50,12 @@ export const list = Command.make("list", { dataDir, json: Files.json }, ({ dataD
       )
     ),
     Effect.catchAll(ExitCode.complain)
-  )).pipe(Command.withDescription("Lists the matches that a node's journal keeps, the newest first."))
+  )).pipe(Command.withDescription("Lists the matches in a node's journal, newest first."))
 
 const match = Args.text({ name: "match" }).pipe(
-  Args.withDescription("as \"replay list\" names it, or a room's name for its newest; by default the newest of all"),
+  Args.withDescription(
+    "a match from \"replay list\", or a room name for that room's newest match (default: the newest match)"
+  ),
   Args.optional
 )
 
@@ -68,10 +70,10 @@ export const exportOne = Command.make(
       )
       if (found === undefined) {
         return yield* new Files.ReplayError({
-          detail: `There is no match ${wanted}: "hostless replay list" names them.`
+          detail: `There is no match ${wanted}. Run "hostless replay list" to see the stored matches.`
         })
       }
       const game = yield* Files.gameFor(given.game, found.game)
       yield* Files.write(game, found.id, yield* Reading.read(found.disk, game, found.id), given.out)
     }).pipe(Effect.catchAll(ExitCode.complain))
-).pipe(Command.withDescription("Writes a match of a node's journal into a replay file."))
+).pipe(Command.withDescription("Saves a match from a node's journal as a replay file."))

@@ -1,4 +1,4 @@
-/** Replays' files, and the games that they are of. */
+/** Reads and writes replay files, and finds the game that each belongs to. */
 import { Args, Options } from "@effect/cli"
 import { Console, Effect, Option } from "effect"
 import { readFile, writeFile } from "node:fs/promises"
@@ -18,32 +18,32 @@ export const file = Args.text({ name: "file" }).pipe(Args.withDescription(`a rep
 export const game = OptionChecks.optional(
   Options.text("game"),
   "FILE",
-  "the rules, if it is a game of your own: ./game.js"
+  "the game's file, such as ./game.js, if it is your own game"
 )
 export const out = OptionChecks.optional(
   Options.text("out"),
   "FILE",
-  "where the replay is written; by default here, by its match's name"
+  "the file to write (default: named after the match, in the current directory)"
 )
-export const json = Options.boolean("json").pipe(Options.withDescription("prints it as JSON"))
+export const json = Options.boolean("json").pipe(Options.withDescription("prints JSON"))
 
-/** By its name, or from its file. */
+/** A built-in game by name, or the user's game by path. */
 export const gameOf = (name: string): Effect.Effect<AnyGame, ReplayError> =>
   /[./\\]/.test(name) ? Effect.mapError(OwnGame.load(name), (detail) => new ReplayError({ detail })) : builtIn(name)
 
 const builtIn = (name: string): Effect.Effect<AnyGame, ReplayError> =>
   Object.hasOwn(games, name)
     ? Effect.succeed(games[name]!)
-    : new ReplayError({ detail: `${name} does not come with hostless: name its file, as --game ./game.js.` })
+    : new ReplayError({ detail: `${name} is not a built-in game. Give its file, as in --game ./game.js.` })
 
-/** What a person has named, or else a game that comes with the program: a name from a file never leads to code. */
+/** The game that the user named, or else a built-in one. A name read from a replay never causes code to be loaded. */
 export const gameFor = (given: Option.Option<string>, name: string) =>
   Option.isSome(given) ? gameOf(given.value) : builtIn(name)
 
 export const read = Effect.fnUntraced(function*(path: string, given: Option.Option<string>) {
   const bytes = yield* Effect.tryPromise({
     try: () => readFile(path),
-    catch: (error) => new ReplayError({ detail: `${path} cannot be read (${(error as Error).message}).` })
+    catch: (error) => new ReplayError({ detail: `Cannot read ${path} (${(error as Error).message}).` })
   })
   const game = yield* gameFor(given, Replay.gameIn(bytes) ?? "gather")
   const replay = Replay.decode(game, bytes)
@@ -52,7 +52,7 @@ export const read = Effect.fnUntraced(function*(path: string, given: Option.Opti
     : { game, replay }
 })
 
-/** The same for who does not look for flaws: says so where only a part of it is there. */
+/** Like `read`, but warns about an incomplete file. For commands that do not verify the replay. */
 export const readAnyway = (path: string, given: Option.Option<string>) =>
   Effect.tap(
     read(path, given),
@@ -64,9 +64,11 @@ export const readAnyway = (path: string, given: Option.Option<string>) =>
 
 export const write = Effect.fnUntraced(
   function*(game: AnyGame, id: string, segments: ReadonlyArray<Segment>, to: Option.Option<string>) {
-    if (segments.length === 0) return yield* new ReplayError({ detail: `Nothing of ${id} can be read.` })
+    if (segments.length === 0) return yield* new ReplayError({ detail: `No part of match ${id} can be read.` })
     const path = Option.getOrElse(to, () => `${game.name}-${id}${Replay.extension}`)
-    yield* Console.error(`Folding ${timeOf(segments.at(-1)!.clock - segments[0]!.from!.clock, game.tickRate)} of play…`)
+    yield* Console.error(
+      `Processing ${timeOf(segments.at(-1)!.clock - segments[0]!.from!.clock, game.tickRate)} of play…`
+    )
     const bytes = Replay.encode(game, Replay.seal(game, segments))
     yield* Effect.tryPromise({
       try: () => writeFile(path, bytes),

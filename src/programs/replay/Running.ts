@@ -1,4 +1,4 @@
-/** `hostless replay record` and `watch`: each runs a node of its own. */
+/** `hostless replay record` and `watch`. Each runs its own node. */
 import { Command, Options } from "@effect/cli"
 import { FileSystem } from "@effect/platform"
 import { Console, Effect, Option, Schema, Stream, Struct } from "effect"
@@ -19,18 +19,18 @@ import * as Files from "./Files.ts"
 const recordOptions = {
   game: Options.text("game").pipe(
     Options.withPseudoName("NAME|FILE"),
-    Options.withDescription("what is played there; by default gather"),
+    Options.withDescription("the game that the cluster plays (default: gather)"),
     Options.withDefault("gather")
   ),
   room: OptionChecks.optional(
-    OptionChecks.parsed("room", "a room's name", (text) => Schema.is(RoomId)(text) ? text : null),
+    OptionChecks.parsed("room", "a room name", (text) => Schema.is(RoomId)(text) ? text : null),
     "NAME",
-    "which room; by default main"
+    "the room to record (default: main)"
   ),
   seconds: OptionChecks.optional(
     OptionChecks.integer("seconds", 1, 86_400),
     "N",
-    "how long; by default until the room ends, or Ctrl-C"
+    "how long to record (default: until the room ends or you press Ctrl-C)"
   ),
   out: Files.out,
   transport: NodeOptions.transport("tcp"),
@@ -41,7 +41,7 @@ export const record = Command.make("record", recordOptions, (given) =>
   Effect.gen(function*() {
     const game = yield* Files.gameOf(given.game)
     if (game.ordering !== "tick") {
-      return yield* new Files.ReplayError({ detail: `${game.name} has no ticks, and so no replays.` })
+      return yield* new Files.ReplayError({ detail: `${game.name} has no ticks, so it has no replays.` })
     }
     const room = Option.getOrElse(given.room, () => mainRoom)
     const recording = Effect.gen(function*() {
@@ -49,7 +49,7 @@ export const record = Command.make("record", recordOptions, (given) =>
       yield* Console.error(`Looking for room ${room} of ${game.name}…`)
       yield* Stream.runHead((yield* PeerLinks).changes)
       let { state: last } = yield* Effect.orDie(Effect.flatten(Stream.runHead(replica.shown(room))))
-      yield* Console.error("Recording. Ctrl-C ends it, and writes the file.")
+      yield* Console.error("Recording. Press Ctrl-C to stop and save the file.")
       yield* Effect.addFinalizer(() =>
         journal.read(idOf(last)).pipe(
           Effect.flatMap((segments) => Files.write(game, idOf(last), segments, given.out)),
@@ -77,14 +77,14 @@ export const record = Command.make("record", recordOptions, (given) =>
       })
     )
   }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
-    Command.withDescription("Joins a cluster as a node at which nobody plays, and writes a room's replay.")
+    Command.withDescription("Joins a cluster as a node without players and records a room's replay.")
   )
 
 const watchOptions = {
   file: Files.file,
   game: Files.game,
   headless: Options.boolean("headless").pipe(
-    Options.withDescription("prints the page's address, and opens no browser")
+    Options.withDescription("prints the page's address without opening a browser")
   ),
   ...Struct.pick(NodeOptions.all, "scene", "httpPort", "share", "ip")
 }
@@ -101,7 +101,7 @@ export const watch = Command.make("watch", watchOptions, (given) =>
       NodeProgram.untilInterrupted(showing),
       LanNode.layer({
         game,
-        // A cluster of its own: it plays with nobody.
+        // A random cluster name keeps this node from joining others.
         cluster: randomUUID(),
         address: given.share ? yield* NodeProgram.ownAddress(given) : "127.0.0.1",
         linkPort: 0,
@@ -111,5 +111,5 @@ export const watch = Command.make("watch", watchOptions, (given) =>
       })
     )
   }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
-    Command.withDescription("Shows a replay in the browser, with a time line.")
+    Command.withDescription("Plays a replay in the browser, with a timeline.")
   )

@@ -1,4 +1,4 @@
-/** `hostless replay show`: what happened in a match, or what one player did and what came of it. */
+/** `hostless replay show`: the events of a match, or one player's inputs and their results. */
 import { Command, Options } from "@effect/cli"
 import { Console, Effect, Option } from "effect"
 import { marksOf } from "../../core/replay/Marks.ts"
@@ -18,7 +18,7 @@ interface Line {
   readonly what: string
 }
 
-const story = (game: AnyGame, replay: Replay.Replay): ReadonlyArray<Line> => {
+const summary = (game: AnyGame, replay: Replay.Replay): ReadonlyArray<Line> => {
   const end = new ReplayCursor(game, replay).seek(Infinity)
   const marks = [...marksOf(game, replay)].filter((mark) => mark !== null).filter(({ kind }) => kind !== "point")
   const nameOf = (seat: number) => end.seats.find((one) => one.seat === seat)?.profile.name
@@ -28,11 +28,11 @@ const story = (game: AnyGame, replay: Replay.Replay): ReadonlyArray<Line> => {
   return [
     { tick: replay.segments[0]!.from!.clock, what: `${game.name}, version ${game.version}, in room ${end.room}` },
     ...marks.map(({ clock, kind, who }) => ({ tick: clock, what: english.replay.marks[kind](who) })),
-    { tick: end.clock, what: `The end: ${standings.join(", ") || "nobody is there"}` }
+    { tick: end.clock, what: `The end: ${standings.join(", ") || "no players"}` }
   ]
 }
 
-function* deeds(game: AnyGame, { segments }: Replay.Replay, player: string): Generator<Line> {
+function* actionsOf(game: AnyGame, { segments }: Replay.Replay, player: string): Generator<Line> {
   let score = 0
   for (const { before, event, state } of Replay.folded(game, segments)) {
     const own = (event._tag === "left" ? before : state).seats.find(({ profile }) => profile.name === player)?.seat
@@ -53,7 +53,7 @@ function* deeds(game: AnyGame, { segments }: Replay.Replay, player: string): Gen
 const player = OptionChecks.optional(
   Options.text("player"),
   "NAME",
-  "lists this player's inputs, and what came of them"
+  "lists this player's inputs and their results"
 )
 
 export const show = Command.make(
@@ -62,10 +62,12 @@ export const show = Command.make(
   (given) =>
     Effect.gen(function*() {
       const { game, replay } = yield* Files.readAnyway(given.file, given.game)
-      const lines = Option.isSome(given.player) ? [...deeds(game, replay, given.player.value)] : story(game, replay)
+      const lines = Option.isSome(given.player)
+        ? [...actionsOf(game, replay, given.player.value)]
+        : summary(game, replay)
       if (lines.length === 0) {
         return yield* new Files.ReplayError({
-          detail: "Nobody of that name did anything here. Without --player all are named."
+          detail: "No player of that name appears in this replay. Run without --player to see all names."
         })
       }
       const textOf = ({ tick, what }: Line) =>
@@ -73,5 +75,5 @@ export const show = Command.make(
       yield* Console.log(given.json ? JSON.stringify(lines, null, 2) : lines.map(textOf).join("\n"))
     }).pipe(Effect.catchAll(ExitCode.complain))
 ).pipe(
-  Command.withDescription("Tells what happened in a replay, or what one player did, input by input.")
+  Command.withDescription("Summarises a replay, or lists one player's inputs.")
 )

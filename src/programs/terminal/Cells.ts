@@ -1,15 +1,15 @@
 /**
- * A terminal's picture: cells of one character each, of which only what changed is written. Two square pixels fit into a
- * cell, one above the other, so that games are drawn in colours without a font's help. Plain and synchronous.
+ * A terminal frame buffer: one character per cell, and only changed cells are written. Each cell holds two square
+ * pixels, one above the other, so games can be drawn with colours alone.
  */
 
 /** Red, green and blue, 0 to 255 each. */
 export type Rgb = readonly [number, number, number]
 
-/** `true`: 24 bits; `256`: the xterm palette; `none`: characters alone. */
+/** `true`: 24-bit colour; `256`: the xterm palette; `none`: no colour. */
 export type Depth = "true" | "256" | "none"
 
-/** What the environment says that the terminal shows (no-color.org; COLORTERM as terminals set it). */
+/** The terminal's colour depth, from NO_COLOR (no-color.org), TERM and COLORTERM. */
 export const depthOf = (env: Readonly<Record<string, string | undefined>>): Depth => {
   if ((env["NO_COLOR"] ?? "") !== "" || env["TERM"] === "dumb") return "none"
   return /^(?:truecolor|24bit)$/.test(env["COLORTERM"] ?? "") ? "true" : "256"
@@ -24,7 +24,7 @@ export const rgb = (color: string): Rgb => {
 const packed = ([red, green, blue]: Rgb): number =>
   (Math.round(red) << 16) | (Math.round(green) << 8) | Math.round(blue)
 
-/** The nearest of xterm's colours 16 to 255: a cube of six steps each, and greys. */
+/** The nearest of xterm's colours 16 to 255, which form a 6 × 6 × 6 cube and a grey ramp. */
 export const paletteIndex = (color: number): number => {
   const channels = [color >> 16, (color >> 8) & 255, color & 255] as const
   const step = (value: number): number => value < 48 ? 0 : value < 115 ? 1 : Math.min(5, Math.floor((value - 35) / 40))
@@ -42,14 +42,14 @@ export const paletteIndex = (color: number): number => {
 const brightness = (color: number): number =>
   ((color >> 16) * 0.299 + ((color >> 8) & 255) * 0.587 + (color & 255) * 0.114) / 255
 
-/** Shows through from below: no colour of its own. */
+/** The terminal's default colour. */
 const plain = -1
 
 export class Cells {
   private readonly codes: Uint32Array
   private readonly inks: Int32Array
   private readonly papers: Int32Array
-  /** What the terminal shows; `codes` 0: not known. */
+  /** What the terminal currently shows. A code of 0 means unknown. */
   private readonly shownCodes: Uint32Array
   private readonly shownInks: Int32Array
   private readonly shownPapers: Int32Array
@@ -70,7 +70,7 @@ export class Cells {
     this.papers.fill(plain)
   }
 
-  /** Text from a cell on, as far as the row goes. Without a paper it keeps what is behind. */
+  /** Writes text, clipped to the row. Without `paper`, the background is kept. */
   text(column: number, row: number, text: string, ink: Rgb, paper: Rgb | null = null): void {
     if (row < 0 || row >= this.rows) return
     let at = column
@@ -79,7 +79,7 @@ export class Cells {
       if (/[\p{M}\u200c\u200d]/u.test(character)) continue
       if (at >= 0 && at < this.columns) {
         const cell = row * this.columns + at
-        // Half blocks have their lower half as paper: text stands on the mean of both.
+        // A half block's paper is only its lower pixel, so use the upper pixel's colour behind text.
         if (paper === null && this.codes[cell] === halfBlock) this.papers[cell] = this.inks[cell]!
         this.codes[cell] = character.codePointAt(0)!
         this.inks[cell] = packed(ink)
@@ -89,7 +89,7 @@ export class Cells {
     }
   }
 
-  /** One cell of two pixels. */
+  /** Sets the two pixels of a cell. */
   pixels(column: number, row: number, upper: Rgb, lower: Rgb): void {
     const cell = row * this.columns + column
     if (this.depth === "none") {
@@ -103,7 +103,7 @@ export class Cells {
     this.papers[cell] = paper
   }
 
-  /** What makes the terminal show this. */
+  /** The escape sequences that bring the terminal up to date. */
   render(): string {
     let out = ""
     let ink: number | null = null

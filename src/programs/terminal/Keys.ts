@@ -1,9 +1,9 @@
 /**
- * What a terminal sends when keys are pressed. A terminal that speaks the keyboard protocol of kitty tells of releases too;
- * of others only presses are known, so there a direction holds until the opposite or the space bar ends it.
+ * Parses keyboard input. Terminals that support the kitty keyboard protocol also report key releases. Others report
+ * only presses, so a direction is held until the opposite key or the space bar is pressed.
  */
 
-/** `away`: no key, but the player, who looks at another window now. */
+/** `away` is not a key: it means that the terminal lost focus. */
 export type KeyName = "up" | "down" | "left" | "right" | "enter" | "space" | "escape" | "interrupt" | "away" | string
 
 export interface Key {
@@ -11,12 +11,12 @@ export interface Key {
   readonly action: "press" | "release"
 }
 
-/** What the terminal answers when asked whether it tells of releases. */
+/** The terminal's confirmation that it reports key releases. */
 export interface Answer {
   readonly name: "releases"
 }
 
-/** Asks for releases, and whether they will come, and to be told of who looks away; and back to what was before. */
+/** Enables release and focus reports and asks whether releases are supported. The second sequence undoes that. */
 export const askForReleases = "\u001b[>11u\u001b[?u\u001b[?1004h"
 export const askForNoReleases = "\u001b[?1004l\u001b[<u"
 
@@ -29,10 +29,10 @@ const named = (code: number, modifiers: number): KeyName =>
 
 const escape = "\u001b"
 
-/** CSI, its parameters and its final character (ECMA-48, 5.4); SS3 and one (VT220's arrows); or any other character. */
+/** Matches a CSI sequence (ECMA-48, 5.4), an SS3 arrow key (VT220) or any single character. */
 const words = new RegExp(`${escape}\\[([?<>]?)([\\d;:]*)([A-Za-z~])|${escape}O([A-D])|.`, "gsu")
 
-const said = ([word, prefix, parameters = "", final, old]: RegExpExecArray): Key | Answer | null => {
+const keyOf = ([word, prefix, parameters = "", final, old]: RegExpExecArray): Key | Answer | null => {
   if (old !== undefined) return { name: arrows[old]!, action: "press" }
   if (final === undefined) return { name: named(word.codePointAt(0)!, 0), action: "press" }
   if (prefix !== "") return prefix === "?" && final === "u" ? { name: "releases" } : null
@@ -42,11 +42,11 @@ const said = ([word, prefix, parameters = "", final, old]: RegExpExecArray): Key
   return name === undefined ? null : { name, action: event === "3" ? "release" : "press" }
 }
 
-/** All that a chunk says; what is no key here is passed over. */
+/** The keys in a chunk of input. Other sequences are ignored. */
 export const parse = (chunk: string): ReadonlyArray<Key | Answer> =>
-  Array.from(chunk.matchAll(words), said).filter((one) => one !== null)
+  Array.from(chunk.matchAll(words), keyOf).filter((one) => one !== null)
 
-/** Where a key pushes. */
+/** The direction of each key. */
 const pushes: Readonly<Record<string, readonly [dx: number, dy: number]>> = {
   up: [0, -1],
   w: [0, -1],
@@ -64,17 +64,17 @@ const pushes: Readonly<Record<string, readonly [dx: number, dy: number]>> = {
 
 type Step = -1 | 0 | 1
 
-/** The direction that the keys say. */
+/** The direction that the keys currently indicate. */
 export class Direction {
   dx: Step = 0
   dy: Step = 0
-  /** Whether keys that go up are told. */
+  /** Whether the terminal reports key releases. */
   releases = false
   private readonly held = new Set<string>()
 
-  /** Whether it was a key of direction. */
+  /** Returns true if the key affects the direction. */
   press({ action, name }: Key): boolean {
-    // What goes up in another window is not told here.
+    // Keys released in another window are not reported.
     if (name === "away") {
       this.held.clear()
       this.dx = this.dy = 0
@@ -94,7 +94,7 @@ export class Direction {
       this.dy = sum(1)
       return true
     }
-    // The opposite one stops first.
+    // The opposite direction first stops the movement.
     const next = (now: Step, pushed: number): Step => pushed === 0 ? 0 : now === -pushed ? 0 : pushed as Step
     this.dx = next(this.dx, push[0])
     this.dy = next(this.dy, push[1])

@@ -1,4 +1,4 @@
-/** What stands around and over the field, as text: players and scores above, the match in the middle, the keys below. */
+/** The text around the field: players and scores above, the match card in the middle, the keys below. */
 import type { MatchShown } from "../../web/app/play/MatchShown.ts"
 import { listed } from "../../web/app/words/words.ts"
 import { type Cells, type Rgb, rgb } from "./Cells.ts"
@@ -14,7 +14,7 @@ export interface Page {
   readonly title: string
   readonly lines: ReadonlyArray<Line>
   readonly match: MatchShown | null
-  /** What has just happened, or null. */
+  /** A recent notice, or null. */
   readonly banner: string | null
   readonly keys: string
   readonly place: string
@@ -60,8 +60,8 @@ const readyNote = (match: MatchShown, again: boolean): ReadonlyArray<Row> =>
   !match.seated
     ? [note("You are watching.")]
     : match.wants
-    ? [note(match.missing > 0 ? "Waiting for players." : "Waiting for the others."), note("Enter: not yet")]
-    : [{ text: again ? "Enter: rematch" : "Enter: I am ready", color: gold }]
+    ? [note(match.missing > 0 ? "Waiting for players." : "Waiting for the others."), note("Enter: cancel")]
+    : [{ text: again ? "Enter: rematch" : "Enter: ready", color: gold }]
 
 const title = (text: string): Row => ({ text, color: ink })
 
@@ -74,15 +74,15 @@ const cards: Readonly<Record<MatchShown["stage"], (match: MatchShown) => Readonl
   lobby: (match) => [
     title(match.missing > 0 ? "Waiting for opponents" : "Ready?"),
     ...(match.absent.length > 0
-      ? [{ text: `${listed(match.absent)} did not answer, so nobody has begun.`, color: gold }]
+      ? [{ text: `${listed(match.absent)} did not answer, so the match has not started.`, color: gold }]
       : []),
     ...playersOf(match, "ready"),
     ...readyNote(match, false)
   ],
-  starting: (match) => [title("Asking everybody"), ...playersOf(match, "yes")],
+  starting: (match) => [title("Checking that everyone is ready"), ...playersOf(match, "yes")],
   countdown: counting("Get ready"),
-  resuming: counting("Going on"),
-  frozen: ({ awaited }) => [title(`Waiting for ${listed(awaited)}`), note("The game goes on where it is.")],
+  resuming: counting("Resuming"),
+  frozen: ({ awaited }) => [title(`Waiting for ${listed(awaited)}`), note("The game will resume where it stopped.")],
   over: (match) => [
     title(match.winner === null ? "The match is over" : match.winner.own ? "You win!" : `${match.winner.name} wins`),
     ...playersOf(match, "rematch"),
@@ -91,7 +91,7 @@ const cards: Readonly<Record<MatchShown["stage"], (match: MatchShown) => Readonl
   playing: () => null
 }
 
-/** The card in the middle, or null while the game is played. */
+/** The card in the middle, or null during play. */
 export const cardOf = (match: MatchShown): ReadonlyArray<Row> | null => cards[match.stage](match)
 
 const centered = (cells: Cells, rows: ReadonlyArray<Row>): void => {

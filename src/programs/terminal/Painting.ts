@@ -1,4 +1,4 @@
-/** A field drawn in square pixels: edges that fall between pixels are blended, so that slow things glide. */
+/** A field drawn in square pixels. Edges are anti-aliased so that slow movement looks smooth. */
 import type { Cells, Rgb } from "./Cells.ts"
 
 export interface Field {
@@ -13,7 +13,7 @@ export class Painting {
   /** Pixels per unit of the field. */
   readonly scale: number
 
-  /** As large as it fits into so many pixels, with the field's shape. */
+  /** Scales the field to fit the given number of pixels, keeping its aspect ratio. */
   constructor(readonly field: Field, widthMax: number, heightMax: number) {
     this.scale = Math.min(widthMax / field.width, heightMax / field.height)
     this.width = Math.max(1, Math.round(field.width * this.scale))
@@ -21,7 +21,7 @@ export class Painting {
     this.pixels = new Float32Array(this.width * this.height * 3)
   }
 
-  /** All of it. */
+  /** Fills the whole field. */
   paint([red, green, blue]: Rgb): void {
     for (let at = 0; at < this.pixels.length; at += 3) {
       this.pixels[at] = red
@@ -30,13 +30,13 @@ export class Painting {
     }
   }
 
-  /** From and to whole pixels, for what does not move along that axis: first and length, in units of the field. */
+  /** Snaps a span to whole pixels, for things that do not move along that axis. Both values are in field units. */
   crisp(from: number, length: number): readonly [from: number, length: number] {
     const pixels = Math.max(1, Math.round(length * this.scale))
     return [Math.round((from + length / 2) * this.scale - pixels / 2) / this.scale, pixels / this.scale]
   }
 
-  /** In units of the field; at least a pixel thick each way. */
+  /** Draws a rectangle given in field units, at least one pixel wide and high. */
   rectangle(x: number, y: number, width: number, height: number, color: Rgb, opacity = 1): void {
     const [thick, tall] = [Math.max(width * this.scale, 1), Math.max(height * this.scale, 1)]
     const left = (x + width / 2) * this.scale - thick / 2
@@ -50,7 +50,7 @@ export class Painting {
     }
   }
 
-  /** Onto cells, from one on. */
+  /** Copies the pixels to `cells`, starting at the given cell. */
   onto(cells: Cells, column: number, row: number): void {
     for (let y = 0; y < this.height; y += 2) {
       for (let x = 0; x < this.width; x++) cells.pixels(column + x, row + y / 2, this.at(x, y), this.at(x, y + 1))

@@ -1,20 +1,20 @@
-/** The terminal itself: taken over while the scope is open, and given back as it was. */
+/** Takes over the terminal while the scope is open, and restores it afterwards. */
 import { Effect, type Scope } from "effect"
 import { Cells, depthOf } from "./Cells.ts"
 import * as Keys from "./Keys.ts"
 
 export interface Terminal {
-  /** As large as the terminal is now. Another one each time it changes its size. */
+  /** A buffer of the terminal's current size, replaced on every resize. */
   readonly cells: () => Cells
-  /** Writes what changed; nothing while the last picture is still on its way, as over a slow line. */
+  /** Writes the changes. Skips the frame if the previous one is still being written, as on a slow connection. */
   readonly show: () => void
 }
 
-/** Another screen without a cursor, in which lines do not wrap; and back. */
+/** Switches to the alternate screen, with no cursor and no line wrapping, and back. */
 const begin = "\u001b[?1049h\u001b[?25l\u001b[?7l\u001b[2J"
 const end = "\u001b[?7h\u001b[?25h\u001b[?1049l"
 
-/** Whether there is one to take over. */
+/** Whether standard input and output are both a terminal. */
 export const isThere = (): boolean => process.stdin.isTTY && process.stdout.isTTY
 
 export const open = (keys: (key: Keys.Key | Keys.Answer) => void): Effect.Effect<Terminal, never, Scope.Scope> =>

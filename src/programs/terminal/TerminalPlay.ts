@@ -1,4 +1,4 @@
-/** A player at a terminal: views are drawn sixty times a second, keys become inputs. */
+/** Plays in a terminal: draws views 60 times a second and turns keys into inputs. */
 import { Deferred, Effect, Runtime, Schedule, type Scope, Stream } from "effect"
 import * as Acts from "../../core/screen/Acts.ts"
 import type { Player } from "../../core/screen/State.ts"
@@ -19,13 +19,12 @@ import { Painting } from "./Painting.ts"
 import * as Terminal from "./Terminal.ts"
 import type { TerminalScene } from "./TerminalScene.ts"
 
-/** In milliseconds. */
 const frameMs = 1_000 / 60
 
-/** Of a seat that is gone already. */
+/** The colour of a seat whose player has left. */
 const nobody = "#a0a6be"
 
-/** What a terminal shows and says; synchronous. */
+/** The synchronous state of a terminal player. */
 class TerminalPlayer {
   readonly play: Play
   readonly direction = new Direction()
@@ -63,12 +62,12 @@ class TerminalPlayer {
     const { round } = this.acts
     this.acts = Acts.viewed(this.acts, shown.view)
     if (this.acts.round !== round) this.direction.dx = this.direction.dy = 0
-    // Whoever had the seat before, or played for its player, may have left it moving.
+    // The seat's previous player, or a substitute bot, may have left it moving.
     if (this.acts.round !== round || (isNew && this.play.ledger !== null)) this.steer()
     this.act(this.nowMs())
   }
 
-  /** Whether the key ends it all. */
+  /** Returns true if the key quits. */
   key(key: Key): boolean {
     if (key.name === "interrupt" || (key.name === "q" && key.action === "press")) return true
     if (key.name === "enter" && key.action === "press" && this.scene.press !== undefined) {
@@ -81,7 +80,7 @@ class TerminalPlayer {
     return false
   }
 
-  /** Says again what the keys say, where the seat may have forgotten. */
+  /** Resends the current direction, in case the seat has lost it. */
   steer(): void {
     const view = this.play.shown?.view
     if (view === undefined || this.play.seat === null) return
@@ -171,7 +170,7 @@ class TerminalPlayer {
         view === null ? "" : this.scene.keys(view.game, this.play.seat),
         this.direction.releases ? "" : "space stops",
         this.scene.press === undefined ? "Enter ready" : "",
-        "q leaves",
+        "q quits",
         this.note
       ].filter((text) => text !== "").join(" · "),
       place: this.cluster?.host === null || this.cluster === null ? "" : `${this.cluster.host.name} hosts`
@@ -185,8 +184,8 @@ export interface Options {
   readonly scene: TerminalScene
 }
 
-const hear = <A, E>(stream: Stream.Stream<A, E>, tell: (value: A) => void): Effect.Effect<void, E> =>
-  Stream.runForEach(stream, (value) => Effect.sync(() => tell(value)))
+const forEach = <A, E>(stream: Stream.Stream<A, E>, handle: (value: A) => void): Effect.Effect<void, E> =>
+  Stream.runForEach(stream, (value) => Effect.sync(() => handle(value)))
 
 /** Plays until the player leaves. */
 export const play = Effect.fnUntraced(function*(
@@ -204,11 +203,11 @@ export const play = Effect.fnUntraced(function*(
     else if (player.key(key)) Deferred.unsafeDone(left, Effect.void)
   })
 
-  yield* Effect.forkScoped(hear(client.watch(room), (shown) => player.viewed(shown)))
-  yield* Effect.forkScoped(hear(client.cluster, (cluster) => {
+  yield* Effect.forkScoped(forEach(client.watch(room), (shown) => player.viewed(shown)))
+  yield* Effect.forkScoped(forEach(client.cluster, (cluster) => {
     player.cluster = cluster
   }))
-  yield* Effect.forkScoped(hear(client.notices, (notice) => {
+  yield* Effect.forkScoped(forEach(client.notices, (notice) => {
     const atMs = nowMs()
     if ("_tag" in notice) {
       player.changed = { notice, atMs, from: notice.from?.name ?? null, to: notice.to.name }
@@ -219,7 +218,7 @@ export const play = Effect.fnUntraced(function*(
     player.held = held
     player.note = ""
     yield* Effect.addFinalizer(() => held.leave)
-    yield* hear(held.seats, (seat) => player.play.seated(seat))
+    yield* forEach(held.seats, (seat) => player.play.seated(seat))
   })
   const watching = (note: string) =>
     Effect.sync(() => {
@@ -227,11 +226,15 @@ export const play = Effect.fnUntraced(function*(
       player.play.unseat()
       player.note = note
     })
-  const playing = afterMatch(room, Effect.scoped(seated), watching("a match is on: you play in the next one"))
+  const playing = afterMatch(
+    room,
+    Effect.scoped(seated),
+    watching("a match is in progress: you will play in the next one")
+  )
   yield* Effect.forkScoped(Effect.catchAll(playing, ({ detail, reason }) =>
     watching(
       reason === "ended"
-        ? "the game's rules have failed: the room has ended"
+        ? "the room has ended because the game's rules failed"
         : reason === "full"
         ? "no seat is free: you are watching"
         : detail

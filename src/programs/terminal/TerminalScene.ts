@@ -16,7 +16,7 @@ import type { Field, Painting } from "./Painting.ts"
 
 export interface Drawing<View> {
   readonly view: View
-  /** Where everything that moves is shown. */
+  /** The display positions of everything that moves. */
   readonly points: Points
   readonly seat: number | null
   readonly colorOf: (seat: number) => Rgb
@@ -26,15 +26,15 @@ export interface TerminalScene<Input = any, View = any> {
   readonly description: SceneDescription<Input, View>
   readonly field: (view: View) => Field
   readonly draw: (painting: Painting, drawing: Drawing<View>) => void
-  /** What a direction asks for; null: nothing that the seat can do. */
+  /** The input for a direction, or null if the seat cannot act. */
   readonly want: (
     direction: { readonly dx: -1 | 0 | 1; readonly dy: -1 | 0 | 1 },
     view: View,
     seat: number
   ) => Input | null
-  /** What the enter key asks for, with a direction; absent where it is for matches alone. */
+  /** The input for the Enter key. Absent if Enter only means "ready". */
   readonly press?: (direction: { readonly dx: -1 | 0 | 1; readonly dy: -1 | 0 | 1 }) => Input
-  /** The keys, in a few words. */
+  /** A short legend of the keys. */
   readonly keys: (view: View, seat: number | null) => string
 }
 
@@ -72,7 +72,7 @@ const pong: TerminalScene<PongInput, PongView> = {
     }
     const [x, y] = points["ball"] ?? [view.ball.x, view.ball.y]
     const half = pongRules.ball / 2
-    // A tail of light, so that the eye finds it.
+    // A trail makes the ball easier to follow.
     const { vx, vy } = view.phase === "playing" ? view.ball : { vx: 0, vy: 0 }
     for (let back = 4; back >= 1; back--) {
       painting.rectangle(x - half - vx * back, y - half - vy * back, pongRules.ball, pongRules.ball, white, 0.16 / back)
@@ -110,6 +110,6 @@ const gather: TerminalScene<GatherInput, GatherView> = {
   keys: () => "arrows move · Enter dashes"
 }
 
-/** By the game's name. */
+/** The scene of a built-in game, or null. */
 export const sceneOf = ({ name }: AnyGame): TerminalScene | null =>
   name === Pong.name ? pong : name === Gather.name ? gather : null

@@ -1,6 +1,4 @@
-/**
- * A step in the making: the next state, what it wants done, and the moves that several inputs share.
- */
+/** A step under construction: the next state, its outputs, and the transitions that several inputs share. */
 import type { BullyMessage, Weight } from "../../protocol/Bully.ts"
 import type { Epoch, PeerId } from "../../protocol/Ids.ts"
 import type { Reign, ReignCause, ReignRef } from "../../protocol/Reign.ts"
@@ -10,11 +8,11 @@ import { majority } from "../raft/Quorum.ts"
 import type { Grounds, Moment, Output, PeerState, Phase, State } from "./State.ts"
 import { follows, hasQuorum, hosts, isLive, livePeers, reigns } from "./State.ts"
 
-/** How much slower a peer that refused is told again. */
+/** A peer that refused is retried this many times more slowly. */
 const refusedPatience = 10
-/** So often is a peer told before its stream is taken for stuck. */
+/** After this many unanswered messages, a peer's stream is considered stuck. */
 const tellsMax = 10
-/** Nobody is bound to so many reigns above this node's, one after the other: whoever says so is shown out. */
+/** No honest peer is bound to this many higher reigns in a row. One that claims so is disconnected. */
 const overruledMax = 16
 
 export class Draft {
@@ -42,12 +40,12 @@ export class Draft {
     )
   }
 
-  /** An epoch that somebody else tells of: claims are above it, as far as it is to be believed. */
+  /** Notes an epoch reported by a peer, capped at what is plausible. Later claims use a higher one. */
   see(epoch: number): void {
     this.raise(Math.min(epoch, Believed.wordMax(this.state.accepted?.epoch ?? 0)))
   }
 
-  /** A peer says that it is bound to a reign above this node's. Whether that is to be heeded by one above it. */
+  /** A peer reports that it is bound to a higher reign. Returns whether to answer with a still higher one. */
   heeds(from: PeerId): boolean {
     const overruled = (this.state.peers.get(from)?.overruled ?? 0) + 1
     this.peer(from, { overruled })
@@ -57,7 +55,7 @@ export class Draft {
     return false
   }
 
-  /** A peer is bound to a reign above this node's that nobody hosts: this node's goes on above it. */
+  /** A peer is bound to a higher reign that has no host, so this node continues its own above it. */
   overtake(from: PeerId, reign: ReignRef): void {
     if (!this.heeds(from)) return
     if (this.believes(from, reign)) this.raise(reign.epoch)
@@ -69,17 +67,17 @@ export class Draft {
   }
 
   /**
-   * Whether this node may go by a reign that a peer tells: its epoch is not beyond all that can be so, unless somebody else
-   * is in that reign already; and the peer does not come up with one after the other, faster than any host has to. Whoever
-   * insists while there is no host is believed in the end: every time this node is a step nearer. There is none either where the
-   * host of this node's reign says that it is in another one.
+   * Whether to act on a reign that a peer reports. Its epoch must be plausible, unless another peer is already in that
+   * reign, and the peer must not report new reigns faster than a real host would. While there is no host, each report
+   * raises the plausible limit by a step, so a peer that insists is believed eventually. A host that reports being in
+   * another reign counts as no host.
    */
   believes(from: PeerId, reign: ReignRef): boolean {
     const { accepted, believed, peers } = this.state
     if (reign.epoch <= (accepted?.epoch ?? 0)) return true
     const peer = peers.get(from)
     if (peer !== undefined && !Reigns.equals(peer.reported, reign)) {
-      // The generic cell rate algorithm (ITU-T I.371): when the next one would be due, if all came evenly.
+      // The generic cell rate algorithm (ITU-T I.371): when the next claim would be due if claims were evenly spaced.
       const dueAt = Math.max(this.moment.now, peer.claimDueAt) + Believed.claimEveryMs
       if (dueAt - this.moment.now > Believed.claimsAtOnce * Believed.claimEveryMs) return false
       this.peer(from, { claimDueAt: dueAt })
@@ -90,7 +88,7 @@ export class Draft {
     return [...peers].some(([id, { live, reported }]) => id !== from && live && Reigns.equals(reported, reign))
   }
 
-  /** A reign that a peer has accepted: what members of it a claim must be counted by. */
+  /** Notes a reign that a peer has accepted. Its members are the voters for the next claim. */
   learn(from: PeerId, reign: Reign): void {
     if (!this.believes(from, reign)) return this.see(reign.epoch)
     this.raise(reign.epoch)
@@ -100,7 +98,7 @@ export class Draft {
     }
   }
 
-  /** A claim's reign, which members may have reported that they are in: of that they told no more than its name. */
+  /** Learns a claimed reign that a member has already reported being in. Such reports carry only its epoch and host. */
   recognize(reign: Reign): void {
     const { newest, peers } = this.state
     const member = newest?.members.find((id) => Reigns.equals(peers.get(id)?.reported ?? null, reign))
@@ -108,15 +106,15 @@ export class Draft {
   }
 
   /**
-   * Whether a reign may follow on what this node knows without its host's consent. With a quorum it must be of the same
-   * line: members of another one have never heard of what a majority here holds.
+   * Whether a reign may succeed this node's without its host's consent. With a quorum it must have the same root,
+   * because the members of another line know nothing of what a majority here holds.
    */
   isOfMyLine(reign: Reign): boolean {
     const { newest, options } = this.state
     return !options.quorum || newest === null || Reigns.equals(reign.root, newest.root)
   }
 
-  /** The accepted reign has a live host: this node, or a live peer that does not follow somebody else by now. */
+  /** Whether the accepted reign has a live host: this node, or a live peer that has not moved on to another reign. */
   get hostAlive(): boolean {
     const { accepted, peers, phase, self } = this.state
     if (accepted === null) return false
@@ -126,7 +124,7 @@ export class Draft {
     return host?.live === true && (host.reported === null || Reigns.compare(host.reported, accepted) <= 0)
   }
 
-  /** Of those who have not answered to a new reign yet, the ones count that were in a reign which it ended. */
+  /** Peers that have not yet answered a new reign count if they were in a reign that it ended. */
   get weight(): Weight {
     const { over, peers } = this.state
     let members = 1
@@ -146,7 +144,10 @@ export class Draft {
     this.enter({ _tag: "electing" }, this.state.options.okMs)
   }
 
-  /** Whether it follows a reign of another line and is no member here, so that it will never claim for this line. */
+  /**
+   * Whether the peer follows a reign of another line and is not a member here, so that it will never claim for this
+   * line.
+   */
   private isForeign(id: PeerId): boolean {
     const { foreign, newest, peers } = this.state
     return foreign !== null && newest !== null && !this.isOfMyLine(foreign) && !newest.members.includes(id)
@@ -159,7 +160,7 @@ export class Draft {
     this.enter({ _tag: "waiting" }, this.state.options.coordinatorMs)
   }
 
-  /** The claim comes to nothing: whoever accepted it is told, and whoever may yet accept it, in sight or not. */
+  /** Withdraws the claim, and notifies every peer that has accepted it or still might, reachable or not. */
   private withdraw(): void {
     const { phase } = this.state
     if (phase._tag !== "claiming") return
@@ -169,14 +170,14 @@ export class Draft {
   // ------------------------------------------------------------------ claiming
 
   /**
-   * Announces a reign above all epochs seen. With consent (`over`) it begins at once; otherwise when every live peer has
-   * accepted it. With a quorum, a majority of its members must have accepted it in either case; they are those of the
-   * newest reign known, but for the one that a host adds or takes out.
+   * Announces a reign above all epochs seen. With the previous hosts' consent (`over`) it begins at once, otherwise
+   * when every live peer has accepted it. With a quorum, a majority of its members must accept it in either case. The
+   * members are those of the newest known reign, except for the one that a host adds or removes.
    */
   claim(cause: ReignCause, ended: ReadonlyArray<ReignRef> = [], members?: ReadonlyArray<PeerId>): void {
     const live = livePeers(this.state)
     const { accepted, newest, options, self } = this.state
-    // Where a member has accepted a newer reign, consent to this one does not make up for what it may know.
+    // If a member has accepted a newer reign, consent to end this one does not cover what that member may hold.
     const over = options.quorum && !Reigns.equals(accepted, newest) ? [] : ended
     const before = options.quorum ? newest : accepted
     const counted = members ?? (options.quorum && before !== null ? before.members : [self, ...live].sort())
@@ -204,14 +205,14 @@ export class Draft {
     this.settleClaim()
   }
 
-  /** Begins the claimed reign once all that must answer have. */
+  /** Begins the claimed reign once all required answers are in. */
   settleClaim(): void {
     const { options, phase, self } = this.state
     if (phase._tag !== "claiming") return
     const { accepted, holding, reign } = phase
     const votes = reign.members.filter((id) => id === self || accepted.has(id)).length
     const { newest } = this.state
-    // Where a person has it go on, each of those who are left may be the only one that knows what was shown last.
+    // In a manual recovery, any remaining member may be the only one that holds the last shown events.
     const isRecovery = (reign.recoveries ?? 0) > (newest?.recoveries ?? 0)
     const needed = isRecovery ? reign.members.length : majority(reign.members.length)
     const enough = !options.quorum || newest === null || votes >= needed
@@ -220,18 +221,18 @@ export class Draft {
     if (others.some((id) => !holding.has(id))) return
     const held = others.map((id) => holding.get(id)!)
     if (held.length > 0) {
-      // Their hosts have given way to this claim, and need only be named for the others to follow.
+      // Their hosts have yielded to this claim. Naming those reigns is enough for their followers to switch.
       const yielded = held.every((ref) => accepted.has(ref.host))
       return yielded ? this.claim(phase.cause, dedupe([...phase.over, ...held])) : this.wait()
     }
     if (!enough) this.wait()
-    // Who founds a cluster counts whoever has accepted that, so that each member has been of its line.
+    // A founder's members are only the peers that accepted its claim, so that every member belongs to its line.
     else if (options.quorum && newest === null && votes < reign.members.length) {
       this.claim(phase.cause, [], reign.members.filter((id) => id === self || accepted.has(id)))
     } else this.begin(reign, phase)
   }
 
-  /** COORDINATOR of a claim that is not settled yet. */
+  /** Sends COORDINATOR for a claim that is not settled yet. */
   sendClaim(to: PeerId): void {
     const { phase } = this.state
     if (phase._tag !== "claiming") return
@@ -245,7 +246,7 @@ export class Draft {
   }
 
   private accept(reign: Reign, { cause, over }: Grounds): void {
-    // Who hands over may be about to end: if it stays, it may preempt like one that has just come.
+    // A host that hands over may be about to stop. If it stays, it must wait like a newcomer before it preempts.
     if (cause === "handover") { for (const { host } of over) this.peer(host, { upSince: this.moment.now }) }
     this.outputs.push({ _tag: "accept", reign })
     this.raise(reign.epoch)
@@ -253,14 +254,16 @@ export class Draft {
     this.set({ accepted: reign, void: false, newest: reign, cause, over, pending: null, askers: new Set() })
   }
 
-  /** Hosts under the accepted reign, from its beginning or again. */
+  /** Starts or resumes hosting the accepted reign. */
   resume(): void {
     this.enter({ _tag: "hosting" }, null)
     this.outputs.push({ _tag: "timer", name: "repeat", ms: this.state.options.repeatMs })
     this.armPreemption()
   }
 
-  /** COORDINATOR, to a peer that may not know of this node's reign. No other can have begun before it any more. */
+  /**
+   * Sends COORDINATOR to a peer that may not know this node's reign. The reign has begun, so no other can precede it.
+   */
   tell(to: PeerId): void {
     const { accepted, cause, over } = this.state
     if (accepted === null) return
@@ -270,7 +273,7 @@ export class Draft {
     this.send(to, { _tag: "coordinator", reign: accepted, cause, over, after: Reigns.ref(accepted) })
   }
 
-  /** COORDINATOR again to all who have not answered it; asks to be called again while there are any. */
+  /** Repeats COORDINATOR to peers that have not answered, and rearms the timer. */
   repeat(): void {
     const { options, phase } = this.state
     if (phase._tag === "claiming") {
@@ -287,17 +290,18 @@ export class Draft {
   }
 
   /**
-   * With a quorum, members change one at a time, and only once a majority has accepted the last change: majorities of
-   * two sets that differ by one always meet (Ongaro's dissertation, 4.1). Who says goodbye is taken out even where it
-   * leaves no majority: this reign had one when it began, and the next one needs one of those who stay.
+   * With a quorum, members change one at a time, and only after a majority has accepted the previous change: majorities
+   * of two sets that differ by one always intersect (Ongaro's dissertation, 4.1). A departing member is removed even if
+   * this reign is left without a majority: it had one when it began, and the next reign needs a majority of the
+   * remaining members.
    */
   renewMembers(): void {
     const { accepted, departed, options, phase, self } = this.state
     if (!options.quorum || accepted === null || phase._tag !== "hosting") return
-    // Who is about to leave still has a voice, and those who are gone have none.
+    // Remove those that are gone first, because those that are only about to leave can still vote.
     const leavers = accepted.members.filter((id) => departed.has(id))
     const leaver = leavers.find((id) => !isLive(this.state, id)) ?? leavers[0]
-    // The members may have chosen one who is none yet.
+    // The members may have elected a host that is not a member yet.
     const joiner = [self, ...livePeers(this.state)].find((id) =>
       (id === self || follows(this.state, id)) && !accepted.members.includes(id) && !departed.has(id)
     )
@@ -320,11 +324,12 @@ export class Draft {
     for (const name of ["repeat", "probe", "preempt"] as const) this.outputs.push({ _tag: "cancel", name })
     this.send(host, { _tag: "accepted", reign: Reigns.ref(reign) })
     if (!this.state.peers.has(host)) this.lose(this.state.lossCause)
-    // Alive, since it just spoke; but it was suspected, and nobody will say so again if it falls silent now.
+    // The host has just spoken, but it was already suspected, so the detector will not report it again if it falls
+    // silent.
     else if (doubted) this.probeHost()
   }
 
-  /** Follows the accepted host again, where that is live and has not given its reign up. False where it cannot. */
+  /** Follows the accepted host again if it is live and has not given up its reign. Returns whether it did. */
   rejoin(): boolean {
     const { accepted, peers, self } = this.state
     if (accepted === null || accepted.host === self || this.state.void) return false
@@ -344,8 +349,8 @@ export class Draft {
   }
 
   /**
-   * The host is gone: a claim that waited for its answer is believed, else an election begins. A node that knows a higher
-   * live one gives that a head start, since it will claim by itself; ELECTION goes out only if it does not.
+   * The host is gone: accepts the pending claim if there is one, or else starts an election. A higher live node gets a
+   * head start, since it will claim by itself; ELECTION is sent only if it does not.
    */
   lose(cause: ReignCause): void {
     this.set({ lossCause: cause, askers: new Set() })
@@ -355,7 +360,7 @@ export class Draft {
     else this.elect()
   }
 
-  /** Asks the host whether it is there; the answer, or the silence, decides about a claim that waits. */
+  /** Probes the host. Its answer, or its silence, decides a pending claim. */
   probeHost(): void {
     const { accepted, options } = this.state
     if (accepted === null) return
@@ -366,28 +371,28 @@ export class Draft {
 
   // ------------------------------------------------------------------ healing and handing over
 
-  /** Tells another host what this node's reign weighs, or that the other's has been found lighter. */
+  /** Sends another host the weight of this node's reign, or the verdict that the other reign is lighter. */
   offerHeal(to: PeerId, lighter: ReignRef | null = null): void {
     const { accepted } = this.state
     if (accepted === null || !hosts(this.state)) return
     this.send(to, { _tag: "heal-offer", reign: Reigns.ref(accepted), weight: this.weight, lighter })
   }
 
-  /** What was offered was not taken: this node goes on, above whatever the other may have claimed meanwhile. */
+  /** The offer was not taken. This node continues, above any epoch that the other may have claimed meanwhile. */
   takeBack(): void {
     this.raise(this.state.highest + 1)
-    // Not by consent: the successor may have ordered something, so logs are asked for first.
+    // Not by consent: the successor may have ordered events, so the logs must be synced first.
     this.goOnAbove("silence")
   }
 
-  /** This node's reign goes on above all epochs seen; with a quorum, only after asking what a majority knows. */
+  /** Continues this node's reign above all epochs seen. With a quorum, it first syncs with a majority. */
   goOnAbove(cause: ReignCause): void {
     const { accepted, options } = this.state
     if (accepted === null) return this.elect()
     this.claim(cause, options.quorum ? [] : [Reigns.ref(accepted)])
   }
 
-  /** Asks to be called when a higher node may preempt. */
+  /** Sets a timer for when a higher node may preempt. */
   armPreemption(): void {
     const { options, peers, phase, self } = this.state
     if (phase._tag !== "hosting" || !options.preempt) return
@@ -403,8 +408,8 @@ export class Draft {
   }
 
   /**
-   * A higher node should host, unless its machine is too slow; where this node's is, any that is well. Who handed over to a
-   * lower one was too slow, whatever is known of it here: it must be well too.
+   * Asks for a handover to a higher node, unless that node is overloaded. If this node is overloaded, any healthy node
+   * will do. A node that handed over to a lower one was overloaded, whatever is known here, so it must be healthy too.
    */
   wishPreemption(): void {
     const { cause, departed, options, over, peers, phase, self } = this.state

@@ -1,9 +1,9 @@
-/** What must hold of an election's state after every step, whatever happened and whatever peers said. */
+/** The invariants of an election's state. They hold after every step, whatever the inputs. */
 import type { PeerId } from "../../protocol/Ids.ts"
 import * as Reigns from "../../protocol/Reign.ts"
 import { livePeers, type State } from "./State.ts"
 
-/** What does not hold; empty where all is well. */
+/** Describes each violated invariant. */
 export const invariants = (state: State): ReadonlyArray<string> => {
   const { accepted, departed, highest, newest, peers, self } = state
   const broken: Array<string> = []

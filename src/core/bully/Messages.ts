@@ -1,4 +1,4 @@
-/** What a node makes of what its peers say. */
+/** The handlers for messages from peers. */
 import type { BullyMessage } from "../../protocol/Bully.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import * as Reigns from "../../protocol/Reign.ts"
@@ -34,7 +34,7 @@ export const onMessage = (draft: Draft, from: PeerId, message: BullyMessage): vo
     case "reign-answer":
       return onReignAnswer(draft, from, message)
     case "probe":
-      // Only who hosts answers as a host.
+      // Only a current host answers a probe.
       if (phase._tag === "hosting" || phase._tag === "handing") {
         draft.send(from, { _tag: "probe-answer", nonce: message.nonce })
       }
@@ -78,17 +78,17 @@ const onElection = (draft: Draft, from: PeerId, epoch: number): void => {
     draft.set({ void: true })
     return draft.lose("silence")
   }
-  // It has lost the host that this node still sees: perhaps its death has just not arrived here.
+  // The sender has lost a host that this node still sees. The news of its death may not have arrived here yet.
   draft.set({ askers: new Set(draft.state.askers).add(from) })
   draft.probeHost()
 }
 
-/** Somebody hosts, though this node cannot see it, or does not hear from it. */
+/** A peer reports a host that this node cannot reach or does not hear from. */
 const onHosted = (draft: Draft, { epoch, host }: Reigns.ReignRef): void => {
   draft.see(epoch)
   const { phase } = draft.state
   const looking = phase._tag === "electing" || phase._tag === "awaiting" || phase._tag === "waiting"
-  // Whom this node cannot see it is linked with soon, by way of others.
+  // An unreachable host will soon be linked through other nodes.
   if (looking && isLive(draft.state, host)) draft.outputs.push({ _tag: "renew", peer: host })
 }
 
@@ -96,11 +96,11 @@ const onHosted = (draft: Draft, { epoch, host }: Reigns.ReignRef): void => {
 
 const onCoordinator = (draft: Draft, from: PeerId, message: MessageOf<"coordinator">): void => {
   const { after, over, reign } = message
-  // A claim is made by the claimant itself.
+  // Only the claimant itself may send a claim.
   if (reign.host !== from) return
   if (!draft.believes(from, reign)) return draft.see(reign.epoch)
   draft.see(reign.epoch)
-  // It follows a newer one by now: this was long on its way.
+  // The sender has moved on to a newer reign, so this message was delayed.
   const { reported = null } = draft.state.peers.get(from) ?? {}
   if (reported !== null && Reigns.compare(reported, reign) > 0) return
   draft.peer(from, { reported: Reigns.ref(reign) })
@@ -117,7 +117,7 @@ const onCoordinator = (draft: Draft, from: PeerId, message: MessageOf<"coordinat
   if (accepted !== null && (accepted.host === from || over.some((ref) => Reigns.equals(ref, accepted)))) {
     return draft.follow(reign, message)
   }
-  // The claimant counts by members of an older reign than this node has accepted, or of another line.
+  // The claimant counts votes among the members of an older reign than this node has accepted, or of another line.
   const outdated = options.quorum && accepted !== null && (after === null || Reigns.compare(after, accepted) < 0)
   draft.recognize(reign)
   const isForeign = !draft.isOfMyLine(reign)
@@ -129,17 +129,17 @@ const onCoordinator = (draft: Draft, from: PeerId, message: MessageOf<"coordinat
   switch (phase._tag) {
     case "hosting":
     case "handing":
-      // Without its majority this node ordered nothing that anybody was shown: the newer reign stands.
+      // Without its majority this node has shown nothing that it ordered, so the newer reign wins.
       if (!hasQuorum(draft.state)) return draft.follow(reign, message)
       // Two hosts that did not know of each other: they negotiate.
       draft.refuse(from, reign)
       return draft.offerHeal(from)
     case "claiming":
-      // The later claim wins; of two for one epoch, the higher node's.
+      // The later claim wins. Within one epoch, the higher node's does.
       return Reigns.compare(reign, phase.reign) < 0 ? draft.refuse(from, reign) : draft.follow(reign, message)
     case "following":
       if (!draft.hostAlive) return draft.follow(reign, message)
-      // Its host is being asked already.
+      // The host is already being probed for this claim.
       if (Reigns.equals(pending?.reign ?? null, reign)) return
       draft.set({ pending: { from, reign, cause: message.cause, over } })
       return draft.probeHost()
@@ -159,7 +159,7 @@ const onAccepted = (draft: Draft, from: PeerId, reign: Reigns.ReignRef): void =>
     return draft.settleClaim()
   }
   if (reign.host !== self || reigns(draft.state)) return
-  // The claim had come to nothing by the time it was accepted.
+  // The claim was withdrawn before it was accepted.
   draft.send(from, { _tag: "withdrawn", reign })
 }
 
@@ -191,12 +191,12 @@ const onClaimRefused = (
   const { accepted, options, self } = draft.state
   if (other === null) return
   if (!draft.isOfMyLine(other) && !phase.reign.members.includes(from)) {
-    // Once there is a host here again, the two hosts negotiate.
+    // Once this side has a host again, the two hosts negotiate.
     draft.set({ phase: { ...phase, aside: new Set(phase.aside).add(from) } })
     return draft.settleClaim()
   }
   if (!hostLive || other.host === self) {
-    // Another has this epoch, or this claim was counted by members of too old a reign.
+    // Another node has taken this epoch, or this claim counted the members of an outdated reign.
     const outdated = options.quorum && !Reigns.equals(draft.state.newest, phase.after)
     if (other.epoch >= phase.reign.epoch || outdated) {
       if (draft.heeds(from)) draft.claim(phase.cause, phase.over)
@@ -208,12 +208,12 @@ const onClaimRefused = (
     return
   }
   if (other.host === from) {
-    // The host itself says so.
+    // The refusal comes from the host itself.
     if (Reigns.equals(other, accepted)) return draft.follow(other, draft.state)
     const isNews = isNewer(other, accepted) && draft.believes(from, other)
     return isNews ? draft.follow(other, { cause: "silence", over: [] }) : draft.wait()
   }
-  // Somebody hosts, though this node cannot see it yet.
+  // There is a host that this node cannot reach yet.
   if (!isLive(draft.state, other.host)) return draft.wait()
   draft.set({ phase: { ...phase, holding: new Map(phase.holding).set(from, Reigns.ref(other)) } })
   draft.settleClaim()
@@ -226,11 +226,11 @@ const onReignRefused = (draft: Draft, from: PeerId, { hostLive, reign: other }: 
   const { accepted, self } = draft.state
   if (other === null || accepted === null) return
   draft.peer(from, { reported: Reigns.ref(other), refused: true })
-  // Where that host follows this node, the peer is mistaken in it.
+  // If that host follows this node, the peer's information is out of date.
   if (hostLive && other.host !== self && !follows(draft.state, other.host)) {
     if (isLive(draft.state, other.host)) draft.offerHeal(other.host)
   } else if (other.epoch >= accepted.epoch) {
-    // It is bound to a reign whose host it does not see, maybe a claim that came to nothing: this one goes on above it.
+    // The peer is bound to a reign without a visible host, perhaps a failed claim. Continue above it.
     draft.overtake(from, other)
   }
 }
@@ -245,7 +245,7 @@ const onReignAnswer = (draft: Draft, from: PeerId, message: MessageOf<"reign-ans
     const isNews = reign.host !== self && isNewer(reign, accepted) && draft.believes(from, reign)
     if (concerned && draft.isOfMyLine(reign) && isNews) {
       if (isLive(draft.state, reign.host)) return draft.follow(reign, { cause: "silence", over: [] })
-      // Whoever hosts now is out of this node's sight.
+      // The current host is unreachable from this node.
       draft.set({ void: true })
       return draft.wait()
     }
@@ -264,7 +264,7 @@ const onHealOffer = (draft: Draft, from: PeerId, message: MessageOf<"heal-offer"
   if (Reigns.equals(message.lighter, mine)) return giveWay(draft, from, message.reign)
   if (Reigns.compare(mine, message.reign) < 0) return draft.offerHeal(from)
   const weighed = { reign: mine, weight: draft.weight }
-  // With a quorum a majority of the other's members has left it for this reign, if they are of the same cluster at all.
+  // With a quorum, if both are in the same cluster, a majority of the other reign's members has moved to this one.
   const succeeded = options.quorum && accepted.members.includes(from)
     && Weight.recoveriesOf(weighed) === Weight.recoveriesOf(message)
   const heavier = succeeded || Weight.compare(weighed, message) > 0
@@ -280,7 +280,7 @@ const onHealYield = (draft: Draft, from: PeerId, message: MessageOf<"heal-yield"
   const { accepted, phase } = draft.state
   draft.see(message.reign.epoch)
   if (accepted === null || !Reigns.equals(accepted, message.to) || message.reign.host !== from) return
-  // Both may have given way, by figures that crossed: then the higher reign takes it.
+  // Both hosts may have yielded, because their offers crossed. The higher reign then wins.
   const crossed = phase._tag === "yielding" && Reigns.equals(phase.to, message.reign)
     && Reigns.compare(accepted, message.reign) > 0
   if (phase._tag === "hosting" || crossed) draft.claim("heal", [Reigns.ref(accepted), Reigns.ref(message.reign)])

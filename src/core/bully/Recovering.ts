@@ -1,6 +1,6 @@
 /**
- * A quorum whose majority is gone for good, and a person who decides to go on without it: the members who are left begin a line
- * of their own, from the newest log among theirs.
+ * Manual recovery of a quorum that has lost its majority for good. The remaining members start a new line of reigns
+ * from the newest log among them.
  */
 import type { Epoch, PeerId } from "../../protocol/Ids.ts"
 import * as Reigns from "../../protocol/Reign.ts"
@@ -8,7 +8,7 @@ import { majority } from "../raft/Quorum.ts"
 import { dedupe, type Draft } from "./Draft.ts"
 import { isLive, type State } from "./State.ts"
 
-/** Of the newest reign known, the members that can be heard; null: they are a majority, or none is needed. */
+/** The reachable members of the newest known reign. Null if they are a majority, or if none is needed. */
 const left = (state: State): ReadonlyArray<PeerId> | null => {
   const { newest, options, self } = state
   if (!options.quorum || newest === null) return null
@@ -16,14 +16,14 @@ const left = (state: State): ReadonlyArray<PeerId> | null => {
   return there.length >= majority(newest.members.length) ? null : there
 }
 
-/** Whether nobody can host without those who are gone. */
+/** Whether no node can host without the missing members. */
 export const isStuck = (state: State): boolean => left(state) !== null
 
 export const onRecover = (draft: Draft): void => {
   const { accepted, highest, lossCause, newest, peers, self } = draft.state
   const members = left(draft.state)
   if (members === null || newest === null) return
-  // Whoever is no member knows nothing to go on from.
+  // A non-member has no log to continue from, so it forwards the request.
   if (!members.includes(self)) return members.slice(-1).forEach((id) => draft.send(id, { _tag: "recover" }))
   const ref: Reigns.ReignRef = { epoch: highest + 1 as Epoch, host: self }
   const reign: Reigns.Reign = { ...ref, members, root: ref, recoveries: (newest.recoveries ?? 0) + 1 }

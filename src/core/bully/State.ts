@@ -1,8 +1,9 @@
 /**
- * The bully election as data: what one node knows, what can happen to it, and what it wants done.
+ * The state, inputs and outputs of the bully election.
  *
- * Garcia-Molina, "Elections in a Distributed Computing System" (1982), with three additions: an epoch as fencing token,
- * claims that a peer with a live host refuses, and reigns that end by consent (handover, healing).
+ * It follows Garcia-Molina, "Elections in a Distributed Computing System" (1982), with three additions: epochs as
+ * fencing tokens, refusal of claims by peers that have a live host, and reigns that end by consent (handover and
+ * healing).
  */
 import type { BullyMessage, Weight } from "../../protocol/Bully.ts"
 import type { Cut } from "../../protocol/Event.ts"
@@ -20,15 +21,15 @@ export interface Options {
   readonly listenMs: number
   /** How long a higher node may take to claim by itself before ELECTION is sent to it. */
   readonly headStartMs: number
-  /** How long OK is waited for. */
+  /** How long to wait for OK. */
   readonly okMs: number
-  /** How long COORDINATOR is waited for after OK. */
+  /** How long to wait for COORDINATOR after OK. */
   readonly coordinatorMs: number
-  /** How often what needs an answer is said again. */
+  /** How often unanswered messages are repeated. */
   readonly repeatMs: number
   /**
-   * How long a host whose link is not closed may take to answer a probe before another claimant is believed. A host that
-   * was stalled for 100 ms is none the less there; one that is gone is missed otherwise.
+   * How long a host with an open link may take to answer a probe before another claimant is believed. It must tolerate
+   * a host that stalls for 100 ms; a dead host is detected by other means.
    */
   readonly probeMs: number
   /** A higher node preempts no sooner than this after it has joined. */
@@ -43,52 +44,52 @@ export interface PeerState {
   readonly preempts: boolean
   /** When its link came up. */
   readonly upSince: number
-  /** The reign that it last said it had accepted. */
+  /** The accepted reign that it last reported. */
   readonly reported: ReignRef | null
-  /** When COORDINATOR was last sent to it, how often since it last answered, and whether it refused that. */
+  /** When COORDINATOR was last sent to it, how many times since its last answer, and whether it refused. */
   readonly toldAt: number
   readonly unanswered: number
   readonly refused: boolean
-  /** How often it has made this node begin a reign above its own word since it last followed one. */
+  /** How many times it has forced this node into a higher reign since it last followed one. */
   readonly overruled: number
-  /** When its next claim would be due if it claimed no faster than it may. */
+  /** The rate limit on its claims: when the next one is due. */
   readonly claimDueAt: number
 }
 
-/** Why a reign begins, and which ones end by it with their hosts' consent. */
+/** Why a reign begins, and which reigns it ends with their hosts' consent. */
 export interface Grounds {
   readonly cause: ReignCause
   readonly over: ReadonlyArray<ReignRef>
 }
 
-/** A claim that waits for an answer of the host that it would depose. */
+/** A claim that is on hold until the host that it would depose answers a probe. */
 export interface PendingClaim extends Grounds {
   readonly from: PeerId
   readonly reign: Reign
 }
 
 export type Phase =
-  /** Just started: somebody may host already. */
+  /** Just started, and listening for an existing host. */
   | { readonly _tag: "listening" }
   /** There is a host, and it seems alive. */
   | { readonly _tag: "following" }
   /** ELECTION sent to all higher live peers; waits for OK. */
   | { readonly _tag: "electing" }
-  /** OK came, or a higher node has its head start; waits for COORDINATOR. */
+  /** OK has arrived, or a higher node has a head start; waits for COORDINATOR. */
   | { readonly _tag: "awaiting" }
   /** COORDINATOR sent; waits for every live peer to answer or to be found down. */
   | Claiming
   | { readonly _tag: "hosting" }
-  /** Named a successor and orders nothing any more. */
+  /** Has named a successor and stopped ordering events. */
   | { readonly _tag: "handing"; readonly to: PeerId }
-  /** A host that was stalled asks its peers for their reigns. `offered`: it had offered its reign to another before. */
+  /** A host that was stalled asks its peers for their reigns. `offered`: it had offered its reign to another node. */
   | {
     readonly _tag: "verifying"
     readonly nonce: number
     readonly missing: ReadonlySet<PeerId>
     readonly offered: boolean
   }
-  /** A host that gave way to a heavier reign waits for its claim. */
+  /** A host that yielded to a heavier reign waits for the winner's claim. */
   | { readonly _tag: "yielding"; readonly to: ReignRef }
   /** Cannot host now (refused by a peer with a live host, or no majority): tries again after a while. */
   | { readonly _tag: "waiting" }
@@ -99,9 +100,9 @@ export interface Claiming extends Grounds {
   /** The newest reign known when the claim was made. */
   readonly after: ReignRef | null
   readonly accepted: ReadonlySet<PeerId>
-  /** Peers that hold to a host which this node sees too, and the reigns they hold to: that host's own answer decides. */
+  /** Peers that follow a host that this node can reach too, with their reigns. That host's own answer decides. */
   readonly holding: ReadonlyMap<PeerId, ReignRef>
-  /** With a quorum: peers that refused and are no members, so that nothing hangs on them. */
+  /** With a quorum: non-members that refused, and whose answer does not matter. */
   readonly aside: ReadonlySet<PeerId>
 }
 
@@ -111,26 +112,29 @@ export interface State extends Grounds {
   readonly options: Options
   readonly phase: Phase
   readonly accepted: Reign | null
-  /** The accepted reign's host has said that it does not host under it (any more). */
+  /** The accepted reign's host has reported that it does not host that reign. */
   readonly void: boolean
   /**
-   * With a quorum: the newest reign that this node or a member of it has accepted. Claims are counted by its members, and
-   * only they can overtake it.
+   * With a quorum: the newest reign accepted by this node or by one of that reign's members. Claims are counted among
+   * its members, and only they can supersede it.
    */
   readonly newest: Reign | null
   /** With a quorum: the last reign of another line whose claim was refused here. */
   readonly foreign: Reign | null
   /** The highest epoch seen anywhere, own claims included: the next claim is above it. */
   readonly highest: Epoch
-  /** Reigns are believed up to a step above this: the accepted one, or a later one that a peer insists on (`Believed`). */
+  /**
+   * Epochs up to one step above this are plausible. It is the accepted epoch, or a later one that a peer insists on
+   * (see `Believed`).
+   */
   readonly believed: number
   readonly peers: ReadonlyMap<PeerId, PeerState>
-  /** Nodes that have left, or are about to, and have not come again: to be taken out of the next reign's members (quorum). */
+  /** Nodes that have left or are leaving. With a quorum, they are removed from the next reign's members. */
   readonly departed: ReadonlySet<PeerId>
   /** Why the host was lost, for the next claim. */
   readonly lossCause: ReignCause
   readonly pending: PendingClaim | null
-  /** Who asked for an election while this node followed a host, and waits for what that answers to a probe. */
+  /** Peers that asked for an election while this node had a host. They wait for the result of a probe. */
   readonly askers: ReadonlySet<PeerId>
   readonly nonce: number
 }
@@ -142,7 +146,7 @@ export type Input =
   | { readonly _tag: "up"; readonly peer: PeerId; readonly preempts: boolean }
   | { readonly _tag: "down"; readonly peer: PeerId; readonly left: boolean }
   | { readonly _tag: "suspected"; readonly peer: PeerId }
-  /** It is about to end. */
+  /** The peer is about to stop. */
   | { readonly _tag: "leaving"; readonly peer: PeerId }
   | { readonly _tag: "recovered"; readonly peer: PeerId }
   | { readonly _tag: "reported"; readonly peer: PeerId; readonly reign: ReignRef | null }
@@ -152,34 +156,37 @@ export type Input =
   | { readonly _tag: "stalled" }
   /** The host wants this peer to take over; it has ordered nothing beyond the cuts. */
   | { readonly _tag: "hand-over"; readonly to: PeerId; readonly cuts: ReadonlyArray<Cut> }
-  /** A person has decided that the members who are missing are gone for good. */
+  /** An operator has decided that the missing members are gone for good. */
   | { readonly _tag: "recover" }
   /** This node has everything up to the cuts of the handover that it was offered. */
   | { readonly _tag: "take-over"; readonly over: ReignRef }
 
-/** What is true at the moment of a step. */
+/** The environment of a step. */
 export interface Moment {
   /** Monotonic, in milliseconds. */
   readonly now: number
-  /** What this node's reign weighs. */
+  /** The weight of this node's reign. */
   readonly weight: Pick<Weight, "seated" | "seq">
-  /** How long nothing was heard of a peer, in milliseconds. */
+  /** How long a peer has been silent, in milliseconds. */
   readonly silentMs: (peer: PeerId) => number
-  /** Whose machines have too much to do, this node's own maybe. */
+  /** Overloaded nodes, possibly including this one. */
   readonly tooSlow: ReadonlyArray<PeerId>
-  /** Who has long been getting all that it needs of its machine. */
+  /** Nodes that have been healthy for a long time. */
   readonly well: ReadonlyArray<PeerId>
 }
 
-/** To be carried out in order. `accept` must be kept (synced, if it outlives the process) before what follows it. */
+/**
+ * Outputs must be carried out in order. `accept` must be stored (synced, with a data directory) before any later
+ * output.
+ */
 export type Output =
   | { readonly _tag: "send"; readonly to: PeerId; readonly message: BullyMessage }
   | { readonly _tag: "timer"; readonly name: TimerName; readonly ms: number }
   | { readonly _tag: "cancel"; readonly name: TimerName }
   | { readonly _tag: "accept"; readonly reign: Reign }
-  /** The peer does not answer what it must answer: its link is to be closed. */
+  /** The peer does not answer required messages: close its link. */
   | { readonly _tag: "abandon"; readonly peer: PeerId }
-  /** The peer beats, but what should have come from it has not: its stream may be stuck. */
+  /** The peer sends heartbeats, but expected messages are missing: its stream may be stuck. */
   | { readonly _tag: "renew"; readonly peer: PeerId }
   /** The host should hand over to this peer. */
   | { readonly _tag: "wish"; readonly to: PeerId }
@@ -210,15 +217,15 @@ export const livePeers = (state: State): ReadonlyArray<PeerId> =>
 
 export const isLive = (state: State, peer: PeerId): boolean => state.peers.get(peer)?.live === true
 
-/** Whether a peer is live and has said that it follows this node's accepted reign. */
+/** Whether a peer is live and has reported that it follows this node's accepted reign. */
 export const follows = (state: State, peer: PeerId): boolean => {
   const known = state.peers.get(peer)
   return known?.live === true && equals(known.reported, state.accepted)
 }
 
 /**
- * Whether a majority of the accepted reign's members follows it. That they are there is not enough: they may follow
- * somebody newer since. Always so without a quorum.
+ * Whether a majority of the accepted reign's members follows it. Being reachable is not enough, because they may follow
+ * a newer host. Always true without a quorum.
  */
 export const hasQuorum = (state: State): boolean => {
   const { accepted, options, self } = state
@@ -232,8 +239,7 @@ export const hosts = (state: State): boolean =>
   state.phase._tag === "hosting" && state.accepted !== null && hasQuorum(state)
 
 /**
- * Whether a reign of this node stands, or is about to. Otherwise whoever says that it follows this node is mistaken, and
- * is told so.
+ * Whether this node has or is claiming a reign. If not, a peer that claims to follow it is mistaken, and is corrected.
  */
 export const reigns = ({ phase: { _tag } }: State): boolean =>
   _tag === "claiming" || _tag === "hosting" || _tag === "handing" || _tag === "yielding" || _tag === "verifying"
@@ -242,8 +248,8 @@ export const role = (state: State): "host" | "peer" | "electing" =>
   hosts(state) ? "host" : state.phase._tag === "following" ? "peer" : "electing"
 
 /**
- * The reigns that this one goes on from without asking: handed over whole, or given up in a heal. Not those that only
- * did not stand in its way (`over` of a claim after a crash).
+ * The reigns that this one continues without a sync: handed over, or yielded in a heal. It excludes those that merely
+ * did not object to a claim after a crash.
  */
 export const endedByConsent = (state: State): ReadonlyArray<ReignRef> =>
   state.cause === "handover" || state.cause === "heal" ? state.over : []

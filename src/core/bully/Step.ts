@@ -1,7 +1,7 @@
 /**
- * The bully election's step function: one input in, the next state and what it wants done out. No clock, no I/O.
+ * The bully election's step function: takes one input, and returns the next state and outputs. No clock, no I/O.
  *
- * Here: links and time-outs. What peers say is in `Messages`, what follows a stall in `Verification`.
+ * This file handles links and timeouts. `Messages` handles peers' messages, and `Verification` handles stalls.
  */
 import type { PeerId } from "../../protocol/Ids.ts"
 import * as Reigns from "../../protocol/Reign.ts"
@@ -32,7 +32,7 @@ const onInput = (draft: Draft, input: Input): void => {
     case "down":
       return onDown(draft, input.peer, input.left)
     case "suspected":
-      // What it said before it fell silent is not to be relied on: it may follow somebody else when it is back.
+      // Forget its reported reign: it may follow another host when it comes back.
       draft.peer(input.peer, { live: false, reported: null })
       return onLoss(draft, input.peer, "silence")
     case "leaving":
@@ -44,7 +44,7 @@ const onInput = (draft: Draft, input: Input): void => {
     case "reported":
       return onReported(draft, input.peer, input.reign)
     case "received":
-      // What comes from a peer whose link is not up yet, or no more, is said again over the next one.
+      // Ignore messages from a peer without a link. It repeats them over the next one.
       if (state.peers.has(input.from)) onMessage(draft, input.from, input.message)
       return
     case "timer":
@@ -88,7 +88,10 @@ const onUp = (draft: Draft, id: PeerId, preempts: boolean): void => {
   onReturn(draft, id)
 }
 
-/** A peer is there (again): a host tells it, a claimant needs its answer too, a node that gave its host up takes it back. */
+/**
+ * A peer has connected or recovered. A host announces its reign, a claimant sends its claim, and a node that had given
+ * up on this host follows it again.
+ */
 const onReturn = (draft: Draft, id: PeerId): void => {
   const { accepted, phase } = draft.state
   switch (phase._tag) {
@@ -107,7 +110,7 @@ const onReturn = (draft: Draft, id: PeerId): void => {
 
 const depart = (draft: Draft, id: PeerId): void => {
   const departed = new Set(draft.state.departed).add(id)
-  // Of no more can a reign's members be: the oldest make room.
+  // A reign cannot have more members than this, so drop the oldest.
   for (const oldest of departed) if (departed.size > Reigns.membersMax) departed.delete(oldest)
   draft.set({ departed })
 }
@@ -135,7 +138,7 @@ const onLoss = (draft: Draft, id: PeerId, cause: "crash" | "silence"): void => {
     }
     case "electing":
     case "awaiting":
-      // Nobody higher is left to wait for.
+      // No higher node is left to wait for.
       if (livePeers(draft.state).every((other) => other < draft.state.self)) draft.claim(draft.state.lossCause)
       return
     case "hosting":
@@ -155,11 +158,11 @@ const onReported = (draft: Draft, id: PeerId, reign: Reigns.ReignRef | null): vo
   draft.peer(id, { reported: reign })
   const { accepted, phase } = draft.state
   if (phase._tag === "hosting" && isLive(draft.state, id) && !Reigns.equals(reign, accepted)) {
-    // Somebody has told it of a reign that this node never claimed.
+    // The peer believes in a reign of this node that this node never claimed.
     if (reign?.host === draft.state.self && reign.epoch > accepted!.epoch) draft.overtake(id, reign)
     else draft.repeat()
   } else if (phase._tag === "following" && accepted?.host === id && reign !== null && reign.epoch > accepted.epoch) {
-    // The host follows somebody else by now: ask whom.
+    // The host now follows another node: ask which.
     askReign(draft, id)
   } else if (reign?.host === draft.state.self && !reigns(draft.state)) draft.send(id, { _tag: "withdrawn", reign })
 }
@@ -182,7 +185,7 @@ const onPhaseTimeout = (draft: Draft): void => {
     case "electing":
       return draft.claim(draft.state.lossCause)
     case "claiming":
-      // Whoever beats but does not answer is found down.
+      // Disconnect peers that send heartbeats but do not answer.
       for (const id of livePeers(draft.state)) {
         if (!phase.accepted.has(id) && !phase.holding.has(id) && !phase.aside.has(id)) {
           draft.outputs.push({ _tag: "abandon", peer: id })
@@ -190,7 +193,7 @@ const onPhaseTimeout = (draft: Draft): void => {
         }
       }
       draft.settleClaim()
-      // Hosts that others hold to had all the time to answer.
+      // The hosts that other peers follow have had enough time to answer.
       if (draft.state.phase === phase) {
         for (const { host } of phase.holding.values()) draft.outputs.push({ _tag: "renew", peer: host })
         draft.wait()

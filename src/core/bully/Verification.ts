@@ -1,10 +1,10 @@
-/** A host that did not run for a while asks its peers for their reigns before it goes on. */
+/** A host that was stalled asks its peers for their reigns before it resumes. */
 import type { PeerId } from "../../protocol/Ids.ts"
 import { majority } from "../raft/Quorum.ts"
 import type { Draft } from "./Draft.ts"
 import { livePeers } from "./State.ts"
 
-/** Whoever hosted, or was about to, may have been deposed meanwhile. */
+/** A host or claimant may have been deposed during its stall. */
 export const onStalled = (draft: Draft): void => {
   const { phase } = draft.state
   const offered = phase._tag === "handing" || phase._tag === "yielding"
@@ -21,7 +21,7 @@ export const onStalled = (draft: Draft): void => {
   for (const id of live) draft.send(id, { _tag: "reign-query", nonce: draft.state.nonce })
 }
 
-/** With a quorum: the members without this node are no majority, so that none can have deposed it. */
+/** With a quorum: whether the other members are no majority, so that they cannot have deposed this node. */
 const isIndispensable = ({ state: { accepted, options, self } }: Draft): boolean =>
   options.quorum && accepted !== null && accepted.members.includes(self)
   && accepted.members.length - 1 < majority(accepted.members.length)
@@ -33,10 +33,10 @@ export const verified = (draft: Draft, id: PeerId): void => {
   const missing = new Set(phase.missing)
   missing.delete(id)
   if (missing.size > 0) return draft.set({ phase: { ...phase, missing } })
-  // Their links ended while it stood still, and they may play on without it: like one that starts, it listens first.
+  // Its links closed during the stall, and the peers may be playing without it. Listen first, as after a start.
   if (livePeers(draft.state).length === 0) return draft.enter({ _tag: "listening" }, draft.state.options.listenMs)
   settleVerification(draft, phase.offered)
 }
 
-/** Nobody knows of a newer reign. One that was offered to another goes on under a new epoch only. */
+/** No peer knows a newer reign. A reign that was offered to another node continues only under a new epoch. */
 export const settleVerification = (draft: Draft, offered: boolean): void => offered ? draft.takeBack() : draft.resume()

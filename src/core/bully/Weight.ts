@@ -1,6 +1,4 @@
-/**
- * Which of two reigns goes on when a split heals.
- */
+/** Decides which of two reigns continues when a partition heals. */
 import type { HealOffer } from "../../protocol/Bully.ts"
 import { compare as compareReigns } from "../../protocol/Reign.ts"
 
@@ -9,8 +7,8 @@ export type Weighed = Pick<typeof HealOffer.Type, "reign" | "weight">
 export const recoveriesOf = ({ weight }: Pick<Weighed, "weight">): number => weight.recoveries ?? 0
 
 /**
- * Positive when `a` goes on: the one that a person has decided for; then a reign without a seated player yields; then more members, then the higher seq, then the
- * higher reign. Total: two different reigns are never equal, so both sides find the same winner from the same figures.
+ * Positive if `a` wins. In order: more manual recoveries, having a seated player, more members, the higher seq, the
+ * higher reign. The order is total, so both sides pick the same winner from the same figures.
  */
 export const compare = (a: Weighed, b: Weighed): number =>
   recoveriesOf(a) - recoveriesOf(b)

@@ -1,6 +1,7 @@
 /**
- * Frames of a file that is only appended to: three bytes of length, one that checks those, a kind, a body, and a CRC-32C that goes on
- * from the frame before. By that chain a frame counts only in its own place: not behind a lost one, nor as the rest of another file.
+ * The frames of an append-only file: three bytes of length, a check byte for the length, a kind, a body, and a CRC-32C
+ * chained from the previous frame. The chain makes a frame valid only in its own position, not after a lost frame or as
+ * a leftover of another file.
  */
 import { crc32c } from "../udp/Crc32c.ts"
 
@@ -24,19 +25,19 @@ const wordAt = (bytes: Uint8Array, at: number): number =>
 
 const sumOf = ({ body, kind }: Frame, chain: number): number => crc32c(body, body.length, chain ^ kind)
 
-/** Of one file, from its beginning. */
+/** Writes the frames of one file, from its start. */
 export class FrameWriter {
   private chain = 0
-  /** How many bytes it has made. */
+  /** Bytes produced so far. */
   size = 0
 
-  /** The file's next bytes. @throws RangeError on a body of more than `frameBytesMax`. */
+  /** Returns the file's next bytes. @throws RangeError if a body is larger than `frameBytesMax`. */
   write(frames: ReadonlyArray<Frame>): Uint8Array {
     const bytes = new Uint8Array(frames.reduce((sum, { body }) => sum + headBytes + body.length + sumBytes, 0))
     let at = 0
     for (const frame of frames) {
       const { length } = frame.body
-      if (length > frameBytesMax) throw new RangeError(`a record of ${length} bytes`)
+      if (length > frameBytesMax) throw new RangeError(`a record of ${length} bytes is too large`)
       put(bytes, at, length | checkOf(length) << 24)
       bytes[at + 4] = frame.kind
       bytes.set(frame.body, at + headBytes)
@@ -48,13 +49,13 @@ export class FrameWriter {
   }
 }
 
-/** `torn`: the last write did not get to its end, as after a power cut. `damaged`: what was written has changed. */
+/** `torn`: the last write is incomplete, as after a power cut. `damaged`: bytes changed after they were written. */
 export type Ending = "whole" | "torn" | "damaged"
 
-/** All frames up to the first that is none. Bodies are views of the bytes. Never throws. */
+/** Reads frames up to the first invalid one. Bodies are views into `bytes`. Never throws. */
 export const readFrames = (bytes: Uint8Array): { readonly frames: ReadonlyArray<Frame>; readonly ending: Ending } => {
   const frames: Array<Frame> = []
-  // Some file systems have a file's new length before its new bytes, and show zeros meanwhile.
+  // After a crash, some file systems show a file's new length with zeros in place of its new bytes.
   const written = bytes.findLastIndex((byte) => byte !== 0) + 1
   let chain = 0
   for (let at = 0; at < bytes.length;) {

@@ -1,4 +1,4 @@
-/** What of a game, and of a room's state, journals and replays go by. */
+/** The parts of a game and of a room's state that journals and replays depend on. */
 import type { Schema } from "effect"
 import type { Event } from "../../protocol/Event.ts"
 import type { TokenHash } from "../../protocol/Ids.ts"
@@ -6,7 +6,7 @@ import type { Trailer } from "../../protocol/Journal.ts"
 import * as Room from "../Room.ts"
 import { hash } from "../StateHash.ts"
 
-/** Every `Game` is one. */
+/** Every `Game` satisfies this. */
 export interface RecordedGame extends Room.AnyRules {
   readonly name: string
   readonly version: number
@@ -16,17 +16,20 @@ export interface RecordedGame extends Room.AnyRules {
   readonly outcome: (state: any) => Trailer["outcome"]
 }
 
-/** A state hash is kept of each event whose number is a multiple of this. */
+/** A state hash is stored after each event whose seq is a multiple of this. */
 export const hashEvery = 60
 
-/** Of all that matters to play, and of no secret: a replay has the same as the room that it is of. */
+/** Hashes everything that affects play and no secrets, so a replay has the same hashes as its room. */
 export const hashOf = ({ clock, game, match, seats }: Room.RoomState): number =>
   hash([clock, game, match, seats.map(({ inputHash, profile, seat }) => [seat, inputHash, profile.name])])
 
-/** Eight bits of the game's state. Once a hash differs, these tell at which event that began. */
+/** An 8-bit fingerprint of the game's state. When a hash differs, fingerprints locate the first differing event. */
 export const printOf = ({ game }: Room.RoomState): number => hash(game) & 0xff
 
-/** The state after the next event. What the rules throw ends the room, as it did in play; after that only numbers go on. */
+/**
+ * The state after the next event. If the rules throw, the room ends as it did in play; later events only advance the
+ * seq.
+ */
 export const after = (game: Room.AnyRules, state: Room.RoomState, event: Event): Room.RoomState => {
   const next = Room.fold(game, state, event, state.reign, () => {})
   return typeof next === "string" ? { ...state, seq: event.seq } : next
@@ -34,7 +37,7 @@ export const after = (game: Room.AnyRules, state: Room.RoomState, event: Event):
 
 const nobody = "0".repeat(64) as TokenHash
 
-/** Replays are handed round, and to a node a token's hash is as good as the token. */
+/** Replays get shared, and a node accepts a token's hash in place of the token. */
 export const withoutSecrets = ({ moderation, seats, ...state }: Room.RoomState): Room.RoomState => ({
   ...state,
   seats: seats.map((record) => ({ ...record, tokenHash: nobody })),

@@ -1,4 +1,7 @@
-/** The records of journals' and replays' files, to frames and back. Whatever is read is validated, a game's states by its own schema. */
+/**
+ * Converts the records of journal and replay files to and from frames. Everything read is validated, game states
+ * against the game's schema.
+ */
 import { deflateSync, inflateSync } from "fflate"
 import { bodyBytesMax, encodeBody } from "../../protocol/Frame.ts"
 import { formatVersion, type Header, PlainRecord } from "../../protocol/Journal.ts"
@@ -39,11 +42,11 @@ export const frameOf = (game: RecordedGame, record: Record): Frame => {
   return { kind: kinds[record._tag], body: out.taken() }
 }
 
-/** So many times its size a deflated record may have, in bytes: a small file must not fill a machine's memory. */
+/** The highest compression ratio accepted, so that a small file cannot exhaust memory. */
 const inflationMax = 32
 const deflatedBytesMin = 256
 
-/** Record by record, so that a flipped bit spoils nothing before it. Events are bits already. */
+/** Records are compressed one by one, so a flipped bit spoils no earlier record. Events are already bit-packed. */
 export const deflated = (frame: Frame): Frame => {
   if (frame.kind !== kinds.plain || frame.body.length < deflatedBytesMin) return frame
   const body = deflateSync(frame.body)
@@ -52,7 +55,7 @@ export const deflated = (frame: Frame): Frame => {
 
 const roomFor = ({ length }: Uint8Array): number => Math.min(length * inflationMax, bodyBytesMax)
 
-/** A segment is its snapshot, if it has one, and the rest. */
+/** A segment is stored as its snapshot, if it has one, followed by the rest. */
 export const ofSegment = (segment: Segment.Segment): ReadonlyArray<Record> => [
   ...(segment.from === null ? [] : [{ _tag: "snapshot", state: segment.from } as const]),
   { _tag: "segment", segment }
@@ -97,14 +100,14 @@ const recordOf = (game: RecordedGame, { body, kind }: Frame, isLog: boolean): Re
 
 const headerBytesMax = 512
 
-/** What a file says that it is; null where it is none of ours. */
+/** The file's header, or null if it is not a journal or replay file. */
 export const headerIn = (bytes: Uint8Array): Header | null => {
   const [first] = readFrames(bytes.subarray(0, headerBytesMax)).frames
   const record = first?.kind === kinds.plain ? readPlain(first.body) : null
   return record?._tag === "header" ? record : null
 }
 
-/** Why this program cannot read such a file with this game, as the end of a sentence; null: it can. */
+/** Why the file cannot be read with this game, as the end of a sentence; null if it can. */
 export const misfitOf = (game: RecordedGame, header: Header): string | null => {
   if (header.format !== formatVersion) {
     return `is of format ${header.format}, and this hostless reads format ${formatVersion}`
@@ -114,7 +117,10 @@ export const misfitOf = (game: RecordedGame, header: Header): string | null => {
   return header.codec === headerOf(game).codec ? null : `has other inputs than this ${game.name} of the same version`
 }
 
-/** All records up to the first that is none. `of`: a write-ahead log, or anything with segments. Never throws. */
+/**
+ * Reads records up to the first invalid one. `of` is the kind of file: a write-ahead log, or one with segments. Never
+ * throws.
+ */
 export const read = (
   game: RecordedGame,
   bytes: Uint8Array,

@@ -1,4 +1,4 @@
-/** Some seconds of a room as they are kept for good, in a journal's archive and in replays. Its events stay bits until they are asked for. */
+/** A few seconds of a room as stored in the archive and in replays. Its events stay packed until they are needed. */
 import type { Event } from "../../protocol/Event.ts"
 import { type Clock, countMax, type Seq } from "../../protocol/Ids.ts"
 import { eventsPerFrameMax } from "../../protocol/Replication.ts"
@@ -10,24 +10,24 @@ import { hashEvery, hashOf, type RecordedGame, withoutSecret, withoutSecrets } f
 import type { Stretch } from "./Stretch.ts"
 
 export interface Segment {
-  /** The state before its first event. Null: that is what the segment before comes to. */
+  /** The state before the first event. Null if it is the previous segment's final state. */
   readonly from: RoomState | null
-  /** Its first and its last event. */
+  /** The seqs of the first and last events. */
   readonly first: Seq
   readonly last: Seq
-  /** The clock and the state hash after the last one. */
+  /** The clock and the state hash after the last event. */
   readonly clock: Clock
   readonly hash: number
-  /** After every `hashEvery`th event; none where nothing but time has passed. */
+  /** The state hash after every `hashEvery`th event. Empty for an idle segment. */
   readonly hashes: ReadonlyArray<number>
-  /** `printOf` after each event, in a replay that was exported; else none. */
+  /** `printOf` after each event in an exported replay; otherwise empty. */
   readonly prints: Uint8Array
   readonly bits: Uint8Array
 }
 
 const out = new BitWriter()
 
-/** Of a stretch with at least one event. `standsAlone`: it has its snapshot even if it is idle. */
+/** `stretch` must have at least one event. With `standsAlone`, even an idle segment gets a snapshot. */
 export const of = (game: RecordedGame, stretch: Stretch, standsAlone: boolean): Segment => {
   const { from, isIdle, isNew, to } = stretch
   out.clear()
@@ -44,17 +44,17 @@ export const of = (game: RecordedGame, stretch: Stretch, standsAlone: boolean): 
   }
 }
 
-/** None where its bits are not the events that it says they are. */
+/** Returns no events if the bits do not decode to the segment's range of seqs. */
 export const eventsOf = (game: RecordedGame, { bits, first, last }: Segment): ReadonlyArray<Event> => {
   const events = readAll(bits, (from) => logsCodec(game.Input).events.read(from, first))
   return events instanceof Unreadable || events.at(-1)!.seq !== last ? [] : events
 }
 
-/** The state hash after that event of it, if it is kept. */
+/** The state hash after event `seq`, if it is stored. */
 export const hashAt = ({ first, hash, hashes, last }: Segment, seq: number): number | undefined =>
   seq === last ? hash : seq % hashEvery === 0 ? hashes[seq / hashEvery - Math.ceil(first / hashEvery)] : undefined
 
-/** All but its snapshot. */
+/** Writes everything except the snapshot. */
 export const write = (out: BitWriter, { bits, clock, first, hash, hashes, last, prints }: Segment): void => {
   for (const count of [first, last - first, clock]) writeCount(out, count)
   out.bits(hash, 32)
@@ -70,7 +70,7 @@ const readBytes = (from: BitReader): Uint8Array => {
   return bytes
 }
 
-/** Within `readAll`. */
+/** Must be called inside `readAll`. */
 export const read = (from: BitReader): Segment => {
   const first = readCount(from, countMax - eventsPerFrameMax) as Seq
   return {
@@ -85,13 +85,14 @@ export const read = (from: BitReader): Segment => {
   }
 }
 
-/** Whether the second one begins with the state that the first one ends with. */
+/** Whether the second segment starts from the first one's final state. */
 export const goesOn = (before: Segment, { first, from }: Segment): boolean =>
   first === before.last + 1 && (from === null || hashOf(from) === before.hash)
 
 /**
- * Segments in the order in which they were written, as one history. A node has events 1 to 600, and 601 to 1,200, and then takes a
- * snapshot of event 900 from the other side of a split: the second segment gives way.
+ * Joins segments, given in the order they were written, into one history. For example, a node has events 1 to 600 and
+ * 601 to 1,200, and then adopts a snapshot at event 900 from the other side of a partition: the second segment is
+ * dropped.
  */
 export const joined = (segments: Iterable<Segment>): ReadonlyArray<Segment> => {
   const all: Array<Segment> = []

@@ -1,4 +1,4 @@
-/** Events of one room that follow one another, while they are gathered for a disk. */
+/** Consecutive events of one room, collected for writing to disk. */
 import type { Event } from "../../protocol/Event.ts"
 import type { Seq } from "../../protocol/Ids.ts"
 import { eventsPerFrameMax } from "../../protocol/Replication.ts"
@@ -10,10 +10,14 @@ export class Stretch {
   /** The state after the last event. */
   to: RoomState
   readonly hashes: Array<number> = []
-  /** All but idle ticks, which are most: hundreds of rooms would keep the garbage collector busy with them. */
+  /**
+   * Idle ticks are left out. They are the majority, and with hundreds of rooms would keep the garbage collector busy.
+   */
   private readonly busy: Array<Event> = []
 
-  /** `from`: the state before the first event. `isNew`: it does not go on from the room's stretch before. */
+  /**
+   * `from` is the state before the first event. `isNew` means that it does not continue the room's previous stretch.
+   */
   constructor(readonly from: RoomState, readonly isNew: boolean) {
     this.to = from
   }
@@ -22,7 +26,7 @@ export class Stretch {
     return this.to.seq - this.from.seq
   }
 
-  /** Whether nothing but time has passed. */
+  /** Whether only the clock has advanced. */
   get isIdle(): boolean {
     return this.busy.length === 0 && this.to.game === this.from.game
   }
@@ -35,7 +39,7 @@ export class Stretch {
     return events
   }
 
-  /** Whether so many more events fit. */
+  /** Whether `events` more events fit. */
   takes(events: number): boolean {
     return this.length + events <= eventsPerFrameMax
   }
@@ -46,7 +50,7 @@ export class Stretch {
     this.to = state
   }
 
-  /** Takes in the next stretch, if that goes on from here and fits. */
+  /** Appends the next stretch if it continues this one and fits. */
   absorbs(next: Stretch): boolean {
     if (next.isNew || !this.takes(next.length)) return false
     for (const event of next.busy) this.busy.push(event)

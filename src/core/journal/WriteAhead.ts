@@ -1,6 +1,7 @@
 /**
- * The write-ahead log of all rooms, as data: what waits to be written, what is on its way, and what a checkpoint has to say. One log for
- * all rooms makes one write a tick, and one sync. Synchronous, without a clock or a disk.
+ * The write-ahead log of all rooms as a data structure: the changes waiting to be written, those being written, and the
+ * contents of the next checkpoint. One log for all rooms needs only one write and one sync per tick. Synchronous, with
+ * no clock or disk.
  */
 import { type Event, type Head, roomsMax } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
@@ -14,23 +15,26 @@ import { Stretch } from "./Stretch.ts"
 
 type Changes = Map<RoomId, Array<Stretch | Head>>
 
-/** Of one room so many stretches wait for the disk, and so many for the archive. Beyond that there is a gap. */
+/**
+ * How many stretches per room may wait for the disk, and for the archive. Beyond that, events are dropped and leave a
+ * gap.
+ */
 const waitingMax = 4
 const unarchivedMax = 64
 
-/** All rooms as of some record. */
+/** All rooms at one point of the log. */
 export interface Held {
   readonly rooms: ReadonlyArray<RoomState>
   readonly ends: ReadonlyArray<Head>
 }
 
 export class WriteAhead {
-  /** Events that were left out since the disk took too long; a snapshot stands for them. */
+  /** Events dropped because the disk was too slow. A snapshot replaces them. */
   shed = 0
   private readonly newest = new Map<RoomId, RoomState>()
   private waiting: Changes = new Map()
   private onItsWay: Changes | null = null
-  /** As of all that was taken. */
+  /** The rooms as of the last `take`. */
   private readonly rooms = new Map<RoomId, RoomState>()
   private readonly ends = new Map<RoomId, Head>()
   private unarchived = new Map<RoomId, Array<Stretch>>()
@@ -39,7 +43,9 @@ export class WriteAhead {
     return this.waiting.size > 0
   }
 
-  /** The room's next event, and what it was folded to. Without an event: a snapshot in place of all that was there. */
+  /**
+   * Adds the room's next event and the resulting state. Without an event, `state` is a snapshot that replaces the room.
+   */
   append(state: RoomState, event: Event | null): void {
     const before = this.newest.get(state.room)
     if (state.ended) this.newest.delete(state.room)
@@ -57,18 +63,18 @@ export class WriteAhead {
     }
   }
 
-  /** The room has ended there, out of this node's sight. */
+  /** Records that the room ended while this node was disconnected. */
   conclude(end: Head): void {
     this.newest.delete(end.room)
     this.changesOf(end.room).push(end)
   }
 
-  /** The event up to which the room's log is kept; Infinity where all of it is. */
+  /** The seq up to which the room's log is written, or Infinity if all of it is. */
   keptUpTo(room: RoomId): number {
     return Math.min(keptBefore(this.onItsWay?.get(room)), keptBefore(this.waiting.get(room)))
   }
 
-  /** The records of all that waits, which is on its way from now on, until `kept`. */
+  /** Returns the records of all waiting changes, which count as in flight until `kept` is called. */
   take(): ReadonlyArray<Record> {
     const records: Array<Record> = []
     let runs: Array<Run> | null = null
@@ -100,7 +106,10 @@ export class WriteAhead {
     return { rooms: [...this.rooms.values()], ends: [...this.ends.values()] }
   }
 
-  /** Records that stand for all that was taken, and the stretches since the last checkpoint, by room. */
+  /**
+   * Returns records that summarise everything taken so far, and the stretches since the last checkpoint, grouped by
+   * room.
+   */
   checkpoint(): { readonly records: ReadonlyArray<Record>; readonly stretches: ReadonlyArray<Stretch> } {
     const { ends, rooms } = this.held
     const stretches = [...this.unarchived.values()].flat()
@@ -115,7 +124,10 @@ export class WriteAhead {
     }
   }
 
-  /** Folds a file's records as if they had just been written. False where they stop making sense. `only`: this room. */
+  /**
+   * Applies a file's records as if they had just been written. Returns false at the first event that does not follow.
+   * `only` limits it to one room.
+   */
   replay(game: RecordedGame, records: ReadonlyArray<Record>, only?: RoomId): boolean {
     for (const record of records) {
       if (record._tag === "snapshot") this.append(record.state, null)

@@ -1,4 +1,4 @@
-/** How each change of leader went on this node: for how long nothing could be committed here, as far as it knew. */
+/** The leader changes that this node has seen, each with the time during which nothing could be committed here. */
 import type { ReignCause, ReignRef } from "../../protocol/Reign.ts"
 import { type ReignChange, ReignHistory } from "./ReignHistory.ts"
 
@@ -6,17 +6,17 @@ import { type ReignChange, ReignHistory } from "./ReignHistory.ts"
 export class CommittedReigns extends ReignHistory {
   private lostAtMs: number | null = null
 
-  /** Nobody hosts, as far as this node knows. `sinceMs`: since when nothing was heard of who did. */
+  /** Records that there is no known host. `sinceMs` is when the last one was last heard. */
   lost(sinceMs: number): void {
     this.lostAtMs ??= sinceMs
   }
 
-  /** Whoever hosted goes on. */
+  /** Records that the previous host continues. */
   found(): void {
     this.lostAtMs = null
   }
 
-  /** A reign is committed; what screens are to be told of it: nothing where this node only reads up what has been. */
+  /** Records a committed reign. Returns the notice for clients, or null if this node is only replaying old entries. */
   began(reign: ReignRef, cause: ReignCause, nowMs: number): Omit<ReignChange, "nothingLost"> | null {
     const last = this.newest
     const interregnumMs = last === undefined || this.lostAtMs === null ? null : nowMs - this.lostAtMs

@@ -1,6 +1,6 @@
 /**
- * The last states of each room whose hashes a host and its followers have compared. When one differs, both fold once more from the one
- * before, each on its own machine, and so find the very event at which they part.
+ * Each room's last states whose hashes a host and its followers have compared. When a hash differs, both sides reapply
+ * the events since the previous state, each on its own machine, to find the exact event at which they diverge.
  */
 import type { Event } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
@@ -10,7 +10,7 @@ import type { HeldRooms } from "../RoomStore.ts"
 
 const keptMax = 11
 
-/** One event, and the states around it. */
+/** An event with the states before and after it. */
 export interface Folded {
   readonly before: Room.RoomState
   readonly event: Event
@@ -30,7 +30,10 @@ export class Compared {
     this.states.set(state.room, [...known?.slice(1 - keptMax) ?? [], state])
   }
 
-  /** The events after `since` and up to `upTo`, as far as they are still known. States that were compared are as they were then. */
+  /**
+   * The events after `since` and up to `upTo` that are still in memory. Compared states are returned as they were at
+   * the time.
+   */
   history(room: RoomId, since: number, upTo: number): ReadonlyArray<Folded> {
     const recent = this.rooms.get(room)?.recent
     const known = this.states.get(room)?.filter((state) => recent?.has(state)) ?? []
@@ -44,7 +47,10 @@ export class Compared {
     }).filter(({ event }) => event.seq > since)
   }
 
-  /** This node's first state that has another hash than a follower says. `hashes`: the follower's, after the last events up to `upTo`. */
+  /**
+   * This node's first state whose hash differs from a follower's. `hashes` are the follower's, for the last events up
+   * to `upTo`.
+   */
   firstOther(room: RoomId, upTo: number, hashes: ReadonlyArray<number>): Room.RoomState | undefined {
     return this.history(room, upTo - hashes.length, upTo)
       .find(({ state }) => Room.hash(state) !== hashes.at(state.seq - upTo - 1))?.state

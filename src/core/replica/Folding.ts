@@ -1,6 +1,6 @@
 /**
- * A node's copy of all rooms' logs: the only one who appends to them. What its host orders is numbered and folded here,
- * what another host replicates is folded where it follows; either is counted, and told. Synchronous, without a clock.
+ * A node's copy of all rooms' logs, and their only writer. It numbers and applies the events that this node orders as
+ * host, applies those that another host replicates, and reports both to an observer. Synchronous, with no clock.
  */
 import type { EndReason, Event, Head } from "../../protocol/Event.ts"
 import type { Epoch, RoomId, Seq } from "../../protocol/Ids.ts"
@@ -12,8 +12,8 @@ import { type HeldRooms, RoomStore } from "../RoomStore.ts"
 import * as Losses from "./Losses.ts"
 
 /**
- * A room's state that screens may see. `epoch`: of the reign in which its last event was ordered, whoever hosts by now. A screen
- * that comes from a node which was further then takes it for what it is: older.
+ * A room's state that clients may see. `epoch` is that of the reign that ordered its last event, not of the current
+ * host, so a client that comes from a node that was further ahead recognises it as older.
  */
 export interface Shown {
   readonly epoch: Epoch
@@ -22,39 +22,48 @@ export interface Shown {
 
 export const shownAs = (state: Room.RoomState): Shown => ({ epoch: state.reign.epoch, state })
 
-/** What is told of it, at once. */
+/** Called synchronously. */
 export interface Observer {
-  /** An event of this reign was folded to this state. */
+  /** An event of this reign was applied and produced this state. */
   readonly folded: (state: Room.RoomState, reign: ReignRef, event: Event) => void
   readonly shown: (state: Room.RoomState) => void
-  /** What screens were shown is no part of what is held from now on. */
+  /** Play that clients were shown has been undone. */
   readonly lost: (room: RoomId, lost: Lost) => void
   readonly ended: (end: End) => void
 }
 
-/** A room ended though people played in it. `fault`: what the rules threw on this node, and at which event. */
+/** A room ended while it had players. `fault` is what the rules threw on this node, and at which event. */
 export interface End {
   readonly room: RoomId
   readonly why: EndReason
   readonly fault: { readonly event: Event; readonly thrown: unknown } | null
 }
 
-/** What came of a host's events: `missing` where they do not follow, `invalid` where the game takes none of them. */
+/**
+ * The result of applying a host's events: `missing` if they do not continue the log, `invalid` if the game rejects an
+ * input.
+ */
 export type Followed = "held" | "missing" | "invalid"
 
 /**
- * Log matching (Raft, section 5.3): whether events go on from what is held. `before`: the state that is held, if any;
- * `after`: the reign that ordered the event before the first of them.
+ * Log matching (Raft, section 5.3): whether the events continue the local log. `before` is the local state, if any, and
+ * `after` is the reign that ordered the event before the first one.
  */
 export const matches = (before: Room.RoomState | undefined, first: Event | undefined, after: ReignRef): boolean =>
   before === undefined || first === undefined || first.seq > before.seq + 1
   || Room.contains(before, { reign: after, seq: first.seq - 1 as Seq })
 
-/** What screens are told of an end that this node has not folded: nothing where the room has ended for being empty. */
+/**
+ * The reason to give clients for an end that this node did not apply itself. Null if the room ended because it was
+ * empty.
+ */
 const toldOf = (why: EndReason | undefined, { seats }: Room.RoomState): EndReason | null =>
   why ?? (seats.length > 0 ? "elsewhere" : null)
 
-/** Why the room that is held has ended, by a snapshot of it, or of the next room of its name; null: it has not, or was empty. */
+/**
+ * Why the local room has ended, judging by a snapshot of it or of its successor. Null if it has not ended, or was
+ * empty.
+ */
 const endOf = (before: Room.RoomState | null, after: Room.RoomState): EndReason | null => {
   if (before === null || before.ended) return null
   if (Room.follows(after, before)) return after.predecessor?.why ?? null
@@ -62,23 +71,23 @@ const endOf = (before: Room.RoomState | null, after: Room.RoomState): EndReason 
 }
 
 export class Folding {
-  /** `regressions`: how often a screen's clock went back although nothing was told to be lost. */
+  /** `regressions` counts how often a client's clock went back without a reported loss. */
   readonly counters = { inputsApplied: 0, regressions: 0, lossesTold: 0 }
   private readonly store: RoomStore
   readonly rooms: HeldRooms
-  /** Rooms whose next shown state is another lineage's, so that its clock may go back, as was told. */
+  /** Rooms whose next shown state is from another lineage. The loss was reported, so their clock may go back. */
   private readonly parted = new Set<RoomId>()
 
   constructor(
     private readonly game: Room.AnyRules & Losses.Scored,
-    /** Whether the game takes it. */
+    /** Whether the game's schema accepts the input. */
     private readonly isInput: (input: unknown) => boolean,
     private readonly observer: Observer
   ) {
     this.rooms = this.store = new RoomStore(game)
   }
 
-  /** As the host: numbers the events and folds them. Those of them that followed, maybe none. */
+  /** As the host, numbers and applies the events. Returns those that could be applied, possibly none. */
   append(room: RoomId, drafts: ReadonlyArray<Room.Draft>, reign: ReignRef): ReadonlyArray<Event> {
     const events: Array<Event> = []
     for (const draft of drafts) {
@@ -89,9 +98,9 @@ export class Folding {
     return events
   }
 
-  /** As a peer: folds the next events of a log. */
+  /** As a follower, applies the next events of a log. */
   follow(reign: ReignRef, { after, events, room }: LogEvents): Followed {
-    // What this node holds beyond that may be another log's: folding on would mix the two.
+    // The local log may have diverged, and continuing would mix two histories.
     if (!matches(this.store.get(room)?.state, events[0], after ?? reign)) return "missing"
     for (const event of events) {
       if (event._tag === "tick" && !event.inputs.every(([, , input]) => this.isInput(input))) return "invalid"
@@ -101,17 +110,17 @@ export class Folding {
     return "held"
   }
 
-  /** What this node had folded gives way to a snapshot; where its log is no part of that, screens are told what they lose. */
+  /** Replaces the local room with a snapshot. If that undoes shown play, the loss is reported to clients. */
   adopt(snapshot: Room.RoomState, reign: ReignRef): boolean {
     const { room } = snapshot
     const { shown = null, state: before = null } = this.store.get(room) ?? {}
-    // Its end may still wait to be shown, for a journal.
+    // The room's end may not have been shown yet, because it waits for the journal.
     const isOver = before?.ended === true && before.seed !== snapshot.seed
     if (isOver || (before !== null && Room.follows(snapshot, before))) this.store.remove(room)
     if (!this.store.adopt(snapshot)) return false
     const why = endOf(before, snapshot)
     if (why !== null) this.observer.ended({ room, why, fault: null })
-    // What no screen was shown is nobody's loss, nor what a room had that has ended.
+    // Events that no client saw are no loss, and neither are those of a room that has ended.
     if (
       shown === null || isOver || Room.follows(snapshot, shown) ||
       (shown.seed === snapshot.seed && Room.contains(snapshot, shown))
@@ -122,7 +131,7 @@ export class Folding {
     return true
   }
 
-  /** Another node knows that the room has ended, after all that is held of it here. */
+  /** Ends a room that another node knows to have ended after the last local event. */
   conclude(end: Head): void {
     const state = this.store.get(end.room)?.state
     this.store.conclude(end)
@@ -130,12 +139,12 @@ export class Folding {
     if (why !== null) this.observer.ended({ room: end.room, why, fault: null })
   }
 
-  /** Nobody here wants the room any more; it goes on elsewhere. */
+  /** Drops a room that no local client needs. It continues elsewhere. */
   forget(room: RoomId): void {
     this.store.remove(room)
   }
 
-  /** Lets screens see a room up to this event. An ended room is forgotten by it. */
+  /** Lets clients see a room up to this event. A room is dropped once its end has been shown. */
   show(room: RoomId, seq: Seq): void {
     const before = this.store.get(room)?.shown ?? null
     const state = this.store.show(room, seq)

@@ -1,5 +1,6 @@
 /**
- * How each change of host went on this node: the interregnum, and whether anything was taken back.
+ * The host changes that this node has seen: each one's failover time (the interregnum), and whether any play was
+ * undone.
  */
 import { roomsMax } from "../../protocol/Event.ts"
 import type { Clock, RoomId } from "../../protocol/Ids.ts"
@@ -8,16 +9,18 @@ import { type ReignChange, ReignHistory } from "./ReignHistory.ts"
 
 interface Lineage {
   clock: Clock
-  /** The reign of the newest tick, and when any event of it was folded last. */
+  /** The reign of the newest tick, and when its last event was applied. */
   reign: ReignRef
   at: number
   parted: boolean
 }
 
-/** Synchronous; times are monotonic milliseconds. `changed` is called when a room's clock first goes on under a new reign. */
+/**
+ * Synchronous; times are monotonic milliseconds. `changed` is called when a room's clock first advances in a new reign.
+ */
 export class Interregna extends ReignHistory {
   private readonly rooms = new Map<RoomId, Lineage>()
-  /** When the newest tick of any room was folded, or null. */
+  /** When the newest tick of any room was applied, or null. */
   lastTickAt: number | null = null
 
   constructor(private readonly changed: (change: ReignChange) => void) {
@@ -29,12 +32,12 @@ export class Interregna extends ReignHistory {
     if (this.of(reign) === undefined) this.add(reign, cause, null)
   }
 
-  /** A room was folded to this clock by an event or a snapshot of this reign, at `nowMs`. */
+  /** An event or snapshot of this reign brought a room to this clock at `nowMs`. */
   folded(room: RoomId, reign: ReignRef, clock: Clock, nowMs: number): void {
     const lineage = this.rooms.get(room)
     if (lineage === undefined) {
       this.rooms.set(room, { clock, reign, at: nowMs, parted: false })
-      // Rooms come and go. One that is still there is known again by its next event.
+      // Bounds the table. A room that still exists is added again by its next event.
       if (this.rooms.size > 2 * roomsMax) this.rooms.delete(this.rooms.keys().next().value!)
       this.lastTickAt = nowMs
       return
@@ -45,7 +48,7 @@ export class Interregna extends ReignHistory {
       lineage.at = nowMs
       return
     }
-    // The first events of a new reign need not raise the clock; the interregnum lasts until one does.
+    // The first events of a new reign may not advance the clock. The failover lasts until one does.
     if (clock === lineage.clock) return
     const entry = this.of(reign)
     const nothingLost = !lineage.parted && clock > lineage.clock
@@ -63,7 +66,7 @@ export class Interregna extends ReignHistory {
     })
   }
 
-  /** A state of which this node's log is no part took the place of what it had folded. */
+  /** The room was replaced by a state from another lineage. */
   parted(room: RoomId): void {
     const lineage = this.rooms.get(room)
     if (lineage !== undefined) lineage.parted = true

@@ -1,10 +1,10 @@
-/** What a heal undoes, in words for screens. */
+/** Describes to clients the play that was undone when one history replaced another. */
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import type { Lost } from "../../protocol/Session.ts"
 import { partedAt, type RoomState, standingsOf } from "../Room.ts"
 
-/** What is told of a game. */
+/** The parts of a game that are needed to describe a loss. */
 export interface Scored {
   readonly tickRate: number
   readonly outcome: (
@@ -13,7 +13,7 @@ export interface Scored {
   ) => { readonly standings: ReadonlyArray<{ readonly seat: SeatId; readonly score: number }> }
 }
 
-/** What screens that were shown `before` lose by `after`, which another lineage has come to. */
+/** What clients that were shown `before` lose when `after`, from another lineage, replaces it. */
 export const lost = (game: Scored, before: RoomState, after: RoomState, reign: ReignRef): Lost => {
   const standings = standingsOf(game, after)
   const tokenOf = (state: RoomState, seat: number) => state.seats.find((record) => record.seat === seat)?.tokenHash

@@ -1,12 +1,11 @@
-/** The last reigns of a node, for people. */
+/** A node's most recent reigns, for its status. */
 import { equals, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
 import type { HostChanged } from "../../protocol/Session.ts"
 import type { ReignStatus } from "../../protocol/Status.ts"
 
-/** So many are remembered. */
 const reignsMax = 64
 
-/** What screens are told of a change of host. */
+/** The notice of a host change for clients. */
 export interface ReignChange extends Omit<HostChanged, "_tag" | "from" | "to"> {
   readonly from: ReignRef | null
   readonly to: ReignRef
@@ -16,7 +15,7 @@ export interface ReignChange extends Omit<HostChanged, "_tag" | "from" | "to"> {
 export class ReignHistory {
   private readonly all: Array<ReignStatus> = []
 
-  /** `interregnumMs`: null where it is not known, or not yet. */
+  /** `interregnumMs` is the failover time, or null if it is unknown so far. */
   add({ epoch, host }: ReignRef, cause: ReignCause, interregnumMs: number | null): void {
     this.all.push({ epoch, host, interregnumMs, cause })
     if (this.all.length > reignsMax) this.all.shift()
@@ -26,7 +25,7 @@ export class ReignHistory {
     return this.all.findLast((entry) => equals(entry, reign))
   }
 
-  /** The interregnum before that reign is over. */
+  /** Records the failover time that preceded the reign. */
   measured(reign: ReignRef, interregnumMs: number): void {
     const at = this.all.findLastIndex((entry) => equals(entry, reign))
     if (at >= 0) this.all[at] = { ...this.all[at]!, interregnumMs }

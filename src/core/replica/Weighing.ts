@@ -1,16 +1,16 @@
-/** What the rooms of a node weigh when a split heals. */
+/** The weight of a node's rooms, which decides which side wins when a partition heals. */
 import type { Weight } from "../../protocol/Bully.ts"
 import { countMax, type Seq } from "../../protocol/Ids.ts"
 import type { RoomState } from "../Room.ts"
 
-/** How many events the rooms' logs hold together; no more than can be told. */
+/** The total number of events in the rooms' logs, capped at the largest count that the wire allows. */
 export const held = (rooms: Iterable<RoomState>): number => {
   let events = 0
   for (const { seq } of rooms) events += seq
   return Math.min(events, countMax)
 }
 
-/** Whether anybody plays, and how far the longest log goes. */
+/** Whether any player is present, and the seq of the longest log. */
 export const weigh = (rooms: Iterable<RoomState>): Pick<Weight, "seated" | "seq"> => {
   const all = [...rooms]
   return {

@@ -1,36 +1,38 @@
 /**
- * What a host knows of its followers during one reign: how far each holds each room's log, and so what screens may see.
- * Synchronous; times are monotonic milliseconds.
+ * A host's view of its followers during one reign: how much of each room's log each holds, and therefore what clients
+ * may see. Synchronous; times are monotonic milliseconds.
  */
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
 import * as Held from "../Held.ts"
 import type { RoomStore } from "../RoomStore.ts"
 import type { Quorum } from "./Sync.ts"
 
-/** Events that a successor may still have on its way when it is named. */
+/** How many events a follower may lag and still be named successor. */
 const inStepEvents = 60
 
-/** A live peer that has not answered for so long is not waited for any more. */
+/** The host stops waiting for a live peer that has not answered within this time. */
 const expectedMs = 1_000
 
-/** With so many followers, each half of them is enough to say at once that a tick is held. */
+/** With at least this many followers, the two halves take turns to acknowledge ticks. */
 const inTurnsFrom = 4
 
-/** Who is sent the next events as MessagePack, and who as bits: with the question whether they are held, or without. */
+/**
+ * The recipients of the next events: as MessagePack (`plain`), or bit-packed with or without a request to acknowledge.
+ */
 export type Audience = Readonly<Record<"plain" | "asked" | "unasked", Array<PeerId>>>
 
 export class Followers {
   private readonly held = new Map<PeerId, Map<RoomId, Seq>>()
-  /** The first event that each room had under this reign: whoever holds it holds all that was shown before. */
+  /** Each room's first event in this reign. A follower that holds it holds everything shown earlier. */
   private readonly beganWith = new Map<RoomId, Seq>()
-  /** Live peers that may follow soon, and since when they were asked. */
+  /** Live peers that may soon follow, and when they were first asked. */
   private readonly expected = new Map<PeerId, number>()
   private readonly readers = new Set<PeerId>()
   private turn = 0
 
   constructor(private readonly quorum: Quorum | null) {}
 
-  /** Whoever gets everything. */
+  /** The peers that receive every event. */
   get peers(): Iterable<PeerId> {
     return this.held.keys()
   }
@@ -39,15 +41,15 @@ export class Followers {
     return this.held.size
   }
 
-  /** Whether the peer reads packed events. */
+  /** Records whether the peer can read packed events. */
   reads(peer: PeerId, doesRead: boolean): void {
     if (doesRead) this.readers.add(peer)
     else this.readers.delete(peer)
   }
 
   /**
-   * Of the next events. Screens need one holder, unless there is a quorum: so of B, C, D and E, B and D acknowledge one tick, and C
-   * and E the next. `isTick`: the next one will follow in a moment.
+   * The recipients of the next events. Without a quorum clients need only one holder, so of followers B, C, D and E, B
+   * and D acknowledge one tick and C and E the next. `isTick` means that more events will follow shortly.
    */
   audience(isTick: boolean): Audience {
     const audience: Audience = { plain: [], asked: [], unasked: [] }
@@ -63,12 +65,12 @@ export class Followers {
     return this.held.has(peer)
   }
 
-  /** The peer is asked for its heads. */
+  /** Records that the peer has been asked for its heads. */
   expect(peer: PeerId, nowMs: number): void {
     if (!this.expected.has(peer)) this.expected.set(peer, nowMs)
   }
 
-  /** From now on the peer gets everything; nothing is known yet of what it holds. */
+  /** From now on the peer receives every event. What it holds is not known yet. */
   add(peer: PeerId): void {
     this.held.set(peer, new Map())
   }
@@ -79,21 +81,21 @@ export class Followers {
     this.readers.delete(peer)
   }
 
-  /** The follower holds the room's log up to there, at least. */
+  /** Records that the follower holds the room's log at least up to `seq`. */
   holds(peer: PeerId, room: RoomId, seq: Seq): void {
     const rooms = this.held.get(peer)
     if (rooms !== undefined && seq > (rooms.get(room) ?? 0)) rooms.set(room, seq)
   }
 
-  /** The reign's first event of the room. */
+  /** Records the room's first event in this reign. */
   began(room: RoomId, seq: Seq): void {
     this.beganWith.set(room, seq)
   }
 
   /**
-   * The newest event of a room that screens of the host may see. A peer that is live but has not told its heads yet may
-   * become a follower in a moment: until then nothing is shown, for what it does not hold would die with this node. One that
-   * does not answer for so long does not count.
+   * The newest event of a room that the host's own clients may see. A live peer that has not reported its heads may be
+   * about to follow, so nothing is shown until it does: an event that it lacks would die with this node. A peer that
+   * takes longer than `expectedMs` is ignored.
    */
   shownSeq(room: RoomId, tip: Seq, nowMs: number): Seq {
     if (this.quorum === null && this.held.size === 0) {
@@ -105,24 +107,24 @@ export class Followers {
     return Held.shown(tip, held, this.quorum)
   }
 
-  /** What screens of a follower may see once it holds the room up to the tip: without a quorum all of it. */
+  /** What a follower's clients may see once it holds the room up to `tip`. Without a quorum, everything. */
   shownThere(room: RoomId, tip: Seq, nowMs: number): Seq {
     return this.quorum === null ? tip : this.shownSeq(room, tip, nowMs)
   }
 
-  /** Who holds all that was shown before this reign. */
+  /** The followers that hold everything shown before this reign. */
   get holders(): ReadonlyArray<PeerId> {
     const began = [...this.beganWith]
     return [...this.held].filter(([, held]) => began.every(([room, seq]) => (held.get(room) ?? 0) >= seq))
       .map(([peer]) => peer)
   }
 
-  /** How many events of the room each follower is not known to hold yet. */
+  /** For each follower, how many of the room's events it has not acknowledged. */
   lag(room: RoomId, tip: Seq): ReadonlyMap<PeerId, number> {
     return new Map(Array.from(this.held, ([peer, held]) => [peer, Math.max(0, tip - (held.get(room) ?? 0))]))
   }
 
-  /** Followers that lack at most what is on its way to them. */
+  /** Followers that lack only events that are in flight. */
   inStep(store: Pick<RoomStore, "ids" | "get">): ReadonlyArray<PeerId> {
     const tips = store.ids().map((room) => [room, store.get(room)!.state.seq] as const)
     return [...this.held].filter(([, held]) => tips.every(([room, seq]) => seq - (held.get(room) ?? 0) <= inStepEvents))

@@ -1,11 +1,10 @@
 /**
- * How a new host brings all logs to the same end before it orders anything, as data: whom it asks, who has answered how far
- * its logs go, whose log is ahead, and what to fetch from whom. One input in, the next state and what is to be done out; no
- * clock, no I/O.
+ * The sync, in which a new host brings all logs to the same end before it orders any event. It tracks which peers to
+ * ask, how far their logs go, and what to fetch from whom. A pure step function, with no clock or I/O.
  *
- * Heads are compared by the reign that ordered the log's last event, then by that event's number. A, B and C hold a room up to
- * event 88 of reign 6, event 90 of reign 6 and event 120 of reign 5. If A is to host, it fetches the room from B and goes on
- * with event 91: what C holds beyond its last common event was ordered by a host that reign 6 had deposed.
+ * Heads are compared by the reign that ordered the log's last event, then by that event's seq. For example, A, B and C
+ * hold a room up to event 88 of epoch 6, event 90 of epoch 6 and event 120 of epoch 5. If A becomes host, it fetches
+ * the room from B and continues with event 91. C's extra events were ordered by a host that epoch 6 had deposed.
  */
 import type { Head } from "../../protocol/Event.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
@@ -14,34 +13,35 @@ import { compareHeads } from "../Room.ts"
 import { isEndOf } from "../RoomStore.ts"
 import * as ColdStart from "./ColdStart.ts"
 
-/** How long a sync waits for the answers of suspected peers, in milliseconds. */
+/** How long a sync waits for answers from suspected peers. */
 export const suspectsAskedMs = 300
 
 /**
- * How long a sync without a quorum waits for what a live peer does not send, in milliseconds: for its answer, since the
- * first question, and for a room that it says it holds. With a quorum it waits for as long as it takes.
+ * How long a sync without a quorum waits for a live peer: for its answer, counted from the first request, and for a
+ * room that it claims to hold. With a quorum the sync waits indefinitely.
  */
 export const patienceMs = 5_000
 
-/** Whose logs count where a host needs a majority: those of the reign's members. */
+/** When a host needs a majority, only the logs of the reign's members count. */
 export interface Quorum {
   readonly members: ReadonlyArray<PeerId>
   readonly self: PeerId
 }
 
 /**
- * `claimed`: the reign has not begun (or it is being handed over): its peers are only asked. `begun`: what they answer is
- * waited for and fetched. `over`: all logs have the same end, and events may be ordered.
+ * - `claimed`: the reign has not begun, or is being handed over. Peers are only asked.
+ * - `begun`: answers are awaited, and longer logs are fetched.
+ * - `over`: all logs have the same end, and events may be ordered.
  */
 export type Stage = "claimed" | "begun" | "over"
 
-/** A room that some peer's log takes further than this node's, and that peer. */
+/** A room in which a peer's log is ahead of this node's. */
 export interface Ahead {
   readonly room: RoomId
   readonly peer: PeerId
 }
 
-/** A room of this node's that has ended, as that peer knows. */
+/** One of this node's rooms that a peer knows to have ended. */
 interface Over {
   readonly end: Head
   readonly peer: PeerId
@@ -49,60 +49,63 @@ interface Over {
 
 export interface State {
   readonly self: PeerId
-  /** Null where no majority is needed. */
+  /** Null if no majority is needed. */
   readonly quorum: Quorum | null
-  /** The host of the reign before, while this one is only claimed. */
+  /** The previous host, while this reign is only claimed. */
   readonly deposed: PeerId | null
-  /** When this node began to ask, in monotonic milliseconds. */
+  /** When this node started asking, in monotonic milliseconds. */
   readonly sinceMs: number
   readonly stage: Stage
-  /** How far the logs of those go who have answered in this reign. */
+  /** The heads of the peers that have answered in this reign. */
   readonly answers: ReadonlyMap<PeerId, ReadonlyArray<Head>>
-  /** Those, this node included, that lost with an earlier process what they had held. */
+  /** Nodes, including this one, that lost part of their logs in a restart. */
   readonly forgetful: ReadonlySet<PeerId>
-  /** What was asked for last, and is waited for; since when. */
+  /** The fetch in progress, and when it started. */
   readonly fetching: (Ahead & { readonly sinceMs: number }) | null
-  /** Who did not send what it says it holds. */
+  /** Peers that did not send a room that they claimed to hold. */
   readonly mute: ReadonlySet<PeerId>
 }
 
 export type Input =
-  /** The questions may be asked; again, of whoever has not answered yet. */
+  /** Ask, or ask again, every peer that has not answered. */
   | { readonly _tag: "ask" }
-  /** A peer is there (again), or may not have heard the question. */
+  /** A peer has connected or recovered, or may have missed the request. */
   | { readonly _tag: "there"; readonly peer: PeerId }
   /** The peer's link is down, or it is suspected. */
   | { readonly _tag: "gone"; readonly peer: PeerId }
-  /** The reign has begun. `whole`: nobody's log goes before this node's. */
+  /** The reign has begun. `whole`: no other log can be ahead of this node's. */
   | { readonly _tag: "accepted"; readonly whole: boolean }
   | { readonly _tag: "answered"; readonly from: PeerId; readonly heads: ReadonlyArray<Head>; readonly forgot: boolean }
-  /** A room has come from a peer, whose log goes so far there whatever it said before; this node's does too by now. */
+  /**
+   * A room has arrived from a peer. `head` corrects that peer's earlier answer, and this node's log has caught up with
+   * it.
+   */
   | { readonly _tag: "taken"; readonly from: PeerId; readonly head: Head }
-  /** What came for it from there is nothing that the game takes. */
+  /** The peer sent a room that the game's schema rejects. */
   | { readonly _tag: "unusable"; readonly from: PeerId }
-  /** This node orders nothing more, since it hands over; and goes on after all. */
+  /** This node stops ordering events for a handover, and resumes if the handover fails. */
   | { readonly _tag: "suspended" }
   | { readonly _tag: "resumed" }
 
 export type Output =
   | { readonly _tag: "ask"; readonly peers: ReadonlyArray<PeerId> }
   | ({ readonly _tag: "fetch" } & Ahead)
-  /** The room is over: nothing of it is left to be fetched. `taken` is to follow. */
+  /** The room has ended, so there is nothing to fetch. The driver must reply with `taken`. */
   | ({ readonly _tag: "conclude" } & Over)
-  /** Sync is over. Whoever has answered is to follow from its heads on. */
+  /** The sync is complete. Each peer that has answered follows from its heads. */
   | { readonly _tag: "begin" }
-  /** A peer that answers later is to follow, too. */
+  /** A peer answered after the sync, and follows too. */
   | { readonly _tag: "follow"; readonly peer: PeerId; readonly heads: ReadonlyArray<Head> }
 
-/** What a step sees of the world. */
+/** The environment of a step. */
 export interface Surroundings {
   /** Monotonic milliseconds. */
   readonly nowMs: number
-  /** Of every peer whose link is up. */
+  /** The health of every peer whose link is up. */
   readonly health: ReadonlyMap<PeerId, { readonly state: "up" | "suspect" }>
-  /** How far this node's own log of a room goes. */
+  /** The head of this node's own log of a room. */
   readonly head: (room: RoomId) => Head | undefined
-  /** Where this node has come back from its journal. */
+  /** Set if this node restarted from its journal. */
   readonly restart?: ColdStart.Restart | null
 }
 
@@ -111,7 +114,7 @@ export interface Step {
   readonly outputs: ReadonlyArray<Output>
 }
 
-/** Nobody has been asked yet. `forgot`: this node lost with an earlier process what it had held. */
+/** The state before any peer is asked. `forgot`: this node lost part of its logs in a restart. */
 export const initial = (
   { deposed, forgot, quorum, self, sinceMs }: Pick<State, "deposed" | "quorum" | "self" | "sinceMs"> & {
     readonly forgot: boolean
@@ -168,7 +171,7 @@ const over = (state: State): Step => ({
   outputs: [{ _tag: "begin" }]
 })
 
-/** With the head that a peer turned out to have in a room. */
+/** Replaces a peer's reported head of one room with its actual head. */
 const corrected = (state: State, peer: PeerId, head: Head): State => {
   const heads = state.answers.get(peer)
   if (heads === undefined) return state
@@ -176,7 +179,7 @@ const corrected = (state: State, peer: PeerId, head: Head): State => {
   return { ...state, answers: new Map(state.answers).set(peer, [...others, head]) }
 }
 
-/** Its answer is void. */
+/** Discards a peer's answer. */
 const without = (state: State, peer: PeerId): State => {
   const answers = new Map(state.answers)
   answers.delete(peer)
@@ -184,8 +187,8 @@ const without = (state: State, peer: PeerId): State => {
 }
 
 /**
- * Peers whose answer a sync waits for: the live ones, and for a while those that are only suspected: an overloaded
- * node may hold what nobody else does. The host that is deposed for its silence is not waited for.
+ * The peers whose answers the sync waits for: the live ones and, briefly, the suspected ones, because an overloaded
+ * node may hold events that no other does. A host that was deposed for its silence is not awaited.
  */
 export const awaited = (
   { deposed, sinceMs }: State,
@@ -194,7 +197,7 @@ export const awaited = (
   [...health].filter(([peer, { state }]) => state === "up" || (peer !== deposed && nowMs - sinceMs < suspectsAskedMs))
     .map(([peer]) => peer)
 
-/** Once every awaited peer whose log counts has answered: takes the log that goes furthest, then goes on from it. */
+/** Once every awaited peer whose log counts has answered, fetches the longest logs and then completes the sync. */
 const settle = (state: State, around: Surroundings): Step => {
   if (state.stage !== "begun") return { state, outputs: [] }
   const { fetching, quorum, sinceMs } = state
@@ -206,7 +209,7 @@ const settle = (state: State, around: Surroundings): Step => {
   }
   const mute = new Set(state.mute)
   let now: State = { ...state, fetching: null, mute }
-  // Each turn either fetches, or gives up on one peer's answer: at most one turn a peer.
+  // Each iteration either fetches or discards one peer's answer, so there is at most one per peer.
   for (let next = ahead(now, around); next !== null; next = ahead(now, around)) {
     if ("end" in next) return { state: now, outputs: [{ _tag: "conclude", ...next }] }
     const { peer, room } = next
@@ -220,16 +223,16 @@ const settle = (state: State, around: Surroundings): Step => {
 }
 
 /**
- * Whether the peer's log counts when a reign begins: with a quorum, a stranger holds nothing that screens were shown and
- * members do not hold too, unless they have all forgotten it.
+ * Whether the peer's log counts at the start of a reign. With a quorum, members hold everything that clients were
+ * shown, so a non-member counts only if all members have lost their logs.
  */
 const counts = ({ forgetful, mute, quorum }: State, peer: PeerId): boolean =>
   quorum === null ? !mute.has(peer) : quorum.members.includes(peer) || quorum.members.every((id) => forgetful.has(id))
 
 /**
- * With a quorum: whether so many members have told their heads, this node included, that one of them is in every
- * majority which may have held an event. Who forgot what it held tells nothing; once all have spoken, there is nobody
- * left to ask. Without a quorum always.
+ * With a quorum, whether enough members, including this node, have reported their heads to intersect every majority
+ * that may have held an event. Members that lost their logs do not count, unless all members have answered and there is
+ * nobody left to ask. Always true without a quorum.
  */
 const heardEnough = ({ answers, forgetful, quorum }: State): boolean => {
   if (quorum === null) return true
@@ -240,8 +243,8 @@ const heardEnough = ({ answers, forgetful, quorum }: State): boolean => {
 }
 
 /**
- * Of the rooms in which some peer's log goes further than this node's, the first; and the peer whose goes furthest there. One that
- * somebody has seen end is over, whoever has missed that.
+ * The first room in which a peer's log is ahead of this node's, with the peer that is furthest ahead. A room that any
+ * peer has seen end is over, even if others missed its end.
  */
 const ahead = (state: State, { head: own }: Surroundings): Ahead | Over | null => {
   const told = [...state.answers].flatMap(([peer, heads]) =>
@@ -264,7 +267,7 @@ const ahead = (state: State, { head: own }: Surroundings): Ahead | Over | null =
   return null
 }
 
-/** What can never be so; each entry says what is. */
+/** Describes each invariant that the state violates. */
 export const invariants = (state: State): ReadonlyArray<string> => {
   const { answers, deposed, fetching, self, stage } = state
   const broken: Array<string> = []

@@ -1,13 +1,13 @@
 /**
- * A directory for one process only, however that process ends.
+ * An exclusive lock on a directory that is released however the process ends.
  *
- * The lock is a listening socket, which the system closes with its process, so a killed process's lock is free at once.
- * Socket files stay behind, though, and must not be taken away under somebody who has just made his own. So every
- * process makes a file of its own name, which is never used again; whoever finds another one that answers does not have
- * the lock. Each listens before it looks: of two, the later to look sees the other. Of two that start together, the one
- * with the lower name waits for the other to give up.
+ * The lock is a listening Unix socket, which the operating system closes with its process. The socket's file stays
+ * behind, though, and removing a stale file could race with a process that has just created a new one. So every process
+ * creates a file with a unique name, and fails to get the lock if another file answers. Each process listens before it
+ * scans the directory, so of two processes the later one always sees the other. If two start together, the one with the
+ * lower name waits for the other to give up.
  *
- * On Windows the lock is a named pipe, of which there can be but one, and which ends with its process.
+ * On Windows the lock is a named pipe, which is exclusive and ends with its process.
  */
 import { Effect, Schedule, Schema, type Scope } from "effect"
 import { createHash, randomBytes } from "node:crypto"
@@ -23,14 +23,14 @@ export class LockError extends Told<LockError>()("LockError", {
   reason: Schema.Literal("locked", "failed")
 }) {}
 
-/** The longest path that a socket file can have everywhere, in bytes, less our file names. */
+/** The longest portable socket path, in bytes, minus the length of our file names. */
 const pathBytesMax = 100 - 32
 const lockName = /^lock-[0-9a-f]{16}$/
-/** How long a starting process is waited for that may give up yet, in milliseconds. */
+/** How long to wait for a competing process to give up. */
 const contestMs = 2_000
 const askAgainMs = 20
 
-/** A process that takes a connection but says nothing for so long is stopped, and has the lock nevertheless. */
+/** A process that accepts a connection but does not answer within this time is suspended, and still holds the lock. */
 const answerMs = 1_000
 
 type Answer = "held" | "contending" | "gone"
@@ -48,8 +48,8 @@ const attempt = <A>(evaluate: () => Promise<A>): Effect.Effect<A, LockError> =>
   Effect.tryPromise({ try: evaluate, catch: failed })
 
 /**
- * Where the sockets of a directory are: in it, or, where its path is too long, in the system's for temporary files. Anybody could
- * have made that one before, and hold a lock there for ever.
+ * The directory for the lock's sockets: the locked directory itself or, if its path is too long, one in the temporary
+ * directory. Its owner is checked, because another user could create it first and hold the lock for ever.
  */
 const socketDirectory = Effect.fnUntraced(function*(directory: string) {
   const real = yield* attempt(() => Fs.realpath(directory))
@@ -72,10 +72,10 @@ const say = (socket: Socket, word: "h" | "c"): void => {
   socket.end(word, () => socket.destroy())
 }
 
-/** A listener that closes while it is asked says nothing; the next time it is gone. */
+/** A listener that closes while it is being asked resets the connection, and is gone on the next attempt. */
 const askAgainMax = 5
 
-/** What the process behind a socket file says: one byte, `h` once it has the lock, `c` before. */
+/** Asks the process behind a socket file. It answers one byte: `h` once it holds the lock, `c` while it contends. */
 const ask = (path: string): Effect.Effect<Answer> =>
   Effect.repeat(askOnce(path), { until: (answer): boolean => answer !== "closing", times: askAgainMax }).pipe(
     Effect.map((answer) => answer === "closing" ? "held" : answer),
@@ -89,7 +89,7 @@ const askOnce = (path: string): Effect.Effect<Answer | "closing"> =>
     socket.on("data", (data) => {
       answer = data[0] === 0x63 ? "contending" : "held"
     })
-    // Who takes connections lives, whatever it says.
+    // A process that accepts connections is alive, whatever it answers.
     socket.on("connect", () => answer ??= "contending")
     socket.on("error", (error: NodeJS.ErrnoException) => {
       answer ??= answers[error.code ?? ""] ?? "held"
@@ -98,9 +98,12 @@ const askOnce = (path: string): Effect.Effect<Answer | "closing"> =>
     return Effect.sync(() => socket.destroy())
   })
 
-const taken = new LockError({ reason: "locked", detail: "another process has it" })
+const taken = new LockError({ reason: "locked", detail: "another process holds the lock" })
 
-/** Holds the lock of an existing directory while the scope is open; LockError `locked` where another process has it. */
+/**
+ * Locks an existing directory while the scope is open. Fails with `LockError` `locked` if another process holds the
+ * lock.
+ */
 export const acquire = (directory: string): Effect.Effect<void, LockError, Scope.Scope> =>
   process.platform === "win32" ? acquirePipe(directory) : acquireSocket(directory)
 
@@ -118,7 +121,7 @@ const acquireSocket = Effect.fnUntraced(function*(directory: string) {
         closed(server)
       )
   )
-  // Under another name first: a file of a lock's name answers from its first moment on.
+  // Listen under a temporary name first, so that a lock file answers from the moment it exists.
   yield* Effect.mapError(listen(server, at(`new-${id}`)), failed)
   yield* attempt(() => Fs.rename(at(`new-${id}`), at(mine)))
 

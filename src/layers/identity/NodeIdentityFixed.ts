@@ -1,4 +1,4 @@
-/** An identity that is given: for tests and simulations. Nothing is kept. */
+/** A fixed identity, for tests and simulations. Nothing is stored. */
 import { Effect, Layer } from "effect"
 import { PeerId } from "../../protocol/Ids.ts"
 import { type Identity, NodeIdentity } from "../../services/NodeIdentity.ts"
@@ -8,7 +8,7 @@ export interface Options extends Partial<Omit<Identity, "peerId" | "accept">> {
   readonly peerId: string
 }
 
-/** The id as it is; by default named for its first digits, incarnation 0, no reign accepted before. */
+/** By default the name is derived from the id, the incarnation is 0, and no reign was accepted before. */
 export const make = (
   { acceptedBefore = null, incarnation = 0, peerId, name = `node-${peerId.slice(0, 4)}` }: Options
 ): Identity => ({ peerId: PeerId.make(peerId), name, incarnation, acceptedBefore, accept: () => Effect.void })

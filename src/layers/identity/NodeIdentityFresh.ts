@@ -1,4 +1,4 @@
-/** An identity that is new with every start. */
+/** A new identity on every start. */
 import { Layer } from "effect"
 import { randomUUID } from "node:crypto"
 import { hostname } from "node:os"
@@ -7,17 +7,20 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import * as NodeIdentityFixed from "./NodeIdentityFixed.ts"
 
 export interface Options {
-  /** What people call the node, 1 to 48 printable characters. Default: the machine's name and the id's first digits. */
+  /**
+   * The node's display name, 1 to 48 printable characters.
+   * @default the machine's name and the first digits of the id
+   */
   readonly name?: string | undefined
 }
 
-/** A node's name unless it is given one. */
+/** The name of a node that was not given one. */
 export const defaultName = (peerId: PeerId): string => {
   const machine = nameOf(hostname().split(".")[0]!, 40)
   return `${machine === "" ? "node" : machine}-${peerId.slice(0, 4)}`
 }
 
-/** A UUID by the system's generator: Effect's has too short a seed, 32 bits. `accept` keeps nothing. */
+/** The id comes from the system's generator, because Effect's has only a 32-bit seed. `accept` stores nothing. */
 export const layer = ({ name }: Options = {}): Layer.Layer<NodeIdentity> =>
   Layer.sync(NodeIdentity, () => {
     const peerId = PeerId.make(randomUUID())

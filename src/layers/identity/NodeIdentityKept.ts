@@ -1,4 +1,4 @@
-/** An identity that is kept in a directory, together with the accepted reign: both survive the process. */
+/** An identity stored in a directory together with the accepted reign, so that both survive a restart. */
 import { Effect, Either, Layer, Schema, type Scope } from "effect"
 import { randomUUID } from "node:crypto"
 import { join } from "node:path"
@@ -11,7 +11,7 @@ import * as OwnDirectory from "./OwnDirectory.ts"
 import * as WholeFile from "./WholeFile.ts"
 
 export const fileName = "identity.json"
-/** A larger file is none of ours. */
+/** A larger file was not written by hostless. */
 const fileBytesMax = 64 * 1024
 
 const Kept = Schema.Struct({
@@ -25,9 +25,14 @@ type Kept = typeof Kept.Type
 const decodeKept = Schema.decodeUnknownEither(Schema.parseJson(Kept))
 
 export interface Options {
-  /** For this user alone (see OwnDirectory); made if it is not there. One process at a time. */
+  /**
+   * A directory private to this user (see `OwnDirectory`), created if missing. Only one process may use it at a time.
+   */
   readonly directory: string
-  /** What people call the node, 1 to 48 printable characters. Default: the machine's name and the id's first digits. */
+  /**
+   * The node's display name, 1 to 48 printable characters.
+   * @default the machine's name and the first digits of the id
+   */
   readonly name?: string | undefined
 }
 
@@ -42,7 +47,7 @@ const attempt = <A>(reason: IdentityError["reason"], detail: string, run: () => 
 
 const writable = "Name a directory that this user may write."
 
-/** What the directory keeps, or null where it keeps nothing yet. */
+/** The stored identity, or null if there is none yet. */
 const read = Effect.fnUntraced(function*(directory: string) {
   const path = join(directory, fileName)
   const text = yield* attempt(
@@ -57,7 +62,7 @@ const read = Effect.fnUntraced(function*(directory: string) {
     reason: "corrupt",
     detail:
       `${path} is not what this program wrote, and is left as it is. Put a good copy in its place, or move it away: ` +
-      "the node then starts with a new id, and without what it had promised under the old one."
+      "the node then starts with a new id and forgets the votes that it cast under the old one."
   })
 })
 
@@ -89,7 +94,7 @@ const make = Effect.fnUntraced(function*(
   let kept: Kept = before === null
     ? { hostless: 1, peerId: PeerId.make(randomUUID()), incarnation: 1, reign: null }
     : { ...before, incarnation: before.incarnation + 1 }
-  yield* attempt("unwritable", `${directory} cannot be tidied`, () => WholeFile.sweep(directory, fileName))
+  yield* attempt("unwritable", `${directory} cannot be cleaned up`, () => WholeFile.sweep(directory, fileName))
   yield* save(kept)
 
   const oneAtATime = yield* Effect.makeSemaphore(1)
@@ -114,9 +119,9 @@ const sameMembers = (a: Reign, b: Reign): boolean =>
   a.members.length === b.members.length && a.members.every((member, i) => member === b.members[i])
 
 /**
- * The identity in a directory: the id of the first start, an incarnation that grows by one with each, and the newest
- * reign accepted; an older one than that is not kept. On disk and synced before it is used. IdentityError where another
- * process has the directory, or its file is not to be read, written or understood.
+ * The identity stored in a directory: the id from the first start, an incarnation that grows by one with each start,
+ * and the newest accepted reign. Each change is synced to disk before it takes effect. Fails with `IdentityError` if
+ * another process uses the directory, or if the file cannot be read, written or parsed.
  */
 export const layer = (options: Options): Layer.Layer<NodeIdentity, IdentityError> =>
   Layer.scoped(NodeIdentity, make(options))

@@ -1,9 +1,9 @@
-/** Small files that are there as a whole or not at all, also after a power cut. */
+/** Small files that are replaced atomically, even across a power cut. */
 import { randomBytes } from "node:crypto"
 import * as Fs from "node:fs/promises"
 import { join } from "node:path"
 
-/** Replaces the file as a whole; what is there when this returns survives a power cut. Where it throws nothing is left. */
+/** Replaces the file atomically and durably. If it throws, no temporary file is left behind. */
 export const replace = async (directory: string, name: string, text: string): Promise<void> => {
   const path = join(directory, name)
   const temporary = `${path}.${randomBytes(4).toString("hex")}.tmp`
@@ -17,16 +17,16 @@ export const replace = async (directory: string, name: string, text: string): Pr
     }
     await Fs.rename(temporary, path)
   } catch (error) {
-    // A disk that is read-only or gone does not take this either.
+    // This fails too if the disk is read-only or gone.
     await Fs.rm(temporary, { force: true }).catch(() => {})
     throw error
   }
   await syncDirectory(directory)
 }
 
-/** Afterwards its names survive a power cut. */
+/** Makes the directory's entries survive a power cut. */
 export const syncDirectory = async (directory: string): Promise<void> => {
-  // Windows has no such thing.
+  // Windows cannot sync a directory.
   if (process.platform === "win32") return
   const handle = await Fs.open(directory, "r")
   try {
@@ -36,14 +36,14 @@ export const syncDirectory = async (directory: string): Promise<void> => {
   }
 }
 
-/** Removes what was left by a process that was killed while it wrote the file. */
+/** Removes temporary files left by a process that was killed during `replace`. */
 export const sweep = async (directory: string, name: string): Promise<void> => {
   for (const one of await Fs.readdir(directory)) {
     if (one.startsWith(`${name}.`) && one.endsWith(".tmp")) await Fs.rm(join(directory, one), { force: true })
   }
 }
 
-/** Null where there is none; empty where it is larger than one of ours. */
+/** Returns null if the file does not exist, and an empty string if it is larger than `bytesMax`. */
 export const read = async (directory: string, name: string, bytesMax: number): Promise<string | null> => {
   const path = join(directory, name)
   try {

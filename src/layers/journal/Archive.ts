@@ -1,4 +1,6 @@
-/** What leaves the write-ahead log goes into files of its own room, for replays, and stays as long as there is room for it. */
+/**
+ * The archive: events that leave the write-ahead log go into per-room files, for replays, until retention removes them.
+ */
 import { Clock, Effect } from "effect"
 import { FrameWriter } from "../../core/journal/Frames.ts"
 import type { RecordedGame } from "../../core/journal/Recorded.ts"
@@ -7,21 +9,21 @@ import * as Segment from "../../core/journal/Segment.ts"
 import type { Stretch } from "../../core/journal/Stretch.ts"
 import { archiveName, type Disk, type FileInfo, idOf, type Numbered } from "./Disk.ts"
 
-/** How much of the archive stays; the oldest goes first. What a cold start needs is no part of it. */
+/** How much of the archive to keep. The oldest files are removed first. The write-ahead log does not count. */
 export type Keep = { readonly bytes: number } | { readonly days: number }
 
-/** Then a room's next file is begun, so that the oldest part of a long match can go. */
+/** A room's archive is split into files of about this size, so that retention can remove the start of a long match. */
 const fileBytesMax = 256 * 1024
 const dayMs = 86_400_000
 
 interface OpenFile {
   readonly name: string
   readonly writer: FrameWriter
-  /** The last event in it. */
+  /** The seq of the file's last event. */
   readonly last: number
 }
 
-/** A process appends to no file of an earlier one, whose end may be torn. `nextNumber`: of a new file. */
+/** Never appends to a file of an earlier process, because its end may be torn. `nextNumber` numbers each new file. */
 export const make = (
   disk: Disk,
   game: RecordedGame,
@@ -29,7 +31,7 @@ export const make = (
   found: ReadonlyArray<Numbered>,
   nextNumber: () => number
 ) => {
-  /** The one that was written to last is the last. */
+  /** Ordered by time of last write, oldest first. */
   const files = new Map<string, FileInfo>(
     found.filter(({ id }) => id !== null).sort((a, b) => a.atMs - b.atMs).map((file) => [file.name, file])
   )
@@ -46,7 +48,7 @@ export const make = (
       ...(writer.size === 0 ? [Records.headerOf(game)] : []),
       ...Records.ofSegment(Segment.of(game, stretch, file.last !== stretch.from.seq))
     ]
-    // Whether a write that is interrupted gets there nobody knows.
+    // An interrupted write may or may not reach the disk, so the file is only reused after success.
     open.delete(id)
     yield* disk.append(name, writer.write(records.map((record) => Records.frameOf(game, record))))
     yield* disk.sync(name)
@@ -67,7 +69,7 @@ export const make = (
     }
   })
 
-  /** All that has happened since the checkpoint before. */
+  /** Archives the events since the previous checkpoint, then applies retention. */
   return Effect.fnUntraced(function*(stretches: ReadonlyArray<Stretch>) {
     const going = new Set(stretches.map(({ to }) => idOf(to)))
     for (const id of open.keys()) if (!going.has(id)) open.delete(id)

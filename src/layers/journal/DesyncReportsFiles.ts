@@ -1,4 +1,4 @@
-/** `DesyncReports` in a directory, which keeps the last eight. */
+/** `DesyncReports` stored in a directory. The last eight reports are kept. */
 import { Clock, Effect, Layer } from "effect"
 import { join } from "node:path"
 import { extension } from "../../core/replay/Replay.ts"

@@ -1,4 +1,4 @@
-/** What a journal needs of a disk: one directory of files that are only appended to. And what those files are called. */
+/** The storage that a journal needs, one directory of append-only files, and the names of those files. */
 import type { Effect } from "effect"
 import type { RoomState } from "../../core/Room.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
@@ -7,33 +7,33 @@ import type { JournalError } from "../../services/Journal.ts"
 export interface FileInfo {
   readonly name: string
   readonly bytes: number
-  /** When it was last written to, in milliseconds since 1970. */
+  /** Time of the last write, in milliseconds since 1970. */
   readonly atMs: number
 }
 
 export interface Disk {
-  /** Where it is, for people. */
+  /** The location to show in messages. */
   readonly place: string
   readonly list: Effect.Effect<ReadonlyArray<FileInfo>, JournalError>
-  /** No bytes where there is no such file. */
+  /** Returns no bytes if the file does not exist. */
   readonly read: (name: string) => Effect.Effect<Uint8Array, JournalError>
-  /** Makes the file if need be. Afterwards the bytes outlive the process. One at a time for each file. */
+  /** Creates the file if needed. The bytes then survive the process. Only one append per file may run at a time. */
   readonly append: (name: string, bytes: Uint8Array) => Effect.Effect<void, JournalError>
-  /** Afterwards what had been appended outlives a power cut, and so does the file's name. */
+  /** Makes the appended bytes and the file's name survive a power cut. */
   readonly sync: (name: string) => Effect.Effect<void, JournalError>
-  /** Nothing will be appended for a while. */
+  /** Releases the file's handle. A later append reopens it. */
   readonly close: (name: string) => Effect.Effect<void, JournalError>
-  /** For good, and also on a disk that is full. */
+  /** Removes the file durably. Works on a full disk. */
   readonly remove: (name: string) => Effect.Effect<void, JournalError>
 }
 
 /**
- * An empty file. While it is there, the write-ahead log has all that the node has acknowledged. A journal that stops removes it, since
- * that is all that a full disk still allows.
+ * An empty marker file. While it exists, the write-ahead log holds everything that the node has acknowledged. A journal
+ * that stops removes it, because removing a file is the one operation that a full disk still allows.
  */
 export const wholeName = "whole"
 
-/** Files are numbered in the order in which they were begun. */
+/** Files are numbered in order of creation. */
 export const logName = (number: number): string => `${number}.log`
 export const archiveName = (number: number, id: string): string => `${number}.${id}.room`
 
@@ -42,11 +42,11 @@ export const roomOf = (id: string): RoomId => id.slice(0, id.lastIndexOf("-")) a
 
 export interface Numbered extends FileInfo {
   readonly number: number
-  /** Of the recording; null: it is of the write-ahead log. */
+  /** The recording's id, or null for a file of the write-ahead log. */
   readonly id: string | null
 }
 
-/** The journal's own files, the oldest first. */
+/** The journal's own files, oldest first. */
 export const numbered = (files: ReadonlyArray<FileInfo>): ReadonlyArray<Numbered> =>
   files.flatMap((file) => {
     const [, number, id = null] = /^(\d{1,15})\.(?:log|([a-z0-9-]{1,48})\.room)$/.exec(file.name) ?? []

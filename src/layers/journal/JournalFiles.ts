@@ -1,4 +1,4 @@
-/** `Journal` in a directory. Writes and syncs are done by the threads of Node's pool: the thread that ticks waits for none. */
+/** `Journal` stored in a directory. Writes and syncs run in Node's thread pool and never block the tick. */
 import { Effect, Layer } from "effect"
 import { write } from "node:fs"
 import * as Fs from "node:fs/promises"
@@ -10,11 +10,14 @@ import type { Disk } from "./Disk.ts"
 import * as JournalOver from "./JournalOver.ts"
 
 export interface Options extends JournalOver.Options {
-  /** Each game gets a directory of its name in it. For one process at a time: a node's lock of its data directory sees to that. */
+  /**
+   * Each game gets a subdirectory named after it. Only one process may use it; a node's lock on its data directory
+   * ensures that.
+   */
   readonly directory: string
 }
 
-/** Where a node with this data directory has its journals. */
+/** The journal directory inside a data directory. */
 export const within = (dataDir: string): string => join(dataDir, "journal")
 
 const unlessMissing = <A>(instead: A) => (error: NodeJS.ErrnoException): A => {
@@ -22,10 +25,10 @@ const unlessMissing = <A>(instead: A) => (error: NodeJS.ErrnoException): A => {
   return instead
 }
 
-/** Nothing is made there before something is appended. Its files are closed with the scope. */
+/** A `Disk` in the directory `place`, which is created on the first append. Open files are closed with the scope. */
 export const diskAt = Effect.fnUntraced(function*(place: string) {
   const open = new Map<string, Fs.FileHandle>()
-  /** The directory has been synced since these files were made. */
+  /** Files whose directory entry has been synced. */
   const named = new Set<string>()
   const failure = (cause: unknown) =>
     new JournalError({ reason: "disk", detail: `${place} cannot be used (${(cause as Error).message})` })
@@ -44,7 +47,7 @@ export const diskAt = Effect.fnUntraced(function*(place: string) {
     open.set(name, await Fs.open(join(place, name), "a", 0o600))
   }
 
-  // With every tick, so without promises.
+  // Runs on every tick, so it avoids promises.
   const append: Disk["append"] = (name, bytes) =>
     Effect.async((resume) => {
       const file = open.get(name)
@@ -83,7 +86,7 @@ export const diskAt = Effect.fnUntraced(function*(place: string) {
   } satisfies Disk as Disk
 })
 
-/** Fails as `JournalOver.layer` does. */
+/** Fails in the same cases as `JournalOver.layer`. */
 export const layer = (options: Options) =>
   Layer.scoped(
     Journal,

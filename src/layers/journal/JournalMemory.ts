@@ -1,18 +1,20 @@
-/** `Journal` in memory: the same files as on a disk, which outlive a node as long as their `MemoryDisk` is there. */
+/**
+ * `Journal` in memory, with the same files as on disk. They outlive the node for as long as their `MemoryDisk` exists.
+ */
 import { Clock, Effect, Layer } from "effect"
 import type { JournalError } from "../../services/Journal.ts"
 import type { Disk } from "./Disk.ts"
 import * as JournalOver from "./JournalOver.ts"
 
 export interface MemoryFile {
-  /** One for each write. */
+  /** One entry per write. */
   writes: Array<Uint8Array>
-  /** So many of them outlive a power cut; null: not even the file's name is sure to. */
+  /** How many writes survive a power cut. Null if even the file's name may be lost. */
   synced: number | null
   atMs: number
 }
 
-/** What comes before a write and a sync have their effect: time, or a refusal. */
+/** Effects that run before each write and sync, to inject delays and failures. */
 export type Delays = Readonly<Record<"write" | "sync", Effect.Effect<void, JournalError>>>
 
 const sizeOf = (writes: ReadonlyArray<Uint8Array>): number => writes.reduce((sum, { length }) => sum + length, 0)
@@ -49,7 +51,10 @@ export class MemoryDisk implements Disk {
 
   readonly remove = (name: string) => Effect.sync(() => void this.files.delete(name))
 
-  /** `survivors`: how many of so many bytes of a file that were not synced are there afterwards. Default: none. */
+  /**
+   * Simulates a power cut. `survivors` maps a file's number of unsynced bytes to the number that survive (default:
+   * none).
+   */
   cutPower(survivors: (unsynced: number) => number = () => 0): void {
     for (const [name, file] of this.files) {
       const rest = Buffer.concat(file.writes.splice(file.synced ?? 0))
@@ -61,6 +66,6 @@ export class MemoryDisk implements Disk {
   }
 }
 
-/** Default: on a disk of its own. */
+/** Uses a fresh `MemoryDisk` unless `disk` is given. */
 export const layer = (options: JournalOver.Options & { readonly disk?: MemoryDisk | undefined } = {}) =>
   Layer.orDie(Layer.suspend(() => JournalOver.layer(options.disk ?? new MemoryDisk(), options)))

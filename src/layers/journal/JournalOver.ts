@@ -1,6 +1,6 @@
 /**
- * `Journal` over any disk, by group commit: whatever was appended while one write was on its way goes with the next. What is written
- * says `core/journal/WriteAhead`; here is when.
+ * `Journal` over any `Disk`, with group commit: everything appended during one write goes into the next.
+ * `core/journal/WriteAhead` decides what is written; this module decides when.
  */
 import { Cause, Effect, Layer, Mailbox } from "effect"
 import type { Trouble } from "../../protocol/Journal.ts"
@@ -16,33 +16,41 @@ import * as Reading from "./Reading.ts"
 
 export interface Options {
   /**
-   * What screens wait for; ticks wait for nothing. `100ms`, the default: for the write, and a power cut takes the last 100 ms at most.
-   * `ack`: for the sync, and it takes nothing that was acknowledged. `off`: for the write, and it takes up to 10 s.
+   * What clients wait for before they see a tick. Ticks themselves never wait.
+   * - `100ms`: the write. A power cut loses at most the last 100 ms.
+   * - `ack`: the sync. A power cut loses nothing that was acknowledged.
+   * - `off`: the write. A power cut loses up to 10 s.
+   * @default "100ms"
    */
   readonly sync?: "100ms" | "ack" | "off" | undefined
-  /** Default: 256 MB. */
+  /**
+   * How much of past matches to keep.
+   * @default 256 MB
+   */
   readonly keep?: Keep | undefined
 }
 
 export const usualKeep = { bytes: 256e6 }
 
-/** All in milliseconds. So often a sync begins, which leaves it 20 of the promised 100. */
+/** A sync starts this often, which leaves it 20 of the promised 100 ms to finish. */
 const syncEveryMs = 80
 const checkpointEveryMs = 10_000
-/** A disk that takes longer for a write is slow. Screens go on without it, unless `ack` or a quorum has promised more. */
+/**
+ * A write that takes longer marks the disk as slow. Clients then stop waiting for it, except with `ack` or a quorum.
+ */
 const patienceMs = 250
-/** How long a node that ends waits for its disk. */
+/** How long a stopping node waits for its last write. */
 const lastWriteMs = 2_000
 const deferredMax = 1_024
 
-type Chore = Effect.Effect<unknown, JournalError>
+type Task = Effect.Effect<unknown, JournalError>
 
 const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep) {
   const game = yield* CurrentGame
   const all = yield* disk.list
   const { flaws, isSound, log } = yield* Reading.recover(disk, game, numbered(all))
   for (const flaw of flaws) yield* Effect.logWarning(`${flaw} What other nodes hold fills the rest.`)
-  // Before the next checkpoint makes it look sound.
+  // Remove the marker before the next checkpoint makes the log look intact.
   if (!isSound) yield* disk.remove(wholeName)
   const found = { ...log.held, isWhole: isSound && all.some(({ name }) => name === wholeName) }
   return { game, log, found, files: LogFiles.make(disk, game, keep, numbered(all)) }
@@ -63,16 +71,17 @@ export const make = Effect.fnUntraced(function*(disk: Disk, { keep = usualKeep, 
   const clock = yield* Effect.clock
   const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
   const [work, unsynced] = [Effect.unsafeMakeLatch(false), Effect.unsafeMakeLatch(false)]
-  const chores = yield* Mailbox.make<Chore>(1)
+  const tasks = yield* Mailbox.make<Task>(1)
   const watchers: Array<Effect.Effect<unknown>> = []
-  /** What waits for the write that is on its way, and for the next. */
+  /** Effects waiting for the write in flight, and for the next write. */
   let [first, next]: [typeof watchers, typeof watchers] = [[], []]
   let [isWhole, wasSlow, isFailing, checkpointAtMs] = [found.isWhole, false, false, nowMs() + checkpointEveryMs]
   let writingSinceMs: number | null = null
   let stopped: Trouble | null = null
 
   const isSlow = () => wasSlow || (writingSinceMs !== null && nowMs() - writingSinceMs > patienceMs)
-  const tellKept = () => inOrder(first.length === 0 ? watchers : [...first.splice(0), ...watchers], (effect) => effect)
+  const notifyKept = () =>
+    inOrder(first.length === 0 ? watchers : [...first.splice(0), ...watchers], (effect) => effect)
   const orStop = Effect.catchAllCause(Effect.fnUntraced(function*(cause: Cause.Cause<JournalError>) {
     if (isFailing || Cause.isInterruptedOnly(cause)) return
     isFailing = true
@@ -80,7 +89,7 @@ export const make = Effect.fnUntraced(function*(disk: Disk, { keep = usualKeep, 
     stopped = stoppedBy(cause)
     yield* Effect.logWarning(stopped.detail)
     first.push(...next.splice(0))
-    yield* tellKept()
+    yield* notifyKept()
   }))
 
   const write = Effect.fnUntraced(function*() {
@@ -90,18 +99,18 @@ export const make = Effect.fnUntraced(function*(disk: Disk, { keep = usualKeep, 
     yield* files.write(log.take())
     if (sync === "ack" || !isWhole) yield* files.sync
     else unsynced.unsafeOpen()
-    // Whoever folds anything has caught up with a host, or is one.
+    // A node that applies events has caught up with a host, or is the host.
     if (!isWhole) yield* Effect.zipRight(disk.append(wholeName, new Uint8Array(0)), disk.sync(wholeName))
     const atMs = nowMs()
     ;[isWhole, wasSlow, writingSinceMs] = [true, atMs - writingSinceMs > patienceMs, null]
     log.kept()
-    yield* tellKept()
+    yield* notifyKept()
     if (atMs < checkpointAtMs) return
     ;[checkpointAtMs, writingSinceMs] = [Infinity, atMs]
     const rest = yield* files.checkpoint(log)
     writingSinceMs = null
-    chores.unsafeOffer(Effect.map(rest, () => checkpointAtMs = atMs + checkpointEveryMs))
-    yield* tellKept()
+    tasks.unsafeOffer(Effect.map(rest, () => checkpointAtMs = atMs + checkpointEveryMs))
+    yield* notifyKept()
   })
 
   const syncThenPause = Effect.suspend(() => {
@@ -117,9 +126,9 @@ export const make = Effect.fnUntraced(function*(disk: Disk, { keep = usualKeep, 
     log.take()
     return apart(Effect.timeout(wholeCheckpoint, lastWriteMs))
   })
-  const untilStop = (name: string, chore: Chore) => errand(`the journal's ${name}`, orStop(repeatedly(chore)))
+  const untilStop = (name: string, task: Task) => errand(`the journal's ${name}`, orStop(repeatedly(task)))
   yield* untilStop("writes", Effect.flatMap(work.await, write))
-  yield* untilStop("archive", Effect.flatten(Effect.orDie(chores.take)))
+  yield* untilStop("archive", Effect.flatten(Effect.orDie(tasks.take)))
   if (sync === "100ms") yield* untilStop("syncs", unsynced.whenOpen(syncThenPause))
 
   return {
@@ -153,5 +162,5 @@ export const make = Effect.fnUntraced(function*(disk: Disk, { keep = usualKeep, 
   } satisfies JournalService as JournalService
 })
 
-/** Fails where the disk cannot be read, or has a journal of another format. Whatever goes wrong later only stops the journal. */
+/** Fails if the disk cannot be read or holds a journal in another format. Later failures only stop the journal. */
 export const layer = (disk: Disk, options: Options = {}) => Layer.scoped(Journal, make(disk, options))

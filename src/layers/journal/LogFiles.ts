@@ -1,4 +1,7 @@
-/** The files of the write-ahead log. Each begins with a checkpoint, and the one before goes once that is synced and archived. */
+/**
+ * The files of the write-ahead log. Each starts with a checkpoint; the previous file is removed once that is synced and
+ * archived.
+ */
 import { Effect } from "effect"
 import { FrameWriter } from "../../core/journal/Frames.ts"
 import type { RecordedGame } from "../../core/journal/Recorded.ts"
@@ -12,7 +15,7 @@ export const make = (disk: Disk, game: RecordedGame, keep: Archive.Keep, found: 
   let number = found.at(-1)?.number ?? 0
   const archive = Archive.make(disk, game, keep, found, () => ++number)
   const names = found.filter(({ id }) => id === null).map(({ name }) => name)
-  /** A node may end before the archive has them: then they go with its last checkpoint. */
+  /** If the node stops before these are archived, its last checkpoint archives them. */
   let unarchived: ReadonlyArray<Stretch> = []
   let writer = new FrameWriter()
   const bytesOf = (records: ReadonlyArray<Records.Record>) =>
@@ -21,7 +24,7 @@ export const make = (disk: Disk, game: RecordedGame, keep: Archive.Keep, found: 
   return {
     write: (records: ReadonlyArray<Records.Record>) => disk.append(names.at(-1)!, bytesOf(records)),
     sync: Effect.suspend(() => disk.sync(names.at(-1)!)),
-    /** Begins the next file. Gives what is left to do, which takes long, and for which no write has to wait. */
+    /** Starts the next file. Returns the slow remainder of the work, which writes need not wait for. */
     checkpoint: Effect.fnUntraced(function*(log: WriteAhead) {
       const { records, stretches } = log.checkpoint()
       unarchived = [...unarchived, ...stretches]

@@ -1,4 +1,4 @@
-/** What a journal's files hold: for the node that starts, and for whoever wants a replay, also while a node writes there. */
+/** Reads a journal's files, at start-up and for replays. Replays can be read while a node is writing. */
 import { Effect } from "effect"
 import type { RecordedGame } from "../../core/journal/Recorded.ts"
 import * as Records from "../../core/journal/Records.ts"
@@ -9,7 +9,7 @@ import { formatVersion, type Recording } from "../../protocol/Journal.ts"
 import { JournalError } from "../../services/Journal.ts"
 import { type Disk, idOf, type Numbered, numbered, roomOf } from "./Disk.ts"
 
-/** `flaw`: a sentence about what is not taken of it, and why. A torn end is none: every power cut leaves one. */
+/** `flaw` says what was skipped and why. A torn end is not a flaw: every power cut leaves one. */
 const readFile = Effect.fnUntraced(function*(disk: Disk, game: RecordedGame, { id, name }: Numbered) {
   const bytes = yield* disk.read(name)
   const header = Records.headerIn(bytes)
@@ -25,7 +25,7 @@ const readFile = Effect.fnUntraced(function*(disk: Disk, game: RecordedGame, { i
   return { records, flaw: ending === "damaged" ? flaw : null }
 })
 
-/** The write-ahead log, folded. There are two files of it where the node ended while it went from one to the next. */
+/** Replays the write-ahead log. It has two files if the node stopped during a checkpoint. */
 export const recover = Effect.fnUntraced(function*(
   disk: Disk,
   game: RecordedGame,
@@ -39,7 +39,7 @@ export const recover = Effect.fnUntraced(function*(
     const { flaw, records } = yield* readFile(disk, game, file)
     if (flaw !== null) flaws.push(flaw)
     const isComplete = records.some(({ _tag }) => _tag === "checkpoint")
-    // Half a checkpoint may have the end of an earlier room, and not the snapshot of the one that has its name now.
+    // A partial checkpoint may hold the end of an earlier room but not the snapshot of its successor of the same name.
     if (hasCheckpoint && !isComplete) continue
     hasCheckpoint = isComplete
     if (!log.replay(game, records, only)) flaws.push(`${file.name} in ${disk.place} has events that follow no state.`)
@@ -47,7 +47,7 @@ export const recover = Effect.fnUntraced(function*(
   return { log, flaws, isSound: hasCheckpoint && flaws.length === 0 }
 })
 
-/** As `Journal.recordings`. */
+/** See `Journal.recordings`. */
 export const recordings = Effect.fnUntraced(function*(disk: Disk) {
   const all = new Map<string, Recording>()
   for (const { atMs, bytes, id } of numbered(yield* disk.list)) {
@@ -56,9 +56,9 @@ export const recordings = Effect.fnUntraced(function*(disk: Disk) {
   return [...all.values()].sort((a, b) => b.atMs - a.atMs)
 })
 
-/** As `Journal.read`. */
+/** See `Journal.read`. */
 export const read = Effect.fnUntraced(function*(disk: Disk, game: RecordedGame, id: string) {
-  // The log first: what leaves it meanwhile is in the archive by then.
+  // Read the log first: any event that leaves it meanwhile is then already in the archive.
   const { log } = yield* recover(disk, game, numbered(yield* disk.list), roomOf(id))
   const segments: Array<ReadonlyArray<Segment.Segment>> = []
   for (const file of numbered(yield* disk.list).filter((file) => file.id === id)) {

@@ -1,6 +1,6 @@
 /**
- * How a host's followers get what they lack of the logs: the events after what they hold, or the whole room where those are
- * gone, or where what they hold is another log's.
+ * Brings a host's followers up to date. They get the events that they lack, or a snapshot if those events are no longer
+ * in memory or their log has diverged.
  */
 import { Effect } from "effect"
 import { TokenBucket } from "../../core/admission/TokenBucket.ts"
@@ -9,19 +9,19 @@ import type { Event, Head, RoomSnapshot } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
 import type { ProgressMessage } from "../../protocol/Replication.ts"
-import type { Desk } from "./Desk.ts"
+import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"
 import type { Ordering } from "./Ordering.ts"
 
 type MessageOf<T> = Extract<ProgressMessage, { readonly _tag: T }>
 
-export const make = (desk: Desk, { compared }: Ordering) => {
-  const { links, nowMs, store } = desk
-  /** Each folds some seconds once more: nobody is to keep a host busy with that. */
+export const make = (context: HostContext, { compared }: Ordering) => {
+  const { links, nowMs, store } = context
+  /** Each search reapplies seconds of play, so peers must not be able to keep the host busy with them. */
   const searches = new TokenBucket(1, 8, nowMs())
   const counters = { eventsResent: 0, snapshotsSent: 0 }
 
-  /** Events that come after a head which is part of this log. */
+  /** Sends the events that follow a head within this log. */
   const resend = (
     mine: Hosting,
     peer: PeerId,
@@ -52,7 +52,7 @@ export const make = (desk: Desk, { compared }: Ordering) => {
       _tag: "snapshot",
       reign: mine.reign,
       snapshot: state,
-      shown: mine.followers.shownThere(room, desk.tipOf(state), nowMs()),
+      shown: mine.followers.shownThere(room, context.tipOf(state), nowMs()),
       why,
       ...(other && { compared: other })
     })
@@ -69,13 +69,13 @@ export const make = (desk: Desk, { compared }: Ordering) => {
     if (events.length === 0) return Effect.void
     return resend(mine, peer, room, head, {
       events,
-      shown: mine.followers.shownThere(room, desk.tipOf(stored.state), nowMs())
+      shown: mine.followers.shownThere(room, context.tipOf(stored.state), nowMs())
     })
   }
 
   /**
-   * A room that only the peer has. It was opened on its side of a split, and goes on from there; or it has ended without the
-   * peer, whose log of it is closed where it stands.
+   * Handles a room that only the peer has. Either it was opened on the peer's side of a partition, and is fetched and
+   * continued; or it ended without the peer, whose log is then closed at its current end.
    */
   const settle = (mine: Hosting, peer: PeerId, head: Head): Effect.Effect<unknown> => {
     const { reign, room, seq } = head
@@ -90,7 +90,7 @@ export const make = (desk: Desk, { compared }: Ordering) => {
   return {
     counters,
 
-    /** A follower has folded the same events to another state. */
+    /** A follower applied the same events and got a different state. */
     differs: (mine: Hosting, peer: PeerId, { hashes, room, seq }: MessageOf<"differs">) =>
       sendSnapshot(
         mine,
@@ -100,7 +100,7 @@ export const make = (desk: Desk, { compared }: Ordering) => {
         hashes && searches.take(1, nowMs()) ? compared.firstOther(room, seq, hashes) : undefined
       ),
 
-    /** Brings a peer that has told its heads to the end of all logs; from then on it gets everything. */
+    /** Brings a peer that has reported its heads to the end of all logs. From then on it receives every event. */
     activate: (mine: Hosting, peer: PeerId, told: ReadonlyArray<Head>): Effect.Effect<void> =>
       Effect.suspend(() => {
         mine.followers.add(peer)
@@ -112,7 +112,7 @@ export const make = (desk: Desk, { compared }: Ordering) => {
         return Effect.all([...each, ...others.map((head) => settle(mine, peer, head))], { discard: true })
       }),
 
-    /** What a follower got does not go on from where its log ends. */
+    /** A follower received events that do not continue its log. */
     missing: (mine: Hosting, peer: PeerId, { head, room }: MessageOf<"missing">) => {
       const stored = store.get(room)
       const events = head === null ? null : stored?.recent.after(head) ?? null

@@ -1,4 +1,7 @@
-/** A follower whose state differs from its host's: finds the event at which that began, writes it down, and tells people. */
+/**
+ * Handles a follower whose state differs from its host's: finds the first differing event, writes a report and warns
+ * the user.
+ */
 import { Effect } from "effect"
 import * as Replay from "../../core/replay/Replay.ts"
 import { Compared, type Folded } from "../../core/replica/Compared.ts"
@@ -12,9 +15,9 @@ import { CurrentGame } from "../../services/CurrentGame.ts"
 import { DesyncReports } from "../../services/DesyncReports.ts"
 import { runner } from "../../services/Organs.ts"
 
-/** Rules that differ once do so every second: one report in so many milliseconds is enough. */
+/** Rules that diverge once diverge every second, so reports are rate-limited. */
 const reportEveryMs = 60_000
-/** For so long pages and the status tell of it. */
+/** How long the page and the status show the warning. */
 const toldMs = 10_000
 
 export type Desyncs = Effect.Effect.Success<ReturnType<typeof make>>
@@ -24,10 +27,10 @@ export const make = Effect.fnUntraced(function*(rooms: HeldRooms) {
   const { digestEvery } = yield* ClusterConfig
   const reports = yield* DesyncReports
   const clock = yield* Effect.clock
-  const run = yield* runner("the report of a state that differs")
+  const run = yield* runner("desync reporter")
   const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
   const compared = new Compared(game, rooms)
-  /** Until the host has answered. */
+  /** Kept until the host answers. */
   let history: ReadonlyArray<Folded> = []
   let reportedAtMs = -Infinity
   let detail = ""
@@ -44,9 +47,9 @@ export const make = Effect.fnUntraced(function*(rooms: HeldRooms) {
   }, Effect.ignore)
 
   return {
-    /** The host has this state too. */
+    /** The host has the same state. */
     agreed: (state: Room.RoomState): void => compared.add(state),
-    /** The host has another one. Gives what the host is to be told. */
+    /** The host has a different state. Returns the hashes to send to it. */
     found: Effect.fnUntraced(function*(state: Room.RoomState) {
       yield* Effect.logWarning(`room ${state.room} folded to another state than its host's at event ${state.seq}`)
       if (nowMs() - reportedAtMs < reportEveryMs) return {}

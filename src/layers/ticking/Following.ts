@@ -1,4 +1,4 @@
-/** What a peer does with what its host replicates: folds it, shows it, and tells how far it holds it. */
+/** A follower's handling of replicated events: it applies them, shows them, and acknowledges them. */
 import { Effect } from "effect"
 import { Unreadable } from "../../core/codec/Bits.ts"
 import { logsCodec, packHeld } from "../../core/codec/Logs.ts"
@@ -18,16 +18,16 @@ import type { Keeping } from "./Keeping.ts"
 
 type MessageOf<T> = Extract<ReplicationMessage, { readonly _tag: T }>
 
-export interface Surroundings {
+export interface Dependencies {
   readonly game: AnyGame
   readonly election: ElectionService
   readonly links: Links
   readonly folding: Folding
   readonly keeping: Keeping
   readonly desyncs: Desyncs
-  /** A snapshot of this reign stands for all that was folded before. */
+  /** A snapshot from this reign has replaced the room. */
   readonly restored: (state: Room.RoomState, reign: ReignRef) => void
-  /** A message of another reign came to nothing. */
+  /** A message from another reign was ignored. */
   readonly fenced: () => void
 }
 
@@ -36,9 +36,9 @@ const acknowledgement = (_tag: "held" | "holds", reign: ReignRef, held: Readonly
     ? { _tag, bits: packHeld(reign.epoch, held) }
     : { _tag, reign, logs: held.map(({ room, seq }) => ({ room, seq })) }
 
-/** How a message of the host is followed. */
+/** Returns the handler for the host's messages. */
 export const make = (
-  { desyncs, election, fenced, folding, game, keeping: { adopt, show, vouch }, links, restored }: Surroundings
+  { desyncs, election, fenced, folding, game, keeping: { adopt, show, vouch }, links, restored }: Dependencies
 ): (from: PeerId, message: ReplicationMessage) => Effect.Effect<void> => {
   const { rooms } = folding
   const codec = logsCodec(game.Input)
@@ -57,7 +57,7 @@ export const make = (
         const { digest, room, shown } = log
         const followed = folding.follow(reign, log)
         if (followed === "missing") yield* sayMissing(from, reign, room)
-        else if (followed === "invalid") yield* links.reject(from, "an input that the game's schema refuses")
+        else if (followed === "invalid") yield* links.reject(from, "an input does not match the game's schema")
         const state = rooms.get(room)?.state
         if (followed !== "held" || state === undefined) continue
         const { seq } = state
@@ -81,7 +81,7 @@ export const make = (
     { compared, reign, shown, snapshot }: MessageOf<"snapshot">
   ) {
     if (!isState(snapshot.game) || wear(snapshot) > wornMax) {
-      return yield* links.reject(from, "a room's state that cannot be")
+      return yield* links.reject(from, "invalid room state")
     }
     const { room, seq } = snapshot
     if (compared !== undefined) yield* desyncs.answered(compared)
@@ -94,7 +94,7 @@ export const make = (
 
   const onShown = ({ logs, reign }: MessageOf<"shown">): void => {
     for (const { room, seq } of logs) {
-      // What this node holds of another reign may be no part of the host's log.
+      // Events from another reign may not be part of the host's log.
       if (equals(rooms.head(room)?.reign ?? null, reign)) show(room, seq, reign.epoch)
     }
   }

@@ -1,6 +1,7 @@
 /**
- * `GameServer`: while this node hosts, it brings all logs to the same end (sync), then numbers events and replicates them.
- * Its parts lie beside it: ordering, syncing, seating, handing over; here is when it hosts, and when not.
+ * `GameServer` for ticking games. While this node hosts, it brings all logs to the same end (sync), then numbers and
+ * replicates events. Ordering, syncing, seating and handover are in the neighbouring modules; this one starts and stops
+ * hosting.
  */
 import { Array as Arr, Duration, Effect, Layer, PubSub, Stream } from "effect"
 import { held } from "../../core/replica/Weighing.ts"
@@ -15,8 +16,8 @@ import { Moderator } from "../../services/Moderator.ts"
 import { errand, every, organ, repeatedly } from "../../services/Organs.ts"
 import { Stalls } from "../../services/Stalls.ts"
 import { inOrder } from "../queues/HandleEach.ts"
-import * as Desk from "./Desk.ts"
 import * as HandingOver from "./HandingOver.ts"
+import * as HostContext from "./HostContext.ts"
 import { Hosting } from "./Hosting.ts"
 import * as Ordering from "./Ordering.ts"
 import * as Seating from "./Seating.ts"
@@ -24,23 +25,23 @@ import * as Succession from "./Succession.ts"
 import * as Syncing from "./Syncing.ts"
 import * as TickLoop from "./TickLoop.ts"
 
-/** Messages that are seen to before anything else of the host's has its turn. */
+/** How many messages are handled before the host's other work gets a turn. */
 const atATime = 64
 
-/** What this node does about the reign that it has, claims or has lost. `stallEnd`: when it was stalled last. */
-const follow = (desk: Desk.Desk, { step }: Syncing.Syncing, stallEnd: Effect.Effect<number>) => {
-  const { buffers, config, nowMs, rooms, self } = desk
+/** Reacts to this node gaining, claiming or losing a reign. `stallEnd` is when its last stall ended. */
+const follow = (context: HostContext.HostContext, { step }: Syncing.Syncing, stallEnd: Effect.Effect<number>) => {
+  const { buffers, config, nowMs, rooms, self } = context
   return Effect.fnUntraced(function*(standing: Standing) {
     const reign = standing.role === "host" ? standing.reign : standing.claim
     if (reign === null) {
-      // A host that only has to ask its peers keeps its place; it goes on from there, or is told of a newer reign.
-      if (standing.role === "peer" || desk.hosting?.running === false) desk.hosting = null
-      if (standing.role === "peer" && desk.offered === null) buffers.clear()
+      // A host that is only checking with its peers keeps its state. It either resumes or learns of a newer reign.
+      if (standing.role === "peer" || context.hosting?.running === false) context.hosting = null
+      if (standing.role === "peer" && context.offered === null) buffers.clear()
       return
     }
-    if (desk.hosting === null || !equals(desk.hosting.reign, reign)) {
+    if (context.hosting === null || !equals(context.hosting.reign, reign)) {
       const before = standing.reign?.host ?? self
-      desk.hosting = new Hosting({
+      context.hosting = new Hosting({
         self,
         reign,
         cause: standing.cause,
@@ -50,19 +51,19 @@ const follow = (desk: Desk.Desk, { step }: Syncing.Syncing, stallEnd: Effect.Eff
         knownStall: yield* stallEnd,
         sinceMs: nowMs()
       })
-      yield* step(desk.hosting, { _tag: "ask" })
-    } else if (desk.hosting.running) desk.hosting.nextTickAt = nowMs()
-    const hosting = desk.hosting
+      yield* step(context.hosting, { _tag: "ask" })
+    } else if (context.hosting.running) context.hosting.nextTickAt = nowMs()
+    const hosting = context.hosting
     if (standing.role !== "host" || hosting.running) return
-    desk.offered = null
+    context.offered = null
     hosting.cause = standing.cause
-    // Unless this reign goes on from one that was handed over, players may have numbered other inputs so since, elsewhere.
-    // What nobody has acknowledged is sent again.
+    // Except after a handover, players may have reused these input numbers elsewhere. Clients resend unacknowledged
+    // inputs.
     if (standing.cause !== "handover") buffers.clear()
-    // What was handed over is here whole, and what won a heal goes on: nobody's log goes before this node's. But a reign of
-    // its own that this one goes on from, and that had not yet heard everybody, leaves that to do.
+    // After a handover or a won heal, no other log can be ahead of this node's. The exception is a reign that continues
+    // one of this node's own whose sync had not completed.
     const whole = standing.over.length > 0
-      && standing.over.every((ended) => ended.host !== self || equals(ended, desk.synced))
+      && standing.over.every((ended) => ended.host !== self || equals(ended, context.synced))
     yield* step(hosting, { _tag: "accepted", whole })
   })
 }
@@ -70,45 +71,45 @@ const follow = (desk: Desk.Desk, { step }: Syncing.Syncing, stallEnd: Effect.Eff
 export const layer = Layer.scoped(
   GameServer,
   Effect.gen(function*() {
-    const desk = yield* Desk.make
+    const context = yield* HostContext.make
     const election = yield* Election
     const queues = yield* MessageQueues
     const stalls = yield* Stalls
     const medium = yield* Medium
-    const { config, detector, links, rooms, self, store } = desk
+    const { config, detector, links, rooms, self, store } = context
     const refusals = yield* PubSub.sliding<SeatRefused>(refusalsMax)
-    /** Open while there is something to tick. */
+    /** Open while there may be rooms to tick. */
     const running = yield* Effect.makeLatch(false)
     const mutex = yield* Effect.makeSemaphore(1)
     const alone = mutex.withPermits(1)
-    /** Some at a time: a tick waits for those at most. */
+    /** Works in batches, so that a tick waits for one batch at most. */
     const inTurn = <A>(all: ReadonlyArray<A>, one: (each: A) => Effect.Effect<unknown>) =>
       inOrder(Arr.chunksOf(all, atATime), (some) => alone(Effect.suspend(() => inOrder(some, one))))
     const always = (name: string, effect: Effect.Effect<unknown>) => organ(name, repeatedly(effect))
 
-    const ordering = Ordering.make(desk, yield* Moderator)
-    const syncing = Syncing.make(desk, ordering, running)
-    const seating = Seating.make(desk, ordering, election, (refusal) => PubSub.publish(refusals, refusal))
-    const onStanding = follow(desk, syncing, stalls.lastEnd)
-    const handOverTo = HandingOver.handOverTo(desk, syncing, election, running)
+    const ordering = Ordering.make(context, yield* Moderator)
+    const syncing = Syncing.make(context, ordering, running)
+    const seating = Seating.make(context, ordering, election, (refusal) => PubSub.publish(refusals, refusal))
+    const onStanding = follow(context, syncing, stalls.lastEnd)
+    const handOverTo = HandingOver.handOverTo(context, syncing, election, running)
 
     yield* detector.tellHeld(() =>
       election.now().role === "electing" ? 0 : held(store.ids().map((room) => store.get(room)!.state))
     )
     yield* election.holders((reign) =>
-      desk.hosting !== null && equals(desk.hosting.reign, reign) ? desk.hosting.holders : new Set()
+      context.hosting !== null && equals(context.hosting.reign, reign) ? context.hosting.holders : new Set()
     )
-    if (config.quorum) desk.journal.watch(syncing.onKept)
+    if (config.quorum) context.journal.watch(syncing.onKept)
     yield* election.watch((standing) => alone(onStanding(standing)))
     yield* errand(
-      "the wishes for another host",
+      "handover requests",
       Stream.runForEach(election.wishes, (wish) => alone(handOverTo(wish.to)))
     )
     yield* errand(
-      "the offers of a reign",
+      "handover offers",
       Stream.runForEach(election.offers, (offer) =>
         Effect.gen(function*() {
-          desk.offered = offer.reign
+          context.offered = offer.reign
           yield* rooms.reached(offer.cuts)
           yield* election.takeOver(offer.reign)
         }).pipe(Effect.timeoutOption(Duration.millis(config.handoverMs))))
@@ -130,14 +131,14 @@ export const layer = Layer.scoped(
     })
     const askAgain = alone(syncing.askAgain)
     yield* organ(
-      "the questions asked again",
-      every(config.repeatMs, Effect.suspend(() => desk.hosting === null ? Effect.void : askAgain))
+      "sync retries",
+      every(config.repeatMs, Effect.suspend(() => context.hosting === null ? Effect.void : askAgain))
     )
     yield* always(
-      "what takes progress",
+      "progress handler",
       Effect.flatMap(
         queues.take("progress"),
-        // That events are held orders nothing, and is said with every tick: it waits for nobody.
+        // Acknowledgements order no events and arrive on every tick, so they skip the lock.
         (envelopes) =>
           (envelopes.every(({ message }) => message._tag === "holds") ? inOrder : inTurn)(
             envelopes,
@@ -146,15 +147,15 @@ export const layer = Layer.scoped(
       )
     )
     yield* always(
-      "what takes inputs",
+      "input handler",
       Effect.flatMap(
         queues.take("input"),
         (envelopes) => inTurn(envelopes, ({ from, message }) => seating.onInput(from, message))
       )
     )
     yield* organ(
-      "the ticks",
-      TickLoop.make(desk, { election, medium, running, stalls, tick: (mine) => alone(ordering.tick(mine)) })
+      "tick loop",
+      TickLoop.make(context, { election, medium, running, stalls, tick: (mine) => alone(ordering.tick(mine)) })
     )
 
     return {
@@ -164,18 +165,18 @@ export const layer = Layer.scoped(
           if (reign === null || role === "electing") return Effect.void
           const message = say(ref(reign))
           if (role !== "host") return Effect.asVoid(links.send(reign.host, "input", message))
-          const isPlain = message._tag === "inputs" && desk.hosting?.running === true
+          const isPlain = message._tag === "inputs" && context.hosting?.running === true
           return isPlain
             ? Effect.succeed(seating.onInputs(self, message))
             : Effect.asVoid(alone(seating.onInput(self, message)))
         }),
       refusals: Stream.fromPubSub(refusals),
-      followers: Effect.sync(() => desk.hosting?.followers.inStep(store) ?? []),
+      followers: Effect.sync(() => context.hosting?.followers.inStep(store) ?? []),
       lag: (room) =>
-        Effect.sync(() => desk.hosting?.followers.lag(room, store.get(room)?.state.seq ?? 0 as Seq) ?? new Map()),
+        Effect.sync(() => context.hosting?.followers.lag(room, store.get(room)?.state.seq ?? 0 as Seq) ?? new Map()),
       retire: Effect.suspend(() =>
         medium.away() !== null ? Effect.void : Succession.retire({
-          heirs: Effect.sync(() => HandingOver.heirs(desk)),
+          heirs: Effect.sync(() => HandingOver.heirs(context)),
           handOver: (heir) => alone(handOverTo(heir)),
           election,
           detector,

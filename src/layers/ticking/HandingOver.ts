@@ -1,24 +1,24 @@
-/** How a host that is well hands its reign to a peer that has all of its logs. */
+/** Hands a healthy host's reign to a peer that has all of its logs. */
 import { Effect } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { ElectionService } from "../../services/Election.ts"
-import type { Desk } from "./Desk.ts"
+import type { HostContext } from "./HostContext.ts"
 import type { Syncing } from "./Syncing.ts"
 
-/** Peers that the reign can be handed to now. */
-export const heirs = ({ hosting, store }: Desk): ReadonlyArray<PeerId> =>
+/** The peers that could take over now. */
+export const heirs = ({ hosting, store }: HostContext): ReadonlyArray<PeerId> =>
   hosting === null ? [] : hosting.followers.inStep(store)
 
-/** Changes nothing where the peer has not caught up, or is gone. `running`: opened when this node goes on itself. */
+/** Does nothing if the peer lags or is gone. `running` is reopened if this node keeps hosting. */
 export const handOverTo = (
-  desk: Desk,
+  context: HostContext,
   { step }: Syncing,
   election: ElectionService,
   running: Effect.Latch
 ): (to: PeerId) => Effect.Effect<void> => {
-  const { buffers, links, store } = desk
+  const { buffers, links, store } = context
   return Effect.fnUntraced(function*(to: PeerId) {
-    const mine = desk.hosting
+    const mine = context.hosting
     if (mine === null || !mine.running || !mine.followers.inStep(store).includes(to)) return
     yield* step(mine, { _tag: "suspended" })
     const cuts = store.ids().map((room) => ({ room, seq: store.get(room)!.state.seq }))

@@ -1,15 +1,15 @@
-/** What a host lets screens see once its followers, or its own journal, hold more of the logs. */
+/** Shows clients more of the logs as the host's followers, or its own journal, acknowledge them. */
 import { Effect } from "effect"
 import { Unreadable } from "../../core/codec/Bits.ts"
 import { unpackHeld } from "../../core/codec/Logs.ts"
 import type { Cut } from "../../protocol/Event.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { Held, Holds } from "../../protocol/Replication.ts"
-import type { Desk } from "./Desk.ts"
+import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"
 import type { Ordering } from "./Ordering.ts"
 
-export const make = ({ links, store }: Desk, { showWhatIsHeld }: Ordering) => {
+export const make = ({ links, store }: HostContext, { showWhatIsHeld }: Ordering) => {
   const showMore = (mine: Hosting, rooms: ReadonlyArray<RoomId>): Effect.Effect<unknown> => {
     const logs: Array<Cut> = []
     for (const room of rooms) {
@@ -22,18 +22,18 @@ export const make = ({ links, store }: Desk, { showWhatIsHeld }: Ordering) => {
   }
 
   return {
-    /** A follower holds more than before. */
+    /** A follower has acknowledged more events. */
     held: (mine: Hosting, from: PeerId, message: typeof Held.Type | typeof Holds.Type): Effect.Effect<unknown> => {
       const said = message._tag === "holds"
         ? unpackHeld(message.bits)
         : { epoch: message.reign.epoch, logs: message.logs }
-      if (said instanceof Unreadable) return links.reject(from, `what it holds: ${said.reason}`)
+      if (said instanceof Unreadable) return links.reject(from, `acknowledgement: ${said.reason}`)
       if (said.epoch !== mine.reign.epoch || !mine.followers.has(from)) return Effect.void
       for (const { room, seq } of said.logs) mine.followers.holds(from, room, seq)
       return showMore(mine, said.logs.map(({ room }) => room))
     },
 
-    /** The journal has kept more. */
+    /** The journal has written more events. */
     kept: (mine: Hosting): Effect.Effect<unknown> => mine.running ? showMore(mine, store.ids()) : Effect.void
   }
 }

@@ -1,6 +1,4 @@
-/**
- * What a host knows during one reign.
- */
+/** A host's state during one reign. */
 import { Followers } from "../../core/sync/Followers.ts"
 import * as Sync from "../../core/sync/Sync.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
@@ -11,7 +9,7 @@ export interface Options extends Pick<Parameters<typeof Sync.initial>[0], "depos
   readonly cause: ReignCause
   /** Whether it needs a majority. */
   readonly needsQuorum: boolean
-  /** Monotonic milliseconds at which this node was stalled last, as far as it knows. */
+  /** When this node's last known stall ended, in monotonic milliseconds. */
   readonly knownStall: number
 }
 
@@ -23,7 +21,7 @@ export class Hosting {
   nextTickAt = 0
   sync: Sync.State
   readonly followers: Followers
-  /** The rooms that peers were asked for whose journals came late (`LateLogs`). */
+  /** The rooms requested from peers whose journals arrived late (see `LateLogs`). */
   readonly late = new Map<PeerId, Set<RoomId>>()
 
   constructor({ cause, knownStall, needsQuorum, reign, ...rest }: Options) {
@@ -35,12 +33,12 @@ export class Hosting {
     this.followers = new Followers(quorum)
   }
 
-  /** Whether events are ordered. */
+  /** Whether the host is ordering events. */
   get running(): boolean {
     return this.sync.stage === "over"
   }
 
-  /** Who holds all that was shown before this reign, once that is known. */
+  /** The nodes that hold everything shown before this reign. Empty until the sync is complete. */
   get holders(): ReadonlySet<PeerId> {
     return new Set(this.running ? [this.sync.self, ...this.followers.holders] : [])
   }

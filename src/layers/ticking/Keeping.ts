@@ -1,4 +1,7 @@
-/** A replica and its journal: rooms come back from it, all that is folded goes into it, and screens see only what it has kept. */
+/**
+ * Connects a replica to its journal: restores rooms from it, appends every applied event, and shows clients only what
+ * is written.
+ */
 import { Effect } from "effect"
 import type { Folding } from "../../core/replica/Folding.ts"
 import type { RoomState } from "../../core/Room.ts"
@@ -36,15 +39,15 @@ export const make = Effect.fnUntraced(function*(folding: Folding) {
   if (restart !== null) yield* Effect.logInfo(`back from the journal: ${rooms.map(({ room }) => room).join(", ")}`)
   let isAsFound = true
 
-  /** What screens may see as soon as it is kept. */
+  /** What clients may see as soon as the journal has written it. */
   const owed = new Map<RoomId, { readonly seq: Seq; readonly epoch: Epoch }>()
   const show = (room: RoomId, seq: Seq, epoch: Epoch): void => {
     const kept = journal.keptUpTo(room)
     if (kept < seq) owed.set(room, { seq, epoch })
     else owed.delete(room)
-    // A log that was closed where it stood may have events before its end that are no part of the host's.
+    // A log that was closed at its current end may hold events that are not in the host's log.
     if (kept < seq && folding.rooms.get(room)?.state.ended === true) return
-    // A newer reign may have been accepted since it was decided: what screens see is its matter from then on.
+    // If a newer reign was accepted meanwhile, that reign decides what clients see.
     if ((election.now().reign?.epoch ?? 0) <= epoch) folding.show(room, Math.min(seq, kept) as Seq)
   }
   journal.watch(Effect.sync(() => owed.forEach(({ epoch, seq }, room) => show(room, seq, epoch))))
@@ -53,11 +56,13 @@ export const make = Effect.fnUntraced(function*(folding: Folding) {
     restart,
     show,
     trouble: journal.trouble,
-    /** Who has accepted a reign before may have held what nobody else does. */
+    /** A node that accepted a reign before its restart may have held events that no other node has. */
     forgot: () => isAsFound && acceptedBefore !== null && !(isWhole && rooms.length === found.length),
     heads: (): ReadonlyArray<Head> =>
       folding.rooms.heads().map((head) => isAsFound ? { ...head, restored: true } : head),
-    /** A majority counts on a node's word that it holds events, also after a restart: so that word waits for the journal. */
+    /**
+     * A majority relies on a node's acknowledgement even across a restart, so acknowledgements wait for the journal.
+     */
     vouch: quorum ? journal.onceKept : (effect: Effect.Effect<unknown>) => effect,
     folded: (state: RoomState, event: Event): void => {
       isAsFound = false

@@ -1,5 +1,6 @@
 /**
- * The host's sequencer: decides what comes next in the rooms' logs, replicates it, and shows what is held elsewhere too.
+ * The host's sequencer: orders the next events of each room, replicates them, and shows those that another node holds
+ * too.
  */
 import { Effect, Random } from "effect"
 import { isPackable, logsCodec } from "../../core/codec/Logs.ts"
@@ -10,16 +11,16 @@ import { mainRoom, type RoomId, type Seq, type TokenHash } from "../../protocol/
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { equals } from "../../protocol/Reign.ts"
 import type { LogEvents } from "../../protocol/Replication.ts"
-import type { Desk } from "./Desk.ts"
+import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"
 import { Plans } from "./Plans.ts"
 
-/** A room without any seat is closed after this long; the main room stays. */
+/** A room without seats is closed after this time. The main room is never closed. */
 export const emptyRoomMs = 60_000
-/** Where the main room has ended, because its rules threw for one, there is a new one after so long. */
+/** If the main room ends, for example because its rules threw, it reopens after this time. */
 const reopenAfterMs = 1_000
 
-/** `before`: the last room of that name. */
+/** The event that opens a room. `before` is the end of the previous room of that name. */
 export const opening = (
   room: RoomId,
   seed: number,
@@ -37,9 +38,9 @@ export const opening = (
   })
 })
 
-/** To all followers, each as it reads them. */
+/** Sends the events to all followers, each in the encoding that it reads. */
 const send = (
-  { game, links }: Desk,
+  { game, links }: HostContext,
   { followers, reign }: Hosting,
   logs: ReadonlyArray<LogEvents>,
   isTick: boolean
@@ -60,14 +61,17 @@ const send = (
 
 export type Ordering = ReturnType<typeof make>
 
-/** `own`: by which this node's people are in charge of what it opens, unless somebody is already. */
-export const make = (desk: Desk, own: TokenHash | null) => {
-  const { buffers, config, detector, game, nowMs, rooms, store } = desk
+/**
+ * `own` is this node's moderator token. It moderates the rooms that this node opens, unless there already is a
+ * moderator.
+ */
+export const make = (context: HostContext, own: TokenHash | null) => {
+  const { buffers, config, detector, game, nowMs, rooms, store } = context
   const compared = new Compared(game, store)
-  const plans = new Plans(desk)
+  const plans = new Plans(context)
   const emptySince = new Map<RoomId, number>()
 
-  /** What the events add to the room's log; null where nothing comes of them. */
+  /** Appends the events to the room's log. Returns null if none was applied. */
   const append = (mine: Hosting, room: RoomId, drafts: ReadonlyArray<Room.Draft>): LogEvents | null => {
     const before = store.get(room)?.state.reign ?? mine.reign
     const events = rooms.append(room, drafts, mine.reign)
@@ -76,13 +80,13 @@ export const make = (desk: Desk, own: TokenHash | null) => {
     const isCompared = state.seq % config.digestEvery === 0 && mine.followers.size > 0
     if (isCompared) compared.add(state)
     const digest = isCompared ? { seq: state.seq, hash: Room.hash(state) } : null
-    const shown = mine.followers.shownThere(room, desk.tipOf(state), nowMs())
+    const shown = mine.followers.shownThere(room, context.tipOf(state), nowMs())
     return { room, after: equals(before, mine.reign) ? null : before, events, shown, digest }
   }
 
   const replicate = (mine: Hosting, logs: ReadonlyArray<LogEvents>, isTick: boolean): Effect.Effect<void> => {
     if (logs.length === 0) return Effect.void
-    return Effect.map(mine.followers.size === 0 ? Effect.void : send(desk, mine, logs, isTick), () => {
+    return Effect.map(mine.followers.size === 0 ? Effect.void : send(context, mine, logs, isTick), () => {
       for (const { room } of logs) showWhatIsHeld(mine, room)
     })
   }
@@ -95,33 +99,33 @@ export const make = (desk: Desk, own: TokenHash | null) => {
     })
 
   /**
-   * Screens of this node see a tick once it is held elsewhere as well; with a quorum, so do all others. The event up to
-   * which they see more than before, or null.
+   * Clients of this node see a tick once another node holds it too; with a quorum, the same goes for all clients.
+   * Returns the newly shown seq, or null if nothing more is shown.
    */
   const showWhatIsHeld = (mine: Hosting, room: RoomId): Seq | null => {
     const before = store.get(room)
     if (before === undefined) return null
     const { shown: seen, state } = before
-    const shown = mine.followers.shownSeq(room, desk.tipOf(state), nowMs())
-    // They may have seen more of another log, which this one has taken the place of.
+    const shown = mine.followers.shownSeq(room, context.tipOf(state), nowMs())
+    // Call it even without progress: clients may have seen more of a log that this one replaced.
     rooms.show(room, shown, mine.reign.epoch)
     return store.get(room)?.shown === seen ? null : shown
   }
 
-  /** Also while the main room is not there. */
-  let inCharge = own
-  const whoIsInCharge = () => inCharge = store.get(mainRoom)?.state.moderation?.moderator ?? inCharge
+  /** Remembered while the main room does not exist. */
+  let moderator = own
+  const currentModerator = () => moderator = store.get(mainRoom)?.state.moderation?.moderator ?? moderator
 
   const open = Effect.fnUntraced(function*(mine: Hosting, room: RoomId, options: RoomOptions | undefined) {
     const seed = yield* Random.nextIntBetween(0, 0xffffffff)
-    // What waited for an earlier room of this name is of other players, or begins to count anew.
+    // Inputs buffered for an earlier room of this name belong to other players, or their numbering restarts.
     buffers.delete(room)
-    yield* order(mine, room, [opening(room, seed, options, whoIsInCharge(), store.head(room))])
+    yield* order(mine, room, [opening(room, seed, options, currentModerator(), store.head(room))])
   })
 
   let missedAt: number | null = null
   const keepMainRoom = (mine: Hosting, now: number): Effect.Effect<void> => {
-    whoIsInCharge()
+    currentModerator()
     if (store.get(mainRoom) !== undefined) missedAt = null
     else if (now - (missedAt ??= now) >= reopenAfterMs) {
       missedAt = now
@@ -133,7 +137,7 @@ export const make = (desk: Desk, own: TokenHash | null) => {
   const tickRoom = (mine: Hosting, room: RoomId, now: number): LogEvents | null => {
     const state = store.get(room)?.state
     if (state === undefined || state.ended) return null
-    // What screens ask of the rules may throw as well, and then there is nothing to be seen of the room.
+    // `view` and `outcome` may throw too, and then the room cannot be shown.
     if (state.seq % config.digestEvery === 0 && Room.faultOf(game, state) !== null) {
       return append(mine, room, [{ _tag: "ended", why: "rules" }])
     }
@@ -157,7 +161,7 @@ export const make = (desk: Desk, own: TokenHash | null) => {
       if (log !== null) logs.push(log)
     }
     yield* replicate(mine, logs, true)
-    if (plans.hasFaults) yield* plans.tellFaults
+    if (plans.hasFaults) yield* plans.logFaults
     yield* keepMainRoom(mine, now)
   })
 

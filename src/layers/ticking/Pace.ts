@@ -1,4 +1,4 @@
-/** How evenly a host ticks, as a metric. */
+/** A metric of how evenly a host ticks. */
 import { Metric, MetricBoundaries, type MetricLabel } from "effect"
 
 const boundsMs = [0.1, 0.25, 0.5, 0.75, 1, 1.5, 2, 3, 4, 6, 8, 12, 16, 25, 50, 100, 250]
@@ -6,7 +6,7 @@ const boundsMs = [0.1, 0.25, 0.5, 0.75, 1, 1.5, 2, 3, 4, 6, 8, 12, 16, 25, 50, 1
 const deviation = Metric.histogram(
   "hostless_tick_deviation_seconds",
   MetricBoundaries.fromIterable(boundsMs.map((ms) => ms / 1_000)),
-  "How much longer or shorter than the game's period the time between two ticks of this host was."
+  "Absolute difference between this host's tick interval and the game's tick period."
 )
 
 export class Pace {
@@ -17,13 +17,13 @@ export class Pace {
     this.deviation = Metric.taggedWithLabels(deviation, labels)
   }
 
-  /** A tick begins; monotonic milliseconds. */
+  /** A tick starts at `nowMs`, in monotonic milliseconds. */
   ticked(nowMs: number): void {
     if (this.lastMs !== null) this.deviation.unsafeUpdate(Math.abs(nowMs - this.lastMs - this.periodMs) / 1_000, [])
     this.lastMs = nowMs
   }
 
-  /** This node does not tick any more. */
+  /** This node has stopped ticking. */
   paused(): void {
     this.lastMs = null
   }

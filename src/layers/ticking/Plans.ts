@@ -1,30 +1,30 @@
-/** What a room's next tick is made of, at its host: who is missing, and the inputs, also of players whom the program plays. */
+/** Builds a room's next tick at the host: absences, players' inputs, and the inputs of substitute bots. */
 import { Cause, Effect } from "effect"
 import * as Match from "../../core/Match.ts"
 import type * as Room from "../../core/Room.ts"
 import type { AppliedInput } from "../../protocol/Event.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { PeerHealth } from "../../services/FailureDetector.ts"
-import type { Desk } from "./Desk.ts"
+import type { HostContext } from "./HostContext.ts"
 import { Substitutes } from "./Substitutes.ts"
 
-/** A suspected peer's seats are given up for absent after this long without a recovery. */
+/** A suspected peer's seats are marked away if it does not recover within this time. */
 export const absentAfterMs = 1_000
 
-export interface Attendance extends Pick<Desk, "absentSince" | "config" | "game" | "periodMs"> {
-  readonly rooms: Pick<Desk["rooms"], "restart">
+export interface Attendance extends Pick<HostContext, "absentSince" | "config" | "game" | "periodMs"> {
+  readonly rooms: Pick<HostContext["rooms"], "restart">
 }
 
-/** Who is found missing, and who was for too long. */
-export const absences = (desk: Attendance, state: Room.RoomState, now: number): Array<Room.Draft> => {
-  const { absentSince, config, game, periodMs, rooms: { restart } } = desk
+/** The events for players who have gone missing, or have been away for too long. */
+export const absences = (context: Attendance, state: Room.RoomState, now: number): Array<Room.Draft> => {
+  const { absentSince, config, game, periodMs, rooms: { restart } } = context
   const drafts: Array<Room.Draft> = []
   const { match } = state
   for (const { awaySince, node, seat } of state.seats) {
     if (awaySince === null) {
       const absence = absentSince.get(node)
       if (absence === undefined) continue
-      // In a match everybody waits: the player may come back by way of another node before.
+      // A match waits for all its players, so give this one time to come back through another node first.
       const missedAfterMs = match !== null ? config.freezeAfterMs : absence.isGone ? 0 : absentAfterMs
       if (now - absence.sinceMs >= missedAfterMs) drafts.push({ _tag: "away", seat })
     } else if (restart !== null && restart.ranMs() < config.seatKeptAfterRestartMs) continue
@@ -39,16 +39,16 @@ export const absences = (desk: Attendance, state: Room.RoomState, now: number): 
 
 export class Plans {
   private readonly substitutes: Substitutes
-  /** What the game threw in what it does at the host alone, until that is told. */
+  /** Errors that the game threw in host-only code, until they are logged. */
   private readonly faults: Array<{ readonly room: RoomId; readonly thrown: unknown }> = []
 
-  constructor(private readonly desk: Desk) {
-    this.substitutes = new Substitutes(desk.game)
+  constructor(private readonly context: HostContext) {
+    this.substitutes = new Substitutes(context.game)
   }
 
-  /** Notes since when the nodes of seats have been missing. */
+  /** Tracks since when each node that has seats has been missing. */
   watchAbsence(health: ReadonlyMap<PeerId, PeerHealth>, now: number): void {
-    const { absentSince, self, store } = this.desk
+    const { absentSince, self, store } = this.context
     const missing = new Set<PeerId>()
     for (const room of store.ids()) {
       for (const { node } of store.get(room)!.state.seats) {
@@ -65,24 +65,24 @@ export class Plans {
     return this.faults.length > 0
   }
 
-  /** The next tick, and what comes before it; or the room's end, where the game fails to say what absent players do. */
+  /** The next tick and the events before it, or the room's end if the game throws while playing for absent players. */
   next(state: Room.RoomState, now: number): ReadonlyArray<Room.Draft> {
-    const { buffers, config } = this.desk
+    const { buffers, config } = this.context
     const inputs: ReadonlyArray<AppliedInput> = buffers.get(state.room)?.take(config.inputsPerTick) ?? []
     try {
-      return [...absences(this.desk, state, now), { _tag: "tick", inputs: this.substitutes.inputs(state, inputs) }]
+      return [...absences(this.context, state, now), { _tag: "tick", inputs: this.substitutes.inputs(state, inputs) }]
     } catch (thrown) {
       this.faults.push({ room: state.room, thrown })
       return [{ _tag: "ended", why: "rules" }]
     }
   }
 
-  readonly tellFaults: Effect.Effect<void> = Effect.suspend(() =>
+  readonly logFaults: Effect.Effect<void> = Effect.suspend(() =>
     Effect.forEach(
       this.faults.splice(0),
       ({ room, thrown }) =>
         Effect.logError(
-          `${this.desk.game.name} has failed to play for those who are away from room ${room}`,
+          `${this.context.game.name} failed while playing for the absent players of room ${room}`,
           Cause.die(thrown)
         ),
       { discard: true }

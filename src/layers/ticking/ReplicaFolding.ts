@@ -1,6 +1,6 @@
 /**
- * `Replica`: folds what the host replicates, answers a new host's questions, and tells how each change of host went. What
- * follows and what is shown is decided by `core/replica`.
+ * `Replica` for ticking games: applies what the host replicates, answers a new host's sync requests, and reports each
+ * host change. `core/replica` decides what is applied and what is shown.
  */
 import { Clock, Context, Deferred, Effect, Layer, PubSub, Stream, Struct } from "effect"
 import { logsCodec } from "../../core/codec/Logs.ts"
@@ -26,14 +26,14 @@ import { ShownRooms } from "./ShownRooms.ts"
 import * as SyncAnswers from "./SyncAnswers.ts"
 
 const noticesMax = 64
-/** The first tick of a reign leaves before every seat and screen hears of the change; in milliseconds. */
+/** The notice of a host change is delayed so that the reign's first tick goes out before it. */
 const tellAfterMs = 5
 
-/** Those who wait until all events up to some cuts are folded. */
+/** Callers waiting until all events up to given cuts have been applied. */
 class Reached {
   private waiting: Array<{ readonly cuts: ReadonlyArray<Cut>; readonly done: Deferred.Deferred<void> }> = []
 
-  /** Something was folded. */
+  /** Call after applying events. */
   look(rooms: HeldRooms): void {
     if (this.waiting.length === 0) return
     this.waiting = this.waiting.filter(({ cuts, done }) => {
@@ -62,12 +62,12 @@ export const layer = Layer.scopedContext(
     const notices = yield* PubSub.sliding<Stream.Stream.Success<ReplicaService["notices"]>>(noticesMax)
     let framesFenced = 0
 
-    const tell = yield* queued("changes of host", noticesMax)
+    const tell = yield* queued("host change notices", noticesMax)
     const interregna = new Interregna((change) =>
       tell(Effect.delay(notices.offer({ _tag: "host-changed", change }), tellAfterMs))
     )
     const reached = new Reached()
-    const folded: Following.Surroundings["restored"] = ({ clock: ticks, room }, reign) => {
+    const folded: Following.Dependencies["restored"] = ({ clock: ticks, room }, reign) => {
       interregna.folded(room, reign, ticks, Number(clock.unsafeCurrentTimeNanos()) / 1e6)
       reached.look(rooms)
     }
@@ -92,7 +92,7 @@ export const layer = Layer.scopedContext(
     const answers = SyncAnswers.make({ rooms, election, links, keeping, fenced, codec: logsCodec(game.Input).hash })
     yield* handleEach("replication", queues.take("replication"), ({ from, message }) => follow(from, message))
     yield* handleEach(
-      "questions of a new host",
+      "sync requests",
       queues.take("sync"),
       ({ from, message }) => answers.onSync(from, message)
     )

@@ -1,4 +1,4 @@
-/** What a node says when a room ends though people play in it: its log what the rules threw, its screens why. */
+/** Reports a room that ends while it has players: the error goes to the log, and the reason to clients. */
 import { Cause, Effect, type PubSub, type Stream } from "effect"
 import type { End } from "../../core/replica/Folding.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
@@ -7,18 +7,18 @@ import type { ReplicaService } from "../../services/Replica.ts"
 
 const eventLengthMax = 500
 
-/** Synchronous, as folds are. */
+/** The returned function is synchronous, because applying events is. */
 export const make = Effect.fnUntraced(
   function*(notices: PubSub.PubSub<Stream.Stream.Success<ReplicaService["notices"]>>) {
     const { name, version } = yield* CurrentGame
-    const run = yield* runner("what is told of a room's end")
+    const run = yield* runner("room end reporter")
     return ({ fault, room, why }: End): void => {
       notices.unsafeOffer({ _tag: "ended", room, why })
       const what = {
         rules: `the rules of ${name}, version ${version}, have failed`,
-        numbers: "its numbers were near the end of what can be counted",
-        elsewhere: "it had ended while this node was out of sight",
-        closed: "whoever is in charge has closed it"
+        numbers: "its counters were about to overflow",
+        elsewhere: "it ended while this node was disconnected",
+        closed: "the moderator closed it"
       }[why]
       run(
         Effect.annotateLogs(

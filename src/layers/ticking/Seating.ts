@@ -1,6 +1,4 @@
-/**
- * What screens want of the host: seats, and the inputs of those who have one.
- */
+/** Handles clients' requests at the host: seats, and the inputs of seated players. */
 import { Effect, Schema } from "effect"
 import * as Match from "../../core/Match.ts"
 import * as Moderation from "../../core/Moderation.ts"
@@ -12,39 +10,41 @@ import type { RoomOptions } from "../../protocol/Match.ts"
 import { equals } from "../../protocol/Reign.ts"
 import { guard } from "../../protocol/Validation.ts"
 import type { ElectionService } from "../../services/Election.ts"
-import type { Desk } from "./Desk.ts"
+import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"
 import type { Ordering } from "./Ordering.ts"
 
 type MessageOf<M, T> = Extract<M, { readonly _tag: T }>
 
-/** `refused` takes the refusals for this node's own screens. */
+/** `refused` receives the refusals for this node's own clients. */
 export const make = (
-  desk: Desk,
+  context: HostContext,
   ordering: Ordering,
   election: ElectionService,
   refused: (refusal: SeatRefused) => Effect.Effect<unknown>
 ) => {
-  const { absentSince, buffers, game, links, self, store } = desk
+  const { absentSince, buffers, game, links, self, store } = context
   const { order } = ordering
   const isInput = guard(game.Input)
   const counters = { inputsDuplicate: 0, inputsInvalid: 0 }
 
-  /** Whether it is of the present reign, or of one that was handed over to this one. */
+  /** Whether the message is from the current reign, or from one that was handed over to it. */
   const counts = ({ reign }: InputMessage): boolean => {
     const standing = election.now()
     return equals(standing.reign, reign) || standing.over.some((over) => equals(over, reign))
   }
 
-  /** Inputs only wait for their tick: nothing is ordered here, so this may be called at any moment. */
+  /** Only buffers the inputs until their tick and orders nothing, so it is safe to call at any time. */
   const onInputs = (from: PeerId, message: MessageOf<InputMessage, "inputs">): void => {
-    if (counts(message) && (desk.hosting !== null || equals(desk.offered, message.reign))) bufferInputs(from, message)
+    if (counts(message) && (context.hosting !== null || equals(context.offered, message.reign))) {
+      bufferInputs(from, message)
+    }
   }
 
   const onInput = Effect.fnUntraced(function*(from: PeerId, message: InputMessage) {
     if (message._tag === "seat-refused") return yield* refused(message)
     if (message._tag === "inputs") return onInputs(from, message)
-    const mine = desk.hosting
+    const mine = context.hosting
     if (!counts(message) || mine === null || !mine.running) return
     if (message._tag === "take-seat") return yield* onTakeSeat(mine, from, message)
     if (message._tag === "open-room") return yield* open(mine, message.room, message.options)
@@ -57,22 +57,26 @@ export const make = (
     else if (record.awaySince === null) yield* order(mine, message.room, [{ _tag: "away", seat: message.seat }])
   })
 
-  /** A node speaks for the seats that it serves; the host before this one, for all whose inputs it had not applied. */
+  /** A node may send inputs for the seats that it serves. The previous host may forward any that it had not applied. */
   const bufferInputs = (from: PeerId, message: MessageOf<InputMessage, "inputs">): void => {
     const record = store.get(message.room)?.state.seats.find((one) => one.seat === message.seat)
     if (record === undefined || (record.node !== from && message.reign.host !== from)) return
     if (!message.inputs.every(([, input]) => isInput(input))) counters.inputsInvalid++
-    else counters.inputsDuplicate += desk.bufferOf(message.room).offer(message.seat, record.lastInput, message.inputs)
+    else {counters.inputsDuplicate += context.bufferOf(message.room).offer(
+        message.seat,
+        record.lastInput,
+        message.inputs
+      )}
   }
 
-  /** Unless it is there already, or one too many. Options that the game does not take are the sender's mistake, and change nothing. */
+  /** Opens the room unless it exists or the limit is reached. Options that the game rejects are counted and ignored. */
   const open = Effect.fnUntraced(function*(mine: Hosting, room: RoomId, options: RoomOptions | undefined) {
-    if (store.get(room) !== undefined || store.ids().length >= desk.roomsMax) return
+    if (store.get(room) !== undefined || store.ids().length >= context.roomsMax) return
     if (game.match !== undefined && !Schema.is(game.match.Options)(options)) counters.inputsInvalid++
     else yield* ordering.open(mine, room, game.match === undefined ? undefined : options)
   })
 
-  /** Said again until the view shows it, so most of them change nothing, and are no events. */
+  /** Clients repeat an act until the view shows it, so most acts change nothing and produce no event. */
   const onAct = (mine: Hosting, { act, ballot, room, seat }: MessageOf<InputMessage, "act">) => {
     const match = store.get(room)?.state.match
     if (match === null || match === undefined || !Match.matters(match, seat, act, ballot)) return Effect.void

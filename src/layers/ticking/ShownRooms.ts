@@ -1,29 +1,29 @@
-/** Screens' feeds of the rooms that a node shows. */
+/** Feeds of shown room states for this node's clients. */
 import { Effect, type Scope, Stream } from "effect"
 import { type Shown, shownAs } from "../../core/replica/Folding.ts"
 import type { RoomState } from "../../core/Room.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 
-/** The most states of a room that wait for one who watches it. */
+/** The most states buffered per subscriber. */
 const shownWaitingMax = 16
 
 export class ShownRooms {
   private readonly watchers = new Map<RoomId, { readonly subscribers: Subscribers<Shown>; count: number }>()
 
-  /** `newest`: what screens of a room may see just now, if anything. */
+  /** `newest` returns the state of a room that clients may see now, if any. */
   constructor(private readonly newest: (room: RoomId) => RoomState | null | undefined) {}
 
   publish(state: RoomState): void {
     this.watchers.get(state.room)?.subscribers.publish(shownAs(state))
   }
 
-  /** The newest state, then each new one; who is slow misses some, never the newest. */
+  /** The newest state, then each new one. A slow subscriber skips states, but never the newest. */
   stream(room: RoomId): Stream.Stream<Shown> {
     return Stream.unwrapScoped(Effect.map(this.of(room), (subscribers) => subscribers.stream(() => this.first(room))))
   }
 
-  /** The same states, told at once. */
+  /** The same states, delivered synchronously. */
   follow(room: RoomId, listener: (shown: Shown) => void): Effect.Effect<void, never, Scope.Scope> {
     return Effect.flatMap(this.of(room), (subscribers) => subscribers.listen(() => this.first(room), listener))
   }
@@ -33,7 +33,7 @@ export class ShownRooms {
     return state == null ? [] : [shownAs(state)]
   }
 
-  /** A room's subscribers are there as long as anybody's scope is open. */
+  /** A room's subscribers exist as long as any subscriber's scope is open. */
   private of(room: RoomId): Effect.Effect<Subscribers<Shown>, never, Scope.Scope> {
     const { watchers } = this
     return Effect.acquireRelease(

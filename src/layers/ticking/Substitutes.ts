@@ -1,6 +1,6 @@
 /**
- * The program plays for whoever stays away, at the host: the game's bot thinks once a tick, and what it wants is an input
- * of the seat, though none of its player's.
+ * Bots that play for absent players at the host. The game's bot thinks once per tick, and its move becomes an input of
+ * the seat that does not count as the player's.
  */
 import { source } from "../../core/Random.ts"
 import type * as Room from "../../core/Room.ts"
@@ -8,10 +8,10 @@ import type { AnyGame } from "../../games/Game.ts"
 import { type AppliedInput, bySubstitute } from "../../protocol/Event.ts"
 import type { RoomId, SeatId } from "../../protocol/Ids.ts"
 
-/** The bots of a room, while they play. */
+/** A room's active bots. */
 interface Bots {
   readonly memories: Map<SeatId, unknown>
-  /** From the room's own seed and the moment that they began: another one each time, the same in a replay. */
+  /** Seeded from the room's seed and the clock at which the bots started: different each time, but reproducible. */
   readonly chance: () => number
 }
 
@@ -20,7 +20,7 @@ export class Substitutes {
 
   constructor(private readonly game: AnyGame) {}
 
-  /** The tick's inputs, and what bots want in it. */
+  /** The tick's inputs together with the bots' inputs. */
   inputs(state: Room.RoomState, given: ReadonlyArray<AppliedInput>): ReadonlyArray<AppliedInput> {
     const { bot } = this.game
     const { match, room } = state

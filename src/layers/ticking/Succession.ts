@@ -1,34 +1,34 @@
-/** How a node that ends sees to it that play goes on without it, and waits for that. */
+/** Lets a stopping node make sure that play continues without it. */
 import { Clock, Duration, Effect, Stream } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { ElectionService } from "../../services/Election.ts"
 import type { Detector } from "../../services/FailureDetector.ts"
 import { apart } from "../../services/Organs.ts"
 
-/** How often it looks for an heir. */
+/** How often to look for a successor. */
 const everyMs = 5
 
 export interface Options {
   /** Peers that have caught up. */
   readonly heirs: Effect.Effect<ReadonlyArray<PeerId>>
-  /** Offers the reign to that peer; changes nothing where that cannot be now. */
+  /** Offers the reign to the peer. Does nothing if that is not possible now. */
   readonly handOver: (heir: PeerId) => Effect.Effect<unknown>
   readonly election: ElectionService
   readonly detector: Detector
-  /** How long an heir has to take over, in milliseconds. */
+  /** How long a successor has to take over, in milliseconds. */
   readonly withinMs: number
 }
 
 /**
- * Hands over, where this node hosts and anybody stays; and where a majority is needed, waits until the others need this node
- * no more. A peer may be out of sight for a moment, or a little behind, and the host itself may not know for a moment whether
- * it is one still (it stood still, or begins its next reign): that is waited for, and an offer that comes to nothing is made
- * again. Returns when that is done, or after three times `withinMs`: also where nothing may be interrupted, as at a node's end.
+ * Hands over if this node hosts and another node stays. With a quorum, also waits until the others no longer need this
+ * node. A peer may be briefly unreachable or behind, and the host may be unsure of its role after a stall or between
+ * two of its reigns, so it waits and repeats failed offers. Returns when done or after three times `withinMs`, even in
+ * an uninterruptible region such as a finalizer.
  */
 export const retire = Effect.fnUntraced(function*({ detector, election, handOver, heirs, withinMs }: Options) {
   const nowMs = Effect.map(Clock.currentTimeNanos, (nanos) => Number(nanos) / 1e6)
   const untilMs = (yield* nowMs) + 2 * withinMs
-  // A host tells it when it has one who takes over: all would look into it just when they have a new host to follow.
+  // A host announces that it is leaving only after the handover, so that peers need not handle both at once.
   const tellLeaving = yield* Effect.once(detector.tellLeaving)
   while ((yield* nowMs) < untilMs) {
     const { role } = yield* election.standing

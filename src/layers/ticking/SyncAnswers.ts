@@ -1,4 +1,4 @@
-/** How a peer answers a new host that asks how far its logs go. */
+/** A follower's answers to a new host that asks how far its logs go. */
 import { Effect } from "effect"
 import type { HeldRooms } from "../../core/RoomStore.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
@@ -8,18 +8,18 @@ import type { ElectionService } from "../../services/Election.ts"
 import type { Links } from "../../services/PeerLinks.ts"
 import type { Keeping } from "./Keeping.ts"
 
-export interface Surroundings {
+export interface Dependencies {
   readonly rooms: HeldRooms
   readonly election: ElectionService
   readonly links: Links
-  /** The hash of the codec by which this node reads packed events. */
+  /** The hash of this node's codec for packed events. */
   readonly codec: number
   readonly keeping: Keeping
-  /** A message of another reign came to nothing. */
+  /** A message from another reign was ignored. */
   readonly fenced: () => void
 }
 
-export const make = ({ codec, election, fenced, keeping, links, rooms }: Surroundings) => {
+export const make = ({ codec, election, fenced, keeping, links, rooms }: Dependencies) => {
   /** Sync requests of reigns that this node has not accepted yet, the newest per peer. */
   const early = new Map<PeerId, ReignRef>()
 
@@ -48,7 +48,7 @@ export const make = ({ codec, election, fenced, keeping, links, rooms }: Surroun
       }
     }),
 
-    /** Whoever asked before this reign was accepted is answered now, if the question was of this reign. */
+    /** Answers a request for this reign that arrived before the reign was accepted. */
     accepted: (reign: Reign): Effect.Effect<unknown> =>
       Effect.suspend(() => {
         for (const [peer, asked] of early) if (compare(asked, reign) < 0) early.delete(peer)

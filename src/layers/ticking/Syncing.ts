@@ -1,6 +1,4 @@
-/**
- * The host's sync, driven: what `core/sync` wants asked and fetched is sent, what comes of it is folded.
- */
+/** The driver of `core/sync`: sends its requests and applies the answers. */
 import { Effect } from "effect"
 import { logsCodec } from "../../core/codec/Logs.ts"
 import * as Room from "../../core/Room.ts"
@@ -11,8 +9,8 @@ import { equals } from "../../protocol/Reign.ts"
 import type { ProgressMessage } from "../../protocol/Replication.ts"
 import { guard } from "../../protocol/Validation.ts"
 import * as CatchingUp from "./CatchingUp.ts"
-import type { Desk } from "./Desk.ts"
 import * as Holding from "./Holding.ts"
+import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"
 import * as LateLogs from "./LateLogs.ts"
 import type { Ordering } from "./Ordering.ts"
@@ -21,8 +19,8 @@ type MessageOf<T> = Extract<ProgressMessage, { readonly _tag: T }>
 
 export type Syncing = ReturnType<typeof make>
 
-/** The room's log goes on under this reign. */
-const goingOn = ({ store }: Desk, { order }: Ordering) =>
+/** Continues the room's log in this reign. */
+const continuing = ({ store }: HostContext, { order }: Ordering) =>
   Effect.fnUntraced(function*(mine: Hosting, room: RoomId) {
     const { ended, reign } = store.get(room)!.state
     if (!ended && !equals(reign, mine.reign)) {
@@ -31,14 +29,14 @@ const goingOn = ({ store }: Desk, { order }: Ordering) =>
     mine.followers.began(room, store.get(room)!.state.seq)
   })
 
-export const make = (desk: Desk, ordering: Ordering, running: Effect.Latch) => {
+export const make = (context: HostContext, ordering: Ordering, running: Effect.Latch) => {
   const { open, order, showWhatIsHeld } = ordering
-  const { detector, game, links, nowMs, periodMs, rooms, store } = desk
+  const { detector, game, links, nowMs, periodMs, rooms, store } = context
   const isState = guard(game.State)
-  const { activate, counters, differs, missing } = CatchingUp.make(desk, ordering)
-  const { held, kept } = Holding.make(desk, ordering)
-  const goOn = goingOn(desk, ordering)
-  const late = LateLogs.make(desk, activate)
+  const { activate, counters, differs, missing } = CatchingUp.make(context, ordering)
+  const { held, kept } = Holding.make(context, ordering)
+  const continueRoom = continuing(context, ordering)
+  const late = LateLogs.make(context, activate)
 
   const step = (mine: Hosting, input: Sync.Input): Effect.Effect<void> =>
     Effect.flatMap(detector.health, (health) => {
@@ -49,7 +47,7 @@ export const make = (desk: Desk, ordering: Ordering, running: Effect.Latch) => {
         head: (room) => store.head(room)
       })
       mine.sync = state
-      desk.invariants.check("sync", Sync.invariants, state)
+      context.invariants.check("sync", Sync.invariants, state)
       return Effect.forEach(outputs, (output) => carryOut(mine, output), { discard: true })
     })
 
@@ -71,7 +69,7 @@ export const make = (desk: Desk, ordering: Ordering, running: Effect.Latch) => {
   }
 
   const begin = Effect.fnUntraced(function*(mine: Hosting) {
-    desk.synced = mine.reign
+    context.synced = mine.reign
     const lastTickAt = rooms.lastTickAt()
     mine.nextTickAt = lastTickAt === null ? nowMs() : Math.max(nowMs(), lastTickAt + periodMs)
     for (const room of store.ids()) {
@@ -79,7 +77,7 @@ export const make = (desk: Desk, ordering: Ordering, running: Effect.Latch) => {
     }
     for (const [peer, heads] of mine.sync.answers) yield* late.welcome(mine, peer, heads)
     if (store.get(mainRoom) === undefined) yield* open(mine, mainRoom, game.match?.defaults)
-    for (const room of store.ids()) yield* goOn(mine, room)
+    for (const room of store.ids()) yield* continueRoom(mine, room)
     yield* running.open
   })
 
@@ -88,29 +86,29 @@ export const make = (desk: Desk, ordering: Ordering, running: Effect.Latch) => {
     from: PeerId,
     { snapshot }: MessageOf<"sync-state">
   ) {
-    // While it orders events it takes in what only another side of a split has had, or a journal that comes late.
+    // A running host only adopts rooms from the other side of a partition, or from a late journal.
     const wins = mine.running && late.wins(mine, from, snapshot)
     if (mine.running && !wins && store.get(snapshot.room) !== undefined) return
     if (!isState(snapshot.game) || wear(snapshot) > wornMax) {
-      yield* links.reject(from, "a room's state that cannot be")
+      yield* links.reject(from, "invalid room state")
       return yield* step(mine, { _tag: "unusable", from })
     }
     const { reign, room, seq } = snapshot
     const own = store.head(room)
     if (wins || own === undefined || Room.compareHeads(snapshot, own) > 0) {
       rooms.adopt(snapshot, mine.reign)
-      if (wins) desk.buffers.delete(room)
+      if (wins) context.buffers.delete(room)
       yield* Effect.logDebug(`adopted room ${room} up to ${seq} from ${from}`)
     }
     if (mine.running) {
       mine.followers.holds(from, room, seq)
-      return yield* store.get(room) === undefined ? Effect.void : goOn(mine, room)
+      return yield* store.get(room) === undefined ? Effect.void : continueRoom(mine, room)
     }
     yield* step(mine, { _tag: "taken", from, head: { room, reign, seq } })
   })
 
   const whileHosting = (each: (mine: Hosting) => Effect.Effect<unknown>): Effect.Effect<unknown> =>
-    Effect.suspend(() => desk.hosting === null ? Effect.void : each(desk.hosting))
+    Effect.suspend(() => context.hosting === null ? Effect.void : each(context.hosting))
 
   return {
     counters,
@@ -146,7 +144,7 @@ export const make = (desk: Desk, ordering: Ordering, running: Effect.Latch) => {
 
     peerThere: (peer: PeerId) => whileHosting((mine) => step(mine, { _tag: "there", peer })),
 
-    /** Asks whoever has not answered yet. */
+    /** Repeats the request to peers that have not answered. */
     askAgain: whileHosting((mine) => step(mine, { _tag: "ask" }))
   }
 }

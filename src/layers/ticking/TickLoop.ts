@@ -1,21 +1,21 @@
-/** When a host ticks: on time, and only while it may believe that it hosts. */
+/** The host's tick loop. It ticks on schedule, and only while this node can assume that it is the host. */
 import { Duration, Effect } from "effect"
 import type { ElectionService } from "../../services/Election.ts"
 import type { MediumService } from "../../services/Medium.ts"
 import * as NodeLabels from "../../services/NodeLabels.ts"
 import type { StallsService } from "../../services/Stalls.ts"
-import type { Desk } from "./Desk.ts"
+import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"
 import { Pace } from "./Pace.ts"
 
-/** Ticks that a host may be behind before it lets the rest go. */
+/** A host that falls further behind than this many ticks skips them. */
 export const ticksBehindMax = 8
-/** A host that worked for a whole period without a rest has one, in milliseconds: meanwhile it hears its players. */
+/** A host that has worked for a whole period without sleeping pauses for this long, to receive inputs. */
 const restMs = 1
 
-/** Never ends. `running`: open while there may be something to tick. */
+/** Never ends. `running` is open while there may be rooms to tick. */
 export const make = (
-  desk: Desk,
+  context: HostContext,
   { election, medium, running, stalls, tick }: {
     readonly election: ElectionService
     readonly medium: MediumService
@@ -25,12 +25,12 @@ export const make = (
   }
 ): Effect.Effect<never> =>
   Effect.gen(function*() {
-    const { nowMs, periodMs } = desk
+    const { nowMs, periodMs } = context
     const pace = new Pace(periodMs, yield* NodeLabels.ofMetrics)
     const clock = yield* Effect.clock
     let restedAtMs = nowMs()
     while (true) {
-      const mine = desk.hosting
+      const mine = context.hosting
       if (mine === null || !mine.running) {
         pace.paused()
         yield* running.close
@@ -44,18 +44,19 @@ export const make = (
         restedAtMs = nowMs()
         continue
       }
-      // What nobody hears is not ordered.
+      // Do not order events while the transport is down.
       if (medium.away() !== null) yield* medium.there
-      // A host that lost time asks before it ticks on: the election has noticed too, and stops it.
+      // After a stall, let the election check with the peers first. It has noticed the stall too, and may stop this
+      // host.
       const stallEnd = yield* stalls.lastEnd
       if (stallEnd > mine.knownStall) {
         mine.knownStall = stallEnd
         yield* Effect.yieldNow()
-        if ((yield* desk.livePeers).length > 0) yield* Effect.sleep(Duration.millis(1))
+        if ((yield* context.livePeers).length > 0) yield* Effect.sleep(Duration.millis(1))
         mine.nextTickAt = nowMs()
         continue
       }
-      if (desk.hosting !== mine || election.now().role !== "host") {
+      if (context.hosting !== mine || election.now().role !== "host") {
         yield* Effect.sleep(Duration.millis(1))
         continue
       }

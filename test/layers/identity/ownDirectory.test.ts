@@ -44,7 +44,7 @@ describe.runIf(knowsRights)("a directory of a node's own", () => {
     Effect.gen(function*() {
       const path = yield* scratch
       Fs.writeFileSync(join(path, "holiday.jpg"), "")
-      for (const [mode, says] of [[0o755, "look into"], [0o770, "write to"]] as const) {
+      for (const [mode, says] of [[0o755, "read"], [0o770, "write to"]] as const) {
         Fs.chmodSync(path, mode)
         assert.include(yield* Effect.promise(() => OwnDirectory.make(path)), `${says} ${path}`)
         assert.strictEqual(rights(path), mode)

@@ -2,7 +2,7 @@
 import { it } from "@effect/vitest"
 import { Effect } from "effect"
 import { strict as assert } from "node:assert"
-import type { Desk } from "../../../src/layers/ticking/Desk.ts"
+import type { HostContext } from "../../../src/layers/ticking/HostContext.ts"
 import * as TickLoop from "../../../src/layers/ticking/TickLoop.ts"
 
 it.live("ticks that take longer than their period do not shut out all else", () =>
@@ -16,7 +16,7 @@ it.live("ticks that take longer than their period do not shut out all else", () 
     }
     setImmediate(turn)
     const running = yield* Effect.makeLatch(true)
-    const loop = TickLoop.make({ hosting, nowMs, periodMs: 5 } as unknown as Desk, {
+    const loop = TickLoop.make({ hosting, nowMs, periodMs: 5 } as unknown as HostContext, {
       election: { now: () => ({ role: "host" }) } as never,
       medium: { away: () => null } as never,
       running,

@@ -1,6 +1,4 @@
-/**
- * What the parts of the game server share: the services they use, and what this node knows as a host.
- */
+/** The services and the mutable host state that the parts of the game server share. */
 import { Clock, Effect } from "effect"
 import { InputBuffer } from "../../core/InputBuffer.ts"
 import type { HeldRooms } from "../../core/RoomStore.ts"
@@ -19,15 +17,15 @@ import { type Links, PeerLinks } from "../../services/PeerLinks.ts"
 import { RoomOrdering, type RoomOrderingService } from "../../services/RoomOrdering.ts"
 import type { Hosting } from "./Hosting.ts"
 
-/** Its parts change it only one after the other: an event must reach the wire before the next one is numbered. */
-export class Desk {
-  /** What this node knows of its reign, while it hosts or claims to. */
+/** The parts change it one at a time: an event must be sent before the next one is numbered. */
+export class HostContext {
+  /** The state of this node's reign, while it hosts or claims to. */
   hosting: Hosting | null = null
-  /** The reign that was offered to this node and has not been taken over yet. */
+  /** The reign that was offered to this node and that it has not taken over yet. */
   offered: ReignRef | null = null
-  /** The last reign of this node under which all logs were brought to the same end. */
+  /** This node's last reign whose sync completed. */
   synced: ReignRef | null = null
-  /** Since when a node with seats was not live here, in monotonic milliseconds. */
+  /** Since when each node that has seats has been unreachable, in monotonic milliseconds. */
   readonly absentSince = new Map<PeerId, { readonly sinceMs: number; readonly isGone: boolean }>()
   readonly buffers = new Map<RoomId, InputBuffer>()
 
@@ -53,7 +51,7 @@ export class Desk {
     return 1000 / this.game.tickRate
   }
 
-  /** How far this node holds a room's log, as far as that counts: for a majority only what a restart would not take. */
+  /** How much of a room's log this node counts as held. With a quorum, only the part that survives a restart. */
   tipOf({ room, seq }: Cut): Seq {
     return this.config.quorum ? Math.min(seq, this.journal.keptUpTo(room)) as Seq : seq
   }
@@ -75,7 +73,7 @@ export class Desk {
 export const make = Effect.gen(function*() {
   const { peerId } = yield* NodeIdentity
   const clock = yield* Clock.clockWith(Effect.succeed)
-  return new Desk(
+  return new HostContext(
     peerId,
     yield* ClusterConfig,
     (yield* Capacity).rooms,

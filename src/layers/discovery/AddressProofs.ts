@@ -1,21 +1,20 @@
 /**
- * Asks who announces itself for a proof that it is where its datagrams say: a cookie that only its receiver can send back.
- * Nothing is kept for who is asked. Whatever strangers send, little is said to one place, and not much to one address:
- * another may have sent it in their names.
+ * Verifies that an announcer really is at its source address, by sending a cookie that it must echo. No state is kept
+ * per challenge. Replies are rate limited per port and per address, because the source may be forged.
  */
 import { KeyRateLimiter } from "../../core/admission/KeyRateLimiter.ts"
 import { AddressValidation, type Mac } from "../../core/udp/AddressValidation.ts"
 import { protocolVersion, type Prove } from "../../protocol/Discovery.ts"
 
-/** So many words go to one place, and to one address, within so many milliseconds: 250 bytes each at most. */
+/** Reply limits per `windowMs`, for one address and port and for one address. A reply is at most 250 bytes. */
 export const windowMs = 100
 export const wordsPerPlace = 4
 export const wordsPerAddress = 20
 
-/** Where a datagram came from. */
+/** The source of a datagram. */
 export interface Source {
   readonly address: string
-  /** The address, with a port where it has one. */
+  /** The address and, if there is one, the port. */
   readonly place: string
 }
 
@@ -30,19 +29,19 @@ export class AddressProofs {
     this.addresses = new KeyRateLimiter(wordsPerAddress, windowMs, mac)
   }
 
-  /** Whether something may be said to who is not known. */
-  mayTell({ address, place }: Source, nowMs: number): boolean {
+  /** Whether the rate limits allow a reply to this unverified source. */
+  mayReply({ address, place }: Source, nowMs: number): boolean {
     return this.places.allows(place, nowMs) && this.addresses.allows(address, nowMs)
   }
 
-  /** What to ask, or null where enough was said lately. */
+  /** Creates a challenge, or returns null if the rate limit has been reached. */
   question(source: Source, nowMs: number): Prove | null {
-    if (!this.mayTell(source, nowMs)) return null
+    if (!this.mayReply(source, nowMs)) return null
     const cookie = Buffer.from(this.gate.issue(source.address, 0, nowMs)).toString("hex")
     return { hostless: protocolVersion, kind: "prove", cookie }
   }
 
-  /** Whether this is what was sent to that address lately. */
+  /** Whether `proof` is a cookie that was recently sent to this address. */
   check({ address }: Source, proof: string | undefined, nowMs: number): boolean {
     return proof !== undefined && this.gate.check(address, 0, Buffer.from(proof, "hex"), nowMs)
   }

@@ -1,4 +1,4 @@
-/** Discovery over whatever carries a datagram to all and to one: when to announce, whom to answer. */
+/** Discovery over any medium that can broadcast and reply: decides when to announce and which datagrams to answer. */
 import { Effect, Option, Random, Stream } from "effect"
 import type { Mac } from "../../core/udp/AddressValidation.ts"
 import type { Announcement } from "../../protocol/Discovery.ts"
@@ -11,27 +11,27 @@ import { organ } from "../../services/Organs.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import * as DiscoveryTable from "./DiscoveryTable.ts"
 
-/** Announcements at the start, since datagrams get lost: milliseconds after the one before. */
+/** Delays between the first announcements, in milliseconds. They are repeated quickly because datagrams can be lost. */
 const startPausesMs = [50, 100, 250]
-/** The most announcements that wait for a subscriber. */
+/** The maximum number of announcements buffered for a subscriber. */
 const waitingMax = 1_024
 
-/** What is said by who is known by this address: the sender's own in the network where it is said. */
-export type Saying = (address: string) => Uint8Array
+/** Builds a datagram, given the sender's own address on the network where it will be sent. */
+export type DatagramBuilder = (address: string) => Uint8Array
 
-/** What carries announcements. */
+/** The medium that carries announcements. */
 export interface Carrier<Source> {
-  /** One of this node's addresses now: of loopback only where it has no other. */
+  /** One of this node's current addresses; loopback only if it has no other. */
   readonly address: () => string
-  readonly broadcast: (say: Saying) => void
-  readonly reply: (say: Saying, to: Source) => void
-  /** Where an answer to that one goes, written so that no two places are the same. */
+  readonly broadcast: (say: DatagramBuilder) => void
+  readonly reply: (say: DatagramBuilder, to: Source) => void
+  /** A string that uniquely identifies where a reply to this source goes. */
   readonly nameOf: (from: Source) => string
-  /** With a key that nobody else has. */
+  /** A MAC function with a secret key. */
   readonly mac: Mac
 }
 
-/** Whom a node announces itself as. */
+/** The services that supply the contents of a node's announcement. */
 export type Needs = NodeIdentity | ClusterConfig | Application
 
 export const make = Effect.fnUntraced(function*<Source>(carrier: Carrier<Source>) {
@@ -49,30 +49,30 @@ export const make = Effect.fnUntraced(function*<Source>(carrier: Carrier<Source>
   let announced: Place | null = null
   yield* Effect.addFinalizer(() => Effect.sync(() => subscribers.end()))
 
-  const saying = (kind: Announcement["kind"], { port }: Place, proof?: string): Saying => (address) =>
+  const builderFor = (kind: Announcement["kind"], { port }: Place, proof?: string): DatagramBuilder => (address) =>
     DiscoveryTable.encode(table.own(kind, { address, port }, proof))
-  const cry = (kind: Announcement["kind"], place: Place): Effect.Effect<void> =>
-    Effect.sync(() => carrier.broadcast(saying(kind, place)))
+  const broadcast = (kind: Announcement["kind"], place: Place): Effect.Effect<void> =>
+    Effect.sync(() => carrier.broadcast(builderFor(kind, place)))
 
   const moved = Effect.unsafeMakeLatch(false)
-  /** Ends early, with true, when this machine has come into another network. */
+  /** Waits for `ms`. Returns true early if this machine's networks change. */
   const pause = (ms: number): Effect.Effect<boolean> => Effect.map(Effect.timeoutOption(moved.await, ms), Option.isSome)
 
-  const cryOnAndOn = Effect.fnUntraced(function*(place: Place) {
+  const announcePeriodically = Effect.fnUntraced(function*(place: Place) {
     for (let times = 0;; times++) {
       const ms = startPausesMs[times] ?? announceEveryMs * (yield* Random.nextRange(0.8, 1.2))
       if (yield* pause(ms)) {
         moved.unsafeClose()
         times = -1
       }
-      yield* cry("announce", place)
+      yield* broadcast("announce", place)
     }
   })
 
-  /** One datagram, whatever it is. `address`: where it came from, if that is how its sender is reached. */
+  /** Handles any received datagram. `address` is its source address, or null if the sender is not reached that way. */
   const receive = (datagram: Uint8Array, from: Source, address: string | null): void => {
     const { announcement, answer, proof, question = null } = table.receive(datagram, address, carrier.nameOf(from))
-    if (answer && announced !== null) carrier.reply(saying("answer", announced, proof), from)
+    if (answer && announced !== null) carrier.reply(builderFor("answer", announced, proof), from)
     if (question !== null) carrier.reply(() => DiscoveryTable.encode(question), from)
     if (announcement !== null) subscribers.publish(announcement)
   }
@@ -80,10 +80,10 @@ export const make = Effect.fnUntraced(function*<Source>(carrier: Carrier<Source>
     announce: (place) =>
       Effect.gen(function*() {
         yield* Effect.acquireRelease(
-          Effect.zipRight(Effect.sync(() => announced = place), cry("announce", place)),
-          () => Effect.zipRight(Effect.sync(() => announced = null), cry("bye", place))
+          Effect.zipRight(Effect.sync(() => announced = place), broadcast("announce", place)),
+          () => Effect.zipRight(Effect.sync(() => announced = null), broadcast("bye", place))
         )
-        yield* organ("this node's announcing", cryOnAndOn(place))
+        yield* organ("discovery announcer", announcePeriodically(place))
       }),
     announcements: subscribers.stream(() => table.newest()),
     places: Stream.empty,
@@ -93,7 +93,7 @@ export const make = Effect.fnUntraced(function*<Source>(carrier: Carrier<Source>
   return {
     receive,
     service,
-    /** This machine is in other networks than before: whoever is there is told at once. */
+    /** Call when this machine's networks change, to announce the node there immediately. */
     moved: () => moved.unsafeOpen()
   }
 })

@@ -1,8 +1,8 @@
 /**
- * Nodes at places given by hand, for where broadcast does not reach.
+ * Discovery from a fixed list of addresses, for networks that broadcast does not reach.
  *
- * Who is at such a place is learned by dialling it. So a node dials it whatever its id; which of two connections between
- * the same nodes stays is the links' business (see LinkMesh).
+ * A node only learns who is at such an address by dialling it, so it dials regardless of id order. If that creates two
+ * connections between the same nodes, the links layer keeps one.
  */
 import { Effect, Layer, Stream } from "effect"
 import { usualPorts } from "../../protocol/Ports.ts"
@@ -13,13 +13,16 @@ import * as DiscoveryUdp from "./DiscoveryUdp.ts"
 import * as StaticPlaces from "./StaticPlaces.ts"
 
 export interface Options {
-  /** Each `HOST:PORT` or `HOST` (see StaticPlaces). */
+  /** The addresses of other nodes, each as `HOST:PORT` or `HOST`. A host is a DNS name or an IP address. */
   readonly peers: ReadonlyArray<string>
-  /** The links' usual port, for places that name none. Default: that of links over TCP. */
+  /**
+   * The port for entries that have none.
+   * @default usualPorts.linksTcp
+   */
   readonly usualPort?: number | undefined
 }
 
-/** Adds static places to whatever else finds nodes. */
+/** Adds the static addresses to another discovery service. */
 const withPlaces = Effect.fnUntraced(
   function*(service: DiscoveryService, { peers, usualPort = usualPorts.linksTcp }: Options) {
     const { announceEveryMs } = yield* ClusterConfig
@@ -39,11 +42,19 @@ const alone: DiscoveryService = {
   rejected: Effect.succeed(0)
 }
 
-/** Static places only; nothing is broadcast. DiscoveryError where one is not `HOST:PORT`. */
+/**
+ * Provides `Discovery` from static addresses only, without broadcasting. Fails with `DiscoveryError` if an address is
+ * malformed.
+ *
+ * @example
+ * ```ts
+ * const discovery = DiscoveryStatic.layer({ peers: ["10.0.0.2", "node-3.example:43234"] })
+ * ```
+ */
 export const layer = (options: Options): Layer.Layer<Discovery, DiscoveryError, ClusterConfig> =>
   Layer.effect(Discovery, withPlaces(alone, options))
 
-/** Broadcast and static places together. */
+/** Provides `Discovery` from both UDP broadcast and static addresses. */
 export const layerWithUdp = (
   options: Options & DiscoveryUdp.Options
 ): Layer.Layer<Discovery, DiscoveryError, DiscoveryCore.Needs> =>

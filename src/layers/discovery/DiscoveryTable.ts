@@ -1,6 +1,7 @@
 /**
- * What announcements make known, the same over every transport: who is there, who was told about this node, what else is
- * played around here. Synchronous; all tables are bounded, and nobody fills them for others (see SourceTable).
+ * What a node has learned from announcements: which peers exist, when each was last answered, and which other games are
+ * nearby. Synchronous and independent of the transport. Every table is bounded, with a quota per source (see
+ * `SourceTable`).
  */
 import { Schema } from "effect"
 import { type Limits, SourceTable } from "../../core/admission/SourceTable.ts"
@@ -13,54 +14,57 @@ import type { OtherGame, Place } from "../../services/Discovery.ts"
 import { isLoopback } from "../sockets/Networks.ts"
 import { AddressProofs, type Source } from "./AddressProofs.ts"
 
-/** Nodes of this cluster. All of them may run on one machine; those beyond the first few are asked for a proof. */
+/**
+ * Limits for nodes of this cluster. They may all run on one machine, but beyond the first few they must prove their
+ * address.
+ */
 export const peerLimits: Limits = {
   proven: { all: 256, each: membersMax },
   unproven: { all: 64, each: 8 },
   keptMs: 10_000
 }
-/** Nodes of other clusters and games. */
+/** Limits for nodes of other clusters and games. */
 export const otherLimits: Limits = {
   proven: { all: 256, each: membersMax },
   unproven: { all: 64, each: 16 },
   keptMs: 10_000
 }
-/** The most other games that are listed. */
+/** The maximum number of other games listed. */
 export const otherGamesMax = 64
-/** A node is answered at most this often, in milliseconds. */
+/** The minimum interval between answers to one node, in milliseconds. */
 export const answerEveryMs = 100
-/** So often in a second, and at once, it is told that one and the same node was heard. */
+/** Rate limit (and burst size) for passing one node's announcements to subscribers. */
 export const toldPerSecond = 50
 
 const toUtf8 = new TextEncoder()
 
-/** What a datagram says, or null. */
+/** Decodes a datagram. Returns null if it is invalid. */
 export const decode = jsonReader(Schema.Union(Announcement, Seek, Prove), announcementBytesMax)
 
 export const encode = (call: Announcement | Seek | Prove): Uint8Array => toUtf8.encode(JSON.stringify(call))
 
 const portMax = 65_535
 
-/** As long as any. */
+/** The longest possible IPv4 address. */
 const addressLongest = "255.255.255.255"
 
-/** A node of this cluster, at one place. */
+/** A node of this cluster at one address. */
 interface Known {
-  /** Null: it has said goodbye. */
+  /** Null once the node has said goodbye. */
   announcement: Announcement | null
   answeredAtNanos: bigint | null
   readonly told: TokenBucket
 }
 
-/** What to do about a datagram. */
+/** How to respond to a datagram. */
 export interface Heard {
-  /** To be told to subscribers, or null. */
+  /** The announcement to pass to subscribers, if any. */
   readonly announcement: Announcement | null
   /** Whether to answer with this node's own announcement. */
   readonly answer: boolean
-  /** The cookie that the answer has to bring. */
+  /** The cookie that the answer must echo. */
   readonly proof?: string
-  /** To be asked instead. */
+  /** A challenge to send instead of an answer. */
   readonly question?: Prove | null
 }
 
@@ -74,7 +78,7 @@ export class DiscoveryTable {
 
   constructor(
     private readonly me: Omit<Announcement, "hostless" | "kind" | "address" | "port" | "proof">,
-    /** One of this node's addresses now: of loopback only where it has no other. */
+    /** One of this node's current addresses; loopback only if it has no other. */
     private readonly address: () => string,
     private readonly nowNanos: () => bigint,
     mac: Mac
@@ -88,8 +92,8 @@ export class DiscoveryTable {
   }
 
   /**
-   * `from`: the address that it came from, by which its sender can be reached; null: as the sender says. `place`: the same,
-   * with a port, or whatever else an answer goes to.
+   * Handles a datagram. `from` is its source address, or null to trust the address in the announcement. `place`
+   * identifies where a reply would go, for example the address and port.
    */
   receive(datagram: Uint8Array, from: string | null, place: string): Heard {
     const call = decode(datagram)
@@ -99,12 +103,12 @@ export class DiscoveryTable {
     }
     const source = { address: from ?? place, place }
     if (call.kind === "prove") {
-      return this.proofs.mayTell(source, this.nowMs()) ? { ...nothing, answer: true, proof: call.cookie } : nothing
+      return this.proofs.mayReply(source, this.nowMs()) ? { ...nothing, answer: true, proof: call.cookie } : nothing
     }
     if (call.kind === "seek") return { announcement: null, answer: this.hearSeeker(call, datagram, source) }
     const { proof, ...said } = call
     const announcement = from === null ? said : { ...said, address: from }
-    // Loopback reaches only loopback, so nodes on either side of that line cannot be in one game.
+    // A node on loopback and a node on a real network cannot reach each other.
     if (call.peerId === this.me.peerId || isLoopback(announcement.address) !== isLoopback(this.address())) {
       return nothing
     }
@@ -114,7 +118,7 @@ export class DiscoveryTable {
     return heard ?? { ...nothing, question: this.proofs.question(source, this.nowMs()) }
   }
 
-  /** The newest announcement of each node of this cluster that is there. */
+  /** The latest announcement of each live node of this cluster. */
   newest(): ReadonlyArray<Announcement> {
     return this.peers.values(this.nowMs()).flatMap(({ announcement }) => announcement ?? [])
   }
@@ -138,20 +142,23 @@ export class DiscoveryTable {
     return Number(this.nowNanos()) / 1e6
   }
 
-  /** Whether to answer: nothing longer than the question, so that it is of no use to who forges the sender. */
+  /**
+   * Whether to answer a thin client's search. The answer must be no longer than the request, which prevents
+   * amplification attacks.
+   */
   private hearSeeker({ cluster }: Seek, { length }: Uint8Array, source: Source): boolean {
     if (cluster !== this.me.cluster || this.me.clientPort === null) return false
     if (length < encode(this.own("answer", { address: addressLongest, port: portMax })).length) return false
-    return this.proofs.mayTell(source, this.nowMs())
+    return this.proofs.mayReply(source, this.nowMs())
   }
 
-  /** Null: its address has to prove itself. */
+  /** Returns null if the sender must first prove its address. */
   private hearPeer(announcement: Announcement, isProven: boolean): Heard | null {
     const { address, kind, peerId, port } = announcement
     const name = `${peerId} ${port}`
     const nowMs = this.nowMs()
     if (kind === "bye") {
-      // Its place in the table stays taken, so that there is nothing to be had by coming and going.
+      // Keep the table entry, so that leaving and rejoining does not reset the rate limits.
       const known = this.peers.get(address, name)
       if (known === undefined || known.announcement === null) return nothing
       known.announcement = null

@@ -1,8 +1,9 @@
 /**
  * Discovery by UDP broadcast.
  *
- * One socket listens at the discovery port on all interfaces, and shares it with other nodes of this machine; it hears
- * what is broadcast. Another, at this node's address and any port, speaks, and hears the answers, which come to it alone.
+ * One socket receives broadcasts. It listens on the discovery port on all interfaces, and shares that port with other
+ * nodes on this machine. A second socket, on this node's address and a free port, sends announcements and receives the
+ * replies.
  */
 import { Deferred, Effect, Layer, Schedule } from "effect"
 import type { RemoteInfo, Socket } from "node:dgram"
@@ -15,13 +16,19 @@ import * as UdpSocket from "../udp/UdpSocket.ts"
 import * as DiscoveryCore from "./DiscoveryCore.ts"
 
 export interface Options {
-  /** One of this machine's IPv4 addresses, whose network is called; `0.0.0.0`: every network that it is in, or comes into. */
+  /**
+   * The local IPv4 address on whose network to broadcast. `0.0.0.0` means every network, including those that the
+   * machine joins later.
+   */
   readonly address: string
-  /** The same for all nodes of a cluster. Default: `usualPorts.discovery`. */
+  /**
+   * The discovery port. It must be the same on all nodes of a cluster.
+   * @default usualPorts.discovery
+   */
   readonly port?: number | undefined
 }
 
-/** A socket that broke is opened again after so long. */
+/** The backoff for reopening a failed socket. */
 const reopen = Schedule.exponential("100 millis").pipe(Schedule.union(Schedule.spaced("2 seconds")), Schedule.jittered)
 
 const discoveryError = (address: string, port: number, at: string, error: NodeJS.ErrnoException): DiscoveryError => {
@@ -31,12 +38,12 @@ const discoveryError = (address: string, port: number, at: string, error: NodeJS
     case "EACCES":
       return because(
         "port",
-        `UDP port ${port} is taken by another program that does not share it. Choose another, the same for all nodes.`
+        `UDP port ${port} is taken by another program that does not share it. Choose another port and use it on all nodes.`
       )
     case "EADDRNOTAVAIL":
       return because("address", `${address} is not an address of this machine. Choose one that is.`)
     default:
-      return because("network", `Nobody can be heard at UDP ${at}: ${error.message}`)
+      return because("network", `Cannot listen for announcements on UDP ${at}: ${error.message}`)
   }
 }
 
@@ -63,7 +70,7 @@ const make = Effect.fnUntraced(function*(options: Options) {
 
   const send = (datagram: Uint8Array, to: string, toPort: number): void => {
     speaker?.send(datagram, toPort, to, (error) => {
-      // An interface that is gone may come back: the next beat tries again.
+      // The interface may come back, and the next announcement will try again.
       if (error !== null) run(Effect.logDebug("announcement not sent", { to, detail: error.message }))
     })
   }
@@ -82,23 +89,30 @@ const make = Effect.fnUntraced(function*(options: Options) {
     core.moved()
   })
 
-  // Sockets live in turns: when one breaks, both are closed and opened anew.
+  // If either socket fails, both are closed and reopened.
   const opened = yield* Deferred.make<void, DiscoveryError>()
   const turn = Effect.scoped(Effect.gen(function*() {
     const turn = yield* openSockets(address, port, (datagram, from) => core.receive(datagram, from, from.address))
     speaker = turn.speaker
     yield* Deferred.succeed(opened, undefined)
     const detail = yield* Deferred.await(turn.broken).pipe(Effect.ensuring(Effect.sync(() => speaker = null)))
-    yield* Effect.logWarning("discovery socket broke, opening it anew", { detail })
+    yield* Effect.logWarning("discovery socket failed; reopening it", { detail })
   }))
-  // Then there is no discovery, and nothing that would have to live.
+  // If the first attempt fails, the layer fails. The fiber must not end too, or that would be reported as a crash.
   const first = Effect.catchAll(turn, (error) => Effect.zipRight(Deferred.fail(opened, error), Effect.never))
   const again = Effect.tapError(turn, (error) => Effect.logDebug("discovery", { detail: error.detail }))
-  yield* organ("discovery's sockets", Effect.zipRight(first, Effect.repeat(Effect.ignore(again), reopen)))
+  yield* organ("discovery sockets", Effect.zipRight(first, Effect.repeat(Effect.ignore(again), reopen)))
   yield* Deferred.await(opened)
   return core.service
 })
 
-/** Discovery by broadcast; DiscoveryError where the port or the address cannot be had. */
+/**
+ * Provides `Discovery` by UDP broadcast. Fails with `DiscoveryError` if the address or port cannot be bound.
+ *
+ * @example
+ * ```ts
+ * const discovery = DiscoveryUdp.layer({ address: "0.0.0.0" })
+ * ```
+ */
 export const layer = (options: Options): Layer.Layer<Discovery, DiscoveryError, DiscoveryCore.Needs> =>
   Layer.scoped(Discovery, make(options))

@@ -1,4 +1,4 @@
-/** Looking for servers over any carrier that can send a datagram to all of them: when to ask, and whom to remember. */
+/** Finds servers over any medium that can broadcast: decides when to search and which servers to remember. */
 import { Effect, Schedule } from "effect"
 import { type Limits, SourceTable } from "../../core/admission/SourceTable.ts"
 import type { Mac } from "../../core/udp/AddressValidation.ts"
@@ -9,34 +9,34 @@ import type { Servers } from "../../services/ServerList.ts"
 import { AddressProofs, type Source } from "./AddressProofs.ts"
 import * as DiscoveryTable from "./DiscoveryTable.ts"
 
-/** Servers, each by its place; how long one is known that nobody tells of any more, in milliseconds. */
+/** Limits on the server table, and how long an entry lasts without being refreshed. */
 const limits: Limits = { proven: { all: 128, each: 64 }, unproven: { all: 64, each: 8 }, keptMs: 5_000 }
-/** What is said by a server that this program plays at, and by who started it, counts as proven, each for itself. */
-type Teller = "a server" | "a person"
-/** When it is asked first, and how often then, in milliseconds. */
+/** Addresses from the connected server and from the user count as proven. Each of the two has its own quota. */
+type TrustedSource = "a server" | "a person"
+/** The interval between searches after the initial burst, in milliseconds. */
 export const everyMs = 1_000
 const asking = Schedule.fromDelays(0, 50, 100, 250).pipe(Schedule.andThen(Schedule.spaced(everyMs)))
 
-/** As long as any answer, so that one is given. */
+/** Builds a search request, padded to the maximum size because servers never send an answer longer than the request. */
 const question = (cluster: string): Uint8Array => {
   const seek: Seek = { hostless: protocolVersion, kind: "seek", cluster, pad: "" }
   const length = DiscoveryTable.encode(seek).length
   return DiscoveryTable.encode({ ...seek, pad: ".".repeat(announcementBytesMax - length) })
 }
 
-/** Asks on and on, while in scope. `mac`: with a key that nobody else has. */
+/** Searches periodically until the scope closes. `mac` must have a secret key. */
 export const make = Effect.fnUntraced(function*(cluster: string, mac: Mac, ask: (question: Uint8Array) => void) {
   const clock = yield* Effect.clock
   const nowMs = () => clock.unsafeCurrentTimeMillis()
   const known = new SourceTable<Place>(limits)
   const proofs = new AddressProofs(mac)
   const nameOf = ({ address, port }: Place): string => `${address}:${port}`
-  const learn = (teller: Teller, place: Place): void =>
-    void known.hear(teller, nameOf(place), true, nowMs(), () => place)
+  const learn = (source: TrustedSource, place: Place): void =>
+    void known.hear(source, nameOf(place), true, nowMs(), () => place)
   const asked = question(cluster)
-  yield* periodic("the search for servers", asking, Effect.sync(() => ask(asked)))
+  yield* periodic("server search", asking, Effect.sync(() => ask(asked)))
   const service: Servers = {
-    // Anybody can answer in the names of many others, so who has proved to be there comes before all who have not.
+    // Source addresses can be forged, so unproven servers are listed only when there is no proven one.
     places: Effect.sync(() => {
       const proven = known.values(nowMs(), true)
       const places = new Map<string, Place>()
@@ -50,9 +50,9 @@ export const make = Effect.fnUntraced(function*(cluster: string, mac: Mac, ask: 
   }
   return {
     service,
-    /** A place that a person has named. */
+    /** Adds an address that the user gave. */
     given: (place: Place) => learn("a person", place),
-    /** One datagram, whatever it is. `reply`: says something to where it came from; null: nobody can forge that. */
+    /** Handles any received datagram. `reply` sends to its source; pass null if sources cannot be forged. */
     receive: (datagram: Uint8Array, source: Source, reply: ((question: Uint8Array) => void) | null): void => {
       const call = DiscoveryTable.decode(datagram)
       if (call === null || call.kind === "seek" || call.kind === "prove") return

@@ -1,6 +1,6 @@
 /**
- * Looks for servers by UDP broadcast, and takes places given by hand. It asks from a socket of its own at any port, and
- * hears the answers, which come to that alone.
+ * Finds servers for a thin client, by UDP broadcast and from a list of addresses. It sends requests and receives the
+ * answers on its own socket, bound to a free port.
  */
 import { Effect, Layer, Stream } from "effect"
 import { usualPorts } from "../../protocol/Ports.ts"
@@ -13,12 +13,18 @@ import * as ServerListCore from "./ServerListCore.ts"
 import * as StaticPlaces from "./StaticPlaces.ts"
 
 export interface Options {
-  /** One of this machine's IPv4 addresses, whose network is asked; `0.0.0.0`: every network that it is in then. */
+  /** The local IPv4 address on whose network to search, or `0.0.0.0` for every network. */
   readonly address: string
   readonly cluster: string
-  /** Where servers are called. Default: `usualPorts.discovery`. */
+  /**
+   * The servers' discovery port.
+   * @default usualPorts.discovery
+   */
   readonly port?: number | undefined
-  /** Client ports of servers that broadcast does not reach, each `HOST:PORT` or `HOST`. */
+  /**
+   * Servers that broadcast does not reach, each as `HOST:PORT` (the client port) or `HOST`.
+   * @default []
+   */
   readonly servers?: ReadonlyArray<string> | undefined
 }
 
@@ -29,7 +35,7 @@ const make = Effect.fnUntraced(function*({ address, cluster, port = usualPorts.d
   )
   const socket = yield* UdpSocket.open({ address, port: 0, broadcast: true }).pipe(
     Effect.mapError((error) =>
-      new ServerListError({ detail: `Nothing can be sent from ${address}: ${error.message}. Choose another address.` })
+      new ServerListError({ detail: `Cannot send from ${address}: ${error.message}. Choose another address.` })
     )
   )
   const { given: learn, receive, service } = yield* ServerListCore.make(cluster, freshMac(), (question) => {
@@ -46,9 +52,10 @@ const make = Effect.fnUntraced(function*({ address, cluster, port = usualPorts.d
         (question) => socket.send(question, port, address, () => {})
       )
   )
-  yield* errand("the list of given servers", Stream.runForEach(given, (place) => Effect.sync(() => learn(place))))
+  yield* errand("static server list", Stream.runForEach(given, (place) => Effect.sync(() => learn(place))))
   return service
 })
 
+/** Provides `ServerList`. Fails with `ServerListError` if a server address is malformed or the socket cannot be bound. */
 export const layer = (options: Options): Layer.Layer<ServerList, ServerListError> =>
   Layer.scoped(ServerList, make(options))

@@ -1,23 +1,28 @@
-/** Places given by hand, for where broadcast does not reach: routed networks, containers. */
+/**
+ * Parses and resolves addresses given by the user, for routed networks and containers that broadcast does not reach.
+ */
 import { Effect, Schedule, Stream } from "effect"
 import { lookup } from "node:dns/promises"
 import { isIPv6 } from "node:net"
 import type { Place } from "../../services/Discovery.ts"
 import { Told } from "../../services/Told.ts"
 
-/** The most places; of a name with many addresses, as many as fit. */
+/** The maximum number of addresses. Names that resolve to more are truncated to fit. */
 export const placesMax = 64
 
-/** One of them is no place. `detail` says which, and how it is written. */
+/** An address is malformed, or there are too many. `detail` says what is wrong. */
 export class PlaceError extends Told<PlaceError>()("PlaceError", {}) {}
 
 interface HostPort {
   readonly host: string
-  /** Null: the usual one. */
+  /** Null for the default port. */
   readonly port: number | null
 }
 
-/** What `HOST:PORT` or `HOST` says, or null; a host is a name, an IPv4 address or an IPv6 one, with a port in brackets. */
+/**
+ * Parses `HOST:PORT` or `HOST`, or returns null. A host is a name or an IP address. An IPv6 address needs brackets if a
+ * port follows.
+ */
 export const parse = (place: string): HostPort | null => {
   const text = place.trim()
   if (isIPv6(text)) return { host: text, port: null }
@@ -35,16 +40,21 @@ const parseAll = (places: ReadonlyArray<string>): Effect.Effect<ReadonlyArray<Ho
   for (const each of places) {
     const place = parse(each)
     if (place === null) {
-      const detail = `${JSON.stringify(each)} is no place. Write HOST:PORT, such as 192.168.1.20:43234.`
+      const detail = `${JSON.stringify(each)} is not a valid address. Write HOST:PORT, such as 192.168.1.20:43234.`
       return Effect.fail(new PlaceError({ detail }))
     }
     parsed.push(place)
   }
-  if (parsed.length > placesMax) return Effect.fail(new PlaceError({ detail: `More than ${placesMax} places.` }))
+  if (parsed.length > placesMax) {
+    return Effect.fail(new PlaceError({ detail: `Too many addresses: the limit is ${placesMax}.` }))
+  }
   return Effect.succeed(parsed)
 }
 
-/** All IPv4 addresses of a name, or else those of IPv6. None where it is not known now: it may be later. */
+/**
+ * Resolves a name to its IPv4 addresses, or else its IPv6 ones. A failed lookup returns none, since it may succeed
+ * later.
+ */
 const resolve = ({ host, port }: HostPort, usualPort: number): Effect.Effect<ReadonlyArray<Place>> =>
   Effect.tryPromise(() => lookup(host, { all: true })).pipe(
     Effect.map((found) => {
@@ -56,7 +66,7 @@ const resolve = ({ host, port }: HostPort, usualPort: number): Effect.Effect<Rea
     )
   )
 
-/** The places, at once and then about every `everyMs`, resolved anew each time. */
+/** Emits the addresses immediately and then about every `everyMs`, resolving names again each time. */
 export const stream = (
   given: ReadonlyArray<string>,
   { everyMs, usualPort }: { readonly everyMs: number; readonly usualPort: number }

@@ -1,4 +1,4 @@
-/** Questions with one answer each, over links. There are no streams: nothing is left behind when either side dies. */
+/** Request/response calls over peer links. There are no streams, so nothing is left behind when either side dies. */
 import { Context, Deferred, Effect, Layer, Random } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Callee } from "../../protocol/Shards.ts"
@@ -21,7 +21,7 @@ const make = Effect.gen(function*() {
   const run = yield* runner("calls")
   const handlers = new Map<typeof Callee.Type, Handler>()
   const asked = new Map<number, { readonly to: PeerId; readonly answer: Deferred.Deferred<Answer> }>()
-  // Far from those of the process that was here before.
+  // Start at a random offset, so that a late answer to this node's previous process matches no new call.
   let lastId = (yield* Random.nextIntBetween(0, 2 ** 21)) * 2 ** 26
   let served = 0
 
@@ -47,7 +47,7 @@ const make = Effect.gen(function*() {
 
   return {
     serve: (callee: typeof Callee.Type, handler: Handler): void => void handlers.set(callee, handler),
-    /** Null where the link ends, the handler fails, or 2 s pass. */
+    /** Calls a peer. Returns null if the link goes down, the handler fails, or no answer arrives within 2 s. */
     ask: (to: PeerId, callee: typeof Callee.Type, body: Uint8Array): Effect.Effect<Answer> =>
       Effect.flatMap(Deferred.make<Answer>(), (answer) => {
         const id = ++lastId

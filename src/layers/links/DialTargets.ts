@@ -1,7 +1,8 @@
 /**
- * The places that a node dials, or has dialled lately. Anybody can announce nodes at an address where there are none, to have
- * all others dial it. So where a dial has failed it is tried again only so often for all places of one address together, and
- * what has failed stays known, whatever is said in the name of a node that is or is not there.
+ * The addresses that a node is dialling or has dialled recently.
+ *
+ * Anyone can announce fake nodes at a victim's address to make the whole cluster dial it. Retries are therefore rate
+ * limited per IP address, and a failure is remembered whatever later announcements claim.
  */
 import { Effect } from "effect"
 import { SourceBuckets } from "../../core/admission/SourceBuckets.ts"
@@ -9,25 +10,25 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import type { Place } from "../../services/Discovery.ts"
 import type * as Unanswered from "./Unanswered.ts"
 
-/** How long a node is dialled that is not heard of any more, in milliseconds. */
+/** How long a node is still dialled after its last announcement, in milliseconds. */
 const forgetAfterMs = 10_000
-/** The most places. */
+/** The maximum number of targets. */
 export const targetsMax = 512
-/** Dials of one address that may follow on failed ones: at once, and in a second. */
+/** Rate limit on retries to one IP address: the burst size, and the rate per second. */
 export const againAtOnce = 32
 export const againPerSecond = 1
 
 export interface Target extends Unanswered.Dialled {
   readonly key: string
-  /** Whom the place led to the last time. */
+  /** The peer that last answered at this address. */
   found: PeerId | null
-  /** When the dial that is under way began, if it has not come to a connection; or null. */
+  /** When the current dial began; null if there is none or it has already connected. */
   connectingSince: bigint | null
-  /** Whether the last dial met nobody who takes part. */
+  /** Whether the last dial failed to reach a hostless node. */
   hasFailed: boolean
-  /** Whether it has said goodbye since it was heard, or somebody in its name. */
+  /** Whether the latest announcement was a goodbye (which may be forged). */
   hasLeft: boolean
-  /** Opened when the target is heard of again: no use in waiting any longer. */
+  /** Opens when the target is announced again, to cut the backoff short. */
   readonly heard: Effect.Latch
 }
 
@@ -39,9 +40,9 @@ export class DialTargets {
 
   constructor(
     private readonly nowNanos: () => bigint,
-    /** Whether it needs no dial. */
+    /** Whether a target needs no dial. */
     private readonly isSatisfied: (target: Target) => boolean,
-    /** Whether it is being dialled. */
+    /** Whether a target is being dialled now. */
     private readonly isDialled: (target: Target) => boolean
   ) {}
 
@@ -51,7 +52,7 @@ export class DialTargets {
     return Array.from(this.targets.values()).filter(({ expected, found }) => (expected ?? found) === peerId)
   }
 
-  /** A place, heard of again or for the first time; and which one has to make room for it, to be dialled no more. */
+  /** Adds or refreshes a target. Also returns the target that was evicted to make room, whose dial must be stopped. */
   hear(place: Place, expected: PeerId | null, name: string): readonly [Target, instead: Target | null] {
     const key = keyOf(place, expected)
     let target = this.targets.get(key)
@@ -96,12 +97,12 @@ export class DialTargets {
     this.targets.delete(key)
   }
 
-  /** Whether to dial now: a person has named the place, or its address was not dialled in vain too often. */
+  /** Whether a dial is allowed now. Only retries are rate limited, and never for an address that the user gave. */
   mayDial({ expected, hasFailed, place }: Target): boolean {
     return expected === null || !hasFailed || this.again.take(place.address, 1, Number(this.nowNanos()) / 1e6)
   }
 
-  /** Where nobody was met, or else where nobody is linked. */
+  /** The target to evict: preferably one whose dial failed, otherwise one without a link. */
   private leastWanted(): Target {
     const all = Array.from(this.targets.values())
     const strangers = all.filter(({ expected }) => expected !== null)

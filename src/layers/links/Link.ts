@@ -1,4 +1,4 @@
-/** One connection on its way to being a link, being one, or over. Synchronous; owned by its mesh. */
+/** One connection to a peer: in its handshake, up, or closed. Synchronous; owned by a `LinkMesh`. */
 import type { Carriers } from "../../core/Ways.ts"
 import { type DeliveryClass, deliveryOf } from "../../protocol/Conversation.ts"
 import { bodyBytesMax, FrameError, FrameSplitter, strangerBodyBytesMax } from "../../protocol/Frame.ts"
@@ -11,51 +11,51 @@ import { tell } from "../sockets/Guarded.ts"
 import type { Ends } from "../sockets/Networks.ts"
 import { decodeMessage, Handshake, type Incoming, InvalidGauge, type Refusal, type Role } from "./LinkProtocol.ts"
 
-/** What a transport does for a link. */
+/** The transport's side of a link: it moves frames from the link's outbox to the network. */
 export interface Wire {
-  /** The other end, for logs. */
+  /** The remote address, for logs. */
   readonly remote: string
-  /** Both addresses; null where there are none, or a peer carries it. */
+  /** The local and remote IP addresses; null if the transport has none or the link is relayed. */
   readonly ends: Ends | null
-  /** Where the peer that carries it sees the other end, as last told; null where it does not. */
+  /** For a relayed link, the remote address as last reported by the relaying peer; null if unknown. */
   readonly seen?: string | null
-  /** Something waits in the outbox. Never sends more than the transport takes now; the rest waits there. */
+  /** Called when the outbox has frames. Send only what the transport accepts now, and leave the rest in the outbox. */
   readonly wake: () => void
-  /** Sends what waits, for a moment at most, then closes. */
+  /** Flushes pending frames, waiting only briefly, and then closes. */
   readonly end: () => void
-  /** Closes now. */
+  /** Closes immediately. */
   readonly destroy: () => void
 }
 
-/** What a transport is given of a link. */
+/** The link's side of a connection, as a transport sees it. */
 export interface LinkEnd {
-  /** What is to be sent. The wire is its only taker. */
+  /** Frames waiting to be sent. Only the wire takes from it. */
   readonly outbox: Outbox
-  /** Bytes that came, in order, cut anyhow. */
+  /** Delivers received bytes. They must be in order, but may be split anywhere. */
   readonly receive: (chunk: Uint8Array) => void
-  /** The body of a frame of the class `hint` that came by itself, before or after whatever else. */
+  /** Delivers the body of a `hint` frame that arrived outside the ordered stream. */
   readonly receiveHint: (body: Uint8Array) => void
-  /** Nothing will come any more. Only the first call counts. */
+  /** Reports that the connection has ended. Only the first call has an effect. */
   readonly ended: (reason: "closed" | "reset" | "abandoned", detail: string) => void
 }
 
-/** What became of a dialled connection. `peerId`: whom it led to, as far as it came to that. */
+/** The result of a dial. `peerId` is the peer that answered, if the handshake got that far. */
 export type DialOutcome =
   | { readonly _tag: "up"; readonly peerId: PeerId }
   | { readonly _tag: "refused"; readonly peerId: PeerId | null; readonly refusal: Refusal }
   | { readonly _tag: "failed"; readonly detail: string }
 
-/** What a link asks of its mesh, or tells it. */
+/** The callbacks from a link to its mesh. */
 export interface LinkOwner {
   readonly judge: (link: Link, other: Introduction, stage: "hello" | "welcome" | "confirm") => Refusal | null
   readonly encode: (message: HandshakeMessage) => Uint8Array
   readonly sent: (link: Link, offered: Offered) => boolean
   readonly up: (link: Link, other: Introduction, say: HandshakeMessage | null) => void
-  /** The handshake ended without a link. `ours`: the refusal is this node's. */
+  /** The handshake ended in a refusal. `ours` is true if this node refused. */
   readonly refused: (link: Link, refusal: Refusal, ours: boolean) => void
   readonly message: (link: Link, incoming: Incoming, bytes: number) => void
   readonly invalid: (link: Link, detail: string) => void
-  /** The stream cannot be followed any more. */
+  /** The byte stream is corrupt and cannot be parsed any further. */
   readonly broken: (link: Link, detail: string) => void
   readonly over: (link: Link, reason: DownReason, detail: string) => void
 }
@@ -64,20 +64,26 @@ const firstNumber = ({ nonce }: Introduction): number => parseInt(nonce.slice(0,
 
 export class Link implements LinkEnd {
   phase: "pending" | "up" | "over" = "pending"
-  /** Set as soon as the link is up. */
+  /** Set when the link comes up. */
   peer: Peer | null = null
-  /** When the link came up, in the mesh's own count of events. */
+  /** The value of the mesh's event counter when the link came up. */
   upSerial = 0
   bytesIn = 0
-  /** For traces: the number of the last message in each direction, hints apart. Both ends count on from the sender's nonce. */
+  /**
+   * For traces: the sequence number of the last message in each direction, not counting hints. Both ends start counting
+   * from the sender's nonce, so their numbers match.
+   */
   readonly numbers = { sent: 0, received: 0 }
   readonly gauge = new InvalidGauge()
   readonly handshake: Handshake
   private readonly splitter = new FrameSplitter(strangerBodyBytesMax)
-  /** The transport's side; there from before the first event on. */
+  /** The transport's side. Assigned before the first event. */
   wire!: Wire
 
-  /** `expected`: by a dialer. `serial`: when it began. `settled`: told once what the handshake led to. */
+  /**
+   * `expected` is the peer that a dialer hopes to reach, and `serial` is the mesh's event counter when the connection
+   * began. `settled` is called once with the result of the handshake.
+   */
   constructor(
     private readonly owner: LinkOwner,
     readonly role: Role,
@@ -86,14 +92,14 @@ export class Link implements LinkEnd {
     readonly serial: number,
     me: Introduction,
     private settled: ((outcome: DialOutcome) => void) | null,
-    /** Who carries it, if it is a relayed one. */
+    /** The peers that relay this link; empty for a direct link. */
     readonly via: Carriers
   ) {
     this.numbers.sent = firstNumber(me)
     this.handshake = new Handshake(role, me, (other, stage) => owner.judge(this, other, stage))
   }
 
-  /** Hands a frame to the wire. What the outbox did with it goes to the owner. */
+  /** Queues a frame for the wire, and reports to the owner whether the outbox accepted it. */
   send(frame: Uint8Array, delivery: DeliveryClass): boolean {
     const offered = this.outbox.offer(frame, delivery)
     if (offered === "accepted") this.wire.wake()
@@ -110,7 +116,7 @@ export class Link implements LinkEnd {
     settled?.(outcome)
   }
 
-  /** The other side is known and both directions work: larger frames may come from here on. */
+  /** Marks the link as up. The peer is known and both directions work, so full-size frames are now accepted. */
   confirm(peer: Peer, serial: number): void {
     this.phase = "up"
     this.peer = peer
@@ -130,7 +136,7 @@ export class Link implements LinkEnd {
     }
   }
 
-  /** It may have overtaken what makes the link one: it is dropped before that. */
+  /** A hint can overtake the handshake, so it is dropped until the link is up. */
   receiveHint(body: Uint8Array): void {
     if (this.phase !== "up") return
     let incoming: Incoming | string
@@ -142,7 +148,7 @@ export class Link implements LinkEnd {
     }
     if (typeof incoming === "string") this.owner.invalid(this, incoming)
     else if (deliveryOf(incoming.conversation) === "hint") this.owner.message(this, incoming, body.length)
-    else this.owner.invalid(this, `${incoming.conversation} out of turn`)
+    else this.owner.invalid(this, `unexpected ${incoming.conversation} message outside the stream`)
   }
 
   ended(reason: "closed" | "reset" | "abandoned", detail: string): void {

@@ -1,6 +1,7 @@
 /**
- * Whom to dial, and when: nodes that Discovery announces, wherever they are heard, and places of nobody knows whom. Of two nodes
- * the lower one dials; the higher one too when nothing has come of that, since a firewall may let only its dials pass.
+ * Decides which addresses to dial, and when: those of nodes that `Discovery` announces, and static addresses whose node
+ * is not yet known. Of two nodes, the one with the lower id dials first. The other dials too if no link results,
+ * because a firewall may allow connections in only one direction.
  */
 import { Effect, FiberMap, Schedule, type Scope, Stream } from "effect"
 import type { Announcement } from "../../protocol/Discovery.ts"
@@ -13,21 +14,21 @@ import type { ManagedMesh } from "./LinkMesh.ts"
 import { handshakeTimeoutMs } from "./LinkProtocol.ts"
 import * as Unanswered from "./Unanswered.ts"
 
-/** The first pause between two dials, in milliseconds. */
+/** The initial delay between two dials, in milliseconds. */
 const backoffStartMs = 50
 const shortened = { min: 0.5, max: 1 }
-/** Pauses between dials that come to nothing, and for who is told to come later: the other side dials itself. */
+/** Retry delays: `backoff` after a failed dial, and `later` after the peer has asked this node to try later. */
 const backoff = Schedule.exponential(backoffStartMs).pipe(
   Schedule.union(Schedule.spaced("2 seconds")),
   Schedule.jitteredWith(shortened)
 )
 const later = Schedule.jitteredWith(Schedule.spaced(4 * backoffStartMs), shortened)
-/** How long a lower node has time to dial, in milliseconds. */
+/** How long to wait for the node with the lower id to dial first, in milliseconds. */
 const lowerFirstMs = 1_000
 
 /** How a transport makes connections. */
 export interface Dialling<Connection> {
-  /** Calls one of the two, once, unless it is given up before, which what it returns does. */
+  /** Opens a connection and calls either `connected` or `failed`, once. Returns a function that cancels the attempt. */
   readonly connect: (
     place: Place,
     connected: (connection: Connection) => void,
@@ -36,13 +37,13 @@ export interface Dialling<Connection> {
   readonly wire: (connection: Connection, end: LinkEnd) => Wire
 }
 
-/** A dial that has met nobody for so long is worth less than a new one, where the peer is known to be there; in milliseconds. */
+/** When a peer is known to be reachable, a dial that has not connected within this many milliseconds is restarted. */
 const lostAfterMs = 200
 
-/** A dial that is given up so much later than it should be, in milliseconds, was not seen to by this node. */
+/** If the dial timeout fires this many milliseconds late, this node was stalled and the peer is not to blame. */
 const overdueMs = 250
 
-/** One attempt: a connection and its handshake. In its span, the event `connected` is between the two. */
+/** One dial: connect, then handshake. The span's `connected` event separates the two phases. */
 const attempt = <Connection>(
   { attach, mesh }: ManagedMesh,
   { connect, wire }: Dialling<Connection>,
@@ -89,11 +90,11 @@ const attempt = <Connection>(
     )
   })
 
-/** The schedule's next pause, unless the target is heard of. */
+/** Waits for the schedule's next delay, or until the target is announced again. */
 const pause = ({ heard }: Target, pauses: Schedule.ScheduleDriver<unknown>): Effect.Effect<unknown> =>
   Effect.zipRight(heard.close, Effect.raceFirst(Effect.ignore(pauses.next(undefined)), heard.await))
 
-/** Dials as long as the scope is open. */
+/** Keeps dialling until the scope closes. */
 export const run = Effect.fnUntraced(function*<Connection>(
   managed: ManagedMesh,
   discovery: DiscoveryService,
@@ -137,7 +138,7 @@ export const run = Effect.fnUntraced(function*<Connection>(
         target.hasFailed = outcome._tag === "failed"
         if (outcome._tag === "up" || outcome._tag === "refused") target.found = outcome.peerId ?? target.found
         if (outcome._tag === "up") {
-          // Another node has the place of the one that was expected: that one will announce where it is now.
+          // A different node now has this address. The expected node will announce its new one.
           if (target.expected !== null && outcome.peerId !== target.expected) targets.remove(target)
           return
         }
@@ -152,16 +153,16 @@ export const run = Effect.fnUntraced(function*<Connection>(
     }
   })
 
-  /** After so long; unless that is done already. */
+  /** Starts dialling after `afterMs`, unless the target is already being dialled. */
   const dialUntilLinked = (target: Target, afterMs: number): Effect.Effect<void> => {
     const waitMs = target.expected !== null && target.expected < mesh.peerId && !mesh.renewing(target.expected)
       ? Math.max(afterMs, lowerFirstMs)
       : afterMs
-    const dialling = watched("the dialling of peers", Effect.delay(dial(target), waitMs))
+    const dialling = watched("peer dialer", Effect.delay(dial(target), waitMs))
     return Effect.asVoid(FiberMap.run(dials, target.key, dialling, { onlyIfMissing: true }))
   }
 
-  /** Without a pause, and anew where a dial came to nothing yet. */
+  /** Dials without delay, restarting a dial that seems to be stuck. */
   const dialNow = (target: Target): Effect.Effect<void> =>
     Effect.suspend(() => {
       target.heard.unsafeOpen()
@@ -185,10 +186,10 @@ export const run = Effect.fnUntraced(function*<Connection>(
   const redial = (peerId: PeerId, dialled: (target: Target) => Effect.Effect<void>): Effect.Effect<void> =>
     Effect.suspend(() => Effect.forEach(targets.ofPeer(peerId), dialled, { discard: true }))
 
-  yield* errand("the announcements to dial", Stream.runForEach(discovery.announcements, onAnnouncement))
-  yield* errand("the places to dial", Stream.runForEach(discovery.places, (place) => hear(place, null, "")))
-  // Not at once: whose link just ended is rarely back the same moment, and there may be a host to replace first.
-  // Who left is dialled like any other: its farewell takes it off the list, unless it has come again since.
+  yield* errand("announcement dialer", Stream.runForEach(discovery.announcements, onAnnouncement))
+  yield* errand("static address dialer", Stream.runForEach(discovery.places, (place) => hear(place, null, "")))
+  // Redial after a short delay: a peer is rarely back at once, and a failover may need the time. A peer that left is
+  // redialled too. Its goodbye announcement stops the dialling, unless it has already returned.
   yield* mesh.service().watch((change) =>
     change._tag === "up"
       ? Effect.sync(() => unanswered.answered(change.peer.peerId))

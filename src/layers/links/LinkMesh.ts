@@ -1,6 +1,6 @@
 /**
- * The table of links, the same over every transport: everything that `PeerLinks` promises but bytes on a wire. Which
- * connection becomes a link is in `LinkRules`.
+ * The table of a node's links, shared by all transports. It implements all of `PeerLinks` except moving bytes.
+ * `LinkRules` decides which connection becomes the link to a peer.
  */
 import { Effect, FiberId, Iterable } from "effect"
 import { type Source, sourceOf } from "../../core/admission/Source.ts"
@@ -32,15 +32,18 @@ import { LinkRelay } from "./LinkRelay.ts"
 import * as LinkRules from "./LinkRules.ts"
 import * as ProvenPlace from "./ProvenPlace.ts"
 
-/** How long a peer that was given up is not linked again, in milliseconds. */
+/** How long a peer must wait to reconnect after this node has dropped it, in milliseconds. */
 const putOffMs = 1_000
-/** How long a connection stays whose place another one has taken, in milliseconds. */
+/** How long a replaced connection stays open, in milliseconds. */
 const renewedMs = 1_000
-/** The most connections that are not links yet, of one address, and of all strangers. The oldest makes room for a new one. */
+/** The maximum number of connections awaiting a handshake, per address and in total. A new one evicts the oldest. */
 const pendingEach = 16
 const pendingMax = 128
 
-/** Whom a connection counts for until it is a link. Neither what this node dials nor what peers carry can a stranger crowd out. */
+/**
+ * The quota that a pending connection counts against. Outgoing and relayed connections have their own quotas, so that
+ * incoming connections cannot crowd them out.
+ */
 const sourceOfLink = ({ role, via: [carrier], wire }: Link): Source =>
   role === "dialer"
     ? { name: "dialled", isHere: true }
@@ -48,23 +51,26 @@ const sourceOfLink = ({ role, via: [carrier], wire }: Link): Source =>
     ? sourceOf(wire.ends?.there ?? "")
     : { name: carrier, isHere: true }
 
-/** With so many bytes waiting for a peer, nothing is relayed to it. */
+/** Nothing is relayed to a peer whose outbox holds this many bytes. */
 const relayBytesMax = 4 * 1024 * 1024
-/** The most changes that wait for a subscriber; one that lags further fails. */
+/** The maximum number of changes buffered for a subscriber. One that falls further behind fails. */
 const changesMax = 16_384
 
-/** Refusals of what has no business here; the others happen between nodes that are as they should be. */
+/** Refusals that count as rejected traffic. The others also occur between healthy nodes of one cluster. */
 const foreign: ReadonlySet<RefusalReason> = new Set(["version", "cluster", "game", "settings", "invalid"])
 
-/** What a person may have to do something about. */
-const told: ReadonlySet<RefusalReason> = new Set(["version", "game", "settings", "full"])
+/** Refusals that the user may need to act on. */
+const actionable: ReadonlySet<RefusalReason> = new Set(["version", "game", "settings", "full"])
 
 export interface MeshOptions {
   readonly place: Place
   readonly format: Format
-  /** 128 bits in hex, never the same twice. */
+  /** Returns a unique 128-bit value in hex. */
   readonly nonce: () => string
-  /** The most nodes of one address that are linked. Default: the usual one. */
+  /**
+   * The maximum number of linked nodes per IP address.
+   * @default usual.links
+   */
   readonly perAddressMax?: number | undefined
   readonly tap?: Tap | null
 }
@@ -75,7 +81,7 @@ const peerOf = (other: Introduction, { via, wire }: Link, page: string | null): 
   return { peerId, incarnation, name, ...ProvenPlace.reached(other, seen, page), preempts, via }
 }
 
-/** Runs it in a fiber of this mesh's scope. */
+/** Runs an effect in a fiber of the mesh's scope. */
 type Fork = (effect: Effect.Effect<void>) => void
 
 export class LinkMesh implements LinkOwner {
@@ -84,7 +90,7 @@ export class LinkMesh implements LinkOwner {
   private readonly waiting = new WaitingRoom<Link>({ each: pendingEach, strangers: pendingMax, here: pendingMax })
   private readonly putOff = new Map<PeerId, bigint>()
   private readonly subscribers = new Subscribers<LinkChange>("links", changesMax, "dying")
-  /** Whose link is to be renewed: dialled as if there were none. */
+  /** Peers whose link needs replacing. They are dialled as if they had no link. */
   private readonly stale = new Set<PeerId>()
   private readonly renewals = new Subscribers<PeerId>("renewed links", changesMax, "sliding")
   private readonly warned = new Set<string>()
@@ -107,7 +113,7 @@ export class LinkMesh implements LinkOwner {
       addressOf: (peer) => this.links.get(peer)?.wire.ends?.there ?? null,
       sendDirectly: (to, message) => {
         const link = this.links.get(to)
-        // What others send must not cost a slow reader its link.
+        // Relayed traffic must not overflow a slow peer's outbox, which would end its link.
         const takes = link !== undefined && link.via.length === 0 && link.outbox.bytes() < relayBytesMax
         return takes && this.send(to, "relay", message)
       },
@@ -119,8 +125,8 @@ export class LinkMesh implements LinkOwner {
   // ------------------------------------------------------------------------------------------------ for transports
 
   /**
-   * A connection that stands, from now on this mesh's. A dialer's says hello at once. `settled` is told once what became
-   * of the handshake. `expire` must be called after `handshakeTimeoutMs`; `attach` of `make` does that.
+   * Takes ownership of an open connection and starts its handshake. `settled` is called once with the result. The
+   * caller must call `expire` after `handshakeTimeoutMs`; `ManagedMesh.attach` does so.
    */
   begin(
     role: Role,
@@ -150,17 +156,17 @@ export class LinkMesh implements LinkOwner {
   expire(link: Link): void {
     if (link.phase !== "pending") return
     if (link.via.length === 0) this.counters.framesRejected += 1
-    this.drop(link, "no handshake in time", "destroy")
+    this.drop(link, "handshake timed out", "destroy")
   }
 
-  /** Gives a connection up that is not a link yet. */
+  /** Closes a connection that is still in its handshake. */
   abort(link: Link): void {
-    if (link.phase === "pending") this.drop(link, "given up", "destroy")
+    if (link.phase === "pending") this.drop(link, "dial cancelled", "destroy")
   }
 
   // --------------------------------------------------------------------------------------------------- for dialers
 
-  /** Told by who dials. */
+  /** Set by the dialer. */
   unanswered: () => ReadonlyArray<Unanswered> = () => []
 
   get peerId(): PeerId {
@@ -171,12 +177,12 @@ export class LinkMesh implements LinkOwner {
     return this.options.place
   }
 
-  /** Directly, and for good: a relayed link is no reason not to dial, nor is one that is to be renewed. */
+  /** Whether the peer needs no dial: it has a direct link that is not due for replacement. */
   linked(peerId: PeerId): boolean {
     return this.links.get(peerId)?.via.length === 0 && !this.stale.has(peerId)
   }
 
-  /** Whether there is any link, a relayed one too. */
+  /** Whether the peer has any link, direct or relayed. */
   reaches(peerId: PeerId): boolean {
     return this.links.has(peerId)
   }
@@ -188,7 +194,10 @@ export class LinkMesh implements LinkOwner {
   readonly watchRenewals = (observer: (peerId: PeerId) => Effect.Effect<unknown>) =>
     this.renewals.watch(() => [], observer)
 
-  /** This machine has other addresses now: a link that came to one that is gone is renewed by this node, which alone knows. */
+  /**
+   * Call when this machine's addresses change. Replaces every link that uses a local address that has gone, which only
+   * this node can know.
+   */
   moved(isOwn: (address: string) => boolean): void {
     for (const [peerId, { wire: { ends } }] of this.links) {
       if (ends !== null && !isOwn(ends.here)) this.makeStale(peerId)
@@ -201,7 +210,10 @@ export class LinkMesh implements LinkOwner {
     this.renewals.publish(peerId)
   }
 
-  /** `from`: only by who dials from there, since anybody may say to be that peer. */
+  /**
+   * Whether the peer has a handshake in progress. Anyone can claim a peer's id, so `from` restricts the check to
+   * connections from that address.
+   */
   beingDialledBy(peerId: PeerId, from?: string): boolean {
     return Iterable.some(
       this.pending,
@@ -210,7 +222,7 @@ export class LinkMesh implements LinkOwner {
     )
   }
 
-  /** How long the peer is not to be dialled yet, in milliseconds; 0: dial. */
+  /** How long to wait before dialling the peer, in milliseconds; 0 if it may be dialled now. */
   putOffMs(peerId: PeerId): number {
     const until = this.putOff.get(peerId)
     return until === undefined ? 0 : Math.max(0, Math.ceil(Number(until - this.nowNanos()) / 1e6))
@@ -236,7 +248,10 @@ export class LinkMesh implements LinkOwner {
     })
   }
 
-  /** Whether so many are linked from where this one comes, or from where who carries it does. This machine may have any number. */
+  /**
+   * Whether the link's source address (for a relayed link, the relay's) has used up its quota of links. This machine
+   * has no quota.
+   */
   private isCrowded(link: Link): boolean {
     const source = this.cameFrom(link)
     if (source === null || source.isHere) return false
@@ -245,15 +260,16 @@ export class LinkMesh implements LinkOwner {
       >= perAddressMax
   }
 
-  /** Null where nobody sees addresses, as through a broker. */
+  /** The link's source, or null if the transport has no addresses, as with a broker. */
   private cameFrom({ via: [carrier], wire }: Link): Source | null {
     const { ends } = carrier === undefined ? wire : this.links.get(carrier)?.wire ?? wire
     return ends === null ? null : sourceOf(ends.there)
   }
 
   /**
-   * Whether a link makes room, whatever the rules: for one that fewer carry; for a fresh dial, where it is to be renewed; and
-   * for one by way of others, which is dialled only where the link that there was is of no use.
+   * Whether an existing link gives way to a new one regardless of `LinkRules`. It does so for a link with fewer relays,
+   * for a direct dial when it is due for replacement, and for a relayed dial, which is only made when the existing link
+   * has stopped working.
    */
   private yields(known: Link, link: Link, peerId: PeerId): boolean {
     if (link.via.length < known.via.length) return true
@@ -270,7 +286,7 @@ export class LinkMesh implements LinkOwner {
       this.counters.framesOut += 1
       return true
     }
-    if (offered === "overflow") this.end(link, "slow", "its outbox is full")
+    if (offered === "overflow") this.end(link, "slow", "outbox full")
     return false
   }
 
@@ -288,11 +304,14 @@ export class LinkMesh implements LinkOwner {
     link.settle({ _tag: "up", peerId })
   }
 
-  /** A link ends for another one. A dialer's old connection stays a moment, so that its end is not heard before the confirm. */
+  /**
+   * Ends a link that is being replaced. A dialer keeps the old connection open briefly, so that the peer sees the new
+   * `confirm` before it sees the close.
+   */
   private giveWay(before: Link, link: Link, other: Introduction): void {
     const renewed = before.peer!.incarnation === other.incarnation
     const dialled = renewed && link.role === "dialer"
-    this.end(before, renewed ? "renewed" : "replaced", "linked anew", dialled ? "later" : "end")
+    this.end(before, renewed ? "renewed" : "replaced", "reconnected", dialled ? "later" : "end")
   }
 
   refused(link: Link, refusal: Refusal, ours: boolean): void {
@@ -300,7 +319,7 @@ export class LinkMesh implements LinkOwner {
       if (foreign.has(refusal.reason)) this.counters.framesRejected += 1
       link.say({ _tag: "refused", reason: refusal.reason, detail: refusal.detail.slice(0, 256) })
     }
-    this.tell(link, refusal, ours)
+    this.logRefusal(link, refusal, ours)
     if (link.phase === "up") return this.end(link, "closed", `refused: ${refusal.reason}`)
     link.settle({ _tag: "refused", peerId: link.handshake.other?.peerId ?? null, refusal })
     this.drop(link, refusal.detail, "end")
@@ -315,10 +334,10 @@ export class LinkMesh implements LinkOwner {
     if (incoming.conversation === "relay") {
       return link.via.length === 0
         ? this.relay.take(from, incoming.message)
-        : this.invalid(link, "to be relayed within what is relayed")
+        : this.invalid(link, "nested relay message")
     }
     const offered = this.queues.offer(incoming.conversation, { from, message: incoming.message }, bytes)
-    if (offered === "overflow") this.end(link, "abandoned", `it sends more ${incoming.conversation} than is handled`)
+    if (offered === "overflow") this.end(link, "abandoned", `the ${incoming.conversation} queue overflowed`)
   }
 
   invalid(link: Link, detail: string): void {
@@ -331,13 +350,13 @@ export class LinkMesh implements LinkOwner {
   broken(link: Link, detail: string): void {
     this.counters.framesRejected += 1
     if (link.phase === "up") return this.end(link, "invalid", detail)
-    this.fork(Effect.logDebug("no hostless stream", { remote: link.wire.remote, detail }))
+    this.fork(Effect.logDebug("connection does not speak the hostless protocol", { remote: link.wire.remote, detail }))
     this.drop(link, detail, "destroy")
   }
 
   over(link: Link, reason: DownReason, detail: string): void {
     if (link.phase === "up") return this.end(link, reason, detail, "destroy")
-    // A relayed one ends whenever the way does.
+    // A relayed connection ends whenever its route does, so that is not counted as a rejection.
     if (link.role === "acceptor" && link.via.length === 0) this.counters.framesRejected += 1
     this.drop(link, detail, "destroy")
   }
@@ -363,7 +382,8 @@ export class LinkMesh implements LinkOwner {
         else if (role === "dialer") this.makeStale(peerId)
       }),
     received: (peerId) => this.links.get(peerId)?.bytesIn ?? 0,
-    disconnect: (peerId, reason) => this.ifLinked(peerId, (link) => this.end(link, reason, "disconnected here")),
+    disconnect: (peerId, reason) =>
+      this.ifLinked(peerId, (link) => this.end(link, reason, "disconnected by this node")),
     reject: (peerId, detail) => this.ifLinked(peerId, (link) => this.invalid(link, detail)),
     unanswered: Effect.sync(() => this.unanswered()),
     counters: Effect.sync(() => ({ ...this.counters }))
@@ -406,7 +426,7 @@ export class LinkMesh implements LinkOwner {
     return isSent
   }
 
-  /** Null for what no peer would take. */
+  /** Encodes a message. Logs an error and returns null if it exceeds the frame size limit. */
   private frame<C extends Conversation>(conversation: C, message: MessageOf<C>): Uint8Array | null {
     const frame = encodeMessage(conversation, message, this.options.format)
     if (frame.length <= bodyBytesMax) return frame
@@ -416,11 +436,11 @@ export class LinkMesh implements LinkOwner {
     return null
   }
 
-  /** Says goodbye to all, and takes no link from here on. */
+  /** Sends a goodbye to every peer and stops accepting links. */
   close(): void {
     this.closed = true
     for (const link of Array.from(this.pending)) this.drop(link, "this node is leaving", "destroy")
-    // Those that others carry come first, as long as these do.
+    // Close relayed links first, while the direct links that carry them are still up.
     const links = Array.from(this.links.values()).sort((a, b) => b.via.length - a.via.length)
     for (const link of links) this.end(link, "left", "this node is leaving")
     this.subscribers.end()
@@ -430,7 +450,7 @@ export class LinkMesh implements LinkOwner {
     return Iterable.some(this.pending, ({ expected, role }) => role === "dialer" && expected === peerId)
   }
 
-  /** A link that was up goes down. */
+  /** Takes down an established link. */
   private end(link: Link, reason: DownReason, detail: string, how: "end" | "destroy" | "later" = "end"): void {
     if (link.phase !== "up") return
     const { peerId } = link.peer!
@@ -449,7 +469,7 @@ export class LinkMesh implements LinkOwner {
     this.fork(Effect.logDebug("link down", { peerId, reason, detail }))
   }
 
-  /** A connection that never was a link goes. */
+  /** Closes a connection that never completed its handshake. */
   private drop(link: Link, detail: string, how: "end" | "destroy"): void {
     if (link.phase === "over") return
     link.phase = "over"
@@ -469,14 +489,14 @@ export class LinkMesh implements LinkOwner {
     this.putOff.set(peerId, now + BigInt(putOffMs) * 1_000_000n)
   }
 
-  /** Refusals that a person may have to do something about are told once, aloud. */
-  private tell(link: Link, refusal: Refusal, ours: boolean): void {
+  /** Logs a refusal: as a warning, once, if the user may need to act on it, and otherwise at debug level. */
+  private logRefusal(link: Link, refusal: Refusal, ours: boolean): void {
     const note = { remote: link.wire.remote, reason: refusal.reason, detail: refusal.detail, by: ours ? "us" : "them" }
-    const aloud = told.has(refusal.reason) ||
-      // The acceptor's: two nodes with one id. The dialer's only says that both had dialled.
+    const isWarning = actionable.has(refusal.reason) ||
+      // From the acceptor, `duplicate` means two nodes share an id. From the dialer it only means that both dialled.
       (refusal.reason === "duplicate" && ours === (link.role === "acceptor"))
     const key = `${refusal.reason} ${refusal.detail}`
-    if (!aloud || this.warned.has(key) || this.warned.size >= 256) {
+    if (!isWarning || this.warned.has(key) || this.warned.size >= 256) {
       return this.fork(Effect.logDebug("link refused", note))
     }
     this.warned.add(key)
@@ -484,14 +504,14 @@ export class LinkMesh implements LinkOwner {
   }
 }
 
-/** A mesh whose connections time out, in scope. */
+/** A mesh that enforces the handshake timeout while its scope is open. */
 export interface ManagedMesh {
   readonly mesh: LinkMesh
-  /** `LinkMesh.begin`, with the time-out. */
+  /** `LinkMesh.begin`, plus the handshake timeout. */
   readonly attach: LinkMesh["begin"]
 }
 
-/** The mesh of this node. When the scope closes, all peers are told that it left. */
+/** Creates this node's mesh. Closing the scope notifies all peers that the node has left. */
 export const make = Effect.fnUntraced(function*(options: MeshOptions) {
   const identity = yield* NodeIdentity
   const config = yield* ClusterConfig
@@ -515,7 +535,7 @@ export const make = Effect.fnUntraced(function*(options: MeshOptions) {
     preempts: config.preempt,
     auth: "none"
   }
-  const run = yield* runner("the links")
+  const run = yield* runner("peer links")
   const nowNanos = () => clock.unsafeCurrentTimeNanos()
   const attach: ManagedMesh["attach"] = (role, expected, wire, settled, via) => {
     const timer = run(Effect.delay(Effect.sync(() => mesh.expire(link)), handshakeTimeoutMs))

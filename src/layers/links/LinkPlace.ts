@@ -1,4 +1,4 @@
-/** Where a node takes links, and why it cannot, told to people. */
+/** Options and helpers for the address where a node accepts links, including readable errors when binding fails. */
 import { Effect, type Layer, type Scope } from "effect"
 import type { AddressInfo, Server } from "node:net"
 import type { Format } from "../../protocol/Frame.ts"
@@ -11,28 +11,37 @@ import type { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { LinkError, type PeerLinks } from "../../services/PeerLinks.ts"
 import { everywhere, ownAddresses } from "../sockets/Networks.ts"
 
-/** Of links over any protocol of this machine. */
+/** Options shared by TCP and UDP links. */
 export interface LinkOptions {
-  /** One of this machine's IPv4 addresses: links are taken there, and dialled from there; `0.0.0.0`: all of them. */
+  /** The local IPv4 address to listen on and dial from, or `0.0.0.0` for all of them. */
   readonly address: string
-  /** The port, exactly; 0: any free one. Without it the protocol's one of `usualPorts`, or any free one where that is taken. */
+  /**
+   * The port to listen on, or 0 for any free port. If omitted, the protocol's port in `usualPorts` is used, or any free
+   * port if that one is taken.
+   */
   readonly port?: number | undefined
-  /** How this node writes frames; it reads both. Default: `msgpack`. */
+  /**
+   * The format in which this node writes frames. It reads both formats.
+   * @default "msgpack"
+   */
   readonly format?: Format | undefined
 }
 
-/** What links are made of: everything else that a node has. */
+/** The services that a links layer requires. */
 export type LinkNeeds = NodeIdentity | ClusterConfig | Application | BeatChannel | MessageQueues | Discovery
 export type LinksLayer = Layer.Layer<PeerLinks, LinkError, LinkNeeds>
 
-/** 128 bits in hex, never the same twice. */
+/** Returns a random 128-bit value in hex. */
 export const nonce = (): string => Buffer.from(crypto.getRandomValues(new Uint8Array(16))).toString("hex")
 
-/** Tells all nodes of the place, while in scope. */
+/** Announces the address to other nodes until the scope closes. */
 export const announce = (discovery: DiscoveryService, place: Place): Effect.Effect<void, LinkError, Scope.Scope> =>
   Effect.mapError(discovery.announce(place), ({ detail, reason }) => new LinkError({ reason, detail }))
 
-/** The port that a server has come to listen at, everywhere over IPv6 too, if the machine speaks it. `backlog`: of connections that it has not taken yet. */
+/**
+ * Starts a server and returns the port it listens on. `0.0.0.0` includes IPv6 if the machine supports it. `backlog`
+ * limits the connections waiting to be accepted.
+ */
 export const listen = (
   server: Server,
   host: string,
@@ -48,7 +57,7 @@ export const listen = (
     })
   })
 
-/** Of what became of binding a socket. */
+/** Turns a socket bind error into a `LinkError` that says what to do. */
 export const linkError = (
   protocol: string,
   { address, port }: { readonly address: string; readonly port?: number | undefined },
@@ -58,15 +67,15 @@ export const linkError = (
   const place = `${protocol} port ${port}${address === everywhere ? "" : ` of ${address}`}`
   switch (error.code) {
     case "EADDRINUSE":
-      return because("port", `${place} is taken by another program. Choose another, or none: then a free one is found.`)
+      return because("port", `${place} is taken by another program. Choose another port, or omit it to use a free one.`)
     case "EACCES":
-      return because("port", `${place} may not be used by this account. Choose one above 1023.`)
+      return because("port", `Permission denied for ${place}. Choose a port above 1023.`)
     case "EADDRNOTAVAIL":
       return because(
         "address",
         `${address} is not an address of this machine, which has ${ownAddresses().join(", ")}. Choose one of them.`
       )
     default:
-      return because("network", `No links can be taken at ${address}: ${error.message}`)
+      return because("network", `Cannot listen for links on ${address}: ${error.message}`)
   }
 }

@@ -1,6 +1,6 @@
 /**
- * What every transport's links have in common, as plain synchronous code: messages to frames and back, the handshake,
- * and when a peer has sent too much nonsense.
+ * The transport-independent link protocol, as synchronous code: message decoding, the handshake, and the limit on
+ * invalid messages.
  */
 import { Either, ParseResult, Record as Rec, type Schema } from "effect"
 import { type Conversation, conversations, isConversation, type MessageOf } from "../../protocol/Conversation.ts"
@@ -16,10 +16,10 @@ import { countMax, readable } from "../../protocol/Ids.ts"
 import { decodeLinkBody } from "../../protocol/LinkBody.ts"
 import { decoder } from "../../protocol/Validation.ts"
 
-/** How long a connection may take to become a link, in milliseconds, from the first SYN on. */
+/** The time allowed for connecting and completing the handshake, in milliseconds. */
 export const handshakeTimeoutMs = 2_000
 
-/** A message with its conversation, as it came. */
+/** A received message and the conversation it belongs to. */
 export type Incoming = { readonly [C in Conversation]: { readonly conversation: C; readonly message: MessageOf<C> } }[
   Conversation
 ]
@@ -27,13 +27,15 @@ export type Incoming = { readonly [C in Conversation]: { readonly conversation: 
 const decoders = Rec.map(conversations, ({ schema }) => decoder(schema as Schema.Schema<unknown, unknown>))
 
 /**
- * A body's message, by its conversation's schema, or why there is none. Throws `FrameError` on no body, and where a message
- * that is none tells of more than anybody can have counted: a peer may err, but not like this.
+ * Decodes a frame body with its conversation's schema. Returns the message, or a string saying why it is invalid.
+ *
+ * Throws `FrameError` if the body cannot be parsed, or if an invalid message holds a number above `countMax`. An honest
+ * peer may send an invalid message, but never such a number.
  */
 export const decodeMessage = (body: Uint8Array): Incoming | string => {
   const frame = decodeLinkBody(body)
   const incoming = messageOf(frame)
-  if (typeof incoming === "string" && isBeyondCounts(frame)) throw new FrameError(`beyond all counts: ${incoming}`)
+  if (typeof incoming === "string" && isBeyondCounts(frame)) throw new FrameError(`number out of range: ${incoming}`)
   return incoming
 }
 
@@ -43,7 +45,7 @@ const isBeyondCounts = (value: unknown): boolean =>
     : typeof value === "object" && value !== null && !(value instanceof Uint8Array)
       && Object.values(value).some(isBeyondCounts)
 
-/** The same for a frame that is plain data already. */
+/** Like `decodeMessage`, for a frame that is already parsed. */
 export const messageOf = (frame: unknown): Incoming | string => {
   if (!Array.isArray(frame) || frame.length !== 2) return "not a pair of conversation and message"
   const conversation: unknown = frame[0]
@@ -60,12 +62,12 @@ const brief = (error: ParseResult.ParseError): string =>
     .map((issue) => `${issue.path.join(".")}: ${issue.message.slice(0, 120)}`)
     .join("; ")
 
-/** Why no link comes about. */
+/** The reason a link was refused. */
 export type Refusal = Omit<typeof Refused.Type, "_tag">
 
 const onOff = (is: boolean): string => is ? "on" : "off"
 
-/** Whether two nodes may be linked at all, as far as their introductions tell. Null: they may. */
+/** Checks that two nodes are compatible, judging by their introductions. Returns null if they are. */
 export const compareIntroductions = (me: Introduction, other: Introduction): Refusal | null => {
   const differ = (reason: RefusalReason, what: string, mine: unknown, theirs: unknown): Refusal => ({
     reason,
@@ -79,21 +81,21 @@ export const compareIntroductions = (me: Introduction, other: Introduction): Ref
   }
   if (other.gameShape !== me.gameShape) {
     const detail =
-      `both play version ${me.gameVersion} of ${me.game}, but their data differ: a change needs a new version`
+      `both nodes run ${me.game} version ${me.gameVersion}, but their schemas differ: give the changed game a new version`
     return { reason: "game", detail }
   }
   if (other.election !== me.election) return differ("settings", "election by", me.election, other.election)
   if (other.quorum !== me.quorum) return differ("settings", "quorum", onOff(me.quorum), onOff(other.quorum))
-  if (other.peerId === me.peerId) return { reason: "self", detail: "this node's own id" }
+  if (other.peerId === me.peerId) return { reason: "self", detail: "the peer has this node's own id" }
   return null
 }
 
 export type Role = "dialer" | "acceptor"
 
-/** At which message of the handshake an introduction is judged. */
+/** The handshake message at which an introduction is checked. */
 export type Stage = "hello" | "welcome" | "confirm"
 
-/** What is to be done after a handshake message: say these, and the link is up, or it is over. */
+/** The next step after a handshake message. `say` is the reply to send. */
 export type Step =
   | { readonly _tag: "go-on"; readonly say: HandshakeMessage }
   | { readonly _tag: "up"; readonly say: HandshakeMessage | null; readonly other: Introduction }
@@ -101,13 +103,15 @@ export type Step =
   | { readonly _tag: "goodbye"; readonly reason: string }
 
 /**
- * One connection's handshake. The dialer counts the link up when the welcome repeats its nonce, the acceptor when the
- * confirm does: either has then seen both directions work. `judge` adds what only the table of links can tell, at
- * `hello` and `confirm` to the acceptor, at `welcome` to the dialer.
+ * The handshake of one connection. The link is up for the dialer when `welcome` echoes its nonce, and for the acceptor
+ * when `confirm` does; each side has then seen both directions work.
+ *
+ * `judge` adds the checks that need the link table. The acceptor calls it at `hello` and `confirm`, and the dialer at
+ * `welcome`.
  */
 export class Handshake {
   private awaited: Stage | "none"
-  /** The other side, as soon as it has introduced itself. */
+  /** The peer's introduction, once it has arrived. */
   other: Introduction | null = null
 
   constructor(
@@ -127,7 +131,7 @@ export class Handshake {
       case "refused":
         return { _tag: "refused", refusal: { reason: message.reason, detail: readable(message.detail) } }
       case "here":
-        return refuse("invalid", "here out of turn")
+        return refuse("invalid", "unexpected \"here\" message")
       case "goodbye":
         return { _tag: "goodbye", reason: readable(message.reason) }
       case "hello": {
@@ -137,15 +141,15 @@ export class Handshake {
         return { _tag: "go-on", say: { _tag: "welcome", me: this.me, nonce: message.me.nonce, proof: null, pad } }
       }
       case "welcome": {
-        if (message.nonce !== this.me.nonce) return refuse("invalid", "the welcome is not for this hello")
+        if (message.nonce !== this.me.nonce) return refuse("invalid", "wrong nonce in welcome")
         const refusal = this.introduce(message.me, "welcome")
         if (refusal !== null) return { _tag: "refuse", refusal }
         this.awaited = "none"
         return { _tag: "up", say: { _tag: "confirm", nonce: message.me.nonce, proof: null }, other: message.me }
       }
       case "confirm": {
-        if (this.awaited !== "confirm" || this.other === null) return refuse("invalid", "confirm out of turn")
-        if (message.nonce !== this.me.nonce) return refuse("invalid", "the confirm is not for this welcome")
+        if (this.awaited !== "confirm" || this.other === null) return refuse("invalid", "unexpected confirm")
+        if (message.nonce !== this.me.nonce) return refuse("invalid", "wrong nonce in confirm")
         const refusal = this.judge(this.other, "confirm")
         if (refusal !== null) return { _tag: "refuse", refusal }
         this.awaited = "none"
@@ -155,11 +159,11 @@ export class Handshake {
   }
 
   private introduce(other: Introduction, stage: "hello" | "welcome"): Refusal | null {
-    if (this.awaited !== stage) return { reason: "invalid", detail: `${stage} out of turn` }
+    if (this.awaited !== stage) return { reason: "invalid", detail: `unexpected ${stage}` }
     const foreign = compareIntroductions(this.me, other)
     if (foreign !== null) return foreign
     const refusal = this.judge(other, stage)
-    // Also where it is refused: a dialer that is linked with it already must learn that this place leads there.
+    // Keep it even on refusal: a dialer that is already linked to this peer must learn that the address belongs to it.
     this.other = other
     return refusal
   }
@@ -167,15 +171,15 @@ export class Handshake {
 
 const refuse = (reason: RefusalReason, detail: string): Step => ({ _tag: "refuse", refusal: { reason, detail } })
 
-/** How many invalid messages within how many seconds are taken before a peer is disconnected. */
+/** A peer that sends more than `invalidMax` invalid messages within `invalidWindowMs` is disconnected. */
 export const invalidMax = 32
 export const invalidWindowMs = 10_000
 
-/** Tells a peer that errs now and then from one that keeps on. */
+/** Counts a peer's invalid messages in a sliding window, so that occasional errors are tolerated. */
 export class InvalidGauge {
   private readonly times: Array<bigint> = []
 
-  /** Counts one at `nowNanos` (monotonic). True when that was one too many. */
+  /** Records an invalid message at `nowNanos` (monotonic). Returns true if the limit is exceeded. */
   count(nowNanos: bigint): boolean {
     this.times.push(nowNanos)
     if (this.times.length <= invalidMax) return false

@@ -1,6 +1,7 @@
 /**
- * Links by way of others, for two nodes that cannot reach each other. A relayed link is a link like any other, with a
- * handshake of its own, but for its wire: that wraps frames for whoever is next on the way. Who carries them keeps nothing of it.
+ * Relayed links, for two nodes that cannot reach each other directly. A relayed link has its own handshake like any
+ * other link. Only its wire differs: it wraps each frame and sends it to the next node on the route. The relaying nodes
+ * keep no state for it.
  */
 import { Schema } from "effect"
 import { TokenBucket } from "../../core/admission/TokenBucket.ts"
@@ -12,7 +13,7 @@ import type { RelayMessage } from "../../protocol/Relay.ts"
 import { isLoopback } from "../sockets/Networks.ts"
 import type { DialOutcome, Link, LinkEnd, Wire } from "./Link.ts"
 
-/** What is carried for one neighbour, in bytes a second, and at once. */
+/** Rate limit on the bytes relayed for one neighbour: the rate per second, and the burst size. */
 const carriedBytesPerSecond = 8 * 1024 * 1024
 const carriedBytesAtOnce = 16 * 1024 * 1024
 
@@ -20,15 +21,15 @@ const readHello = bodyReader(
   Schema.Tuple(Schema.Literal("handshake"), Schema.Struct({ _tag: Schema.Literal("hello") }))
 )
 
-/** What a relay needs of its mesh. */
+/** What the relay needs from its mesh. */
 export interface RelayOwner {
   readonly peerId: PeerId
   readonly nowMs: () => number
-  /** Where a peer's direct link leads to; null where there is none, or nobody can tell. */
+  /** The remote address of a peer's direct link; null if there is no such link or the transport has no addresses. */
   readonly addressOf: (peer: PeerId) => string | null
-  /** To a peer whose link is no relayed one; false where there is none, or too much waits for it. */
+  /** Sends over a direct link. Returns false if there is none or its outbox is too full. */
   readonly sendDirectly: (to: PeerId, message: RelayMessage) => boolean
-  /** A connection that stands: it becomes a link, or comes to nothing. */
+  /** Hands a new connection to the mesh, which runs the handshake. */
   readonly connected: (
     role: Link["role"],
     expected: PeerId | null,
@@ -36,59 +37,59 @@ export interface RelayOwner {
     settled: ((outcome: DialOutcome) => void) | null,
     via: Carriers
   ) => Link
-  /** Soon, but not within what happens now. */
+  /** Runs a function soon, outside the current call stack. */
   readonly later: (run: () => void) => void
 }
 
 interface Connection {
   readonly key: string
-  /** Everybody on the way, from this node to the other end. */
+  /** The route: every node from this one to the other end. */
   readonly way: Carriers
   readonly dialled: boolean
   readonly channel: number
   end: LinkEnd | null
-  /** Where the other end is, as the only one who carries this sees it. */
+  /** The other end's address as the relay sees it. Only known when there is exactly one relay. */
   seen: string | null
 }
 
-/** Synchronous; owned by its mesh. */
+/** Forwards frames for other nodes and manages this node's relayed connections. Synchronous; owned by a `LinkMesh`. */
 export class LinkRelay {
   private readonly connections = new Map<string, Connection>()
-  /** What may yet be carried for each neighbour that has asked for it. */
+  /** The rate limiter for each neighbour that has sent frames to relay. */
   private readonly allowances = new Map<PeerId, TokenBucket>()
   private channels = 0
 
   constructor(private readonly owner: RelayOwner) {}
 
-  /** Begins a connection to `other`. */
+  /** Opens a relayed connection to `other`. */
   dial(other: PeerId, via: Carriers, settled: (outcome: DialOutcome) => void): Link {
     return this.open([this.owner.peerId, ...via, other], true, ++this.channels, settled).link
   }
 
-  /** What came over the direct link with `through`: for this node, or to be carried on. */
+  /** Handles a relay message from the direct link with `through`: delivers it here or forwards it. */
   take(through: PeerId, message: RelayMessage): void {
     const { channel, dialled, way } = message
     const at = way.indexOf(this.owner.peerId)
-    // Nobody speaks for others but those whom he carries.
+    // The message must come from the previous node on its route.
     if (at < 1 || way[at - 1] !== through) return
     if (at === way.length - 1) return this.deliver(message)
     const allowed = message._tag === "closed" || this.allows(through, message.frame.length)
     if (allowed && this.owner.sendDirectly(way[at + 1]!, this.witnessed(through, message))) return
     if (message._tag === "closed") return
-    const detail = allowed ? "there is no way on from here" : "more than is carried for one node"
+    const detail = allowed ? "no route from the relay" : "relay rate limit exceeded"
     const back = { way: way.toReversed(), dialled: !dialled, channel }
     this.owner.sendDirectly(through, { _tag: "closed", ...back, detail })
   }
 
-  /** The direct link with a peer is down, and so is all that it carried. */
+  /** Closes every connection that was relayed by a peer whose direct link has gone down. */
   gone(peer: PeerId): void {
     this.allowances.delete(peer)
     for (const connection of Array.from(this.connections.values())) {
-      if (connection.way[1] === peer) this.close(connection, "who carries it is gone")
+      if (connection.way[1] === peer) this.close(connection, "lost the link to the relay")
     }
   }
 
-  /** The same, and where its sender is, if this node sees that and whom it is for knows this node. */
+  /** Adds the sender's observed address to a message, if this node is the only relay and can see that address. */
   private witnessed(through: PeerId, message: RelayMessage): RelayMessage {
     if (message._tag === "closed") return message
     const { seen: _, ...carried } = message
@@ -115,14 +116,17 @@ export class LinkRelay {
       if (known !== undefined) this.close(known, message.detail)
       return
     }
-    // A connection begins with its dialer's first frame; any other is late, of one that is over here already.
+    // Only the dialer's `hello` opens a connection. Any other frame is a straggler from one that has already closed.
     if (known === undefined && (!dialled || readHello(message.frame) === null)) return
     const connection = known ?? this.open(way, false, channel, null).connection
     connection.seen = this.believed(way, message.seen)
     connection.end?.receive(frameOf(message.frame))
   }
 
-  /** Of what may be several carriers' word nothing; nor that somebody is at this machine, from one who is not. */
+  /**
+   * The address that a relay reported, if it can be trusted: the route must have exactly one relay, and the address
+   * must be loopback exactly when the relay's own address is.
+   */
   private believed(way: Carriers, seen: string | undefined): string | null {
     if (seen === undefined || way.length !== 3) return null
     return isLoopback(seen) === isLoopback(this.owner.addressOf(way[1]!) ?? "") ? seen : null
@@ -148,7 +152,7 @@ export class LinkRelay {
     const flush = (): void => {
       for (const frame of end.outbox.takeAll()) {
         const sent = this.owner.sendDirectly(next, { _tag: "carry", ...ends, frame: frame.subarray(lengthBytes) })
-        if (!sent) return this.owner.later(() => this.close(connection, "who carries it is gone"))
+        if (!sent) return this.owner.later(() => this.close(connection, "lost the link to the relay"))
       }
     }
     const over = (): void => {
@@ -156,7 +160,7 @@ export class LinkRelay {
       this.owner.sendDirectly(next, { _tag: "closed", ...ends, detail: "closed by the other side" })
     }
     return {
-      remote: `${way.at(-1)} by way of ${way.slice(1, -1).join(" and ")}`,
+      remote: `${way.at(-1)} via ${way.slice(1, -1).join(" and ")}`,
       ends: null,
       get seen() {
         return connection.seen
@@ -176,6 +180,6 @@ export class LinkRelay {
   }
 }
 
-/** Of a connection, by its other end and who dialled it: they count their channels apart. */
+/** A connection's key. It includes the direction because each end numbers its own channels. */
 const keyOf = (way: Carriers, dialled: boolean, channel: number): string =>
   `${way.at(-1)}/${dialled ? "to" : "from"}/${channel}`

@@ -1,55 +1,55 @@
 /**
- * At most one link per peer: which connection becomes it. Pure.
+ * Pure rules that keep at most one link per peer.
  *
- * Of two nodes the one with the lower id dials. Where the higher one dials (it knows an address, but not who is there),
- * the link is taken as well. Which of two connections between the same nodes stays:
- * - The dialer has the say, at the welcome: it knows whether it has a link, so it gives a new connection up when it has,
- *   and a confirm replaces whatever link the acceptor still believes in (its half-open remains).
- * - When both dial at once, the lower one's connection goes first: each gives up the other as soon as it sees both.
+ * Of two nodes, the one with the lower id normally dials. A dial from the higher one is accepted too, since it may know
+ * an address without knowing which node is there. When two connections compete:
+ * - The dialer decides, on receiving `welcome`. If it already has a link, it drops the new connection. Otherwise its
+ *   `confirm` replaces any half-open link that the acceptor still holds.
+ * - If both dial at once, the lower node's connection wins. Each side drops the other as soon as it sees both.
  */
 import type { Introduction } from "../../protocol/Handshake.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { membersMax } from "../../protocol/Reign.ts"
 import type { Refusal, Role, Stage } from "./LinkProtocol.ts"
 
-/** A handshake, and what its node knows of the other side. */
+/** A handshake in progress, and what this node knows about the peer. */
 export interface Situation {
   readonly me: PeerId
   readonly role: Role
   readonly stage: Stage
   readonly other: Introduction
-  /** Who is linked by that id. */
+  /** The introduction of the node already linked under that id, if any. */
   readonly existing: Introduction | null
-  /** Whether that link came up only after this connection had begun. */
+  /** Whether the existing link came up after this connection began. */
   readonly existingIsNewer: boolean
   readonly links: number
-  /** Whether the other side's address has as many of them as one may have. */
+  /** Whether the peer's address has used up its quota of links. */
   readonly isCrowded: boolean
   readonly putOff: boolean
-  /** Whether a dial of ours to the other has said hello and waits for the welcome. */
+  /** Whether this node has sent the peer a `hello` and is waiting for `welcome`. */
   readonly dialling: boolean
-  /** Whether a dial of the other's has been welcomed here and waits for the confirm. */
+  /** Whether this node has sent the peer a `welcome` and is waiting for `confirm`. */
   readonly dialled: boolean
 }
 
 const direction: Refusal = { reason: "direction", detail: "the lower id dials" }
-const linked: Refusal = { reason: "duplicate", detail: "linked already" }
+const linked: Refusal = { reason: "duplicate", detail: "already linked" }
 
-/** Why this connection is not to become the link, or null. */
+/** Returns the reason to refuse the connection, or null to accept it. */
 export const judge = (situation: Situation): Refusal | null => {
   const { dialled, dialling, existing, existingIsNewer, isCrowded, links, me, other, putOff, role, stage } = situation
   if (existing === null && links >= membersMax - 1) {
-    return { reason: "full", detail: `${membersMax} nodes are as many as there may be` }
+    return { reason: "full", detail: `the cluster is full (${membersMax} nodes)` }
   }
   if (existing === null && isCrowded) {
-    return { reason: "full", detail: "as many nodes of its address are linked as one may have: --per-address links=N" }
+    return { reason: "full", detail: "too many nodes from one address; raise the limit with --per-address links=N" }
   }
-  if (putOff) return { reason: "later", detail: "given up a moment ago" }
+  if (putOff) return { reason: "later", detail: "disconnected a moment ago; retry later" }
   const first = (role === "dialer") === (me < other.peerId)
   switch (stage) {
     case "hello":
       if (existing !== null && !succeeds(other, existing)) {
-        return { reason: "duplicate", detail: `a node with this id is linked already, from ${existing.address}` }
+        return { reason: "duplicate", detail: `a node with this id is already linked, from ${existing.address}` }
       }
       return !first && dialling ? direction : null
     case "welcome":
@@ -60,7 +60,7 @@ export const judge = (situation: Situation): Refusal | null => {
   }
 }
 
-/** Whether an introduction may take the place of a link: the same process anew, or a later start of the same node. */
+/** Whether a new connection may replace a link: it comes from the same process, or from a later start of the node. */
 const succeeds = (other: Introduction, existing: Introduction): boolean =>
   other.incarnation > existing.incarnation ||
   (other.incarnation === existing.incarnation && other.process === existing.process)

@@ -1,6 +1,7 @@
 /**
- * Links this node with everybody whom others reach, though it does not itself: drives `core/Ways` with who is linked and
- * heard. So whoever goes by links may take it that all nodes of a connected network are linked, soon after each change.
+ * Opens relayed links to nodes that this node cannot reach directly but its peers can. It drives `core/Ways` with link
+ * and health changes. Code that uses links can therefore assume that, shortly after any change, all nodes of a
+ * connected network are linked.
  */
 import { Clock, Effect, FiberMap, Layer } from "effect"
 import { type Steps, Ways } from "../../core/Ways.ts"
@@ -12,7 +13,7 @@ import { organ, watched } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { handleEach } from "../queues/HandleEach.ts"
 
-const tellOf = (ways: Ways, change: HealthChange, now: number): void => {
+const applyChange = (ways: Ways, change: HealthChange, now: number): void => {
   switch (change._tag) {
     case "up":
       return ways.linked(change.peer.peerId, change.peer.via, now)
@@ -37,7 +38,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const ways = new Ways(self)
   const work = Effect.unsafeMakeLatch(false)
   const dials = yield* FiberMap.make<PeerId>()
-  /** Has this node look again what there is to do. */
+  /** Applies a change and wakes the routing loop. */
   const after = (change: () => void) =>
     Effect.sync(() => {
       change()
@@ -49,7 +50,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
       dials,
       peerId,
       watched(
-        "the dialling by way of others",
+        "relayed link dialer",
         Effect.zipRight(links.reach(peerId, via), after(() => ways.settled(peerId, nowMs())))
       )
     )
@@ -60,11 +61,11 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
     for (const peerId of over) yield* FiberMap.remove(dials, peerId)
     for (const one of due) yield* dial(one)
     if (tell !== null) yield* links.broadcast(tell.to, "ways", tell.message)
-    // Whole milliseconds: less than a nanosecond would pass without any time.
+    // Round up to whole milliseconds: a sleep shorter than a nanosecond would not advance the clock.
     yield* dueAt === null ? work.await : Effect.timeoutOption(work.await, Math.max(1, Math.ceil(dueAt - nowMs())))
   })
 
-  yield* detector.watch((change) => after(() => tellOf(ways, change, nowMs())))
+  yield* detector.watch((change) => after(() => applyChange(ways, change, nowMs())))
   yield* handleEach("ways", queues.take("ways"), ({ from, message }) => after(() => ways.hasTold(from, message)))
-  yield* organ("the ways to others", Effect.forever(step))
+  yield* organ("link routing", Effect.forever(step))
 }))

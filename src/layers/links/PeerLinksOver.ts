@@ -1,4 +1,4 @@
-/** Peer links over a transport of your own. */
+/** Peer links over a custom transport. */
 import { Effect, Layer, type Scope } from "effect"
 import { type LinkError, PeerLinks } from "../../services/PeerLinks.ts"
 import type { LinkNeeds } from "./LinkPlace.ts"
@@ -7,7 +7,10 @@ import { make, type Options, type Transport } from "./Transport.ts"
 export type { LinkEnd, Wire } from "./Link.ts"
 export type { LinkNeeds, Options, Transport }
 
-/** Links, as `PeerLinks` promises them, over what lives as long as the layer. `peerLinksSuite` of `hostless/testing` tries it. */
+/**
+ * Provides `PeerLinks` over your own transport, which stays open for the lifetime of the layer. Test the result with
+ * `peerLinksSuite` from `hostless/testing`.
+ */
 export const layer = <Connection, R>(
   transport: Effect.Effect<Transport<Connection>, LinkError, R>,
   options: Pick<Options, "format"> = {}

@@ -12,21 +12,21 @@ import { linkError, type LinkOptions, type LinksLayer, listen } from "./LinkPlac
 import * as TcpWire from "./TcpWire.ts"
 import * as Transport from "./Transport.ts"
 
-/** How long a closing socket may take to send what waits, in milliseconds. */
+/** How long a closing socket may take to flush, in milliseconds. */
 const lingerMs = 250
-/** An idle connection is probed after so long, so that one that only this side believes in does not last. */
+/** The idle time before TCP keepalive probes start, in milliseconds. They detect half-open connections. */
 const keepAliveMs = 1_000
-/** Connections a second that are taken, of each address and in all; and how many may wait for it. */
+/** Connections accepted per second, per address and in total, and how many may queue to be accepted. */
 const arrivals = { each: 200, all: 400, burst: 1, outside: 256 }
-/** Of connections that are taken, and of those that are dialled. */
+/** Socket options for both incoming and outgoing connections. */
 const kept = { noDelay: true, keepAlive: true, keepAliveInitialDelay: keepAliveMs } as const
 
-/** Every socket of this node, so that none outlives it. */
+/** Tracks this node's sockets, so that all of them close with the scope. */
 const makeSockets = Effect.gen(function*() {
   const all = new Set<Socket>()
   yield* Effect.addFinalizer(() =>
     Effect.zipRight(
-      // What was said at the end is on its way; this is how long it may take.
+      // Give the final messages time to leave.
       Effect.timeoutOption(
         Effect.interruptible(Effect.forEach(all, onceClosed, { concurrency: "unbounded", discard: true })),
         lingerMs
@@ -36,7 +36,7 @@ const makeSockets = Effect.gen(function*() {
       })
     )
   )
-  const run = yield* runner("the links' sockets")
+  const run = yield* runner("link sockets")
   return {
     own: (socket: Socket): void => {
       all.add(socket)
@@ -60,7 +60,10 @@ const onceClosed = (socket: Socket): Effect.Effect<void> =>
   })
 
 export interface Options extends LinkOptions {
-  /** Whoever dials this node is hung up on. Default: no. */
+  /**
+   * Close every incoming connection, so that the node only has links that it dialled itself.
+   * @default false
+   */
   readonly onlyDials?: boolean | undefined
 }
 
@@ -81,9 +84,9 @@ const make = Effect.fnUntraced(function*(options: Options) {
   const port = yield* (options.port === undefined
     ? Effect.catchIf(at(usualPorts.linksTcp), (error) => error.code === "EADDRINUSE", () => at(0))
     : at(options.port)).pipe(Effect.mapError((error) => linkError("TCP", options, error)))
-  const report = yield* runner("the links' port")
+  const report = yield* runner("link listener")
   server.on("error", (error) => {
-    report(Effect.logWarning("a connection could not be taken", { detail: error.message }))
+    report(Effect.logWarning("failed to accept a connection", { detail: error.message }))
   })
 
   const from = options.address === Networks.everywhere ? {} : { localAddress: options.address }
@@ -112,5 +115,14 @@ const make = Effect.fnUntraced(function*(options: Options) {
   return mesh.service()
 })
 
-/** Links over TCP, as `PeerLinks` promises them; LinkError where the address or port cannot be had. */
+/**
+ * Provides `PeerLinks` over TCP. Fails with `LinkError` if the address or port cannot be bound.
+ *
+ * @example
+ * ```ts
+ * const links = PeerLinksTcp.layer({ address: "0.0.0.0" }).pipe(
+ *   Layer.provideMerge(DiscoveryUdp.layer({ address: "0.0.0.0" }))
+ * )
+ * ```
+ */
 export const layer = (options: Options): LinksLayer => Layer.scoped(PeerLinks, make(options))

@@ -1,6 +1,6 @@
 /**
- * Peer links over UDP: datagrams of at most 1,200 bytes, a reliable stream and a newest-wins channel over them
- * (`core/udp`). A process that is killed is noticed with the next datagram to it, within about 5 ms.
+ * Peer links over UDP. `core/udp` builds a reliable stream and a newest-wins channel on datagrams of at most 1,200
+ * bytes. A killed peer process is detected by the next datagram sent to it, within about 5 ms.
  */
 import { Effect, Layer } from "effect"
 import { usualPorts } from "../../protocol/Ports.ts"
@@ -16,23 +16,29 @@ import { linkError, type LinkOptions, type LinksLayer, nonce } from "./LinkPlace
 import * as Transport from "./Transport.ts"
 import * as UdpWire from "./UdpWire.ts"
 
-/** Besides its links an address may have so many connections that are none yet. */
+/** How many connections an address may have in their handshake, in addition to its links. */
 const halfOpenMax = 16
 
-/** What the links of real and of virtual machines differ in. */
+/** The parts that differ between real, virtual and broker-based networks. */
 export interface Machine {
   readonly datagrams: Datagrams
-  /** 128 bits in hex, never the same twice. */
+  /** Returns a unique 128-bit value in hex. */
   readonly nonce: () => string
-  /** The least that a connection is silent between its own datagrams, in milliseconds. Default: the endpoint's. */
+  /** The minimum interval between keepalive probes on a connection, in milliseconds. Defaults to the endpoint's. */
   readonly probeMsLeast?: number
-  /** Whether a datagram's source is where it came from, and not what its sender says. Default: yes. */
+  /**
+   * Whether a datagram's source address is observed by the network, rather than claimed by the sender.
+   * @default true
+   */
   readonly seesAddresses?: boolean
-  /** For people. Default: UDP. */
+  /**
+   * The protocol name used in error messages.
+   * @default "UDP"
+   */
   readonly protocol?: string
 }
 
-/** The links of a node on any machine, in scope. */
+/** Creates a node's links over any datagram network. They close with the scope. */
 export const makeOn = Effect.fnUntraced(function*(
   { datagrams, nonce, probeMsLeast, protocol = "UDP", seesAddresses = true }: Machine,
   { address, format = "msgpack", port }: LinkOptions
@@ -76,5 +82,14 @@ const make = Effect.fnUntraced(function*(options: LinkOptions) {
   return service
 })
 
-/** Links over UDP, as `PeerLinks` promises them; LinkError where the address or port cannot be had. */
+/**
+ * Provides `PeerLinks` over UDP. Fails with `LinkError` if the address or port cannot be bound.
+ *
+ * @example
+ * ```ts
+ * const links = PeerLinksUdp.layer({ address: "0.0.0.0" }).pipe(
+ *   Layer.provideMerge(DiscoveryUdp.layer({ address: "0.0.0.0" }))
+ * )
+ * ```
+ */
 export const layer = (options: LinkOptions): LinksLayer => Layer.scoped(PeerLinks, make(options))

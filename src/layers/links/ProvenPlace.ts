@@ -1,24 +1,28 @@
 /**
- * Where a peer is, as far as somebody has seen it. What a node says of itself is believed for its ports and keys alone: whoever
- * named any address he likes would be sent this node's players with their seats, its beats and its thin clients.
+ * Determines a peer's address from what was observed. A peer's own claims are trusted only for its ports and keys.
+ * Otherwise it could name any address, and this node would send its players (with their seats), heartbeats and thin
+ * clients there.
  */
 import { isIP } from "node:net"
 import type { Introduction } from "../../protocol/Handshake.ts"
 import type { Peer } from "../../services/PeerLinks.ts"
 import * as Networks from "../sockets/Networks.ts"
 
-/** What lets into a page, behind its address's `#`: 128 bits in hex. */
+/** The URL fragment that holds a page's access key: 128 bits in hex. */
 const keyed = /^#key=[0-9a-f]{32}$/
 
-/** What URLs take for an address: `[fd00::1]`, and `2130706433` as 127.0.0.1. */
+/**
+ * Whether a URL's host name is an IP address, such as `[fd00::1]`. URL parsing has already turned forms like
+ * `2130706433` into 127.0.0.1.
+ */
 const isAddress = (host: string): boolean => isIP(host.replace(/^\[|\]$/g, "")) !== 0
 
 /**
- * The page that a peer names, at the address where it is `seen`: it cannot know by which of its addresses it is reached. Null for
- * what is no page of a node.
+ * Rewrites the page URL that a peer advertises to use its observed address, `seen`, because a peer cannot know which of
+ * its addresses others reach. Returns null if the URL is not a valid node page.
  *
- * A name may lead anywhere, and elsewhere tomorrow. One is believed where it is that of this node's own page: both stand behind
- * one proxy, whose owner says what is there.
+ * A DNS name can point anywhere and can change. It is trusted only if the origin is that of this node's own page, which
+ * means that both nodes are behind the same proxy.
  */
 export const pageAt = (named: string, seen: string, own: string | null): string | null => {
   const url = URL.canParse(named) ? new URL(named) : null
@@ -32,13 +36,13 @@ export const pageAt = (named: string, seen: string, own: string | null): string 
 
 type Reached = Pick<Peer, "address" | "beatPort" | "clientPort" | "page">
 
-/** `seen`: where the peer is, or null where nobody has seen that. `own`: this node's page. */
+/** How to reach a peer. `seen` is its observed address, or null if unknown. `own` is this node's page URL. */
 export const reached = (
   { beatPort, clientPort, page }: Introduction,
   seen: string | null,
   own: string | null
 ): Reached =>
   seen === null
-    // That it takes thin clients says what kind of node it is.
+    // Keep `clientPort` even without an address: it shows that the node serves thin clients.
     ? { address: "", beatPort: null, clientPort, page: null }
     : { address: seen, beatPort, clientPort, page: page === null ? null : pageAt(page, seen, own) }

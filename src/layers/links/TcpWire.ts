@@ -1,21 +1,22 @@
-/** A TCP socket as a link's wire. */
+/** Adapts a TCP socket to a link's `Wire`. */
 import type { Socket } from "node:net"
 import { plain } from "../sockets/Networks.ts"
 import type { LinkEnd, Wire } from "./Link.ts"
 
-/** What is smaller than this in all is joined into one write. */
+/** Frames that total at most this many bytes are concatenated into one write. */
 const joinBytesMax = 64 * 1024
 
-/** Errors by which this machine gives the other one up, rather than hearing from it. */
+/** Errors that mean the local network stack gave up, as opposed to the peer resetting the connection. */
 const gaveUp = new Set(["ETIMEDOUT", "EHOSTUNREACH", "ENETUNREACH", "ENETDOWN", "EHOSTDOWN"])
 
 /**
- * Frames of one turn of the event loop go out in one write, so that the other side is woken once for all of them. While the socket holds more than the kernel takes, frames wait in the outbox,
- * so its bound is the peer's. `lingerThenDestroy` must destroy the socket after a moment.
+ * Frames queued in one event loop turn go out in one write, so the peer wakes only once for them. Under backpressure
+ * frames stay in the outbox, whose limit therefore bounds the memory used per peer. `lingerThenDestroy` must destroy
+ * the socket after a short delay.
  */
 export const make = (socket: Socket, end: LinkEnd, lingerThenDestroy: (socket: Socket) => void): Wire => {
   const { localAddress, remoteAddress } = socket
-  // It may be closed already.
+  // The addresses are undefined if the socket has already closed.
   const ends = localAddress === undefined || remoteAddress === undefined
     ? null
     : { here: plain(localAddress), there: plain(remoteAddress) }

@@ -1,30 +1,33 @@
-/** What links need of a transport, and how they are made over it. */
+/** The interface that a transport implements, and the function that builds links on it. */
 import { Effect } from "effect"
 import type { Format } from "../../protocol/Frame.ts"
 import { Discovery, type Place } from "../../services/Discovery.ts"
 import * as LinkDialer from "./LinkDialer.ts"
 import * as LinkMesh from "./LinkMesh.ts"
-import { announce, nonce as byChance } from "./LinkPlace.ts"
+import { announce, nonce as randomNonce } from "./LinkPlace.ts"
 
-/** Connections that carry bytes in order, and whose end the other side notices. */
+/** A source of connections that deliver bytes in order and report when they close. */
 export interface Transport<Connection> extends LinkDialer.Dialling<Connection> {
-  /** Where connections are taken, as others are told of it. */
+  /** The address where connections are accepted, as announced to other nodes. */
   readonly place: Place
-  /** Calls this with each connection that others make, from now on. */
+  /** Registers the callback for incoming connections. */
   readonly listen: (taken: (connection: Connection) => void) => void
 }
 
 export interface Options {
-  /** How this node writes frames; it reads both. Default: `msgpack`. */
+  /**
+   * The format in which this node writes frames. It reads both formats.
+   * @default "msgpack"
+   */
   readonly format?: Format | undefined
-  /** 128 bits in hex, never the same twice. Default: by chance. */
+  /** Returns a unique 128-bit value in hex. Defaults to a random one. */
   readonly nonce?: () => string
 }
 
-/** The mesh of this node's links, in scope; its `service` is what `PeerLinks` promises. */
+/** Creates this node's link mesh, which closes with the scope. Its `service()` implements `PeerLinks`. */
 export const make = Effect.fnUntraced(function*<Connection>(
   transport: Transport<Connection>,
-  { format = "msgpack", nonce = byChance }: Options
+  { format = "msgpack", nonce = randomNonce }: Options
 ) {
   const { listen, place, wire } = transport
   const discovery = yield* Discovery

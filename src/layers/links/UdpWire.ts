@@ -1,14 +1,15 @@
-/** A connection over datagrams as a link's wire. */
+/** Adapts a `UdpConnection` to a link's `Wire`. */
 import { lengthBytes } from "../../protocol/Frame.ts"
 import type { UdpConnection } from "../udp/UdpConnection.ts"
 import type { LinkEnd, Wire } from "./Link.ts"
 
-/** The key of the newest-wins channel that hints go by. */
+/** The key of the newest-wins channel that carries hints. */
 const hintKey = 0
 
 /**
- * Hints go by the newest-wins channel, past whatever waits, the newest alone where several do; all else by the stream.
- * While that is full, frames wait in the outbox, so its bound is the peer's.
+ * Hints use the newest-wins channel: they bypass queued frames, and only the latest is sent. All other frames use the
+ * reliable stream. While the stream is full they stay in the outbox, whose limit therefore bounds the memory used per
+ * peer.
  */
 export const make = (connection: UdpConnection, end: LinkEnd): Wire => {
   const flush = (): void => {

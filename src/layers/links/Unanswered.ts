@@ -1,4 +1,4 @@
-/** Nodes that are announced and answer no dial: told on demand, and once each in the log, until they answer. */
+/** Tracks nodes that announce themselves but do not answer dials. Each is logged once, and listed until it answers. */
 import { Effect } from "effect"
 import * as Advice from "../../core/Advice.ts"
 import type { Unanswered } from "../../protocol/Discovery.ts"
@@ -6,29 +6,35 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import type { Place } from "../../services/Discovery.ts"
 import * as Networks from "../sockets/Networks.ts"
 
-/** A node has a firewall that was still announced so long after it had stopped to answer: a busy one takes some seconds. */
+/**
+ * A node that is still announcing this long after dials began to fail is probably behind a firewall. A busy node can
+ * take a few seconds.
+ */
 const unansweredMs = 5_000
-/** Where a connection is made, and nobody speaks: the machine lets links in, and is very busy. Or only small packets pass. */
+/**
+ * The longer limit for a node that accepts connections but sends nothing. It is overloaded, or the network passes only
+ * small packets.
+ */
 const unspokenMs = 30_000
-/** How long ago it was heard at most. */
+/** A node is listed only if its last announcement is at most this old. */
 const announcedMs = 5_000
-/** The most that are told in the log before one of them answers. */
-const toldMax = 256
+/** The maximum number of unanswered nodes that are logged. */
+const loggedMax = 256
 
-/** What is known of a place that is dialled. */
+/** The state of an address that is being dialled. */
 export interface Dialled {
   readonly place: Place
-  /** Who is announced there, or null. */
+  /** The node announced at this address, if any. */
   readonly expected: PeerId | null
   readonly name: string
   heardAtNanos: bigint
-  /** Since when every dial has failed, or null. */
+  /** When the current run of failed dials began, or null. */
   failingSinceNanos: bigint | null
-  /** Whether the last dial came to a connection at least, or this node was too late to see. */
+  /** Whether the last dial at least connected, or this node was stalled and cannot tell. */
   isReached: boolean
 }
 
-/** `reaches`: whether there is any link with a peer, a relayed one too. `here`: where this node takes links. */
+/** `reaches` says whether a peer has any link, direct or relayed. `here` is where this node accepts links. */
 export const make = (
   dialled: () => Iterable<Dialled>,
   { here, nowNanos, reaches }: {
@@ -37,7 +43,7 @@ export const make = (
     readonly reaches: (peerId: PeerId) => boolean
   }
 ) => {
-  const told = new Set<PeerId>()
+  const logged = new Set<PeerId>()
   const found = (
     { expected, failingSinceNanos, heardAtNanos, isReached, name, place: { address } }: Dialled
   ): Unanswered | null =>
@@ -53,20 +59,20 @@ export const make = (
       }
   return {
     all: (): ReadonlyArray<Unanswered> => Array.from(dialled(), found).filter((one) => one !== null),
-    /** A dial has failed; before or after there was a connection. */
+    /** Records a failed dial. `isReached` says whether it connected before failing. */
     failed: (target: Dialled, beganAtNanos: bigint, isReached: boolean): Effect.Effect<void> =>
       Effect.suspend(() => {
-        // Of two connections to one node only one becomes the link.
+        // The peer is linked through another connection, so this failure means nothing.
         if (target.expected !== null && reaches(target.expected)) return Effect.void
         target.failingSinceNanos ??= beganAtNanos
         target.isReached = isReached
         const one = found(target)
-        if (one === null || told.has(target.expected!) || told.size >= toldMax) return Effect.void
-        told.add(target.expected!)
+        if (one === null || logged.has(target.expected!) || logged.size >= loggedMax) return Effect.void
+        logged.add(target.expected!)
         return Effect.logWarning(Advice.ofUnanswered(one))
       }),
     answered: (peerId: PeerId): void => {
-      told.delete(peerId)
+      logged.delete(peerId)
       for (const target of dialled()) if (target.expected === peerId) target.failingSinceNanos = null
     }
   }

@@ -1,6 +1,6 @@
 /**
- * The way in to a server over TCP. Who comes faster than the server can bear waits outside, unread, and is let in a little later:
- * that costs next to nothing, while who is refused comes again at once.
+ * A TCP server that rate limits new connections. Excess connections wait unread in a queue and are admitted a little
+ * later. Queueing costs almost nothing, whereas a refused client would reconnect at once.
  */
 import type { Server, ServerOpts, Socket } from "node:net"
 import { AddressRateLimiter, type AddressRates } from "../../core/admission/AddressRateLimiter.ts"
@@ -8,24 +8,30 @@ import * as Guarded from "./Guarded.ts"
 import { plain } from "./Networks.ts"
 import * as Turns from "./Turns.ts"
 
-/** How often those outside are looked at, in milliseconds. */
+/** How often the queue is checked, in milliseconds. */
 const lookEveryMs = 50
 
-/** What one that is let in takes of a turn, at most, in milliseconds: some are let in in each, however busy the machine is. */
+/**
+ * The most that one admission is charged to the time slice, in milliseconds. The cap lets several connections in per
+ * slice, however busy the machine is.
+ */
 const letInMs = 0.06
 
 export interface GateRates extends AddressRates {
-  /** So many may be outside: the oldest has to go. */
+  /** The maximum queue length. When it is exceeded, the oldest connection is closed. */
   readonly outside: number
 }
 
-/** A connection of which nobody has made a socket yet: that takes five times as long as to accept it. Node documents none of this. */
+/**
+ * The raw handle of an accepted connection. Wrapping it in a `Socket` costs five times as much as accepting it, so that
+ * is deferred. This is an undocumented Node API.
+ */
 interface Caller {
   readonly close: () => void
   readonly getpeername: (told: { address?: string }) => number
 }
 
-/** What Node's servers listen with. It tells of all who came since the last look in one go, however many they are. */
+/** The raw handle of a Node server. It reports all pending connections in one burst, however many there are. */
 interface Listening {
   onconnection: (error: number, caller: Caller) => void
 }
@@ -36,7 +42,10 @@ const addressOf = (caller: Caller): string => {
   return plain(told.address ?? "")
 }
 
-/** `letIn` gives a socket its listeners at once. `crowded`: told of each that has to go since too many are outside. */
+/**
+ * Creates the server. `letIn` must attach the socket's listeners synchronously. `crowded` is called for each connection
+ * that is evicted from the full queue.
+ */
 export const server = (
   options: ServerOpts,
   rates: GateRates,
@@ -44,13 +53,13 @@ export const server = (
   crowded: (address: string) => void
 ): Server => {
   const limiter = new AddressRateLimiter(rates, Math.floor(Math.random() * 2 ** 32), performance.now())
-  /** With their addresses, as far as they were asked for, in the order in which they came. */
+  /** Queued connections in order of arrival, each with its address once that has been looked up. */
   const outside = new Map<Caller, string | null>()
   let timer: NodeJS.Timeout | null = null
   let open = (_caller: Caller): void => {}
 
   const tryOne = (caller: Caller): boolean => {
-    // A thousand at once hold up nothing else.
+    // Stop when the time slice is used up, so that a burst of connections cannot block other work.
     if (Turns.isOver()) return false
     const address = outside.get(caller) ?? addressOf(caller)
     if (!limiter.passes(address, performance.now())) {

@@ -1,24 +1,28 @@
 /**
- * Node's own servers and sockets, guarded: the house check allows no others. What a listener throws there would end the
- * process, and so would an error that nobody listens to: one odd request of a stranger, and a node is gone that others
- * rely on. Here it costs the connection that it came by, and nothing else.
+ * Node servers and sockets that cannot crash the process. The architecture check allows no others.
+ *
+ * Normally an exception in a listener, or an unhandled `error` event, ends the process, so one malformed request could
+ * take down a node. Here it closes only the connection that caused it.
  */
 import * as Dgram from "node:dgram"
 import type { EventEmitter } from "node:events"
 import * as Http from "node:http"
 import * as Net from "node:net"
 
-/** What was told already is not told again, and no more than so much: strangers could fill a log with it. */
-const toldMax = 64
-const told = new Set<string>()
+/** Each distinct error is reported once, up to this many, so that remote clients cannot flood the log. */
+const loggedMax = 64
+const logged = new Set<string>()
 
-/** What handles others' words has thrown. That is a fault of this program, so its place is told (Node's `warning`). */
+/**
+ * Reports an exception from a network handler as a process warning. It is a bug in this program, so the stack trace is
+ * included.
+ */
 export const tell = (thrown: unknown): Error => {
   const fault = thrown instanceof Error ? thrown : new Error(String(thrown))
   const detail = fault.stack ?? fault.message
-  if (!told.has(detail) && told.size < toldMax) {
-    told.add(detail)
-    process.emitWarning(`a connection's words could not be handled: ${fault.message}`, {
+  if (!logged.has(detail) && logged.size < loggedMax) {
+    logged.add(detail)
+    process.emitWarning(`a network handler threw an exception: ${fault.message}`, {
       type: "HandlerWarning",
       detail
     })
@@ -32,7 +36,10 @@ interface Closable {
 const isClosable = (value: unknown): value is Closable =>
   typeof value === "object" && value !== null && typeof (value as Partial<Closable>).destroy === "function"
 
-/** From now on no listener ends the process. One that throws costs the emitter, if it is a connection, or the one told of. */
+/**
+ * Catches exceptions from the emitter's listeners, and destroys the connection involved: the emitter itself or an
+ * argument of the event.
+ */
 const guarded = <Emitter extends EventEmitter>(emitter: Emitter): Emitter => {
   const emit: EventEmitter["emit"] = emitter.emit.bind(emitter)
   emitter.emit = (name: string | symbol, ...details: ReadonlyArray<unknown>): boolean => {
@@ -52,15 +59,20 @@ export const server = (options: Net.ServerOpts): Net.Server =>
 
 export const connect = (options: Net.NetConnectOpts): Net.Socket => guarded(Net.connect(options))
 
-/** How long a client may take to ask, in milliseconds: from the connection or the answer before to the headers' end, and to the body's. */
+/**
+ * Request timeouts in milliseconds, to the end of the headers and to the end of the body. They start at the connection
+ * or the previous response.
+ */
 const headersMs = 5_000
 const requestMs = 5_000
-/** So often is looked for those who took longer: they end in one go, so as few as came in so long. */
+/**
+ * How often timeouts are checked. Expired connections are closed in one batch, so a short interval keeps batches small.
+ */
 const lookEveryMs = 20
-/** Who takes nothing of an answer for so long is cut off. */
+/** A connection that makes no progress for this long is closed. */
 const stuckMs = 15_000
 
-/** Closes connections that speak no HTTP without a word, and those that take too long to. */
+/** An HTTP server that silently closes connections that are too slow or do not speak HTTP. */
 export const httpServer = (answer: Http.RequestListener): Http.Server => {
   const limits = { headersTimeout: headersMs, requestTimeout: requestMs, connectionsCheckingInterval: lookEveryMs }
   const server = guarded(Http.createServer(limits, answer))
@@ -70,7 +82,9 @@ export const httpServer = (answer: Http.RequestListener): Http.Server => {
 
 export const datagramSocket = (options: Dgram.SocketOptions): Dgram.Socket => guarded(Dgram.createSocket(options))
 
-/** Handles what came by a connection of somebody else's making. What that throws costs only what came. */
+/**
+ * Runs a handler for a connection that another library created. An exception is reported and loses only that message.
+ */
 export const attempt = (handle: () => void): void => {
   try {
     handle()

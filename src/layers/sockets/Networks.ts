@@ -1,44 +1,45 @@
-/** The networks that this machine is in, as of now: interfaces come and go, and so do their addresses. */
+/** This machine's current networks and addresses. Both can change while a node is running. */
 import { Effect, Schedule, type Scope } from "effect"
 import { isIPv6 } from "node:net"
 import { type NetworkInterfaceInfo, networkInterfaces } from "node:os"
 import { periodic } from "../../services/Organs.ts"
 
-/** How often it is looked for changes, in milliseconds. */
+/** How often to poll for changes, in milliseconds. */
 const lookEveryMs = 100
 
-/** To listen at: every address that this machine has, and will have. */
+/** The wildcard listen address: all of this machine's addresses, present and future. */
 export const everywhere = "0.0.0.0"
 
-/** Reaches nothing but this machine. */
 export const isLoopback = (address: string): boolean => address.startsWith("127.") || address === "::1"
 
-/** All addresses of this machine but those that need an interface's name beside them. */
+/** All of this machine's addresses except IPv6 link-local ones, which need an interface name. */
 export const ownAddresses = (): ReadonlyArray<string> => allOf(networkInterfaces()).map((info) => info.address)
 
-/** Tells whether an address is this machine's, as of now; of those of the link itself (`fe80::`) it always says so. */
+/**
+ * Returns a test for whether an address currently belongs to this machine. Link-local addresses (`fe80::`) always pass.
+ */
 export const own = (): (address: string) => boolean => {
   const all = ownAddresses()
   return (address) => isLoopback(address) || address.startsWith("fe80:") || all.includes(address)
 }
 
-/** An IPv4 address as such, where a socket of both families tells it: `::ffff:10.0.0.1`. */
+/** Converts an IPv4-mapped address from a dual-stack socket, such as `::ffff:10.0.0.1`, to plain IPv4. */
 export const plain = (address: string): string => address.startsWith("::ffff:") ? address.slice(7) : address
 
-/** An address as URLs and `--peer` have it, before a port. */
+/** Formats an address for a URL or `--peer`: IPv6 goes in brackets. */
 export const inUrl = (address: string): string => isIPv6(address) ? `[${address}]` : address
 
 export const withPort = (address: string, port: number): string => `${inUrl(address)}:${port}`
 
-/** The IP addresses of a connection, by which either end reaches the other. */
+/** The local and remote IP addresses of a connection. */
 export interface Ends {
   readonly here: string
   readonly there: string
 }
 
-/** One that this machine is in. */
+/** A network that this machine is on. */
 export interface Network {
-  /** This machine's own address there. */
+  /** This machine's address on the network. */
   readonly address: string
   readonly netmask: string
 }
@@ -51,8 +52,8 @@ const allOf = (interfaces: Interfaces) =>
   Object.values(interfaces).flatMap((infos) => infos ?? []).filter(({ address }) => !address.startsWith("fe80:"))
 
 /**
- * Where somebody who listens at an address is reached: in that address's network, or, everywhere, in each. This machine's
- * loopback is one only for who asked for it, and where there is no other. Of IPv4 only: in others nobody can be called.
+ * The networks on which a listener at `address` is reachable: that address's network, or all of them for the wildcard.
+ * Loopback is included only if it was asked for or there is no other network. IPv4 only, because IPv6 has no broadcast.
  */
 export const networksOf = (address: string, interfaces: Interfaces = networkInterfaces()): ReadonlyArray<Network> => {
   if (isIPv6(address)) return []
@@ -63,8 +64,8 @@ export const networksOf = (address: string, interfaces: Interfaces = networkInte
 }
 
 /**
- * By which others reach who listens at an address: that one, or, everywhere, one in each network; of IPv6 where there is no other
- * network; of loopback where there is none at all.
+ * The addresses at which others can reach a listener at `address`. For the wildcard these are all external IPv4
+ * addresses, falling back to IPv6 and then to loopback.
  */
 export const addressesOf = (
   address: string,
@@ -77,13 +78,13 @@ export const addressesOf = (
   return [first ?? "127.0.0.1", ...rest]
 }
 
-/** Where all of a network are called, e.g. 192.168.1.255 for 192.168.1.9 and 255.255.255.0. */
+/** A network's broadcast address, such as 192.168.1.255 for 192.168.1.9 with netmask 255.255.255.0. */
 export const broadcastOf = ({ address, netmask }: Network): string => {
   const mask = netmask.split(".").map(Number)
   return address.split(".").map((part, i) => (Number(part) | (~mask[i]! & 0xff)) & 0xff).join(".")
 }
 
-/** The address by which who is at `other` knows this machine best: that in the same network, or else the first. */
+/** The best local address to give to `other`: the one on the same network, or else the first. */
 export const addressTowards = (
   listening: string,
   other: string,
@@ -93,7 +94,7 @@ export const addressTowards = (
     broadcastOf({ address, netmask }) === broadcastOf({ address: other, netmask })
   ) ?? networks[0])?.address ?? listening
 
-/** Tells the networks of who listens at this address whenever this machine has other addresses than before, while in scope. */
+/** Calls `changed` with the networks of `address` whenever this machine's addresses change, until the scope closes. */
 export const watch = (
   address: string,
   changed: (networks: ReadonlyArray<Network>) => void
@@ -107,5 +108,5 @@ export const watch = (
   })
   return isLoopback(address)
     ? Effect.void
-    : periodic("the look at this machine's networks", Schedule.spaced(lookEveryMs), look)
+    : periodic("network watcher", Schedule.spaced(lookEveryMs), look)
 }

@@ -1,56 +1,58 @@
 /**
- * What strangers' connections bring is handled by turns. A process has one event loop: a thousand messages that are handled in a row hold
- * up a tick that is due. So connections have a moment, and then whatever else is due has its go. Who sends no more than a player does is
- * heard first; the rest is read in portions, as long as that takes a quarter of the time at most. What nobody reads costs nothing, and
- * its sender's own system makes it wait.
+ * Time slicing for input from untrusted connections.
+ *
+ * A process has one event loop, so handling a thousand messages in a row would delay a tick. Connections therefore get
+ * a short time slice (a turn), after which other work runs. Connections that send at a player's normal rate go first.
+ * The rest are read in small chunks and get at most a quarter of the time. Unread data costs nothing, and TCP
+ * backpressure slows its sender.
  */
 import type { Socket } from "node:net"
 import { performance } from "node:perf_hooks"
 import { TokenBucket } from "../../core/admission/TokenBucket.ts"
 
 /**
- * Connections are handled for so long in a row, in milliseconds: half as long as everything else took since they were last, so that a
- * process with much to do still hears all of its players, and within these bounds.
+ * Bounds on the length of a turn, in milliseconds. A turn is half as long as all other work since the previous one, so
+ * that a busy process still reads all of its players.
  */
 const [turnMsLeast, turnMsMost] = [0.5, 8]
-/** What takes longer counts as this, so that a turn has two pieces at least. */
+/** The most that one piece of work is charged, so that at least two fit in a turn. */
 const pieceMsMost = turnMsLeast / 2
-/** Of what waits so much is handled at once: some thirty small messages. */
+/** The chunk size for queued input: about thirty small messages. */
 const portionBytes = 512
-/** What a connection may send a second, and at once, before it has to wait for the others. A player sends a third of it. */
+/** The rate and burst size above which a connection gets low priority. A player sends about a third of this rate. */
 const bytesPerSecond = 24 * 1_024
 const bytesAtOnce = 48 * 1_024
-/** Who sends more is not heard for so many times as long as it took to handle the last of it. */
+/** After a low-priority chunk, low-priority reading pauses for this multiple of the time that the chunk took. */
 const restFactor = 3
 
 interface Reader {
-  /** Hands on the next portion of what waits. */
+  /** Delivers the next chunk of queued input. */
   readonly goOn: () => void
 }
 
-/** In the order in which they are heard: those who send as players do, and the others. */
+/** The two queues: `first` for connections within the rate limit, and `last` for the others. */
 const first = new Set<Reader>()
 const last = new Set<Reader>()
 let turnMs = turnMsLeast
 let spentMs = 0
-/** The same as it was, and not as it counts. */
+/** The time actually used in this turn. `spentMs` is the capped amount that was charged. */
 let tookMs = 0
-/** How long this process has been at work, in milliseconds. */
+/** The event loop's total active time at the start of this turn, in milliseconds. */
 let workedMs = 0
 let isScheduled = false
 let lastFromMs = 0
 let timer: NodeJS.Timeout | null = null
 
-/** Whether connections have had their time until the others have had a go. */
+/** Whether the current turn is used up. */
 export const isOver = (): boolean => spentMs >= turnMs
 
-/** Does this in the time that connections have, and tells how long it took. `most`: what it counts as, at most, in milliseconds. */
+/** Runs `work`, charges it to the current turn and returns its duration. `most` caps the charge, in milliseconds. */
 export const spend = (work: () => void, most = pieceMsMost): number => {
   const began = performance.now()
   work()
   const pieceMs = performance.now() - began
   tookMs += pieceMs
-  // The system may have given the processor to others meanwhile: then this process would get nowhere.
+  // Cap the charge: the OS may have preempted the process, and charging for that would starve the connections.
   spentMs += Math.min(pieceMs, most)
   schedule()
   return pieceMs
@@ -68,7 +70,7 @@ const goOn = (readers: Set<Reader>): number => {
   return spend(reader.goOn)
 }
 
-/** Timers have had their go since the turn before. */
+/** Starts the next turn. Timers have run since the previous one. */
 const next = (): void => {
   isScheduled = false
   spentMs = 0
@@ -89,12 +91,12 @@ const next = (): void => {
   }
 }
 
-/** From now on what comes by this socket is handled by turns. Its reader may be an HTTP server. */
+/** Puts a socket's input under time slicing. This also works for the sockets of an HTTP server. */
 export const keep = (socket: Socket): void => {
   const push = socket.push.bind(socket)
   const read = socket._read.bind(socket)
   const allowance = new TokenBucket(bytesPerSecond, bytesAtOnce, performance.now())
-  /** What has come and is not handed on. While there is any, nothing more is read. */
+  /** Input that has been received but not delivered. Reading is paused while there is any. */
   let rest: Buffer | null = null
 
   const reader: Reader = {
@@ -102,7 +104,7 @@ export const keep = (socket: Socket): void => {
       if (rest === null || socket.destroyed) return
       const portion = rest.subarray(0, portionBytes)
       rest = rest.length > portionBytes ? rest.subarray(portionBytes) : null
-      // All answers to it leave at once.
+      // Send all replies to this chunk in one write.
       socket.cork()
       push(portion)
       socket.uncork()
@@ -113,7 +115,7 @@ export const keep = (socket: Socket): void => {
     readers.add(reader)
     schedule()
   }
-  // What the system has read comes by `push`; the stream asks for more by `_read`.
+  // Node delivers incoming data through `push`, and the stream requests more through `_read`.
   socket.push = (chunk: Buffer | null): boolean => {
     if (chunk === null) return push(null)
     if (chunk.length <= portionBytes && !isOver() && allowance.take(chunk.length, performance.now())) {
@@ -129,7 +131,7 @@ export const keep = (socket: Socket): void => {
     if (rest === null) read(size)
     else wait(rest.length)
   }
-  // An HTTP server has its bytes past the stream until somebody else listens.
+  // An HTTP server reads directly from the handle, bypassing the stream, until a `data` listener is added.
   const nobody = () => {}
   socket.on("data", nobody).off("data", nobody)
 }

@@ -1,22 +1,27 @@
-/** Warnings of what strangers do. They could fill a log with them, so each kind is told once a minute at most. */
+/** Warnings about remote clients. Each kind is logged at most once a minute, so that a client cannot flood the log. */
 import { Effect } from "effect"
 import { runner } from "../../services/Organs.ts"
 
 const onceInMs = 60_000
 
-/** What is told where a port is flooded: `what` comes to the port for `whom`. */
+/**
+ * The warning for a flooded port. `what` names the traffic, such as "datagrams", and `whom` the port, such as "links".
+ */
 export const flooded = (what: string, whom: string): string =>
-  `More ${what} come to the port for ${whom} than it can bear: what is too much is dropped. If that is no attack, fewer should come at once.`
+  `Too many ${what} on the port for ${whom}; the excess is being dropped. If this is not an attack, reduce the load.`
 
-/** `warn(text)`: the text is the kind, and says what happened and what to do. `notes`: of the one that is told. */
+/**
+ * Creates `warn(text, notes)`. The text identifies the kind of warning, and should say what happened and what to do.
+ * `notes` become log annotations.
+ */
 export const make = Effect.gen(function*() {
   const clock = yield* Effect.clock
-  const run = yield* runner("the warnings of strangers")
-  const toldAtMs = new Map<string, number>()
+  const run = yield* runner("rate-limited warnings")
+  const loggedAtMs = new Map<string, number>()
   return (text: string, notes: Readonly<Record<string, unknown>>): void => {
     const nowMs = clock.unsafeCurrentTimeMillis()
-    if (nowMs - (toldAtMs.get(text) ?? -Infinity) < onceInMs) return
-    toldAtMs.set(text, nowMs)
+    if (nowMs - (loggedAtMs.get(text) ?? -Infinity) < onceInMs) return
+    loggedAtMs.set(text, nowMs)
     run(Effect.annotateLogs(Effect.logWarning(text), notes))
   }
 })

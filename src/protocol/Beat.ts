@@ -1,38 +1,43 @@
 /**
- * "Still here", many times a second between linked nodes: small datagrams where there are any, else frames on the link.
- * A hint for the failure detector, the measure of the round trip, and the gossip of who follows whom. May be lost.
+ * The heartbeat that linked nodes exchange many times a second, as a datagram if possible and otherwise on the link. It
+ * feeds the failure detector, measures round trips and reports which host each node follows. It may be lost.
  */
 import { Schema } from "effect"
 import { Count, Name, PeerId } from "./Ids.ts"
 import { ReignRef } from "./Reign.ts"
 
-/** The largest beat datagram, in bytes. */
+/** The maximum size of a heartbeat datagram, in bytes. */
 export const beatBytesMax = 512
 
 export const Beat = Schema.Struct({
   hostless: Schema.Int,
   cluster: Name,
   from: PeerId,
-  /** The recipient, so that a datagram that went astray (a reused port) is not taken for a beat. */
+  /** The recipient, so that a stray datagram (after a port is reused) is not mistaken for a heartbeat. */
   to: PeerId,
-  /** Grows with every beat of this process, by more than one where some went to others only; from 1. */
+  /**
+   * This process's heartbeat counter, starting at 1. It skips the numbers of heartbeats that went only to other peers.
+   */
   number: Count,
-  /** The number of the newest beat received from the recipient, 0 if none, and how long ago that was. */
+  /** The number of the latest heartbeat received from the recipient, or 0 if none. `echoAgeMs` is its age. */
   echo: Count,
   echoAgeMs: Schema.Number.pipe(Schema.between(0, 3_600_000)),
-  /** The number of the newest of them that came as a datagram, 0 if none: whether datagrams pass on the way here. */
+  /** Like `echo`, but only counts heartbeats that arrived as datagrams. It shows whether datagrams get through. */
   passed: Count,
   /** The reign that the sender has accepted. */
   reign: Schema.NullOr(ReignRef),
-  /** How many events the sender's logs hold, of all rooms that it has. */
+  /** The total number of events in the sender's logs, across all rooms. */
   held: Schema.optionalWith(Count, { exact: true }),
-  /** Of a sender that is stalled: how many of its host's events it lacks, having got none for long. */
+  /** Set if the sender is stalled: how many events it is behind its host. */
   behind: Schema.optionalWith(Count, { exact: true }),
-  /** The sender is about to end: whatever would be decided with it is to be decided without it, while it is still there. */
+  /** The sender is shutting down, so peers should stop depending on it while it is still running. */
   leaving: Schema.optionalWith(Schema.Literal(true), { exact: true }),
-  /** The sender hears its host well, and would do with few beats of the recipient, another follower. */
+  /**
+   * The sender has a good connection to its host and needs only occasional heartbeats from the recipient, another
+   * follower.
+   */
   rests: Schema.optionalWith(Schema.Literal(true), { exact: true }),
-  /** Authentication code, once there are keys. */
+  /** Reserved for a message authentication code. */
   mac: Schema.NullOr(Schema.String.pipe(Schema.maxLength(64)))
 })
 export type Beat = typeof Beat.Type

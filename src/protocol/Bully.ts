@@ -1,23 +1,28 @@
-/** The election's messages: Garcia-Molina's bully (1982), with an epoch as fencing token and answers to COORDINATOR. */
+/**
+ * Messages of the bully election (Garcia-Molina, 1982), extended with an epoch as fencing token and replies to
+ * COORDINATOR.
+ */
 import { Schema } from "effect"
 import { Cuts } from "./Event.ts"
 import { Count, Epoch, PeerId, Seq } from "./Ids.ts"
 import { Declaration, marks, Reign, ReignRef } from "./Reign.ts"
 
-/** "Is anybody higher alive?", from a node to all higher live ones. */
+/** Starts an election. A node sends it to all live nodes with higher ids. */
 export const Election = Schema.TaggedStruct("election", { ...marks, epoch: Epoch })
 
-/** To one that asked for an election: the sender follows this reign, and has just had an answer from its host. */
+/** A reply to `Election`: the sender follows this reign and has just heard from its host. */
 export const Hosted = Schema.TaggedStruct("hosted", { ...marks, reign: ReignRef })
 
-/** "I am, leave it to me." */
+/** A reply to `Election`: the sender is alive and takes over the election. */
 export const Ok = Schema.TaggedStruct("ok", { ...marks, epoch: Epoch })
 
 /**
- * "I host." Repeated until it is answered. `over` names the reigns that end by the consent of their hosts (handover,
- * healing): whoever is in one of those accepts without asking whether its host is still alive. `after` is the newest
- * reign that the claimant knew of, or this one once it has begun: with a quorum, whoever has accepted a newer one than
- * that was not counted, nor what it knows.
+ * Claims the host role. Repeated until it is answered.
+ *
+ * `over` lists the reigns whose hosts have agreed to end them (by handover or healing); their followers accept the
+ * claim without checking whether their host is alive. `after` is the newest reign that the claimant knew of, or this
+ * reign once it has begun. With a quorum, a node that has accepted a newer reign than `after` was not counted, and
+ * neither was its log.
  */
 export const Coordinator = Schema.TaggedStruct("coordinator", {
   ...marks,
@@ -28,7 +33,7 @@ export const Coordinator = Schema.TaggedStruct("coordinator", {
 /** The sender has accepted this reign; all older ones are fenced off. */
 export const Accepted = Schema.TaggedStruct("accepted", { ...marks, reign: ReignRef })
 
-/** Refuses a claim, and says what the sender holds to. `hostLive`: that reign's host answers it by a link. */
+/** Rejects a claim and reports the sender's own reign. `hostLive` is whether that reign's host responds over a link. */
 export const Refused = Schema.TaggedStruct("refused", {
   ...marks,
   claimed: ReignRef,
@@ -36,10 +41,10 @@ export const Refused = Schema.TaggedStruct("refused", {
   hostLive: Schema.Boolean
 })
 
-/** The claim that the sender's COORDINATOR made has come to nothing; whoever accepted it waits for a later one. */
+/** The sender withdraws its COORDINATOR claim. Nodes that accepted it wait for a later one. */
 export const Withdrawn = Schema.TaggedStruct("withdrawn", { ...marks, reign: ReignRef })
 
-/** Asks which reign a peer has accepted: by a host that was stalled, before it goes on. */
+/** Asks which reign a peer has accepted. A host sends it after a stall, before it resumes. */
 export const ReignQuery = Schema.TaggedStruct("reign-query", { nonce: Count })
 export const ReignAnswer = Schema.TaggedStruct("reign-answer", {
   ...marks,
@@ -47,13 +52,13 @@ export const ReignAnswer = Schema.TaggedStruct("reign-answer", {
   reign: Schema.NullOr(Reign)
 })
 
-/** Asks a host whether it is alive, and tells that it is. */
+/** Asks a host whether it is alive. It replies with `ProbeAnswer`. */
 export const Probe = Schema.TaggedStruct("probe", { nonce: Count })
 export const ProbeAnswer = Schema.TaggedStruct("probe-answer", { nonce: Count })
 
-/** What decides which of two reigns goes on when a split heals; compared in this order. */
+/** Decides which of two reigns survives when a partition heals. The fields are compared in order. */
 export const Weight = Schema.Struct({
-  /** How often people have had it go on without a majority; none where it never was so. */
+  /** The number of forced recoveries without a majority. Absent if there were none. */
   recoveries: Schema.optionalWith(Count, { exact: true }),
   seated: Schema.Boolean,
   members: Count,
@@ -62,8 +67,9 @@ export const Weight = Schema.Struct({
 export type Weight = typeof Weight.Type
 
 /**
- * From host to host: "we both host; this is what mine weighs". The figures change while they travel, so one side alone
- * compares them: the host of the higher reign. `lighter` is its finding: the recipient's reign, which is to give way.
+ * Sent between two hosts that have found each other, with the weight of the sender's reign. Weights change while
+ * messages are in flight, so only the host of the higher reign compares them. It sets `lighter` to the recipient's
+ * reign if that reign must yield.
  */
 export const HealOffer = Schema.TaggedStruct("heal-offer", {
   ...marks,
@@ -72,12 +78,12 @@ export const HealOffer = Schema.TaggedStruct("heal-offer", {
   lighter: Schema.NullOr(ReignRef)
 })
 
-/** The lighter reign's host gives way: the other may claim over it. */
+/** The host of the lighter reign yields, so the other host may claim its nodes. */
 export const HealYield = Schema.TaggedStruct("heal-yield", { ...marks, reign: ReignRef, to: ReignRef })
 
 /**
- * The host names its successor. `cuts`: the last event per room that it has ordered; it orders nothing after that.
- * The inputs not yet applied follow in the input conversation.
+ * The host names its successor and stops ordering events. `cuts` holds its last event in each room. Inputs that it has
+ * not applied follow in the input conversation.
  */
 export const HandOver = Schema.TaggedStruct("hand-over", {
   ...marks,
@@ -86,7 +92,9 @@ export const HandOver = Schema.TaggedStruct("hand-over", {
   cuts: Cuts
 })
 
-/** To a member that waits for a majority: a person has decided to go on without those who are gone. */
+/**
+ * Tells a member that is waiting for a majority that an operator has decided to continue without the missing members.
+ */
 export const Recover = Schema.TaggedStruct("recover", marks)
 
 export const BullyMessage = Schema.Union(

@@ -1,4 +1,4 @@
-/** All parts, one behind the other. */
+/** Concatenates byte arrays. */
 export const joined = (parts: ReadonlyArray<Uint8Array>): Uint8Array => {
   const whole = new Uint8Array(parts.reduce((bytes, part) => bytes + part.length, 0))
   let at = 0

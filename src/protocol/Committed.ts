@@ -1,7 +1,8 @@
 /**
- * The commands of a committed game's Raft log. A room's events cannot stand there as they are: whoever proposes does not
- * know yet what is committed before, so neither which seat is free nor which number comes next. So nodes say what they
- * wish, and the fold decides by the state at that place of the log which events come of it, on all nodes the same.
+ * The commands in the Raft log of a game with `ordering: "committed"`. The log cannot hold room events directly,
+ * because a proposer does not know what will be committed before its entry, and so cannot know which seat is free or
+ * which number is next. Instead nodes submit requests ("wishes"), and every node derives the same events from the state
+ * at that log position.
  */
 import { Schema } from "effect"
 import { AppliedInput, inputsPerTickMax, Predecessor, roomsMax, RoomSnapshot } from "./Event.ts"
@@ -9,61 +10,64 @@ import { PeerId, Profile, RoomId, SeatId, Seq, TokenHash } from "./Ids.ts"
 import { Measure } from "./Moderation.ts"
 import { ReignCause, ReignRef } from "./Reign.ts"
 
-/** The most wishes of one command. */
+/** The maximum number of requests in one command. */
 export const wishesMax = 256
 
 export const Wish = Schema.Union(
-  /** Inputs of seats that the node serves: those that come next in their seats are applied, as one tick. */
+  /** Inputs from the node's seats. Those that are next in sequence for their seat are applied as one tick. */
   Schema.TaggedStruct("inputs", {
     room: RoomId,
     inputs: Schema.Array(AppliedInput).pipe(Schema.minItems(1), Schema.maxItems(inputsPerTickMax))
   }),
-  /** A screen of the node wants a seat: a new one, or the one that its token already holds. */
+  /** A client of the node wants a new seat, or the seat that its token already holds. */
   Schema.TaggedStruct("take", { room: RoomId, tokenHash: TokenHash, profile: Profile }),
-  /** The screen of a seat that the node serves is gone, or has left for good. */
+  /** A seat's client has disconnected (`away`) or left for good (`leave`). */
   Schema.TaggedStruct("quit", { room: RoomId, seat: SeatId, for: Schema.Literal("away", "leave") }),
-  /** The room is to exist; one that is there stays as it is. */
+  /** Opens the room unless it already exists. */
   Schema.TaggedStruct("open", {
     room: RoomId,
     seed: Schema.Int.pipe(Schema.between(0, 0xffffffff)),
-    /** Is in charge of all rooms, if this is the first. */
+    /** If this is the first room, the holder of this secret moderates all rooms. */
     moderator: Schema.optionalWith(TokenHash, { exact: true })
   }),
-  /** Whoever is in charge wants this. */
+  /** An action by the moderator. */
   Schema.TaggedStruct("moderate", { room: RoomId, moderator: TokenHash, measure: Measure }),
-  /** The leader hosts from here on. Older than the one before it changes nothing, nor does anything said under an older one. */
+  /**
+   * The leader is the host from here on. Ignored if the reign is older than the current one, as is any request from an
+   * older reign.
+   */
   Schema.TaggedStruct("reigns", { reign: ReignRef, cause: ReignCause }),
-  /** From the leader: the node does not answer, so whoever plays there is away. */
+  /** From the leader: the node is not responding, so its players are marked as away. */
   Schema.TaggedStruct("absent", { reign: ReignRef, node: PeerId }),
-  /** From the leader: the seat was kept for long enough for somebody who is away. */
+  /** From the leader: frees a seat whose player has been away for too long. */
   Schema.TaggedStruct("release", { reign: ReignRef, room: RoomId, seat: SeatId }),
-  /** From the leader: nobody has had a seat in this room for long enough. */
+  /** From the leader: closes a room that has been empty for too long. */
   Schema.TaggedStruct("close", { reign: ReignRef, room: RoomId })
 )
 export type Wish = typeof Wish.Type
 export type WishOf<T extends Wish["_tag"]> = Extract<Wish, { readonly _tag: T }>
 
-/** What a node wishes at one time, in this order. */
+/** A batch of requests from one node, applied in order. */
 export const Command = Schema.Struct({
   node: PeerId,
   wishes: Schema.Array(Wish).pipe(Schema.minItems(1), Schema.maxItems(wishesMax))
 })
 export type Command = typeof Command.Type
 
-/** What came of a wish: `nothing` where it was so already, or is not to be. */
+/** The result of a request. `nothing` means that it was already satisfied or is not allowed. */
 export const Outcome = Schema.Literal("done", "nothing", "full", "no-room", "too-many-rooms", "locked", "removed")
 export type Outcome = typeof Outcome.Type
 
-/** Of each wish of a command; of none, where it was no command. */
+/** One outcome per request. Empty if the entry was not a valid command. */
 export const Outcomes = Schema.Array(Outcome).pipe(Schema.maxItems(wishesMax))
 
-/** The state that a log's commands fold to. */
+/** The state that results from applying a log's commands. */
 export const CommittedSnapshot = Schema.Struct({
   reign: Schema.NullOr(ReignRef),
-  /** By which somebody is in charge of all rooms. */
+  /** The hash of the secret whose holder moderates all rooms. */
   moderator: Schema.optionalWith(TokenHash, { exact: true }),
   rooms: Schema.Array(RoomSnapshot).pipe(Schema.maxItems(roomsMax)),
-  /** The last rooms that have ended, by their last events; the newest end last. */
+  /** The most recently ended rooms, oldest first, each with the number of its last event. */
   ended: Schema.optionalWith(
     Schema.Array(Schema.Struct({ room: RoomId, seq: Seq, ...Predecessor.fields })).pipe(Schema.maxItems(roomsMax)),
     { exact: true }

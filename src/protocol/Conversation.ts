@@ -1,4 +1,7 @@
-/** What links carry, with schemas and delivery classes. A link frame is the pair `[conversation, message]`. */
+/**
+ * The conversations (sub-protocols) on a link, with their schemas and delivery classes. A frame is `[conversation,
+ * message]`.
+ */
 import type { Schema } from "effect"
 import { Beat } from "./Beat.ts"
 import { BullyMessage } from "./Bully.ts"
@@ -12,10 +15,11 @@ import { ProgressMessage, ReplicationMessage, SyncMessage } from "./Replication.
 import { CallMessage, ShardMessage } from "./Shards.ts"
 
 /**
- * - `control`: never dropped; a peer that cannot take it is disconnected as too slow.
- * - `replication`: reliable, ordered, never conflated; a laggard gets a snapshot instead.
- * - `input`: limited; what is over the limit is dropped, and sent again by the screen until it is acknowledged.
- * - `hint`: may be dropped whenever that is convenient; the newest stands for those before it.
+ * How a conversation's messages are queued.
+ * - `control`: never dropped. A peer that cannot keep up is disconnected.
+ * - `replication`: reliable, ordered and never conflated. A peer that falls behind gets a snapshot instead.
+ * - `input`: rate-limited. Excess messages are dropped, and the client resends them until they are acknowledged.
+ * - `hint`: may be dropped at any time, because the latest message supersedes earlier ones.
  */
 export type DeliveryClass = "control" | "replication" | "input" | "hint"
 
@@ -29,8 +33,9 @@ export const conversations = {
   input: { schema: InputMessage, delivery: "input" },
   relay: { schema: RelayMessage, delivery: "replication" },
   ways: { schema: WaysMessage, delivery: "control" },
-  // In one queue, so that a vote is not told before what it is about. Most of it is entries, which must not take the
-  // room that is kept for control; Raft's own windows bound them, and it does without what a broken link loses.
+  // All Raft messages share one queue, so that a vote cannot overtake the entries it refers to. Most of the traffic is
+  // entries, which must not use the space reserved for control messages. Raft's own windows bound it, and Raft
+  // tolerates lost messages.
   raft: { schema: RaftFrame, delivery: "replication" },
   shards: { schema: ShardMessage, delivery: "replication" },
   call: { schema: CallMessage, delivery: "replication" },

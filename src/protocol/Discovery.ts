@@ -1,11 +1,11 @@
-/** What nodes call across the LAN, one JSON datagram each: readable by people with tcpdump, and by any language. */
+/** The LAN discovery messages. Each is one JSON datagram, so it can be read with tcpdump or from any language. */
 import { Schema } from "effect"
 import { Name, PeerId } from "./Ids.ts"
 
-/** Goes up when nodes of different versions could misunderstand one another. Checked in announcements, handshakes, sessions. */
+/** Increased when releases become incompatible. Checked in announcements, link handshakes and client sessions. */
 export const protocolVersion = 2
 
-/** The largest announcement, in bytes; what is larger is not even parsed. */
+/** The maximum size of an announcement, in bytes. Larger datagrams are not parsed. */
 export const announcementBytesMax = 1200
 
 export const Port = Schema.Int.pipe(Schema.between(1, 65535))
@@ -15,15 +15,15 @@ export const Address = Schema.String.pipe(
   Schema.pattern(/^(?:(?:25[0-5]|2[0-4]\d|1?\d?\d)\.){3}(?:25[0-5]|2[0-4]\d|1?\d?\d)$/)
 )
 
-/** One of IPv4 or IPv6, as connections tell it. */
+/** An IPv4 or IPv6 address, as reported by a socket. */
 export const IpAddress = Schema.String.pipe(Schema.pattern(/^[\da-fA-F.:]{2,45}$/))
 
-/** What a node has sent to an address, and gets back only if somebody is there who takes part: 16 bytes in hex. */
+/** A challenge that only a real node at the target address can echo: 16 bytes in hex. */
 const Cookie = Schema.String.pipe(Schema.pattern(/^[0-9a-f]{32}$/))
 
 /**
- * "I am here": sent by broadcast at start and as a slow beat, and directly to whoever announces itself (`answer`).
- * `bye` is sent once on a clean stop.
+ * A node's announcement. It is broadcast at start-up and then periodically (`announce`), sent directly to a node that
+ * announces itself (`answer`), and sent once on a clean shutdown (`bye`).
  */
 export const Announcement = Schema.Struct({
   hostless: Schema.Literal(protocolVersion),
@@ -32,31 +32,31 @@ export const Announcement = Schema.Struct({
   game: Name,
   peerId: PeerId,
   name: Name,
-  /** Where the node takes links. */
+  /** The address and port on which the node accepts links. */
   address: Address,
   port: Port,
-  /** Where the node takes thin clients, if it does. */
+  /** The port on which the node accepts thin clients, if any. */
   clientPort: Schema.NullOr(Port),
-  /** In an `answer` to who asked for a proof of this node's address: its cookie. */
+  /** The echoed cookie, in an `answer` to `Prove`. */
   proof: Schema.optionalWith(Cookie, { exact: true })
 })
 export type Announcement = typeof Announcement.Type
 
-/** A node that is announced but cannot be linked with: a firewall, most likely. */
+/** A node that announces itself but cannot be linked to, most likely because of a firewall. */
 export const Unanswered = Schema.Struct({
   name: Name,
-  /** Where it was heard. */
+  /** The address that its announcement came from. */
   address: Schema.String,
-  /** `HOST:PORT` by which it would reach this node. */
+  /** The `HOST:PORT` at which it could reach this node. */
   here: Schema.String,
-  /** Whether connections are made there, so that no firewall is in the way. */
+  /** Whether connections to it succeed, which rules out a firewall. */
   connects: Schema.Boolean
 })
 export type Unanswered = typeof Unanswered.Type
 
 /**
- * "Who serves this cluster?", asked by a program that is no node. A node that takes thin clients answers with its
- * announcement, to who asks alone, unless that would be longer than the question: so it is padded.
+ * A thin client's search for the cluster's servers. Each node that accepts thin clients replies directly with its
+ * announcement. A node never sends a reply that is longer than the request, so the request is padded.
  */
 export const Seek = Schema.Struct({
   hostless: Schema.Literal(protocolVersion),
@@ -67,8 +67,8 @@ export const Seek = Schema.Struct({
 export type Seek = typeof Seek.Type
 
 /**
- * "Are you there?", to the address of who announces itself, when many do: anybody can write any sender on a datagram. A node
- * answers with its announcement and the cookie.
+ * Verifies an announcer's address when many announcements arrive, since a datagram's source can be forged. A node
+ * replies with its announcement and the cookie.
  */
 export const Prove = Schema.Struct({
   hostless: Schema.Literal(protocolVersion),

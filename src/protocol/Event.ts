@@ -1,7 +1,8 @@
 /**
- * The entries of a room's log, and the snapshot that stands for a prefix of it.
+ * The events in a room's log, and the snapshot that replaces a prefix of the log.
  *
- * Inputs and game states are `unknown` here: each game brings its own schemas, and whoever folds a log checks them.
+ * Inputs and game states are `unknown` here. Each game supplies its own schemas, which are checked when the log is
+ * applied.
  */
 import { Schema } from "effect"
 import { Clock, Count, InputNumber, PeerId, Profile, RoomId, SeatId, Seq, TokenHash } from "./Ids.ts"
@@ -9,41 +10,45 @@ import { Act, Match, RoomOptions } from "./Match.ts"
 import { Measure, Moderation } from "./Moderation.ts"
 import { ReignCause, ReignRef } from "./Reign.ts"
 
-/** The most inputs that one tick applies, over all seats: what a host takes per seat and tick, times the seats. */
+/** The maximum number of inputs in one tick, across all seats. */
 export const inputsPerTickMax = 512
 
 const numbered = { seq: Seq }
 
 /**
- * Why a room ended though people played in it: what the game's `rules` threw; `numbers` near the end of what can be counted,
- * which only a lie brings about; that it had ended `elsewhere`, out of this node's sight; or that its moderator `closed` it.
+ * Why a room ended while it still had players.
+ * - `rules`: the game's rules threw an error.
+ * - `numbers`: a counter came close to its maximum, which only forged messages can cause.
+ * - `elsewhere`: the room ended while this node was not following it.
+ * - `closed`: the moderator closed it.
  */
 export const EndReason = Schema.Literal("rules", "numbers", "elsewhere", "closed")
 export type EndReason = typeof EndReason.Type
 
 /**
- * The last room of that name, to whoever has missed its end: the next one counts its events on, and has another seed. `why` it ended
- * though people played in it.
+ * Identifies the previous room of the same name, for nodes that missed its end. The new room continues its event
+ * numbers but has a different seed. `why` is set if the previous room ended while it had players.
  */
 export const Predecessor = Schema.Struct({
   seed: Schema.Int,
   why: Schema.optionalWith(EndReason, { exact: true })
 })
 
-/** The room exists from here on; its game starts from this seed, with the game's own options. Always the first event. */
+/** Creates the room with a seed and the game's options. Always the first event. */
 export const Opened = Schema.TaggedStruct("opened", {
   ...numbered,
   room: RoomId,
   seed: Schema.Int.pipe(Schema.between(0, 0xffffffff)),
   options: Schema.optionalWith(RoomOptions, { exact: true }),
-  /** Hash of the secret by which somebody is in charge here; nobody is without it. */
+  /** The hash of the moderator's secret. Without it the room has no moderator. */
   moderator: Schema.optionalWith(TokenHash, { exact: true }),
   predecessor: Schema.optionalWith(Predecessor, { exact: true })
 })
 
-/** The first event of every reign but the one that opened the room: from here on another host orders the log. */
+/** A new host orders the log from here on. It is the first event of every reign except the one that opened the room. */
 export const Reigned = Schema.TaggedStruct("reigned", { ...numbered, reign: ReignRef, cause: ReignCause })
 
+/** A player took a new seat. */
 export const Seated = Schema.TaggedStruct("seated", {
   ...numbered,
   seat: SeatId,
@@ -52,15 +57,16 @@ export const Seated = Schema.TaggedStruct("seated", {
   node: PeerId
 })
 
-/** The seat's node or screen vanished; the seat is kept for a while. */
+/** The seat's node or client disconnected. The seat is kept for a while. */
 export const Away = Schema.TaggedStruct("away", { ...numbered, seat: SeatId })
 
-/** The seat is played again, at this node. */
+/** The seat's player reconnected at `node`. */
 export const Back = Schema.TaggedStruct("back", { ...numbered, seat: SeatId, node: PeerId })
 
+/** The seat was given up or expired. */
 export const Left = Schema.TaggedStruct("left", { ...numbered, seat: SeatId })
 
-/** A seat is ready for a match, or not any more, or votes for the start with this number. */
+/** A seat became ready or unready, or voted for the start attempt numbered `ballot`. */
 export const Acted = Schema.TaggedStruct("acted", {
   ...numbered,
   seat: SeatId,
@@ -68,17 +74,17 @@ export const Acted = Schema.TaggedStruct("acted", {
   ballot: Count
 })
 
-/** The program plays on for a seat whose player stayed away. */
+/** A bot takes over a seat whose player stayed away. */
 export const Substituted = Schema.TaggedStruct("substituted", { ...numbered, seat: SeatId })
 
-/** Whoever is in charge has done this. */
+/** An action by the moderator. */
 export const Moderated = Schema.TaggedStruct("moderated", { ...numbered, measure: Measure })
 
 /** `[seat, number, input]`: one applied input. */
 export const AppliedInput = Schema.Tuple(SeatId, InputNumber, Schema.Unknown)
 export type AppliedInput = typeof AppliedInput.Type
 
-/** The number of inputs by which the program plays for a seat: its player's own start from 1. */
+/** The input number used for a substitute bot's inputs. A player's own inputs are numbered from 1. */
 export const bySubstitute = 0 as InputNumber
 
 /** One tick of the game, with the inputs applied in it, sorted by seat, then by number. */
@@ -87,7 +93,7 @@ export const Tick = Schema.TaggedStruct("tick", {
   inputs: Schema.Array(AppliedInput).pipe(Schema.maxItems(inputsPerTickMax))
 })
 
-/** Nothing follows in this room. Without a reason: nobody was there. */
+/** The room's last event. Without `why`, the room ended because it was empty. */
 export const Ended = Schema.TaggedStruct("ended", {
   ...numbered,
   why: Schema.optionalWith(EndReason, { exact: true })
@@ -97,61 +103,61 @@ export const Event = Schema.Union(Tick, Opened, Reigned, Seated, Away, Back, Lef
 export type Event = typeof Event.Type
 export type EventOf<T extends Event["_tag"]> = Extract<Event, { readonly _tag: T }>
 
-/** A seat as the room's state keeps it. */
+/** A seat in the room's state. */
 export const SeatRecord = Schema.Struct({
   seat: SeatId,
   tokenHash: TokenHash,
   profile: Profile,
   node: PeerId,
-  /** The clock at which the seat was left alone, or null while it is played. */
+  /** The tick at which the player went away, or null while the player is present. */
   awaySince: Schema.NullOr(Clock),
-  /** The last input applied: inputs are applied once, in order, by number. */
+  /** The number of the last applied input. Inputs are applied exactly once, in order. */
   lastInput: InputNumber,
-  /** Running hash over the applied inputs and their numbers, so that a screen can check what became of its inputs. */
+  /** A running hash of the applied inputs and their numbers, with which a client can verify them. */
   inputHash: Count
 })
 export type SeatRecord = typeof SeatRecord.Type
 
-/** The most seats that a room's state keeps, those that are away included. */
+/** The maximum number of seats in a room, including those whose players are away. */
 export const seatsMax = 256
 
-/** The most reigns that a room remembers. */
+/** The maximum number of reigns in a room's lineage. */
 export const lineageMax = 32
 
-/** A reign of a room: the first event it ordered, and the clock before that. */
+/** One reign in a room's history, with its first event and the clock before that event. */
 export const LineageEntry = Schema.Struct({ reign: ReignRef, seq: Seq, clock: Clock })
 export type LineageEntry = typeof LineageEntry.Type
 
-/** A room's whole folded state. */
+/** A room's complete state. */
 export const RoomSnapshot = Schema.Struct({
   room: RoomId,
   seq: Seq,
   clock: Clock,
   /** The reign that ordered event `seq`. */
   reign: ReignRef,
-  /** The room's last reigns, oldest first: where two logs parted is found by comparing theirs. */
+  /** The room's recent reigns, oldest first. Comparing two lineages shows where two logs diverged. */
   lineage: Schema.Array(LineageEntry).pipe(Schema.minItems(1), Schema.maxItems(lineageMax)),
   seed: Schema.Int,
-  /** What the room was opened with. */
+  /** The options that the room was opened with. */
   options: Schema.NullOr(RoomOptions),
   ended: Schema.Boolean,
-  /** Of a room that has ended though people played in it. */
+  /** Set if the room ended while it had players. */
   why: Schema.optionalWith(EndReason, { exact: true }),
   predecessor: Schema.optionalWith(Predecessor, { exact: true }),
   nextSeat: SeatId,
   seats: Schema.Array(SeatRecord).pipe(Schema.maxItems(seatsMax)),
-  /** Null where people come and go while the game is played. */
+  /** Null for drop-in games, which have no matches. */
   match: Schema.NullOr(Match),
-  /** Where somebody is in charge. */
+  /** Set if the room has a moderator. */
   moderation: Schema.optionalWith(Moderation, { exact: true }),
   game: Schema.Unknown
 })
 export type RoomSnapshot = typeof RoomSnapshot.Type
 
 /**
- * How far a room's log goes: the reign of its last event, and that event's number. Compared in this order. `seed` tells rooms of
- * one name apart, of which one was opened when the other had ended. `ended`: by that event, and there is no more of it than this;
- * `why`, though people played in it.
+ * The end of a room's log. Heads are compared by the reign of the last event, then by its number. `seed` distinguishes
+ * successive rooms of the same name. `ended` means that the last event ended the room, and `why` is set if it still had
+ * players.
  */
 export const Head = Schema.Struct({
   room: RoomId,
@@ -160,17 +166,17 @@ export const Head = Schema.Struct({
   seed: Schema.optionalWith(Schema.Int, { exact: true }),
   ended: Schema.optionalWith(Schema.Literal(true), { exact: true }),
   why: Schema.optionalWith(EndReason, { exact: true }),
-  /** It is as the node's journal had it at the start: nobody has played on since, for all that the node knows. */
+  /** The log was restored from the journal at start-up and, as far as the node knows, has not advanced since. */
   restored: Schema.optionalWith(Schema.Literal(true), { exact: true })
 })
 export type Head = typeof Head.Type
 
-/** The most rooms that one cluster carries. */
+/** The maximum number of rooms in a cluster. */
 export const roomsMax = 1_024
 
-/** How far a room's log goes by its numbers alone: the last event that its host has ordered, or that somebody holds. */
+/** A position in a room's log, such as the last event that a host ordered or that a follower holds. */
 export const Cut = Schema.Struct({ room: RoomId, seq: Seq })
 export type Cut = typeof Cut.Type
 
-/** Of all rooms, at the most. */
+/** Positions in the logs of several rooms. */
 export const Cuts = Schema.Array(Cut).pipe(Schema.maxItems(roomsMax))

@@ -1,12 +1,12 @@
 /**
- * What clients and the event relay say to each other: JSON texts, one a line, each ended by a line feed; over a WebSocket
- * one a message (rows E1, E3 to E6).
+ * The event relay's protocol: one JSON text per line, ended by a line feed, or one per message over WebSocket.
  *
- * A client whose first line is no hello is a *plain* one: each line that it sends goes as it is to all others on the
- * default channel, and it gets nothing but what others send. A line is refused only if it is longer than `lineBytesMax` or
- * no UTF-8. Blank lines are passed on to nobody: who only listens may send one now and then as a sign of life.
+ * A client that does not start with a hello is a *plain* client. Its lines are forwarded unchanged to all other clients
+ * on the default channel, and it receives only what others send. A line is refused only if it exceeds `lineBytesMax` or
+ * is not UTF-8. Blank lines are not forwarded, so a client that only listens can use them as keepalives.
  *
- * A client whose first line is a hello is a *member* of its channel, and is told who else is, who sent what, and when.
+ * A client that starts with a hello is a *member* of its channel. It also learns who the other clients are, and the
+ * sender and time of each event.
  */
 import { Either, Schema } from "effect"
 import { Count, Name } from "./Ids.ts"
@@ -14,24 +14,24 @@ import { decoder } from "./Validation.ts"
 
 export const defaultChannel = "default"
 
-/** The longest line, without its end, in bytes. */
+/** The maximum length of a line in bytes, excluding the line ending. */
 export const lineBytesMax = 16 * 1024
-/** The longest line that the relay writes: a history. */
+/** The maximum length of a line from the relay. Only histories get this long. */
 export const relayLineBytesMax = 256 * 1024
-/** The most events that a history holds, and their bytes in all. */
+/** The maximum number of events in a history. `historyBytesMax` limits their total size. */
 export const historyEventsMax = 128
 export const historyBytesMax = 64 * 1024
-/** So many kinds a sender may tell apart. */
+/** The maximum number of event kinds per sender. */
 export const kindsMax = 16
 
-/** A client's id: a UUID from the relay, fresh with each connection, so that no two are ever the same. */
+/** A client's id: a UUID that the relay generates for each connection. */
 export const ClientId = Schema.String.pipe(
   Schema.pattern(/^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/),
   Schema.brand("hostless/EventRelayClientId")
 )
 export type ClientId = typeof ClientId.Type
 
-/** What an event is of: of each kind only the newest matters. 1 to 32 printable characters. */
+/** An event's kind: 1 to 32 printable characters. A newer event supersedes older ones of the same kind. */
 export const Kind = Schema.String.pipe(Schema.pattern(/^[^\p{C}]{1,32}$/u))
 
 /** The relay's clock, in milliseconds since 1970. It never goes back while the relay runs. */
@@ -39,7 +39,7 @@ const At = Schema.Finite
 
 // ------------------------------------------------------------------ from clients
 
-/** The first line of a member. With `heartbeat` the relay asks it for signs of life, and ends it if there are none. */
+/** A member's first line. With `heartbeat`, the relay pings the member and disconnects it if it does not respond. */
 export const Hello = Schema.Struct({
   hello: Schema.Struct({
     name: Name,
@@ -48,7 +48,10 @@ export const Hello = Schema.Struct({
   })
 })
 
-/** An event for all others on the channel. With a `kind` only the newest counts; without one, each. */
+/**
+ * An event for all other clients on the channel. With a `kind` it can be superseded; without one it is always
+ * delivered.
+ */
 export const Send = Schema.Struct({ send: Schema.Unknown, kind: Schema.optional(Kind) })
 
 /** Asks for the channel's last events. */
@@ -57,10 +60,10 @@ export const AskHistory = Schema.Struct({ history: Schema.Int.pipe(Schema.betwee
 /** The member leaves. */
 export const ClientBye = Schema.Struct({ bye: Schema.Literal(true) })
 
-/** Asks for a pong with the same number. Either side may. */
+/** Requests a pong with the same number. Either side may send it. */
 export const Ping = Schema.Struct({ ping: Schema.Finite })
 
-/** Answers a ping. The relay's tell its time. */
+/** Answers a ping. Pongs from the relay include its clock. */
 export const Pong = Schema.Struct({ pong: Schema.Finite, at: Schema.optional(At) })
 
 const fromMember = {
@@ -79,11 +82,11 @@ export type FromMember = Decoded<typeof fromMember>
 
 // ------------------------------------------------------------------ from the relay
 
-/** A client as others know it. Plain clients have no name. */
+/** A client as others see it. Plain clients have no name. */
 export const Member = Schema.Struct({ id: ClientId, name: Schema.NullOr(Name) })
 export type Member = typeof Member.Type
 
-/** Why a connection is over, or a line was not taken. */
+/** Why a connection was closed or a line was refused. */
 export const Reason = Schema.Literal(
   "too long",
   "no text",
@@ -103,7 +106,7 @@ export const Reason = Schema.Literal(
 )
 export type Reason = typeof Reason.Type
 
-/** Answers a hello. `perSecond`: as in `Rate`. */
+/** Answers a hello. `perSecond` is the rate limit, as in `Rate`. */
 export const Welcome = Schema.Struct({
   welcome: Schema.Struct({
     id: ClientId,
@@ -115,12 +118,12 @@ export const Welcome = Schema.Struct({
 })
 
 export const Join = Schema.Struct({ join: Member, at: At })
-/** A member said bye. */
+/** A member left with a `bye`. */
 export const Leave = Schema.Struct({ leave: Member, at: At })
-/** A client's connection is over without a bye. */
+/** A client disconnected without a `bye`. */
 export const Gone = Schema.Struct({ gone: Member, reason: Reason, at: At })
 
-/** What somebody sent. `seq` counts the channel's events, so that it shows what was passed over. */
+/** An event from another client. `seq` numbers the channel's events, so gaps reveal skipped ones. */
 export const Event = Schema.Struct({
   event: Schema.Unknown,
   from: ClientId,
@@ -129,16 +132,16 @@ export const Event = Schema.Struct({
   kind: Schema.optional(Kind)
 })
 
-/** A plain client's line that is no JSON. */
+/** A line from a plain client that is not JSON. */
 export const Text = Schema.Struct({ text: Schema.String, from: ClientId, seq: Count, at: At })
 
-/** The channel's last events, the oldest first. */
+/** The channel's most recent events, oldest first. */
 export const History = Schema.Struct({ history: Schema.Array(Schema.Union(Event, Text)), at: At })
 
-/** So many events of each kind a second are passed on now: what comes faster is passed over but for the newest. */
+/** The current rate limit per event kind. Above it, only the latest event is forwarded. */
 export const Rate = Schema.Struct({ rate: Schema.Struct({ perSecond: Schema.Finite }), at: At })
 
-/** A line was not taken. */
+/** A line was refused. */
 export const Refused = Schema.Struct({ error: Schema.Struct({ reason: Reason, detail: Schema.String }) })
 
 /** The relay's last line to a client. */
@@ -161,7 +164,7 @@ const fromRelay = {
 
 export type FromRelay = Decoded<typeof fromRelay>
 
-/** A line's JSON, or undefined where it is none. */
+/** Parses a line, or returns undefined if it is not JSON. */
 export const parse = (line: string): unknown => {
   try {
     return JSON.parse(line) as unknown
@@ -170,17 +173,19 @@ export const parse = (line: string): unknown => {
   }
 }
 
-/** Whether a first line is meant as a hello: `{"hello":"world"}` of a plain client is none. */
+/** Whether a first line is meant as a hello. A plain client's `{"hello":"world"}` is not. */
 export const isHello = (value: unknown): boolean =>
   typeof value === "object" && value !== null && !Array.isArray(value) && "hello" in value
   && typeof value.hello === "object" && value.hello !== null
 
 const helloOf = decoder(Hello)
 
-/** Null: it is not as a hello must be. */
+/** Decodes a hello, or returns null if it is invalid. */
 export const decodeHello = (value: unknown): typeof Hello.Type | null => Either.getOrNull(helloOf(value))
 
-/** By the first known name that a message has; null where no schema takes it. */
+/**
+ * Decodes a message with the decoder of its first known key. Returns null if there is none or the message is invalid.
+ */
 const decodeWith = <A>(
   decoders: Readonly<Record<string, (value: unknown) => Either.Either<A, unknown>>>,
   value: unknown

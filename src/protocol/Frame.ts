@@ -1,8 +1,10 @@
 /**
- * Bytes on a stream: a 4-byte big-endian length, then that many bytes of body. A body's first byte says how the rest is
- * written: 0 MessagePack, 1 JSON (for people who debug); 2 is reserved for sealed bodies, 3 are views (`ViewBits`), 4 to 6
- * packed events and their acknowledgements (`LinkBody`). Each frame says its own, so
- * nodes that write either understand one another. Datagrams and WebSocket messages are bodies without the length.
+ * Framing for byte streams: a 4-byte big-endian length, followed by a body of that length. Datagrams and WebSocket
+ * messages are bodies without the length.
+ *
+ * A body's first byte gives its format: 0 is MessagePack, 1 is JSON (for debugging), 2 is reserved for encrypted
+ * bodies, 3 is a view (`ViewBits`), and 4 to 6 are packed events and their acknowledgements (`LinkBody`). Every frame
+ * names its own format, so nodes that write MessagePack and JSON can work together.
  */
 import { Packr } from "msgpackr/pack"
 import { checkJson, checkMsgpack, FrameError, fromJson, toJson } from "./PlainData.ts"
@@ -11,9 +13,9 @@ export { depthMax, FrameError } from "./PlainData.ts"
 
 export type Format = "msgpack" | "json"
 
-/** The longest body on an established link: a snapshot of a large state must fit. */
+/** The maximum body size on an established link. A snapshot of a large state must fit. */
 export const bodyBytesMax = 4 * 1024 * 1024
-/** The longest body before the handshake is over, and from a screen. */
+/** The maximum body size during the handshake, and from clients. */
 export const strangerBodyBytesMax = 16 * 1024
 export const lengthBytes = 4
 
@@ -35,8 +37,8 @@ const utf8 = new TextEncoder()
 const fromUtf8 = new TextDecoder("utf-8", { fatal: true })
 
 /**
- * The body of a value: plain data, at most `depthMax` deep. Throws only on values that no wire takes (functions,
- * cycles); what is not plain data otherwise (dates, maps) is refused by whoever decodes it.
+ * Encodes plain data, nested at most `depthMax` deep, as a body. Throws only for values that cannot be serialised, such
+ * as functions and cycles. Other non-plain values, such as dates and maps, are rejected by the receiver.
  */
 export const encodeBody = (value: unknown, format: Format): Uint8Array => {
   const payload = format === "json" ? utf8.encode(toJson(value)) : packr.pack(value)
@@ -47,12 +49,12 @@ export const encodeBody = (value: unknown, format: Format): Uint8Array => {
 }
 
 /**
- * The value of a body: plain data of unknown shape, at most `depthMax` deep, to be validated by a schema. Throws
- * `FrameError`, whatever the bytes.
+ * Decodes a body to plain data, nested at most `depthMax` deep, which the caller must validate with a schema. Throws
+ * only `FrameError`, whatever the input.
  */
 export const decodeBody = (body: Uint8Array): unknown => {
   if (body.length < 2) throw new FrameError("empty body")
-  // No `Buffer`, whose bytes would be buffers again.
+  // Use a plain `Uint8Array`: with a `Buffer`, decoded byte fields would be `Buffer`s too.
   const payload = new Uint8Array(body.buffer, body.byteOffset + 1, body.length - 1)
   try {
     switch (body[0]) {
@@ -71,13 +73,15 @@ export const decodeBody = (body: Uint8Array): unknown => {
 }
 
 /**
- * The same body with a number in front of its fields, and nothing else encoded anew: what many are sent is encoded once,
- * and told to each by a number of its own. `body`: MessagePack, of an object with less than 15 fields and none of this
- * name, which is ASCII and shorter than 32 characters. `value`: 0 to 2³² − 1.
+ * Prepends a numeric field to an encoded body without re-encoding it, so that a broadcast is encoded once and numbered
+ * per recipient. `body` must be a MessagePack object with fewer than 15 fields, none of them called `name`. `name` must
+ * be ASCII and shorter than 32 characters, and `value` between 0 and 2³² − 1.
  */
 export const withNumber = (body: Uint8Array, name: string, value: number): Uint8Array => {
   const fields = body[1]! & 0x0f
-  if (body[0] !== formatMsgpack || body[1]! >> 4 !== 0x8 || fields === 15) throw new FrameError("no object's body")
+  if (body[0] !== formatMsgpack || body[1]! >> 4 !== 0x8 || fields === 15) {
+    throw new FrameError("body is not a MessagePack object with fewer than 15 fields")
+  }
   const numbered = new Uint8Array(body.length + name.length + 6)
   numbered[1] = 0x80 | (fields + 1)
   numbered[2] = 0xa0 | name.length
@@ -96,11 +100,11 @@ export const frameOf = (body: Uint8Array): Uint8Array => {
   return frame
 }
 
-/** A whole frame: length and body. */
+/** Encodes a value as a complete frame: length and body. */
 export const encodeFrame = (value: unknown, format: Format): Uint8Array =>
   format === "json" ? framed(formatJson, utf8.encode(toJson(value))) : framed(formatMsgpack, packr.pack(value))
 
-/** The frame of what is written in that format already. */
+/** Frames a payload that is already encoded in `format`. */
 export const framed = (format: number, payload: Uint8Array): Uint8Array => {
   const length = payload.length + 1
   const frame = new Uint8Array(lengthBytes + length)
@@ -114,9 +118,9 @@ export const framed = (format: number, payload: Uint8Array): Uint8Array => {
 }
 
 /**
- * Cuts a stream into bodies. A length is checked against the maximum before anything is kept for it; at most one
- * incomplete frame is held, in a buffer that grows with what has arrived, not with what is promised. After a
- * `FrameError` the splitter is of no more use.
+ * Splits a byte stream into bodies. Each length is checked against the maximum before anything is buffered. At most one
+ * incomplete frame is held, in a buffer that grows with the bytes received rather than the declared length. The
+ * splitter is unusable after a `FrameError`.
  */
 export class FrameSplitter {
   private pending = nothing
@@ -124,12 +128,15 @@ export class FrameSplitter {
 
   constructor(private max: number) {}
 
-  /** For when a stranger has become a peer. Holds for all frames after the one that is being handed over. */
+  /** Changes the maximum body size, typically after the handshake. It applies from the next frame on. */
   allow(max: number): void {
     this.max = max
   }
 
-  /** All bodies that are complete with this chunk, in order. Bodies are views of the chunks, valid until they change. */
+  /**
+   * Returns the bodies that this chunk completes, in order. They share the chunks' memory and are valid until it
+   * changes.
+   */
   push(chunk: Uint8Array): ReadonlyArray<Uint8Array> {
     const bodies: Array<Uint8Array> = []
     this.feed(chunk, (body) => {
@@ -140,8 +147,8 @@ export class FrameSplitter {
   }
 
   /**
-   * Hands over each body that is complete with this chunk, in order, as long as `each` returns true. The length of the
-   * next frame is looked at only after that, so that `allow` counts at once. Bodies are views as in `push`.
+   * Calls `each` with the bodies that this chunk completes, until it returns false. The next frame's length is read
+   * only after the call, so `allow` takes effect immediately. Bodies share memory as in `push`.
    */
   feed(chunk: Uint8Array, each: (body: Uint8Array) => boolean): void {
     let bytes = chunk
@@ -164,7 +171,9 @@ export class FrameSplitter {
     if (at < bytes.length) this.keep(at === 0 ? bytes : bytes.subarray(at))
   }
 
-  /** Copied, so that one late byte does not keep a whole chunk alive, nor many small chunks a buffer each. */
+  /**
+   * Copies the bytes, so that a short remainder does not retain a whole chunk and many small chunks share one buffer.
+   */
   private keep(bytes: Uint8Array): void {
     const length = this.pendingBytes + bytes.length
     if (length > this.pending.length) {
@@ -178,8 +187,8 @@ export class FrameSplitter {
 
   private lengthAt(bytes: Uint8Array, at: number): number {
     const length = ((bytes[at]! << 24) | (bytes[at + 1]! << 16) | (bytes[at + 2]! << 8) | bytes[at + 3]!) >>> 0
-    if (length < 2) throw new FrameError(`length ${length} is too short`)
-    if (length > this.max) throw new FrameError(`length ${length} is over ${this.max}`)
+    if (length < 2) throw new FrameError(`frame length ${length} is too short`)
+    if (length > this.max) throw new FrameError(`frame length ${length} exceeds the limit of ${this.max}`)
     return length
   }
 }

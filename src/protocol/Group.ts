@@ -1,26 +1,26 @@
 /**
- * How nodes that nobody has configured become the voters of one Raft log: what each says of the group that it is in, and
- * how it asks to be taken into another's.
+ * The messages with which unconfigured nodes form one Raft group: each reports its current group and asks to join
+ * another.
  */
 import { Schema } from "effect"
 import { Count, GroupId, PeerId } from "./Ids.ts"
 import { membersMax, ReignRef } from "./Reign.ts"
 
-/** The most groups that a node remembers to be dissolved. */
+/** The maximum number of dissolved groups that a node remembers. */
 export const dissolvedMax = 16
 
 const Members = Schema.Array(PeerId).pipe(Schema.maxItems(membersMax))
 
 /**
- * Groups, by what they weigh when two of them meet, in this order: how often people have had them go on without those who were
- * gone, voters, the newest event, the id.
+ * Decides which group survives when two meet. Compared in order: forced recoveries, number of voters, latest event,
+ * group id.
  */
 export const GroupWeight = Schema.Struct({ recoveries: Count, voters: Count, seq: Count, group: GroupId })
 export type GroupWeight = typeof GroupWeight.Type
 
 /**
- * To every peer, when it changes and now and then: the group that the sender is in, or null. `leader`: whom it follows
- * there. Members and weight are as the sender's log has them, so the leader's are the ones to go by.
+ * Reports the sender's group (or null) and leader to every peer, on each change and periodically. Membership and weight
+ * come from the sender's log, so only the leader's report is authoritative.
  */
 export const Presence = Schema.TaggedStruct("presence", {
   group: Schema.NullOr(GroupId),
@@ -29,23 +29,26 @@ export const Presence = Schema.TaggedStruct("presence", {
   voters: Members,
   learners: Members,
   seq: Count,
-  /** How often people have had the group go on without a majority. */
+  /** The number of forced recoveries without a majority. */
   recoveries: Count,
-  /** How new what the sender holds of the group is, compared from the left with what others of that group hold. */
+  /** How up to date the sender's copy of the group is. Members of one group compare it lexicographically. */
   age: Schema.Tuple(Count, Count),
   /**
-   * Groups that have dissolved themselves by an entry that is committed, or in whose place another one goes on by a person's
-   * decision: whoever is in one is to leave it.
+   * Groups that were dissolved by a committed entry or replaced in a forced recovery. Their remaining members must
+   * leave.
    */
   dissolved: Schema.Array(GroupId).pipe(Schema.maxItems(dissolvedMax))
 })
 export type Presence = typeof Presence.Type
 
 /**
- * To a leader, until the sender's own log says that it votes. `fresh`: the sender knows nothing of this group, whatever
- * somebody with its id may have known; `welcomed`: it has a log, and is not in it; `learner`: its log says that it is a
- * learner, and that this is committed. `accepted`: the newest reign that it has accepted; `given`: that one's host has
- * given it up for this group.
+ * Asks a leader for admission. Repeated until the sender's own log lists it as a voter. `stage` is one of:
+ * - `fresh`: the sender has no state for this group, even if an earlier node with its id did.
+ * - `welcomed`: it has a log but is not yet listed in it.
+ * - `learner`: a committed entry in its log lists it as a learner.
+ *
+ * `accepted` is the newest reign it has accepted, and `given` is whether that reign's host has given it up for this
+ * group.
  */
 export const Join = Schema.TaggedStruct("join", {
   group: GroupId,
@@ -56,15 +59,15 @@ export const Join = Schema.TaggedStruct("join", {
 export type Join = typeof Join.Type
 
 /**
- * The recipient may begin with an empty log. Nobody with its id is a member of this group, by what is committed up to
- * `index`; it has given its vote in `term`, to the sender.
+ * Lets the recipient start with an empty log. As of the committed `index`, no member of the group has its id. The
+ * recipient counts as having voted for the sender in `term`.
  */
 export const Welcome = Schema.TaggedStruct("welcome", { group: GroupId, term: Count, index: Count })
 
-/** From leader to leader: of the two groups the recipient's has been found lighter, by these figures. */
+/** From one leader to another: by these weights, the recipient's group is the lighter of the two. */
 export const Lighter = Schema.TaggedStruct("lighter", { lighter: GroupWeight, heavier: GroupWeight })
 
-/** To who holds the newest log among those who wait for a majority: a person has decided to go on without those who are gone. */
+/** Tells the waiting node with the newest log that an operator has decided to continue without the missing voters. */
 export const Recover = Schema.TaggedStruct("recover", { group: GroupId })
 
 export const GroupMessage = Schema.Union(Presence, Join, Welcome, Lighter, Recover)

@@ -1,11 +1,11 @@
 /**
- * How a link begins. The dialer says `hello`, the other side `welcome` (or `refused`), the dialer `confirm`: after that
- * both know that both directions work, for large packets too. On some ways only small ones get through (a VPN, a wrong MTU):
- * a link there would beat, and bring no room. So `hello` and `welcome` are padded, as QUIC's first packets are (RFC 9000,
- * section 14.1).
+ * The link handshake. The dialler sends `hello`, the other side answers `welcome` (or `refused`), and the dialler sends
+ * `confirm`. Both then know that the link works in both directions, including for large packets. Some routes pass only
+ * small packets (a VPN, a wrong MTU), and a link over one would carry heartbeats but no room state. So `hello` and
+ * `welcome` are padded, like QUIC's first packets (RFC 9000, section 14.1).
  *
- * The nonces, the authentication suite and the proof are there so that keys can come without a new protocol; `none` is
- * the only suite so far.
+ * The nonces, the authentication suite and the proof leave room for adding keys without a new protocol. The only suite
+ * is `none`.
  */
 import { Schema } from "effect"
 import { IpAddress, Port } from "./Discovery.ts"
@@ -16,30 +16,30 @@ export const AuthSuite = Schema.Literal("none")
 /** 128 random bits in hex. */
 export const Nonce = Schema.String.pipe(Schema.pattern(/^[0-9a-f]{32}$/))
 
-/** Who a node is and what it plays, as each side of a link tells the other. */
+/** A node's identity and game, which each side of a link sends to the other. */
 export const Introduction = Schema.Struct({
   version: Schema.Int,
   cluster: Name,
   game: Name,
   gameVersion: Schema.Int,
-  /** What the game's data look like: its author may have changed them, and not its version. */
+  /** A hash of the game's schemas, which catches changes made without a new game version. */
   gameShape: Count,
-  /** How the cluster finds its host. */
+  /** How the cluster elects its host. */
   election: Schema.Literal("bully", "raft"),
   quorum: Schema.Boolean,
   peerId: PeerId,
-  /** Grows with each start of a node that keeps its id. */
+  /** Increases with each restart of a node that keeps its id. */
   incarnation: Count,
-  /** Drawn anew at each start: two processes with one id are told apart by it, wherever they are reached. */
+  /** Random for each start. It distinguishes two processes with the same id, whatever their addresses. */
   process: Nonce,
   name: Name,
-  /** As the node knows it. Who is linked with it directly goes by where the connection comes from. */
+  /** The node's own idea of its address. Directly linked peers use the connection's remote address instead. */
   address: IpAddress,
-  /** Where the node takes beats as datagrams, if it does. */
+  /** The port on which the node receives heartbeat datagrams, if any. */
   beatPort: Schema.NullOr(Port),
-  /** Where the node takes thin clients, if it does. */
+  /** The port on which the node accepts thin clients, if any. */
   clientPort: Schema.NullOr(Port),
-  /** The page that the node shares with other machines, if it does. Believed where the node is seen, and nowhere else. */
+  /** The URL of the node's shared page, if any. It is trusted only for the address at which the node is seen. */
   page: Schema.NullOr(Schema.String.pipe(Schema.pattern(/^https?:\/\/[!-~]{1,248}$/))),
   /** Whether the node wants to host when it has the highest id. */
   preempts: Schema.Boolean,
@@ -49,10 +49,15 @@ export const Introduction = Schema.Struct({
 export type Introduction = typeof Introduction.Type
 
 /**
- * Why a link is not to be: another protocol version, cluster or game (its version too); other settings of what all nodes of a
- * cluster must have alike; the node itself; a node with
- * this id is linked already; as many members as there may be; the other side's dial goes first; what was said makes no
- * sense; the link was given up a moment ago, to be tried again `later`.
+ * Why a link was refused.
+ * - `version`, `cluster`, `game`: the protocol version, the cluster, or the game or its version differs.
+ * - `settings`: a setting that must be the same on all nodes differs.
+ * - `self`: the node dialled itself.
+ * - `duplicate`: a node with this id is already linked.
+ * - `full`: the cluster has reached its member limit.
+ * - `direction`: both sides dialled, and the other connection takes precedence.
+ * - `invalid`: the handshake was malformed.
+ * - `later`: the link was dropped a moment ago; retry later.
  */
 export const RefusalReason = Schema.Literal(
   "version",
@@ -68,7 +73,7 @@ export const RefusalReason = Schema.Literal(
 )
 export type RefusalReason = typeof RefusalReason.Type
 
-/** As much as a TCP segment holds on Ethernet. */
+/** Padding that fills one TCP segment on Ethernet. */
 export const pad = " ".repeat(1_460)
 const Pad = Schema.optionalWith(Schema.String.pipe(Schema.maxLength(pad.length)), { exact: true })
 
@@ -84,10 +89,10 @@ export const Refused = Schema.TaggedStruct("refused", {
   reason: RefusalReason,
   detail: Schema.String.pipe(Schema.maxLength(256))
 })
-/** Sent before a link is closed on purpose, so that the other side need not guess. */
+/** Sent before a link is closed deliberately, so that the other side knows why. */
 export const Goodbye = Schema.TaggedStruct("goodbye", { reason: Schema.String.pipe(Schema.maxLength(64)) })
 
-/** Said now and then over a link that stands: one that does not even bring this is of no use. */
+/** A keepalive, sent periodically on an established link. A link that does not deliver it is considered dead. */
 export const Here = Schema.TaggedStruct("here", {})
 
 export const HandshakeMessage = Schema.Union(Hello, Welcome, Confirm, Refused, Goodbye, Here)

@@ -1,7 +1,7 @@
-/** The names that go over a wire. All are brands, so that one cannot stand for another. */
+/** The identifiers used in messages. They are branded types, so one cannot be passed as another. */
 import { Schema } from "effect"
 
-/** A node's id: a lower-case UUID. Opaque, but for its order (plain string order), which orders the election. */
+/** A node's id: a lower-case UUID. It is opaque, except that the election ranks nodes by its string order. */
 export const PeerId = Schema.String.pipe(
   Schema.pattern(/^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/),
   Schema.brand("hostless/PeerId")
@@ -12,27 +12,29 @@ export type PeerId = typeof PeerId.Type
 export const RoomId = Schema.String.pipe(Schema.pattern(/^[a-z0-9-]{1,32}$/), Schema.brand("hostless/RoomId"))
 export type RoomId = typeof RoomId.Type
 
-/** The room that is there from the start. */
+/** The default room, which exists from the start. */
 export const mainRoom = RoomId.make("main")
 
-/** Names a Raft log among all that there are or were: 1 to 32 of `a-z 0-9`, by chance where nobody configures it. */
+/** A Raft group's unique id: 1 to 32 of `a-z 0-9`. Random unless configured. */
 export const GroupId = Schema.String.pipe(Schema.pattern(/^[a-z0-9]{1,32}$/), Schema.brand("hostless/GroupId"))
 export type GroupId = typeof GroupId.Type
 
-/** The end of what seats are counted to. */
+/** The highest seat id. */
 export const seatIdMax = 0x7fff_ffff
 
-/** A player's place in a room: a number that grows with every seat given and is never given twice in one room. */
+/** A player's seat in a room. Seat ids increase and are never reused within a room. */
 export const SeatId = Schema.Int.pipe(Schema.between(1, seatIdMax), Schema.brand("hostless/SeatId"))
 export type SeatId = typeof SeatId.Type
 
-/** The end of what is counted. At 240 a second it takes 37,000 years; who is sent a number near it was lied to. */
+/**
+ * The upper bound of all counters. Reaching it takes 37,000 years at 240 a second, so a value near it must be forged.
+ */
 export const countMax = 2 ** 48
 
-/** What somebody counts, from 0. */
+/** A non-negative integer up to `countMax`. */
 export const Count = Schema.Int.pipe(Schema.between(0, countMax))
 
-/** Reigns are counted from 1; 0 is before the first. */
+/** The number of a reign (one host's period in charge), from 1. It is 0 before the first host is elected. */
 export const Epoch = Count.pipe(Schema.brand("hostless/Epoch"))
 export type Epoch = typeof Epoch.Type
 
@@ -48,17 +50,19 @@ export type Clock = typeof Clock.Type
 export const InputNumber = Count.pipe(Schema.brand("hostless/InputNumber"))
 export type InputNumber = typeof InputNumber.Type
 
-/** What holds a seat: 128 random bits in hex, known to the player's screen and shown to whoever hosts. */
+/**
+ * The secret that owns a seat: 128 random bits in hex. The player's client keeps it and presents it to claim the seat.
+ */
 export const SeatToken = Schema.String.pipe(Schema.pattern(/^[0-9a-f]{32}$/), Schema.brand("hostless/SeatToken"))
 export type SeatToken = typeof SeatToken.Type
 
-/** SHA-256 of a seat token, in hex: what rooms keep of it. */
+/** The SHA-256 of a seat token, in hex. Rooms store only this hash. */
 export const TokenHash = Schema.String.pipe(Schema.pattern(/^[0-9a-f]{64}$/), Schema.brand("hostless/TokenHash"))
 export type TokenHash = typeof TokenHash.Type
 
 /**
- * What hold two characters together, as in a family of emoji, or keep them apart, as in Persian. Elsewhere than between two
- * nobody sees them, and names that differ would look alike.
+ * The zero-width joiner and non-joiner, used in emoji sequences and in Persian. They are allowed only between two
+ * characters: anywhere else they are invisible and would let different names look the same.
  */
 const joiner = "[\\u200c\\u200d]"
 const outOfPlace = new RegExp(`^${joiner}+|${joiner}+(?=${joiner}|$)`, "gu")
@@ -71,10 +75,10 @@ const printable = (most: number) =>
     Schema.filter((text) => text.length <= most || Array.from(text).length <= most)
   )
 
-/** With `?` for what is not printable: what others say must not steer a terminal from where it is shown. */
+/** Replaces unprintable characters with `?`, so that remote text cannot inject terminal control sequences. */
 export const readable = (text: string): string => text.replace(unprintable, "?")
 
-/** What of a text may be a name of at most so many characters; empty where nothing may. */
+/** Turns text into a valid name of at most `most` characters. The result is empty if no valid characters remain. */
 export const nameOf = (text: string, most: number): string =>
   Array.from(text.replace(unprintable, "").trim().replace(outOfPlace, "")).slice(0, most).join("").replace(
     outOfPlace,
@@ -84,11 +88,13 @@ export const nameOf = (text: string, most: number): string =>
 /** A cluster's or game's name: 1 to 48 printable characters. */
 export const Name = printable(48)
 
-/** How a player wants to be seen. `color` is `#rrggbb`; who takes a seat gets another one if somebody in the room has it. */
+/**
+ * A player's name and colour (`#rrggbb`). If the colour is already used in the room, the player gets a different one.
+ */
 export const Profile = Schema.Struct({
   name: printable(24),
   color: Schema.String.pipe(Schema.pattern(/^#[0-9a-f]{6}$/)),
-  /** The program plays here, and makes room for a person. */
+  /** Marks a bot, which gives up its seat when a person needs it. */
   bot: Schema.optionalWith(Schema.Literal(true), { exact: true })
 })
 export type Profile = typeof Profile.Type

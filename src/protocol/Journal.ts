@@ -1,23 +1,23 @@
-/** What journals and replays hold besides events: `docs/journal.md` has the layout of their files. */
+/** The records, other than events, in journals and replays. `docs/journal.md` describes the file layout. */
 import { Schema } from "effect"
 import { Event, Head, LineageEntry, RoomSnapshot } from "./Event.ts"
 import { Count, Name, Profile, RoomId, SeatId, Seq } from "./Ids.ts"
 import { RoomOptions } from "./Match.ts"
 
-/** Raised with every change that an older program could not read. */
+/** Increased with every change that older releases cannot read. */
 export const formatVersion = 1
 
-/** The first record of every file, and the same in all formats to come. */
+/** The first record of every file. Its layout stays the same in all future formats. */
 export const Header = Schema.TaggedStruct("header", {
   format: Count,
   game: Name,
   version: Count,
-  /** The hash of the codec by which events are written. */
+  /** The hash of the codec that encodes the events. */
   codec: Count
 })
 export type Header = typeof Header.Type
 
-/** For whoever looks into a replay without its game. Nothing is proved by it. */
+/** Metadata for tools that read a replay without having its game. It is not verified. */
 export const About = Schema.TaggedStruct("about", {
   room: RoomId,
   seed: Schema.Int,
@@ -29,7 +29,7 @@ export const About = Schema.TaggedStruct("about", {
 })
 export type About = typeof About.Type
 
-/** How a replay says that it ends. Its frame's checksum is that of all frames before it. */
+/** A replay's declared final state. The checksum of its frame covers all preceding frames. */
 export const Trailer = Schema.TaggedStruct("trailer", {
   seq: Seq,
   hash: Count,
@@ -41,7 +41,9 @@ export const Trailer = Schema.TaggedStruct("trailer", {
 })
 export type Trailer = typeof Trailer.Type
 
-/** A node and its host have folded the same event to two states. `before`: the node's state before that event. */
+/**
+ * Records that a node and its host got different states from the same event. `before` is the node's state before it.
+ */
 export const Desync = Schema.TaggedStruct("desync", {
   before: RoomSnapshot,
   event: Event,
@@ -50,21 +52,21 @@ export const Desync = Schema.TaggedStruct("desync", {
 })
 export type Desync = typeof Desync.Type
 
-/** The records that are MessagePack. */
+/** The records that are stored as MessagePack. */
 export const PlainRecord = Schema.Union(
   Header,
   About,
   Trailer,
   Desync,
   Schema.TaggedStruct("snapshot", { state: RoomSnapshot }),
-  /** The room has ended there. */
+  /** The room ended at this head. */
   Schema.TaggedStruct("end", { head: Head }),
-  /** The records before it stand for all older files of the write-ahead log. */
+  /** The preceding records supersede all older files of the write-ahead log. */
   Schema.TaggedStruct("checkpoint", {})
 )
 export type PlainRecord = typeof PlainRecord.Type
 
-/** One room's life in a journal. `id`: its name and seed, as `main-3fa1c2d0`. */
+/** One room's history in a journal. `id` is the room's name and seed, such as `main-3fa1c2d0`. */
 export const Recording = Schema.Struct({
   id: Schema.String.pipe(Schema.pattern(/^[a-z0-9-]{1,48}$/)),
   bytes: Count,
@@ -73,10 +75,13 @@ export const Recording = Schema.Struct({
 })
 export type Recording = typeof Recording.Type
 
-/** What is amiss at a node though play goes on: its journal's disk is `slow`, its journal has `stopped`, its state has `differed`. */
+/**
+ * A problem that does not stop play: the journal's disk is `slow`, the journal has `stopped`, or the node's state
+ * `differed` from the host's.
+ */
 export const Trouble = Schema.Struct({
   what: Schema.Literal("slow", "stopped", "differed"),
-  /** For who runs the node. */
+  /** A message for the operator. */
   detail: Schema.String
 })
 export type Trouble = typeof Trouble.Type

@@ -9,7 +9,7 @@ export type Json =
   | ReadonlyArray<Json>
   | { readonly [name: string]: Json }
 
-/** Whether plain data is JSON: a number such as 1e999 parses to what JSON cannot write down again. */
+/** Whether plain data is valid JSON. A number such as 1e999 parses to Infinity, which JSON cannot represent. */
 const isJson = (value: unknown): value is Json => {
   switch (typeof value) {
     case "number":
@@ -27,12 +27,12 @@ export const Json = Schema.Unknown.pipe(
 
 export const Write = Schema.TaggedStruct("write", { key: Json, value: Json })
 
-/** Sets a key that has this value. `create`: one that has none, too. */
+/** Sets a key to `to` if its value is `from`. With `create`, also sets a key that has no value. */
 export const CompareAndSet = Schema.TaggedStruct("cas", { key: Json, from: Json, to: Json, create: Schema.Boolean })
 
 export const Operation = Schema.Union(Write, CompareAndSet)
 export type Operation = typeof Operation.Type
 
-/** `full`: the store takes no more; `not-understood`: the command is none. But for `done` nothing has changed. */
+/** Only `done` changes the store. `full`: the store is at capacity. `not-understood`: the command is invalid. */
 export const Result = Schema.Literal("done", "no-such-key", "mismatch", "full", "not-understood")
 export type Result = typeof Result.Type

@@ -1,19 +1,19 @@
-/** Cuts a stream of bytes into lines that end with a line feed. */
+/** Splits a byte stream at line feeds. */
 import { joined } from "./Bytes.ts"
 
 const lineFeed = 0x0a
 
-/** Stands for a line that was longer than allowed, of which nothing is kept. */
+/** Returned in place of a line that exceeded the limit and was discarded. */
 export const tooLong: unique symbol = Symbol("too long")
 
 export class LineSplitter {
   private parts: Array<Uint8Array> = []
   private bytes = 0
 
-  /** `bytesMax`: of a line, without its end. No more than that is kept between two chunks. */
+  /** `bytesMax` limits the length of a line, excluding its ending, and so the bytes buffered between chunks. */
   constructor(private readonly bytesMax: number) {}
 
-  /** All lines that are complete with this chunk, in order, without their ends. */
+  /** Returns the lines that this chunk completes, in order, without their endings. */
   push(chunk: Uint8Array): ReadonlyArray<Uint8Array | typeof tooLong> {
     const lines: Array<Uint8Array | typeof tooLong> = []
     let from = 0
@@ -26,7 +26,7 @@ export class LineSplitter {
     return lines
   }
 
-  /** What came after the last line feed, as a line; null where nothing did. */
+  /** Returns the bytes after the last line feed as a line, or null if there are none. */
   end(): Uint8Array | typeof tooLong | null {
     return this.bytes === 0 ? null : this.take()
   }

@@ -1,11 +1,11 @@
 /**
- * A link frame's body is the pair of conversation and message. Packed events and their acknowledgements come with every tick, and that pair would be most of their
- * bytes: the body's first byte stands for it.
+ * Encodes link frames, whose body is normally `[conversation, message]`. Packed events and their acknowledgements are
+ * sent every tick and that wrapper would be most of their size, so the body's first byte replaces it.
  */
 import type { Conversation, MessageOf } from "./Conversation.ts"
 import { decodeBody, encodeFrame, type Format, formatHolds, formatPacked, formatPackedAsking, framed } from "./Frame.ts"
 
-/** The whole frame. */
+/** Encodes a message as a complete frame. */
 export const encodeMessage = <C extends Conversation>(
   conversation: C,
   message: MessageOf<C>,
@@ -18,11 +18,11 @@ export const encodeMessage = <C extends Conversation>(
   return said?._tag === "holds" ? framed(formatHolds, said.bits) : encodeFrame([conversation, message], format)
 }
 
-/** As `decodeBody`: plain data, still to be validated. Throws `FrameError`. */
+/** Like `decodeBody`: returns plain data that still needs validating, or throws `FrameError`. */
 export const decodeLinkBody = (body: Uint8Array): unknown => {
   const asks = body[0] === formatPackedAsking
   if (!asks && body[0] !== formatPacked && body[0] !== formatHolds) return decodeBody(body)
-  // A copy, since the body is only lent.
+  // Copy the bytes, because the caller may reuse the body's buffer.
   const bits = new Uint8Array(body.length - 1)
   for (let at = 0; at < bits.length; at++) bits[at] = body[at + 1]!
   return body[0] === formatHolds

@@ -1,19 +1,19 @@
 /**
- * What a lobby and its members say through a broker, one JSON datagram each. A member says every now and then that it is
- * here and which place it holds; the lobby tells everybody the whole list. So neither has to be there before the other.
+ * The messages between a lobby and its members, each one JSON datagram through a broker. Members periodically report
+ * their presence and position, and the lobby broadcasts the full list, so either side can start first.
  */
 import { Schema } from "effect"
 import { Name } from "./Ids.ts"
 
-/** The most members that a list holds: then it fits into a datagram that every broker takes. */
+/** The maximum number of members, chosen so that the list fits in one datagram on every broker. */
 export const lobbyMembersMax = 256
-/** The largest message, in bytes; what is larger is not even parsed. */
+/** The maximum message size, in bytes. Larger messages are not parsed. */
 export const lobbyBytesMax = 64 * 1024
 
 export const Side = Schema.Literal("left", "right", "top", "bottom")
 export type Side = typeof Side.Type
 
-/** Where a member begins. `x` and `y` are shares of the field, from its left and from its top. */
+/** A member's starting position. `x` and `y` are fractions of the field, measured from its top left corner. */
 export const LobbyPlace = Schema.Struct({
   id: Schema.Int.pipe(Schema.between(1, lobbyMembersMax)),
   room: Schema.String.pipe(Schema.pattern(/^room-\d{1,3}$/)),
@@ -23,16 +23,16 @@ export const LobbyPlace = Schema.Struct({
 })
 export type LobbyPlace = typeof LobbyPlace.Type
 
-/** A member's own name for itself, fresh with each start. */
+/** An id that a member generates for itself on each start. */
 export const MemberKey = Schema.UUID
 
 export const Here = Schema.TaggedStruct("here", {
   cluster: Name,
   key: MemberKey,
   name: Name,
-  /** The id that it was given, maybe by another run of the lobby. */
+  /** The id that the member was assigned, possibly by an earlier run of the lobby. */
   id: Schema.NullOr(LobbyPlace.fields.id),
-  /** Said once, at the end. */
+  /** True in the member's last message. */
   leaves: Schema.Boolean
 })
 export type Here = typeof Here.Type

@@ -1,24 +1,25 @@
 /**
- * How a match stands in its room: from the lobby over a start on which all agree to its end, and what holds it up.
+ * The state of a room's match, from the lobby through an agreed start to the result.
  *
- * All of it is part of the room's log, so that whoever hosts next goes on with a start, a countdown or a wait as it stands.
+ * It is all part of the room's log, so a new host continues a start, countdown or pause exactly where it was.
  */
 import { Schema } from "effect"
 import { Clock, Count, SeatId } from "./Ids.ts"
 
-/** The most seats that play one match. */
+/** The maximum number of players in a match. */
 export const playersMax = 64
 
 const Seats = Schema.Array(SeatId).pipe(Schema.maxItems(playersMax))
 
 /**
- * - `lobby`: seats are taken, and say that they are ready.
- * - `starting`: all were ready; each player's screen is asked to vote (prepare).
- * - `countdown`: all have voted, so the match begins for all (commit), at a clock that everybody knows.
- * - `playing`.
- * - `frozen`: somebody is waited for; nothing moves.
- * - `resuming`: everybody is back; a short countdown.
- * - `over`: there is a winner; whoever wants a rematch says that it is ready.
+ * The stage of a match.
+ * - `lobby`: players take seats and mark themselves ready.
+ * - `starting`: everyone is ready, and each player's client is asked to vote (the prepare phase).
+ * - `countdown`: everyone has voted, and the match will begin at an agreed tick (the commit phase).
+ * - `playing`: the match is in progress.
+ * - `frozen`: the match is paused for a missing player.
+ * - `resuming`: everyone is back, and a short countdown runs.
+ * - `over`: the match has a winner. Players mark themselves ready for a rematch.
  */
 export const Stage = Schema.Literal("lobby", "starting", "countdown", "playing", "frozen", "resuming", "over")
 export type Stage = typeof Stage.Type
@@ -27,38 +28,38 @@ export const Match = Schema.Struct({
   stage: Stage,
   /** Matches begun so far. */
   round: Count,
-  /** Who wants to start, or a rematch. */
+  /** The seats that are ready for a start or a rematch. */
   ready: Seats,
-  /** Starts tried so far: a vote is for one of them. */
+  /** The number of start attempts so far. Each vote is for one attempt. */
   ballot: Count,
-  /** Who has voted for this start. */
+  /** The seats that have voted for the current attempt. */
   votes: Seats,
-  /** Who plays, in the order of seats. */
+  /** The seats in the match, in ascending order. */
   players: Seats,
-  /** The clock at which the stage ends by itself; null: it does not. */
+  /** The tick at which the stage ends automatically, or null if it has no time limit. */
   until: Schema.NullOr(Clock),
-  /** Who is waited for. */
+  /** The seats that the match is waiting for. */
   awaited: Seats,
-  /** Players who stayed away for too long, and whom the program plays. */
+  /** The seats that bots have taken over because their players stayed away too long. */
   substituted: Seats,
-  /** Because of whom the last start came to nothing. */
+  /** The seats whose absence made the last start attempt fail. */
   absent: Seats,
-  /** The last input of each seat that came while nothing moved: it counts from the first tick of play on. */
+  /** Each seat's latest input received while play was paused. It is applied in the first tick of play. */
   held: Schema.Array(Schema.Tuple(SeatId, Schema.Unknown)).pipe(Schema.maxItems(playersMax))
 })
 export type Match = typeof Match.Type
 
-/** What everybody sees of it. */
+/** The part of a match's state that clients see. */
 export const MatchView = Match.omit("held")
 export type MatchView = typeof MatchView.Type
 
-/** What a seat does in a match's room besides playing. */
+/** A match action by a seat, as opposed to a game input. */
 export const Act = Schema.Literal("ready", "unready", "vote")
 export type Act = typeof Act.Type
 
 const optionsMax = 16
 
-/** What a room is opened with: the game's own, plain and few. */
+/** The game-specific options that a room is opened with: at most 16 booleans, numbers or short strings. */
 export const RoomOptions = Schema.Record({
   key: Schema.String.pipe(Schema.pattern(/^[a-z][A-Za-z0-9]{0,31}$/)),
   value: Schema.Union(Schema.Boolean, Schema.JsonNumber, Schema.String.pipe(Schema.maxLength(64)))

@@ -1,23 +1,25 @@
 /**
- * What whoever is in charge does to a room and its players, and how the room stands by that. All of it is part of the room's
- * log, so it holds whoever hosts next, and everybody is told.
+ * Moderation actions and the resulting room state. Both are part of the room's log, so they survive a change of host
+ * and reach every node.
  */
 import { Schema } from "effect"
 import { Profile, SeatId, Seq, TokenHash } from "./Ids.ts"
 
-/** The most players that a room keeps out; who was removed first may come again then. */
+/** The maximum number of banned players per room. Beyond it, the oldest ban is lifted. */
 export const barredMax = 64
-/** As many as a room's state keeps seats. */
+/** Equal to the maximum number of seats in a room. */
 const mutedMax = 256
 
 const on = { on: Schema.Boolean }
 const ofSeat = { seat: SeatId }
 
 /**
- * - `lock`: nobody new gets a seat; who has one may come back to it.
- * - `mute`: what the seat's player does changes nothing in the game.
- * - `remove`: the seat is gone, and its player gets no other one in this room.
- * - `close`: the room ends for all.
+ * A moderation action.
+ * - `lock`: no new seats are given out, but players can return to their own.
+ * - `mute`: the player's inputs are ignored.
+ * - `rename`: changes the player's name.
+ * - `remove`: the seat is removed and its player is banned from the room.
+ * - `close`: ends the room.
  */
 export const Measure = Schema.Union(
   Schema.TaggedStruct("lock", on),
@@ -29,7 +31,7 @@ export const Measure = Schema.Union(
 export type Measure = typeof Measure.Type
 export type MeasureOf<T extends Measure["_tag"]> = Extract<Measure, { readonly _tag: T }>
 
-/** The last measure, as everybody is told of it. `name`: what the seat's player was called before it. */
+/** The latest moderation action, as shown to players. `name` is the affected player's name before the action. */
 export const Told = Schema.Struct({
   seq: Seq,
   measure: Measure,
@@ -38,7 +40,7 @@ export const Told = Schema.Struct({
 export type Told = typeof Told.Type
 
 export const Moderation = Schema.Struct({
-  /** Hash of the secret by which somebody is in charge here. */
+  /** The hash of the moderator's secret. */
   moderator: TokenHash,
   isLocked: Schema.Boolean,
   muted: Schema.Array(SeatId).pipe(Schema.maxItems(mutedMax)),
@@ -47,6 +49,6 @@ export const Moderation = Schema.Struct({
 })
 export type Moderation = typeof Moderation.Type
 
-/** What everybody sees of it. */
+/** The part of the moderation state that clients see. */
 export const ModerationView = Moderation.pick("isLocked", "muted", "last")
 export type ModerationView = typeof ModerationView.Type

@@ -1,6 +1,7 @@
 /**
- * How a page moves to another node's page. It tells that one what it brings along, and is given a ticket for it, which alone stands in the
- * address that the browser then opens: histories keep addresses, and a ticket is good for once, and for a moment.
+ * How a page moves to another node. It posts its state ("luggage") to that node and receives a ticket. Only the ticket
+ * appears in the URL that the browser then opens, because URLs end up in the history and a ticket is single-use and
+ * short-lived.
  */
 import { Schema } from "effect"
 import { Profile, RoomId, SeatToken } from "./Ids.ts"
@@ -8,17 +9,17 @@ import { Profile, RoomId, SeatToken } from "./Ids.ts"
 /** 128 random bits in hex: a page's key, or a ticket. */
 export const Secret = Schema.String.pipe(Schema.pattern(/^[0-9a-f]{32}$/))
 
-/** Posted to `move` below the other page's address. */
+/** The state that a page posts to `move`, relative to the other page's URL. */
 export const Luggage = Schema.Struct({
-  /** The other page's, without which nobody is let in. */
+  /** The other page's key, which authorises the request. */
   key: Secret,
-  /** What is played or watched, by whom; null in the lobby. */
+  /** The room being played or watched, and the player. Null in the lobby. */
   seat: Schema.NullOr(Schema.Struct({ room: RoomId, token: Schema.NullOr(SeatToken), profile: Profile }))
 })
 export type Luggage = typeof Luggage.Type
 
-/** The answer; and what is posted to `arrive`, for the luggage. */
+/** The response to `move`. The page posts it to `arrive` to get its state back. */
 export const Ticket = Schema.Struct({ ticket: Secret })
 
-/** The longest luggage, in bytes. */
+/** The maximum size of the posted state, in bytes. */
 export const luggageBytesMax = 4_096

@@ -1,22 +1,22 @@
 /**
- * What may travel: null, booleans, numbers, strings, bytes, arrays, and records with strings as keys (`__proto__` is none:
- * to JavaScript it is no ordinary key). MessagePack has all of these; JSON has a form for bytes that people can read.
+ * Plain data is what messages may contain: null, booleans, numbers, strings, bytes, arrays and records with string keys
+ * (except `__proto__`, which is special in JavaScript). MessagePack supports all of these; in JSON, bytes are written
+ * as hex.
  *
- * The checks look over what has come before a parser does: what passes is plain data, not nested deeper than any message
- * of ours, with no length that there are not the bytes for. So a parser neither runs out of stack nor allocates for what is
- * only promised.
+ * The checks here scan incoming bytes before they are parsed. They limit nesting and reject any declared length that
+ * exceeds the input, so a parser can neither overflow the stack nor be tricked into a large allocation.
  */
 import { Schema } from "effect"
 
-/** The deepest nesting of arrays and records in a body; in JSON bytes count as a record. */
+/** The maximum nesting depth of arrays and records in a body. In JSON, bytes count as a record. */
 export const depthMax = 64
 
-/** A body or length that is not as it must be. The stream behind it cannot be trusted any more. */
+/** A malformed body or length. The rest of the stream can no longer be trusted. */
 export class FrameError extends Error {
   readonly _tag = "FrameError"
 }
 
-/** Bytes as a part of a message. Whoever gets them may keep them: they are no view of what they came in. */
+/** A schema for a byte field with a size limit. Decoded bytes are a copy, so the receiver may keep them. */
 export const bytesUpTo = (bytesMax: number) =>
   Schema.Uint8ArrayFromSelf.pipe(
     Schema.filter(({ length }) => length <= bytesMax, { message: () => `at most ${bytesMax} bytes` })
@@ -29,10 +29,10 @@ const string = 1
 const bytes = 2
 const array = 3
 const record = 4
-/** Extensions, and what is never used. */
+/** Extension types and the unused type byte. */
 const refused = 5
 
-/** By first byte: of which kind a value is, and the width of the scalar or the length that follows. */
+/** Lookup tables by type byte: the kind of value, and the width of the scalar or length that follows. */
 const kinds = new Uint8Array(256)
 const widths = new Uint8Array(256)
 const set = (from: number, kind: number, ...following: ReadonlyArray<number>): void =>
@@ -50,7 +50,10 @@ set(0xd9, string, 1, 2, 4)
 set(0xdc, array, 2, 4)
 set(0xde, record, 2, 4)
 
-/** Values still to come per level, and whether that is a record; not re-entrant, and need not be. */
+/**
+ * For each nesting level, the number of values left and whether it is a record. Shared, since the check is not
+ * re-entrant.
+ */
 const left = new Float64Array(depthMax + 2)
 const records = new Uint8Array(depthMax + 2)
 
@@ -63,20 +66,20 @@ export const checkMsgpack = (body: Uint8Array): void => {
   for (;;) {
     while (left[depth] === 0) {
       if (depth === 0) {
-        if (at !== end) throw new FrameError("bytes after the value")
+        if (at !== end) throw new FrameError("trailing bytes after the value")
         return
       }
       depth -= 1
     }
     left[depth]! -= 1
-    if (at >= end) throw new FrameError("cut short")
+    if (at >= end) throw new FrameError("truncated body")
     const token = body[at++]!
     const kind = kinds[token]!
     const width = widths[token]!
     const isKey = records[depth] === 1 && (left[depth]! & 1) === 1
-    if (isKey && kind !== string) throw new FrameError("a key that is no string")
+    if (isKey && kind !== string) throw new FrameError("record key is not a string")
     if (kind === scalar) at += width
-    else if (kind === refused) throw new FrameError(`type ${token} is not taken`)
+    else if (kind === refused) throw new FrameError(`unsupported MessagePack type ${token}`)
     else {
       const length = width === 0 ? token & (kind === string ? 0x1f : 0x0f) : bigEndian(body, at, width)
       at += width
@@ -85,24 +88,24 @@ export const checkMsgpack = (body: Uint8Array): void => {
         at += length
       } else {
         const children = kind === record ? length * 2 : length
-        if (children > end - at) throw new FrameError("more promised than there is")
+        if (children > end - at) throw new FrameError("declared length exceeds the body")
         depth += 1
-        if (depth > depthMax) throw new FrameError("nested too deep")
+        if (depth > depthMax) throw new FrameError("nested too deeply")
         left[depth] = children
         records[depth] = kind === record ? 1 : 0
       }
     }
-    if (at > end) throw new FrameError("cut short")
+    if (at > end) throw new FrameError("truncated body")
   }
 }
 
 const proto = new TextEncoder().encode("__proto__")
 
 const refuseProto = (): never => {
-  throw new FrameError("__proto__ is no key of plain data")
+  throw new FrameError("__proto__ is not allowed as a key")
 }
 
-/** What the bytes lack counts as 0: the check of the whole comes after. */
+/** Reads missing bytes as 0. The caller detects the truncation afterwards. */
 const bigEndian = (bytes: Uint8Array, at: number, width: number): number => {
   let value = 0
   for (let i = 0; i < width; i++) value = value * 256 + (bytes[at + i] ?? 0)
@@ -114,7 +117,7 @@ const bigEndian = (bytes: Uint8Array, at: number, width: number): number => {
 const quote = 0x22
 const backslash = 0x5c
 
-/** Throws `FrameError` where JSON is nested too deep; whether it is JSON at all is its parser's to say. */
+/** Throws `FrameError` if the JSON is nested too deeply. Syntax is left to the parser. */
 export const checkJson = (bytes: Uint8Array): void => {
   let depth = 0
   let inString = false
@@ -126,23 +129,23 @@ export const checkJson = (bytes: Uint8Array): void => {
     } else if (byte === quote) inString = true
     else if (byte === 0x5b || byte === 0x7b) {
       depth += 1
-      if (depth > depthMax) throw new FrameError("nested too deep")
+      if (depth > depthMax) throw new FrameError("nested too deeply")
     } else if (byte === 0x5d || byte === 0x7d) depth -= 1
   }
 }
 
 /**
- * Plain data as JSON. Bytes are `{"$bytes":"00ff"}`, in hex. So that no record is taken for bytes, one whose only key is
- * `$bytes`, after any number of further `$`, gets one more of them: `{"$bytes":1}` is written `{"$$bytes":1}`.
+ * Serialises plain data as JSON, with bytes as `{"$bytes":"00ff"}`. A record whose only key is `$bytes`, `$$bytes` and
+ * so on is escaped with one more `$`, so `{"$bytes":1}` is written as `{"$$bytes":1}`.
  */
 export const toJson = (value: unknown): string => JSON.stringify(value, written)
 
-/** The value of JSON that `toJson` has written, or that has neither bytes nor such records. Throws where it is neither. */
+/** The inverse of `toJson`. Also reads ordinary JSON without `$bytes` keys. Throws on invalid input. */
 export const fromJson = (text: string): unknown => read(JSON.parse(text))
 
 const bytesKey = "$bytes"
 
-/** The key of a record that has no other and could stand for bytes. */
+/** Returns a record's only key if it is `$bytes` or an escaped form of it, otherwise null. */
 const onlyKeyOf = (value: object): string | null => {
   let only: string | null = null
   for (const key in value) {
@@ -154,7 +157,10 @@ const onlyKeyOf = (value: object): string | null => {
   return only
 }
 
-/** As `JSON.stringify` calls it. The holder has bytes as they are, also those that would write themselves (`Buffer`). */
+/**
+ * The replacer for `JSON.stringify`. It reads the value from its holder, because a `Buffer` has already been through
+ * `toJSON`.
+ */
 function written(this: unknown, name: string, given: unknown): unknown {
   if (typeof given !== "object" || given === null) return given
   const value = (this as { readonly [name: string]: object })[name]!
@@ -164,7 +170,7 @@ function written(this: unknown, name: string, given: unknown): unknown {
   return key === null ? given : { [`$${key}`]: (value as { readonly [key: string]: unknown })[key] }
 }
 
-/** In place, where the value is no other. */
+/** Restores bytes and escaped keys, in place where possible. */
 const read = (value: unknown): unknown => {
   if (typeof value !== "object" || value === null) return value
   const entries = value as { [key: string]: unknown }
@@ -182,7 +188,7 @@ const hexOf = (byte: number): string => byte.toString(16).padStart(2, "0")
 
 const fromHex = (text: unknown): Uint8Array => {
   if (typeof text !== "string" || text.length % 2 !== 0 || /[^0-9a-f]/.test(text)) {
-    throw new FrameError("bytes that are no hex")
+    throw new FrameError("$bytes is not valid hex")
   }
   return Uint8Array.from({ length: text.length / 2 }, (_, i) => Number.parseInt(text.slice(2 * i, 2 * i + 2), 16))
 }

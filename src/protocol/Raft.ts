@@ -1,44 +1,49 @@
-/** Between nodes of a Raft log: messages of `core/raft`, parts of snapshots, commands on their way to the leader. */
+/**
+ * The messages between the nodes of a Raft log: those of `core/raft`, snapshot chunks and commands forwarded to the
+ * leader.
+ */
 import { Schema } from "effect"
 import { Count, GroupId, PeerId } from "./Ids.ts"
 import { bytesUpTo } from "./PlainData.ts"
 
-/** The most bytes of one command, and what may stand before it in its entry. */
+/** The maximum size of a command, in bytes. `commandHeaderBytesMax` limits the header that precedes it in an entry. */
 export const commandBytesMax = 32 * 1024
 export const commandHeaderBytesMax = 64
-/** The most entries of one append. */
+/** The maximum number of entries in one append. */
 export const appendEntriesMax = 256
-/** The most commands of one message on their way to the leader. */
+/** The maximum number of commands in one message to the leader. */
 export const proposalsMax = 256
-/** The most bytes of one part of a snapshot. */
+/** The maximum size of a snapshot chunk, in bytes. */
 export const partBytesMax = 192 * 1024
-/** The most bytes of a snapshot. */
+/** The maximum size of a snapshot, in bytes. */
 export const snapshotBytesMax = 64 * 1024 * 1024
-/** Of voters, old and new, and of learners. */
+/** The limit for each list of members: voters, outgoing voters and learners. */
 const membersMax = 64
 
 const Command = bytesUpTo(commandBytesMax + commandHeaderBytesMax)
 const Members = Schema.Array(PeerId).pipe(Schema.maxItems(membersMax))
 
 export const Configuration = Schema.Struct({
-  /** Whose majority decides. */
+  /** The members whose majority decides. */
   voters: Members,
-  /** The voters before, whose majority must agree too while the configuration is joint; empty otherwise. */
+  /** In a joint configuration, the previous voters, whose majority must also agree. Otherwise empty. */
   outgoing: Members,
-  /** They are sent the log and have no vote (4.2.1). None is a voter, old or new. */
+  /** Members that receive the log but do not vote (4.2.1). No learner is also a voter, old or new. */
   learners: Members,
-  /** Voters of before that are learners as soon as the joint configuration is left. */
+  /** Previous voters that become learners when the joint configuration ends. */
   learnersNext: Members,
-  /** The leader leaves the joint configuration by itself as soon as it is committed. */
+  /** Whether the leader leaves the joint configuration automatically once it is committed. */
   autoLeave: Schema.Boolean
 })
 export type Configuration = typeof Configuration.Type
 
-/** Its term, and a command, nothing (a leader's first entry) or a configuration. Its index follows from its place. */
+/**
+ * A log entry: its term, and a command, a configuration or null (a leader's first entry). Its position gives its index.
+ */
 const Entry = Schema.Tuple(Count, Schema.Union(Command, Schema.Null, Configuration))
 export type Entry = typeof Entry.Type
 
-/** Raft paper, 5.3. The entries follow on `prevIndex` without gaps. */
+/** AppendEntries (Raft paper, 5.3). The entries directly follow `prevIndex`. */
 export const Append = Schema.TaggedStruct("append", {
   term: Count,
   prevIndex: Count,
@@ -47,7 +52,7 @@ export const Append = Schema.TaggedStruct("append", {
   commit: Count
 })
 
-/** A part of a snapshot: `bytes` of `total`, from `offset` on. `of`: the term of the snapshot's last entry. */
+/** A snapshot chunk that starts at `offset`, out of `total` bytes. `of` is the term of the snapshot's last entry. */
 export const SnapshotPart = Schema.TaggedStruct("snapshot-part", {
   term: Count,
   index: Count,
@@ -59,7 +64,7 @@ export const SnapshotPart = Schema.TaggedStruct("snapshot-part", {
 })
 export type SnapshotPart = typeof SnapshotPart.Type
 
-/** Answers the part at `offset`: the sender has this snapshot up to `received`. */
+/** Acknowledges the chunk at `offset`. The sender has the first `received` bytes of the snapshot. */
 export const SnapshotReceived = Schema.TaggedStruct("snapshot-received", {
   index: Count,
   of: Count,
@@ -68,45 +73,52 @@ export const SnapshotReceived = Schema.TaggedStruct("snapshot-received", {
 })
 export type SnapshotReceived = typeof SnapshotReceived.Type
 
-/** Commands for the leader's log, each as it is to stand there. */
+/** Commands forwarded to the leader, already encoded for its log. */
 export const Proposals = Schema.TaggedStruct("proposals", {
   commands: Schema.Array(Command).pipe(Schema.minItems(1), Schema.maxItems(proposalsMax))
 })
 
-/** They are not in the sender's log: to be sent again. By their numbers in the recipient's session; 0 opens one. */
+/**
+ * The sender did not append these commands, so they must be resent. The numbers are from the recipient's session; 0 is
+ * the command that opens a session.
+ */
 export const Declined = Schema.TaggedStruct("declined", {
   numbers: Schema.Array(Count).pipe(Schema.minItems(1), Schema.maxItems(proposalsMax))
 })
 
 const asked = { term: Count, lastIndex: Count, lastTerm: Count }
 
-/** `term` is the sender's own unless stated otherwise. Numbers are of sections of Ongaro's dissertation. */
+/** `term` is the sender's own unless stated otherwise. Section numbers refer to Ongaro's dissertation. */
 export const RaftMessage = Schema.Union(
-  /** Would you vote for me? `term`: the one after the sender's, which it does not enter before it may win (9.6). */
+  /**
+   * Asks whether the recipient would vote for the sender. `term` is the next term, which the sender enters only if it
+   * can win (9.6).
+   */
   Schema.TaggedStruct("pre-vote", asked),
-  /** Granted: `term` is that of the request. */
+  /** If the pre-vote is granted, `term` is that of the request. */
   Schema.TaggedStruct("pre-vote-answer", { term: Count, granted: Schema.Boolean }),
   /**
-   * Raft paper, 5.2. `transfer`: the leader itself wants it so, and no node need wait for the leader's silence (4.2.3).
+   * RequestVote (Raft paper, 5.2). `transfer` means that the leader asked for this election, so voters need not wait
+   * for it to time out (4.2.3).
    */
   Schema.TaggedStruct("vote", { ...asked, transfer: Schema.Boolean }),
   Schema.TaggedStruct("vote-answer", { term: Count, granted: Schema.Boolean }),
   Append,
-  /** The sender has the leader's log up to `match`, on its disk. */
+  /** The sender has stored the leader's log up to `match` on disk. */
   Schema.TaggedStruct("append-accepted", { term: Count, match: Count }),
   /**
-   * The sender lacks the entry at `prevIndex`, or has another one. Below or at `hintIndex`, of whose entry `hintTerm`
-   * is the term, the logs may agree; above, they cannot.
+   * The sender has no entry at `prevIndex`, or a different one. The logs cannot match beyond `hintIndex`, whose entry
+   * has the term `hintTerm`.
    */
   Schema.TaggedStruct("append-rejected", { term: Count, prevIndex: Count, hintIndex: Count, hintTerm: Count }),
-  /** `round`: the newest round of reads that wait to hear that the sender still leads (6.4). */
+  /** `round` is the latest round of reads waiting for confirmation that the sender is still the leader (6.4). */
   Schema.TaggedStruct("heartbeat", { term: Count, commit: Count, round: Count }),
   Schema.TaggedStruct("heartbeat-answer", { term: Count, round: Count }),
-  /** To a leader of an older term. */
+  /** Tells a leader that its term is out of date. */
   Schema.TaggedStruct("outdated", { term: Count }),
-  /** Be a candidate at once (3.10). */
+  /** Tells the recipient to start an election immediately (3.10). */
   Schema.TaggedStruct("time-out-now", { term: Count }),
-  /** A follower's read: up to which index must it have applied (6.4)? */
+  /** A follower asks which index it must have applied before it serves a read (6.4). */
   Schema.TaggedStruct("read", { term: Count, id: Count }),
   Schema.TaggedStruct("read-answer", { term: Count, id: Count, index: Count }),
   SnapshotPart,
@@ -116,6 +128,6 @@ export const RaftMessage = Schema.Union(
 )
 export type RaftMessage = typeof RaftMessage.Type
 
-/** A message, and the log that it is about: what is about another one than the recipient's changes nothing. */
+/** A message with the id of its group. Messages for a different group are ignored. */
 export const RaftFrame = Schema.Struct({ group: GroupId, message: RaftMessage })
 export type RaftFrame = typeof RaftFrame.Type

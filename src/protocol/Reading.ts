@@ -1,4 +1,4 @@
-/** Bytes from outside as what a schema says, or null, whatever they are. */
+/** Readers that decode untrusted bytes with a schema. They return null for invalid input and never throw. */
 import { Either, type Schema } from "effect"
 import { decodeBody } from "./Frame.ts"
 import { checkJson, FrameError, fromJson } from "./PlainData.ts"
@@ -6,7 +6,7 @@ import { decoder } from "./Validation.ts"
 
 const fromUtf8 = new TextDecoder("utf-8", { fatal: true })
 
-/** What `parse` makes of the bytes, where it does not throw. */
+/** Creates a reader that parses the bytes with `parse` and validates the result. */
 export const reader = <A, I>(schema: Schema.Schema<A, I>, parse: (bytes: Uint8Array) => unknown) => {
   const decode = decoder(schema)
   return (bytes: Uint8Array): A | null => {
@@ -18,10 +18,10 @@ export const reader = <A, I>(schema: Schema.Schema<A, I>, parse: (bytes: Uint8Ar
   }
 }
 
-/** A frame's body. */
+/** Creates a reader for frame bodies. */
 export const bodyReader = <A, I>(schema: Schema.Schema<A, I>) => reader(schema, decodeBody)
 
-/** JSON in UTF-8, of at most so many bytes. */
+/** Creates a reader for UTF-8 JSON of at most `bytesMax` bytes. */
 export const jsonReader = <A, I>(schema: Schema.Schema<A, I>, bytesMax: number) =>
   reader(schema, (bytes) => {
     if (bytes.length > bytesMax) throw new FrameError("too long")

@@ -1,4 +1,4 @@
-/** What the runners of a cluster agree on in their storage: who they are, and who holds which shard. */
+/** The registry in a cluster's shared storage: which runners exist, and which of them holds each shard. */
 import { Schema } from "effect"
 import { IpAddress, Port } from "./Discovery.ts"
 import { bodyBytesMax } from "./Frame.ts"
@@ -7,14 +7,14 @@ import { Count, Epoch, Name, PeerId, RoomId, Seq } from "./Ids.ts"
 import { bytesUpTo } from "./PlainData.ts"
 import { membersMax, ReignCause } from "./Reign.ts"
 
-/** Rooms are placed by shards: so many for each version of the game. */
+/** The number of shards per game version. Each room belongs to one shard. */
 export const shardCount = 60
 export const Shard = Schema.Int.pipe(Schema.between(0, shardCount - 1))
 
-/** The runners of one version of the game, and their shards: `v`, the version, and a hash of the game's schemas. */
+/** Names the runners and shards of one game version: `v`, the version, `-` and a hash of the game's schemas. */
 export const ShardGroup = Schema.String.pipe(Schema.pattern(/^v\d{1,16}-\d{1,16}$/))
 
-/** `peerId` stands for its address and port, `process` for one start there. */
+/** A runner that asks to join. `peerId` identifies its address and port, and `process` identifies one run there. */
 export const Applicant = Schema.Struct({
   peerId: PeerId,
   process: Nonce,
@@ -27,35 +27,39 @@ export type Applicant = typeof Applicant.Type
 
 export const Member = Schema.Struct({
   ...Applicant.fields,
-  /** From 1, never given twice: a runner that was removed comes back with another number, and holds nothing. */
+  /** Assigned from 1 and never reused. A removed runner rejoins with a new number and no shards. */
   number: Count,
   isDraining: Schema.Boolean,
-  /** All other members know that it is one. */
+  /** Whether all other members know of this member. */
   isKnown: Schema.Boolean,
-  /** The version at which it was asked to show that it lives; 0 once it has. */
+  /** The registry version at which it was asked to prove that it is alive. Reset to 0 once it has. */
   challenged: Count
 })
 export type Member = typeof Member.Type
 
-/** The reign of a shard's rooms. Runners go by their numbers; `standby` 0: there is none. */
+/** The ownership of a shard. `owner` and `standby` are member numbers; `standby` is 0 if there is none. */
 export const Lock = Schema.Struct({
-  /** The registry's version when the owner got it. */
+  /** The registry version at which the owner acquired the shard. */
   epoch: Epoch,
-  /** The registry's version when anything of this lock changed last. */
+  /** The registry version at which this lock last changed. */
   turn: Count,
   owner: Count,
   standby: Count,
-  /** `start`: nobody held it, so its rooms are in the journal. Otherwise the owner was its standby. */
+  /**
+   * `start` means that the shard had no owner, so its rooms come from the journal. Otherwise the owner was its standby.
+   */
   cause: ReignCause
 })
 export type Lock = typeof Lock.Type
 
 export const Registry = Schema.Struct({
-  /** When its first runner came, in milliseconds since 1970: tells a storage that was emptied from the one before. */
+  /**
+   * When the first runner joined, in milliseconds since 1970. It distinguishes a wiped storage from its predecessor.
+   */
   foundedMs: Count,
   /** Grows by one with every change. */
   version: Count,
-  /** The last number that was given. */
+  /** The last member number that was assigned. */
   joined: Count,
   members: Schema.Array(Member).pipe(Schema.maxItems(membersMax)),
   locks: Schema.Record({
@@ -65,11 +69,16 @@ export const Registry = Schema.Struct({
 })
 export type Registry = typeof Registry.Type
 
-/** With `standby` that one stands by from now on; with null the owner and its standby change places. Void unless the lock is at `turn`. */
+/**
+ * Sets a shard's standby, or swaps owner and standby if `standby` is null. Ignored unless the lock is still at `turn`.
+ */
 export const LockChange = Schema.Struct({ shard: Shard, turn: Count, standby: Schema.NullOr(Count) })
 export type LockChange = typeof LockChange.Type
 
-/** Any of them may come late or twice: each names what it was decided on. `core/standby/Registry` says what they do. */
+/**
+ * The registry's commands; see `core/standby/Registry`. Each names the state it was based on, so it is safe if delayed
+ * or repeated.
+ */
 export const Command = Schema.Union(
   Schema.TaggedStruct("join", { applicant: Applicant, joined: Count, atMs: Count }),
   Schema.TaggedStruct("say", { by: Count, what: Schema.Literal("known", "alive", "draining", "leaving") }),
@@ -81,7 +90,7 @@ export const Command = Schema.Union(
 )
 export type Command = typeof Command.Type
 
-/** A piece of a room's journal: its snapshot at `seq`, or some events up to there. */
+/** A row of a room's journal: a snapshot at `seq`, or a batch of events that ends at `seq`. */
 export const JournalRow = Schema.Struct({
   room: RoomId,
   shard: Shard,
@@ -93,7 +102,7 @@ export const JournalRow = Schema.Struct({
 export type JournalRow = typeof JournalRow.Type
 export const JournalRows = Schema.Array(JournalRow)
 
-/** What is asked of a storage over Raft. */
+/** A request to the Raft-backed storage. */
 export const StorageRequest = Schema.Union(
   Schema.TaggedStruct("commit", { command: Command }),
   Schema.TaggedStruct("append", { group: ShardGroup, rows: JournalRows }),

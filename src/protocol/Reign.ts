@@ -1,28 +1,28 @@
 /**
- * Reigns and their order. Everything that a host says carries the reign it says it under; what comes from an older
- * reign than the accepted one changes nothing (fencing by epoch).
+ * A reign is one host's period in charge, identified by its epoch and host. Every message from a host names its reign,
+ * and messages from a reign older than the accepted one are ignored (fencing by epoch).
  */
 import { Schema } from "effect"
 import { Count, Epoch, PeerId, RoomId } from "./Ids.ts"
 import { bytesUpTo } from "./PlainData.ts"
 
-/** The most nodes that one cluster counts. */
+/** The maximum number of nodes in a cluster. */
 export const membersMax = 64
 
-/** Names a reign: one host per epoch per node that accepts it. */
+/** Identifies a reign. A node accepts at most one host per epoch. */
 export const ReignRef = Schema.Struct({ epoch: Epoch, host: PeerId })
 export type ReignRef = typeof ReignRef.Type
 
 /**
- * A reign with the nodes that its host counted when it began. `root`: the reign that its line began with, by a node that
- * knew of none. Two lines that began apart know nothing of each other, whatever their epochs are.
+ * A reign, with the members that its host counted when it began. `root` is the first reign in its line of succession,
+ * started by a node that knew of no other. Lines with different roots are unrelated, whatever their epochs.
  */
 export const Reign = Schema.Struct({
   epoch: Epoch,
   host: PeerId,
   members: Schema.Array(PeerId).pipe(Schema.maxItems(membersMax)),
   root: ReignRef,
-  /** How often people have had it go on without a majority; none where it never was so. */
+  /** The number of forced recoveries without a majority. Absent if there were none. */
   recoveries: Schema.optionalWith(Count, { exact: true })
 })
 export type Reign = typeof Reign.Type
@@ -31,10 +31,10 @@ export type Reign = typeof Reign.Type
 export const ReignCause = Schema.Literal("start", "crash", "silence", "handover", "heal")
 export type ReignCause = typeof ReignCause.Type
 
-/** The most reigns that one ends with their hosts' consent. */
+/** The maximum length of a declaration's `over`. */
 export const overMax = 16
 
-/** That a reign begins: why, and which ones end by it with their hosts' consent. */
+/** Declares a new reign, with its cause and the reigns that it ends with their hosts' consent (`over`). */
 export const Declaration = Schema.Struct({
   reign: Reign,
   cause: ReignCause,
@@ -42,20 +42,20 @@ export const Declaration = Schema.Struct({
 })
 export type Declaration = typeof Declaration.Type
 
-/** The largest proof, in bytes: an Ed25519 signature has 64. */
+/** The maximum size of a proof, in bytes. An Ed25519 signature has 64. */
 const proofBytesMax = 128
 
 /**
- * What every message has that is about who hosts, or how far logs go. `scope`: the room whose own host it is about;
- * without one it is the cluster's. `proof`: a signature over it. Nobody sends either so far. They are there so that rooms
- * with hosts of their own, and keys, change no message: a message with a scope changes nothing for the cluster.
+ * Optional fields of all election and sync messages. `scope` names a room with its own host; without it the message
+ * concerns the whole cluster. `proof` is a signature over the message. Both are reserved, so that per-room hosts and
+ * keys can be added without changing the messages. A message with a scope has no effect on the cluster.
  */
 export const marks = {
   scope: Schema.optionalWith(RoomId, { exact: true }),
   proof: Schema.optionalWith(bytesUpTo(proofBytesMax), { exact: true })
 }
 
-/** Whether a message is about the whole cluster: every one is but those that name a room as their scope. */
+/** Whether a message concerns the whole cluster, that is, has no `scope`. */
 export const isOfCluster = (message: object): boolean => !("scope" in message)
 
 /** Total order: by epoch, then by the host's id. Negative when `a` is older. */

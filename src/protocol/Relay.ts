@@ -1,6 +1,6 @@
 /**
- * Links between nodes that do not reach each other, by way of others that do. Each node tells its neighbours, the peers that
- * it is linked with directly, whom it hears; the frames of a relayed link go from neighbour to neighbour.
+ * Relayed links, for nodes that cannot reach each other directly. Each node reports to its neighbours (its directly
+ * linked peers) which nodes it can reach, and a relayed link's frames are forwarded from neighbour to neighbour.
  */
 import { Schema } from "effect"
 import { IpAddress } from "./Discovery.ts"
@@ -9,36 +9,42 @@ import { Count, PeerId } from "./Ids.ts"
 import { bytesUpTo } from "./PlainData.ts"
 import { membersMax } from "./Reign.ts"
 
-/** The most nodes that carry one link. */
+/** The maximum number of nodes that relay one link. */
 export const carriersMax = 6
 
 const ends = {
-  /** Everybody on the way: the sender, who carries the frame, in their order, and whom it is for. */
+  /** The full route: the sender, the relaying nodes in order, and the recipient. */
   way: Schema.Array(PeerId).pipe(
     Schema.minItems(3),
     Schema.maxItems(carriersMax + 2),
-    Schema.filter((way) => new Set(way).size === way.length, { message: () => "nobody twice" })
+    Schema.filter((way) => new Set(way).size === way.length, { message: () => "a route must not repeat a node" })
   ),
-  /** Whether the sender has dialled this connection, or the other end has. */
+  /** Whether the sender dialled this connection. */
   dialled: Schema.Boolean,
-  /** Which of the dialer's relayed connections; grows with each. */
+  /** Numbers the dialler's relayed connections in increasing order. */
   channel: Count
 }
 
 export const RelayMessage = Schema.Union(
-  /** One frame, without its length. Its content is the two ends' business, and checked by the one that it reaches. */
+  /** One frame, without its length. Relaying nodes do not inspect it; the recipient validates it. */
   Schema.TaggedStruct("carry", {
     ...ends,
     frame: bytesUpTo(bodyBytesMax),
-    /** Where the sender is, as who alone carries the frame sees it, and nobody else says. */
+    /**
+     * The sender's address as seen by the relaying node. Set only by that node, and only if it is the only one on the
+     * route.
+     */
     seen: Schema.optionalWith(IpAddress, { exact: true })
   }),
-  /** Nothing more will come: the sender has closed the connection, or the way does not lead on. */
+  /** The connection has ended: the sender closed it, or the route is broken. */
   Schema.TaggedStruct("closed", { ...ends, detail: Schema.String.pipe(Schema.maxLength(128)) })
 )
 export type RelayMessage = typeof RelayMessage.Type
 
-/** To every neighbour, when it changes: whom the sender hears, each with those who carry their link, from the sender on. */
+/**
+ * The peers that the sender can reach, each with the nodes that relay its link, nearest first. Sent to all neighbours
+ * on change.
+ */
 export const WaysMessage = Schema.Struct({
   heard: Schema.Array(Schema.Struct({
     peerId: PeerId,

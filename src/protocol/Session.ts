@@ -1,12 +1,13 @@
 /**
- * Between a screen and the node that serves it, over WebSocket: the same frames as between nodes.
+ * The protocol between a client ("screen" in this API) and the node that serves it, using the same frames as between
+ * nodes.
  *
- * Views are conflated: a slow screen misses some, and a delta whose base it lacks is not applied; it then asks for a
- * snapshot (`resync`). Each frame carries the epoch it belongs to; a screen drops what is older than it has seen.
+ * Views are conflated, so a slow client skips some. If it lacks a delta's base, it asks for a snapshot (`resync`). Each
+ * view carries its epoch, and a client drops those from an older epoch than it has seen.
  *
- * Each `join` begins a subscription, under a number that the screen chooses. Whatever the node says of a room names the
- * subscription that it belongs to, since the screen may have gone on to another room while that was under way:
- * `join 1 A`, `join 2 B`, and then a view of A, which names 1 and is not taken for one of B.
+ * Each `join` starts a subscription, with a number that the client chooses. Every message about a room names its
+ * subscription, because the client may have switched rooms in the meantime: after `join 1 A` and `join 2 B`, a late
+ * view of A names 1 and is not mistaken for a view of B.
  */
 import { Schema } from "effect"
 import { Port, Unanswered } from "./Discovery.ts"
@@ -18,65 +19,73 @@ import { membersMax, ReignCause } from "./Reign.ts"
 import { NodeState } from "./Status.ts"
 import { RoomView } from "./View.ts"
 
-/** Grows with every `join` of a screen, at whichever nodes; it means nothing to anybody else. At most 2³² − 1. */
+/** Increases with each `join` of a client, across all nodes. It is meaningful only to that client. At most 2³² − 1. */
 export const Subscription = Schema.Int.pipe(Schema.between(1, 0xffff_ffff))
 
-// ---------------------------------------------------------------- screen → node
+// ---------------------------------------------------------------- client → node
 
-/** By which codec the screen reads views, as its hash. Where the node has no such, or none is told, they come as MessagePack. */
+/**
+ * The hash of the client's view codec. If it is missing or the node lacks that codec, views are sent as MessagePack.
+ */
 const views = Schema.optionalWith(Schema.Int, { exact: true })
 
-/** The first message of a screen. Without `seat` it only watches. */
+/** A client's first message. With a null `seat`, the client is a spectator. */
 export const Join = Schema.TaggedStruct("join", {
   version: Schema.Int,
   subscription: Subscription,
   room: RoomId,
   seat: Schema.NullOr(Schema.Struct({ token: SeatToken, profile: Profile })),
-  /** The seat that it had before. Views tell of that one's inputs until `seated`, so that a player who moves is never without one. */
+  /**
+   * The client's previous seat. Views acknowledge its inputs until `seated` arrives, so a player who changes node has
+   * no gap.
+   */
   had: Schema.optionalWith(SeatId, { exact: true }),
   views,
-  /** The screen goes on by the game's `ahead`: of views as bits it is sent only news, and a heartbeat. */
+  /**
+   * The client extrapolates with the game's `ahead`, so it needs only the packed views it cannot predict, plus a
+   * heartbeat.
+   */
   foresees: Schema.optionalWith(Schema.Literal(true), { exact: true })
 })
 
-/** All inputs that no view has acknowledged yet, oldest first. `epoch`: the newest that the screen has seen. */
+/** All unacknowledged inputs, oldest first. `epoch` is the newest that the client has seen. */
 export const Inputs = Schema.TaggedStruct("inputs", {
   epoch: Epoch,
   inputs: Schema.Array(NumberedInput).pipe(Schema.minItems(1), Schema.maxItems(inputsPerMessageMax))
 })
 
-/** The screen lacks the base of a delta, or reads views by another codec from now on. */
+/** Requests a snapshot, because the client lacks a delta's base or is switching to another view codec. */
 export const Resync = Schema.TaggedStruct("resync", { views })
 
-/** The player gives the seat up. */
+/** The player gives up the seat. */
 export const Leave = Schema.TaggedStruct("leave", {})
 
-/** For the round trip; `at` is the screen's own, and comes back as it was. */
+/** Measures the round trip. `at` is the client's timestamp, which the pong echoes. */
 export const Ping = Schema.TaggedStruct("ping", {
   at: Schema.Number,
-  /** Where views may get lost: the number of the newest that has come, which may be the base of changes from now on. */
+  /** On lossy transports, the number of the latest view received. The node may use it as the base of later deltas. */
   holds: Schema.optionalWith(Count, { exact: true })
 })
 
-/** What the player's seat does besides playing (`Match.due`), said again until the view shows it. */
+/** A match action (see `Match.due`), repeated until the view shows it. */
 export const SayAct = Schema.TaggedStruct("act", { act: Act, ballot: Count })
 
-/** Opens a room with these options of the game, unless there is one of that name. It is joined as any other. */
+/** Opens a room with the given game options unless it exists. The client must still `join` it. */
 export const Open = Schema.TaggedStruct("open", { room: RoomId, options: RoomOptions })
 
-/** How well the program plays: from what a beginner beats to what the game's bot can. */
+/** A bot's difficulty, from beatable by a beginner to the full strength of the game's bot. */
 export const BotLevel = Schema.Literal("easy", "medium", "hard")
 export type BotLevel = typeof BotLevel.Type
 
-/** Somebody who plays asks the program to play along, until another person comes. */
+/** A player asks for a bot, which plays until another person joins. */
 export const AddBot = Schema.TaggedStruct("add-bot", { level: BotLevel })
 
 export const ScreenMessage = Schema.Union(Inputs, Ping, Resync, Join, Leave, SayAct, Open, AddBot)
 export type ScreenMessage = typeof ScreenMessage.Type
 
-// ---------------------------------------------------------------- node → screen
+// ---------------------------------------------------------------- node → client
 
-/** A node as the panel shows it. */
+/** A node as shown in the page's cluster panel. */
 export const NodeView = Schema.Struct({
   peerId: PeerId,
   name: Name,
@@ -84,12 +93,12 @@ export const NodeView = Schema.Struct({
   self: Schema.Boolean,
   role: Schema.Literal("host", "peer"),
   state: NodeState,
-  /** How many events of its host it lacks, where it is stalled. */
+  /** Set if the node is stalled: how many events it is behind its host. */
   behind: Schema.optionalWith(Count, { exact: true }),
   rttMs: Schema.NullOr(Schema.Number),
-  /** Where the node takes thin clients, if it does. */
+  /** The port on which the node accepts thin clients, if any. */
   clientPort: Schema.NullOr(Port),
-  /** The epoch of the reign that the node has accepted, as far as is known. */
+  /** The last epoch that the node is known to have accepted. */
   epoch: Schema.NullOr(Epoch)
 })
 export type NodeView = typeof NodeView.Type
@@ -99,22 +108,22 @@ export const RoomSummary = Schema.Struct({
   players: Count,
   seatsMax: Count,
   clock: Count,
-  /** Null where people come and go while the game is played. */
+  /** Null for drop-in games, which have no matches. */
   stage: Schema.NullOr(Stage),
-  /** What the room was opened with. */
+  /** The options that the room was opened with. */
   options: Schema.NullOr(RoomOptions),
-  /** Where each room has a host of its own. */
+  /** The room's host, in clusters where each room has its own. */
   host: Schema.optionalWith(PeerId, { exact: true }),
-  /** Whether this node's own people are in charge there. */
+  /** Set if this node moderates the room. */
   isOurs: Schema.optionalWith(Schema.Literal(true), { exact: true })
 })
 export type RoomSummary = typeof RoomSummary.Type
 
-/** A page where this seat would be served if this node went away. */
+/** A page that the client can fail over to if this node goes down. */
 export const Elsewhere = Schema.Struct({ name: Name, page: Schema.String })
 export type Elsewhere = typeof Elsewhere.Type
 
-/** Where a Raft log says who hosts: its term, up to which entry this node has applied it, and how many vote. */
+/** The Raft log that elects the host: its term, this node's last applied index and the number of voters. */
 export const LogView = Schema.Struct({
   term: Count,
   index: Count,
@@ -122,7 +131,7 @@ export const LogView = Schema.Struct({
 })
 export type LogView = typeof LogView.Type
 
-/** Sent at once to every screen, before it joins. */
+/** Sent to every client as soon as it connects. */
 export const Welcome = Schema.TaggedStruct("welcome", {
   version: Schema.Int,
   cluster: Name,
@@ -130,49 +139,51 @@ export const Welcome = Schema.TaggedStruct("welcome", {
   tickRate: Schema.Int,
   peerId: PeerId,
   name: Name,
-  /** How long the cluster keeps the seat of a player who is gone, in milliseconds. */
+  /** How long the cluster keeps a disconnected player's seat, in milliseconds. */
   seatKeptMs: Schema.optionalWith(Count, { exact: true }),
-  /** Whether the program can play the game, too. */
+  /** Whether the game has a bot. */
   hasBots: Schema.optionalWith(Schema.Boolean, { exact: true })
 })
 
-/** The cluster as this node sees it: on every change but of round trips and clocks. */
+/** The cluster as this node sees it. Sent on every change, except to round-trip times and clocks. */
 export const Cluster = Schema.TaggedStruct("cluster", {
   epoch: Schema.NullOr(Epoch),
   /** Null while there is no host. */
   host: Schema.NullOr(
     Schema.Struct({ peerId: PeerId, name: Name, self: Schema.Boolean, rttMs: Schema.NullOr(Schema.Number) })
   ),
-  /** What everybody waits for, since without it nobody reaches anybody: a broker that is away. */
+  /** Describes an outage that blocks the whole cluster, such as an unavailable broker. */
   waitsFor: Schema.optionalWith(Schema.String.pipe(Schema.maxLength(512)), { exact: true }),
-  /** Names of the members without whom there is no majority, so no host. */
+  /** The names of the missing members, when their absence leaves no majority and so no host. */
   missing: Schema.optionalWith(Schema.Array(Name).pipe(Schema.minItems(1), Schema.maxItems(membersMax)), {
     exact: true
   }),
-  /** Of how many members there must be a majority, while some are missing. */
+  /** The total number of voters. Set only while members are missing. */
   voters: Schema.optionalWith(Count, { exact: true }),
-  /** Nodes that are announced, and answer no dial. */
+  /** Nodes that announce themselves but do not answer when dialled. */
   unanswered: Schema.optionalWith(Schema.Array(Unanswered).pipe(Schema.minItems(1)), { exact: true }),
-  /** What is amiss at this node though play goes on. */
+  /** A problem at this node that does not stop play. */
   trouble: Schema.optionalWith(Trouble.fields.what, { exact: true }),
-  /** Names of the nodes whose machines have too much to do. */
+  /** The names of overloaded nodes. */
   tooSlow: Schema.optionalWith(Schema.Array(Name).pipe(Schema.minItems(1), Schema.maxItems(membersMax)), {
     exact: true
   }),
-  /** How many events of the host this node lacks, where it hears it and gets none. */
+  /** How many events this node is behind, if it gets the host's heartbeats but not its events. */
   behind: Schema.optionalWith(Count, { exact: true }),
   nodes: Schema.Array(NodeView),
   rooms: Schema.Array(RoomSummary),
-  /** Null where no log does. */
+  /** Null unless the host is elected with Raft. */
   log: Schema.NullOr(LogView),
   elsewhere: Schema.Array(Elsewhere)
 })
 export type Cluster = typeof Cluster.Type
 
-/** Now and then, in place of a `cluster` that says nothing else that is new: a server's list of rooms is long. */
+/**
+ * Sent periodically in place of `cluster` when only round-trip times have changed, since a server's room list is long.
+ */
 export const RoundTrips = Schema.TaggedStruct("round-trips", { host: Cluster.fields.host, nodes: Cluster.fields.nodes })
 
-/** The screen has this seat; its next input's number is above the seat's `acks` entry in the view. */
+/** The client has been seated. Its next input's number follows the seat's `acks` entry in the view. */
 export const Seated = Schema.TaggedStruct("seated", { subscription: Subscription, room: RoomId, seat: SeatId })
 
 export const Refused = Schema.TaggedStruct("refused", {
@@ -197,34 +208,34 @@ export const Delta = Schema.TaggedStruct("delta", {
   patch: Schema.Unknown
 })
 
-/** What a change of host meant for this screen, told when play goes on. */
+/** Reports a change of host once play has resumed. `interregnumMs` is the failover time. */
 export const HostChanged = Schema.TaggedStruct("host-changed", {
-  /** Where each room has a host of its own. */
+  /** The affected room, in clusters where each room has its own host. */
   room: Schema.optionalWith(RoomId, { exact: true }),
   epoch: Epoch,
   cause: ReignCause,
   from: Schema.NullOr(Schema.Struct({ peerId: PeerId, name: Name })),
   to: Schema.Struct({ peerId: PeerId, name: Name, self: Schema.Boolean }),
   interregnumMs: Schema.NullOr(Schema.Number),
-  /** True only where it was checked that nothing shown before was taken back. */
+  /** True only if the node verified that nothing already shown was rolled back. */
   nothingLost: Schema.Boolean
 })
 export type HostChanged = typeof HostChanged.Type
 
-/** A split healed and the other side's game goes on: what this side played since, and is gone. */
+/** A partition healed and the other side's game won. Describes the play on this side that was undone. */
 export const Lost = Schema.TaggedStruct("lost", {
   epoch: Epoch,
-  /** Seconds of play undone, as far as is known. */
+  /** The number of ticks undone, as far as is known. */
   ticks: Count,
   tickRate: Schema.Int,
-  /** Scores before and after, per seat name. */
+  /** Each player's score before and after. */
   scores: Schema.Array(
     Schema.Struct({ name: Schema.String, before: Schema.Number, after: Schema.NullOr(Schema.Number) })
   )
 })
 export type Lost = typeof Lost.Type
 
-/** What was lost in the room that the screen shows. */
+/** `Lost` for the room that the client is subscribed to. */
 export const LostHere = Schema.Struct({ ...Lost.fields, subscription: Subscription })
 
 export const Pong = Schema.TaggedStruct("pong", { at: Schema.Number })

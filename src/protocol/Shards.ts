@@ -1,4 +1,7 @@
-/** Between the runners and gateways of a cluster. Whatever a runner says comes after the registry that it went by. */
+/**
+ * The messages between a cluster's runners and gateways. A runner sends its registry before any message that depends on
+ * it.
+ */
 import { Schema } from "effect"
 import { Head, roomsMax, RoomSnapshot } from "./Event.ts"
 import { bodyBytesMax } from "./Frame.ts"
@@ -11,22 +14,26 @@ import { RoomSummary } from "./Session.ts"
 
 const upTo = <A, I>(most: number, item: Schema.Schema<A, I>) => Schema.Array(item).pipe(Schema.maxItems(most))
 
-/** Events of rooms as bits (`core/codec/Logs`), and for each room's the epoch that they come under. */
+/** Bit-packed events of several rooms (`core/codec/Logs`), with the epoch of each room's events. */
 const logs = { bits: bytesUpTo(bodyBytesMax), epochs: upTo(roomsMax, Epoch) }
 
-/** From runner to runner, four times a second. `echo`: the receiver's last `[by, atMs]`, which renews its lease. */
+/**
+ * A heartbeat between runners, sent four times a second. `echo` is the receiver's last `[by, atMs]` and renews its
+ * lease.
+ */
 export const Pulse = Schema.TaggedStruct("pulse", {
   by: Count,
   atMs: Schema.Finite,
   echo: Schema.NullOr(Schema.Tuple(Count, Schema.Finite)),
   suspects: upTo(membersMax, Count),
-  /** How many gateways it is linked with. */
+  /** The number of gateways linked to the sender. */
   gateways: Count
 })
 export type Pulse = typeof Pulse.Type
 
 export const ShardMessage = Schema.Union(
-  // Owner to standby. A shard's changes are numbered as steps, anew in each epoch; `copy` stands for all up to its own.
+  // Owner to standby. A shard's changes are numbered as steps, restarting in each epoch. A `copy` replaces all steps up
+  // to its own.
   Schema.TaggedStruct("steps", { to: Count, ...logs, steps: upTo(roomsMax, Count) }),
   Schema.TaggedStruct("copy", {
     to: Count,
@@ -36,13 +43,13 @@ export const ShardMessage = Schema.Union(
     step: Count,
     rooms: upTo(roomsMax, RoomSnapshot)
   }),
-  // Standby to owner: `[shard, epoch, step, turn]`, with the turn of the copy that it began with.
+  // Standby to owner: `[shard, epoch, step, turn]`, where `turn` identifies the copy that the standby started from.
   Schema.TaggedStruct("held", { by: Count, shards: upTo(shardCount, Schema.Tuple(Shard, Epoch, Count, Count)) }),
   // Gateway to runner.
   Schema.TaggedStruct("gateway", { group: ShardGroup }),
   Schema.TaggedStruct("watch", { room: RoomId, epoch: Epoch, head: Schema.NullOr(Head) }),
   Schema.TaggedStruct("unwatch", { room: RoomId }),
-  // Runner to gateway: only what screens may see.
+  // Runner to gateway: only what clients may see.
   Schema.TaggedStruct("events", logs),
   Schema.TaggedStruct("room", { epoch: Epoch, state: RoomSnapshot }),
   Schema.TaggedStruct("absent", { room: RoomId }),
@@ -50,7 +57,7 @@ export const ShardMessage = Schema.Union(
     rooms: upTo(roomsMax, RoomSummary),
     gateways: upTo(membersMax, Introduction.pick("peerId", "name", "address", "clientPort", "page"))
   }),
-  // Every runner tells it to everybody: so its `body` is read only where it is news.
+  // Every runner broadcasts the registry, so receivers decode `body` only if the version is new.
   Schema.TaggedStruct("registry", { ...Registry.pick("foundedMs", "version").fields, body: bytesUpTo(bodyBytesMax) }),
   Pulse
 )
@@ -59,7 +66,10 @@ export type ShardMessageOf<T extends ShardMessage["_tag"]> = Extract<ShardMessag
 
 export const Callee = Schema.Literal("entity", "storage", "trace")
 
-/** A question and its one answer; null where there is none to give. The callee has its own schemas for the bodies. */
+/**
+ * A request and its single response, whose body is null if there is no answer. Each callee defines the schemas of its
+ * bodies.
+ */
 export const CallMessage = Schema.Union(
   Schema.TaggedStruct("call", { id: Count, callee: Callee, body: bytesUpTo(bodyBytesMax) }),
   Schema.TaggedStruct("answer", { id: Count, body: Schema.NullOr(bytesUpTo(bodyBytesMax)) })

@@ -1,32 +1,38 @@
-/** A replay that a node shows. To screens it is a room like any other; what is special about it goes over HTTP. */
+/** A replay that a node is showing. Clients see it as an ordinary room; playback is controlled over HTTP. */
 import { Schema } from "effect"
 import { Count, type RoomId, SeatId } from "./Ids.ts"
 import type { Recording } from "./Journal.ts"
 
-/** No name that people type has two hyphens in a row. */
+/** The prefix of replay rooms. Room names entered by users never contain two consecutive hyphens. */
 export const showingPrefix = "replay--"
 
 export const isShowing = (room: string | null): boolean => room?.startsWith(showingPrefix) === true
 
 export const speeds = [0.25, 0.5, 1, 2, 4, 8, 16] as const
 
-/** What is not said stays as it is. */
+/** Playback controls. Omitted fields are left unchanged. */
 export const Steering = Schema.partialWith(
   Schema.Struct({
     /** Jumps to this tick. */
     to: Count,
-    /** Steps so many ticks on, or back. */
+    /** Steps forwards by this many ticks, or backwards if negative. */
     by: Schema.Int,
     speed: Schema.Literal(...speeds),
     isPlaying: Schema.Boolean,
-    /** Leaves the recording here: whoever takes a seat in this room gets this one, and bots play the others. A jump ends that. */
+    /**
+     * Branches off the recording: the player who joins the room gets this seat, and bots play the others. Seeking ends
+     * the branch.
+     */
     playAs: SeatId
   }),
   { exact: true }
 )
 export type Steering = typeof Steering.Type
 
-/** A moment worth finding. `crash`, `silence`, `handover`, `heal`, `start`: why another host went on. `gap`: events are missing. */
+/**
+ * A notable moment in a replay. `crash`, `silence`, `handover`, `heal` and `start` are changes of host, by cause. `gap`
+ * means that events are missing.
+ */
 export interface Mark {
   readonly kind:
     | "joined"
@@ -41,12 +47,12 @@ export interface Mark {
     | "start"
     | "gap"
   readonly clock: number
-  /** The player's name; empty where it is about none. */
+  /** The player's name, or empty if the mark is not about a player. */
   readonly who: string
 }
 
 export interface Showing {
-  /** Where screens see it, and the room that it is of. */
+  /** The room in which clients watch the replay. `of` is the room that was recorded. */
   readonly room: RoomId
   readonly of: RoomId
   readonly first: number
@@ -54,17 +60,17 @@ export interface Showing {
   readonly speed: typeof speeds[number]
   readonly isPlaying: boolean
   readonly playedAs: SeatId | null
-  /** As far as they have been found: that takes some seconds for an hour. */
+  /** The marks found so far. Scanning an hour of play takes a few seconds. */
   readonly marks: ReadonlyArray<Mark>
 }
 
-/** What a page may offer. `featured`: what the node was started for. */
+/** The recordings that a page can offer. `featured` is the replay that the node was started to show. */
 export interface Programme {
   readonly recordings: ReadonlyArray<Recording>
   readonly featured: RoomId | null
 }
 
-/** So many ticks as `4:07`, or `1:04:07`. */
+/** Formats a number of ticks as `4:07` or `1:04:07`. */
 export const timeOf = (ticks: number, tickRate: number): string => {
   const seconds = Math.floor(ticks / tickRate)
   const [hours, minutes] = [Math.floor(seconds / 3_600), Math.floor(seconds / 60) % 60]

@@ -7,8 +7,12 @@ import { Stage } from "./Match.ts"
 import { ReignCause } from "./Reign.ts"
 
 /**
- * `up`: it plays with this node. `suspect`: nothing is heard of it. `stalled`: it is heard, but gets no events of its host.
- * `waiting`: it is heard, but nobody hosts, or another than here. `down`: its link has ended.
+ * A peer's state.
+ * - `up`: it is playing with this node.
+ * - `suspect`: it has stopped responding.
+ * - `stalled`: it responds but is not receiving its host's events.
+ * - `waiting`: it responds but has no host, or a different host from this node.
+ * - `down`: its link has closed.
  */
 export const NodeState = Schema.Literal("up", "suspect", "stalled", "waiting", "down")
 export type NodeState = typeof NodeState.Type
@@ -18,11 +22,11 @@ export const PeerStatus = Schema.Struct({
   name: Name,
   address: Schema.String,
   state: NodeState,
-  /** How many events of its host it lacks, where it is stalled; else null. */
+  /** How many events the peer is behind its host if it is stalled, otherwise null. */
   behind: Schema.NullOr(Count),
-  /** Smoothed round trip, or null before the first measure. */
+  /** The smoothed round-trip time, or null before the first measurement. */
   rttMs: Schema.NullOr(Schema.Number),
-  /** The peer that carries the link, where the two cannot reach each other. */
+  /** The peer that relays the link, or null for a direct link. */
   via: Schema.NullOr(PeerId)
 })
 export type PeerStatus = typeof PeerStatus.Type
@@ -30,7 +34,7 @@ export type PeerStatus = typeof PeerStatus.Type
 export const ReignStatus = Schema.Struct({
   epoch: Epoch,
   host: PeerId,
-  /** Null on the host itself, and where this node saw no tick of the reign before. */
+  /** The failover time. Null on the host itself, and if this node saw no tick of the previous reign. */
   interregnumMs: Schema.NullOr(Schema.Number),
   cause: ReignCause
 })
@@ -39,12 +43,12 @@ export type ReignStatus = typeof ReignStatus.Type
 export const RoomStatus = Schema.Struct({
   room: RoomId,
   game: Name,
-  /** How its match stands; `open` where people come and go while the game is played. */
+  /** The stage of the room's match, or `open` for drop-in games. */
   state: Schema.Union(Stage, Schema.Literal("open", "ended")),
   seq: Seq,
   clock: Clock,
   seats: Count,
-  /** On the host: how many events each follower, by id, is not known to hold yet. Empty elsewhere. */
+  /** On the host, how many events each follower (by id) has not yet acknowledged. Empty on other nodes. */
   lag: Schema.Record({ key: Schema.String, value: Count })
 })
 
@@ -56,7 +60,7 @@ export const PlayerStatus = Schema.Struct({
   gamesWon: Schema.Number,
   node: PeerId,
   away: Schema.Boolean,
-  /** The last input applied and the running hash of all of them. */
+  /** The number of the last applied input. `inputHash` is the running hash of all applied inputs. */
   lastInput: Count,
   inputHash: Count
 })
@@ -64,45 +68,47 @@ export const PlayerStatus = Schema.Struct({
 export const Counters = Schema.Struct({
   framesIn: Count,
   framesOut: Count,
-  /** What failed its schema, its frame or its handshake, on any port. */
+  /** Messages on any port that failed schema, framing or handshake checks. */
   framesRejected: Count,
-  /** Messages of an older reign, which changed nothing. */
+  /** Messages that were ignored because they came from an older epoch. */
   framesFenced: Count,
   inputsApplied: Count,
-  /** Inputs that came again after they had been applied or queued. */
+  /** Inputs received again after they had been applied or queued. */
   inputsDuplicate: Count,
   /**
-   * What this node, as host, sent again to peers that lacked it: events, and whole rooms where it was too much. 0 in a
-   * committed game, whose events Raft's log carries.
+   * Events that this node, as host, resent to peers that lacked them. `snapshotsSent` counts whole rooms sent instead.
+   * Both are 0 in a committed game, whose events travel in the Raft log.
    */
   eventsResent: Count,
   snapshotsSent: Count,
-  /** Screens' inputs found missing or doubled by their running hash; always 0 unless a promise is broken. */
+  /** Reports from clients whose running hash showed a missing or duplicated input. Anything but 0 is a bug. */
   inputsDisputed: Count,
-  /** Times that a screen would have been shown an older clock or score of its own lineage. */
+  /** How often a client would have been shown an earlier clock or score from the same lineage. */
   regressions: Count,
-  /** Times that a split's healing undid what this node's screens had been shown, and they were told so. */
+  /** How often healing a partition undid play that this node's clients had seen, and they were notified. */
   lossesTold: Count
 })
 export type Counters = typeof Counters.Type
 
-/** How the host is elected; by Raft: the group whose leader hosts and its term, as this node knows them. */
+/** How the host is elected. With Raft, also the group and term as this node knows them. */
 export const ElectionStatus = Schema.Struct({
   by: Schema.Literal("bully", "raft"),
   group: Schema.NullOr(GroupId),
   term: Schema.NullOr(Count),
-  /** Of whom a host needs a majority, as this node knows them; none where it needs none. */
+  /** The nodes of which a host needs a majority, as this node knows them. Empty if no quorum is required. */
   voters: Schema.Array(PeerId),
-  /** Up to which entry this node has applied the group's log: all that is committed, as far as it knows. */
+  /** The last entry of the group's log that this node has applied, which is the last it knows to be committed. */
   index: Schema.NullOr(Count)
 })
 export type ElectionStatus = typeof ElectionStatus.Type
 
-/** At runners and gateways: who holds how many shards, and stands by for how many. */
+/** On runners and gateways: how many shards each runner owns and is the standby for. */
 export const ShardingStatus = Schema.Struct({
-  /** Whether players should be sent here; of a runner, whether it has its share of the shards, and each of them a standby. */
+  /**
+   * Whether this node is ready for players. A runner is ready once it has its share of the shards, each with a standby.
+   */
   isReady: Schema.Boolean,
-  /** Whether this runner was asked to drain, and can end now without anybody noticing. */
+  /** Whether this runner has finished draining and can stop without affecting players. */
   isDrained: Schema.Boolean,
   runners: Schema.Array(
     Schema.Struct({
@@ -122,33 +128,33 @@ export const Status = Schema.Struct({
   name: Name,
   cluster: Name,
   game: Name,
-  /** `mesh`: everybody who plays is a node; `cluster`: this node takes players who are none. */
+  /** `mesh`: every player runs a node. `cluster`: this node also serves players who do not. */
   shape: Schema.Literal("mesh", "cluster"),
-  /** `stalled`: this node hears its host, but gets no events of it. */
+  /** `stalled`: this node gets its host's heartbeats but not its events. */
   role: Schema.Literal("host", "peer", "electing", "stalled"),
-  /** How many events of its host this node lacks, where it is stalled; else null. */
+  /** How many events this node is behind its host if it is stalled, otherwise null. */
   behind: Schema.NullOr(Count),
   epoch: Schema.NullOr(Epoch),
   host: Schema.NullOr(PeerId),
   election: ElectionStatus,
-  /** What everybody waits for, since without it nobody reaches anybody: a broker that is away; or null. */
+  /** Describes an outage that blocks the whole cluster, such as an unavailable broker. Otherwise null. */
   waitsFor: Schema.NullOr(Schema.String),
-  /** Names of the members without whom there is no majority, so no host. */
+  /** The names of the missing members, when their absence leaves no majority and so no host. */
   missing: Schema.Array(Name),
-  /** Nodes that are announced, and answer no dial. */
+  /** Nodes that announce themselves but do not answer when dialled. */
   unanswered: Schema.Array(Unanswered),
-  /** Names of the nodes whose machines have too much to do: they beat less than half as often as they should. */
+  /** The names of overloaded nodes, which send heartbeats at under half the normal rate. */
   tooSlow: Schema.Array(Name),
-  /** What is amiss at this node though play goes on. */
+  /** A problem at this node that does not stop play. */
   trouble: Schema.optionalWith(Trouble, { exact: true }),
-  /** Of the room `main`, or of the first there is. */
+  /** `seq` and `clock` describe the room `main`, or the first room if there is no `main`. */
   seq: Seq,
   clock: Clock,
   tickRate: Schema.Int,
   uptimeMs: Schema.Number,
-  /** From the program's start (modules loaded) to the first view, or null before it. */
+  /** The time from the end of module loading to the first view, or null until then. */
   firstViewMs: Schema.NullOr(Schema.Number),
-  /** How long loading the program's modules took before that. */
+  /** How long the program's modules took to load. */
   loadMs: Schema.NullOr(Schema.Number),
   peers: Schema.Array(PeerStatus),
   players: Schema.Array(PlayerStatus),

@@ -1,4 +1,4 @@
-/** What happened in a cluster, simulated or real: for the diagram of the lab and of the page. */
+/** A trace of a simulated or real cluster, from which the lab and the page draw their diagrams. */
 import { Option, Schema } from "effect"
 import { bodyBytesMax } from "./Frame.ts"
 import { Count, Name, PeerId } from "./Ids.ts"
@@ -7,35 +7,41 @@ import { bytesUpTo } from "./PlainData.ts"
 const Text = Schema.String.pipe(Schema.maxLength(2_000))
 const maybe = <A, I>(schema: Schema.Schema<A, I>) => Schema.optionalWith(schema, { exact: true })
 
-/** Of messages; and of notes: what a node has found (`state`), what was done to it (`fault`), a promise that is `broken`. */
+/**
+ * The kind of a message or note. Notes are `state` (a node's observation), `fault` (an injected fault) and `broken` (a
+ * violated guarantee).
+ */
 export const Kind = Schema.Literal("discovery", "election", "sync", "log", "input", "beat", "state", "fault", "broken")
 export type Kind = typeof Kind.Type
 
-const told = {
+const common = {
   atMs: Schema.Number.pipe(Schema.between(-1e13, 1e13)),
   kind: Kind,
   label: Text,
-  /** A message as it was decoded, or a note's sentence. */
+  /** The decoded message, or the text of the note. */
   detail: Text,
-  /** What its node is from now on, and in which reign. */
+  /** The node's role and epoch from this point on. */
   role: maybe(Schema.Literal("host", "peer", "electing", "stopped", "dead")),
   epoch: maybe(Count)
 }
 
-/** A message if it goes `to` another lane; else a note, which may be `about` one. `endMs`: when it arrived, or was lost. */
+/**
+ * A message if it has `to`, the recipient's lane; otherwise a note, possibly `about` another lane. `endMs` is when the
+ * message arrived or was lost.
+ */
 export const Entry = Schema.Struct({
-  ...told,
+  ...common,
   lane: Count,
   to: maybe(Count),
   about: maybe(Count),
-  /** With a `role`: whom it follows, or itself. */
+  /** Set with `role`: the lane of the node's host, which may be its own. */
   host: maybe(Count),
   endMs: maybe(Schema.Finite),
   isLost: maybe(Schema.Boolean)
 })
 export type Entry = typeof Entry.Type
 
-/** A `.hostless-trace`, as JSON. Entries are in the order of their times. */
+/** The JSON contents of a `.hostless-trace` file. Entries are sorted by time. */
 export const Trace = Schema.Struct({
   hostlessTrace: Schema.Literal(1),
   lanes: Schema.Array(Name).pipe(Schema.maxItems(256)),
@@ -43,35 +49,35 @@ export const Trace = Schema.Struct({
 })
 export type Trace = typeof Trace.Type
 
-/** Null where the text is none. */
+/** Parses a trace, or returns null if the text is not a valid one. */
 export const readTrace = (text: string): Trace | null =>
   Option.getOrNull(Schema.decodeOption(Schema.parseJson(Trace))(text))
 
-/** As a node tells it, which knows of no lanes. */
-export const Note = Schema.Struct({ ...told, about: maybe(PeerId), host: maybe(PeerId) })
+/** A note as a node records it, with peer ids instead of lanes. */
+export const Note = Schema.Struct({ ...common, about: maybe(PeerId), host: maybe(PeerId) })
 export type Note = typeof Note.Type
 
-/** What one real node has seen from `fromMs` to `toMs` of its own wall clock. */
+/** One real node's record from `fromMs` to `toMs` on its own wall clock. */
 export const NodeRecord = Schema.Struct({
   peerId: PeerId,
   fromMs: Schema.Finite,
   toMs: Schema.Finite,
-  /** Itself among them. */
+  /** The nodes that the record mentions, including this one. */
   peers: Schema.Array(Schema.Tuple(PeerId, Name)),
-  /** Each a conversation and a message's tag. */
+  /** Pairs of a conversation and a message tag. */
   tags: Schema.Array(Schema.Tuple(Text, Text)),
-  /** Doubles, little-endian, three for each message: `core/trace/MessageRing`. */
+  /** Three little-endian doubles per message; see `core/trace/MessageRing`. */
   messages: bytesUpTo(bodyBytesMax),
-  /** Of some messages, by their place among those. */
+  /** The contents of some messages, by their index in `messages`. */
   details: Schema.Array(Schema.Tuple(Count, Text)),
   notes: Schema.Array(Note)
 })
 export type NodeRecord = typeof NodeRecord.Type
 
-/** `GET /api/trace`, as MessagePack: the encoded record of the node that was asked, then those of its peers. */
+/** The MessagePack response to `GET /api/trace`: the queried node's encoded record, followed by those of its peers. */
 export const NodeRecords = Schema.Array(bytesUpTo(bodyBytesMax))
 
-/** For how long nodes keep theirs, in milliseconds. */
+/** How long nodes keep their trace, in milliseconds. */
 export const traceKeptMs = 30_000
-/** How much of that `GET /api/trace/newest` tells. */
+/** The time span that `GET /api/trace/newest` returns, in milliseconds. */
 export const traceNewestMs = 2_000

@@ -1,7 +1,7 @@
 /**
- * Schemas as plain checks. What comes over a wire is plain data already; where a schema makes nothing else of it, it is
- * enough to look it over, which takes a twentieth of the time of making it anew, and no memory. Whatever the check does
- * not take goes through the schema's own decoder, which says what is wrong with it, or drops what is too much.
+ * Compiles schemas into fast checks. Incoming messages are already plain data, so if a schema transforms nothing it is
+ * enough to validate them in place, which takes a twentieth of the time of decoding and allocates nothing. A value that
+ * fails the check goes through the schema's own decoder, which reports the error or strips extra fields.
  */
 import { Either, Option, type ParseResult, Schema, type SchemaAST } from "effect"
 
@@ -17,7 +17,7 @@ const isBytes: Check = (value) => value instanceof Uint8Array
 const isObject = (value: unknown): value is Fields =>
   typeof value === "object" && value !== null && !Array.isArray(value) && !isBytes(value)
 
-/** Null: only the schema's own decoder can tell. */
+/** Returns null if the schema needs its full decoder. */
 const compile = (ast: SchemaAST.AST): Check | null => {
   switch (ast._tag) {
     case "Literal":
@@ -73,7 +73,7 @@ const tuple = ({ elements, rest }: SchemaAST.TupleType): Check | null => {
 }
 
 const struct = ({ propertySignatures }: SchemaAST.TypeLiteral): Check | null => {
-  // Of a struct without fields everything is an instance.
+  // A struct without fields accepts any value, so leave it to the decoder.
   if (propertySignatures.length === 0 || propertySignatures.some(({ name }) => typeof name !== "string")) return null
   const checks = all(propertySignatures.map(({ type }) => type))
   if (checks === null) return null
@@ -107,7 +107,7 @@ const record = ({ indexSignatures, propertySignatures }: SchemaAST.TypeLiteral):
   }
 }
 
-/** What an object's `_tag` must be, if it is told by a literal. */
+/** The literal value of an object schema's `_tag`, if it has one. */
 const tagOf = (ast: SchemaAST.AST): SchemaAST.LiteralValue | undefined => {
   if (ast._tag !== "TypeLiteral") return undefined
   const type = ast.propertySignatures.find(({ name }) => name === "_tag")?.type
@@ -140,7 +140,8 @@ const union = ({ types }: SchemaAST.Union): Check | null => {
   }
   const checks = all(types)
   if (checks === null) return null
-  // Of several kinds of objects the decoder takes the first that fits, and drops what is too much for that one.
+  // With several object types, the decoder picks the first that fits and strips extra fields, which a check cannot
+  // imitate.
   if (types.filter((type) => !isPrimitive(type)).length > 1) return null
   return (value) => {
     for (const check of checks) if (check(value)) return true
@@ -156,7 +157,7 @@ const suspended = (ast: SchemaAST.Suspend): Check => {
   }
 }
 
-/** As `Schema.decodeUnknownEither`; what is right already comes back as it is, and not as a copy. */
+/** Like `Schema.decodeUnknownEither`, but returns an already valid value itself instead of a copy. */
 export const decoder = <A, I>(
   schema: Schema.Schema<A, I>
 ): (value: unknown) => Either.Either<A, ParseResult.ParseError> => {
@@ -165,14 +166,14 @@ export const decoder = <A, I>(
   return check === null ? decode : (value) => check(value) ? Either.right(value as A) : decode(value)
 }
 
-/** As `Schema.is`, but a value with more fields than the schema names is none. */
+/** Like `Schema.is`, but rejects values with extra fields. */
 export const exactGuard = <A, I>(schema: Schema.Schema<A, I>): (value: unknown) => boolean => {
   const check = compile(Schema.typeSchema(schema).ast)
   const is = Schema.is(schema, { onExcessProperty: "error" })
   return (value) => check?.(value) === true || is(value)
 }
 
-/** As `Schema.is`. */
+/** A faster `Schema.is`. */
 export const guard = <A, I>(schema: Schema.Schema<A, I>): (value: unknown) => value is A => {
   const check = compile(Schema.typeSchema(schema).ast)
   const is = Schema.is(schema)

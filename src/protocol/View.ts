@@ -1,6 +1,4 @@
-/**
- * What a screen is sent of a room: one plain structure, as a whole (snapshot) or as a change of the one before (delta).
- */
+/** The view of a room that clients receive, either in full (a snapshot) or as a delta against an earlier view. */
 import { Schema } from "effect"
 import { LineageEntry } from "./Event.ts"
 import { Clock, Count, InputNumber, PeerId, Profile, RoomId, Seq } from "./Ids.ts"
@@ -8,7 +6,7 @@ import { MatchView } from "./Match.ts"
 import { ModerationView } from "./Moderation.ts"
 import { rare } from "./Wire.ts"
 
-/** A seat as everybody sees it: no token, no hash of it. */
+/** The public part of a seat, without its token or token hash. */
 export const SeatView = Schema.Struct({
   profile: Profile,
   node: PeerId,
@@ -16,7 +14,7 @@ export const SeatView = Schema.Struct({
 })
 export type SeatView = typeof SeatView.Type
 
-/** Of a room's lineage so much is shown. */
+/** The maximum number of lineage entries in a view. */
 export const lineageShownMax = 8
 
 /** Objects are keyed by seat (decimal), so that deltas touch only what changed. */
@@ -24,14 +22,14 @@ export const RoomView = Schema.Struct({
   room: RoomId.annotations(rare),
   seq: Seq,
   clock: Clock,
-  /** The room's last reigns, oldest first: they tell whether this view goes on from another one's log. */
+  /** The room's recent reigns, oldest first. They show whether this view continues the same log as an earlier one. */
   lineage: Schema.Array(LineageEntry).pipe(Schema.minItems(1), Schema.maxItems(lineageShownMax)).annotations(rare),
   seats: Schema.Record({ key: Schema.String, value: SeatView }).annotations(rare),
-  /** Per seat: the last input applied, and the running hash of all that were. */
+  /** For each seat, the last applied input and the running hash of all applied inputs. */
   acks: Schema.Record({ key: Schema.String, value: Schema.Tuple(InputNumber, Count) }),
-  /** How the room's match stands; null where people come and go while the game is played. */
+  /** The state of the room's match. Null for drop-in games, which have no matches. */
   match: Schema.NullOr(MatchView).annotations(rare),
-  /** What was done by whoever is in charge, if anything was. */
+  /** The moderation state, once the moderator has taken an action. */
   moderation: Schema.optionalWith(ModerationView, { exact: true }).annotations(rare),
   ended: Schema.Boolean.annotations(rare),
   /** The game's own view. */
@@ -39,11 +37,14 @@ export const RoomView = Schema.Struct({
 })
 export type RoomView = typeof RoomView.Type
 
-/** What of a view all screens are told. What was applied of their own seat's inputs each is told apart, where ticks never end. */
+/**
+ * The part of a view that is the same for all clients. In tick-based games each client gets its own seat's ack
+ * separately.
+ */
 export type SharedView = Omit<RoomView, "acks"> & Partial<Pick<RoomView, "acks">>
 
 interface Shaped {
-  /** Of the game's own views. */
+  /** The schema of the game's views. */
   readonly View?: Schema.Schema.AnyNoContext
   readonly ordering?: "tick" | "committed"
 }

@@ -1,8 +1,7 @@
 /**
- * A view of a room on its way to a screen, as a body of its own format, since nothing else is sent so often. After the format's byte
- * come whole numbers of seven bits a byte, the lowest first, each byte but the last with its highest bit set: the subscription, what
- * was applied of the own seat's inputs, the epoch, the view's number, and how many views before it its base is (0: it has none, and is
- * whole). The rest is the codec's (core/codec).
+ * The compact body format for views, which are the most frequent message. The format byte is followed by LEB128
+ * varints: the subscription, the ack of the client's own seat, the epoch, the view's number, and the distance back to
+ * its base view (0 for a full view). The rest is written by `core/codec`.
  */
 import { formatView, withNumber } from "./Frame.ts"
 import { countMax, type InputNumber, type SeatId } from "./Ids.ts"
@@ -10,8 +9,9 @@ import { bodyReader } from "./Reading.ts"
 import { NodeMessage } from "./Session.ts"
 
 /**
- * Which of a seat's inputs was the last to be applied, and the running hash of all that were; null: of none, whoever only watches.
- * `same`: as the view before said. Written as 0 for `same`, 1 for null, else as the seat's number and 1, the input's, and the hash.
+ * A seat's last applied input and the running hash of its applied inputs. It is null for a spectator, and `same` if
+ * unchanged since the previous view. Encoded as 0 for `same`, 1 for null, and otherwise as seat + 1, input number and
+ * hash.
  */
 export type Ack = "same" | null | { readonly seat: SeatId; readonly at: readonly [InputNumber, number] }
 
@@ -21,18 +21,21 @@ export interface ViewBits {
   readonly ack: Ack
   readonly epoch: number
   readonly number: number
-  /** The view that the bits are a change of; null: none. */
+  /** The number of the view that `bits` is a delta against, or null for a full view. */
   readonly base: number | null
   readonly bits: Uint8Array
 }
 
-/** A change names one of the last so many views as its base. */
+/** A delta's base must be one of this many most recent views. */
 export const basesMax = 64
 
-/** A screen that foresees is told its room's clock at least so often, in milliseconds, though all goes as it has foreseen. */
+/**
+ * The maximum interval between views for a client that extrapolates, in milliseconds, even if its predictions are
+ * correct.
+ */
 export const heartbeatMs = 100
 
-/** The format's byte, and these numbers. */
+/** Encodes the format byte followed by `values` as varints. */
 const headOf = (values: ReadonlyArray<number>): ReadonlyArray<number> => {
   const bytes = [formatView]
   for (let rest of values) {
@@ -42,7 +45,10 @@ const headOf = (values: ReadonlyArray<number>): ReadonlyArray<number> => {
   return bytes
 }
 
-/** The head, and the rest from its byte `from` on. Byte by byte: a view into a short array would move that out of the heap. */
+/**
+ * Appends `rest`, starting at `from`, to `head`. Copies byte by byte, because `subarray` would move a small array off
+ * the V8 heap.
+ */
 const joined = (head: ReadonlyArray<number>, rest: Uint8Array, from: number): Uint8Array => {
   const body = new Uint8Array(head.length + rest.length - from)
   for (let at = 0; at < head.length; at++) body[at] = head[at]!
@@ -50,12 +56,15 @@ const joined = (head: ReadonlyArray<number>, rest: Uint8Array, from: number): Ui
   return body
 }
 
-/** The body, but for what is another matter for each screen. */
+/** Encodes the part of the body that is the same for all clients. */
 export const encodeView = (
   { base, bits, epoch, number }: Omit<ViewBits, "_tag" | "subscription" | "ack">
 ): Uint8Array => joined(headOf([epoch, number, base === null ? 0 : number - base]), bits, 0)
 
-/** The same body as one screen gets it. `body`: of a view, or MessagePack as `withNumber` takes it, which tells of all seats. */
+/**
+ * Adds one client's subscription and ack to a shared body. `body` comes from `encodeView`, or is MessagePack suitable
+ * for `withNumber` and already contains the acks of all seats.
+ */
 export const forSubscription = (body: Uint8Array, subscription: number, ack: Ack = null): Uint8Array =>
   body[0] === formatView
     ? joined(headOf([subscription, ...acked(ack)]), body, 1)
@@ -98,7 +107,7 @@ const readView = (body: Uint8Array): ViewBits | null => {
 
 const readMessage = bodyReader(NodeMessage)
 
-/** Whatever a node says to a screen; null where that makes no sense. */
+/** Any message from a node to a client. `readFromNode` returns null for an invalid one. */
 export type FromNode = NodeMessage | ViewBits
 
 export const readFromNode = (body: Uint8Array): FromNode | null =>

@@ -1,4 +1,13 @@
-/** What nodes and screens say to each other, as schemas. */
+/**
+ * The schemas of all messages between nodes and clients.
+ * @example
+ * ```ts
+ * import { Schema } from "effect"
+ * import { Status } from "hostless/protocol"
+ *
+ * const hostOf = (json: unknown) => Schema.decodeUnknownSync(Status.Status)(json).host
+ * ```
+ */
 export * as Beat from "./Beat.ts"
 export * as Bully from "./Bully.ts"
 export * as Conversation from "./Conversation.ts"

@@ -1,24 +1,41 @@
 /**
- * How much one address may have at a node, of IPv6 one /64, so that nobody takes everything. This machine's own people have no
- * such limits. Behind a router several players share an address: raise them there.
+ * Per-address quotas at a node, so that one address cannot use up its capacity. An IPv6 /64 counts as one address, and
+ * the node's own machine is exempt. Raise the quotas if several players share an address behind a router.
  */
 import { Context } from "effect"
 
 export interface PerAddress {
-  /** Pages and players' programs that are connected. */
+  /**
+   * Connected browser pages and thin clients.
+   * @default 16
+   */
   readonly screens: number
-  /** Seats, those of players included who were there a moment ago. */
+  /**
+   * Seats, including those kept for players who have just disconnected.
+   * @default 8
+   */
   readonly seats: number
-  /** Rooms that it has opened, as long as they are there. */
+  /**
+   * Open rooms that the address created.
+   * @default 4
+   */
   readonly rooms: number
-  /** Connections that wait for nothing but what the address says next. The oldest makes room for a new one. */
+  /**
+   * Idle connections, which are only waiting for the address's next message. A new one evicts the oldest.
+   * @default 16
+   */
   readonly idle: number
-  /** Nodes that are linked, those included that they carry links for. */
+  /**
+   * Linked nodes, including the nodes whose links they relay.
+   * @default 32
+   */
   readonly links: number
 }
 
+/** The default quotas. */
 export const usual: PerAddress = { screens: 16, seats: 8, rooms: 4, idle: 16, links: 32 }
 
+/** This node's per-address quotas. Provide it to override the defaults. */
 export class AddressLimits extends Context.Reference<AddressLimits>()("hostless/AddressLimits", {
   defaultValue: (): PerAddress => usual
 }) {}

@@ -1,15 +1,18 @@
 /**
- * What the nodes of a cluster run together: a game, for a program of games. Discovery and links tell it in the handshake, and
- * nodes with another name or version are refused.
+ * Identifies the application that a cluster runs, usually a game. Nodes compare it during discovery and in the link
+ * handshake, and refuse a peer with a different name or version.
  */
 import { Context, Layer } from "effect"
 
 export interface ApplicationService {
-  /** Lower case, digits and `-`. */
+  /** Lower-case letters, digits and `-`. */
   readonly name: string
-  /** Counts changes that nodes with different versions could not agree on. */
+  /** Increase it with every change that makes nodes incompatible with the previous version. */
   readonly version: number
-  /** Tells what its nodes' data look like (`shapeHash`). Default: 0, the same for all. */
+  /**
+   * A hash of the application's data schemas (see `shapeHash`).
+   * @default 0
+   */
   readonly shape?: number | undefined
 }
 

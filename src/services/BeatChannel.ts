@@ -1,19 +1,26 @@
-/** Small datagrams for beats, lost now and then. Where a transport has none, beats are frames on the link. */
+/**
+ * Sends heartbeats ("beats") as small, unreliable datagrams. If a transport has no datagrams, heartbeats use the link.
+ */
 import { Context, type Effect } from "effect"
 import type { Beat } from "../protocol/Beat.ts"
 import { unbound } from "./Discovery.ts"
 import type { Peer } from "./PeerLinks.ts"
 import { Told } from "./Told.ts"
 
-/** No beats can be taken. `detail` says at which port or address, and what to do. */
+/** The heartbeat socket could not be opened. `detail` names the port or address and says what to do. */
 export class BeatError extends Told<BeatError>()("BeatError", unbound) {}
 
 export interface Beats {
-  /** Where this node takes datagrams, or null where it takes none. */
+  /** The port on which this node receives heartbeats, or null if it has none. */
   readonly port: number | null
-  /** Sends, or does nothing; never fails, never waits. False when there is no datagram way to the peer. */
+  /**
+   * Sends a heartbeat on a best-effort basis; never fails or blocks. Returns false if datagrams cannot reach the peer.
+   */
   readonly send: (to: Peer, beat: Beat) => Effect.Effect<boolean>
-  /** All beats that wait, at least one. One taker. What is no beat for this node is counted and dropped. */
+  /**
+   * Waits for at least one heartbeat and returns all that are queued. Single consumer. Datagrams that are not
+   * heartbeats for this node are dropped and counted in `rejected`.
+   */
   readonly take: Effect.Effect<ReadonlyArray<Beat>>
   readonly rejected: Effect.Effect<number>
 }

@@ -1,48 +1,50 @@
 /**
- * A message broker as nodes use it: small datagrams from subject to subject, at most once each. What it loses, doubles or
- * reorders is made good above it, as over UDP.
+ * A message broker, used to send small datagrams between subjects with at-most-once delivery. As with UDP, the layers
+ * above handle loss, duplication and reordering.
  */
 import { Context, type Effect, Schema } from "effect"
 import { Told } from "./Told.ts"
 
 /**
- * A broker does not take this node. `refused`: the credentials; `forbidden`: what a node needs to do there;
- * `unreachable`: there is none, or none that speaks this protocol; `lost`: it was there; `missing`: the package that speaks with it
- * is not installed. `detail` says what to do, and
- * never holds credentials.
+ * This node cannot use the broker. `detail` says what to do and never contains credentials.
+ * - `refused`: the broker rejected the credentials.
+ * - `forbidden`: the account lacks a permission that the node needs.
+ * - `unreachable`: no broker that speaks this protocol answered.
+ * - `lost`: the connection to the broker was lost.
+ * - `missing`: the broker's client package is not installed.
  */
 export class BrokerError extends Told<BrokerError>()("BrokerError", {
   reason: Schema.Literal("refused", "forbidden", "unreachable", "lost", "missing")
 }) {}
 
-/** Whoever takes what is sent to a subject. */
+/** A subscriber to a subject. */
 export interface SubjectTaker {
-  /** A datagram, and the subject that its sender takes answers at. Nobody else changes its bytes. */
+  /** Called with each datagram and its sender's reply subject. Nothing else modifies the bytes. */
   readonly receive: (datagram: Uint8Array, from: string) => void
-  /** What was sent from this subject to `to` was for nobody: no process subscribes to that. */
+  /** Called when a datagram sent from this subject could not be delivered because `to` has no subscriber. */
   readonly undelivered: (to: string | null) => void
 }
 
 export interface BrokerService {
-  /** Protocol, host and port, for people: nothing of the credentials. */
+  /** Protocol, host and port, for display. Contains no credentials. */
   readonly name: string
   /**
-   * Sends to all that subscribe to a subject. Never waits: what cannot be sent now is lost. `from` is a subject of this
-   * node, whose taker is told when there is no subscriber.
+   * Sends a datagram to all subscribers of `to`. Never blocks: a datagram that cannot be sent now is dropped. `from` is
+   * one of this node's subjects, whose subscriber is notified if `to` has no subscribers.
    */
   readonly publish: (to: string, datagram: Uint8Array, from: string) => void
   /**
-   * Takes what is sent to a subject, from when the broker has confirmed it, which is when this returns, until the returned
-   * function is called. While the broker is away this waits; when it comes back the subscription is made again by itself.
+   * Subscribes to a subject and returns a function that unsubscribes. Completes once the broker has confirmed the
+   * subscription, so it waits while the broker is unavailable. The subscription is restored after a reconnect.
    */
   readonly subscribe: (subject: string, taker: SubjectTaker) => Effect.Effect<() => void, BrokerError>
-  /** Whether any process subscribes to a subject now. */
+  /** Whether any process is currently subscribed to the subject. */
   readonly isTaken: (subject: string) => Effect.Effect<boolean, BrokerError>
-  /** Monotonic milliseconds that stand still while the broker is away. */
+  /** A monotonic clock, in milliseconds, that pauses while the broker is unavailable. */
   readonly nowMs: () => number
-  /** Calls back after so long by `nowMs`, or a little later, unless the scope of the broker ends before. */
+  /** Calls `run` after at least `ms` on the `nowMs` clock, unless the broker's scope closes first. */
   readonly after: (ms: number, run: () => void) => void
-  /** Calls back whenever the broker has come back, until the returned function is called. */
+  /** Calls `run` after every reconnect to the broker. Returns a function that removes the listener. */
   readonly onReturn: (run: () => void) => () => void
 }
 

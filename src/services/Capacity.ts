@@ -1,18 +1,25 @@
-/** How much a node takes on, of all addresses together. What one address may have of it says `AddressLimits`. */
+/** A node's total capacity across all addresses. `AddressLimits` sets how much of it one address may use. */
 import { Context } from "effect"
 import { roomsMax } from "../protocol/Event.ts"
 
 export interface NodeCapacity {
-  /** Pages and players' programs of other machines that are connected. One more is turned away. */
+  /**
+   * The maximum number of browser pages and thin clients connected from other machines. Further ones are refused.
+   * @default 256
+   */
   readonly screens: number
-  /** Rooms, 1 to 1,024: the node opens no more as a host, nor asks for more. Who wants another is told to play in one of them. */
+  /**
+   * The maximum number of rooms, from 1 to 1,024. At the limit the node neither opens nor requests another room, and
+   * players are asked to join an existing one.
+   * @default 256
+   */
   readonly rooms: number
 }
 
-/** Of a node at which somebody plays. */
+/** The capacity of a node on a player's machine. This is the default. */
 export const ofPlayer: NodeCapacity = { screens: 256, rooms: 256 }
 
-/** Of a machine that does nothing else. */
+/** The capacity of a dedicated server. */
 export const ofServer: NodeCapacity = { screens: 4_096, rooms: roomsMax }
 
 export class Capacity extends Context.Reference<Capacity>()("hostless/Capacity", {

@@ -1,16 +1,16 @@
-/** Where thin clients play at this node: programs that are none, in a terminal for one. */
+/** The endpoint for thin clients: programs, such as the terminal client, that play without being nodes. */
 import { Context, type Effect } from "effect"
 import { type Place, unbound } from "./Discovery.ts"
 import { Told } from "./Told.ts"
 
-/** Thin clients cannot be taken at all. `detail` says which port or address, and what to do. */
+/** The gateway could not start listening. `detail` names the port or address and says what to do. */
 export class ClientGatewayError extends Told<ClientGatewayError>()("ClientGatewayError", unbound) {}
 
 export interface ThinClients {
   readonly place: Place
-  /** How many are connected. */
+  /** The number of connected thin clients. */
   readonly count: Effect.Effect<number>
-  /** Datagrams that were no part of the protocol, or of no connection. */
+  /** The number of datagrams that were malformed or belonged to no connection. */
   readonly rejected: Effect.Effect<number>
 }
 

@@ -1,4 +1,7 @@
-/** The UDP port at which this node takes thin clients, told to peers and to whoever looks for servers. Null: it takes none. */
+/**
+ * The UDP port on which this node accepts thin clients, or null (the default) if it accepts none. The port is
+ * advertised to peers and to clients that look for servers.
+ */
 import { Context } from "effect"
 
 export class ClientPort extends Context.Reference<ClientPort>()("hostless/ClientPort", {

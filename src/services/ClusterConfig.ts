@@ -1,35 +1,65 @@
-/** What one node is told about its cluster, and how patient it is. All times in milliseconds. */
+/** A node's cluster settings and timeouts. All times are in milliseconds. */
 import { Config, type ConfigError, Context, Effect, Layer } from "effect"
 import type * as Bully from "../core/bully/State.ts"
 import type * as Health from "../core/health/State.ts"
 
-/** How the election and the failure detector are set up, as they say themselves, and all the rest. */
+/** The options of the election and the failure detector, plus the settings below. */
 export interface ClusterSettings extends Bully.Options, Health.Options {
-  /** Nodes of other clusters are ignored. 1 to 48 characters. */
+  /**
+   * The cluster's name, 1 to 48 characters. Nodes of other clusters are ignored.
+   * @default "lan"
+   */
   readonly cluster: string
-  /** How the host is elected: by whom `Election` is. All nodes of a cluster must agree on it. */
+  /**
+   * The algorithm that elects the host. It must be the same on all nodes of a cluster.
+   * @default "bully"
+   */
   readonly election: "bully" | "raft"
-  /** How often a node announces itself once it is known. */
+  /**
+   * The interval between a node's announcements after start-up.
+   * @default 2000
+   */
   readonly announceEveryMs: number
-  /** A node that lost so much time between two of its own wakes was stalled, and distrusts what it thinks it knows. */
+  /**
+   * A node that was paused for this long counts as stalled, and stops trusting its view of the cluster.
+   * @default 150
+   */
   readonly stallMs: number
-  /** How long a seat is kept for a player who vanished. */
+  /**
+   * How long a disconnected player's seat is kept.
+   * @default 10000
+   */
   readonly seatKeptMs: number
-  /** For so long after a start from its journal a host takes nobody's seat away: the other machines may still boot. */
+  /**
+   * How long a host keeps all seats after restarting from its journal, because other machines may still be booting.
+   * @default 120000
+   */
   readonly seatKeptAfterRestartMs: number
-  /** A match is frozen once a player was silent for so long. */
+  /**
+   * How long a player may be silent before the match is paused.
+   * @default 500
+   */
   readonly freezeAfterMs: number
-  /** A player for whom a match was frozen so long is played by the program, or forfeits. */
+  /**
+   * How long a match stays paused for a player before a bot takes over or the player forfeits.
+   * @default 15000
+   */
   readonly dropAfterMs: number
-  /** The most inputs of one seat that one tick applies. */
+  /**
+   * The maximum number of inputs applied per seat in one tick.
+   * @default 4
+   */
   readonly inputsPerTick: number
-  /** Events between two state hashes. */
+  /**
+   * The number of events between two state hashes.
+   * @default 60
+   */
   readonly digestEvery: number
 }
 
 const capitals = (name: string): string => name.replace(/[A-Z]/g, "_$&").toUpperCase()
 
-/** A setting as its default is. */
+/** Builds the `Config` for one setting. The type of its default value decides how it is parsed. */
 const settingOf = (name: string, usual: string | number | boolean): Config.Config<string | number | boolean> => {
   const key = capitals(name)
   const config: Config.Config<string | number | boolean> = name === "election"
@@ -42,6 +72,7 @@ const settingOf = (name: string, usual: string | number | boolean): Config.Confi
   return Config.withDefault(config, usual)
 }
 
+/** Provides this node's `ClusterSettings`. */
 export class ClusterConfig extends Context.Tag("hostless/ClusterConfig")<ClusterConfig, ClusterSettings>() {
   static readonly defaults: ClusterSettings = {
     cluster: "lan",
@@ -71,8 +102,8 @@ export class ClusterConfig extends Context.Tag("hostless/ClusterConfig")<Cluster
   }
 
   /**
-   * All settings, each by its name in capitals after `HOSTLESS_`, such as `HOSTLESS_CLUSTER` and `HOSTLESS_SUSPECT_AFTER_MS`; what is
-   * not there is as in `defaults`.
+   * Reads each setting from its upper-case name with the prefix `HOSTLESS_`, such as `HOSTLESS_CLUSTER` or
+   * `HOSTLESS_SUSPECT_AFTER_MS`. Missing settings take their values from `defaults`.
    */
   static readonly config: Config.Config<ClusterSettings> = Config.nested(
     Config.all(
@@ -81,11 +112,19 @@ export class ClusterConfig extends Context.Tag("hostless/ClusterConfig")<Cluster
     "HOSTLESS"
   )
 
+  /** Provides the settings that `config` reads, by default from environment variables. */
   static readonly layerConfig: Layer.Layer<ClusterConfig, ConfigError.ConfigError> = Layer.effect(
     ClusterConfig,
     Effect.suspend(() => ClusterConfig.config)
   )
 
+  /**
+   * Provides `defaults`, overridden by the given settings.
+   * @example
+   * ```ts
+   * const Settings = ClusterConfig.layer({ cluster: "office", seatKeptMs: 30_000 })
+   * ```
+   */
   static readonly layer = (settings: Partial<ClusterSettings> = {}): Layer.Layer<ClusterConfig> =>
     Layer.succeed(ClusterConfig, { ...ClusterConfig.defaults, ...settings })
 }

@@ -1,24 +1,34 @@
-/** Where the runners of a cluster agree, and keep their rooms' journal. No tick waits for it. */
+/** The shared storage that holds a cluster's runner registry and room journals. Ticks never wait for it. */
 import { Context, type Effect, Schema } from "effect"
 import type { RoomId } from "../protocol/Ids.ts"
 import type { Command, JournalRow, Registry } from "../protocol/Registry.ts"
 import { Told } from "./Told.ts"
 
-/** `away`: it does not answer now; what was asked may take effect yet. `refused`: it will not, until somebody mends what `detail` says. */
+/**
+ * A storage operation failed.
+ * - `away`: the storage is not responding. The operation may still take effect.
+ * - `refused`: the storage will keep refusing until the problem in `detail` is fixed.
+ */
 export class ClusterStorageError
   extends Told<ClusterStorageError>()("ClusterStorageError", { reason: Schema.Literal("away", "refused") })
 {}
 
-/** All of it is linearizable. */
+/** All operations are linearizable. */
 export interface ClusterStorageService {
-  /** For how many milliseconds runners that all hear each other play on without it; the same for all. 0 where they are the storage. */
+  /**
+   * How long, in milliseconds, runners that can all reach each other keep running during a storage outage. It is the
+   * same for all runners, and 0 if the runners themselves are the storage.
+   */
   readonly outageMs: number
   readonly registry: Effect.Effect<Registry, ClusterStorageError>
-  /** Applies the command (`core/standby/Registry`), and gives a registry from after that. */
+  /** Applies a command (see `core/standby/Registry`) and returns a registry that includes its effect. */
   readonly commit: (command: Command) => Effect.Effect<Registry, ClusterStorageError>
-  /** Keeps the rows whose epoch is their shard's; false where any was fenced. A snapshot takes the place of its room's older rows. */
+  /**
+   * Stores the rows whose epoch matches their shard's. Returns false if any row was fenced off. A snapshot replaces its
+   * room's older rows.
+   */
   readonly append: (group: string, rows: ReadonlyArray<JournalRow>) => Effect.Effect<boolean, ClusterStorageError>
-  /** By epoch, then by seq. */
+  /** A room's rows, ordered by epoch and then by sequence number. */
   readonly journal: (group: string, room: RoomId) => Effect.Effect<ReadonlyArray<JournalRow>, ClusterStorageError>
 }
 

@@ -1,11 +1,20 @@
-/** The game that this node's rooms play. */
+/** The game played in this node's rooms. */
 import { Context, Layer } from "effect"
 import { shapeHash } from "../core/Shape.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { Application } from "./Application.ts"
 
 export class CurrentGame extends Context.Tag("hostless/CurrentGame")<CurrentGame, AnyGame>() {
-  /** Nodes run this game together. */
+  /**
+   * Provides the game, and the matching `Application` so that only nodes with the same game connect.
+   * @example
+   * ```ts
+   * import { Pong } from "hostless/games"
+   * import { CurrentGame } from "hostless/services"
+   *
+   * const GameLive = CurrentGame.layer(Pong)
+   * ```
+   */
   static readonly layer = (game: AnyGame): Layer.Layer<CurrentGame | Application> =>
     Layer.merge(
       Layer.succeed(CurrentGame, game),

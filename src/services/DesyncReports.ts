@@ -1,8 +1,8 @@
-/** Where a node puts the replay of the last seconds before its state differed from its host's. By default nowhere. */
+/** Stores a replay of the last seconds before a node's state diverged from the host's. The default discards it. */
 import { Context, Effect } from "effect"
 
 export interface DesyncReportsService {
-  /** Gives the file's path, or null where it is not kept. */
+  /** Stores the replay and returns its file path, or null if it was not stored. */
   readonly keep: (replay: Uint8Array) => Effect.Effect<string | null>
 }
 

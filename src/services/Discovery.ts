@@ -1,22 +1,22 @@
-/** Finding other nodes without being told where they are. */
+/** Finds other nodes without configured addresses. */
 import { Context, type Effect, Schema, type Scope, type Stream } from "effect"
 import type { Announcement } from "../protocol/Discovery.ts"
 import { Told } from "./Told.ts"
 
-/** Why no socket could be had. */
+/** The fields shared by all errors that report a failure to bind a socket. */
 export const unbound = { reason: Schema.Literal("port", "address", "network") }
 
-/** Nothing can be announced or heard. `detail` says which port or interface, and what to do. */
+/** Discovery could not open its socket. `detail` names the port or interface and says what to do. */
 export class DiscoveryError extends Told<DiscoveryError>()("DiscoveryError", unbound) {}
 
-/** A game that is played by another cluster on the same network. */
+/** A game that another cluster is playing on the same network. */
 export interface OtherGame {
   readonly cluster: string
   readonly game: string
   readonly nodes: number
 }
 
-/** Where a node takes links. */
+/** A network address and port on which a node listens. */
 export interface Place {
   readonly address: string
   readonly port: number
@@ -24,23 +24,23 @@ export interface Place {
 
 export interface DiscoveryService {
   /**
-   * Announces this node until the scope closes: at once, then as a slow beat, and directly to whoever is new. A closing
-   * scope says `bye`. The links do this for the place where they are taken; nobody else need.
+   * Announces this node until the scope closes: immediately, then periodically, and directly to each new node. Sends
+   * `bye` when the scope closes. `PeerLinks` calls this with its own address, so applications do not need to.
    */
   readonly announce: (place: Place) => Effect.Effect<void, DiscoveryError, Scope.Scope>
   /**
-   * Other nodes of the same cluster and game, each time they are heard, their `bye` too; never this node itself.
-   * Subscribers that come later start with the newest of each that is there. A subscriber that lags misses the oldest.
+   * Every announcement, including `bye`, from other nodes of the same cluster and game. A late subscriber first
+   * receives the latest announcement of each known node. A slow subscriber misses the oldest ones.
    */
   readonly announcements: Stream.Stream<Announcement>
   /**
-   * Places to dial although nothing is known of who is there (static addresses): each at once, and again now and then.
-   * Empty where there are none.
+   * Static addresses to dial without waiting for an announcement. Each is emitted immediately and then periodically.
+   * The stream is empty if none are configured.
    */
   readonly places: Stream.Stream<Place>
   /** Other clusters and games heard in the last 10 s, at most 64. */
   readonly otherGames: Effect.Effect<ReadonlyArray<OtherGame>>
-  /** Datagrams that were no announcement. */
+  /** The number of datagrams that were not valid announcements. */
   readonly rejected: Effect.Effect<number>
 }
 

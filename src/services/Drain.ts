@@ -1,10 +1,10 @@
-/** How a runner is emptied before it ends. */
+/** Moves the rooms off a runner before it shuts down. */
 import { Context, type Effect } from "effect"
 
 export interface DrainService {
   /**
-   * From now on its rooms move to other runners of its version; where there are none, they finish here. Returns at once:
-   * `sharding.isDrained` of its status tells when it is done. Only a restart takes it back.
+   * Starts moving this runner's rooms to other runners of the same version. If there are none, the rooms finish here.
+   * Returns immediately; `sharding.isDrained` in the status reports completion. Only a restart cancels draining.
    */
   readonly begin: Effect.Effect<void>
 }

@@ -1,4 +1,7 @@
-/** Who hosts. At most one host per epoch is accepted, and the accepted reign never goes back. */
+/**
+ * Elects the host. A reign is one host's period in charge, identified by its epoch. A node accepts at most one host per
+ * epoch and never returns to an older reign.
+ */
 import { Context, type Effect, type Stream } from "effect"
 import type { Standing } from "../core/group/Electing.ts"
 import type { HandOver, Weight } from "../protocol/Bully.ts"
@@ -9,53 +12,58 @@ import type { ElectionStatus } from "../protocol/Status.ts"
 import type { Watch } from "./Watch.ts"
 
 /**
- * `host`: this node hosts. `peer`: it follows one. `electing`: nobody it knows of hosts, or it must ask its peers first
- * (after a stall), or it has handed over and waits for its successor.
+ * This node's role in the cluster.
+ * - `host`: it is the host.
+ * - `peer`: it follows a host.
+ * - `electing`: it knows of no host, must check with its peers after a stall, or is waiting for its successor after a
+ *   handover.
  */
 export type Role = Standing["role"]
 
 export type { Standing } from "../core/group/Electing.ts"
 
-/** What the election asks of whoever orders events: to hand over to a peer, if that has caught up. */
+/** A request for the game server to hand over to a peer once that peer has caught up. */
 export interface HandOverWish {
   readonly to: PeerId
 }
 
 export interface ElectionService {
   readonly standing: Effect.Effect<Standing>
-  /** The same, for whoever decides by it and acts in one step, with nothing in between. */
+  /** A synchronous `standing`, for callers that must read it and act on it in one step. */
   readonly now: () => Standing
-  /** Starts with the present one; in order, none missing. */
+  /** Emits the current standing, then every change in order. */
   readonly changes: Stream.Stream<Standing>
-  /** The same. */
+  /** The same values as `changes`, delivered to an observer. */
   readonly watch: Watch<Standing>
-  /** A higher node is there for long enough: the host should hand over. Said again until it happens. */
+  /** Emits when a node with a higher id has been up long enough to take over. Repeats until the handover happens. */
   readonly wishes: Stream.Stream<HandOverWish>
   /**
-   * On the host: names a successor that has all events up to the cuts. True: this node no longer hosts when it returns,
-   * and if the successor does not take over in time, it claims a higher reign by itself. False: nothing has changed, since
-   * that peer is gone.
+   * On the host, names a successor that has all events up to `cuts`. Returns true once this node has stopped hosting;
+   * if the successor does not take over in time, this node claims a newer reign. Returns false, and changes nothing, if
+   * the peer is gone.
    */
   readonly handOver: (to: PeerId, cuts: ReadonlyArray<Cut>) => Effect.Effect<boolean>
-  /** Offers to this node to take over, made by its host. Accept with `takeOver` once all cuts are folded here. */
+  /**
+   * Handover offers from the host to this node. Accept one with `takeOver` after applying all events up to its cuts.
+   */
   readonly offers: Stream.Stream<Pick<typeof HandOver.Type, "reign" | "cuts">>
   readonly takeOver: (over: ReignRef) => Effect.Effect<void>
-  /** What this node's reign would weigh when a split heals; kept up to date by whoever folds the rooms. */
+  /** Registers the function that computes this reign's weight, which decides the winner when a partition heals. */
   readonly weigh: (weigh: () => Pick<Weight, "seated" | "seq">) => Effect.Effect<void>
   /**
-   * Who holds all that screens may have been shown before this reign of this node began, itself included; nobody as long as
-   * that is not known. Kept up to date by whoever orders events.
+   * Registers a function that returns the nodes, including this one, that hold every event clients may have seen before
+   * this node's given reign began. It returns an empty set while that is unknown.
    */
   readonly holders: (holders: (reign: ReignRef) => ReadonlySet<PeerId>) => Effect.Effect<void>
-  /** Whether a majority is needed that this node counts in: should it end now, the others may miss its voice. */
+  /** Whether this node counts towards a required majority, so that stopping it could cost the others their quorum. */
   readonly isMember: Effect.Effect<boolean>
   /**
-   * A person has decided that the members who are missing are gone for good, and nobody can host without them: those who wait
-   * go on, from the newest log among theirs, and whoever comes back joins them. What the missing may have played meanwhile
-   * counts no more. False: nobody is waited for.
+   * Forces recovery after an operator has decided that the missing members are gone for good. The waiting nodes
+   * continue from the newest of their logs. Members that return later join them and lose whatever they played
+   * meanwhile. Returns false if no member is being waited for.
    */
   readonly recover: Effect.Effect<boolean>
-  /** For people: how this node's host is elected. */
+  /** Describes the election for the status report. */
   readonly status: Effect.Effect<ElectionStatus>
 }
 

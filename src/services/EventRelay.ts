@@ -1,37 +1,37 @@
-/** Whatever one client sends, all others on its channel get (rows E1 to E6, E8, E10); see protocol/EventRelay. */
+/** A relay that forwards each client's events to all other clients on its channel. See `protocol/EventRelay`. */
 import { Context, type Effect } from "effect"
 import { type Place, unbound } from "./Discovery.ts"
 import { Told } from "./Told.ts"
 
-/** No clients can be taken. `detail` says why, and what to do. */
+/** The relay could not start listening. `detail` says why and what to do. */
 export class EventRelayError extends Told<EventRelayError>()("EventRelayError", unbound) {}
 
-/** The relay at a moment; what is counted is counted since its start. */
+/** The relay's current statistics. Counters start at 0 when the relay starts. */
 export interface EventRelayStanding {
-  /** Connections, silent ones among them. */
+  /** Open connections, including those that have sent nothing yet. */
   readonly clients: number
   readonly channels: ReadonlyArray<{
     readonly name: string
     readonly clients: number
-    /** Events of each kind a second that a sender may send now. */
+    /** The current rate limit, in events per second for each sender and kind. */
     readonly perSecond: number
   }>
-  /** Events taken from senders, and copies of them handed to readers. */
+  /** Events received from senders. `deliveries` counts the copies sent to readers. */
   readonly events: number
   readonly deliveries: number
-  /** Copies that a newer one took the place of, for readers that were slow. */
+  /** Copies that were replaced by a newer one because their reader was slow. */
   readonly conflated: number
-  /** Connections and lines that were refused, by reason. */
+  /** Refused connections and lines, by reason. */
   readonly refused: Readonly<Record<string, number>>
-  /** Bytes that wait for readers. */
+  /** Bytes queued for readers. */
   readonly waitingBytes: number
 }
 
 export interface Relay {
-  /** Where it takes clients. */
+  /** The address on which the relay listens. */
   readonly place: Place
   readonly standing: Effect.Effect<EventRelayStanding>
 }
 
-/** Takes clients while in scope; when that ends, tells all of them and waits a moment until they have heard it. */
+/** Accepts clients until the scope closes, then notifies them and waits briefly for the notice to be delivered. */
 export class EventRelay extends Context.Tag("hostless/EventRelay")<EventRelay, Relay>() {}

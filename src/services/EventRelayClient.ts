@@ -1,50 +1,58 @@
-/** A connection to an event relay, for games and programs (row E2). */
+/** A client for the event relay. */
 import { Context, type Effect, Schema, type Scope, type Stream } from "effect"
 import type { RelayEvent, SendResult } from "../core/eventrelay/ClientEvents.ts"
 import type { ClientId } from "../protocol/EventRelay.ts"
 import { Told } from "./Told.ts"
 
-/** The relay cannot be reached, or does not take this client. `detail` says why, and what to do. */
+/** The relay is unreachable or refused this client. `detail` says why and what to do. */
 export class EventRelayConnectError extends Told<EventRelayConnectError>()("EventRelayConnectError", {
   reason: Schema.Literal("unreachable", "refused")
 }) {}
 
 export interface ConnectOptions {
   readonly host: string
-  /** Default: 32100. */
+  /**
+   * The relay's TCP port.
+   * @default 32100
+   */
   readonly port?: number | undefined
-  /** As others see it: 1 to 48 printable characters. */
+  /** The name that other clients see: 1 to 48 printable characters. */
   readonly name: string
-  /** Default: the one of plain clients. */
+  /**
+   * The channel to join. Plain clients, which send no hello, are always on the default channel.
+   * @default "default"
+   */
   readonly channel?: string | undefined
-  /** The most events of a kind a second that this client sends, whatever the relay allows. Default: no limit of its own. */
+  /** A client-side rate limit, in events per second for each kind. By default only the relay's limit applies. */
   readonly perSecondMax?: number | undefined
 }
 
 /**
- * Nothing here waits, but for the stream. When the connection is lost it is made anew, at first soon and then ever less
- * often (0.1 s to 5 s), with a new id; `events` and `stream` tell of both.
+ * A connection to a relay. No method blocks. A lost connection is re-established with backoff (0.1 s to 5 s) and gets a
+ * new id; `events` and `stream` report both the loss and the reconnect.
  */
 export interface RelayConnection {
-  /** This client's id; null while there is no connection. */
+  /** This client's id, or null while it is disconnected. */
   readonly id: () => ClientId | null
   /**
-   * Sends an event, any JSON value, to all others on the channel. Of one with a `kind` only the newest counts: it may
-   * take the place of an older one that still waits, here, at the relay, or for a reader that is slow.
+   * Sends any JSON value to all other clients on the channel. An event with a `kind` may replace an older event of the
+   * same kind that is still queued, either here or at the relay.
    */
   readonly send: (event: unknown, kind?: string) => SendResult
-  /** What has happened since the last call, the oldest first; 1,024 at most are kept in between, and `missed` counts the rest. */
+  /**
+   * Returns the events since the last call, oldest first. At most 1,024 are buffered; a `missed` event counts the rest.
+   */
   readonly events: () => ReadonlyArray<RelayEvent>
-  /** What happens from now on. Ends when the connection is closed for good. */
+  /** Emits events from now on. Ends when the connection is closed for good. */
   readonly stream: Stream.Stream<RelayEvent>
-  /** Asks for the channel's last events, 128 at most; `history` tells them. */
+  /** Requests the channel's most recent events, at most 128. They arrive in a `history` event. */
   readonly askHistory: (count: number) => void
-  /** Events of each kind a second that relay and readers take now. */
+  /** The current rate limit, in events per second for each kind. */
   readonly perSecond: () => number
 }
 
 export interface EventRelayConnecting {
-  /** Connected as a member until the scope ends. Fails if the first attempt does. */
+  /** Joins the channel as a member until the scope closes. Fails if the first connection attempt fails. */
   readonly connect: (options: ConnectOptions) => Effect.Effect<RelayConnection, EventRelayConnectError, Scope.Scope>
 }
 

@@ -1,4 +1,4 @@
-/** Which linked peers are alive. Who asks that listens here, not to the links: it is told in one order. */
+/** Tracks which linked peers are alive. Subscribe here rather than to `PeerLinks` to get all changes in one order. */
 import { Context, type Effect, type Stream } from "effect"
 import type { PeerId } from "../protocol/Ids.ts"
 import type { ReignRef } from "../protocol/Reign.ts"
@@ -8,49 +8,62 @@ import type { Watch } from "./Watch.ts"
 export interface PeerHealth {
   readonly peerId: PeerId
   readonly state: "up" | "suspect"
-  /** Smoothed round trip in milliseconds, or null before the first measure. */
+  /** The smoothed round-trip time in milliseconds, or null before the first measurement. */
   readonly rttMs: number | null
-  /** How long nothing was heard of it, in milliseconds. */
+  /** Milliseconds since the last message from the peer. */
   readonly silentMs: number
-  /** The reign that the peer last said it had accepted. */
+  /** The accepted reign that the peer last reported. */
   readonly reign: ReignRef | null
-  /** How many events of its host the peer lacks, if it is stalled: it has got none for long. Else null. */
+  /**
+   * How many events the peer is behind its host if it is stalled (has received none for a long time), otherwise null.
+   */
   readonly behind: number | null
-  /** It is about to end. */
+  /** Whether the peer is shutting down. */
   readonly leaving: boolean
 }
 
-/** Of one peer: `up` first, and again after a `down`; the others only in between. */
+/** A change in a peer's health. `up` comes first, and again after `down`; all other changes fall between the two. */
 export type HealthChange =
-  /** A link is up: its peer is not suspected. Or it is down; where the same process is linked anew, `up` follows at once. */
+  /**
+   * A link came up (its peer starts unsuspected) or went down. If the same process reconnects, `up` follows at once.
+   */
   | LinkChange
   | { readonly _tag: "suspected"; readonly peerId: PeerId; readonly silentMs: number }
   | { readonly _tag: "recovered"; readonly peerId: PeerId }
-  /** The peer's accepted reign, whenever it tells another than before. */
+  /** The peer reported a different accepted reign. */
   | { readonly _tag: "reported"; readonly peerId: PeerId; readonly reign: ReignRef | null }
-  /** The peer is about to end, and waits until nothing depends on it. */
+  /** The peer is shutting down and waits until nothing depends on it. */
   | { readonly _tag: "leaving"; readonly peerId: PeerId }
-  /** A peer, or this node (null), gets no events, though there are; or gets some again (`behind` null). */
+  /**
+   * A peer, or this node if `peerId` is null, has stopped receiving the host's events. `behind` is null once it
+   * resumes.
+   */
   | { readonly _tag: "stalled"; readonly peerId: PeerId | null; readonly behind: number | null }
 
 export interface Detector {
   /** The health of every peer whose link is up. */
   readonly health: Effect.Effect<ReadonlyMap<PeerId, PeerHealth>>
-  /** Nodes whose machines have too much to do, this one included: they have long been beating less than half as often as they should. */
+  /**
+   * Overloaded nodes, possibly including this one. They have long been sending heartbeats at under half the normal
+   * rate.
+   */
   readonly tooSlow: Effect.Effect<ReadonlyArray<PeerId>>
-  /** Nodes that have been beating for a while as they should: not all that are not too slow. */
+  /** Nodes that have sent heartbeats at the normal rate for a while. A node can be neither `well` nor `tooSlow`. */
   readonly well: Effect.Effect<ReadonlyArray<PeerId>>
-  /** Starts with what is so of each peer whose link is up, then tells changes, in order, none missing. */
+  /** Emits the current state of each linked peer, then every change in order. */
   readonly changes: Stream.Stream<HealthChange>
-  /** The same. */
+  /** The same values as `changes`, delivered to an observer. */
   readonly watch: Watch<HealthChange>
-  /** How many events of its host this node lacks, if it is stalled; else null. */
+  /** How many events this node is behind its host if it is stalled, otherwise null. */
   readonly behind: Effect.Effect<number | null>
-  /** What this node's beats say from now on. */
+  /** Sets the reign that this node's heartbeats report. */
   readonly tellReign: (reign: ReignRef | null) => Effect.Effect<void>
-  /** From now on beats say that this node is about to end. */
+  /** Makes this node's heartbeats report that it is shutting down. */
   readonly tellLeaving: Effect.Effect<void>
-  /** How many events this node's logs hold, by whoever folds the rooms; 0 where it has no host, so that nobody expects any. */
+  /**
+   * Registers the function that counts the events in this node's logs. It must return 0 while there is no host, so that
+   * peers do not expect any events.
+   */
   readonly tellHeld: (held: () => number) => Effect.Effect<void>
 }
 

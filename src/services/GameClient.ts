@@ -1,6 +1,6 @@
 /**
- * What a screen needs of the cluster, at the node that serves it: browser pages (through `WebGateway`) and bots alike.
- * It rides through changes of host; a seat stays a seat.
+ * The API through which clients, both browser pages (via `WebGateway`) and bots, use the cluster. Seats and
+ * subscriptions survive a change of host.
  */
 import { Context, type Effect, Schema, type Scope, type Stream } from "effect"
 import type { Player } from "../core/screen/State.ts"
@@ -14,14 +14,17 @@ import type { Cluster, HostChanged, Lost } from "../protocol/Session.ts"
 import { Told } from "./Told.ts"
 
 /**
- * The host gave no seat, or the room has `ended` though people played there, or was `closed`; or, from a server, that it speaks another
- * `version` of the protocol, that another screen plays with this token now (`token`), or that the screen's address
- * has as much as one may have (`address`).
+ * A player could not get or keep a seat. `reason` is the host's `SeatRefusal` or one of these:
+ * - `ended`: the room ended while it still had players.
+ * - `closed`: the moderator closed the room.
+ * - `version`: the server uses a different protocol version.
+ * - `token`: another client is now playing with this token.
+ * - `address`: the client's address has reached its quota.
  */
 export class SeatError extends Schema.TaggedError<SeatError>()("SeatError", {
   reason: Schema.Literal(...SeatRefusal.literals, "ended", "closed", "version", "token", "address")
 }) {
-  /** For the player. */
+  /** A message for the player. */
   get detail(): string {
     return seatRefusals[this.reason]
   }
@@ -31,93 +34,104 @@ export class SeatError extends Schema.TaggedError<SeatError>()("SeatError", {
   }
 }
 
-/** Nothing came of a measure. `detail` says why. */
+/** A moderation action had no effect. `detail` says why. */
 export class ModerationError extends Told<ModerationError>()("ModerationError", {}) {}
 
-/** Of a room that has ended for this reason. */
+/** The error for players of a room that ended for the given reason. */
 export const endOf = (why: EndReason): SeatError => new SeatError({ reason: why === "closed" ? "closed" : "ended" })
 
 const seatRefusals: { readonly [reason in SeatError["reason"]]: string } = {
-  "full": "All seats of this room are taken.",
-  "started": "A match is on: you are in the next one, if a seat is free.",
+  "full": "All seats in this room are taken.",
+  "started": "A match is in progress. You will join the next one if a seat is free.",
   "ended":
-    "This game's rules have failed, so the room has ended: the log of its node says where. Play again in a new one.",
-  "closed": "Whoever is in charge has closed this room.",
-  "locked": "Whoever is in charge lets nobody else into this room.",
-  "removed": "Whoever is in charge has removed you from this room.",
-  "no-room": "This room is not there any more.",
-  "too-many-rooms": "There are as many rooms as this cluster carries: play in one of them.",
-  "version": "This node and what it plays through speak different versions.",
-  "token": "This seat is played in another window now.",
-  "address": "Your address has as many seats or rooms here as one may have: play when somebody there has left."
+    "The room has ended because of an error in the game's rules. See the node's log for details, or play in a new room.",
+  "closed": "The moderator has closed this room.",
+  "locked": "The moderator has locked this room.",
+  "removed": "The moderator has removed you from this room.",
+  "no-room": "This room no longer exists.",
+  "too-many-rooms": "This cluster has reached its room limit. Join an existing room.",
+  "version": "The client and the server use different protocol versions.",
+  "token": "This seat is now being played in another window.",
+  "address":
+    "Your address has reached its limit of seats or rooms. Try again when another player on your network has left."
 }
 
-/** A view that may be shown: what it holds survives the death of its host (see design: what screens may see). */
+/** A view that is safe to show, because its contents survive a crash of the host. */
 export type { ShownView }
 
-/** What is told of a change of host; `lost` concerns one room, and `ended` one that ended though people played there. */
+/**
+ * Reports a change of host, play that was undone in a room (`lost`), or a room that ended while it had players
+ * (`ended`).
+ */
 export type Notice =
   | HostChanged
   | { readonly room: RoomId; readonly lost: Lost }
   | { readonly room: RoomId; readonly ended: EndReason }
 
 export interface HeldSeat {
-  /** The seat that was got first. */
+  /** The seat that was first assigned. */
   readonly seat: SeatId
   /**
-   * The seat, and each other one that the same token gets: when the room's state is replaced after a split, or this node
-   * was out of sight for too long, the old seat may be gone. A new seat counts its inputs from its own `acks`. Fails when
-   * there is none for this player any more: the room is full, or in the middle of a match. Then nothing is held.
+   * Emits the current seat, then each new seat assigned to the same token. The old seat can disappear when a partition
+   * heals or after this node was unreachable for too long. A new seat numbers its inputs from its own `acks` entry.
+   * Fails, and releases the seat, if the player cannot be seated again because the room is full or a match is in
+   * progress.
    */
   readonly seats: Stream.Stream<SeatId, SeatError>
-  /** This seat in a view: whose `acks` entry is this player's. Null where the view has no seat of this token. */
+  /**
+   * Finds this player's seat in a view, which is also the key of its `acks` entry. Null if the token has no seat there.
+   */
   readonly within: (shown: ShownView) => SeatId | null
   /**
-   * Sends all inputs that no view has acknowledged, oldest first, numbered without gaps from the seat's last applied
-   * number. Never waits; what gets lost on the way must be sent again by the caller, which is why it says all.
+   * Sends inputs without blocking. Delivery is unreliable, so pass all unacknowledged inputs on every call: oldest
+   * first, numbered consecutively after the seat's last applied input.
    */
   readonly input: (inputs: ReadonlyArray<NumberedInput>) => Effect.Effect<void>
-  /** Says this once; what gets lost on the way must be said again, until the view shows it (`Match.due`). */
+  /** Sends a match action once. Delivery is unreliable, so repeat it until a view shows it (see `Match.due`). */
   readonly act: (act: Act, ballot: number) => Effect.Effect<void>
-  /** Whether the player can be heard. The seat of one who cannot is away, though it is held here, until it can. */
+  /** Reports whether the player is reachable. While the player is not, the seat is kept but marked as away. */
   readonly present: (isPresent: boolean) => Effect.Effect<void>
-  /** Gives the seat up for good. */
+  /** Gives up the seat permanently. */
   readonly leave: Effect.Effect<void>
 }
 
-/** The cluster as this node sees it; the gateway adds where else its pages could be served. */
+/** The cluster as this node sees it. The gateway adds the addresses that a page can fail over to. */
 export interface ClusterView extends Omit<Cluster, "_tag" | "elsewhere"> {
-  /** The pages that other nodes share, by node name. */
+  /** The pages that other nodes share, with each node's name. */
   readonly pages: ReadonlyArray<{ readonly name: string; readonly page: string }>
 }
 
 export interface Client {
-  /** Starts with the present one, then on every change and about once a second. */
+  /** Emits the current view of the cluster, then again on every change and about once a second. */
   readonly cluster: Stream.Stream<ClusterView>
-  /** From the subscription on. */
+  /** Emits the notices that occur after subscribing. */
   readonly notices: Stream.Stream<Notice>
-  /** A room's views: first the newest, if there is one, then each; a slow subscriber misses some, never the newest. */
+  /**
+   * Emits a room's latest view, if any, then each new one. A slow subscriber skips views but always gets the latest.
+   */
   readonly watch: (room: RoomId) => Stream.Stream<ShownView>
   /**
-   * The same views without a stream, for who watches many rooms: each is told at once, until the scope ends. The listener must not
-   * throw, nor take long.
+   * Like `watch`, but calls `listener` synchronously until the scope closes, which is cheaper for many rooms. The
+   * listener must be fast and must not throw.
    */
   readonly follow: (room: RoomId, listener: (shown: ShownView) => void) => Effect.Effect<void, never, Scope.Scope>
   /**
-   * Takes the seat that the token holds, or a new one; waits for a host as long as it takes. The room is opened if it is
-   * not there. When the scope closes without `leave`, the seat is kept for `seatKeptMs` for whoever comes with its token.
+   * Takes the seat that belongs to the player's token, or a new seat. Opens the room if necessary and waits
+   * indefinitely for a host. If the scope closes without `leave`, the seat is kept for that token for `seatKeptMs`.
    */
   readonly take: (room: RoomId, player: Player) => Effect.Effect<HeldSeat, SeatError, Scope.Scope>
   /**
-   * Opens a room with these options of the game, unless there is one of that name; done when it is there. Options that the
-   * game does not take open nothing, ever: check them before.
+   * Opens a room with the given game options unless it already exists, and completes once it exists. Validate the
+   * options first: with invalid options the room never opens.
    */
   readonly open: (room: RoomId, options: RoomOptions) => Effect.Effect<void>
-  /** Done when the room is as the measure wants it. Fails where the people at this node are not in charge there. */
+  /**
+   * Applies a moderation action and completes once it has taken effect. Fails if this node does not moderate the room.
+   */
   readonly moderate: (room: RoomId, measure: Measure) => Effect.Effect<void, ModerationError>
-  /** A screen's own finding that its acknowledged inputs were not applied exactly once; counted in the status. */
+  /** Records a client's report that its acknowledged inputs were not applied exactly once. The status counts these. */
   readonly dispute: (room: RoomId, seat: SeatId, detail: string) => Effect.Effect<void>
-  /** How many disputes there were. */
+  /** The number of `dispute` reports so far. */
   readonly disputed: Effect.Effect<number>
 }
 

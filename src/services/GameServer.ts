@@ -1,28 +1,31 @@
-/** Orders the rooms' events while this node is host, and only then; what its screens want goes to whoever does. */
+/** Orders the rooms' events while this node is the host, and forwards its clients' requests to the current host. */
 import { Context, type Effect, type Stream } from "effect"
 import type { PeerId, RoomId } from "../protocol/Ids.ts"
 import type { InputMessage, SeatRefused } from "../protocol/Input.ts"
 import type { ReignRef } from "../protocol/Reign.ts"
 import type { Counters } from "../protocol/Status.ts"
 
-/** So many refusals may wait for their screens: one for each that a node may serve, since all may ask in one moment. */
+/** The capacity of the refusal queue. It is large because all of a node's clients may ask for a seat at once. */
 export const refusalsMax = 2_048
 
 export interface ServerCounters extends Pick<Counters, "inputsDuplicate" | "eventsResent" | "snapshotsSent"> {
-  /** Inputs that the game's schema refused. */
+  /** Inputs rejected by the game's schema. */
   readonly inputsInvalid: number
 }
 
 export interface Server {
-  /** What a screen of this node wants: goes to the host, whoever that is just now; lost when there is none. */
+  /** Sends a local client's request to the current host. The request is dropped if there is no host. */
   readonly submit: (say: (reign: ReignRef) => InputMessage) => Effect.Effect<void>
-  /** The host's refusals for this node's screens. */
+  /** The host's seat refusals for this node's clients. */
   readonly refusals: Stream.Stream<SeatRefused>
-  /** Peers that hold every room up to its newest events, as far as this host knows. Empty when this node does not host. */
+  /** Peers known to hold the latest events of every room. Empty unless this node is the host. */
   readonly followers: Effect.Effect<ReadonlyArray<PeerId>>
-  /** How many events of a room each follower is not known to hold yet. Empty when this node does not host. */
+  /** How many of a room's events each follower has not yet acknowledged. Empty unless this node is the host. */
   readonly lag: (room: RoomId) => Effect.Effect<ReadonlyMap<PeerId, number>>
-  /** If it hosts, or may find out in a moment that it does, hands the reign to the highest follower. Returns when that took over, or after a time-out. */
+  /**
+   * Hands over to the follower with the highest id if this node is the host, or is about to become it. Completes when
+   * that follower has taken over, or after a timeout.
+   */
   readonly retire: Effect.Effect<void>
   readonly counters: Effect.Effect<ServerCounters>
 }

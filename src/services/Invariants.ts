@@ -1,11 +1,11 @@
 /**
- * Whether what must hold of a core's state after every step is looked at. By default it is not: that costs more than the
- * step. The simulator does, and takes what is broken for a finding.
+ * Checks the invariants of the core state machines after every step. It is off by default because a check costs more
+ * than the step. The simulator turns it on and reports every violation.
  */
 import { Context } from "effect"
 
 export interface InvariantsService {
-  /** `broken` gives what does not hold of the state. Called after each step of a core; must be quick, and never throws. */
+  /** Called after each step. `broken` returns the invariants that `state` violates. Must be fast and must not throw. */
   readonly check: <S>(core: string, broken: (state: S) => ReadonlyArray<string>, state: S) => void
 }
 

@@ -1,6 +1,6 @@
 /**
- * What a node keeps of its rooms beyond its process: everything that it folds, so that a match outlives all its machines, and can be
- * seen again. A journal never holds a tick up and never ends its node. Without one, which is the default, nothing is kept.
+ * Persists every event that a node applies, so that a match survives the loss of all its machines and can be replayed.
+ * A journal never delays a tick or stops its node. The default journal stores nothing.
  */
 import { Context, Effect, Schema } from "effect"
 import type { Segment } from "../core/journal/Segment.ts"
@@ -11,33 +11,42 @@ import type { RoomId } from "../protocol/Ids.ts"
 import type { Recording, Trouble } from "../protocol/Journal.ts"
 import { Told } from "./Told.ts"
 
-/** `disk`: it has said no. `format`: another release of hostless has written this journal. */
+/** `disk`: a disk operation failed. `format`: the journal was written in another release's format. */
 export class JournalError extends Told<JournalError>()("JournalError", { reason: Schema.Literal("disk", "format") }) {}
 
 export interface JournalService {
-  /** What it held at the start. `isWhole`: nothing is known to be missing of what it had said to be kept. */
+  /**
+   * The journal's contents at start-up. `isWhole` is true if nothing that it had confirmed as stored is known to be
+   * missing.
+   */
   readonly found: Held & { readonly isWhole: boolean }
   /**
-   * A room's next event and the state after it; without an event, a snapshot in place of what was there. Never waits. When 4,800 events
-   * of a room wait for the disk, a snapshot takes their place, and replays have a gap.
+   * Records a room's next event and the resulting state. With a null event, records a snapshot that replaces the
+   * earlier state. Never blocks: once 4,800 of a room's events are queued for the disk, a snapshot replaces them, which
+   * leaves a gap in replays.
    */
   readonly append: (state: RoomState, event: Event | null) => void
-  /** The room has ended there, out of this node's sight. */
+  /** Records that a room ended at `end` while this node was not following it. */
   readonly conclude: (end: Head) => void
-  /** The event up to which screens may rely on the room's log; Infinity where nothing is to be waited for. */
+  /** The last event of a room that is stored safely enough to show to clients. Infinity if there is no need to wait. */
   readonly keptUpTo: (room: RoomId) => number
-  /** Has the effect run once all that was appended so far is kept, and does not wait for that. Of more than 1,024 the oldest is dropped. */
+  /**
+   * Schedules an effect to run once everything appended so far is stored, and returns immediately. If more than 1,024
+   * effects are pending, the oldest is dropped.
+   */
   readonly onceKept: (effect: Effect.Effect<unknown>) => Effect.Effect<unknown>
-  /** The effect is run whenever more is kept, as long as the journal is there. It must not take long. */
+  /**
+   * Runs the effect whenever more events have been stored, for the lifetime of the journal. The effect must be fast.
+   */
   readonly watch: (effect: Effect.Effect<unknown>) => void
   readonly trouble: () => Trouble | null
-  /** The rooms that can be seen again, the newest first. */
+  /** The rooms that can be replayed, newest first. */
   readonly recordings: Effect.Effect<ReadonlyArray<Recording>, JournalError>
-  /** All that is kept of one, snapshots included, up to the last event that was written; nothing where there is no such one. */
+  /** Reads a recording, including its snapshots, up to the last written event. Empty if the id is unknown. */
   readonly read: (id: string) => Effect.Effect<ReadonlyArray<Segment>, JournalError>
 }
 
-/** Keeps nothing. */
+/** A journal that stores nothing. */
 export const noJournal: JournalService = {
   found: { rooms: [], ends: [], isWhole: false },
   append: () => {},

@@ -1,26 +1,29 @@
-/** A key-value store that is one for all its nodes. */
+/** A replicated key-value store. */
 import { Context, type Effect, Schema } from "effect"
 import type { Json } from "../protocol/KeyValue.ts"
 import type { RaftLogError } from "./RaftLog.ts"
 import { Told } from "./Told.ts"
 
 /**
- * Nothing has changed: the key has no value (`no-such-key`), or another one than was expected (`mismatch`); or the store
- * holds all that it may (`full`), and takes nothing that is larger than what it is to replace.
+ * The operation failed and changed nothing.
+ * - `no-such-key`: the key has no value.
+ * - `mismatch`: the key's value differs from the expected one.
+ * - `full`: the store is at capacity and rejects any write that would grow it.
  */
 export class KeyValueError extends Told<KeyValueError>()("KeyValueError", {
   reason: Schema.Literal("no-such-key", "mismatch", "full")
 }) {}
 
 /**
- * Linearizable (Herlihy & Wing): each call takes effect at one moment between its beginning and its end, or, failed with
- * `unknown-outcome` or `stopped`, at any time or never. Reads may fail with any `RaftLogError`, and change nothing.
+ * Operations are linearizable (Herlihy & Wing): each takes effect at a single moment between its call and its return.
+ * One that fails with `unknown-outcome` or `stopped` may take effect at any time, or never. Reads can fail with any
+ * `RaftLogError` and never change anything.
  */
 export interface KeyValueService {
   readonly read: (key: Json) => Effect.Effect<Json, KeyValueError | RaftLogError>
-  /** Key and value together have at most the bytes of a command of `RaftLog`. */
+  /** Sets a key. The key and value together must fit in one `RaftLog` command. */
   readonly write: (key: Json, value: Json) => Effect.Effect<void, KeyValueError | RaftLogError>
-  /** Sets a key that has the value `from`; with `create` one that has none, too. */
+  /** Sets a key to `to` if its value is `from`. With `create`, also sets a key that has no value. */
   readonly compareAndSet: (
     key: Json,
     from: Json,

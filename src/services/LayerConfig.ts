@@ -1,9 +1,12 @@
-/** Options from Effect's `Config`: from the environment, or whatever provider a program has. */
+/** Reads layer options from Effect's `Config`, so from the environment or any other config provider. */
 import { Config, type ConfigError, Effect, Layer } from "effect"
 
 /**
- * Any layer of this library that takes options, with some or all of them read when it is built:
- * `layerConfig(PeerLinksTcp.layer, { address: Config.string("ADDRESS"), port: Config.integer("PORT") })`.
+ * Builds a layer from options that are read from `Config`. Works with any layer in this library that takes options.
+ * @example
+ * ```ts
+ * const Links = layerConfig(PeerLinksTcp.layer, { address: Config.string("ADDRESS"), port: Config.integer("PORT") })
+ * ```
  */
 export const layerConfig = <Options, A, E, R>(
   layer: (options: Options) => Layer.Layer<A, E, R>,

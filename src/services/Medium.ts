@@ -1,18 +1,18 @@
 /**
- * Whether there is anything at all that nodes reach each other by. A network that fails is noticed peer by peer; a broker
- * that goes away takes everybody from everybody, the host from its followers too. Then nobody is suspected and nothing
- * is ordered until it is back: whoever went on alone would play a game that the others never saw.
+ * Reports whether the medium that connects the nodes, such as a broker, is available. Ordinary network failures are
+ * detected per peer, but a broker outage cuts every node off from every other. Until it ends, no peer is suspected and
+ * no event is ordered, because a node that continued alone would play a game that the others never saw.
  */
 import { Context, Effect } from "effect"
 
 export interface MediumService {
-  /** What is away, told to people, or null: it is there. */
+  /** A human-readable description of the outage, or null if the medium is available. */
   readonly away: () => string | null
-  /** Waits until it is there. */
+  /** Waits until the medium is available. */
   readonly there: Effect.Effect<void>
 }
 
-/** Without anything between the nodes it is always there. */
+/** The default, for nodes that connect directly, is always available. */
 export class Medium extends Context.Reference<Medium>()("hostless/Medium", {
   defaultValue: (): MediumService => ({ away: () => null, there: Effect.void })
 }) {}

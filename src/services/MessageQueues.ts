@@ -1,41 +1,50 @@
 /**
- * The queues between links and whoever handles a conversation: one inwards per conversation, one outwards per peer, all
- * bounded. Game code never touches a socket.
+ * The bounded queues between the links and the message handlers: one inbound queue per conversation (sub-protocol) and
+ * one outbound queue per peer. Game code never touches a socket.
  */
 import { Context, type Effect } from "effect"
 import type { Conversation, DeliveryClass, MessageOf } from "../protocol/Conversation.ts"
 import type { PeerId } from "../protocol/Ids.ts"
 
-/** A validated message and the peer whose link it came by. */
+/** A validated message and the peer that sent it. */
 export interface Envelope<C extends Conversation = Conversation> {
   readonly from: PeerId
   readonly message: MessageOf<C>
 }
 
-/** What became of an offer: `overflow` means that the sender must be disconnected, since its class may not drop. */
+/**
+ * The result of an offer. On `overflow` the peer must be disconnected, because the message's class forbids dropping it.
+ */
 export type Offered = "accepted" | "dropped" | "overflow"
 
-/** What waits for one peer's wire. Not safe across fibers: its link owns it. */
+/** The frames queued for one peer. It belongs to that peer's link and must not be shared between fibers. */
 export interface Outbox {
-  /** Bytes are kept in order. What a full outbox does depends on the class: `hint` and `input` are dropped, else overflow. */
+  /** Queues a frame. A full outbox drops `hint` and `input` frames and returns `overflow` for all others. */
   readonly offer: (frame: Uint8Array, delivery: DeliveryClass) => Offered
-  /** Everything that waits, in order; the outbox is empty after that. */
+  /** Removes and returns all queued frames, in order. */
   readonly takeAll: () => ReadonlyArray<Uint8Array>
-  /** Those of the class `hint`, in order: for a wire on which they need not wait. The others stay. */
+  /** Removes and returns only the `hint` frames, in order, for transports that can send them ahead of the rest. */
   readonly takeHints: () => ReadonlyArray<Uint8Array>
   readonly bytes: () => number
 }
 
 export interface Queues {
-  /** Called by links, never blocks. `bytes`: the message's size on the wire, which counts against the sender's bound. */
+  /**
+   * Queues a message from a link without blocking. `bytes`, its size on the wire, counts against the sender's limit.
+   */
   readonly offer: <C extends Conversation>(conversation: C, envelope: Envelope<C>, bytes?: number) => Offered
-  /** All waiting messages of a conversation, at least one, in order of arrival. Each conversation has one taker. */
+  /**
+   * Waits for at least one message and returns all that are queued, in arrival order. One consumer per conversation.
+   */
   readonly take: <C extends Conversation>(conversation: C) => Effect.Effect<ReadonlyArray<Envelope<C>>>
-  /** What waits just now, maybe nothing, for the same taker: it must not learn of a link's end before what came by it. */
+  /**
+   * Like `take`, but does not wait. The consumer uses it to process a link's last messages before it handles the link's
+   * closing.
+   */
   readonly drain: <C extends Conversation>(conversation: C) => Effect.Effect<ReadonlyArray<Envelope<C>>>
-  /** A fresh outbox for a link. */
+  /** Creates an outbox for a link. */
   readonly outbox: () => Outbox
-  /** How many messages wait per conversation. */
+  /** The number of queued messages per conversation. */
   readonly depths: Effect.Effect<Readonly<Record<Conversation, number>>>
 }
 

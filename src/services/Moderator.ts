@@ -1,6 +1,6 @@
 /**
- * Hash of the secret by which the people at this node are in charge of rooms that this node opens first, so of a cluster that
- * they begin. Null: nobody is in charge of those.
+ * The hash of this node's moderator secret. Its holder moderates the rooms of a cluster that this node starts. If it is
+ * null (the default), those rooms have no moderator.
  */
 import { Context } from "effect"
 import type { TokenHash } from "../protocol/Ids.ts"

@@ -1,23 +1,25 @@
-/** Who this node is, and the reign that it has accepted, as far as that outlives the process. */
+/** This node's identity and the last reign it accepted, both of which may persist across restarts. */
 import { Context, type Effect, Schema } from "effect"
 import type { PeerId } from "../protocol/Ids.ts"
 import type { Reign } from "../protocol/Reign.ts"
 import { Told } from "./Told.ts"
 
-/** The identity cannot be had or kept. `detail` says what to do. */
+/** The identity could not be loaded or saved. `detail` says what to do. */
 export class IdentityError extends Told<IdentityError>()("IdentityError", {
   reason: Schema.Literal("locked", "unreadable", "unwritable", "corrupt")
 }) {}
 
 export interface Identity {
   readonly peerId: PeerId
-  /** What people call the node. */
+  /** The node's display name. */
   readonly name: string
-  /** Grows with each start that keeps the id; 0 where the id is fresh. */
+  /** Increases with each restart that keeps the id. It is 0 for a new id. */
   readonly incarnation: number
   /** The reign accepted before this start, or null. */
   readonly acceptedBefore: Reign | null
-  /** Keeps the accepted reign; where it is kept on disk, it is synced when this returns. Must precede any effect of it. */
+  /**
+   * Records an accepted reign. Call it before acting on the reign. A persistent identity is synced to disk on return.
+   */
   readonly accept: (reign: Reign) => Effect.Effect<void, IdentityError>
 }
 

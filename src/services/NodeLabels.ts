@@ -1,9 +1,9 @@
-/** Whatever a node logs, traces and measures says whose it is, by `node` and `cluster`: a program may have several. */
+/** Labels a node's logs, spans and metrics with `node` and `cluster`, since one program can run several nodes. */
 import { Effect, FiberRef, HashMap, Layer, MetricLabel, Option } from "effect"
 import { ClusterConfig } from "./ClusterConfig.ts"
 import { NodeIdentity } from "./NodeIdentity.ts"
 
-/** The same layer, whose log lines and spans have the labels, and whose parts find them for their metrics. */
+/** Adds the labels to a layer's logs and spans, and makes them available to `ofMetrics`. */
 export const labelled = <A, E, R>(layer: Layer.Layer<A, E, R>): Layer.Layer<A, E, R | NodeIdentity | ClusterConfig> =>
   Layer.unwrapEffect(Effect.gen(function*() {
     const { name: node } = yield* NodeIdentity
@@ -11,7 +11,10 @@ export const labelled = <A, E, R>(layer: Layer.Layer<A, E, R>): Layer.Layer<A, E
     return layer.pipe(Layer.annotateLogs({ node, cluster }), Layer.annotateSpans({ node, cluster }))
   }))
 
-/** For metrics; none outside of a node. Effect's own `tagMetrics` would have every fiber of the node look its metrics up. */
+/**
+ * The labels for metrics, or none outside a node. Effect's `tagMetrics` is avoided because it would make every fiber of
+ * the node look up its metrics again.
+ */
 export const ofMetrics: Effect.Effect<ReadonlyArray<MetricLabel.MetricLabel>> = Effect.map(
   FiberRef.get(FiberRef.currentLogAnnotations),
   (notes) =>

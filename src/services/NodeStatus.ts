@@ -1,4 +1,4 @@
-/** `GET /api/status` as a service, so that programs and embedders read what the page reads. */
+/** The data behind `GET /api/status`, for programs that embed a node. */
 import { Context, type Effect } from "effect"
 import type { Status } from "../protocol/Status.ts"
 

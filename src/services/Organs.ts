@@ -1,7 +1,7 @@
 /**
- * A node is whole or it is gone: a dead one is replaced within a frame, a half-dead one by nobody. So whatever has to run as
- * long as a layer lives is an organ of its node: it is started here, with a name, and when it ends before its layer does,
- * for whatever reason, the node is to end too.
+ * Supervised fibers, called "organs" in this API. A node must either work completely or stop: a dead node is replaced
+ * within a frame, but a half-working one never is. So every fiber that must run for as long as its layer is started
+ * here under a name. If it ends early for any reason, the node stops too.
  */
 import {
   Cause,
@@ -21,24 +21,26 @@ import {
 } from "effect"
 import { Told } from "./Told.ts"
 
-/** An organ has ended, and its node with it. `detail` is for who runs the node; the log has the cause. */
+/**
+ * A supervised fiber ended, so its node stopped. `detail` is a message for the operator; the log has the full cause.
+ */
 export class OrganError extends Told<OrganError>()("OrganError", {
   organ: Schema.String
 }) {}
 
 export interface OrgansService {
-  /** Fails when an organ has ended: whoever runs a node ends it then. */
+  /** Fails when a supervised fiber ends. The program that runs the node must then stop it. */
   readonly failure: Effect.Effect<never, OrganError>
-  /** Tells that an organ has ended. That is logged as an error, with its cause. */
+  /** Reports that a supervised fiber ended, and logs the cause as an error. */
   readonly ended: (organ: string, cause: Cause.Cause<unknown>) => Effect.Effect<void>
-  /** Those that live: for who wants to see what becomes of a node that loses one. */
+  /** The running supervised fibers, exposed so that tests can interrupt one. */
   readonly living: Set<Fiber.RuntimeFiber<unknown, unknown>>
 }
 
 const detailOf = (organ: string, cause: Cause.Cause<unknown>): string => {
   const why = Cause.squash(cause)
   const said = why instanceof Error ? "detail" in why ? String(why.detail) : why.message : String(why)
-  return `${organ} has ended, so this node has: ${said}`
+  return `Node stopped: ${organ} failed: ${said}`
 }
 
 const make = (): OrgansService => {
@@ -48,28 +50,28 @@ const make = (): OrgansService => {
     living: new Set(),
     ended: (organ, cause) =>
       Effect.zipRight(
-        Effect.logError(`${organ} has ended, and so has this node`, cause),
+        Effect.logError(`Node stopped: ${organ} failed`, cause),
         Deferred.fail(failure, new OrganError({ organ, detail: detailOf(organ, cause) }))
       )
   }
 }
 
-/** The organs of one node. By default those of all layers of this process that have none of their own. */
+/** The supervisor of a node's fibers. By default all layers in the process share one supervisor. */
 export class Organs extends Context.Reference<Organs>()("hostless/Organs", { defaultValue: make }) {
-  /** Organs of its own for what is built upon it. */
+  /** Provides a separate supervisor to the layers built on it. */
   static readonly layer: Layer.Layer<Organs> = Layer.sync(Organs, make)
 }
 
-/** An effect whose failure is that of an organ; its interruption is none. */
+/** Stops the node if the effect fails. Interruption does not count as failure. */
 export const watched = <A, E, R>(name: string, effect: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> =>
   Effect.tapErrorCause(effect, (cause) =>
     Cause.isInterruptedOnly(cause)
       ? Effect.void
       : Effect.flatMap(Organs, (organs) => organs.ended(name, cause)))
 
-const whole = new Error("it had nothing more to do")
+const whole = new Error("it ended unexpectedly")
 
-/** Starts an organ: an effect that goes on until the scope closes. */
+/** Starts a supervised fiber, which must keep running until the scope closes. */
 export const organ = Effect.fnUntraced(function*<E, R>(
   name: string,
   effect: Effect.Effect<unknown, E, R>
@@ -83,7 +85,7 @@ export const organ = Effect.fnUntraced(function*<E, R>(
     )
   )
   organs.living.add(fiber)
-  // Before the fiber is interrupted.
+  // Finalizers run in reverse order, so this one runs before the fiber is interrupted.
   yield* Effect.addFinalizer(() =>
     Effect.sync(() => {
       isOver = true
@@ -92,37 +94,40 @@ export const organ = Effect.fnUntraced(function*<E, R>(
   )
 })
 
-/** As `Effect.forever`, for an effect that waits for something each time: no other fiber has to be let in between. */
+/** Like `Effect.forever`, but does not yield between iterations. Use it only for effects that wait for something. */
 export const repeatedly = <E, R>(effect: Effect.Effect<unknown, E, R>): Effect.Effect<never, E, R> => {
   const loop: Effect.Effect<never, E, R> = Effect.flatMap(effect, () => loop)
   return loop
 }
 
 /**
- * A pause of so many milliseconds, then the effect, for ever. For what is done many times a second: a turn takes a fifth of the
- * processor time that a turn of `Schedule.spaced` takes.
+ * Repeats forever: sleep for `pauseMs`, then run the effect. Meant for frequent work, since an iteration costs a fifth
+ * of the CPU time of `Schedule.spaced`.
  */
 export const every = <E, R>(pauseMs: number, effect: Effect.Effect<unknown, E, R>): Effect.Effect<never, E, R> =>
   Effect.clockWith((clock) => repeatedly(Effect.zipRight(clock.sleep(Duration.millis(pauseMs)), effect)))
 
-/** Starts an organ that does the same again and again, the first time after the schedule's first pause. */
+/** Starts a supervised fiber that runs the effect on a schedule, beginning after the schedule's first delay. */
 export const periodic = <E, R>(
   name: string,
   schedule: Schedule.Schedule<unknown>,
   effect: Effect.Effect<unknown, E, R>
 ) => organ(name, Effect.schedule(effect, schedule))
 
-/** Starts what may come to its end before its layer does, but not fail. */
+/** Starts a background task. It may finish before its layer does, but if it fails the node stops. */
 export const errand = <E, R>(
   name: string,
   effect: Effect.Effect<unknown, E, R>
 ): Effect.Effect<void, never, R | Scope.Scope> => Effect.asVoid(Effect.forkScoped(watched(name, effect)))
 
-/** Runs what is to be interruptible, by its own time-out for one, where nothing is: in a finalizer. */
+/** Runs an effect in its own interruptible fiber, so that timeouts work even inside a finalizer. */
 export const apart = <A, E, R>(effect: Effect.Effect<A, E, R>): Effect.Effect<Exit.Exit<A, E>, never, R> =>
   Effect.interruptible(effect).pipe(Effect.forkDaemon, Effect.flatMap(Fiber.await))
 
-/** For plain callbacks: runs effects that end with the scope. One that fails is an organ that has ended. */
+/**
+ * Returns a function that runs effects from plain callbacks. They are interrupted with the scope; a failure stops the
+ * node.
+ */
 export const runner = <R = never>(name: string) =>
   Effect.map(
     FiberSet.makeRuntime<R>(),

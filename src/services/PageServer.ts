@@ -1,6 +1,6 @@
 /**
- * The socket under this node's page: bound early, so that peers can be told the page's address before the game is there
- * to be shown. Until something is attached it answers "starting".
+ * The HTTP server for this node's page. It binds early so that peers can learn the page's address before the game is
+ * ready, and answers "starting" until handlers are attached.
  */
 import { Context, type Effect, Schema, type Scope } from "effect"
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from "node:http"
@@ -13,39 +13,45 @@ export class GatewayError extends Told<GatewayError>()("GatewayError", {
   reason: Schema.Literal("port", "address")
 }) {}
 
-/** What is done with requests that name one of the page's own hosts; all others are refused before. */
+/** Handlers for requests whose `Host` header names this page. All other requests are refused first. */
 export interface PageHandlers {
   readonly request: (request: IncomingMessage, response: ServerResponse) => void
-  /** A WebSocket's request whose origin and key were checked. */
+  /** Handles a WebSocket upgrade whose origin and key have been checked. */
   readonly upgrade: (request: IncomingMessage, socket: Duplex, head: Buffer) => void
 }
 
 export interface PageSocket {
-  /** The page's address for this machine's own player, with `ownKey` behind its `#`: no server is sent that part. */
+  /** The page's URL for the local player. `ownKey` is in the fragment, which browsers do not send to servers. */
   readonly page: string
-  /** With `key`, for other machines, one in each network that this machine is in now; none where the page is not shared. */
+  /**
+   * The page's URLs for other machines, with `key`: one per network this machine is on. Empty if the page is not
+   * shared.
+   */
   readonly sharedPages: ReadonlyArray<string>
-  /** Lets other machines open the page from now on, until the node ends. Changes nothing where they may already. */
+  /** Lets other machines open the page until the node stops. Idempotent. */
   readonly share: Effect.Effect<void, GatewayError>
-  /** 128 random bits in hex, made at start: who has it may play here. */
+  /** The key that lets its holder play here: 128 random bits in hex, generated at start-up. */
   readonly key: string
-  /** The same for who started the node: he decides here besides. */
+  /** The key of the user who started the node. It also grants control of the node. */
   readonly ownKey: string
-  /** Whether others come by way of a proxy, so that their requests seem to be this machine's own. */
+  /** Whether remote requests arrive through a proxy and therefore appear to be local. */
   readonly isProxied: boolean
-  /** Keeps what a page will bring along that comes soon. Answers with its ticket, `#ticket=…` behind this page's address: good for once. */
+  /**
+   * Stores the state of a page that is about to move here. Returns a single-use ticket, which the page passes as
+   * `#ticket=…` in this node's page URL.
+   */
   readonly keep: (luggage: Luggage) => Effect.Effect<string>
-  /** What was kept for a ticket; null for one that was used, is too old, or never was. */
+  /** Redeems a ticket for the stored state. Returns null if the ticket is used, expired or unknown. */
   readonly collect: (ticket: string) => Effect.Effect<Luggage | null>
-  /** The user's own scene module, or null. */
+  /** The user's custom scene module, or null. */
   readonly scene: string | null
-  /** Where the built browser client lies, or null where it was not found. */
+  /** The directory of the built browser client, or null if it was not found. */
   readonly webRoot: string | null
-  /** Who asks, for limits. `remote`: the connection's other end. */
+  /** Identifies a request's source for rate limits and quotas. `remote` is the connection's remote address. */
   readonly visitor: (remote: string, headers: IncomingHttpHeaders) => Source
-  /** Serves until the scope closes; every connection ends then. */
+  /** Serves requests until the scope closes, then closes all connections. */
   readonly attach: (handlers: PageHandlers) => Effect.Effect<void, never, Scope.Scope>
-  /** WebSocket requests refused for their host, origin or key. */
+  /** The number of WebSocket requests refused because of their host, origin or key. */
   readonly refused: Effect.Effect<number>
 }
 

@@ -9,10 +9,10 @@ import { type Place, unbound } from "./Discovery.ts"
 import { Told } from "./Told.ts"
 import type { Watch } from "./Watch.ts"
 
-/** Links cannot be had at all. `detail` says which port or address, and what to do. */
+/** The node could not listen for links. `detail` names the port or address and says what to do. */
 export class LinkError extends Told<LinkError>()("LinkError", unbound) {}
 
-/** The other side of a link, as it introduced itself. */
+/** A linked node, as it described itself in the handshake. */
 export interface Peer extends
   Pick<
     Introduction,
@@ -20,19 +20,23 @@ export interface Peer extends
   >
 {
   /**
-   * Where its link leads to; of one that another peer carries, where that one sees it; empty where nobody does, as through a
-   * broker. Its page is there, too.
+   * The peer's address, which is also where its page is. For a relayed link, this is the address that the relaying node
+   * sees. Empty if there is none, as with a broker.
    */
   readonly address: string
-  /** The peers that carry the link, from this node on, where the two cannot reach each other; empty: nobody. */
+  /** The nodes that relay the link, starting with the one nearest to this node. Empty for a direct link. */
   readonly via: ReadonlyArray<PeerId>
 }
 
 /**
- * Why a link went down: `closed` and `reset` mean that the other process or machine said so (a killed process too);
- * `left` that it said goodbye; `slow` that it did not take what it was sent; `invalid` that it kept sending what no
- * schema takes; `abandoned` that it was given up here; `replaced` that another start of the same node
- * is linked instead; `renewed` that another connection to the same process is. After these two `up` follows at once.
+ * Why a link went down. After `replaced` and `renewed`, an `up` follows immediately.
+ * - `closed`, `reset`: the remote process or machine ended the connection, as happens when a process is killed.
+ * - `left`: the peer said goodbye.
+ * - `slow`: the peer did not read its messages fast enough.
+ * - `invalid`: the peer kept sending invalid messages.
+ * - `abandoned`: this node gave up on the link.
+ * - `replaced`: a restarted instance of the same node connected.
+ * - `renewed`: a new connection to the same process took over.
  */
 export type DownReason = "closed" | "reset" | "left" | "slow" | "invalid" | "abandoned" | "replaced" | "renewed"
 
@@ -43,46 +47,51 @@ export type LinkChange =
 export type LinkCounters = Pick<Counters, "framesIn" | "framesOut" | "framesRejected">
 
 export interface Links {
-  /** Where this node takes links. */
+  /** The address on which this node accepts links. */
   readonly place: Place
-  /** People read along (`--wire json`): nothing is to be packed into bits. */
+  /** Whether messages must stay human-readable (`--wire json`) rather than bit-packed. */
   readonly isReadable?: boolean
-  /** All peers whose link is up, at most one link each. */
+  /** All peers whose link is up. Each peer has at most one link. */
   readonly peers: Effect.Effect<ReadonlyArray<Peer>>
-  /** Starts with `up` for each peer that is up, then tells changes, in order, none missing. */
+  /** Emits `up` for each linked peer, then every change in order. */
   readonly changes: Stream.Stream<LinkChange>
-  /** The same. */
+  /** The same values as `changes`, delivered to an observer. */
   readonly watch: Watch<LinkChange>
   /**
-   * Hands a message to the peer's outbox: reliable and in order per peer until the link goes down, hints apart, which may
-   * be lost and overtake others. False when there is no link, or the message was dropped as its class allows.
+   * Queues a message for a peer. Delivery is reliable and ordered until the link goes down, except for hints, which may
+   * be lost or overtake other messages. Returns false if there is no link, or if the message's class allowed it to be
+   * dropped.
    */
   readonly send: <C extends Conversation>(to: PeerId, conversation: C, message: MessageOf<C>) => Effect.Effect<boolean>
-  /** The same message to several peers, encoded once. Peers without a link are passed over. */
+  /** Sends one message to several peers, encoding it once. Peers without a link are skipped. */
   readonly broadcast: <C extends Conversation>(
     to: Iterable<PeerId>,
     conversation: C,
     message: MessageOf<C>
   ) => Effect.Effect<void>
   /**
-   * Links a peer by way of others: this node is linked directly with the first of them, each with the next, and the last
-   * with the peer. Done when that link is up, in place of any other there was before, or when nothing has come of it;
-   * interrupted, it is given up. The link goes down with any that carries it, and when one with fewer carriers comes up.
+   * Opens a relayed link to a peer through the chain of directly linked nodes in `via`. Completes when the attempt
+   * fails or the link is up, replacing any earlier link. Interrupting cancels the attempt. The link goes down when one
+   * of its hops does, or when a link with fewer hops comes up.
    */
   readonly reach: (peer: PeerId, via: ReadonlyArray<PeerId>) => Effect.Effect<void>
   /**
-   * Dials the peer anew if this node dialled its link, or others carry that; the new connection takes the old one's place when
-   * it stands. For who has been out of reach: the old one goes on, and a dial under way comes through, only when the next
-   * retransmission is due, which after a cut is up to as long again (RFC 6298).
+   * Redials the peer if this node dialled the link or the link is relayed. The new connection replaces the old one once
+   * it is established. Use it after an outage: the old connection, or a dial in progress, only resumes at its next
+   * retransmission, and backoff can delay that for as long as the outage lasted (RFC 6298).
    */
   readonly renew: (peer: PeerId) => Effect.Effect<void>
-  /** How many bytes have come by the peer's link, hints apart that came by themselves; 0 where there is none. Synchronous. */
+  /**
+   * The bytes received over the peer's link, excluding hints that were sent separately. It is 0 if there is no link.
+   */
   readonly received: (peer: PeerId) => number
-  /** Closes the peer's link; it may dial again after a while. */
+  /** Closes the peer's link. The peer may redial after a delay. */
   readonly disconnect: (peer: PeerId, reason: DownReason) => Effect.Effect<void>
-  /** Counts a message whose content its conversation's owner refused; a peer that goes on is disconnected as `invalid`. */
+  /**
+   * Counts a message that its handler rejected. A peer that keeps sending such messages is disconnected as `invalid`.
+   */
   readonly reject: (peer: PeerId, detail: string) => Effect.Effect<void>
-  /** Nodes that are announced, but have answered no dial for some seconds, nor dialled themselves. */
+  /** Nodes that announce themselves but for several seconds have neither answered a dial nor dialled this node. */
   readonly unanswered: Effect.Effect<ReadonlyArray<Unanswered>>
   readonly counters: Effect.Effect<LinkCounters>
 }

@@ -1,8 +1,8 @@
-/** When this program started, for the status. Monotonic milliseconds of `performance.now`'s kind. */
+/** Start-up timings for the status report, in milliseconds. */
 import { Context } from "effect"
 
 export interface Times {
-  /** How long loading the program's modules took, or null where that was not measured. */
+  /** How long the program's modules took to load, or null if that was not measured. */
   readonly loadMs: number | null
 }
 

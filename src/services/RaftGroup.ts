@@ -1,6 +1,6 @@
 /**
- * A Raft log whose voters nobody configures: the nodes of a cluster find each other, one founds a group, the others are
- * taken in one at a time, and who has vanished is taken out. Of two groups that meet one is dissolved.
+ * A Raft group with automatic membership. The nodes of a cluster discover each other, one founds a group, and the
+ * others are added one at a time. Nodes that disappear are removed. When two groups meet, one is dissolved.
  */
 import { Context, type Effect, type Stream } from "effect"
 import type { Place } from "../core/group/Reigning.ts"
@@ -9,58 +9,59 @@ import type { ReignRef } from "../protocol/Reign.ts"
 import type { RaftLogService } from "./RaftLog.ts"
 import type { Watch } from "./Watch.ts"
 
-/** What a leader noted in the group's log, the newest that is committed. */
+/** The latest committed note that a leader wrote to the group's log. */
 export interface Note {
-  /** Of the leader that noted it. */
+  /** The term of the leader that wrote it. */
   readonly term: number
   readonly body: Uint8Array
 }
 
-/** This node's place in the group that it is in. */
+/** This node's state in its current group. */
 export interface GroupStanding extends Place {
   readonly group: GroupId
-  /** The group's log, of no use any more once this node is in another group. */
+  /** The group's log. It becomes unusable when this node moves to another group. */
   readonly log: RaftLogService
-  /** As this node's log has them, sorted, as are its voters. */
+  /** The learners according to this node's log. Sorted, like `voters`. */
   readonly learners: ReadonlyArray<PeerId>
   readonly note: Note | null
 }
 
-/** What whoever uses the log has to say on who is taken in, and when. All of it must be quick. */
+/** Lets the log's user control membership changes. All callbacks must be fast. */
 export interface Guard {
-  /** At the leader, before a voter more or less is there: whether these may be the voters, by now. */
+  /** Called on the leader before a voter is added or removed. Returns whether this set of voters is allowed now. */
   readonly mayChange: (voters: ReadonlyArray<PeerId>) => boolean
   /**
-   * At the leader, before a node is taken in: whether it may be, by now. `accepted` is what that node has accepted;
-   * `given`: by consent of that reign's host.
+   * Called on the leader before a node is admitted. Returns whether it may join now. `accepted` is the reign that the
+   * node has accepted, and `given` is whether that reign's host has agreed to give it up.
    */
   readonly mayJoin: (accepted: ReignRef | null, given: boolean) => boolean
   /** The newest reign that this node has accepted. */
   readonly accepted: () => ReignRef | null
-  /** What this group weighs beside another with as many voters. */
+  /** This group's weight, which breaks a tie with another group that has as many voters. */
   readonly seq: () => number
 }
 
 export interface RaftGroupService {
-  /** Null: this node is in no group. */
+  /** The current standing, or null if this node is not in a group. */
   readonly now: () => GroupStanding | null
-  /** Starts with what is so, then tells changes, in order; who lags misses the oldest. */
+  /** Emits the current standing, then each change in order. A slow subscriber misses the oldest changes. */
   readonly changes: Stream.Stream<GroupStanding | null>
-  /** The same. */
+  /** The same values as `changes`, delivered to an observer. */
   readonly watch: Watch<GroupStanding | null>
   /**
-   * At the leader: notes this in the group's log, at most 16 KiB. False: it cannot, now. What no later leader has
-   * overwritten by its own is the group's note once it is committed.
+   * On the leader, appends a note of at most 16 KiB to the log. Returns false if that is not possible now. Once
+   * committed, it is the group's note until a later leader writes another.
    */
   readonly note: (body: Uint8Array) => boolean
-  /** In place of the one before. Without one, members change as they come and go. */
+  /** Replaces the guard. Without a guard, membership changes whenever nodes come and go. */
   readonly guard: (guard: Guard) => Effect.Effect<void>
   /**
-   * A person has decided that the voters who are missing are gone for good: whoever holds the newest log among those who wait
-   * goes on in a group of its own, which all others join, those too who come back. False: there is a majority.
+   * Forces recovery after an operator has decided that the missing voters are gone for good. The waiting node with the
+   * newest log founds a new group, which all others join, including those that return. Returns false if there is a
+   * majority.
    */
   readonly recover: Effect.Effect<boolean>
-  /** Looks again whether anything is to be done: something that the guard goes by has changed. */
+  /** Re-evaluates pending membership changes. Call it when the guard's answers may have changed. */
   readonly look: () => void
 }
 

@@ -1,4 +1,4 @@
-/** Where a node keeps which group it is in, and what that one's Raft log must not forget. */
+/** Persists which group a node belongs to, together with that group's Raft state. */
 import { Context, type Effect } from "effect"
 import type { Stored } from "../core/raft/Entry.ts"
 import type { GroupId } from "../protocol/Ids.ts"
@@ -6,17 +6,20 @@ import type { RaftStorageError, RaftStorageService } from "./RaftStorage.ts"
 
 export interface KeptGroup {
   readonly group: GroupId
-  /** Up to this index of its log, what is said of this node's id may be about an earlier life; -1: nowhere. */
+  /** Log entries up to this index may refer to an earlier incarnation of this node's id. It is -1 if none do. */
   readonly welcomedAt: number
 }
 
 export interface RaftGroupStorageService {
-  /** The group that this node was in when its last life ended, and that life's storage; null: none. Asked once. */
+  /** The group that this node was in when it last stopped, with its storage, or null. Read once. */
   readonly last: Effect.Effect<
     { readonly kept: KeptGroup; readonly storage: RaftStorageService } | null,
     RaftStorageError
   >
-  /** Storage for another group, with this in it; once that is kept, what there was before is forgotten. */
+  /**
+   * Creates the storage for a new group, initialised with `first`. Once that is durable, the previous group is
+   * discarded.
+   */
   readonly begin: (kept: KeptGroup, first: Stored) => Effect.Effect<RaftStorageService, RaftStorageError>
 }
 

@@ -1,26 +1,30 @@
-/** What a Raft node must not forget: term, vote, log, snapshot (Raft paper, figure 2, "persistent state"). */
+/** A Raft node's persistent state: term, vote, log and snapshot (Raft paper, figure 2). */
 import { Context, type Effect, Schema } from "effect"
 import type { Stored } from "../core/raft/Entry.ts"
 import type { Write } from "../core/raft/Output.ts"
 import { Told } from "./Told.ts"
 
 /**
- * `corrupt`: what is there was damaged, cut off or made by something else, and is not read; `version`: it was written by
- * a newer program; `locked`: another process uses it; `io`: the disk refuses; `missing`: SQLite is not installed. `detail` says where, and what to do.
+ * The storage cannot be used. `detail` names the location and says what to do.
+ * - `corrupt`: the data is damaged, truncated or from another program, and was not loaded.
+ * - `version`: the data was written by a newer release.
+ * - `locked`: another process is using it.
+ * - `io`: a disk operation failed.
+ * - `missing`: SQLite is not installed.
  */
 export class RaftStorageError extends Told<RaftStorageError>()("RaftStorageError", {
   reason: Schema.Literal("corrupt", "version", "locked", "io", "missing")
 }) {}
 
-/** What of a write goes on disk. */
+/** The part of a write that is persisted. */
 export type StoredWrite = Pick<Write, "hardState" | "snapshot" | "keepTo" | "entries">
 
 export interface RaftStorageService {
-  /** What the last life left; null where there was none. Asked once, before the first write. */
+  /** The state saved by the previous run, or null if there is none. Read once, before the first write. */
   readonly load: Effect.Effect<Stored | null, RaftStorageError>
   /**
-   * Puts the writes on disk, in order and as one; they are synced when it returns. A crash before leaves any number of
-   * them, from the first on, each whole. Not to be called again before it has returned; after an error, not at all.
+   * Persists the writes in order, as one batch, and syncs them before completing. A crash leaves a prefix of the
+   * writes, each of them intact. Do not call it concurrently, or again after an error.
    */
   readonly write: (writes: ReadonlyArray<StoredWrite>) => Effect.Effect<void, RaftStorageError>
 }

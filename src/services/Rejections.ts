@@ -1,4 +1,4 @@
-/** Counts what screens sent that no schema takes, where both the gateway and the status reach it. */
+/** Counts invalid messages from clients. The gateway increments it and the status reads it. */
 import { Context, Effect, Layer } from "effect"
 
 export class Rejections extends Context.Tag("hostless/Rejections")<

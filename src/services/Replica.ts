@@ -1,6 +1,6 @@
 /**
- * This node's folded rooms. Every node has them all, so that any node can host: it folds what the host replicates,
- * answers a new host's `sync_gamestate`, and says what screens may see.
+ * This node's copy of the rooms. Every node has all rooms, so any node can become the host. The replica applies the
+ * host's events, answers a new host's sync request and decides which states clients may see.
  */
 import { Context, type Effect, type Scope, type Stream } from "effect"
 import type { Shown } from "../core/replica/Folding.ts"
@@ -12,28 +12,36 @@ import type { Trouble } from "../protocol/Journal.ts"
 import type { Lost } from "../protocol/Session.ts"
 import type { Counters, ReignStatus } from "../protocol/Status.ts"
 
-/** How many of each were seen since the start. */
+/** Counts since the node started. */
 export type ReplicaCounters = Pick<Counters, "framesFenced" | "inputsApplied" | "regressions" | "lossesTold">
 
 export type { ReignChange, RoomState, Shown }
 
 export interface ReplicaService {
-  /** All rooms, folded to their newest event. */
+  /** The latest state of every room. */
   readonly rooms: Effect.Effect<ReadonlyArray<RoomState>>
   readonly state: (room: RoomId) => Effect.Effect<RoomState | null>
-  /** The same, for plain code. */
+  /** A synchronous version of `state`. */
   readonly now: (room: RoomId) => RoomState | null
-  /** A room's newest state that screens may see, then each new one; who is slow misses some, never the newest. */
+  /**
+   * Emits a room's latest state that clients may see, then each new one. A slow subscriber skips states but always gets
+   * the latest.
+   */
   readonly shown: (room: RoomId) => Stream.Stream<Shown>
-  /** The same states, each told at once, until the scope ends. The listener must not throw, nor take long. */
+  /**
+   * Like `shown`, but calls `listener` synchronously until the scope closes. The listener must be fast and must not
+   * throw.
+   */
   readonly follow: (room: RoomId, listener: (shown: Shown) => void) => Effect.Effect<void, never, Scope.Scope>
-  /** Changes of host as this node lived through them, what a heal undid, and rooms that ended though people played there. */
+  /**
+   * Reports changes of host, play that was undone when a partition healed, and rooms that ended while they had players.
+   */
   readonly notices: Stream.Stream<
     | { readonly _tag: "host-changed"; readonly change: ReignChange }
     | { readonly _tag: "lost"; readonly room: RoomId; readonly lost: Lost }
     | { readonly _tag: "ended"; readonly room: RoomId; readonly why: EndReason }
   >
-  /** What is amiss with its journal; or, for a while, that a room was folded to another state here than at its host. */
+  /** A current problem with the journal, or a recent divergence between this node's state and the host's. */
   readonly trouble?: () => Trouble | null
   /** The last 64 reigns, newest last. */
   readonly reigns: Effect.Effect<ReadonlyArray<ReignStatus>>

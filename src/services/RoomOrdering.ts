@@ -1,6 +1,6 @@
 /**
- * For the layer that orders the events of games that tick, and for nobody else: this node's rooms themselves, synchronous.
- * Nobody appends to them but by `append`, and by what a host replicates to this node.
+ * Synchronous access to this node's rooms, intended only for the layer that orders the events of tick-based games. The
+ * rooms change only through this service and through replication from the host.
  */
 import { Context, type Effect } from "effect"
 import type { Draft, RoomState } from "../core/Room.ts"
@@ -11,26 +11,29 @@ import type { Epoch, RoomId, Seq } from "../protocol/Ids.ts"
 import type { ReignRef } from "../protocol/Reign.ts"
 
 export interface RoomOrderingService {
-  /** Null where no room came back from a journal. */
+  /** Null if no room was restored from a journal. */
   readonly restart: Restart | null
-  /** To look at. */
+  /** The rooms, for reading only. */
   readonly store: HeldRooms
   /**
-   * Numbers the events, folds them, counts their inputs and tells of it. Returns those that followed: an event that does not
-   * is left out, with those after it.
+   * Numbers and applies the events, counts their inputs and notifies listeners. Returns the events that were applied:
+   * the first invalid event and all after it are dropped.
    */
   readonly append: (room: RoomId, drafts: ReadonlyArray<Draft>, reign: ReignRef) => ReadonlyArray<Event>
-  /** Takes a snapshot in place of what was folded here; screens are told what they lose by it, if anything. */
+  /** Replaces a room's state with a snapshot. Clients are notified if this undoes anything they have seen. */
   readonly adopt: (snapshot: RoomState, reign: ReignRef) => boolean
-  /** The room has ended there, as a peer tells: what was folded of it here goes. */
+  /** Discards a room that a peer reports as having ended at `end`. */
   readonly conclude: (end: Head) => void
-  /** Lets screens of this node see the room up to that event, once its journal has that, if no newer reign was accepted meanwhile. */
+  /**
+   * Lets this node's clients see the room up to `seq` once the journal has stored it, unless a newer reign is accepted
+   * first.
+   */
   readonly show: (room: RoomId, seq: Seq, epoch: Epoch) => void
-  /** Whether this node has held logs before its start that it does not hold any more, nor what came of them. */
+  /** Whether this node lost logs in a restart and has not yet received the state that they led to. */
   readonly forgot: () => boolean
-  /** When the newest tick of any room was folded, monotonic milliseconds, or null. */
+  /** When the latest tick of any room was applied, in monotonic milliseconds, or null. */
   readonly lastTickAt: () => number | null
-  /** Returns when all these events are folded here. */
+  /** Completes when this node has applied all events up to `cuts`. */
   readonly reached: (cuts: ReadonlyArray<Cut>) => Effect.Effect<void>
 }
 

@@ -1,4 +1,4 @@
-/** Where rooms live in a cluster of runners. Each call goes to the room's entity, and may be made again whatever became of it. */
+/** Places rooms on a cluster's runners. Each call goes to the room's entity and is safe to retry. */
 import { Context, type Effect, Schema } from "effect"
 import { Count, PeerId, type RoomId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
@@ -6,8 +6,11 @@ import { ReignRef } from "../protocol/Reign.ts"
 import { Told } from "./Told.ts"
 
 /**
- * `away`: its runner or the storage has not answered within 2 s. `too-many-rooms`: its runner takes no more. `version`: this version of
- * the game opens no more rooms. `no-room`: there is none, or the game opens none with such options.
+ * A room could not be placed.
+ * - `away`: its runner or the storage did not answer within 2 s.
+ * - `too-many-rooms`: its runner is full.
+ * - `version`: this version of the game no longer opens rooms.
+ * - `no-room`: the room does not exist, or the game rejects the options.
  */
 export class PlacementError extends Told<PlacementError>()("PlacementError", {
   reason: Schema.Literal("away", "too-many-rooms", "version", "no-room")
@@ -17,21 +20,24 @@ export const Placement = Schema.Struct({
   reign: ReignRef,
   standby: Schema.NullOr(PeerId),
   isOpen: Schema.Boolean,
-  /** How many more rooms its runner takes. */
+  /** How many more rooms its runner can take. */
   free: Count
 })
 export type Placement = typeof Placement.Type
 
 export interface RoomPlacementService {
-  /** Where it lives, or would. Changes nothing. */
+  /** Where the room is, or would be, placed. Changes nothing. */
   readonly status: (room: RoomId) => Effect.Effect<Placement, PlacementError>
-  /** Wakes it from the journal, unless it is open. */
+  /** Restores the room from the journal unless it is already open. */
   readonly attach: (room: RoomId) => Effect.Effect<Placement, PlacementError>
-  /** The same, but opens it where there is none: with these options of a game of matches, or its usual ones. */
+  /** Like `attach`, but creates the room if it does not exist. Null `options` means the game's defaults. */
   readonly open: (room: RoomId, options: RoomOptions | null) => Effect.Effect<Placement, PlacementError>
-  /** Opens a new room: of three names by chance, by the one whose runner has most room (Mitzenmacher's power of two choices). */
+  /**
+   * Opens a new room. Draws three random names and uses the one whose runner has the most free capacity (Mitzenmacher's
+   * power of two choices).
+   */
   readonly reserve: (options: RoomOptions | null) => Effect.Effect<RoomId, PlacementError>
-  /** Ends it, and its players are told. */
+  /** Ends the room and notifies its players. */
   readonly close: (room: RoomId) => Effect.Effect<Placement, PlacementError>
 }
 

@@ -1,50 +1,53 @@
-/** The screens that this node serves: what they say is checked and done, and what they watch is shown. */
+/** Serves this node's clients ("screens" in this API): validates and handles their messages and sends them views. */
 import { Context, type Effect } from "effect"
 import type { Source } from "../core/admission/Source.ts"
 
-/** Why a node ends a screen's connection. */
+/** Why a node closes a client's connection. */
 export type ScreenEnd = "leaving" | "invalid" | "slow" | "silent"
 
-/** What a transport does for one screen. */
+/** The transport's side of a client connection. */
 export interface ScreenSocket {
-  /** A page with a key, at this very machine: it is told of `NearbyPages`. Default: it is not. */
+  /**
+   * Whether the client is a page on this machine that has a key. Only such pages receive the `NearbyPages`.
+   * @default false
+   */
   readonly isNearby?: boolean
   readonly isOpen: () => boolean
-  /** Bytes that were sent and have not left yet. */
+  /** Bytes queued but not yet transmitted. */
   readonly bufferedBytes: () => number
-  /** Sends one message, whole and in order. */
+  /** Sends one message, reliably and in order. */
   readonly send: (body: Uint8Array) => void
   /**
-   * Sends the newest view of a room: an older one that has not come is of no use any more. Null where whatever is sent
-   * comes, in order: then each view can be a change of the one before.
+   * Sends a room's latest view, superseding any undelivered older one. Null if the transport is always reliable and
+   * ordered, in which case each view can be a delta against the previous one.
    */
   readonly sendNewest: ((body: Uint8Array) => void) | null
-  /** Asks the other end whether it is there; its answer is `heard`. */
+  /** Sends a keepalive probe. The transport reports the answer by calling `heard`. */
   readonly ask: () => void
-  /** Ends the connection; what was sent before may still come. */
+  /** Closes the connection. Messages already sent may still arrive. */
   readonly end: (why: ScreenEnd) => void
 }
 
-/** What a transport tells of one screen. */
+/** The callbacks through which a transport reports on one client. */
 export interface AttachedScreen {
-  /** A message came. Null: something that cannot be one. */
+  /** A message arrived. Pass null for data that cannot be a message. */
   readonly receive: (body: Uint8Array | null) => void
-  /** The other end is there, though it said nothing. */
+  /** The client showed a sign of life other than a message. */
   readonly heard: () => void
-  /** Bytes that were sent have left. */
+  /** Queued bytes were transmitted. */
   readonly drained: () => void
-  /** It broke the transport's own rules: counted, and no more. */
+  /** The client violated the transport's protocol. This is only counted. */
   readonly broke: () => void
-  /** The connection has ended. */
+  /** The connection closed. */
   readonly gone: () => void
 }
 
 export interface ScreensService {
-  /** Whether there are as many from there as this node serves, or in all. */
+  /** Whether the node has reached its client limit, either for this source or in total. */
   readonly isFull: (source: Source) => boolean
-  /** Not to be called while it is full for this source. */
+  /** Starts serving a client. Do not call it while `isFull(source)` is true. */
   readonly attach: (socket: ScreenSocket, source: Source) => AttachedScreen
-  /** How many are connected. */
+  /** The number of connected clients. */
   readonly count: Effect.Effect<number>
 }
 

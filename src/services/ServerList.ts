@@ -1,15 +1,15 @@
-/** The servers that take thin clients, as far as a program that is no node knows them. */
+/** A thin client's list of known servers. */
 import { Context, type Effect } from "effect"
 import type { Place } from "./Discovery.ts"
 import { Told } from "./Told.ts"
 
-/** No servers can be looked for. `detail` says why, and what to do. */
+/** The search for servers could not start. `detail` says why and what to do. */
 export class ServerListError extends Told<ServerListError>()("ServerListError", {}) {}
 
 export interface Servers {
-  /** Where they take thin clients: those heard of lately, and those that were given by hand. */
+  /** The addresses of recently seen servers and of those configured manually. */
   readonly places: Effect.Effect<ReadonlyArray<Place>>
-  /** A server has told of these, itself among them: they are known as long as somebody tells of them now and then. */
+  /** Adds the addresses that a server reported, including its own. They expire unless they are reported again. */
   readonly learn: (places: ReadonlyArray<Place>) => Effect.Effect<void>
 }
 

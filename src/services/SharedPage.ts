@@ -1,4 +1,7 @@
-/** The page that this node shares with other machines, told to peers in the handshake. Null: it shares none. */
+/**
+ * The URL of the page that this node shares with other machines, sent in the handshake. Null (the default) if it shares
+ * none.
+ */
 import { Context } from "effect"
 
 export class SharedPage extends Context.Reference<SharedPage>()("hostless/SharedPage", {

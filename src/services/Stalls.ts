@@ -1,26 +1,26 @@
 /**
- * Whether this node itself lost time: a stopped process, a closed lid, a long pause, a machine that is too slow. What a node
- * believed before that is not to be trusted, and nobody is to be suspected for what happened meanwhile.
+ * Detects when this node itself was paused, for example by a stopped process, a sleeping laptop or an overloaded
+ * machine. After a stall the node must not trust its view of the cluster, or suspect peers for their silence during it.
  */
 import { Context, type Effect, type Stream } from "effect"
 
 export interface StallsService {
   /**
-   * How long this node had not run when it was found to be stalled (by the monotonic or the wall clock, whichever lost
-   * more: the monotonic one stands still while a machine sleeps). Told as soon as it runs again.
+   * Emits the length of each stall in milliseconds, as soon as the node runs again. It uses the larger of the monotonic
+   * and wall-clock gaps, because the monotonic clock stops while a machine sleeps.
    */
   readonly changes: Stream.Stream<number>
   /**
-   * Monotonic milliseconds at which the last stall ended, or -Infinity. Looks for a stall that nobody has noticed yet, so
-   * that who asks before acting on anything acts on what is true.
+   * When the last stall ended, in monotonic milliseconds, or -Infinity. It first checks for a stall that has not been
+   * detected yet, so the result is safe to act on.
    */
   readonly lastEnd: Effect.Effect<number>
   /**
-   * Milliseconds that this node has run, or could have reached anybody. Others are judged by them: a node that hardly gets to run
-   * is as patient as it is slow, and one that stood still goes on where it was.
+   * The milliseconds during which this node was running and able to reach its peers. Timeouts for peers use this clock,
+   * so they stretch on a slow node and do not advance during a stall.
    */
   readonly ranMs: () => number
-  /** Waits until this node has run for so long. */
+  /** Waits until `ranMs` has advanced by `ms`. */
   readonly run: (ms: number) => Effect.Effect<void>
 }
 

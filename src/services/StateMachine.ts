@@ -1,24 +1,37 @@
 /**
- * What a Raft log is for: a state that every node computes from the same commands (Schneider, "Implementing
- * Fault-Tolerant Services Using the State Machine Approach", 1990).
+ * The state that every node computes from the commands in a Raft log (Schneider, "Implementing Fault-Tolerant Services
+ * Using the State Machine Approach", 1990).
  */
 import { Context, Layer } from "effect"
 
 /**
- * The state is the machine's own. It must depend on nothing but the commands and their order: no clock, no chance, no
- * input or output. All three are called one at a time, from one fiber, and must return soon, and must not throw:
- * a command that makes no sense is answered by a result that says so.
+ * A deterministic state machine. Its state must depend only on the commands and their order, not on clocks, randomness
+ * or I/O. The methods are called one at a time from a single fiber. They must be fast and must not throw: answer an
+ * invalid command with an error result.
  */
 export interface StateMachineService {
-  /** Carries out a command and gives its result. Each is applied exactly once, in the order of the log. */
+  /** Executes a command and returns its result. Each command is applied exactly once, in log order. */
   readonly apply: (command: Uint8Array) => Uint8Array
-  /** The state as bytes, which must not change any more: at most `snapshotBytesMax` of the protocol. */
+  /** Serialises the state, in at most the protocol's `snapshotBytesMax` bytes. Do not modify the bytes afterwards. */
   readonly snapshot: () => Uint8Array
-  /** Takes another node's or an earlier life's snapshot for its state, whatever it was before. */
+  /** Replaces the state with a snapshot from another node or an earlier run. */
   readonly restore: (snapshot: Uint8Array) => void
 }
 
 export class StateMachine extends Context.Tag("hostless/StateMachine")<StateMachine, StateMachineService>() {
-  /** A machine of its own for whoever builds this. */
+  /**
+   * Creates a new state machine each time the layer is built.
+   * @example
+   * ```ts
+   * const Register = StateMachine.layer(() => {
+   *   let value: Uint8Array = new Uint8Array()
+   *   return {
+   *     apply: (command) => (value = command),
+   *     snapshot: () => value,
+   *     restore: (snapshot) => void (value = snapshot)
+   *   }
+   * })
+   * ```
+   */
   static readonly layer = (make: () => StateMachineService): Layer.Layer<StateMachine> => Layer.sync(StateMachine, make)
 }

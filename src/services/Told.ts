@@ -1,7 +1,9 @@
-/** Errors that are told to people: their message is their `detail`, which says what happened and what to do. */
+/**
+ * The base class for user-facing errors. Their `message` is their `detail`, which says what happened and what to do.
+ */
 import { Schema } from "effect"
 
-/** As `Schema.TaggedError`, with `detail` among the fields. */
+/** Like `Schema.TaggedError`, with an added `detail` field. */
 export const Told =
   <Self>() => <const Tag extends string, Fields extends Schema.Struct.Fields>(tag: Tag, fields: Fields) => {
     const base = Schema.TaggedError<Self>()(tag, { ...fields, detail: Schema.String })

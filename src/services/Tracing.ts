@@ -1,8 +1,8 @@
-/** A node's trace of its last 30 s: what it has said and heard, and what it made of that. Without one, which is the default, nothing is kept. */
+/** Traces a node's messages and decisions over the last 30 s. Tracing is off by default. */
 import { Context, type Effect } from "effect"
 import type { PeerId } from "../protocol/Ids.ts"
 
-/** Told of each message, synchronously. `number` is the same at both of its ends. */
+/** Called synchronously for each message. The sender and the receiver see the same `number`. */
 export type Tap = (isSent: boolean, peer: PeerId, number: number, conversation: string, message: object) => void
 
 export class MessageTap
@@ -10,7 +10,10 @@ export class MessageTap
 {}
 
 export interface TracesService {
-  /** This node's `NodeRecord` of the last so many milliseconds, encoded; then those of the peers that answer within half a second. */
+  /**
+   * Returns this node's encoded `NodeRecord` for the last `lastMs`, followed by those of peers that answer within 500
+   * ms.
+   */
   readonly collect: (lastMs: number) => Effect.Effect<ReadonlyArray<Uint8Array>>
 }
 

@@ -1,5 +1,5 @@
-/** The quick way to follow changes: what a change of host waits for goes this way, not through streams. */
+/** A low-latency alternative to streams, used for the notifications that a failover waits for. */
 import type { Effect, Scope } from "effect"
 
-/** Runs the observer on each change in order, none missing, until the scope ends. Subscribed when it returns. */
+/** Runs the observer on every change, in order, until the scope closes. The subscription is active on return. */
 export type Watch<A> = (observer: (change: A) => Effect.Effect<unknown>) => Effect.Effect<void, never, Scope.Scope>

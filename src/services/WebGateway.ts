@@ -1,13 +1,13 @@
-/** This node's page for people: HTTP for the client's files, the status and the metrics, WebSocket for play. */
+/** Serves this node's page: the client's files, status and metrics over HTTP, and play over WebSocket. */
 import { Context, type Effect } from "effect"
 import type { PageSocket } from "./PageServer.ts"
 
 export { GatewayError } from "./PageServer.ts"
 
 export interface Gateway extends Pick<PageSocket, "page" | "sharedPages"> {
-  /** How many screens are connected. */
+  /** The number of connected clients. */
   readonly screens: Effect.Effect<number>
-  /** What screens sent that no schema takes. */
+  /** The number of invalid messages received from clients. */
   readonly rejected: Effect.Effect<number>
 }
 

@@ -1,4 +1,14 @@
-/** The parts of a node as Effect services, each with its contract. */
+/**
+ * The parts of a node as Effect services. Each interface documents its contract; `hostless/layers` has the
+ * implementations.
+ * @example
+ * ```ts
+ * import { Console, Effect, Stream } from "effect"
+ * import { Election } from "hostless/services"
+ *
+ * const logRole = Effect.flatMap(Election, ({ changes }) => Stream.runForEach(changes, ({ role }) => Console.log(role)))
+ * ```
+ */
 export { AddressLimits, type PerAddress } from "./AddressLimits.ts"
 export * from "./Application.ts"
 export * from "./BeatChannel.ts"

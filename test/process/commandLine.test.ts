@@ -266,7 +266,7 @@ describe("output", () => {
         second = await lan.start({ bots: 1 })
       }
       await untilAll("the second", [first, second], (status, all) => agreed(status, all) && second.stderr !== "")
-      assert.match(second.stderr, /^hostless: bot \w+ cannot play: All seats of this room are taken\.\n$/)
+      assert.match(second.stderr, /^hostless: bot \w+ cannot play: All seats in this room are taken\.\n$/)
       assert.ok(second.running)
     })
   })

@@ -43,5 +43,5 @@ test("a thousand screens of this machine that all want a seat in one room get it
     async () => screens.every(({ isSeated, refusal }) => isSeated || refusal !== null) || null
   )
   assert.equal(screens.filter(({ isSeated }) => isSeated).length, perRoom)
-  assert.deepEqual(new Set(screens.map(({ refusal }) => refusal)), new Set([null, "All seats of this room are taken."]))
+  assert.deepEqual(new Set(screens.map(({ refusal }) => refusal)), new Set([null, "All seats in this room are taken."]))
 })

@@ -21,7 +21,7 @@ describe("an organ", () => {
     const [how, effect, says] of [
       ["fails", Effect.fail({ reason: "odd" }), /odd|object/],
       ["dies", Effect.die(new Error("a disk is full")), /a disk is full/],
-      ["is done", Effect.void, /nothing more to do/],
+      ["is done", Effect.void, /ended unexpectedly/],
       ["is interrupted", Effect.interrupt, /./]
     ] as const
   ) {
@@ -29,7 +29,7 @@ describe("an organ", () => {
       Effect.gen(function*() {
         const { detail, organ: name } = yield* told(organ("the heart", effect))
         assert.strictEqual(name, "the heart")
-        assert.match(detail, /^the heart has ended, so this node has: /)
+        assert.match(detail, /^Node stopped: the heart failed: /)
         assert.match(detail, says)
       }))
   }

@@ -11,6 +11,6 @@ describe("an error", () => {
     assert.strictEqual(error.message, detail)
     assert.strictEqual(`${error}`, `LinkError: ${detail}`)
     assert.include(Cause.pretty(Cause.fail(error)), detail)
-    assert.include(Cause.pretty(Cause.fail(new SeatError({ reason: "full" }))), "All seats of this room are taken.")
+    assert.include(Cause.pretty(Cause.fail(new SeatError({ reason: "full" }))), "All seats in this room are taken.")
   })
 })

@@ -1,4 +1,4 @@
-/** A room in which a game's bots play, event by event, the same each time, without nodes. */
+/** Plays a deterministic match between a game's bots, event by event, without any nodes. */
 import * as Match from "../core/Match.ts"
 import { playerColors } from "../core/PlayerColors.ts"
 import { source } from "../core/Random.ts"
@@ -13,7 +13,10 @@ const seed = 7
 const host = PeerId.make("00000000-0000-4000-8000-000000000000")
 const names = ["Ada", "Bo", "Cleo", "Dag", "Eve", "Finn", "Gus", "Hope"]
 
-/** Players stand still where the game has no bot. After two thirds of the ticks the host dies. Throws what the rules throw. */
+/**
+ * Yields each event with the states before and after it. Players send no input if the game has no bot. The host crashes
+ * after two thirds of the ticks. Exceptions from the rules propagate.
+ */
 export function* history(game: AnyGame, players: number, ticks: number): Generator<Folded> {
   const options = game.match &&
     { options: { ...game.match.defaults, ...("seats" in game.match.defaults && { seats: players }) } }
@@ -48,8 +51,14 @@ export function* history(game: AnyGame, players: number, ticks: number): Generat
 }
 
 /**
- * The replay's file of such a room, for a test that holds rules to their version (`verifyReplay` of `hostless/core`). By default two
- * bots play, or as many as the game needs, for 60 seconds of the game's time.
+ * Records a bot match as a replay file. Check the file in and pass it to `verifyReplay` from `hostless/core` in a test,
+ * to detect rule changes that need a new game version. By default two bots play (or as many as the game needs) for 60
+ * seconds of game time.
+ *
+ * @example
+ * ```ts
+ * writeFileSync("test/match.replay", BotMatch.record(game, { players: 3, seconds: 20 }))
+ * ```
  */
 export const record = (
   game: AnyGame,

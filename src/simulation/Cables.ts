@@ -1,17 +1,20 @@
-/** Which machines reach which, while any number of faults says otherwise; by slot, so that it holds for whoever starts there. */
+/**
+ * Tracks which machines can reach each other under overlapping network faults. Faults are keyed by slot, so they also
+ * apply to a process that restarts there.
+ */
 import { type Conditions, type VirtualNetwork, wholeCable } from "../layers/virtual/VirtualNetwork.ts"
 import type { PeerId } from "../protocol/Ids.ts"
 
-/** Whether nothing passes from one slot to another. */
+/** Returns true if traffic from one slot to another is dropped. */
 export type Cut = (from: number, to: number) => boolean
 
 export class Cables {
   private readonly cuts = new Map<number, Cut>()
   private readonly holes = new Map<number, Cut>()
   private readonly disturbances = new Map<number, Partial<Conditions>>()
-  /** What the network was told last, by ids. */
-  private readonly told = new Map<string, readonly [PeerId, PeerId]>()
-  /** When each direction was mended last, by slots. */
+  /** The cuts currently applied to the network, by peer id. */
+  private readonly applied = new Map<string, readonly [PeerId, PeerId]>()
+  /** When each direction was last repaired, by slot. */
   private readonly mendedAtMs = new Map<string, number>()
 
   constructor(
@@ -19,19 +22,19 @@ export class Cables {
     private readonly base: Conditions,
     private readonly slots: number,
     private readonly nowMs: () => number,
-    /** Who runs where. */
+    /** The process that runs in each slot. */
     private readonly at: () => ReadonlyArray<{ readonly slot: number; readonly peerId: PeerId }>
   ) {
     this.network.conditions = base
   }
 
-  /** Until `whole` or `mend` is called with the same key. */
+  /** Applies a cut until `mend` is called with the same key. */
   cut(key: number, cut: Cut): void {
     this.cuts.set(key, cut)
     this.reconcile()
   }
 
-  /** Large packets vanish there; the network has been told already, and lets them pass again by itself. */
+  /** Records an MTU black hole. The caller has already applied it to the network, where it expires by itself. */
   narrow(key: number, hole: Cut): void {
     this.holes.set(key, hole)
   }
@@ -66,12 +69,12 @@ export class Cables {
     return false
   }
 
-  /** Whether packets of any size pass. */
+  /** Whether packets of every size get through. */
   isWhole(from: number, to: number): boolean {
     return !this.isCut(from, to) && ![...this.holes.values()].some((hole) => hole(from, to))
   }
 
-  /** For how long nothing has been cut between two slots, in milliseconds. */
+  /** Milliseconds since the last cut between two slots ended. */
   wholeForMs(one: number, other: number): number {
     if (this.isCut(one, other) || this.isCut(other, one)) return 0
     const mendedAtMs = (from: number, to: number) => this.mendedAtMs.get(`${from}>${to}`) ?? -Infinity
@@ -90,7 +93,7 @@ export class Cables {
     }
   }
 
-  /** Tells the network; to be called when a node starts too. */
+  /** Applies the current cuts to the network. Also call this when a node starts. */
   reconcile(): void {
     const nodes = this.at()
     const wanted = new Map<string, readonly [PeerId, PeerId]>()
@@ -101,19 +104,19 @@ export class Cables {
         }
       }
     }
-    for (const [key, direction] of this.told) {
+    for (const [key, direction] of this.applied) {
       if (wanted.has(key)) continue
-      this.told.delete(key)
+      this.applied.delete(key)
       this.network.heal(...direction)
     }
     for (const [key, direction] of wanted) {
-      if (this.told.has(key)) continue
-      this.told.set(key, direction)
+      if (this.applied.has(key)) continue
+      this.applied.set(key, direction)
       this.network.cut(...direction)
     }
   }
 
-  /** The worst of everything. */
+  /** Combines all active disturbances, taking the worst value of each condition. */
   private mix(): void {
     let mixed: Conditions = this.base
     for (const more of this.disturbances.values()) {

@@ -1,4 +1,4 @@
-/** What something that arrived says, for people: one line. */
+/** Describes a delivered packet in one readable line. */
 import * as Chunks from "../core/udp/Chunks.ts"
 import * as Packet from "../core/udp/Packet.ts"
 import type { Delivery } from "../layers/virtual/VirtualNetwork.ts"
@@ -9,10 +9,10 @@ import { readFromNode } from "../protocol/ViewBits.ts"
 
 export const wordsOf = ({ bytes, kind }: Delivery): string => {
   if (kind === "link") return `link ${datagram(bytes)}`
-  return `${kind} ${body(kind === "frame" ? bytes.subarray(lengthBytes) : bytes) ?? nonsense(bytes)}`
+  return `${kind} ${body(kind === "frame" ? bytes.subarray(lengthBytes) : bytes) ?? undecodable(bytes)}`
 }
 
-const nonsense = ({ length }: Uint8Array): string => `of ${length} bytes that mean nothing`
+const undecodable = ({ length }: Uint8Array): string => `(${length} undecodable bytes)`
 
 const body = (bytes: Uint8Array): string | null => {
   if (bytes[0] === formatView) {
@@ -32,10 +32,10 @@ const body = (bytes: Uint8Array): string | null => {
 
 const datagram = (bytes: Uint8Array): string => {
   const packet = Packet.parse(bytes)
-  if (packet === null) return nonsense(bytes)
+  if (packet === null) return undecodable(bytes)
   if (packet._tag !== "data") return packet._tag
   const chunks = Chunks.parse(packet.body)
-  if (chunks === null) return nonsense(bytes)
+  if (chunks === null) return undecodable(bytes)
   return [`#${packet.number}`, ...chunks.map(chunkWords)].join(" · ")
 }
 
@@ -54,7 +54,7 @@ const chunkWords = (chunk: Chunks.Chunk): string => {
   }
 }
 
-/** The frames that a piece of a stream has whole, where it begins with one. */
+/** Describes the complete frames in a stream segment, if it starts at a frame boundary. */
 const frames = (bytes: Uint8Array): string => {
   const whole: Array<string> = []
   let rest = bytes

@@ -1,4 +1,6 @@
-/** Promise 5: with faults over, the cluster settles within a bound, plays on, and leaves nothing behind when it ends. */
+/**
+ * Promise 5: once faults stop, the cluster settles within a time limit, keeps playing, and leaks no fibers at shutdown.
+ */
 import { Duration, Effect } from "effect"
 import * as Match from "../core/Match.ts"
 import * as Room from "../core/Room.ts"
@@ -10,15 +12,15 @@ import type { SimulatedCluster } from "./SimulatedCluster.ts"
 import type { VirtualClock } from "./time/VirtualClock.ts"
 import type { PromiseName } from "./Violation.ts"
 
-/** From the end of the last fault on, in virtual milliseconds. */
+/** Measured from the end of the last fault, in virtual milliseconds. */
 const settleWithinMs = 8_000
 const lookEveryMs = 50
-/** Events that may be on their way. */
+/** How many events may still be in flight to a follower. */
 const lagMax = 10
-/** It must stay so for this long. */
+/** The cluster must stay settled for this long. */
 const settledForMs = 500
 const playForMs = 1_000
-/** Of the ticks that should pass meanwhile, these at least. */
+/** The minimum fraction of the expected ticks that must be applied. */
 const ticksShareMin = 0.9
 const endWithinMs = 8_000
 
@@ -59,10 +61,10 @@ export class Liveness {
     })
   }
 
-  /** What is not as it should be, or null. */
+  /** Returns the reason why the cluster has not settled, or null. */
   private unsettled(): string | null {
     const missing = this.cluster.missing()
-    if (missing.length > 0) return `nobody is back on ${missing.join(", ")}`
+    if (missing.length > 0) return `${missing.join(", ")} did not restart`
     const all = this.oracles.alive()
     const hosts = all.filter(({ standing }) => standing?.role === "host")
     if (hosts.length !== 1) return `${hosts.length} hosts (${all.map(describe).join("; ")})`
@@ -71,34 +73,34 @@ export class Liveness {
     if (newest === null) return `${host.node.name} has no room`
     const highest = all.map(({ node }) => node.peerId).sort().at(-1)!
     if (this.cluster.options.settings.preempt !== false && host.node.peerId !== highest) {
-      return `${host.node.name} hosts, and is not the highest`
+      return `${host.node.name} is the host but does not have the highest id`
     }
     for (const known of all) {
       const { node, standing } = known
-      // A host hands over for that, and takes it back once it is well.
+      // A host that is considered slow hands over and later takes the role back, so the cluster is not stable yet.
       const slow = all.filter((other) => node.slow.includes(other.node.peerId)).map((other) => other.node.name)
       if (node.slow.length > 0) {
-        return `${node.name} takes the machine of ${slow.join(", ") || "somebody gone"} for too slow`
+        return `${node.name} considers ${slow.join(", ") || "a departed node"} too slow to host`
       }
-      if (!equals(standing?.reign ?? null, host.standing!.reign)) return `${describe(known)} is not in the host's reign`
+      if (!equals(standing?.reign ?? null, host.standing!.reign)) return `${describe(known)}, unlike the host`
       if (standing?.role !== "host" && standing?.role !== "peer") return describe(known)
       const state = stateOf(node)
       if (state === null) return `${node.name} has no room`
       if (newest.seq - state.seq > lagMax) return `${node.name} lags ${newest.seq - state.seq} events behind`
     }
     for (const { name } of this.cluster.playing()) {
-      // Where its room had ended by then, it may have an older seat in this one.
+      // A player whose previous room ended may also have an older seat in this one.
       const seats = newest.seats.filter(({ profile }) => profile.name === `${name}-0`)
       if (seats.length === 0 ? this.hasRoom(newest) : seats.every(({ awaySince }) => awaySince !== null)) {
-        return `nobody plays at ${name}`
+        return `the player at ${name} has no active seat`
       }
     }
-    // A thin client may still look for another server.
+    // A thin client may still be looking for another server.
     const [waiting] = this.oracles.unheard(this.time.elapsedMs - settledForMs)
-    return waiting === undefined ? null : `the inputs of ${waiting} are not answered`
+    return waiting === undefined ? null : `the inputs of ${waiting} are not acknowledged`
   }
 
-  /** Whether whoever wants a seat gets one. */
+  /** Whether a new player would get a seat. */
   private hasRoom({ match, options, seats }: RoomState): boolean {
     if (match !== null && !Match.isOpen(match)) return false
     return seats.filter(({ awaySince }) => awaySince === null).length < this.cluster.seatsMax(options)
@@ -113,16 +115,16 @@ export class Liveness {
       for (const { node, state } of before) {
         const now = stateOf(node)!
         const { ordering, tickRate } = this.cluster.options.game
-        // A committed game has no ticks of its own.
+        // A committed game does not tick by itself.
         const due = ordering === "committed" ? 0 : playForMs * tickRate / 1_000
-        if (!equals(now.reign, reign)) this.fail("5", `the host changed once more, to ${now.reign.host}`)
+        if (!equals(now.reign, reign)) this.fail("5", `the host changed again, to ${now.reign.host}`)
         if (now.clock - state.clock < due * ticksShareMin) {
-          this.fail("5", `${node.name} folded ${now.clock - state.clock} ticks of ${Math.round(due)}`)
+          this.fail("5", `${node.name} applied only ${now.clock - state.clock} of ${Math.round(due)} ticks`)
         }
         states.set(now.seq, (states.get(now.seq) ?? new Set()).add(Room.hash(now)))
       }
       for (const player of this.oracles.unheard(this.time.elapsedMs - playForMs)) {
-        this.fail("5", `the inputs of ${player} are not answered`)
+        this.fail("5", `the inputs of ${player} are not acknowledged`)
       }
       for (const [seq, hashes] of states) {
         if (hashes.size > 1) this.fail("5", `${hashes.size} different states at event ${seq}`)
@@ -139,10 +141,10 @@ export class Liveness {
       const deadline = this.time.elapsedMs + endWithinMs
       const open = () => this.cluster.ended.filter((node) => node.state !== "ended" && node.state !== "crashed")
       while (open().length > 0 && this.time.elapsedMs < deadline) yield* Effect.sleep(Duration.millis(lookEveryMs))
-      for (const node of open()) this.fail("5", `${node.name} had not ended ${endWithinMs} ms after it was asked to`)
+      for (const node of open()) this.fail("5", `${node.name} did not shut down within ${endWithinMs} ms`)
       for (const node of this.cluster.ended) {
         if (node.state === "ended" && node.fiberCount > 0) {
-          this.fail("5", `${node.name} ended, and left ${node.fiberCount} fibers behind`)
+          this.fail("5", `${node.name} shut down but leaked ${node.fiberCount} fibers`)
         }
       }
     })

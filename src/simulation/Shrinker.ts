@@ -1,19 +1,28 @@
 /**
- * Cuts a fault plan down to what is needed to break a promise: delta debugging (Zeller and Hildebrandt, "Simplifying and
- * Isolating Failure-Inducing Input", 2002).
+ * Reduces a fault plan to the faults that are needed for a violation, by delta debugging (Zeller and Hildebrandt,
+ * "Simplifying and Isolating Failure-Inducing Input", 2002).
  */
 import type { PlannedFault } from "./faults/Fault.ts"
 import { type Outcome, run, type Settings } from "./Simulation.ts"
 
 export interface Shrunk {
-  /** The faults that are needed, and the run with only them. */
+  /** The faults that are needed. `outcome` is the run with only these. */
   readonly needed: ReadonlyArray<PlannedFault>
   readonly outcome: Outcome
-  /** How many runs it took. */
+  /** How many runs the search took. */
   readonly runs: number
 }
 
-/** `outcome` broke a promise under these settings. `runsMax`: when to stop looking for less. */
+/**
+ * Shrinks the plan of `outcome`, which must be a run of `settings` that ended in a violation. Stops after `runsMax`
+ * runs.
+ *
+ * @example
+ * ```ts
+ * const outcome = Simulation.run(settings)
+ * if (outcome.violation !== null) console.log(Shrinker.shrink(settings, outcome, 100).needed.map(Fault.describe))
+ * ```
+ */
 export const shrink = (
   settings: Settings,
   outcome: Outcome,
@@ -22,7 +31,7 @@ export const shrink = (
 ): Shrunk => {
   const promise = outcome.violation!.promise
   let best = outcome
-  // What was still to come has no part in it.
+  // Faults planned for after the violation cannot have caused it.
   let needed: ReadonlyArray<number> = outcome.plan
     .filter(({ atMs }) => atMs <= outcome.violation!.atMs)
     .map(({ index }) => index)

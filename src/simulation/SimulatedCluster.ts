@@ -1,4 +1,4 @@
-/** The machines of a run, who runs on them, and everything that can be done to them. */
+/** The machines of a run, their processes, and the operations that faults perform on them. */
 import type { RoomState } from "../core/Room.ts"
 import type { AnyGame } from "../games/Game.ts"
 import type { ElectionBy } from "../layers/engine/Engine.ts"
@@ -21,24 +21,26 @@ import { VirtualProcess, type VirtualScheduler } from "./time/VirtualScheduler.t
 
 export interface Options {
   readonly nodes: number
-  /** Thin clients, each on a machine of its own; 0: a mesh, where `bots` play at each node. */
+  /**
+   * The number of thin clients, each on its own machine. With 0 the cluster is a mesh, and `bots` play at each node.
+   */
   readonly players: number
   readonly game: AnyGame
-  /** Whether somebody may send what its rules throw at. */
+  /** Whether a player may send an input that makes the rules throw. */
   readonly mayThrow: boolean
   readonly settings: Partial<ClusterSettings>
   readonly election: ElectionBy
   readonly bots: number
-  /** Whether nodes keep their ids and accepted reigns over a restart. */
+  /** Whether nodes keep their ids and accepted reigns across restarts. */
   readonly kept: boolean
-  /** How their journals sync, if they keep their rooms too. */
+  /** The journal's sync mode, or null if nodes have no journal. */
   readonly journal: "100ms" | "ack" | null
   readonly driftPpm: ReadonlyArray<number>
   readonly base: Conditions
   readonly verbose: boolean
-  /** Of nodes that keep theirs. Default: by chance. */
+  /** The id of a node that keeps its id across restarts. Random by default. */
   readonly idOf?: (slot: number) => PeerId
-  /** What a node has besides, or instead. */
+  /** Adds to or replaces parts of a node. */
   readonly extras?: (slot: number) => Pick<ConstructorParameters<typeof SimulatedNode>[0], "beside" | "journal">
 }
 
@@ -48,22 +50,22 @@ interface Slot {
   disk: SimulatedDisk | null
   process: SimulatedProcess | null
   starts: number
-  /** How many faults pause it now, and since when. */
+  /** How many faults are pausing the process, and since when. */
   pauses: number
   pausedAtMs: number
 }
 
-/** How often a process that is on its way out is looked at, in virtual milliseconds. */
+/** How often to poll a process that is shutting down, in virtual milliseconds. */
 const lookAgainMs = 10
 
 export class SimulatedCluster {
   readonly cables: Cables
   private readonly slots: ReadonlyArray<Slot>
   private readonly game: AnyGame
-  /** What their game's rules do with an input that they do not know. */
+  /** Makes the game's rules throw on demand. */
   readonly rules = new FaultyRules()
   private readonly liars = new Map<PeerId, number>()
-  /** Every process that ended by itself or as it was asked to, until somebody looks whether it left anything. */
+  /** Processes that stopped by themselves or on request. The liveness check looks for leaked fibers in them. */
   readonly ended: Array<SimulatedProcess> = []
 
   constructor(
@@ -96,40 +98,40 @@ export class SimulatedCluster {
     )
   }
 
-  /** How many machines there are. */
+  /** The number of machines. */
   get size(): number {
     return this.slots.length
   }
 
-  /** How many a room takes. */
+  /** The maximum number of players in a room. */
   seatsMax(options: RoomState["options"]): number {
     const { match, seats } = this.options.game
     return match?.players(options).max ?? seats.max
   }
 
-  /** Nodes that run, or are about to. */
+  /** Nodes that are starting or running. */
   nodes(): ReadonlyArray<SimulatedNode> {
     return this.slots.flatMap(({ process }) => process instanceof SimulatedNode && process.isUp ? [process] : [])
   }
 
-  /** Where somebody plays, or is about to: at all nodes, or at thin clients only. */
+  /** The live processes that have players: all nodes in a mesh, otherwise the thin clients. */
   playing(): ReadonlyArray<SimulatedProcess> {
     if (this.options.players === 0) return this.nodes()
     return this.slots.flatMap(({ process }) => process instanceof SimulatedPlayer && process.isUp ? [process] : [])
   }
 
-  /** Whoever ran last on the machines where nobody runs, or is about to. */
+  /** For each machine without a live process, the name of its last process. */
   missing(): ReadonlyArray<string> {
     return this.slots.flatMap(({ index, process }) => process?.isUp === true ? [] : [process?.name ?? letterOf(index)])
   }
 
-  /** Whatever runs there, or is about to. */
+  /** The process that is starting or running in a slot. */
   at(slot: number): SimulatedProcess | null {
     const process = this.slots[slot]?.process ?? null
     return process !== null && process.isUp ? process : null
   }
 
-  /** Starts a process where none runs. */
+  /** Starts a process, unless the slot already has one. */
   start(index: number): void {
     const slot = this.slots[index]!
     if (slot.process !== null && slot.process.state !== "ended" && slot.process.state !== "crashed") return
@@ -189,7 +191,7 @@ export class SimulatedCluster {
     }
   }
 
-  /** At once; false where nobody runs. */
+  /** Kills the process immediately. Returns false if there is none. */
   crash(index: number, torn: boolean, power = false): boolean {
     const process = this.at(index)
     process?.crash(torn)
@@ -197,7 +199,7 @@ export class SimulatedCluster {
     return process !== null
   }
 
-  /** The node dies, and its journal is not what it has written. False where no node runs, or nothing is kept. */
+  /** Kills the node and corrupts its journal. Returns false if no node is running or it has no disk. */
   spoilDisk(index: number, how: "flipped" | "lost"): boolean {
     const { disk } = this.slots[index]!
     if (disk === null || !this.crash(index, true)) return false
@@ -205,7 +207,7 @@ export class SimulatedCluster {
     return true
   }
 
-  /** Before the n-th task from now on that it would run. */
+  /** Kills the process just before its Nth task from now. */
   crashBefore(index: number, tasks: number, torn: boolean, then: () => void): boolean {
     const process = this.at(index)
     process?.process.crashBefore(tasks, () => {
@@ -214,7 +216,7 @@ export class SimulatedCluster {
     return process !== null
   }
 
-  /** Ends it as a person does. */
+  /** Shuts the process down gracefully. */
   leave(index: number): boolean {
     const process = this.at(index)
     if (process === null) return false
@@ -241,7 +243,7 @@ export class SimulatedCluster {
     if (--slot.pauses === 0) this.wake(slot)
   }
 
-  /** False where nothing is kept on a disk. */
+  /** Returns false if the machine has no disk. */
   hangDisk(index: number): boolean {
     const { disk } = this.slots[index]!
     disk?.hang()
@@ -252,7 +254,7 @@ export class SimulatedCluster {
     this.slots[index]!.disk?.release()
   }
 
-  /** False where nothing is kept on a disk. Whoever runs there, or is started, may end by itself. */
+  /** Returns false if the machine has no disk. While the disk is full, its node is allowed to stop by itself. */
   fillDisk(index: number): boolean {
     const { disk, process } = this.slots[index]!
     disk?.fill()
@@ -265,7 +267,7 @@ export class SimulatedCluster {
     this.bringBack(index)
   }
 
-  /** Of those that live there now; false where there is none. */
+  /** Interrupts one of the node's supervised fibers. Returns false if there is none. */
   killOrgan(index: number, which: number): boolean {
     const process = this.at(index)
     const killed = process instanceof SimulatedNode && process.killOrgan(which)
@@ -273,7 +275,7 @@ export class SimulatedCluster {
     return killed
   }
 
-  /** Returns what ends it. */
+  /** Makes a node send wrong numbers. Returns a function that ends the fault. */
   tellsLies(peerId: PeerId): () => void {
     const { network } = this.lan
     const chance = this.chance.stream(`lies of ${peerId}`)
@@ -292,19 +294,19 @@ export class SimulatedCluster {
     return this.at(index) !== null
   }
 
-  /** The machine's addresses change. False: nobody runs there. */
+  /** Changes the machine's addresses. Returns false if no process is running. */
   readdress(index: number): boolean {
     const process = this.at(index)
     return process !== null && this.lan.network.readdress(process.peerId)
   }
 
-  /** Whoever runs on these machines is in a second network too, or no more. Gives how many that is new to. */
+  /** Connects these machines to a second network, or disconnects them. Returns how many changed. */
   inSecondNetwork(slots: ReadonlyArray<number>, isIn: boolean): number {
     const living = slots.flatMap((slot) => this.at(slot)?.peerId ?? [])
     return living.filter((id) => this.lan.network.inSecondNetwork(id, isIn)).length
   }
 
-  /** Ends every fault that lasts, and starts whoever is down. */
+  /** Ends all active faults and restarts every process that is down. */
   mend(): void {
     this.inSecondNetwork(Array.from({ length: this.size }, (_, slot) => slot), false)
     this.cables.mendAll()
@@ -321,7 +323,7 @@ export class SimulatedCluster {
     }
   }
 
-  /** Starts a process there, once the one that is on its way out has ended. */
+  /** Starts a process as soon as the previous one has finished shutting down. */
   bringBack(index: number): void {
     const process = this.slots[index]!.process
     if (process?.state === "leaving" || (process?.isDoomed === true && process.isUp)) {
@@ -334,7 +336,7 @@ export class SimulatedCluster {
     const endedAtMs = this.time.elapsedMs
     process.lastStop = { endedAtMs, forMs: endedAtMs - pausedAtMs }
     process.process.resume()
-    // A stopped process goes on with what it had begun before it looks at its sockets.
+    // A resumed process finishes its pending work before it reads its sockets.
     this.time.at(this.time.elapsedNanos + 1_000, () => this.lan.network.resume(process.peerId))
   }
 

@@ -1,6 +1,6 @@
 /**
- * What of a node outlives its process: its id, how often it was started, the reign that it has accepted, and its journal. Written as
- * a disk does it: later, and what had not been written when the process died is gone.
+ * The state that outlives a node's process: its id, start count, accepted reign and journal. As on a real disk, writes
+ * take time, and unfinished writes are lost in a crash.
  */
 import { Duration, Effect, Layer } from "effect"
 import * as RaftGroupStorageMemory from "../layers/group/RaftGroupStorageMemory.ts"
@@ -13,7 +13,7 @@ import type { RaftGroupStorage } from "../services/RaftGroupStorage.ts"
 import { RaftStorageError } from "../services/RaftStorage.ts"
 import type { Chance } from "./time/Chance.ts"
 
-/** How long a synced write takes, in milliseconds. */
+/** The duration of a synced write, in milliseconds. */
 const writeMsMin = 0.1
 const writeMsMax = 5
 const detail = "The disk is full."
@@ -21,16 +21,16 @@ const detail = "The disk is full."
 export class SimulatedDisk {
   private incarnation = 0
   private reign: Reign | null = null
-  /** Open while writes come to an end. */
+  /** Closed while the disk hangs. */
   private readonly writing = Effect.unsafeMakeLatch(true)
-  /** How many faults hold it up now, and how many fill it. */
+  /** How many active faults hang the disk, and how many fill it. */
   private hangs = 0
   private fills = 0
 
   private readonly written = Effect.suspend(() =>
     Effect.zipRight(Effect.sleep(Duration.millis(this.chance.between(writeMsMin, writeMsMax))), this.writing.await)
   )
-  /** A write, synced, or what became of it. */
+  /** A synced write. Fails with `refused` if the disk is full. */
   private readonly synced = <E>(refused: E): Effect.Effect<void, E> =>
     Effect.flatMap(this.written, () => this.isFull ? Effect.fail(refused) : Effect.void)
 
@@ -44,26 +44,32 @@ export class SimulatedDisk {
     () => Effect.sync(() => this.wasHarmed = true)
   )
   private readonly files = new JournalMemory.MemoryDisk({
-    // Most writes only go to the kernel's memory.
+    // Most writes only reach the page cache.
     write: Effect.suspend(() =>
       this.hangs > 0 || this.isFull || this.chance.happens(0.05) ? this.journaled : Effect.void
     ),
     sync: this.journaled
   })
 
-  /** What excuses the journal, since the oracles last looked: it was refused or changed; a power cut took what was not synced; it hung. */
+  /**
+   * Reasons why the journal may lack data, since the oracles last checked: a write failed or was corrupted, a power cut
+   * lost unsynced writes, or the disk hung.
+   */
   wasHarmed = false
   lostUnsynced = false
   wasSlow = false
 
   constructor(readonly peerId: PeerId, private readonly chance: Chance, readonly sync: "100ms" | "ack" | null) {}
 
-  /** For the next start. */
+  /** The journal layer for the next start. */
   journal() {
     return this.sync === null ? undefined : JournalMemory.layer({ disk: this.files, sync: this.sync })
   }
 
-  /** Of a write to the log that others have followed: a lost last one nobody could tell from one that was never made. */
+  /**
+   * Corrupts a log write that has later writes after it. A lost final write would look the same as one that was never
+   * made.
+   */
   spoil(how: "flipped" | "lost"): void {
     const logs = [...this.files.files].filter(([name, { writes }]) => name.endsWith(".log") && writes.length > 2)
     if (logs.length === 0) return
@@ -74,7 +80,7 @@ export class SimulatedDisk {
     this.wasHarmed = true
   }
 
-  /** The oracles have seen what came of it. */
+  /** Resets the flags once the oracles have checked the recovered journal. */
   looked(): void {
     this.wasSlow = this.hangs > 0
     this.wasHarmed = this.lostUnsynced = false
@@ -84,7 +90,7 @@ export class SimulatedDisk {
     return this.fills > 0
   }
 
-  /** Refuses all writes until `empty`. */
+  /** Rejects all writes until `empty` is called. */
   fill(): void {
     this.fills++
   }
@@ -93,7 +99,7 @@ export class SimulatedDisk {
     if (this.fills > 0) this.fills--
   }
 
-  /** No write ends until `release`. */
+  /** Blocks all writes until `release` is called. */
   hang(): void {
     this.hangs++
     this.wasSlow = true
@@ -110,7 +116,7 @@ export class SimulatedDisk {
     this.writing.unsafeOpen()
   }
 
-  /** For the next start. */
+  /** The identity layer for the next start. */
   identity(name: string): Layer.Layer<NodeIdentity> {
     return Layer.sync(NodeIdentity, () => ({
       peerId: this.peerId,
@@ -127,12 +133,12 @@ export class SimulatedDisk {
     }))
   }
 
-  /** The node's Raft group, for the next start. */
+  /** The Raft group storage for the next start. */
   groups(): Layer.Layer<RaftGroupStorage> {
     return RaftGroupStorageMemory.layerOf(this.group)
   }
 
-  /** The process dies: of the writes that it had not synced, some first ones are there. */
+  /** Simulates a crash: only a random prefix of the unsynced writes survives. */
   crash(power: boolean): void {
     if (power) this.files.cutPower((bytes) => this.chance.happens(0.5) ? 0 : this.chance.below(bytes + 1))
     if (power && this.sync === "100ms") this.lostUnsynced = true

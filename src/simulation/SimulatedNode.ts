@@ -1,4 +1,4 @@
-/** A node of a simulated cluster: the real services on a virtual LAN, with bots that play at it. */
+/** A node of a simulated cluster: the real services on a virtual LAN, with bots as its players. */
 import { Context, Effect, FiberId, Layer, type Scope, Stream } from "effect"
 import type { RoomState } from "../core/Room.ts"
 import * as AtEnd from "../layers/engine/AtEnd.ts"
@@ -15,14 +15,14 @@ import type { SimulatedDisk } from "./SimulatedDisk.ts"
 import { play, type ProcessObserver, type ProcessOptions, SimulatedProcess } from "./SimulatedProcess.ts"
 
 export interface NodeObserver extends ProcessObserver {
-  /** A server lets its screens see this. */
+  /** Called with each state that a server releases to its clients. */
   readonly served: (state: RoomState) => void
-  /** Its layers are built, and this is what its journal has brought back. */
+  /** Called once the node's layers are built and its journal is recovered. */
   readonly restored: (node: SimulatedNode, journal: JournalService) => void
   readonly stood: (node: SimulatedNode, standing: Standing) => void
 }
 
-/** A node's main room: folded as far as it was, and as its screens were shown it last. */
+/** A node's main room: the latest applied state, and the latest state shown to clients. */
 interface MainRoom {
   readonly state: () => RoomState | null
   readonly shown: () => RoomState | null
@@ -33,18 +33,18 @@ type Layers = Parameters<typeof VirtualNode.layerOf>[1]
 export interface Options extends ProcessOptions, Layers {
   readonly observer: NodeObserver
   readonly disk: SimulatedDisk | null
-  /** How many play at it. */
+  /** The number of bots that play at this node. */
   readonly bots: number
-  /** Whether it takes thin clients. */
+  /** Whether the node accepts thin clients. */
   readonly serves: boolean
-  /** Run with its services, before anybody plays. */
+  /** Runs with the node's services before the bots start. */
   readonly beside?: Effect.Effect<unknown, never, VirtualNode.Services | Scope.Scope>
 }
 
 export class SimulatedNode extends SimulatedProcess {
-  /** Null until its layers are built. */
+  /** Null until the node's layers are built. */
   room: MainRoom | null = null
-  /** Whether it knows that it lacks what an earlier process had held. */
+  /** Whether the node knows that it lost state which its previous process had. */
   forgot = (): boolean => false
   private organs: OrgansService | null = null
   private client: Client | null = null
@@ -90,17 +90,17 @@ export class SimulatedNode extends SimulatedProcess {
     })
   }
 
-  /** How often an input of its players, or of thin clients, was not applied as it was sent. */
+  /** How many inputs of its players or thin clients were applied differently than they were sent. */
   get disputed(): number {
     return this.client === null ? 0 : Effect.runSync(this.client.disputed)
   }
 
-  /** Whose machines, its own among them, it takes for too slow to host. */
+  /** The nodes, possibly including this one, that it considers too slow to host. */
   get slow(): ReadonlyArray<PeerId> {
     return this.detector === null ? [] : Effect.runSync(this.detector.tooSlow)
   }
 
-  /** One of them, 0 ≤ `which` < 1; false where there is none yet. */
+  /** Interrupts one supervised fiber, selected by 0 ≤ `which` < 1. Returns false if there is none yet. */
   killOrgan(which: number): boolean {
     const living = Array.from(this.organs?.living ?? [])
     const organ = living[Math.floor(which * living.length)]
@@ -110,7 +110,7 @@ export class SimulatedNode extends SimulatedProcess {
     return true
   }
 
-  /** Whatever is committed is shown. */
+  /** In a committed room, every committed state is shown. */
   private follow({ follow, now }: Replica["Type"]) {
     let newest: RoomState | null = null
     this.room = { state: () => now(mainRoom), shown: () => newest }

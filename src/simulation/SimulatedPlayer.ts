@@ -1,4 +1,4 @@
-/** A thin client of a simulated cluster of servers, with a bot that plays by way of it. */
+/** A thin client of a simulated server cluster, played by a bot. */
 import { Effect, Layer, Stream } from "effect"
 import type { AnyGame } from "../games/Game.ts"
 import * as VirtualClients from "../layers/virtual/VirtualClients.ts"
@@ -8,7 +8,7 @@ import { play, type ProcessObserver, type ProcessOptions, SimulatedProcess } fro
 
 export interface PlayerObserver extends ProcessObserver {
   readonly showed: (player: SimulatedPlayer, shown: ShownView) => void
-  /** The same views, none left out, each in the moment in which it is read. */
+  /** Called synchronously for every decoded view. Unlike `showed`, it skips none. */
   readonly confirmed: (player: SimulatedPlayer, shown: ShownView) => void
 }
 
@@ -23,14 +23,14 @@ export class SimulatedPlayer extends SimulatedProcess {
     super(options)
   }
 
-  /** Every other one is sent news only, as pages are. */
+  /** Every second client extrapolates and is sent only what it cannot predict, like a browser page. */
   get foresees(): boolean {
     return this.slot % 2 === 0
   }
 
   protected override main() {
     return Effect.raceFirst(
-      // It waits for servers as long as it takes.
+      // Waits for a server indefinitely.
       Effect.flatMap(this.connect(), (context) => Effect.provide(this.life(), context)),
       this.asksToLeave
     )

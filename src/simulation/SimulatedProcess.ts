@@ -1,4 +1,4 @@
-/** One process of a run: its fibers on a scheduler and a clock of its own, until it ends or is killed. */
+/** One simulated process. Its fibers run on its own scheduler and clock until it exits or is killed. */
 import {
   Cause,
   Effect,
@@ -21,24 +21,24 @@ import type { Chance } from "./time/Chance.ts"
 import type { MachineClock } from "./time/VirtualClock.ts"
 import type { VirtualProcess } from "./time/VirtualScheduler.ts"
 
-/** A player who got no seat asks for one again after so long, in milliseconds. */
+/** How long a player without a seat waits before asking again, in milliseconds. */
 const askAgainMs = 500
 
-/** What processes do and are told, as it happens. */
+/** Receives the events of simulated processes as they happen. */
 export interface ProcessObserver {
   readonly noticed: (process: SimulatedProcess, notice: Notice) => void
   readonly played: (process: SimulatedProcess, bot: number, record: BotsPlaying.BotRecord) => void
-  /** A fiber of it died of a defect. */
+  /** A fiber died with a defect. */
   readonly died: (process: SimulatedProcess, what: string) => void
-  /** What must hold of a core's state after each of its steps did not. */
+  /** An invariant of a core state machine failed after a step. */
   readonly broke: (process: SimulatedProcess, what: string) => void
   readonly said: (process: SimulatedProcess, words: string) => void
 }
 
 export interface ProcessOptions {
-  /** Its machine's place among the machines of the run. */
+  /** The index of the machine in the run. */
   readonly slot: number
-  /** Its machine on the network; a node's own id. */
+  /** The machine's id on the network. For a node, this is its peer id. */
   readonly peerId: PeerId
   readonly name: string
   readonly lan: VirtualLan
@@ -46,18 +46,18 @@ export interface ProcessOptions {
   readonly clock: MachineClock
   readonly chance: Chance
   readonly observer: ProcessObserver
-  /** Whether it says what it does: its log at debug level. */
+  /** Whether to log at debug level. */
   readonly verbose: boolean
 }
 
-/** A bot in the main room, for ever. Where all seats are taken, or a match is played, it asks for one again later. */
+/** Plays a bot in the main room forever. Retries while the room is full or a match is in progress. */
 export const play = (options: Omit<BotsPlaying.BotOptions, "room">) =>
   Effect.retry(BotsPlaying.play({ room: mainRoom, ...options }), {
     schedule: Schedule.spaced(askAgainMs),
     while: (error) => error._tag === "SeatError"
   })
 
-/** Counts the fibers that run, and hears of those that die. */
+/** Counts running fibers and reports those that die with a defect. */
 class Fibers extends Supervisor.AbstractSupervisor<number> {
   readonly running = new Set<object>()
   readonly value = Effect.sync(() => this.running.size)
@@ -92,11 +92,11 @@ export abstract class SimulatedProcess {
   readonly process: VirtualProcess
   readonly clock: MachineClock
   state: "starting" | "running" | "leaving" | "ended" | "crashed" = "starting"
-  /** When its process last went on after it had been stopped, and for how long it had been; virtual milliseconds. */
+  /** When the last pause ended and how long it lasted, in virtual milliseconds. */
   lastStop: { readonly endedAtMs: number; readonly forMs: number } | null = null
-  /** A fault is to blame where it ends by itself. */
+  /** Set when a fault gives the process a valid reason to stop by itself. */
   mayEnd = false
-  /** It ends as soon as it runs: one that is stopped has not noticed yet. */
+  /** The process will stop as soon as it runs. A paused process has not noticed yet. */
   isDoomed = false
   private readonly asked = Effect.unsafeMakeLatch(false)
   private readonly fibers: Fibers
@@ -111,20 +111,20 @@ export abstract class SimulatedProcess {
     this.fibers = new Fibers((what) => this.died(what))
   }
 
-  /** Alive and not on its way out. */
+  /** Starting or running, and not shutting down. */
   get isUp(): boolean {
     return this.state === "starting" || this.state === "running"
   }
 
-  /** How many fibers of it run. */
+  /** The number of running fibers. */
   get fiberCount(): number {
     return this.fibers.running.size
   }
 
-  /** All that it does, until `asksToLeave`, and then what it does before it ends. */
+  /** The process's program. It runs until `asksToLeave` completes, then shuts down. */
   protected abstract main(): Effect.Effect<void, unknown, Scope.Scope>
 
-  /** Done when it is to end. */
+  /** Completes when the process is asked to shut down. */
   protected get asksToLeave(): Effect.Effect<void> {
     return this.asked.await
   }
@@ -166,20 +166,20 @@ export abstract class SimulatedProcess {
     if (!this.mayEnd) this.shell.observer.died(this, what)
   }
 
-  /** A part of it has ended, and now it does. */
+  /** Shuts down because a supervised fiber has stopped. */
   protected breaks(what: string): void {
     this.died(what)
     this.leave()
   }
 
-  /** As SIGTERM does. */
+  /** Requests a graceful shutdown, like SIGTERM. */
   leave(): void {
     if (!this.isUp) return
     this.state = "leaving"
     this.asked.unsafeOpen()
   }
 
-  /** Its process is gone, this very moment. */
+  /** Kills the process immediately, like SIGKILL. */
   crash(torn: boolean): void {
     this.state = "crashed"
     this.process.crash()

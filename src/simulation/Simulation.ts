@@ -1,6 +1,6 @@
 /**
- * One run of a simulated cluster: real services on a hostile network, in virtual time, with oracles that look on. All that
- * happens follows from the settings; the same settings give the same run, to the byte.
+ * Runs a cluster of real services in virtual time on a faulty network, while oracles check its guarantees. A run is
+ * deterministic: the same settings always produce the same bytes.
  */
 import { Duration, Effect, FiberRef } from "effect"
 import type { AnyGame } from "../games/Game.ts"
@@ -27,33 +27,36 @@ import * as VirtualTime from "./time/VirtualTime.ts"
 import { Trace } from "./Trace.ts"
 import { Violation } from "./Violation.ts"
 
-/** `safety`: faults to the end. `liveness`: then they stop, and the cluster must settle and leave nothing behind. */
+/**
+ * In `safety` mode, faults continue to the end of the run. In `liveness` mode they then stop, and the cluster must
+ * settle and shut down cleanly.
+ */
 export type Mode = "safety" | "liveness"
 
 export interface Settings {
-  /** 0 to 2^64 - 1. */
+  /** From 0 to 2^64 - 1. */
   readonly seed: bigint
   readonly nodes: number
-  /** Thin clients; 0: a mesh, where everybody who plays is a node. */
+  /** The number of thin clients. With 0 the cluster is a mesh, in which every player is a node. */
   readonly players: number
   readonly transport: "tcp" | "udp"
   readonly durationMs: number
   readonly game: AnyGame
-  /** What the main room is opened with; null: as the game has it. */
+  /** The main room's options, or null for the game's defaults. */
   readonly room: RoomOptions | null
   readonly kinds: ReadonlyArray<FaultKind>
-  /** Every kind must come at least once; otherwise the seed chooses some. */
+  /** If true, every kind in `kinds` occurs at least once. Otherwise the seed selects a subset. */
   readonly every: boolean
   readonly mode: Mode
-  /** How hosts are elected; by Raft they need a quorum, and stay. */
+  /** The election algorithm. Raft implies `quorum` and disables `preempt`. */
   readonly election: ElectionBy
   readonly quorum: boolean
   readonly preempt: boolean
-  /** Only these of the planned faults, by index; null: all. */
+  /** The indexes of the planned faults to inject, or null for all. */
   readonly only: ReadonlyArray<number> | null
 }
 
-/** Five nodes that play for a minute, under faults of all kinds. */
+/** Five nodes play for a minute, with every kind of fault enabled. */
 export const defaults: Omit<Settings, "seed" | "game"> = {
   nodes: 5,
   players: 0,
@@ -78,17 +81,25 @@ export interface Outcome {
   readonly violation: Violation | null
   readonly plan: ReadonlyArray<PlannedFault>
   readonly fired: ReadonlyMap<FaultKind, number>
-  /** Virtual milliseconds that passed. */
+  /** Elapsed virtual time in milliseconds. */
   readonly simulatedMs: number
-  /** The same for the same settings, and for nothing else. */
+  /** A hash of the trace. It is equal for equal settings. */
   readonly fingerprint: string
   readonly trace: Trace
 }
 
-/** Nodes start within this time, and are left in peace for as long again. */
+/** Nodes start within this time. Faults begin after it. */
 const startWithinMs = 500
 
-/** Throws only what is a mistake of the simulation, and no finding. */
+/**
+ * Runs one simulation. A broken guarantee is returned as `violation`; an exception means a bug in the simulator.
+ *
+ * @example
+ * ```ts
+ * const { violation } = Simulation.run({ ...Simulation.defaults, seed: 1n, game, durationMs: 10_000 })
+ * if (violation !== null) throw violation
+ * ```
+ */
 export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write: null }): Outcome => {
   const chance = new Chance(settings.seed)
   const plan = planOf(settings, chance)
@@ -216,7 +227,7 @@ const planOf = (
     machines: nodes + players,
     fromMs: startWithinMs,
     toMs: durationMs,
-    // In whatever order they were asked for.
+    // The plan must not depend on the order in which the kinds were listed.
     kinds: faultKinds.filter((kind) => kinds.includes(kind)),
     every
   }).filter(({ index }) => only === null || only.includes(index))
@@ -226,14 +237,14 @@ const wordsOf = ({ cause, reign, role }: Standing, named: (id: string) => string
     ? `is ${role}`
     : `is ${role} in epoch ${reign.epoch} of ${named(reign.host)} (${cause})`
 
-/** Who elects hosts, and orders events. */
+/** Derives the election algorithm and event ordering from the settings. */
 const rulesOf = ({ election, game, quorum }: Settings) => {
   const isCommitted = game.ordering === "committed"
   const byRaft = isCommitted || election === "raft"
   return { isCommitted, election: byRaft ? "raft" as const : "bully" as const, quorum: quorum || byRaft }
 }
 
-/** Whether nodes must come back as they were for what is asked of them. */
+/** Whether the run needs nodes to keep their state across restarts. */
 const needsDisks = ({ mode }: Settings, quorum: boolean, plan: ReadonlyArray<PlannedFault>): boolean =>
   (quorum && mode === "liveness") || plan.some(({ fault }) => fault.kind === "disk" || fault.kind === "full-disk") ||
   needsJournals(plan)
@@ -246,7 +257,7 @@ const journalOf = (chance: Chance, plan: ReadonlyArray<PlannedFault>) => {
   return chance.happens(0.5) || needsJournals(plan) ? sync : null
 }
 
-/** The main room is opened as the game has it. */
+/** Replaces the game's default room options, which the main room opens with. */
 const gameOf = ({ game, room }: Settings): AnyGame =>
   room === null || game.match === undefined ? game : { ...game, match: { ...game.match, defaults: room } }
 
@@ -255,7 +266,7 @@ const driftOf = (plan: ReadonlyArray<PlannedFault>): ReadonlyArray<number> => {
   return []
 }
 
-/** What cables do when nothing is wrong: between a wire in one room and a busy radio. */
+/** Network conditions without faults, ranging from a wired LAN to busy Wi-Fi. */
 const baseOf = (chance: Chance): Conditions => ({
   ...wholeCable,
   latencyMs: chance.pick([0.05, 0.3, 1, 3]),

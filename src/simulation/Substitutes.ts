@@ -1,8 +1,8 @@
-/** Properties that have another value for a while. */
+/** Temporarily replaces object properties. */
 export class Substitutes {
   private readonly undo: Array<() => void> = []
 
-  /** Until `restore`. */
+  /** Replaces a property until `restore` is called. */
   put(target: object, key: string, value: unknown): void {
     const before = Object.getOwnPropertyDescriptor(target, key)
     Object.defineProperty(target, key, {
@@ -17,7 +17,7 @@ export class Substitutes {
     })
   }
 
-  /** Everything as it was, whatever else has changed it meanwhile. */
+  /** Restores every original property, even if other code has changed it since. */
   restore(): void {
     for (let undo = this.undo.pop(); undo !== undefined; undo = this.undo.pop()) undo()
   }

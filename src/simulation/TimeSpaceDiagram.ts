@@ -1,22 +1,22 @@
 /**
- * The last messages of a run as a time-space diagram (Lamport, "Time, Clocks and the Ordering of Events", 1978): a column
- * for each process, time downwards, an arrow for each message where it arrives.
+ * Draws the last messages of a run as a time-space diagram (Lamport, "Time, Clocks and the Ordering of Events", 1978).
+ * Each process is a column, time runs downwards, and each message is an arrow at its time of arrival.
  */
 import type { Entry } from "./Trace.ts"
 
 const columnWidth = 6
 const wordsMax = 110
 
-/** What tells little, and comes often. */
+/** Frequent messages that carry little information. */
 const isNoise = ({ words }: Entry): boolean =>
   /^(?:beat|announcement) |"_tag":"(?:held|holds|packed)"|link (?:up|down)|^link #\d+(?: · ack [^·]*)?$/.test(words)
 
-/** At most so many of the last entries. */
+/** Draws at most the last `linesMax` entries. */
 export const draw = (entries: ReadonlyArray<Entry>, linesMax: number): string => {
-  const told = entries.filter((entry) => !isNoise(entry)).slice(-linesMax)
-  const columns = [...new Set(told.flatMap(({ from, to }) => [from, to].filter((name) => name !== null)))].sort()
+  const shown = entries.filter((entry) => !isNoise(entry)).slice(-linesMax)
+  const columns = [...new Set(shown.flatMap(({ from, to }) => [from, to].filter((name) => name !== null)))].sort()
   const head = `${" ".repeat(12)}${columns.map((name) => name.padEnd(columnWidth)).join("")}`
-  return [head, ...told.map((entry) => line(entry, columns))].join("\n")
+  return [head, ...shown.map((entry) => line(entry, columns))].join("\n")
 }
 
 const line = ({ atMs, from, to, words }: Entry, columns: ReadonlyArray<string>): string => {
@@ -39,7 +39,7 @@ const lanes = (from: number, to: number | null, count: number): string => {
   return cells.join("")
 }
 
-/** Ids by their first digits, and no more than fits. */
+/** Abbreviates ids and truncates the text to fit a line. */
 const shortened = (words: string): string => {
   const short = words
     .replace(/([0-9a-f]{4})[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/g, "$1")

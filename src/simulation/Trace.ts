@@ -1,13 +1,13 @@
-/** What happened in a run, in order: what arrived where, what nodes said, which faults began. Same seed, same trace. */
+/** The ordered record of a run: deliveries, log lines and faults. The same seed produces the same trace. */
 import type { Delivery } from "../layers/virtual/VirtualNetwork.ts"
 import { wordsOf } from "./DeliveryWords.ts"
 
 export interface Entry {
-  /** Virtual milliseconds since the run began. */
+  /** Virtual milliseconds since the start of the run. */
   readonly atMs: number
-  /** Who sent it, or said it; null for the simulation itself. */
+  /** The process that sent or logged the entry, or null for the simulator itself. */
   readonly from: string | null
-  /** Who got it, or null where it is no message. */
+  /** The receiver, or null if the entry is not a message. */
   readonly to: string | null
   readonly words: string
 }
@@ -21,10 +21,10 @@ export class Trace {
   private hash = 0x811c9dc5
   private count = 0
 
-  /** `kept`: how many of the last entries can be read again. `write`: gets every entry as a line. */
+  /** `kept` is how many recent entries stay readable. `write` receives every entry as a line of text. */
   constructor(private readonly kept: number, private readonly write: ((line: string) => void) | null) {}
 
-  /** A number that differs where anything differed. */
+  /** A hash of all entries, for comparing runs. */
   get fingerprint(): string {
     return `${(this.hash >>> 0).toString(16).padStart(8, "0")}-${this.count}`
   }
@@ -40,7 +40,7 @@ export class Trace {
     for (let i = 0; i < bytes.length; i++) this.mix(bytes[i]!)
   }
 
-  /** The last entries, oldest first. */
+  /** The most recent entries, oldest first. */
   entries(): ReadonlyArray<Entry> {
     return this.ring.map(readable)
   }

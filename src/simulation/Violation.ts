@@ -1,27 +1,27 @@
-/** What a simulation found: a promise that was broken. */
+/** A broken guarantee ("promise") found by a simulation. */
 
-/** The promises of the design by number, and what is asked of a node besides. */
+/** The guarantees that the oracles check: the six numbered promises of the design, and further named ones. */
 export const promises = {
-  "1": "a node accepts at most one host per epoch, and its accepted reign never goes back",
-  "2": "no screen's clock, score or acknowledgement goes back without being told",
-  "3": "an acknowledged input is applied exactly once, any other at most once",
-  "4": "a message of an older reign changes nothing",
-  "5": "with faults over there is one host, one state, and nothing is left over",
-  "6": "nothing enters unvalidated, and everything is bounded",
-  "seen": "screens see only what survives the death of their host",
-  "exact": "what a screen has confirmed is what the fold was at that event, and a heartbeat confirms the clock",
-  "kept": "a node comes back from its journal with all that its screens were shown, or knows that it does not",
-  "majority": "with a quorum, a reign begins with a majority of its members, and is left by consent only",
-  "asks": "a host that stood still orders nothing before its peers have said that it still hosts",
-  "elects": "without a quorum nobody is without a host for long, whoever does not answer",
-  "healing": "of two reigns that meet the one with more members goes on",
-  "takeover": "nobody takes over from a host that is well and can be reached",
-  "settles": "machines that have far too much to do keep their host, after a while",
-  "reaches": "whoever reaches the host at all, by way of whomever, plays",
-  "order": "committed rooms are linearizable: one order of inputs, which respects who knew of what",
-  "alive": "no part of a node dies by itself",
-  "invariant": "what must hold of a core's state holds after each of its steps",
-  "coverage": "every fault that was asked for happens"
+  "1": "a node accepts at most one host per epoch, and its epoch never decreases",
+  "2": "a client's clock, score or acknowledgement never goes back without a notice",
+  "3": "an acknowledged input is applied exactly once, and any other input at most once",
+  "4": "a message from an older epoch changes nothing",
+  "5": "after faults stop there is one host and one state, and nothing leaks",
+  "6": "all input is validated, and all resources are bounded",
+  "seen": "clients see only states that survive a crash of the host",
+  "exact": "a client's confirmed view equals the server's state at that event, and heartbeats confirm the clock",
+  "kept": "a node recovers from its journal everything that its clients saw, or knows that it has not",
+  "majority": "with a quorum, an epoch starts with a majority of its members, who leave it only by consent",
+  "asks": "a host that was paused orders nothing until its peers confirm that it is still the host",
+  "elects": "without a quorum, every node soon has a host, even if peers do not answer",
+  "healing": "when a partition heals, the side with more members wins",
+  "takeover": "a healthy, reachable host is not replaced",
+  "settles": "overloaded machines eventually stop changing hosts",
+  "reaches": "a node that can reach the host, directly or through others, keeps playing",
+  "order": "committed rooms are linearizable: inputs have one order, which respects real time",
+  "alive": "no part of a node stops unexpectedly",
+  "invariant": "the invariants of each core state machine hold after every step",
+  "coverage": "every requested kind of fault occurs"
 } as const
 
 export type PromiseName = keyof typeof promises
@@ -31,9 +31,9 @@ export class Violation extends Error {
 
   constructor(
     readonly promise: PromiseName,
-    /** What was seen. */
+    /** What the oracle observed. */
     readonly detail: string,
-    /** Virtual milliseconds since the run began. */
+    /** Virtual milliseconds since the start of the run. */
     readonly atMs: number
   ) {
     super(`promise ${promise} (${promises[promise]}) is broken after ${atMs.toFixed(1)} ms: ${detail}`)

@@ -1,5 +1,5 @@
 /**
- * Virtual time for any Effect program (`VirtualTime`), and simulations of whole hostless clusters on a hostile network
+ * Virtual time for any Effect program (`VirtualTime`), and simulation of whole hostless clusters on a faulty network
  * (`Simulation`).
  */
 export * as BotMatch from "./BotMatch.ts"

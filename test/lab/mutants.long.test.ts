@@ -16,7 +16,7 @@ test.each<[string, ReadonlyArray<Edit>, string?]>([
     to: "false"
   }]],
   ["4", without("adopting the newest log")],
-  ["5", without("fencing"), "older reign"],
+  ["5", without("fencing"), "older epoch"],
   ["6", without("input de-duplication"), "exactly once"],
   ["7", anyMajority, "The minority plays"],
   ["8", anyMajority],
@@ -26,7 +26,7 @@ test.each<[string, ReadonlyArray<Edit>, string?]>([
     to: "return null"
   }]],
   ["10", without("telling screens what they lose"), "Broken"],
-  ["10 --seeds 20", without("fencing"), "older reign"]
+  ["10 --seeds 20", without("fencing"), "older epoch"]
 ])("lab:probe %s", async (args, edits, says = "") => {
   const script = await mutant({ name: "lab", script: "test/lab/probe.ts", source: "src", edits })
   const { stderr, stdout } = spawnSync(process.execPath, [script, ...args.split(" ")], {

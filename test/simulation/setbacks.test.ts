@@ -42,6 +42,6 @@ describe("what a screen saw go back", () => {
     at.ms = 201
     setbacks.saw(screen, "another")
     at.ms = 2_000
-    assert.deepEqual(setbacks.overdue(), ["a screen of P1.1 saw another, and was not told"])
+    assert.deepEqual(setbacks.overdue(), ["a client of P1.1 saw another without a notice"])
   })
 })

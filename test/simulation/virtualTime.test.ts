@@ -87,7 +87,7 @@ describe("a mistake of the program", () => {
     assert.throws(
       () => VirtualTime.runSync(Effect.forever(Effect.sleep("1 minute"))),
       VirtualTime.StuckError,
-      "had not ended after 3600000 ms"
+      "did not finish within 3600000 ms"
     )
   })
 

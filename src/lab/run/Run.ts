@@ -13,7 +13,7 @@ import { SimulatedCluster } from "../../simulation/SimulatedCluster.ts"
 import { SimulatedNode } from "../../simulation/SimulatedNode.ts"
 import type { SimulatedProcess } from "../../simulation/SimulatedProcess.ts"
 import { Substitutes } from "../../simulation/Substitutes.ts"
-import * as Burial from "../../simulation/time/Burial.ts"
+import * as FiberCleanup from "../../simulation/time/FiberCleanup.ts"
 import { Chance } from "../../simulation/time/Chance.ts"
 import { VirtualClock } from "../../simulation/time/VirtualClock.ts"
 import { VirtualScheduler } from "../../simulation/time/VirtualScheduler.ts"
@@ -32,7 +32,7 @@ const startsApartMs = 20
 const checked: ReadonlyArray<PromiseName> = ["1", "2", "3", "4", "seen", "majority", "alive", "invariant"]
 
 export class Run {
-  readonly close = Burial.prepare()
+  readonly close = FiberCleanup.prepare()
   private readonly time = new VirtualClock()
   private readonly nowMs = () => this.time.elapsedMs
   readonly recorder: Recorder

@@ -1,17 +1,17 @@
-/** What the command and its workers say to each other, a line of JSON each. */
+/** Messages between the `simulate` command and its workers, one JSON line each. */
 import type { FaultKind } from "../../simulation/faults/Fault.ts"
 import type * as Simulation from "../../simulation/Simulation.ts"
 import type { Violation } from "../../simulation/Violation.ts"
 
-/** How every run of a command is set up; given to a worker once. */
+/** The settings shared by all runs of a command. A worker receives them once. */
 export interface Setup extends Omit<Simulation.Settings, "seed" | "game"> {
-  /** By name. */
+  /** The game's name. */
   readonly game: string
 }
 
 export type Task =
   | { readonly _tag: "run"; readonly seed: string; readonly trace: string | null }
-  /** Why it went wrong. */
+  /** Shrinks a failing run and draws its last messages. */
   | { readonly _tag: "explain"; readonly seed: string }
 
 export interface Ran {
@@ -27,7 +27,7 @@ export interface Explained {
   readonly _tag: "explained"
   readonly seed: string
   readonly diagram: string
-  /** The faults up to the violation, and those that are needed for it. */
+  /** The faults planned before the violation, and those needed to reproduce it. */
   readonly plan: ReadonlyArray<string>
   readonly needed: ReadonlyArray<string>
   readonly only: ReadonlyArray<number>
@@ -38,5 +38,5 @@ export type Answer =
   | Ran
   | Explained
   | { readonly _tag: "progress"; readonly note: string }
-  /** The simulation itself is wrong: no promise, but a mistake of ours. */
+  /** The simulator itself failed. This is not a violation. */
   | { readonly _tag: "broken"; readonly seed: string; readonly detail: string }

@@ -1,4 +1,4 @@
-/** What a simulation found, for people. */
+/** Formats the results of a simulation for the terminal. */
 import { promises } from "../../simulation/Violation.ts"
 import type { Ink } from "../Ink.ts"
 import * as Table from "../Table.ts"
@@ -8,7 +8,7 @@ import type { Totals } from "./Totals.ts"
 export interface Report {
   readonly setup: Setup
   readonly totals: Totals
-  /** Simulated seconds that passed in a real one. */
+  /** Simulated seconds per real second. */
   readonly speed: number
   readonly neverFired: ReadonlyArray<string>
   readonly explained: Explained | null
@@ -23,8 +23,8 @@ const hours = (ms: number): string => {
     : `${(seconds / 3_600).toFixed(1)} h`
 }
 
-/** The options that make one run of it again. */
-const again = ({ setup }: Report, seed: string, only: ReadonlyArray<number> | null): string =>
+/** The command line that reproduces one run. */
+const commandOf = ({ setup }: Report, seed: string, only: ReadonlyArray<number> | null): string =>
   [
     "hostless simulate",
     `--seed ${seed}`,
@@ -42,7 +42,7 @@ const again = ({ setup }: Report, seed: string, only: ReadonlyArray<number> | nu
     ...(only === null || only.length === 0 ? [] : [`--only ${only.join(",")}`])
   ].join(" ")
 
-const who = ({ nodes, players, transport }: Setup): string =>
+const clusterOf = ({ nodes, players, transport }: Setup): string =>
   players === 0
     ? `${nodes} nodes${transport === "tcp" ? "" : " over UDP"}`
     : `${nodes} servers${transport === "udp" ? "" : " over TCP"} and ${players} thin clients`
@@ -51,16 +51,16 @@ export const describe = (report: Report, ink: Ink): string => {
   const { explained, neverFired, setup, totals } = report
   const faults = Object.entries(totals.fired).sort(([, a], [, b]) => b - a)
   const lines = [
-    `${totals.runs} runs of ${who(setup)} that play ${setup.game}${
+    `${totals.runs} runs of ${clusterOf(setup)} that play ${setup.game}${
       setup.election === "raft" ? " by Raft" : setup.quorum ? " with a quorum" : ""
     }${setup.preempt ? "" : " without preemption"}, ${setup.mode}: ${hours(totals.simulatedMs)} simulated, ${
       report.speed.toFixed(1)
-    } times as fast as life`,
+    } times real time`,
     "",
     ...Table.format(
       [
         { title: "fault", cell: ([kind]) => kind },
-        { title: "happened", cell: ([, times]) => String(times), align: "right" }
+        { title: "count", cell: ([, times]) => String(times), align: "right" }
       ],
       faults,
       ink
@@ -81,14 +81,14 @@ export const describe = (report: Report, ink: Ink): string => {
       "",
       explained.diagram,
       "",
-      `Of ${explained.plan.length} faults ${explained.needed.length} are needed (found in ${explained.runs} runs):`,
+      `${explained.needed.length} of ${explained.plan.length} faults are needed (found in ${explained.runs} runs):`,
       ...explained.needed.map((fault) => `  ${fault}`),
       "",
-      `The same again: ${again(report, explained.seed, null)}`,
-      `Only what is needed: ${again(report, explained.seed, explained.only)}`
+      `To reproduce: ${commandOf(report, explained.seed, null)}`,
+      `With only the needed faults: ${commandOf(report, explained.seed, explained.only)}`
     )
   }
-  if (neverFired.length > 0) lines.push(ink.bad(`never happened, though asked for: ${neverFired.join(", ")}`))
+  if (neverFired.length > 0) lines.push(ink.bad(`requested faults that never occurred: ${neverFired.join(", ")}`))
   if (totals.findings.length === 0 && neverFired.length === 0) lines.push(ink.good("No promise was broken."))
   return lines.join("\n")
 }

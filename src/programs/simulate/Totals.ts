@@ -1,4 +1,4 @@
-/** What many runs add up to, in the order of their seeds; kept in a file, so that a long run can go on another day. */
+/** The combined results of many runs, in seed order. They can be saved to a file, so that a long job can be resumed. */
 import { Effect, Schema } from "effect"
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs"
 import { Told } from "../../services/Told.ts"
@@ -15,18 +15,18 @@ const Finding = Schema.Struct({
 })
 
 const Kept = Schema.Struct({
-  /** Only runs that are set up alike can be added up. */
+  /** Only runs with the same setup can be combined. */
   setup: Schema.String,
   firstSeed: Schema.String,
   runs: Schema.NonNegativeInt,
   simulatedMs: Schema.Number,
-  /** What the runs took, summed over the times that it was worked on. */
+  /** Real time spent, summed over all invocations. */
   wallMs: Schema.Number,
   fired: Schema.Record({ key: Schema.String, value: Schema.Number }),
   findings: Schema.Array(Finding)
 })
 
-/** As far as all seeds from the first one on have been run. */
+/** Covers consecutive seeds, starting at `firstSeed`. */
 export interface Totals extends Schema.Schema.Type<typeof Kept> {}
 
 export const none = (setup: Setup, firstSeed: bigint): Totals => ({
@@ -51,7 +51,7 @@ export const add = (totals: Totals, ran: Ran): Totals => {
   }
 }
 
-/** What the file keeps, if it is there and of runs that are set up alike. */
+/** Loads saved totals, or returns `fresh` if the file does not exist. Fails if they have a different setup. */
 export const load = (path: string, fresh: Totals): Effect.Effect<Totals, TotalsError> =>
   Effect.gen(function*() {
     if (!existsSync(path)) return fresh
@@ -61,14 +61,14 @@ export const load = (path: string, fresh: Totals): Effect.Effect<Totals, TotalsE
     if (kept.setup !== fresh.setup || kept.firstSeed !== fresh.firstSeed) {
       return yield* new TotalsError({
         detail:
-          `${path} keeps runs with other options, from seed ${kept.firstSeed} on (${kept.setup}). Give the same ones, `
-          + "or name another file with --resume."
+          `${path} keeps runs with other options, starting at seed ${kept.firstSeed} (${kept.setup}). Use the same `
+          + "options, or pass another file to --resume."
       })
     }
     return kept
   })
 
-/** All of it or nothing. */
+/** Writes the file atomically. */
 export const save = (path: string, totals: Totals): Effect.Effect<void, TotalsError> =>
   Effect.try({
     try: () => {

@@ -1,4 +1,4 @@
-/** The processes that run simulations for the command. */
+/** The worker processes of the `simulate` command. */
 import { Effect, Queue, type Scope } from "effect"
 import { spawn } from "node:child_process"
 import { createInterface } from "node:readline"
@@ -7,16 +7,19 @@ import * as ChildNode from "../ChildNode.ts"
 import type { Answer, Setup, Task } from "./Protocol.ts"
 
 export interface Worker {
-  /** One task at a time. */
+  /** Sends a task and waits for its result. A worker handles one task at a time. */
   readonly ask: (task: Task, progress?: (note: string) => void) => Effect.Effect<Exclude<Answer, { _tag: "progress" }>>
 }
 
-/** Built next to the program itself. */
+/** The worker script is built next to the main program. */
 const built = fileURLToPath(new URL("./simulation.js", import.meta.url))
-/** A simulation makes much short-lived garbage; left to itself, the old generation would grow to gigabytes before it is collected. */
+/**
+ * A simulation creates a lot of short-lived garbage. With the default settings, the old generation grows to gigabytes
+ * before it is collected.
+ */
 const flags = ["--max-semi-space-size=64", "--heap-growing-percent=100", "--enable-source-maps"]
 
-/** Ends with the scope. `script`: by default the one that is built with the program. */
+/** Starts a worker, which is killed when the scope closes. `script` defaults to the built worker. */
 export const start = (setup: Setup, script = built): Effect.Effect<Worker, never, Scope.Scope> =>
   Effect.gen(function*() {
     const child = yield* Effect.acquireRelease(
@@ -30,7 +33,7 @@ export const start = (setup: Setup, script = built): Effect.Effect<Worker, never
     const answers = yield* Queue.unbounded<Answer>()
     createInterface({ input: child.stdout! }).on("line", (line) => answers.unsafeOffer(JSON.parse(line)))
     child.once("exit", (code, signal) => {
-      const detail = `a worker ended by itself (${signal ?? `exit code ${code}`})`
+      const detail = `a worker exited unexpectedly (${signal ?? `exit code ${code}`})`
       answers.unsafeOffer({ _tag: "broken", seed: "", detail })
     })
     return {

@@ -1,6 +1,6 @@
 /**
- * A process that runs simulations: tasks come as lines on standard input, answers go as lines to standard output. A run
- * takes the whole of a core, and keeps everything else in its process waiting.
+ * A worker process that reads tasks from standard input and writes results to standard output, one line each. A run is
+ * synchronous and uses a whole core, so it needs its own process.
  */
 import { closeSync, openSync, writeSync } from "node:fs"
 import { createInterface } from "node:readline"
@@ -12,17 +12,17 @@ import * as TimeSpaceDiagram from "../../simulation/TimeSpaceDiagram.ts"
 import type { Answer, Explained, Ran, Setup, Task } from "./Protocol.ts"
 
 const setup: Setup = JSON.parse(process.argv[2]!)
-/** Of the last messages, so many are shown. */
+/** How many messages the diagram shows. */
 const linesMax = 60
 const keptEntries = 20_000
 const shrinkRunsMax = 120
 const flushBytes = 64 * 1024
 
-const say = (answer: Answer): void => {
+const send = (answer: Answer): void => {
   try {
     writeSync(1, `${JSON.stringify(answer)}\n`)
   } catch (error) {
-    // Nobody listens any more.
+    // The parent process has exited.
     if (error instanceof Error && "code" in error && error.code === "EPIPE") process.exit(0)
     throw error
   }
@@ -34,7 +34,7 @@ const settingsOf = (seed: string): Simulation.Settings => ({
   game: games[setup.game]!
 })
 
-/** Lines to a file, or nowhere. */
+/** Returns a buffered line writer, or none if `path` is null. */
 const writer = (path: string | null) => {
   if (path === null) return { write: null, close: () => {} }
   const file = openSync(path, "w")
@@ -71,10 +71,10 @@ const run = (seed: string, trace: string | null): Ran => {
 const explain = (seed: string): Explained => {
   const settings = settingsOf(seed)
   const first = Simulation.run(settings)
-  if (first.violation === null) throw new Error(`seed ${seed} breaks nothing when it is run again`)
+  if (first.violation === null) throw new Error(`the violation of seed ${seed} did not reproduce`)
   const atMs = first.violation.atMs
   const shrunk = Shrinker.shrink(settings, first, shrinkRunsMax, (runs, faults) => {
-    say({ _tag: "progress", note: `shrinking seed ${seed}: ${faults} faults after ${runs} runs` })
+    send({ _tag: "progress", note: `shrinking seed ${seed}: ${faults} faults after ${runs} runs` })
   })
   const only = shrunk.needed.map(({ index }) => index)
   const { trace } = Simulation.run({ ...settings, only }, { kept: keptEntries, write: null })
@@ -92,9 +92,9 @@ const explain = (seed: string): Explained => {
 createInterface({ input: process.stdin }).on("line", (line) => {
   const task: Task = JSON.parse(line)
   try {
-    say(task._tag === "run" ? run(task.seed, task.trace) : explain(task.seed))
+    send(task._tag === "run" ? run(task.seed, task.trace) : explain(task.seed))
   } catch (error) {
-    say({
+    send({
       _tag: "broken",
       seed: task.seed,
       detail: error instanceof Error ? error.stack ?? error.message : String(error)

@@ -1,4 +1,4 @@
-/** What was done to a cluster, and when: oracles ask how calm it was. */
+/** Records when faults began and ended, so that oracles can ask how long the cluster has been undisturbed. */
 import type { Scope } from "./Fault.ts"
 
 interface Change {
@@ -7,17 +7,17 @@ interface Change {
   readonly ends: boolean
 }
 
-/** Older changes make no difference any more, in milliseconds. */
+/** Changes older than this no longer matter, in milliseconds. */
 const rememberedMs = 30_000
 
 export class Disturbances {
   private changes: Array<Change> = []
-  /** How many faults last now. */
+  /** The number of active faults in each scope. */
   private readonly lasting = new Map<Scope, number>()
 
   constructor(private readonly nowMs: () => number) {}
 
-  /** One that lasts, until `end`. */
+  /** Records the start of a fault that lasts until `end` is called. */
   begin(scope: Scope): void {
     this.lasting.set(scope, (this.lasting.get(scope) ?? 0) + 1)
     this.happen(scope)
@@ -30,7 +30,7 @@ export class Disturbances {
     this.happen(scope, true)
   }
 
-  /** Everything that lasts is over. */
+  /** Ends all active faults. */
   endAll(): void {
     this.lasting.clear()
     this.happen("rest", true)
@@ -40,27 +40,27 @@ export class Disturbances {
     return this.lasting.has(scope)
   }
 
-  /** For how long this has been so, and nothing else than machines that stood still in part. */
+  /** How long this scope has been the only active one, not counting faults of single machines. */
   onlyMs(scope: Scope): number {
     const others = [...this.lasting.keys()].some((one) => one !== scope && typeof one !== "number")
     return others || !this.lasting.has(scope) ? 0 : this.nowMs() - this.changes.at(-1)!.atMs
   }
 
-  /** For how long no fault that matters has begun, ended or been there, in milliseconds. */
+  /** Milliseconds since a fault in a matching scope was last active. */
   calmMs(matters: (scope: Scope) => boolean = () => true): number {
     for (const scope of this.lasting.keys()) if (matters(scope)) return 0
     const last = this.changes.findLast(({ scope }) => matters(scope))
     return last === undefined ? Infinity : this.nowMs() - last.atMs
   }
 
-  /** For how long nothing has changed, in milliseconds, where nothing but cuts and holes lasts; otherwise 0. */
+  /** Milliseconds since the last change, or 0 if any fault other than a cut or an MTU black hole is active. */
   steadyMs(): number {
     for (const scope of this.lasting.keys()) if (scope !== "cuts" && scope !== "holes") return 0
     const last = this.changes.at(-1)
     return last === undefined ? Infinity : this.nowMs() - last.atMs
   }
 
-  /** Whether of all changes within this time there is one, the end of a cut, and nothing lasts. */
+  /** Whether no fault is active and the only change within `withinMs` was the end of a cut. */
   hasJustHealed(withinMs: number): boolean {
     if (this.lasting.size > 0) return false
     const since = this.nowMs() - withinMs
@@ -68,7 +68,7 @@ export class Disturbances {
     return recent.length === 1 && recent[0]!.scope === "cuts" && recent[0]!.ends
   }
 
-  /** Something that happens at a moment. */
+  /** Records an instantaneous change. */
   happen(scope: Scope, ends = false): void {
     const atMs = this.nowMs()
     if (this.changes.length > 0 && this.changes[0]!.atMs < atMs - 2 * rememberedMs) {

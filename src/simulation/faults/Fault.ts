@@ -1,8 +1,8 @@
-/** What can befall a simulated cluster. */
+/** The faults that can be injected into a simulated cluster. */
 
-/** Times in milliseconds since the run began; `slot`: one of the cluster's machines, from 0. */
+/** Times are in milliseconds. `slot` is the index of a machine, starting at 0. */
 export type Fault =
-  /** The process dies before the n-th task that it would run: between any two awaits. It is started again. */
+  /** The process is killed just before its Nth task, which can be between any two awaits, and later restarted. */
   | {
     readonly kind: "crash"
     readonly slot: number
@@ -10,9 +10,9 @@ export type Fault =
     readonly torn: boolean
     readonly downMs: number
   }
-  /** Somebody ends the program, which hands over; and starts it again. */
+  /** The process shuts down gracefully, handing over if it is the host, and is later restarted. */
   | { readonly kind: "quit"; readonly slot: number; readonly downMs: number }
-  /** Many leave at almost the same time, and come back so. */
+  /** Several processes stop at almost the same time, and restart together. */
   | {
     readonly kind: "storm"
     readonly slots: ReadonlyArray<number>
@@ -20,9 +20,9 @@ export type Fault =
     readonly withinMs: number
     readonly downMs: number
   }
-  /** SIGSTOP, a stalled machine, a closed lid. */
+  /** The process is paused, as by SIGSTOP, a stalled machine or a closed laptop lid. */
   | { readonly kind: "pause"; readonly slot: number; readonly forMs: number }
-  /** The process runs for `runMs`, then stands still for `stopMs`, again and again. */
+  /** The process repeatedly runs for `runMs` and pauses for `stopMs`. */
   | {
     readonly kind: "slow"
     readonly slot: number
@@ -30,31 +30,31 @@ export type Fault =
     readonly stopMs: number
     readonly forMs: number
   }
-  /** Nothing passes between the side and the others. */
+  /** No traffic passes between `side` and the other machines. */
   | { readonly kind: "partition"; readonly side: ReadonlyArray<number>; readonly forMs: number }
-  /** Nothing passes from the side to the others; the other way all does. */
+  /** Traffic from `side` to the other machines is dropped. The opposite direction works. */
   | { readonly kind: "one-way"; readonly side: ReadonlyArray<number>; readonly forMs: number }
-  /** Two sides that only one machine reaches both of. */
+  /** A partition in which only `bridge` reaches both sides. */
   | {
     readonly kind: "bridge"
     readonly side: ReadonlyArray<number>
     readonly bridge: number
     readonly forMs: number
   }
-  /** Everybody reaches two neighbours only. */
+  /** Each machine reaches only its two neighbours. */
   | { readonly kind: "ring"; readonly order: ReadonlyArray<number>; readonly forMs: number }
-  /** A cable with a bad contact. */
+  /** A machine's connection repeatedly goes down and up. */
   | { readonly kind: "flapping"; readonly slot: number; readonly periodMs: number; readonly forMs: number }
   | { readonly kind: "latency"; readonly latencyMs: number; readonly jitterMs: number; readonly forMs: number }
   | { readonly kind: "loss"; readonly share: number; readonly forMs: number }
   | { readonly kind: "duplication"; readonly share: number; readonly forMs: number }
   | { readonly kind: "corruption"; readonly share: number; readonly forMs: number }
   | { readonly kind: "bandwidth"; readonly bytesPerSecond: number; readonly forMs: number }
-  /** Nothing arrives from one at another for a while; then all of it. */
+  /** All traffic in one direction is held back and then delivered at once. */
   | { readonly kind: "clog"; readonly from: number; readonly to: number; readonly forMs: number }
-  /** Streams from one to another stand still for a while, as while TCP waits to send again; datagrams pass. */
+  /** Streams in one direction stall, as during TCP's retransmission backoff. Datagrams still pass. */
   | { readonly kind: "stuck"; readonly from: number; readonly to: number; readonly forMs: number }
-  /** Beats that are datagrams vanish on their way from one to another, or both ways; streams pass. */
+  /** Heartbeat datagrams are dropped in one or both directions. Streams still pass. */
   | {
     readonly kind: "blocked"
     readonly from: number
@@ -62,23 +62,23 @@ export type Fault =
     readonly both: boolean
     readonly forMs: number
   }
-  /** Just when the next node follows another, nothing arrives from that for a while; then all of it. */
+  /** A `clog` from a host to its follower that starts just as the next node begins to follow a host. */
   | { readonly kind: "clog-reign"; readonly forMs: number }
-  /** Nothing that the machine writes gets to its disk for a while: what waits for that stands still, the rest goes on. */
+  /** The disk hangs. Code that waits for a write blocks, and the rest of the process keeps running. */
   | { readonly kind: "disk"; readonly slot: number; readonly forMs: number }
-  /** The disk takes nothing for a while. Whoever has to keep something there ends, and is started again afterwards. */
+  /** The disk rejects writes. A node that must store something stops, and is restarted afterwards. */
   | { readonly kind: "full-disk"; readonly slot: number; readonly forMs: number }
-  /** A part of a node dies, and the node with it; it is started again. `which`: 0 ≤ r < 1, among those that live then. */
+  /** A supervised fiber dies, which stops the node; it is later restarted. 0 ≤ `which` < 1 selects the fiber. */
   | { readonly kind: "organ"; readonly slot: number; readonly which: number; readonly downMs: number }
-  /** What a node says about itself and others has numbers in it that cannot be. */
+  /** A node sends impossible numbers in its messages about itself and others. */
   | { readonly kind: "lies"; readonly slot: number; readonly forMs: number }
-  /** Somebody's next input is one at which the game's rules throw. */
+  /** A player's next input makes the game's rules throw. */
   | { readonly kind: "rules" }
-  /** Somebody, or NTP, sets the clock. */
+  /** The wall clock jumps, as when a user or NTP sets it. */
   | { readonly kind: "clock-step"; readonly slot: number; readonly stepMs: number }
-  /** Clocks run a little fast or slow, from the start on; parts per million by slot. */
+  /** Clocks run slightly fast or slow for the whole run. `ppm` is in parts per million, by slot. */
   | { readonly kind: "clock-drift"; readonly ppm: ReadonlyArray<number> }
-  /** Machines with far too much to do: each process runs for `runMs`, then waits for as long as comes next, in turns. */
+  /** Overloaded machines: each process runs for `runMs`, then pauses for the next value of `waitsMs`, in a cycle. */
   | {
     readonly kind: "starved"
     readonly slots: ReadonlyArray<number>
@@ -86,7 +86,7 @@ export type Fault =
     readonly waitsMs: ReadonlyArray<number>
     readonly forMs: number
   }
-  /** Packets with more than so many bytes vanish on their way from one to another, or both ways; smaller ones pass. */
+  /** An MTU black hole: packets larger than `passingBytes` are dropped in one or both directions. */
   | {
     readonly kind: "narrow"
     readonly from: number
@@ -95,18 +95,18 @@ export type Fault =
     readonly passingBytes: number
     readonly forMs: number
   }
-  /** Only these pairs of machines reach each other: enough for everybody to reach all, by way of others. */
+  /** Only these pairs of machines are connected. Every machine can still reach every other through relays. */
   | { readonly kind: "sparse"; readonly pairs: ReadonlyArray<readonly [number, number]>; readonly forMs: number }
-  /** A machine has another address from now on: by DHCP, or in another network. Nobody is told. */
+  /** A machine's address changes without notice, as through DHCP or a move to another network. */
   | { readonly kind: "readdress"; readonly slot: number }
-  /** These machines are in a second network as well, for a while; `isOnly`: there alone they reach each other meanwhile. */
+  /** These machines also join a second network. With `isOnly`, they can reach each other only through that one. */
   | {
     readonly kind: "second-network"
     readonly slots: ReadonlyArray<number>
     readonly isOnly: boolean
     readonly forMs: number
   }
-  /** All nodes die in the same moment, and start again in this order, `apartMs` one after the other. `power`: what was not synced is torn. */
+  /** All nodes crash at once and restart in `order`, `apartMs` apart. With `power`, unsynced writes are torn. */
   | {
     readonly kind: "blackout"
     readonly order: ReadonlyArray<number>
@@ -114,25 +114,25 @@ export type Fault =
     readonly downMs: number
     readonly apartMs: number
   }
-  /** A node dies, and finds its journal changed: a bit is `flipped`, or a write in the middle is `lost`. */
+  /** A node crashes and its journal is corrupted: a bit is `flipped`, or a write in the middle is `lost`. */
   | { readonly kind: "lying-disk"; readonly slot: number; readonly how: "flipped" | "lost"; readonly downMs: number }
 
 export type FaultKind = Fault["kind"]
 
 export interface PlannedFault {
-  /** Its place in the plan, which stays when others are left out. */
+  /** The position in the full plan. It does not change when other faults are left out. */
   readonly index: number
   readonly atMs: number
   readonly fault: Fault
 }
 
 /**
- * What a fault touches: one machine's running, by slot; who reaches whom (`cuts`), and with small packets only (`holes`), and how
- * well; or anything else.
+ * What a fault affects: one machine (its slot number), connectivity (`cuts`), large packets (`holes`), link quality
+ * (`cables`), the CPU time of several machines (`starved`), or anything else (`rest`).
  */
 export type Scope = number | "cuts" | "holes" | "cables" | "rest" | "starved"
 
-/** How often each kind comes, beside the others; what it touches; and whether a live node may fall silent by it. */
+/** For each kind: its relative frequency, its scope, and whether it can make a live node unresponsive. */
 const kinds: Readonly<
   Record<FaultKind, readonly [weight: number, Exclude<Scope, number> | "slot", silences: boolean]>
 > = {
@@ -180,10 +180,13 @@ export const scopeOf = (fault: Fault): Scope => {
   return scope !== "slot" ? scope : "slot" in fault ? fault.slot : "rest"
 }
 
-/** Without a quorum, one side may lose what only it had seen, and is told so. */
+/**
+ * Whether this kind can make a live node unresponsive. Without a quorum, one side may then lose events that only it
+ * saw, and is notified.
+ */
 export const silences = (kind: FaultKind): boolean => kinds[kind][2]
 
-/** For people: `pause 2 for 340 ms`. */
+/** Describes a fault in one line, such as `#3 at 1200 ms: pause (slot 2; forMs 340)`. */
 export const describe = ({ atMs, fault, index }: PlannedFault): string => {
   const { kind, ...details } = fault
   const words = Object.entries(details).map(([name, value]) =>

@@ -1,4 +1,4 @@
-/** Lets planned faults happen to a cluster, at their times. */
+/** Injects planned faults into a cluster at their scheduled times. */
 import type { VirtualNetwork } from "../../layers/virtual/VirtualNetwork.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Cut } from "../Cables.ts"
@@ -7,24 +7,24 @@ import type { VirtualClock } from "../time/VirtualClock.ts"
 import type { Disturbances } from "./Disturbances.ts"
 import { describe, type Fault, type FaultKind, type PlannedFault, type Scope, scopeOf, silences } from "./Fault.ts"
 
-/** A crash waits so long for its task at most; then it comes anyway. */
+/** If the chosen task has not come up within this time, the process is killed anyway. */
 const crashWithinMs = 2_000
-/** A fault that finds nobody to befall is tried so often, and so long after another. */
+/** How often, and at what interval, a fault is retried when its target is down. */
 const triesMax = 20
 const tryAgainMs = 200
 
-/** What waits for somebody to follow a host happens after so long in any case. */
+/** A fault that waits for a node to follow a host fires after this time at the latest. */
 const armedMsMax = 3_000
 
 type Armed = PlannedFault & { readonly fault: { readonly kind: "clog-reign" } }
 
 export class FaultInjector {
-  /** How often each kind had an effect. */
+  /** How often each kind took effect. */
   readonly fired = new Map<FaultKind, number>()
-  /** A live node may have fallen silent for others so far. */
+  /** Whether any fault so far could have made a live node unresponsive. */
   silenced = false
   private stopped = false
-  /** Faults that wait for somebody to follow somebody. */
+  /** Faults that wait for a node to follow a host. */
   private readonly armed: Array<Armed> = []
 
   constructor(
@@ -34,7 +34,7 @@ export class FaultInjector {
     private readonly note: (words: string) => void
   ) {}
 
-  /** Sets its timers, as the run begins. */
+  /** Schedules the faults. Call this at the start of the run. */
   plan(faults: ReadonlyArray<PlannedFault>): void {
     for (const planned of faults) this.at(planned.atMs, () => this.happen(planned, triesMax))
   }
@@ -43,7 +43,7 @@ export class FaultInjector {
     const { fault } = planned
     if (fault.kind === "clog-reign") return this.arm({ ...planned, fault })
     if (this.begin(planned)) return this.fire(planned)
-    // Whoever it is meant for may be back soon.
+    // The target may restart soon.
     if (tries > 1) this.at(tryAgainMs, () => this.happen(planned, tries - 1))
   }
 
@@ -57,7 +57,7 @@ export class FaultInjector {
 
   private arm(planned: Armed): void {
     this.armed.push(planned)
-    // Where all is calm, some clog is better than none.
+    // If no host changes, clog some link anyway.
     this.at(armedMsMax, () => {
       if (!this.armed.includes(planned)) return
       const ids = this.cluster.nodes().map(({ peerId }) => peerId).sort()
@@ -65,7 +65,7 @@ export class FaultInjector {
     })
   }
 
-  /** A node has just begun to follow a host. */
+  /** Called when a node starts to follow a host. */
   followed(follower: PeerId, host: PeerId): void {
     const planned = this.armed.shift()
     if (planned === undefined || this.stopped) return
@@ -75,7 +75,7 @@ export class FaultInjector {
     this.until(scopeOf(planned.fault), forMs, () => {})
   }
 
-  /** Whatever lasts is over; nothing begins any more. */
+  /** Ends all active faults and cancels the remaining ones. */
   stop(): void {
     this.note("all faults are over")
     this.stopped = true
@@ -83,7 +83,7 @@ export class FaultInjector {
     this.disturbances.endAll()
   }
 
-  /** False when it had no effect. */
+  /** Returns false if the fault had no effect. */
   private begin({ fault, index }: PlannedFault): boolean {
     const { cluster } = this
     const { cables } = cluster
@@ -120,7 +120,7 @@ export class FaultInjector {
         this.hold(fault.slot, fault.runMs, [fault.stopMs], fault.forMs)
         return true
       case "starved": {
-        // One at a time: what stands still for two reasons would never run.
+        // Only one at a time: a process paused by two overlapping cycles would never run.
         if (this.disturbances.lasts(scope)) return false
         const { forMs, runMs, slots, waitsMs } = fault
         for (const slot of slots) this.hold(slot, runMs, waitsMs, forMs)
@@ -161,9 +161,9 @@ export class FaultInjector {
         const from = cluster.at(fault.from)
         const to = cluster.at(fault.to)
         if (from === null || to === null || from === to) return false
-        hinder(cluster.lan.network, fault, from.peerId, to.peerId)
+        impairLink(cluster.lan.network, fault, from.peerId, to.peerId)
         const both = "both" in fault && fault.both
-        if (both) hinder(cluster.lan.network, fault, to.peerId, from.peerId)
+        if (both) impairLink(cluster.lan.network, fault, to.peerId, from.peerId)
         if (fault.kind === "narrow") {
           const isThere = (a: number, b: number): boolean => a === fault.from && b === fault.to
           cables.narrow(index, (a, b) => isThere(a, b) || (both && isThere(b, a)))
@@ -198,7 +198,7 @@ export class FaultInjector {
       case "clock-step":
         return cluster.stepClock(fault.slot, fault.stepMs)
       case "clock-drift":
-        // The clocks were made so.
+        // The clocks were created with their drift.
         return true
     }
     this.until(scope, fault.forMs, () => cables.mend(index))
@@ -217,7 +217,7 @@ export class FaultInjector {
     return many > 0
   }
 
-  /** Thin clients stay, and see what becomes of it. */
+  /** Thin clients keep running and observe the recovery. */
   private blackout({ apartMs, downMs, order, power }: Extract<Fault, { readonly kind: "blackout" }>): boolean {
     const { cluster } = this
     const struck = order.filter((slot) => slot < cluster.options.nodes && cluster.crash(slot, true, power))
@@ -225,7 +225,7 @@ export class FaultInjector {
     return struck.length > 0
   }
 
-  /** They all end, and come back, one soon after the other. */
+  /** Stops the processes in quick succession and restarts them in reverse order. */
   private storm(fault: Extract<Fault, { readonly kind: "storm" }>): boolean {
     const { crash, downMs, slots, withinMs } = fault
     const scope = scopeOf(fault)
@@ -241,7 +241,7 @@ export class FaultInjector {
     return living.length > 0
   }
 
-  /** Whoever runs there does so for `runMs` at a time, and stands still in between, for one of these times after the other. */
+  /** Lets the process run for `runMs` at a time, with pauses taken from `stopsMs` in a cycle. */
   private hold(slot: number, runMs: number, stopsMs: ReadonlyArray<number>, forMs: number): void {
     const { cluster } = this
     let atMs = 0
@@ -256,12 +256,12 @@ export class FaultInjector {
   }
 
   private crashed(slot: number, back: () => void): void {
-    this.note(`the process on ${slot} dies`)
+    this.note(`the process in slot ${slot} crashes`)
     this.disturbances.happen("rest")
     back()
   }
 
-  /** Unless all faults are over by then. */
+  /** Runs after `ms`, unless faults have been stopped by then. */
   private later(scope: Scope, ms: number, run: () => void): void {
     this.at(ms, () => {
       this.disturbances.happen(scope)
@@ -269,7 +269,7 @@ export class FaultInjector {
     })
   }
 
-  /** The end of a fault that lasts. */
+  /** Marks a fault as active and schedules its end. */
   private until(scope: Scope, ms: number, end: () => void): void {
     this.disturbances.begin(scope)
     this.at(ms, () => {
@@ -285,9 +285,9 @@ export class FaultInjector {
   }
 }
 
-type Hindering = Extract<PlannedFault["fault"], { readonly kind: "clog" | "stuck" | "blocked" | "narrow" }>
+type LinkFault = Extract<PlannedFault["fault"], { readonly kind: "clog" | "stuck" | "blocked" | "narrow" }>
 
-const hinder = (network: VirtualNetwork, fault: Hindering, from: PeerId, to: PeerId): void => {
+const impairLink = (network: VirtualNetwork, fault: LinkFault, from: PeerId, to: PeerId): void => {
   switch (fault.kind) {
     case "clog":
       return network.clog(from, to, fault.forMs)
@@ -300,9 +300,12 @@ const hinder = (network: VirtualNetwork, fault: Hindering, from: PeerId, to: Pee
   }
 }
 
-type Cutting = Extract<PlannedFault["fault"], { readonly kind: "partition" | "one-way" | "bridge" | "ring" | "sparse" }>
+type CutFault = Extract<
+  PlannedFault["fault"],
+  { readonly kind: "partition" | "one-way" | "bridge" | "ring" | "sparse" }
+>
 
-const cutBy = (fault: Cutting): Cut => {
+const cutBy = (fault: CutFault): Cut => {
   if (fault.kind === "ring") {
     const { order } = fault
     return (from, to) => {

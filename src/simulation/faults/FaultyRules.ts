@@ -1,14 +1,14 @@
-/** A game whose rules throw at one kind of input, which its bots send when they are told to. */
+/** Wraps a game so that its rules throw on a special input, which its bots send on demand. */
 import { Schema } from "effect"
 import type { AnyGame } from "../../games/Game.ts"
 
 const poison = "poison"
 
 export class FaultyRules {
-  /** How many players are still to send it. */
+  /** How many poisoned inputs are still to be sent. */
   private due = 0
 
-  /** Whichever bot thinks next. */
+  /** Makes the next bot that moves send the poisoned input. */
   arm(): void {
     this.due++
   }
@@ -24,7 +24,7 @@ export class FaultyRules {
       ...game,
       Input: Schema.Union(game.Input, Schema.Literal(poison)),
       step: (state, inputs) => {
-        if (inputs.some(({ input }) => input === poison)) throw new Error("the rules know no such input")
+        if (inputs.some(({ input }) => input === poison)) throw new Error("injected fault: the rules threw")
         return game.step(state, inputs)
       },
       bot: {

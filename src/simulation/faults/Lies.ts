@@ -1,12 +1,12 @@
-/** What a peer says that cannot be: its own messages with other numbers in them. They still parse. */
+/** Replaces the numbers in a peer's messages with impossible ones. The messages still parse. */
 import { stepMax } from "../../core/Believed.ts"
 import { encodeFrame, lengthBytes } from "../../protocol/Frame.ts"
 import { countMax } from "../../protocol/Ids.ts"
 import { decodeLinkBody } from "../../protocol/LinkBody.ts"
 
 /**
- * What a node says of itself and others that may be wrong without anybody's game being lost by it. A host's word, a vote
- * and what a node says that it holds are taken for true: against lies about those only signatures help.
+ * Messages whose numbers can be wrong without anyone losing game state. A host's events, votes and acknowledgements are
+ * trusted, because only signatures could protect against lies in those.
  */
 const harmless: Readonly<Record<string, ReadonlyArray<string>>> = {
   bully: ["election", "hosted", "ok", "refused", "reign-answer"],
@@ -14,7 +14,7 @@ const harmless: Readonly<Record<string, ReadonlyArray<string>>> = {
   beat: ["beat"]
 }
 
-/** The same frame with some of its numbers replaced, where it is one of those. */
+/** Replaces some of the numbers in a frame, if it carries one of those messages. */
 export const lieIn = (frame: Uint8Array, chance: () => number): Uint8Array => {
   const said = decodeLinkBody(frame.subarray(lengthBytes)) as readonly [string, { readonly _tag?: string }]
   const [conversation, message] = said
@@ -22,7 +22,7 @@ export const lieIn = (frame: Uint8Array, chance: () => number): Uint8Array => {
   return encodeFrame([conversation, lie(message, chance)], "msgpack")
 }
 
-/** Around a true number, and around the bounds of what is counted and believed. */
+/** Values near the true number and near the limits that nodes enforce. */
 const liesAbout = (truth: number): ReadonlyArray<number> => [
   0,
   truth + 1,
@@ -35,8 +35,8 @@ const liesAbout = (truth: number): ReadonlyArray<number> => [
 ]
 
 /**
- * The same data with each whole number replaced, or not, by chance (0 ≤ r < 1). The `root` of a reign stays: a host that
- * tells each member of another line than the others parts them for good, and only signatures could show that up.
+ * Replaces each integer with probability 1/2; `chance` returns 0 ≤ r < 1. A reign's `root` is left alone: a host that
+ * sends each member a different root separates them permanently, which only signatures could detect.
  */
 export const lie = (value: unknown, chance: () => number): unknown => {
   if (typeof value === "number") {

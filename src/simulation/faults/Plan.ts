@@ -1,25 +1,31 @@
-/** Draws what will befall a cluster, by seed: written down before the run begins, so that parts can be left out of it. */
+/**
+ * Generates a fault plan from a seed. The plan is fixed before the run starts, so that the shrinker can leave faults
+ * out.
+ */
 import type { Chance } from "../time/Chance.ts"
 import { type Fault, type FaultKind, type PlannedFault, weightOf } from "./Fault.ts"
 
 export interface PlanOptions {
   readonly machines: number
-  /** Faults begin within this time, in milliseconds since the run began. */
+  /** Faults start within this interval, in milliseconds since the start of the run. */
   readonly fromMs: number
   readonly toMs: number
-  /** The kinds that may come. */
+  /** The allowed kinds. */
   readonly kinds: ReadonlyArray<FaultKind>
-  /** All of them must come at least once. Otherwise the seed chooses some (swarm testing: Groce et al., ISSTA 2012). */
+  /**
+   * If true, every kind occurs at least once. Otherwise the seed selects a subset (swarm testing: Groce et al., ISSTA
+   * 2012).
+   */
   readonly every: boolean
 }
 
 /**
- * What gets through a hole for large packets, besides beats: as good as nothing, as in a game with large ticks; small messages; or
- * what every IPv4 network must let pass.
+ * The packet sizes that pass an MTU black hole, besides heartbeats: almost nothing (as in a game with large ticks),
+ * small messages, or the minimum that IPv4 guarantees.
  */
 const passingBytes = [12, 250, 524]
 
-/** The mean time between two faults is drawn from this range, in milliseconds: calm runs, and stormy ones. */
+/** The range of the mean time between faults, in milliseconds. It yields both calm and stormy runs. */
 const pauseMsMin = 300
 const pauseMsMax = 4_000
 
@@ -43,20 +49,23 @@ export const draw = (chance: Chance, options: PlanOptions): ReadonlyArray<Planne
   return plan.map((planned, index) => ({ index, ...planned }))
 }
 
-/** Each kind is in or out; never none at all. */
+/** Selects a random, non-empty subset of the kinds. */
 const swarm = (chance: Chance, kinds: ReadonlyArray<FaultKind>): ReadonlyArray<FaultKind> => {
   const chosen = kinds.filter(() => chance.happens(0.4))
   return chosen.length > 0 ? chosen : [chance.pick(kinds)]
 }
 
-/** `restMs`: until faults are over. What is on its way then still comes as late as it was to. */
+/**
+ * `restMs` is the time until faults stop. It limits faults that delay packets, because stopping does not release those
+ * early.
+ */
 const make = (chance: Chance, kind: FaultKind, { machines }: PlanOptions, restMs: number): Fault => {
   const slot = () => chance.below(machines)
   const all = Array.from({ length: machines }, (_, i) => i)
-  /** Some, but not all. */
+  /** A non-empty proper subset of the machines. */
   const side = () => chance.shuffled(all).slice(0, 1 + chance.below(Math.max(1, machines - 1))).sort((a, b) => a - b)
   const whole = (min: number, max: number) => Math.round(chance.between(min, max))
-  /** Mostly short, some long. */
+  /** Mostly short, occasionally long. */
   const lasting = (max: number) => Math.round(max * chance.float() ** 3) + 20
   const downMs = Math.round(chance.happens(0.5) ? chance.between(50, 500) : chance.between(500, 6_000))
   const apart = () => ({ side: side(), forMs: lasting(8_000) })
@@ -120,7 +129,7 @@ const make = (chance: Chance, kind: FaultKind, { machines }: PlanOptions, restMs
   return { kind, ...details[kind]() } as Fault
 }
 
-/** A random tree over all machines, and some pairs more. */
+/** A random spanning tree with a few extra edges. */
 const sparse = (chance: Chance, machines: number): ReadonlyArray<readonly [number, number]> => {
   const order = chance.shuffled(Array.from({ length: machines }, (_, i) => i))
   return order.flatMap((one, at) => {

@@ -1,4 +1,7 @@
-/** What a screen has made of bits, bases and the game's `ahead` is exactly what a server had folded. */
+/**
+ * Checks that the view a client decodes from deltas, baselines and the game's `ahead` equals the server's state
+ * exactly.
+ */
 import * as Room from "../../core/Room.ts"
 import { viewCodec } from "../../core/screen/ViewCodec.ts"
 import { firstDifferences } from "../../core/StateHash.ts"
@@ -11,17 +14,20 @@ import { keyOf } from "./Known.ts"
 import { Remembered } from "./Remembered.ts"
 import type { World } from "./World.ts"
 
-/** States remembered for comparison: no view is on its way for longer. */
+/** How many states to keep for comparison. No view is in flight for longer. */
 const rememberedMin = 16_384
-/** A cluster that nothing has befallen for so long has found together, in milliseconds. */
+/** A cluster that has had no fault for this many milliseconds has converged. */
 const calmMs = 12_000
-/** Ticks that come to a server together are one view. */
+/** Ticks that reach a server together produce a single view. */
 const conflatedTicks = 2
 
 const nameOf = ({ lineage, seq }: Pick<RoomView, "lineage" | "seq">): string => `${keyOf(lineage.at(-1)!.reign)}/${seq}`
 
 export class ExactnessOracle {
-  /** Nearly always one of a name: a server that has missed a room's end closes the log where it stands. */
+  /**
+   * Almost always one state per key. A server that missed a room's end closes the log at its own position, which adds
+   * another.
+   */
   private readonly states = new Remembered<ReadonlyArray<Room.RoomState>>(rememberedMin)
   private readonly newest = new WeakMap<SimulatedPlayer, ShownView>()
   private readonly held: ReturnType<typeof viewCodec>["held"]
@@ -42,14 +48,14 @@ export class ExactnessOracle {
     const { view } = shown
     const differences = (this.states.get(nameOf(view)) ?? []).map((state) => this.differences(state, view))
     if (!differences.includes("")) {
-      const what = differences.length === 0 ? "which no server has shown" : `with another ${differences[0]}`
+      const what = differences.length === 0 ? "which no server has shown" : `which differs in ${differences[0]}`
       this.world.fail("exact", `${player.name} has a view of event ${view.seq}, ${what}`)
     }
     this.beats(player, shown)
     this.newest.set(player, shown)
   }
 
-  /** Of inputs a screen knows its own seat's. */
+  /** A client receives acknowledgements only for its own seat. */
   private differences(state: Room.RoomState, view: RoomView): string {
     const folded = Room.view(this.game, state)
     const acks = Object.fromEntries(Object.keys(view.acks).map((seat) => [seat, folded.acks[seat]!]))
@@ -63,7 +69,7 @@ export class ExactnessOracle {
     const ticks = view.clock - before.view.clock
     if (ticks <= heartbeatMs * this.game.tickRate / 1_000 + conflatedTicks) return
     if (Math.min(nowMs(), disturbances.calmMs(() => true)) > calmMs) {
-      fail("exact", `${player.name} was told nothing for ${ticks} ticks, though all was well`)
+      fail("exact", `${player.name} received no view for ${ticks} ticks, although there was no fault`)
     }
   }
 }

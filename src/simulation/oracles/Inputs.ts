@@ -1,4 +1,4 @@
-/** Promise 3: what became of the inputs that players sent. */
+/** Promise 3: tracks every input that players send. */
 import { chainInput } from "../../core/InputLedger.ts"
 import type { RoomState } from "../../core/Room.ts"
 import type { BotRecord } from "../../layers/clients/BotsPlaying.ts"
@@ -10,40 +10,46 @@ import { headOf } from "./Logs.ts"
 import { lineOf } from "./ThinScreens.ts"
 import { isLossless, type World } from "./World.ts"
 
-/** Inputs that far back are in nobody's hands any more. */
+/** Inputs older than this are no longer buffered anywhere. */
 const rememberedNumbers = 256
-/** After so many tries to explain a state it is taken for explained: splits that heal leave many ways. */
+/**
+ * After this many attempts a state is accepted as explained. Healed partitions can leave too many combinations to
+ * search.
+ */
 const triesMax = 50_000
 
-/** What one player sent in one seat. */
+/** The inputs that one player sent from one seat. */
 class Account {
-  /** What it sent last, and when. */
+  /** The last input number sent, and when. */
   private last = { number: 0, atMs: 0 }
-  /** The last number of which it was told, which goes back when another lineage goes on. */
+  /** The last number acknowledged to the player. It decreases when another lineage wins. */
   told = 0
-  /** The inputs sent under each number; more than one only after a split. */
+  /** The inputs sent under each number. There can be several only after a partition. */
   private readonly sent = new Map<number, Array<unknown>>()
-  /** The running hashes that states had at each number, once explained: one for each lineage. */
+  /** The verified running hashes at each number, one per lineage. */
   private readonly hashes = new Map<number, Set<number>>([[0, new Set([0])]])
   private highest = 0
   acknowledged = 0
   acknowledgedAtMs = -Infinity
-  /** The reign that ordered it, and the line that this is of. */
+  /** The reign that ordered the acknowledged input, and that reign's root. */
   acknowledgedIn: ReignRef | null = null
   acknowledgedLine: ReignRef | null = null
-  /** An event of its room by which it was applied. */
+  /** An event number by which the input had been applied. */
   acknowledgedBy = Infinity
-  /** The nodes that had applied it by then, as far as somebody who plays counts on them. */
+  /** The nodes that had applied the input by then and that the player relies on. */
   holders: ReadonlyArray<Known> = []
 
-  /** The seed of the room whose seat this is. */
+  /** The seed of the room that the seat belongs to. */
   private room: number | null = null
 
   constructor(readonly player: string, readonly seat: number) {}
 
-  /** Whether it is of this room by now: where its own has ended, the player may have a seat with this number in the next. */
+  /**
+   * Whether the account belongs to this room. After its room has ended, the player may get the same seat number in the
+   * next one.
+   */
   isOf(room: number, ended: ReadonlySet<number>): boolean {
-    // It may go on where nobody heard of its end.
+    // An ended room may continue on nodes that missed its end.
     if (ended.has(room)) return false
     if (this.room !== null && this.room !== room && ended.has(this.room)) {
       this.acknowledged = 0
@@ -59,7 +65,7 @@ class Account {
     this.last = { number, atMs: 0 }
   }
 
-  /** Whether it waits for an answer since before this moment. */
+  /** Whether an input sent before this time is still unacknowledged. */
   waitsSince(ms: number): boolean {
     return this.last.number > this.told && this.last.atMs < ms
   }
@@ -72,7 +78,10 @@ class Account {
     this.hashes.delete(number - rememberedNumbers)
   }
 
-  /** Whether exactly inputs that were sent made this hash, each once and in order; true too where it is too long ago. */
+  /**
+   * Whether the hash results from applying sent inputs once each and in order. Also true if the inputs are too old to
+   * check.
+   */
   explains({ inputHash, lastInput }: SeatRecord): boolean {
     if (lastInput <= this.highest - rememberedNumbers) return true
     const known = this.hashes.get(lastInput) ?? new Set()
@@ -82,7 +91,7 @@ class Account {
     return true
   }
 
-  /** From what was explained before, the nearest first: states are looked at often, so that is a few inputs back. */
+  /** Searches from the nearest verified hash. States are checked often, so that is only a few inputs back. */
   private leadsTo(number: number, hash: number): boolean {
     let tries = triesMax
     const reaches = (at: number, from: number): boolean => {
@@ -100,15 +109,15 @@ class Account {
 
 export class InputOracle {
   private readonly accounts = new Map<string, Account>()
-  /** By player: where it plays, and in which seat. */
+  /** Each player's process and seat. */
   private readonly processes = new Map<string, SimulatedProcess>()
   private readonly seats = new Map<string, number>()
-  /** Players whose room has ended, until they have a seat in the next one. */
+  /** Players whose room has ended and who have no seat in the next one yet. */
   private readonly roomless = new Set<string>()
 
   constructor(private readonly world: World) {}
 
-  /** `known`: the node that it plays at; null: it is a thin client. */
+  /** `known` is the player's node, or null for a thin client. */
   played(process: SimulatedProcess, known: Known | null, bot: number, record: BotRecord): void {
     const player = `${process.name}-${bot}`
     this.processes.set(player, process)
@@ -130,7 +139,7 @@ export class InputOracle {
     const reigns = world.reignsOf(epoch)
     const line = known === null ? lineOf(reigns) : known.standing?.reign?.root ?? null
     if (verdict === "disputed") {
-      world.fail("3", `${account.player} was acknowledged input ${number} with another hash than it sent`)
+      world.fail("3", `input ${number} of ${account.player} was acknowledged with the wrong hash`)
     }
     account.told = number
     if (number <= account.acknowledged) return
@@ -144,7 +153,7 @@ export class InputOracle {
     account.holders = known === null ? world.alive().filter(has(account.seat, number, line)) : [known]
   }
 
-  /** Whoever played there takes another seat in another room, whose seats are counted anew. */
+  /** The process's players will join a new room, where seat numbers start again. */
   ended(process: SimulatedProcess): void {
     for (const [key, { player }] of this.accounts) {
       if (this.processes.get(player) !== process) continue
@@ -161,7 +170,7 @@ export class InputOracle {
       if (!account.explains(seat)) {
         this.world.fail(
           "3",
-          `${node.name} has applied other inputs of ${seat.profile.name} up to number ${seat.lastInput} than were sent`
+          `${node.name} applied inputs that ${seat.profile.name} did not send, up to number ${seat.lastInput}`
         )
       }
       this.kept(known, state, seat, account)
@@ -173,21 +182,21 @@ export class InputOracle {
     const { acknowledged, acknowledgedAtMs, acknowledgedBy, acknowledgedIn, acknowledgedLine, holders } = account
     if (seat.lastInput >= acknowledged || acknowledgedIn === null || !isLossless(this.world, known)) return
     if (acknowledgedLine === null || !equals(acknowledgedLine, known.standing?.reign?.root ?? null)) return
-    // What only those have seen who are gone must survive where a majority remembers it.
+    // An input must survive while a node that held it is up or, with a quorum, while a majority remembers it.
     const { isCommitted, memory, quorum } = this.world
     const held = quorum ? memory.holds(acknowledgedLine, acknowledgedAtMs) : holders.some(({ node }) => node.isUp)
     if (!held) return
-    // A committed log has one order; of others only a newer reign's must have it.
+    // A committed log has a single order. Otherwise, only the states of newer reigns must contain the input.
     const isDue = isCommitted ? state.seq >= acknowledgedBy : compare(state.reign, acknowledgedIn) > 0
     if (isDue) {
       this.world.fail(
         "3",
-        `input ${acknowledged} of ${seat.profile.name} was acknowledged, and is not in ${headOf(state)} on ${node.name}`
+        `input ${acknowledged} of ${seat.profile.name} was acknowledged but is not in ${headOf(state)} on ${node.name}`
       )
     }
   }
 
-  /** Players who still wait for an acknowledgement of something that they sent before this moment. */
+  /** Players with an unacknowledged input that was sent before this time. */
   unheard(beforeMs: number): ReadonlyArray<string> {
     return [...this.accounts.values()].flatMap((account) => {
       const { player, seat } = account

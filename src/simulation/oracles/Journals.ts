@@ -1,4 +1,7 @@
-/** A node comes back with all that its screens were shown, or its disk is to blame; and a journal that was harmed knows it. */
+/**
+ * Checks that a restarted node recovers everything that its clients saw, unless its disk failed, and that a damaged
+ * journal is detected.
+ */
 import * as Room from "../../core/Room.ts"
 import { mainRoom, type PeerId } from "../../protocol/Ids.ts"
 import type { JournalService } from "../../services/Journal.ts"
@@ -8,7 +11,7 @@ import { headOf } from "./Logs.ts"
 import type { World } from "./World.ts"
 
 export class JournalOracle {
-  /** Each node's last process that came as far as to have rooms. */
+  /** Each node's last process that got as far as loading its rooms. */
   private readonly last = new Map<PeerId, SimulatedNode>()
 
   constructor(private readonly world: Pick<World, "fail" | "quorum">) {}
@@ -23,13 +26,13 @@ export class JournalOracle {
     const wasImpatient = disk.sync !== "ack" && !this.world.quorum && (disk.wasSlow || before?.lastStop !== null)
     const isExcused = wasImpatient || disk.lostUnsynced || (disk.wasHarmed && !found.isWhole)
     if (trouble()?.what !== "stopped") disk.looked()
-    // What has ended, or has given way to another log, need not be there.
+    // A room that ended, or whose log was replaced by another, need not be recovered.
     if (isExcused || shown === null || folded === null || folded.ended) return
     if (shown.seed !== folded.seed || !Room.contains(folded, shown)) return
     if (state === undefined || !Room.contains(state, shown) || state.clock < shown.clock) {
       this.world.fail(
         "kept",
-        `${name} is back with ${state ? headOf(state) : "nothing"}, and had shown ${headOf(shown)}`
+        `${name} recovered ${state ? headOf(state) : "nothing"} but had shown ${headOf(shown)}`
       )
     }
   }

@@ -1,4 +1,4 @@
-/** What the oracles know of one process, which it does not know itself. */
+/** The oracles' record of one process. */
 import type { RoomState } from "../../core/Room.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import type { Standing } from "../../services/Election.ts"
@@ -6,31 +6,31 @@ import type { SimulatedNode } from "../SimulatedNode.ts"
 
 export interface Known {
   readonly node: SimulatedNode
-  /** The reigns that this process has hosted, or had a host in. */
+  /** The reigns in which this process was the host or followed one. */
   readonly followed: Set<string>
   standing: Standing | null
   /** When its reign last changed. */
   reignedAtMs: number
-  /** How many of its tasks had run when somebody last looked. */
+  /** Its task count at the last check. */
   tasks: number
-  /** Its main room, folded as far as it was when somebody last looked. */
+  /** The state of its main room at the last check. */
   state: RoomState | null
-  /** What the process held that this node had before, and when that gave way to this one. */
+  /** The state held by the node's previous process, and when this process replaced it. */
   readonly before: { readonly state: RoomState | null; readonly untilMs: number } | null
-  /** What its screens were shown of it last, and the root of the line of reigns that it was in then. */
+  /** The last state shown to its clients, and the root of its reign at that time. */
   shown: RoomState | null
   shownLine: ReignRef | null
   shownAtMs: number
-  /** When it last had a host, or could not run. */
+  /** When it last had a host or was unable to run. */
   hostedAtMs: number
-  /** When it was asked to end; null: it was not. */
+  /** When it was asked to shut down, or null. */
   leavesSinceMs: number | null
-  /** Events in a row that it ordered after everybody else had gone on without it. */
+  /** Consecutive events that it ordered after all other nodes had moved to a new host. */
   orderedDeposed: number
 }
 
 export const stateOf = (node: SimulatedNode): RoomState | null => node.room?.state() ?? null
 export const shownOf = (node: SimulatedNode): RoomState | null => node.room?.shown() ?? null
 
-/** For sets and maps. */
+/** A key for sets and maps. */
 export const keyOf = ({ epoch, host }: ReignRef): string => `${epoch}/${host}`

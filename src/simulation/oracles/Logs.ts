@@ -1,36 +1,37 @@
-/** Promise 4, and what a log is: one event per number, the same for all who have it. */
+/** Promise 4, and log agreement: nodes with the same event number in the same reign have the same state. */
 import * as Room from "../../core/Room.ts"
 import { compare, equals } from "../../protocol/Reign.ts"
 import { keyOf, type Known } from "./Known.ts"
 import { Remembered } from "./Remembered.ts"
 import { isLossless, type World } from "./World.ts"
 
-/** Every so manieth state is compared whole with those of others; the rest by what changes with every event. */
+/** Every Nth state is compared by its full hash, the others by a cheap fingerprint. */
 const hashEvery = 16
-/** States remembered for comparison; older ones are held by nobody any more. */
+/** How many states to keep for comparison. No node holds older ones. */
 const rememberedMin = 8_192
-/** Nobody is stopped for so long without noticing it. */
+/** A process always notices a pause of this length. */
 const noticedMs = 250
-/** Who has been in reach for so long is live to all. */
+/** A node that has been reachable for this long is considered live by all. */
 const knownMs = 1_000
 const backsOffMs = 5_000
 
 export class LogOracle {
-  /** By reign and seq: what the first node that had it had. */
+  /** The first state seen for each reign and event number. */
   private readonly seen = new Remembered<{ readonly node: string; readonly print: number }>(rememberedMin)
 
   constructor(private readonly world: World) {}
 
-  /** `known.state` is still the one before. */
+  /** `known.state` is still the previous state. */
   folded(known: Known, state: Room.RoomState): void {
     const { node, standing, state: before } = known
-    // With a quorum, what only a stranger to a reign holds is no part of what goes on, but for what was shown and must last.
+    // With a quorum, events held only by a non-member may be dropped, unless they were shown and must survive.
     const { quorum } = this.world
     const dropped = quorum &&
       (known.shown === null || Room.contains(state, known.shown) || !isLossless(this.world, known))
-    // A committed room that takes the place of one that ended counts anew.
+    // A committed room that replaces an ended one restarts its numbering.
     const isAnother = this.world.isCommitted && before?.seed !== state.seed
-    // The side of a split that goes on may have ordered nothing since; what the other one had gives way to it.
+    // The winning side of a partition may have ordered nothing since the split. Its log still replaces the other
+    // side's.
     const gaveWay = standing?.role === "peer" && standing.over.some((over) => equals(over, before?.reign ?? null))
     if (before !== null && Room.compareHeads(state, before) < 0 && !dropped && !isAnother && !gaveWay) {
       this.world.fail(
@@ -38,29 +39,30 @@ export class LogOracle {
         `the log of ${node.name} went back from ${headOf(before)} to ${headOf(state)}`
       )
     }
-    // A node that has missed a room's end closes the log where it stands.
+    // A node that missed a room's end closes the log at its own position.
     if (!state.ended) this.same(node.name, state)
-    // What is committed is folded, whoever hosts.
+    // Committed events are applied regardless of the current host.
     if (this.world.isCommitted) return
     const accepted = standing?.reign ?? null
     if (accepted !== null && node.isUp && node.process.isRunning && compare(state.reign, accepted) > 0) {
-      this.world.fail("4", `${node.name} folded ${headOf(state)}, and has accepted epoch ${accepted.epoch} only`)
+      this.world.fail("4", `${node.name} applied ${headOf(state)} but has only accepted epoch ${accepted.epoch}`)
     }
     this.ordered(known, state)
   }
 
-  /** A host that was stopped meanwhile, and all others have gone on without it: one event may have been on its way. */
+  /** A host that was replaced while it was paused may order at most one more event, which was already under way. */
   private ordered(known: Known, state: Room.RoomState): void {
     const { node, standing } = known
     if (standing?.role !== "host" || !equals(standing.reign, state.reign) || state.seq === known.state?.seq) return
     const stop = node.lastStop
     if (stop === null || stop.forMs < noticedMs) return
-    // What happened to others may keep them from answering.
+    // Faults on other nodes may keep them from answering.
     if (this.world.nowMs() - stop.endedAtMs >= this.world.disturbances.calmMs((scope) => scope !== node.slot)) return
-    // After losses TCP backs off for seconds, and an answer waits behind what it has to send again.
+    // After packet loss TCP backs off for seconds, and an answer queues behind the retransmissions.
     if (this.world.disturbances.calmMs((scope) => scope === "cables") < backsOffMs) return
     const others = this.world.alive().filter((other) => other !== known)
-    // Somebody who knows better, and whom this node took for live when it was stopped: who stood still then is not asked.
+    // The host must have considered a better-informed peer live when it was paused. It does not ask peers that were
+    // paused too.
     const sinceMs = this.world.nowMs() - stop.endedAtMs + stop.forMs + knownMs
     const knew = (other: Known): boolean =>
       other.followed.has(keyOf(state.reign)) && this.world.cables().wholeForMs(node.slot, other.node.slot) > sinceMs
@@ -72,7 +74,7 @@ export class LogOracle {
       )
     known.orderedDeposed = deposed ? known.orderedDeposed + state.seq - (known.state?.seq ?? 0) : 0
     if (known.orderedDeposed > 1) {
-      this.world.fail("asks", `${node.name} went on to ${headOf(state)} though all others follow another host`)
+      this.world.fail("asks", `${node.name} ordered ${headOf(state)} although all other nodes follow another host`)
     }
   }
 
@@ -88,7 +90,7 @@ export class LogOracle {
   }
 }
 
-/** What nearly every difference shows in: who sits there, and which inputs were applied. */
+/** Covers the seats and their applied inputs, where almost every divergence shows. */
 const quickPrint = (state: Room.RoomState): number => {
   let print: number = state.clock
   for (const seat of state.seats) print = (Math.imul(print, 31) + seat.seat * 7 + seat.inputHash + seat.lastInput) | 0

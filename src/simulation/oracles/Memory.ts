@@ -1,7 +1,8 @@
 /**
- * With a quorum: until when what screens were shown may have been forgotten. Without journals logs are in memory, so what was shown before
- * there was no majority of a reign's members that had not ended since may be lost (docs/guarantees). A committed log that is kept
- * forgets nothing, nor does a journal whose disk is sound. One that does not wait for its syncs forgets some at a power cut, unawares.
+ * Tracks, with a quorum, the last time at which shown states may legitimately have been forgotten. Without journals,
+ * logs live in memory, so earlier states may be lost once a majority of a reign's members have restarted (see
+ * docs/guarantees). A stored committed log forgets nothing, and neither does a journal on a healthy disk. A journal
+ * that does not wait for syncs can lose data in a power cut without noticing.
  */
 import { majority } from "../../core/raft/Quorum.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
@@ -10,15 +11,15 @@ import type { Standing } from "../../services/Election.ts"
 import { keyOf, type Known, shownOf } from "./Known.ts"
 
 interface Line {
-  /** The newest reign of the line that was hosted. */
+  /** The newest reign of this line that had a host. */
   reign: Reign
   forgottenAtMs: number
 }
 
 export class Memory {
-  /** By the reign that the line began with. */
+  /** Keyed by the root reign of each line. */
   private readonly lines = new Map<string, Line>()
-  /** Whose journals lack something, until they have kept what a host has told them since. */
+  /** Nodes whose journals are incomplete, until they have stored a state from a host again. */
   private readonly harmed = new Set<PeerId>()
 
   constructor(
@@ -58,7 +59,7 @@ export class Memory {
     }
   }
 
-  /** Whether what was shown in this line at that time must still be known. */
+  /** Whether a state shown in this line at this time must still exist. */
   holds(root: ReignRef, atMs: number): boolean {
     return atMs > (this.lines.get(keyOf(root))?.forgottenAtMs ?? -Infinity)
   }

@@ -1,4 +1,7 @@
-/** All oracles of a run: they look at every node whenever nothing is left to do at a moment, and hear what nodes are told. */
+/**
+ * Combines the oracles of a run. They inspect every node whenever the scheduler is idle, and receive the nodes'
+ * notices.
+ */
 import type { BotRecord } from "../../layers/clients/BotsPlaying.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { equals, type Reign } from "../../protocol/Reign.ts"
@@ -18,7 +21,7 @@ import { ThinScreenOracle } from "./ThinScreens.ts"
 import { WayOracle } from "./Ways.ts"
 import type { World } from "./World.ts"
 
-/** What may take seconds is not looked at after each of a millisecond's messages. */
+/** Checks with deadlines of seconds run at this interval rather than after every message. */
 const clocksEveryMs = 15
 
 export class Oracles {
@@ -31,7 +34,7 @@ export class Oracles {
   private readonly ways: WayOracle
   private readonly order: OrderOracle
   private readonly memory: Memory
-  /** By epoch; nearly always one. */
+  /** Almost always one reign per epoch. */
   private readonly reignsByEpoch = new Map<number, Array<Reign>>()
   private clocksDueAtMs = 0
 
@@ -88,7 +91,7 @@ export class Oracles {
     this.memory.stood(standing)
     const { reign } = standing
     if (reign === null) return
-    // A process that starts only remembers the reign that its node was in.
+    // A process that is starting has only loaded its node's last reign from disk.
     if (standing.role !== "electing") known.followed.add(keyOf(reign))
     const same = this.reignsByEpoch.get(reign.epoch)
     if (same === undefined) this.reignsByEpoch.set(reign.epoch, [reign])
@@ -120,7 +123,7 @@ export class Oracles {
     if (known !== null) this.order.played(known, `${process.name}-${bot}`, record)
   }
 
-  /** Players whose inputs from before this moment nobody has answered. */
+  /** Players with an unacknowledged input that was sent before this time. */
   unheard(beforeMs: number): ReadonlyArray<string> {
     return this.inputs.unheard(beforeMs)
   }
@@ -134,9 +137,9 @@ export class Oracles {
     if (this.world.nowMs() < this.clocksDueAtMs) return
     this.clocksDueAtMs = this.world.nowMs() + clocksEveryMs
     this.screens.look()
-    // Nothing ticks where nobody says anything.
+    // A committed room does not tick without inputs.
     if (!this.world.isCommitted) this.ways.look()
-    // Losses that nobody was told of in time.
+    // Rollbacks that were not reported to the client in time.
     for (const { setbacks } of [this.screens, this.thinScreens]) {
       for (const overdue of setbacks.overdue()) this.world.fail("2", overdue)
     }
@@ -149,9 +152,9 @@ export class Oracles {
     known.tasks = count
     const state = stateOf(known.node)
     if (state !== null && state !== known.state) {
-      // What its players found in the states before this one.
+      // Disputes that its players found in earlier states.
       if (state.seats !== known.state?.seats && known.node.disputed > 0) {
-        this.world.fail("3", `${known.node.name} found inputs applied that nobody had sent so`)
+        this.world.fail("3", `${known.node.name} found applied inputs that differ from those sent`)
       }
       this.logs.folded(known, state)
       this.screens.folded(known, state)
@@ -159,7 +162,7 @@ export class Oracles {
       this.order.folded(known, state)
       known.state = state
     }
-    // Who leaves is not asked any more what reign it is in.
+    // A node that is shutting down no longer reports its reign.
     const shown = known.node.isUp ? shownOf(known.node) : null
     if (shown !== null && shown !== known.shown) {
       this.screens.shown(known, shown)
@@ -169,7 +172,7 @@ export class Oracles {
     }
   }
 
-  /** What a late word of a process that is gone belongs to has been replaced by its next start. */
+  /** Returns null for a late event from a process that has since been replaced by a restart. */
   private of(process: SimulatedProcess): Known | null {
     const known = this.known.get(process.peerId)
     return known?.node === process ? known : null

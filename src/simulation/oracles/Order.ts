@@ -1,6 +1,6 @@
 /**
- * Committed rooms are linearizable (Herlihy and Wing, 1990): there is one order of all inputs, and it respects real time. Whatever
- * was sent after a player had been told that another input counts comes after that one, at whatever nodes the two play.
+ * Checks that committed rooms are linearizable (Herlihy and Wing, 1990): all inputs have one order, which respects real
+ * time. An input sent after another was acknowledged must be ordered after it, whichever nodes the two players use.
  */
 import type { RoomState } from "../../core/Room.ts"
 import type { BotRecord } from "../../layers/clients/BotsPlaying.ts"
@@ -8,21 +8,21 @@ import { keyOf, type Known } from "./Known.ts"
 import { headOf } from "./Logs.ts"
 import type { World } from "./World.ts"
 
-/** What was known when an input was sent. */
+/** The situation when an input was sent. */
 interface Sent {
   readonly number: number
-  /** The room's log: of the line of reigns that its player was in. */
+  /** Identifies the room's log in the player's line of reigns. */
   readonly log: string
-  /** The newest event of that log that anybody had acknowledged an input by. */
+  /** The newest event of that log at which any input had been acknowledged. */
   readonly after: number
 }
 
 const rememberedMax = 256
 
 export class OrderOracle {
-  /** By log. */
+  /** Keyed by log. */
   private readonly acknowledged = new Map<string, number>()
-  /** By player and seat, oldest first. */
+  /** Keyed by player and seat, oldest first. */
   private readonly sent = new Map<string, ReadonlyArray<Sent>>()
 
   constructor(private readonly world: World) {}
@@ -47,7 +47,7 @@ export class OrderOracle {
       if (sent === undefined || sent.log !== log || state.seq > sent.after) continue
       this.world.fail(
         "order",
-        `input ${sent.number} of ${profile.name} is in ${headOf(state)} already, though event ${sent.after} had been `
+        `input ${sent.number} of ${profile.name} is already in ${headOf(state)}, although event ${sent.after} was `
           + "acknowledged before it was sent"
       )
     }

@@ -1,4 +1,4 @@
-/** Promise 1, what makes a reign, who may take over from whom, and how long a node may be without a host. */
+/** Checks elections: promise 1, majorities, takeovers, and how long a node may go without a host. */
 import { majority } from "../../core/raft/Quorum.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { equals, type Reign, type ReignRef } from "../../protocol/Reign.ts"
@@ -6,38 +6,40 @@ import type { Standing } from "../../services/Election.ts"
 import { keyOf, type Known } from "./Known.ts"
 import type { World } from "./World.ts"
 
-/** A host that was well for so long, and hosted for so long, is not to be taken over. */
+/** A host that has been healthy and in office for this long must not be replaced. */
 const wellMs = 5_000
-/** A host that was in reach for so long is seen. */
+/** A host that has been reachable for this long must have been detected. */
 const reachedMs = 1_500
-/** Followers are counted in a heal once they have not changed for so long. */
+/** When a partition heals, followers count only if they have not changed hosts for this long. */
 const countedMs = 1_500
-/** Whoever has lost its host has another within this time, even where the peers that it asks do not answer. */
+/** A node that lost its host must have a new one within this time, even if its peers do not answer. */
 const hostWithinMs = 2_000
-/** Only once the network has been whole for so long: a host may be seen only by way of two others. */
+/**
+ * That deadline applies only once the network has been healthy for this long, because a host may be two relays away.
+ */
 const wholeMs = 500
 
-/** Where machines have far too much to do, and nothing else happens, hosts change no more often after so long. */
+/** After this long under overload and no other fault, the host may change at most `changesMax` times. */
 const settlesMs = 20_000
 const changesMax = 2
 
-/** For so long it may be on its way that somebody who leaves has accepted a reign. */
+/** A departing node's acceptance of a reign may be in flight for this long. */
 const leavesMs = 500
 
 export class ReignOracle {
-  /** What each node has accepted, across restarts with the same id. */
+  /** Each node's accepted reign, across restarts with the same id. */
   private readonly accepted = new Map<PeerId, Reign>()
-  /** Who has ever accepted a reign, by epoch and host. */
+  /** The nodes that ever accepted each reign, keyed by epoch and host. */
   private readonly supporters = new Map<string, Set<PeerId>>()
 
-  /** Who began a reign, by the line that it is of and its epoch. */
+  /** The host of each reign, keyed by root and epoch. */
   private readonly hosts = new Map<string, PeerId>()
-  /** How many reigns have begun since machines had far too much to do, and should have settled. */
+  /** How many reigns have started since overloaded machines should have settled. */
   private changes = 0
 
   constructor(private readonly world: World) {}
 
-  /** Before the standing is written down. */
+  /** Called before `known.standing` is updated. */
   stood(known: Known, standing: Standing): void {
     const { reign } = standing
     if (reign === null) return
@@ -53,7 +55,7 @@ export class ReignOracle {
       else if (reign.host === peerId && !equals(reign, reign.root)) this.counted(known, reign, supporters)
     }
     const bySilence = standing.cause === "crash" || standing.cause === "silence"
-    // By Raft a majority elects the host of all, whomever the others see.
+    // Under Raft a majority elects the host for everyone, regardless of what the other nodes see.
     const alone = this.world.election === "bully"
     if (alone && standing.role === "peer" && before !== null && !equals(before, reign) && bySilence) {
       this.deserts(known, before)
@@ -66,13 +68,13 @@ export class ReignOracle {
   }
 
   /**
-   * Without a quorum somebody hosts, if only this node for itself. On a broken network that takes as long as it takes.
+   * Without a quorum every node must get a host, if necessary itself. There is no deadline while the network is faulty.
    */
   waits(known: Known): void {
     const { disturbances, fail, nowMs } = this.world
     const { isUp, name, process, slot } = known.node
     const broken = disturbances.calmMs((scope) => scope === "cuts" || scope === "holes" || scope === "cables") < wholeMs
-    // While it waits for its disk nothing may happen at all, and nobody looks.
+    // A node that is waiting for its disk at startup cannot run an election.
     const isLoading = known.standing === null && disturbances.calmMs((scope) => scope === slot) < wholeMs
     const hindered = !process.isRunning || broken || disturbances.lasts(slot) || isLoading || this.isHeldUp()
     if (!isUp || hindered || (known.standing !== null && known.standing.role !== "electing")) {
@@ -82,7 +84,10 @@ export class ReignOracle {
     }
   }
 
-  /** Somebody follows a host whose machine stands still in part: it beats, and nobody else can tell (docs/guarantees). */
+  /**
+   * Whether a node follows a partly stalled host. Such a host still sends heartbeats, so peers cannot detect the stall
+   * (see docs/guarantees).
+   */
   private isHeldUp(): boolean {
     const { disturbances, known } = this.world
     return this.world.alive().some(({ standing }) => {
@@ -100,13 +105,13 @@ export class ReignOracle {
     }
   }
 
-  /** With a quorum, whoever leaves one line of reigns for another does so by its host's consent. */
+  /** With a quorum, a node may move to another line of reigns only with its host's consent. */
   private line({ node }: Known, before: Reign, { over, reign }: Standing): void {
     if (reign === null || equals(before.root, reign.root)) return
-    // A newcomer that its group has forgotten before it had a vote there may look for another.
+    // A newcomer that its group dropped before it became a voter may join another group.
     if (this.world.election === "raft" && !before.members.includes(node.peerId)) return
     const asked = before.host === node.peerId || before.members.includes(reign.host)
-    // The host itself is of the other line by now.
+    // The host itself has already moved to the other line.
     const gone = equals(this.accepted.get(before.host)?.root ?? null, reign.root)
     const consented = asked || gone || over.some((ended) => equals(ended, before))
     if (!consented) {
@@ -114,23 +119,25 @@ export class ReignOracle {
     }
   }
 
-  /** By Raft the whole group has one host per epoch, not only each node: its members have voted before anybody hosts. */
+  /** Under Raft the whole group has one host per epoch, because a majority votes before a host takes office. */
   private unique({ node }: Known, { epoch, host, root }: Reign): void {
     const key = `${keyOf(root)} ${epoch}`
     const first = this.hosts.get(key) ?? host
     this.hosts.set(key, first)
-    if (first !== host) this.world.fail("1", `${node.name} follows ${host} in epoch ${epoch}, and others ${first}`)
+    if (first !== host) {
+      this.world.fail("1", `${node.name} follows ${host} in epoch ${epoch}, but others follow ${first}`)
+    }
   }
 
   private counted({ node }: Known, reign: Reign, supporters: ReadonlySet<PeerId>): void {
-    // Who leaves may accept it with its last words, of which nobody is told here.
+    // A departing node may accept a reign in its final messages, which the oracle does not observe.
     const leaves = (id: PeerId) =>
       this.world.nowMs() - (this.world.known.get(id)?.leavesSinceMs ?? -Infinity) < leavesMs
     const votes = reign.members.filter((id) => supporters.has(id) || leaves(id)).length
     if (votes >= majority(reign.members.length)) return
     this.world.fail(
       "majority",
-      `${node.name} began epoch ${reign.epoch}, which ${votes} of ${reign.members.length} members have accepted`
+      `${node.name} started epoch ${reign.epoch}, which only ${votes} of ${reign.members.length} members accepted`
     )
   }
 
@@ -138,13 +145,13 @@ export class ReignOracle {
     const starvedMs = this.world.disturbances.onlyMs("starved")
     this.changes = starvedMs < settlesMs ? 0 : this.changes + 1
     if (this.changes > changesMax) {
-      this.world.fail("settles", `${node.name} begins epoch ${epoch}, ${Math.round(starvedMs)} ms after it began`)
+      this.world.fail("settles", `${node.name} started epoch ${epoch} after ${Math.round(starvedMs)} ms of overload`)
     }
   }
 
   private takeover(known: Known, reign: Reign): void {
     const { world } = this
-    // That it stood still itself is no reason either.
+    // A node's own pause does not justify a takeover either.
     const calmMs = world.disturbances.calmMs((scope) => scope !== known.node.slot)
     if (calmMs < wellMs) return
     const well = world.alive().find((other) =>
@@ -154,13 +161,13 @@ export class ReignOracle {
     if (well === undefined) return
     world.fail(
       "takeover",
-      `${known.node.name} began reign ${reign.epoch} although ${well.node.name} hosted, and nothing was wrong for ${
+      `${known.node.name} started epoch ${reign.epoch} although ${well.node.name} was the host, with no fault for ${
         Math.round(calmMs)
       } ms`
     )
   }
 
-  /** Who sees its host well does not follow somebody who has lost it. */
+  /** A node that can reach its host must not follow a claimant that cannot. */
   private deserts(known: Known, before: Reign): void {
     const { world } = this
     const host = world.known.get(before.host)
@@ -177,7 +184,7 @@ export class ReignOracle {
     if (calmMs < reachedMs) return
     world.fail(
       "takeover",
-      `${known.node.name} left ${host.node.name}, which hosted and was in reach for ${Math.round(calmMs)} ms`
+      `${known.node.name} left its host ${host.node.name}, which had been reachable for ${Math.round(calmMs)} ms`
     )
   }
 
@@ -192,11 +199,11 @@ export class ReignOracle {
     const all = [...ours, ...theirs]
     if (all.some((one) => world.nowMs() - one.reignedAtMs < countedMs)) return
     const seated = theirs.some((one) => one.state?.seats.some((seat) => seat.awaySince === null))
-    // This host's own entry has the new reign only after this.
+    // This host's own record still has the old reign at this point.
     if (seated && theirs.length > ours.length) {
       world.fail(
         "healing",
-        `${known.node.name} goes on with ${ours.length} of its reign, over ${theirs.length} of ${other.host}'s`
+        `${known.node.name} won with ${ours.length} members against the ${theirs.length} of ${other.host}`
       )
     }
   }

@@ -1,4 +1,4 @@
-/** A map of the newest entries: at least `least` of them, and twice as many at most. */
+/** A map that keeps only its newest entries: at least `least`, and at most twice as many. */
 export class Remembered<A> {
   private newer = new Map<string, A>()
   private older = new Map<string, A>()

@@ -1,4 +1,4 @@
-/** Promise 2, and what screens may see at all. */
+/** Checks promise 2, and which states a node may show to its clients. */
 import { majority } from "../../core/raft/Quorum.ts"
 import * as Room from "../../core/Room.ts"
 import { equals, type ReignRef } from "../../protocol/Reign.ts"
@@ -7,32 +7,35 @@ import { headOf } from "./Logs.ts"
 import { Setbacks } from "./Setbacks.ts"
 import { isLossless, type World } from "./World.ts"
 
-/** What was lost may be on its way for so long after the last fault. */
+/** The effects of a fault may last this long after it ends. */
 const calmMs = 5_000
-/** Who follows a host undisturbed for so long holds what that shows. */
+/** A node that has followed a host undisturbed for this long holds the states that the host shows. */
 const followingMs = 1_500
-/** Whoever loses something, since another group's log takes its own one's place, is in that group's reign after so long. */
+/** A node whose log is replaced by another group's must have joined that group's reign within this time. */
 const changingMs = 5_000
 
 interface Loss {
   readonly known: Known
   readonly line: ReignRef | null
   readonly atMs: number
-  /** What its screen saw go back; null: it was told that something is lost. */
+  /** What its client saw go back, or null if it received a loss notice. */
   readonly saw: string | null
 }
 
 export class ScreenOracle {
   readonly setbacks = new Setbacks(() => this.world.nowMs())
-  /** Of committed rooms, until it shows whether two groups have met. */
+  /** Losses in committed rooms, held until it is clear whether two groups have merged. */
   private losses: Array<Loss> = []
 
-  /** Of hosts: the logs that have given way to a journal that came late. Followers show them until they hear of that. */
+  /**
+   * For each host, the logs it replaced with a journal that arrived late. Followers show them until they learn of the
+   * change.
+   */
   private readonly givenUp = new WeakMap<Known, ReadonlyArray<Room.RoomState>>()
 
   constructor(private readonly world: World) {}
 
-  /** `known.state` is still the one before. */
+  /** `known.state` is still the previous state. */
   folded(known: Known, state: Room.RoomState): void {
     const { standing, state: before } = known
     if (this.world.quorum || standing?.role !== "host" || before?.seed !== state.seed) return
@@ -41,7 +44,7 @@ export class ScreenOracle {
     }
   }
 
-  /** The next room of this name is another one. */
+  /** The next room with this name is a different room. */
   end({ node, shown }: Known): void {
     this.setbacks.ended(node)
     if (shown !== null) this.world.endedRooms.add(shown.seed)
@@ -51,9 +54,9 @@ export class ScreenOracle {
     const { node, shown } = known
     this.setbacks.lost(node)
     if (!isLossless(this.world, known)) return
-    // Another group of a committed log, once they have met, may know nothing of that room.
+    // When two groups with committed logs merge, the other group may not know the room at all.
     if (!this.world.isCommitted && shown !== null && this.world.endedRooms.has(shown.seed)) {
-      this.world.fail("2", `${node.name} told of a loss, though its room had ended`)
+      this.world.fail("2", `${node.name} reported a loss although its room had ended`)
     } else this.lose(known, null)
   }
 
@@ -79,10 +82,10 @@ export class ScreenOracle {
   }
 
   private fail({ known: { node }, saw }: Loss): void {
-    this.world.fail("2", saw === null ? `${node.name} lost what it was shown` : `a screen of ${node.name} saw ${saw}`)
+    this.world.fail("2", saw === null ? `${node.name} lost states it had shown` : `a client of ${node.name} saw ${saw}`)
   }
 
-  /** `known.shown` is still the one before; `known.state` is the newest. */
+  /** `known.shown` is still the previous shown state, and `known.state` is up to date. */
   shown(known: Known, shown: Room.RoomState): void {
     const { shown: before } = known
     if (before !== null) this.compare(known, before, shown)
@@ -91,36 +94,39 @@ export class ScreenOracle {
     else this.ordered(known, shown)
   }
 
-  /** What a follower shows is part of its host's log. */
+  /** A follower may show only states from its host's log. */
   private ordered({ node, reignedAtMs, standing }: Known, shown: Room.RoomState): void {
     if (standing?.role !== "peer" || standing.reign === null) return
-    // It may have shown this first, and then, within the same moment, accepted the reign.
+    // It may have shown this state and then accepted the reign within the same instant.
     if (reignedAtMs === this.world.nowMs()) return
     const host = this.world.known.get(standing.reign.host)
     if (host === undefined || host.state === null || !equals(host.standing?.reign ?? null, standing.reign)) return
-    // The host's state is as of the last look, if it went on since.
+    // The host's recorded state may be one check behind.
     if (!equals(host.state.reign, standing.reign) || shown.seq > host.state.seq || Room.contains(host.state, shown)) {
       return
     }
     if (this.givenUp.get(host)?.some((log) => equals(log.reign, standing.reign) && Room.contains(log, shown))) return
-    this.world.fail("seen", `${node.name} shows ${headOf(shown)}, which is no part of its host's ${headOf(host.state)}`)
+    this.world.fail(
+      "seen",
+      `${node.name} shows ${headOf(shown)}, which is not in its host's log at ${headOf(host.state)}`
+    )
   }
 
   private compare(known: Known, before: Room.RoomState, shown: Room.RoomState): void {
     const { node } = known
     const saw = shown.clock < before.clock
-      ? `its clock from ${before.clock} to ${shown.clock}`
+      ? `its clock go back from ${before.clock} to ${shown.clock}`
       : setBack(before, shown)
     if (saw === null || this.setbacks.seesAnother(node)) return
     if (!this.world.endedRooms.has(before.seed) && isLossless(this.world, known)) this.lose(known, saw)
     else this.setbacks.saw(node, saw)
   }
 
-  /** What a host shows must be held by another, or by a majority. */
+  /** A host may show only states that another node holds or, with a quorum, that a majority holds. */
   private held(known: Known, shown: Room.RoomState): void {
     const { world } = this
     const has = (state: Room.RoomState | null) => state !== null && Room.contains(state, shown)
-    // That a member ended, and holds it no more, its host may not have heard yet.
+    // The host may not know yet that a member restarted and lost the state.
     const holds = ({ before, state }: Known) =>
       has(state) || (before !== null && has(before.state) && world.nowMs() - before.untilMs < calmMs)
     if (world.quorum) {
@@ -132,7 +138,7 @@ export class ScreenOracle {
       if (holding.length < majority(members.length)) {
         world.fail(
           "seen",
-          `${known.node.name} shows ${headOf(shown)}, which ${holding.length} of ${members.length} hold`
+          `${known.node.name} shows ${headOf(shown)}, which only ${holding.length} of ${members.length} members hold`
         )
       }
       return
@@ -144,7 +150,7 @@ export class ScreenOracle {
     )
     const others = [...world.known.values()].filter((other) => other !== known)
     if (followers.length > 0 && !others.some(holds)) {
-      world.fail("seen", `${known.node.name} shows ${headOf(shown)}, which nobody else holds`)
+      world.fail("seen", `${known.node.name} shows ${headOf(shown)}, which no other node holds`)
     }
   }
 }
@@ -153,7 +159,7 @@ const setBack = (before: Room.RoomState, shown: Room.RoomState): string | null =
   for (const seat of before.seats) {
     const now = shown.seats.find((one) => one.seat === seat.seat && one.tokenHash === seat.tokenHash)
     if (now !== undefined && now.lastInput < seat.lastInput) {
-      return `the acknowledgement of seat ${seat.seat} from ${seat.lastInput} to ${now.lastInput}`
+      return `the acknowledgement of seat ${seat.seat} go back from ${seat.lastInput} to ${now.lastInput}`
     }
   }
   return null

@@ -1,4 +1,4 @@
-/** Promise 2 at thin clients: their screens outlive the servers by way of which they see. */
+/** Checks promise 2 for thin clients, which outlive the servers they connect to. */
 import { equals, type Reign, type ReignRef } from "../../protocol/Reign.ts"
 import type { ShownView } from "../../services/GameClient.ts"
 import type { SimulatedPlayer } from "../SimulatedPlayer.ts"
@@ -6,21 +6,21 @@ import type { Known } from "./Known.ts"
 import { Setbacks } from "./Setbacks.ts"
 import type { World } from "./World.ts"
 
-/** What a screen was shown last. */
+/** The last view shown to a client. */
 interface Sight {
   readonly shown: ShownView
   readonly line: ReignRef | null
   readonly atMs: number
-  /** The nodes that held it by then. */
+  /** The nodes that held it at that time. */
   readonly holders: ReadonlyArray<Known>
-  /** The seed of the room that they held. */
+  /** The seeds of the rooms that those nodes held. */
   readonly seeds: ReadonlyArray<number>
 }
 
-/** The line of the reign in which something was shown; null where more than one had this epoch. */
+/** The root of the only reign with some epoch, or null if several reigns had that epoch. */
 export const lineOf = (reigns: ReadonlyArray<Reign>): ReignRef | null => reigns.length === 1 ? reigns[0]!.root : null
 
-/** Whether what was held by these nodes at that time must still be there. */
+/** Whether a state that these nodes held at that time must still exist. */
 export const isKept = (
   { memory, quorum, silenced }: World,
   { atMs, holders, line }: Pick<Sight, "atMs" | "holders" | "line">
@@ -41,7 +41,7 @@ export class ThinScreenOracle {
       state !== null && state.seq >= view.seq && equals(standing?.reign?.root ?? null, line)
     )
     const seeds = holders.map(({ state }) => state!.seed)
-    // A player that stood still reads what a reign has sent that is over by now: that counts as of the view before.
+    // A client that was paused may read views from a reign that has since ended. They are dated like the previous view.
     const isLate = before?.shown.epoch === epoch && world.reignsOf(epoch + 1 as typeof epoch).length > 0
     this.sights.set(player, { shown, line, atMs: isLate ? before.atMs : world.nowMs(), holders, seeds })
     if (before === undefined) return
@@ -49,18 +49,18 @@ export class ThinScreenOracle {
     if (what === null || this.setbacks.seesAnother(player)) return
     const sameLine = !world.quorum || equals(before.line, line)
     const hasEnded = before.seeds.some((seed) => world.endedRooms.has(seed))
-    if (sameLine && !hasEnded && isKept(world, before)) world.fail("2", `a screen of ${player.name} saw ${what}`)
+    if (sameLine && !hasEnded && isKept(world, before)) world.fail("2", `client ${player.name} saw ${what}`)
     else this.setbacks.saw(player, what)
   }
 }
 
 const setBack = ({ view: before }: ShownView, { view }: ShownView): string | null => {
-  if (view.clock < before.clock) return `its clock from ${before.clock} to ${view.clock}`
+  if (view.clock < before.clock) return `its clock go back from ${before.clock} to ${view.clock}`
   for (const [seat, [number]] of Object.entries(before.acks)) {
     const now = view.acks[seat]
     const samePlayer = view.seats[seat]?.profile.name === before.seats[seat]?.profile.name
     if (now !== undefined && samePlayer && now[0] < number) {
-      return `the acknowledgement of seat ${seat} from ${number} to ${now[0]}`
+      return `the acknowledgement of seat ${seat} go back from ${number} to ${now[0]}`
     }
   }
   return null

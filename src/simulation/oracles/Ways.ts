@@ -1,15 +1,15 @@
-/** Whoever reaches the host at all plays on, by way of others where it must. */
+/** Checks that every node with a route to the host keeps playing, through relays if necessary. */
 import { equals } from "../../protocol/Reign.ts"
 import type { Known } from "./Known.ts"
 import type { World } from "./World.ts"
 
-/** Of the last change on, in milliseconds. */
+/** Measured from the last network change, in milliseconds. */
 const playWithinMs = 2_000
-/** The same where large packets vanish, or did so a moment ago: it takes a while to know. */
+/** The deadline during or just after an MTU black hole, which takes longer to detect. */
 const playDespiteHolesWithinMs = 6_000
 
 export class WayOracle {
-  /** How far each node's clock was when it last went on, and when that was. */
+  /** Each node's game clock, and when it last advanced. */
   private readonly ticks = new WeakMap<Known, { readonly clock: number; readonly atMs: number }>()
 
   constructor(private readonly world: World) {}
@@ -29,13 +29,13 @@ export class WayOracle {
       if (host !== undefined) {
         fail(
           "reaches",
-          `${known.node.name} has had no tick for ${withinMs} ms, though it reaches ${host.node.name}`
+          `${known.node.name} has had no tick for ${withinMs} ms although it can reach ${host.node.name}`
         )
       }
     }
   }
 
-  /** For how long it has ordered events in its reign; 0 where it does not, or not yet. */
+  /** How long the node has been ordering events as the host, or 0 if it is not. */
   private hostsForMs(known: Known, now: number): number {
     const { reignedAtMs, standing, state } = known
     const orders = standing?.role === "host" && equals(state?.reign ?? null, standing.reign)
@@ -50,7 +50,7 @@ export class WayOracle {
     return 0
   }
 
-  /** Everybody that messages get to and come back from, if those in between carry them. */
+  /** The nodes that are reachable in both directions, directly or through relays. */
   private inReach(known: Known, runs: (known: Known) => boolean): ReadonlyArray<Known> {
     const cables = this.world.cables()
     const reached = new Set([known])

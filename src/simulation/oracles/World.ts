@@ -1,4 +1,4 @@
-/** What the oracles know of a run, which no node does. */
+/** The oracles' global view of a run, which no node has. */
 import type { ElectionBy } from "../../layers/engine/Engine.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { equals, type Reign } from "../../protocol/Reign.ts"
@@ -12,33 +12,33 @@ export interface World {
   readonly nowMs: () => number
   readonly election: ElectionBy
   readonly quorum: boolean
-  /** Whether the game's events are committed by Raft: of those that anybody folds, a majority's logs have each. */
+  /** Whether Raft commits the game's events, so that every applied event is in a majority's logs. */
   readonly isCommitted: boolean
-  /** Whether nodes find on their disks what they had written. */
+  /** Whether nodes keep their disks across restarts. */
   readonly isKept: boolean
-  /** Every process that ever ran, by id; of one id the last. */
+  /** The latest process of every node that ever ran, by id. */
   readonly known: ReadonlyMap<PeerId, Known>
-  /** All reigns of this epoch that anybody was ever in. */
+  /** Every reign with this epoch that any node accepted. */
   readonly reignsOf: (epoch: number) => ReadonlyArray<Reign>
-  /** Those that run, or are paused. */
+  /** The nodes that are running or paused. */
   readonly alive: () => ReadonlyArray<Known>
-  /** Whether a live node may have fallen silent for others so far. */
+  /** Whether any fault so far could have made a live node unresponsive. */
   readonly silenced: () => boolean
-  /** The seeds of rooms that ended though people played there: nobody holds anything of them any more. */
+  /** The seeds of rooms that ended while they had players. No node keeps their state. */
   readonly endedRooms: Set<number>
-  /** What members of reigns remember. */
+  /** Tracks what the members of each reign still remember. */
   readonly memory: Memory
   readonly cables: () => Cables
-  /** What was done to the cluster. */
+  /** The history of faults. */
   readonly disturbances: Disturbances
-  /** Keeps the first one. Never throws: it is called from within nodes. */
+  /** Records the first violation. It never throws, because it is called from inside nodes. */
   readonly fail: (promise: PromiseName, detail: string) => void
 }
 
 /**
- * Nothing that this node's screens were shown may get lost: nobody falls silent without being dead, or a majority has it.
- * Two lines of reigns that began apart have no majority in common: when they meet, one of them is lost. A majority that has
- * ended has forgotten.
+ * Whether everything that this node showed to its clients must survive. That is the case if no live node was ever
+ * unresponsive or, with a quorum, if a majority holds it. Two lines of reigns that started separately share no
+ * majority, so one is lost when they meet. A majority that restarted without disks has forgotten its state.
  */
 export const isLossless = (world: World, known: Known): boolean =>
   world.quorum

@@ -1,4 +1,4 @@
-/** What goes wrong in a simulated cluster of runners. Each fault ends by itself, and they overlap. */
+/** The faults of a simulated runner cluster. Each fault ends by itself, and faults may overlap. */
 import { Effect } from "effect"
 import type { VirtualLan } from "../../layers/virtual/VirtualLan.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
@@ -12,11 +12,11 @@ export interface World {
   readonly runners: ReadonlyArray<Machine>
   readonly gateways: ReadonlyArray<Machine>
   readonly database: VirtualDatabase
-  /** How long disks or the database take at most, in milliseconds. */
+  /** The maximum latency of the disks or the database, in milliseconds. */
   readonly storage: { slowMs: number }
-  /** The id by which a machine comes back: its own, or that of another address. */
+  /** The id with which a machine restarts: its old one, or a new one as if its address had changed. */
   readonly nextId: (machine: Machine) => PeerId
-  readonly say: (what: string) => void
+  readonly log: (what: string) => void
 }
 
 export const weights = {
@@ -33,25 +33,25 @@ export const weights = {
 }
 export type Kind = keyof typeof weights
 
-/** Short ones are suspicions, long ones outlast leases and links. */
+/** Short faults only raise suspicion. Long ones outlast leases and links. */
 const lengthsMs = [50, 400, 1_000, 2_000, 2_000, 5_000, 5_000, 14_000]
 
 export const inflict = (
-  { chance, database, gateways, lan: { network, setConditions }, nextId, runners, say, storage }: World,
+  { chance, database, gateways, lan: { network, setConditions }, nextId, runners, log, storage }: World,
   kind: Kind
 ): Effect.Effect<unknown> => {
   const ms = Math.round(chance.pick(lengthsMs) * (0.5 + chance.float()))
   const all = chance.shuffled([...runners, ...gateways])
   const lasting = (whom: ReadonlyArray<Machine>, begin: () => unknown, end: () => unknown) =>
     Effect.suspend(() => {
-      say(`${kind} ${whom.map(({ options }) => options.name)} for ${ms} ms`)
+      log(`${kind} ${whom.map(({ options }) => options.name)} for ${ms} ms`)
       begin()
       return Effect.delay(Effect.sync(end), ms)
     })
   const some = (among: ReadonlyArray<Machine>, count: number, fault: (machine: Machine) => Effect.Effect<unknown>) => {
-    const chosen = chance.shuffled(among.filter(({ isTaken }) => !isTaken)).slice(0, count)
-    for (const machine of chosen) machine.isTaken = true
-    return Effect.forEach(chosen, (machine) => Effect.map(fault(machine), () => machine.isTaken = false), {
+    const chosen = chance.shuffled(among.filter(({ hasFault }) => !hasFault)).slice(0, count)
+    for (const machine of chosen) machine.hasFault = true
+    return Effect.forEach(chosen, (machine) => Effect.map(fault(machine), () => machine.hasFault = false), {
       concurrency: "unbounded"
     })
   }

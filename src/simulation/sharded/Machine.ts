@@ -1,4 +1,4 @@
-/** A machine of a simulated cluster, whose process is started, stopped, killed and started again. */
+/** A machine in a simulated runner cluster. Its process can be started, paused, killed and restarted. */
 import { Context, Effect, type Scope } from "effect"
 import type { Disk } from "../../layers/raft/RaftStorageMemory.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
@@ -7,7 +7,7 @@ import { Organs } from "../../services/Organs.ts"
 import { type ProcessOptions, SimulatedProcess } from "../SimulatedProcess.ts"
 import type { VirtualProcess } from "../time/VirtualScheduler.ts"
 
-/** Builds what runs there, in the process's scope. */
+/** Builds the machine's services in the scope of its process. */
 export type Program = (machine: Machine) => Effect.Effect<Context.Context<NodeStatus>, unknown, Scope.Scope>
 
 class Process extends SimulatedProcess {
@@ -29,8 +29,8 @@ class Process extends SimulatedProcess {
 export class Machine {
   peerId: PeerId
   starts = 0
-  /** A fault has its process, and no other may. */
-  isTaken = false
+  /** Set while a fault controls the process, to keep other faults away. */
+  hasFault = false
   process!: Process
 
   constructor(

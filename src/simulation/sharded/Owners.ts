@@ -1,4 +1,4 @@
-/** The oracle of a cluster of runners, over all that any of them lets screens see. */
+/** The oracle of a runner cluster. It checks every state that any runner releases to clients. */
 import { contains, type RoomState } from "../../core/Room.ts"
 import { shardOf } from "../../layers/cluster/Ring.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
@@ -10,16 +10,16 @@ interface Reign {
   last: RoomState
 }
 
-/** Machines' clocks drift: so much of an age may be wrong. */
+/** The relative error allowed in an age, because clocks drift. */
 const ageErrorMax = 0.03
 
 export class Owners {
   readonly counts = { hot: 0, cold: 0 }
   private readonly reigns = new Map<RoomId, Map<number, Reign>>()
-  /** By shard: the epochs in which it began without a standby. */
+  /** For each shard, the epochs that started without a standby. */
   private readonly coldStarts = new Map<number, Set<number>>()
 
-  /** `losesNothing`: screens wait for the journal. */
+  /** `losesNothing` is true if clients see only states that are in the journal. */
   constructor(
     private readonly group: string,
     private readonly losesNothing: boolean,
@@ -36,7 +36,7 @@ export class Owners {
 
   released(state: RoomState, ageMs: number, nowMs: number): void {
     const { ended, reign: { epoch, host }, room, seq } = state
-    // A room's end keeps the reign that ordered it, whoever shows it.
+    // A room's final event keeps the reign that ordered it, whichever runner shows it.
     if (ended) return
     const reigns = this.reigns.get(room) ?? new Map<number, Reign>()
     const own = reigns.get(epoch)
@@ -47,7 +47,7 @@ export class Owners {
       if (other < epoch && own === undefined) this.goesOn(last, state)
       if (other <= epoch) continue
       if (nowMs - ageMs * (1 + ageErrorMax) > sinceMs) {
-        this.fail(`one owner: ${room} ticks on in epoch ${epoch} while ${other} is shown`)
+        this.fail(`one owner: ${room} still ticks in epoch ${epoch} while epoch ${other} is shown`)
       }
       this.goesOn(state, first)
     }
@@ -56,11 +56,11 @@ export class Owners {
     this.reigns.set(room, reigns.set(epoch, { sinceMs: nowMs, first: state, last: state }))
   }
 
-  /** A gateway shows that. */
+  /** Checks a view that a gateway shows. */
   seen(room: RoomId, epoch: number, seq: number, game: unknown): void {
     const last = this.reigns.get(room)?.get(epoch)?.last
     if (last === undefined || last.seq < seq || (last.seq === seq && last.game !== game)) {
-      this.fail(`same state: a gateway shows event ${seq} of ${room} otherwise than its owner of epoch ${epoch}`)
+      this.fail(`same state: a gateway and the owner in epoch ${epoch} disagree on event ${seq} of ${room}`)
     }
   }
 
@@ -74,7 +74,9 @@ export class Owners {
       return
     }
     if (this.losesNothing || !this.isColdBetween(older.room, from, to)) {
-      this.fail(`nothing lost: event ${older.seq} of ${older.room} was shown in epoch ${from}, and is no part of ${to}`)
+      this.fail(
+        `nothing lost: event ${older.seq} of ${older.room} was shown in epoch ${from} but is not in epoch ${to}`
+      )
     }
   }
 }

@@ -1,6 +1,7 @@
 /**
- * A cluster of runners and gateways in virtual time, the engine's own `Sharding` included, under kills, stops, splits and a slow storage.
- * The seed chooses its size, its storage, and all that goes wrong. When the faults are over, every room must be played again.
+ * Simulates a cluster of runners and gateways in virtual time, including the engine's `Sharding`, under crashes,
+ * pauses, partitions and slow storage. The seed selects the cluster's size, its storage and its faults. After the
+ * faults end, every room must be playable again.
  */
 import { Context, Deferred, Effect, Fiber, FiberRef, Layer, Random, Schedule } from "effect"
 import * as BotsPlaying from "../../layers/clients/BotsPlaying.ts"
@@ -29,19 +30,19 @@ export interface Outcome {
   readonly seed: number
   readonly storage: "raft" | "database"
   readonly runners: number
-  /** The first promise that broke, and when. */
+  /** The first violation, or null. */
   readonly finding: string | null
   readonly simulatedMs: number
-  /** Of faults by their kind; and of rooms that went on from a standby (`hot`), or from the journal (`cold`). */
+  /** Counts of faults by kind, and of rooms that resumed from a standby (`hot`) or from the journal (`cold`). */
   readonly counts: Readonly<Record<string, number>>
 }
 
 const rooms = ["main", "north", "south"].map((name) => RoomId.make(name))
 const settlesWithinMs = 60_000
-/** Beats are most of what a run costs. */
+/** Heartbeats dominate the cost of a run, so they are sent less often than usual. */
 const settings = { beatEveryMs: 150, suspectAfterMs: 450, stallMs: 600, repeatMs: 400 }
 
-/** A bot in each room. Now and then one of the rooms is closed. */
+/** Plays a bot in each room. Occasionally a room is closed. */
 const play = (owners: Owners, played: Set<RoomId>) =>
   Effect.forEach(
     rooms,
@@ -68,7 +69,7 @@ const worldOf = Effect.fnUntraced(
       chance: () => chance.float(),
       timer: (nanos, fire) => time.at(time.elapsedNanos + nanos, fire)
     })
-    const say = (what: string) => trace?.(`${time.elapsedMs.toFixed(0).padStart(7)} ${what}`)
+    const log = (what: string) => trace?.(`${time.elapsedMs.toFixed(0).padStart(7)} ${what}`)
     const isRaft = chance.happens(0.4)
     const size = chance.pick(isRaft ? [3, 3, 3, 4] : [2, 2, 3, 3, 3, 4])
     const voters = isRaft ? [0, 1, 2].map(peerIdOf) : []
@@ -104,7 +105,7 @@ const worldOf = Effect.fnUntraced(
           owners.learned(registry)
           if (registry.version <= version) return
           version = registry.version
-          say(
+          log(
             `version ${version}: ${
               registry.members.map(({ challenged, name, number }) => `${name}#${number}${challenged ? "?" : ""}`)
             }`
@@ -124,7 +125,7 @@ const worldOf = Effect.fnUntraced(
     const machineOf = (kind: string, program: Program) => {
       const slot = ranks++
       const said = ({ name }: { readonly name: string }, words: string) =>
-        words.includes("disputes") ? fail(`exactly once: ${words}`) : say(`${name}: ${words}`)
+        words.includes("disputes") ? fail(`exactly once: ${words}`) : log(`${name}: ${words}`)
       const observer = { noticed: () => {}, played: () => {}, died: broke, broke, said }
       const clock = new MachineClock(time, chance.between(-20_000, 20_000))
       const disk = new RaftStorageMemory.Disk({
@@ -148,15 +149,15 @@ const worldOf = Effect.fnUntraced(
       voters.includes(machine.peerId) || (runners.includes(machine) && chance.happens(0.7))
         ? machine.peerId
         : peerIdOf(ranks++)
-    return { lan, chance, runners, gateways, database, storage, nextId, say, isRaft, owners, played, time }
+    return { lan, chance, runners, gateways, database, storage, nextId, log, isRaft, owners, played, time }
   }
 )
 
-/** What is not as it should be when all is calm. */
+/** Lists the reasons why the cluster has not settled. */
 const unsettled = Effect.fnUntraced(
   function*({ gateways, played, runners }: Effect.Effect.Success<ReturnType<typeof worldOf>>) {
     const found = played.flatMap((own) =>
-      rooms.filter((room) => !own.has(room)).map((room) => `nobody plays in ${room}`)
+      rooms.filter((room) => !own.has(room)).map((room) => `no input is acknowledged in ${room}`)
     )
     for (const { process: { name, services } } of [...runners, ...gateways]) {
       const { counters, sharding, waitsFor } = yield* Context.get(services!, NodeStatus).status
@@ -165,13 +166,20 @@ const unsettled = Effect.fnUntraced(
           `${name} is not ready (${waitsFor})`
         )
       }
-      if (counters.regressions > 0) found.push(`a clock went back at ${name}, and nobody was told`)
+      if (counters.regressions > 0) found.push(`a clock went back at ${name} without a notice`)
     }
     return found
   }
 )
 
-/** Faults begin during the first `durationMs`. `trace` is told what happens, a line each. */
+/**
+ * Runs one simulation. Faults start during the first `durationMs`. `trace` receives a line for each event.
+ *
+ * @example
+ * ```ts
+ * const { finding } = ShardedSimulation.run(1, 60_000, console.log)
+ * ```
+ */
 export const run = (seed: number, durationMs: number, trace?: (line: string) => void): Outcome =>
   VirtualTime.runSync(
     Effect.gen(function*() {
@@ -203,7 +211,7 @@ export const run = (seed: number, durationMs: number, trace?: (line: string) => 
         Effect.catchTag(
           Effect.timeout(life, durationMs + 3 * settlesWithinMs),
           "TimeoutException",
-          () => Effect.succeed("settles: a runner never ends")
+          () => Effect.succeed("settles: a runner did not shut down")
         )
       )
       const { isRaft, owners, runners, time } = world

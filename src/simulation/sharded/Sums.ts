@@ -1,4 +1,7 @@
-/** A game that costs nearly nothing, and in which every tick and input leaves a mark: hours of a cluster are about the cluster. */
+/**
+ * A minimal game in which every tick and input changes the state. It is cheap, so that a run spends its time on the
+ * cluster.
+ */
 import { Schema } from "effect"
 import { define } from "../../games/Game.ts"
 

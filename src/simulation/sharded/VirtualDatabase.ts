@@ -1,4 +1,7 @@
-/** A database in virtual time. It is slow or away at will, and may carry out a request long after its sender has given up. */
+/**
+ * A database in virtual time. It can be slow or unreachable, and may execute a request long after the sender has given
+ * up.
+ */
 import { Effect, Layer } from "effect"
 import { Store } from "../../core/standby/Store.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
@@ -9,7 +12,7 @@ const outageMs = 6_000
 const retransmitMs = 200
 
 export class VirtualDatabase {
-  /** Each cut: the runners that do not reach it. */
+  /** Each cut lists the runners that cannot reach the database. */
   readonly cuts = new Set<ReadonlyArray<PeerId>>()
   private readonly store = new Store()
 

@@ -1,9 +1,11 @@
 /**
- * Chance by seed: the same 64-bit seed gives the same sequence on every machine. Mutable and fast; a game's own chance,
- * which lives in its state, is `core/Random`.
+ * A fast, mutable random number generator. The same 64-bit seed gives the same sequence on every machine. Games use
+ * `core/Random` instead, which lives in their state.
  */
 
-/** Adds what a stream of its own is called, so that one more draw here changes nothing there. FNV-1a. */
+/**
+ * FNV-1a hash of a stream's name. Named streams are independent, so an extra draw from one does not affect the others.
+ */
 const hashOf = (name: string): bigint => {
   let hash = 0xcbf29ce484222325n
   for (let i = 0; i < name.length; i++) {
@@ -12,7 +14,7 @@ const hashOf = (name: string): bigint => {
   return hash
 }
 
-/** splitmix64 (Steele, Lea and Flood, OOPSLA 2014): spreads near seeds far apart. */
+/** splitmix64 (Steele, Lea and Flood, OOPSLA 2014), which maps similar seeds to very different states. */
 const splitmix = (seed: bigint) => () => {
   seed = BigInt.asUintN(64, seed + 0x9e3779b97f4a7c15n)
   let z = seed
@@ -40,7 +42,7 @@ export class Chance {
     this.d = Number(high >> 32n) | 1
   }
 
-  /** An independent sequence, the same for the same name. */
+  /** Returns an independent generator. The same name gives the same sequence. */
   stream(name: string): Chance {
     return new Chance(this.seed ^ hashOf(name))
   }
@@ -59,7 +61,7 @@ export class Chance {
     return result
   }
 
-  /** For Effect's `Random.make`, whose hash makes a few seeds of all that are 2^31 or more. */
+  /** A seed for Effect's `Random.make`, whose hash maps all values from 2^31 up to only a few seeds. */
   randomSeed(): number {
     return this.uint32() >>> 1
   }
@@ -79,7 +81,7 @@ export class Chance {
     return min + this.float() * (max - min)
   }
 
-  /** True with this probability. */
+  /** Returns true with the given probability. */
   happens(probability: number): boolean {
     return probability > 0 && this.float() < probability
   }
@@ -88,7 +90,7 @@ export class Chance {
     return from[this.below(from.length)]!
   }
 
-  /** One of the keys, each as likely as its weight is of their sum. */
+  /** Picks a key with a probability proportional to its weight. */
   weighted<K extends string>(weights: Readonly<Partial<Record<K, number>>>): K {
     const entries = Object.entries(weights) as Array<[K, number]>
     let rest = this.float() * entries.reduce((sum, [, weight]) => sum + weight, 0)
@@ -99,7 +101,7 @@ export class Chance {
     return entries.at(-1)![0]
   }
 
-  /** The same items in another order. */
+  /** Returns a shuffled copy. */
   shuffled<A>(items: ReadonlyArray<A>): Array<A> {
     const all = [...items]
     for (let i = all.length - 1; i > 0; i--) {

@@ -1,7 +1,7 @@
 /**
- * Finds what leaks out of virtual time: while a simulation runs, nothing may be started that the real world has to end (a
- * timer, a socket, a promise, work of another thread). It would never end within the run, which is synchronous, and be
- * different each time. What reads the real clock or real chance gets virtual ones.
+ * Detects code that escapes virtual time. A simulation is synchronous, so a real timer, socket, promise or worker task
+ * could never finish during the run and would make it nondeterministic. Real clocks and random sources are replaced
+ * with virtual ones.
  */
 import { createHook } from "node:async_hooks"
 import { syncBuiltinESMExports } from "node:module"
@@ -9,24 +9,24 @@ import { Substitutes } from "../Substitutes.ts"
 import * as VirtualCrypto from "./VirtualCrypto.ts"
 import * as VirtualGlobals from "./VirtualGlobals.ts"
 
-/** Something was started that virtual time does not govern. */
+/** The program started asynchronous work that virtual time does not control. */
 export class LeakError extends Error {
   override readonly name = "LeakError"
 }
 
-/** What async_hooks calls what JavaScript can do without the world. */
+/** The async_hooks resource types that do not depend on the outside world. */
 const harmless = new Set(["TickObject"])
 
 const advice: Readonly<Record<string, string>> = {
   Timeout: "a real timer (setTimeout or setInterval): use Effect.sleep, Schedule or Clock",
   Immediate: "setImmediate: use Effect.yieldNow",
-  PROMISE: "a promise: it settles in real time; give the program a layer that does without",
+  PROMISE: "a promise, which settles in real time: provide a layer that does not use promises",
   Microtask: "queueMicrotask: use Effect.yieldNow"
 }
 
 let active: { leak: LeakError | null } | null = null
 
-/** What `use` starts is no leak. */
+/** Runs `use` with leak detection turned off. */
 const unwatched = <A>(use: () => A): A => {
   const state = active
   active = null
@@ -39,27 +39,37 @@ const unwatched = <A>(use: () => A): A => {
 
 const leakOf = (what: string): LeakError => new LeakError(`virtual time leaks: ${what}`)
 
-/** Ends the run, also when the program sees to the error. */
+/** Fails the run even if the program catches the error. */
 const refuse = (what: string): never => {
   const leak = leakOf(what)
   if (active !== null) active.leak ??= leak
   throw leak
 }
 
-/** Words on a terminal are not part of the run, and say nothing to it. */
-const speaking = ["log", "info", "warn", "error", "debug", "trace", "group", "groupCollapsed", "groupEnd"] as const
+/** Console output does not affect the run, so it is not a leak. */
+const consoleMethods = [
+  "log",
+  "info",
+  "warn",
+  "error",
+  "debug",
+  "trace",
+  "group",
+  "groupCollapsed",
+  "groupEnd"
+] as const
 
-const letSpeak = (substitutes: Substitutes): void => {
-  for (const name of speaking) {
+const allowConsole = (substitutes: Substitutes): void => {
+  for (const name of consoleMethods) {
     const real = console[name]
     substitutes.put(console, name, (...words: Array<unknown>): void => unwatched(() => real.apply(console, words)))
   }
 }
 
-/** What `Effect.never` waits for, so that a process does not end. It does not matter here, and never comes. */
+/** The interval that `Effect.never` sets to keep the process alive. It never fires, so it can be ignored. */
 const neverMs = 2 ** 31 - 1
 
-const letWaitForever = (substitutes: Substitutes): void => {
+const allowNever = (substitutes: Substitutes): void => {
   const real = globalThis.setInterval
   const setInterval = (callback: () => void, ms?: number, ...args: ReadonlyArray<unknown>) =>
     ms === neverMs ? undefined : real(callback, ms, ...args)
@@ -74,11 +84,11 @@ const hook = createHook({
 })
 
 /**
- * Runs `body` watched. `check` throws once something has leaked; call it often, so that the run ends near what leaked.
- * Not to be nested. However it ends, all globals are as they were.
+ * Runs `body` with leak detection. `check` throws once something has leaked; call it often, so that the run stops close
+ * to the cause. Calls cannot be nested. All globals are restored, however `body` ends.
  */
 export const watched = <A>(world: VirtualGlobals.World, body: (check: () => void) => A): A => {
-  if (active !== null) throw new LeakError("a simulation cannot run within another one")
+  if (active !== null) throw new LeakError("simulations cannot be nested")
   const state: { leak: LeakError | null } = { leak: null }
   const substitutes = new Substitutes()
   const check = (): void => {
@@ -87,8 +97,8 @@ export const watched = <A>(world: VirtualGlobals.World, body: (check: () => void
   try {
     VirtualGlobals.install(substitutes, world)
     VirtualCrypto.install(substitutes, world.entropy, { refuse, unwatched })
-    letSpeak(substitutes)
-    letWaitForever(substitutes)
+    allowConsole(substitutes)
+    allowNever(substitutes)
     syncBuiltinESMExports()
     active = state
     hook.enable()

@@ -1,10 +1,10 @@
-/** A heap of timers: what is due at the same time fires in the order in which it was set. */
+/** A heap of timers. Timers that are due at the same time fire in the order in which they were set. */
 
 export interface Timer {
   /** Nanoseconds. */
   readonly at: number
   readonly order: number
-  /** Null once it was cancelled. */
+  /** Null once the timer has fired or been cancelled. */
   fire: (() => void) | null
 }
 
@@ -15,7 +15,7 @@ export class Timers {
   private orders = 0
   private cancelled = 0
 
-  /** How many wait. */
+  /** The number of pending timers. */
   get size(): number {
     return this.heap.length - this.cancelled
   }
@@ -35,7 +35,7 @@ export class Timers {
     return timer
   }
 
-  /** False when it has fired, or was cancelled before. */
+  /** Returns false if the timer has already fired or been cancelled. */
   cancel(timer: Timer): boolean {
     if (timer.fire === null) return false
     timer.fire = null
@@ -43,7 +43,7 @@ export class Timers {
     return true
   }
 
-  /** When the next one is due, or null. */
+  /** When the next timer is due, or null. */
   nextAt(): number | null {
     while (this.heap.length > 0 && this.heap[0]!.fire === null) {
       this.pop()
@@ -52,7 +52,7 @@ export class Timers {
     return this.heap[0]?.at ?? null
   }
 
-  /** Takes the next one out. */
+  /** Removes the next timer and returns its callback. */
   take(): (() => void) | null {
     if (this.nextAt() === null) return null
     const timer = this.pop()

@@ -1,10 +1,10 @@
-/** A Clock on which time passes only when a simulation says so, and the clocks of machines that differ from it. */
+/** A Clock that advances only when the simulation moves it, and machine clocks that deviate from it. */
 import { Clock, Duration, Effect } from "effect"
 import { type Timer, Timers } from "./Timers.ts"
 
-/** Where virtual time begins: 2001-09-09T01:46:40Z, so that nothing mistakes it for no time. In nanoseconds. */
+/** Virtual time starts at 2001-09-09T01:46:40Z, so that no timestamp is mistaken for an unset one. In nanoseconds. */
 const beginning = 1_000_000_000_000 * 1_000_000
-/** The monotonic clock begins elsewhere than the wall clock, as on a real machine. */
+/** As on a real machine, the monotonic clock has a different origin from the wall clock. */
 const uptime = 1_000_000_000_000n
 
 const nanosOf = (duration: Duration.Duration): number =>
@@ -12,11 +12,11 @@ const nanosOf = (duration: Duration.Duration): number =>
 
 export abstract class AnyClock implements Clock.Clock {
   readonly [Clock.ClockTypeId]: Clock.ClockTypeId = Clock.ClockTypeId
-  /** Its own milliseconds since the simulation began; monotonic. */
+  /** Monotonic milliseconds on this clock since the start of the simulation. */
   abstract get elapsedMs(): number
   abstract unsafeCurrentTimeMillis(): number
   abstract unsafeCurrentTimeNanos(): bigint
-  /** Fires after so much of this clock's own time. */
+  /** Calls `fire` after `nanos` on this clock. Returns a function that cancels the timer. */
   protected abstract after(nanos: number, fire: () => void): () => boolean
 
   readonly currentTimeMillis = Effect.sync(() => this.unsafeCurrentTimeMillis())
@@ -31,10 +31,10 @@ export abstract class AnyClock implements Clock.Clock {
   }
 }
 
-/** The simulation's own time. */
+/** The simulation's reference clock. */
 export class VirtualClock extends AnyClock {
   readonly timers = new Timers()
-  /** Nanoseconds since the simulation began. */
+  /** Nanoseconds since the start of the simulation. */
   elapsedNanos = 0
 
   get elapsedMs(): number {
@@ -53,13 +53,13 @@ export class VirtualClock extends AnyClock {
     return this.at(this.elapsedNanos + nanos, fire)
   }
 
-  /** Fires at this time, in nanoseconds since the beginning. Returns what cancels it. */
+  /** Calls `fire` at `nanos` after the start of the simulation. Returns a function that cancels the timer. */
   at(nanos: number, fire: () => void): () => boolean {
     const timer: Timer = this.timers.add(Math.ceil(nanos), fire)
     return () => this.timers.cancel(timer)
   }
 
-  /** Jumps to the next timer and fires it; false when there is none before `untilNanos`. */
+  /** Advances to the next timer and fires it. Returns false if none is due by `untilNanos`. */
   jump(untilNanos: number): boolean {
     const at = this.timers.nextAt()
     if (at === null || at > untilNanos || at === Number.POSITIVE_INFINITY) return false
@@ -70,8 +70,8 @@ export class VirtualClock extends AnyClock {
 }
 
 /**
- * A machine's clock: it runs a little fast or slow (`driftPpm`, parts per million), and its wall clock may be set
- * (`step`); its monotonic clock never jumps.
+ * A machine's clock. It runs slightly fast or slow (`driftPpm`, in parts per million), and its wall clock can be set
+ * with `step`. Its monotonic clock never jumps.
  */
 export class MachineClock extends AnyClock {
   private wallOffsetMs = 0
@@ -89,7 +89,7 @@ export class MachineClock extends AnyClock {
     return Math.floor(this.truth.elapsedNanos * this.rate) + this.offsetNanos
   }
 
-  /** From now on. */
+  /** Changes the drift from now on. */
   drift(ppm: number): void {
     const before = this.ownNanos()
     this.driftPpm = ppm
@@ -100,7 +100,7 @@ export class MachineClock extends AnyClock {
     return this.ownNanos() / 1e6
   }
 
-  /** Sets the wall clock forward, or back. */
+  /** Moves the wall clock forward or back. */
   step(ms: number): void {
     this.wallOffsetMs += ms
   }

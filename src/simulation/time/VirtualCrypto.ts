@@ -1,27 +1,27 @@
-/** Random values of WebCrypto and `node:crypto`, by seed. */
+/** Seeded replacements for the random functions of WebCrypto and `node:crypto`. */
 import crypto from "node:crypto"
 import type { Substitutes } from "../Substitutes.ts"
 
-/** What the guard of a run lets be done. */
+/** Access to the run's leak detector. */
 export interface Guard {
-  /** What `use` starts is no leak. */
+  /** Runs `use` with leak detection turned off. */
   readonly unwatched: <A>(use: () => A) => A
-  /** Ends the run, for this. */
+  /** Fails the run with this reason. */
   readonly refuse: (what: string) => never
 }
 
-/** Any array, view or buffer, as its bytes. */
+/** The bytes of any typed array, view or buffer. */
 const bytesOf = (memory: ArrayBufferLike | ArrayBufferView): Uint8Array =>
   ArrayBuffer.isView(memory)
     ? new Uint8Array(memory.buffer, memory.byteOffset, memory.byteLength)
     : new Uint8Array(memory)
 
-/** How many bytes an offset or size of one counts for. */
+/** The size in bytes of one unit of an offset or length. */
 const unitOf = (memory: object): number => (memory as { readonly BYTES_PER_ELEMENT?: number }).BYTES_PER_ELEMENT ?? 1
 
 /**
- * Until `substitutes` are restored. The real functions see to their arguments, and make what is returned; its bytes then
- * come from `entropy`: 0 ≤ n < 2^32.
+ * Installs the replacements until `substitutes` is restored. The real functions still validate the arguments and
+ * allocate the result, which is then overwritten from `entropy` (0 ≤ n < 2^32).
  */
 export const install = (substitutes: Substitutes, entropy: () => number, { refuse, unwatched }: Guard): void => {
   const web = globalThis.crypto
@@ -53,7 +53,7 @@ export const install = (substitutes: Substitutes, entropy: () => number, { refus
     return array
   }
   const randomBytes = (size: number, callback?: unknown): Buffer => {
-    if (callback !== undefined) refuse("crypto.randomBytes with a callback: use it without")
+    if (callback !== undefined) refuse("crypto.randomBytes with a callback: use the synchronous form")
     const bytes = unwatched(() => real.randomBytes(size))
     draw(bytes)
     return bytes
@@ -65,14 +65,16 @@ export const install = (substitutes: Substitutes, entropy: () => number, { refus
     return memory
   }
   const randomInt = (...args: ReadonlyArray<unknown>): number => {
-    if (args.some((arg) => typeof arg === "function")) refuse("crypto.randomInt with a callback: use it without")
+    if (args.some((arg) => typeof arg === "function")) {
+      refuse("crypto.randomInt with a callback: use the synchronous form")
+    }
     const [min, max] = (args[1] === undefined ? [0, args[0]] : args) as [number, number]
     unwatched(() => real.randomInt(min, max))
-    // 48 bits, which no range exceeds.
+    // The range of `randomInt` is at most 48 bits.
     return min + Math.floor((entropy() * 0x10000 + (entropy() >>> 16)) / 2 ** 48 * (max - min))
   }
 
-  // node:crypto's getRandomValues is read from WebCrypto's object.
+  // node:crypto's getRandomValues delegates to the WebCrypto object.
   substitutes.put(web, "randomUUID", randomUUID)
   substitutes.put(web, "getRandomValues", getRandomValues)
   substitutes.put(crypto, "randomUUID", randomUUID)

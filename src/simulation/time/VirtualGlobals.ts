@@ -1,17 +1,17 @@
-/** What JavaScript and Node tell of time and chance, told by a run instead. */
-// oxlint-disable no-restricted-globals -- it is here that they become virtual
+/** Replaces the global sources of time and randomness with those of a run. */
+// oxlint-disable no-restricted-globals -- this file replaces them
 import process from "node:process"
 import type { Substitutes } from "../Substitutes.ts"
 
-/** Where a run's time and chance come from. */
+/** A run's sources of time and randomness. */
 export interface World {
-  /** The wall clock's when the run began. */
+  /** The wall-clock time at the start of the run. */
   readonly beganMs: number
-  /** Of the wall clock. */
+  /** The current wall-clock time. */
   readonly nowMs: () => number
-  /** Since the run began; monotonic. */
+  /** Monotonic time since the start of the run. */
   readonly elapsedMs: () => number
-  /** Monotonic, from any beginning. */
+  /** Monotonic time from an arbitrary origin. */
   readonly monotonicNanos: () => bigint
   /** 0 ≤ x < 1 */
   readonly random: () => number
@@ -19,7 +19,7 @@ export interface World {
   readonly entropy: () => number
 }
 
-/** A Date as any other, but when it is asked for the present. */
+/** A Date constructor that takes the current time from `nowMs`. */
 const dateOf = (nowMs: () => number): DateConstructor =>
   new Proxy(Date, {
     apply: (real) => new real(nowMs()).toString(),
@@ -35,7 +35,7 @@ const hrtimeOf = (nanos: () => bigint): NodeJS.HRTime => {
   return Object.assign(hrtime, { bigint: nanos })
 }
 
-/** Until `substitutes` are restored. */
+/** Installs the replacements until `substitutes` is restored. */
 export const install = (substitutes: Substitutes, world: World): void => {
   const date = dateOf(world.nowMs)
   substitutes.put(Date, "now", world.nowMs)
@@ -43,7 +43,7 @@ export const install = (substitutes: Substitutes, world: World): void => {
   substitutes.put(globalThis, "Date", date)
   substitutes.put(performance, "now", world.elapsedMs)
   substitutes.put(performance, "timeOrigin", world.beganMs)
-  // Effect's own Clock keeps the real function, and asks it for this.
+  // Effect's default Clock keeps a reference to the real `hrtime` function and calls this property on it.
   substitutes.put(process.hrtime, "bigint", world.monotonicNanos)
   substitutes.put(process, "hrtime", hrtimeOf(world.monotonicNanos))
   substitutes.put(process, "uptime", () => world.elapsedMs() / 1000)

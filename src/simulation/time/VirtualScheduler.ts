@@ -1,14 +1,14 @@
 /**
- * A Scheduler that runs fibers' tasks in a seeded order until none is left, and the processes that they belong to: a
- * paused process's tasks wait, a crashed one's are forgotten, whatever they had still to do.
+ * A Scheduler that runs fiber tasks in a seeded order until none is left. Tasks can belong to a process: those of a
+ * paused process wait, and those of a crashed process are discarded.
  */
 import { Scheduler } from "effect"
 import type { Chance } from "./Chance.ts"
 
-/** `seeded`: any task that is ready may be next. `fifo`: in the order in which they became ready. */
+/** With `seeded`, any ready task may run next. With `fifo`, tasks run in the order in which they became ready. */
 export type Order = "seeded" | "fifo"
 
-/** So many tasks without time passing: they would go on for ever. */
+/** This many tasks without time advancing are treated as an endless loop. */
 const tasksMax = 2_000_000
 
 interface Task {
@@ -16,7 +16,7 @@ interface Task {
   readonly process: VirtualProcess | null
 }
 
-/** Tasks never end although no time passes. */
+/** Tasks keep running without virtual time advancing (a livelock). */
 export class RestlessError extends Error {
   override readonly name = "RestlessError"
 }
@@ -24,9 +24,9 @@ export class RestlessError extends Error {
 export class VirtualScheduler implements Scheduler.Scheduler {
   readonly shouldYield = Scheduler.defaultShouldYield
   private tasks: Array<Task> = []
-  /** Tasks with a priority of their own, which is lower the higher its number. */
+  /** Tasks with a non-zero priority. A higher number runs later. */
   private readonly later = new Map<number, Array<Task>>()
-  /** How many tasks have run. */
+  /** The number of tasks that have run. */
   count = 0
   private momentNanos = -1
   private countMax = 0
@@ -47,14 +47,17 @@ export class VirtualScheduler implements Scheduler.Scheduler {
     else waiting.push(task)
   }
 
-  /** Runs until there is nothing to do at this moment, which may be the same as before: some timers take no time. */
+  /**
+   * Runs tasks until none is ready. It may be called repeatedly for the same instant, because timers can have zero
+   * delay.
+   */
   drain(nowNanos: number): void {
     if (nowNanos !== this.momentNanos) {
       this.momentNanos = nowNanos
       this.countMax = this.count + tasksMax
     }
     for (let task = this.take(); task !== null; task = this.take()) {
-      if (++this.count > this.countMax) throw new RestlessError(`${tasksMax} tasks ran, and no time passed`)
+      if (++this.count > this.countMax) throw new RestlessError(`${tasksMax} tasks ran without time advancing`)
       if (task.process === null) task.run()
       else task.process.run(task.run)
     }
@@ -83,14 +86,14 @@ export class VirtualScheduler implements Scheduler.Scheduler {
   }
 }
 
-/** What one simulated process runs on. */
+/** The scheduler of one simulated process. */
 export class VirtualProcess implements Scheduler.Scheduler {
   readonly shouldYield = Scheduler.defaultShouldYield
   private state: "running" | "paused" | "crashed" = "running"
   private held: Array<() => void> = []
   private crashIn = 0
   private onCrash: (() => void) | null = null
-  /** How many tasks of it have run: what it holds in its memory is the same while this is. */
+  /** The number of its tasks that have run. The process's memory can change only when this does. */
   count = 0
 
   constructor(private readonly scheduler: VirtualScheduler) {}
@@ -104,7 +107,7 @@ export class VirtualProcess implements Scheduler.Scheduler {
     this.scheduler.add({ run, process: this }, priority)
   }
 
-  /** Only the scheduler calls this. */
+  /** Called only by the scheduler. */
   run(task: () => void): void {
     if (this.state === "running" && this.crashIn > 0 && --this.crashIn === 0) this.onCrash!()
     if (this.state === "paused") this.held.push(task)
@@ -113,7 +116,7 @@ export class VirtualProcess implements Scheduler.Scheduler {
     task()
   }
 
-  /** Nothing of it runs until `resume`, as after SIGSTOP. */
+  /** Runs nothing until `resume` is called, like SIGSTOP. */
   pause(): void {
     if (this.state === "running") this.state = "paused"
   }
@@ -126,20 +129,22 @@ export class VirtualProcess implements Scheduler.Scheduler {
     for (const task of held) this.scheduler.add({ run: task, process: this }, 0)
   }
 
-  /** Nothing of it ever runs again: no finalizer, nothing. */
+  /** Discards all current and future tasks, including finalizers. */
   crash(): void {
     this.state = "crashed"
     this.held = []
     this.crashIn = 0
   }
 
-  /** Calls `crash` before the n-th task from now on: between two awaits, wherever that is. It replaces the last one. */
+  /**
+   * Calls `crash` just before the Nth task from now, which can be between any two awaits. Replaces any earlier request.
+   */
   crashBefore(n: number, crash: () => void): void {
     this.crashIn = n
     this.onCrash = crash
   }
 
-  /** What `crashBefore` was asked for does not come. */
+  /** Cancels `crashBefore`. */
   spare(): void {
     this.crashIn = 0
   }

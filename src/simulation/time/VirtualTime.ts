@@ -1,60 +1,70 @@
 /**
- * Runs Effect programs in virtual time: a Clock over a heap of timers, a Scheduler that runs fibers' tasks in a seeded
- * order until none is left and then jumps to the next timer, and seeded Random. The same seed gives the same run on every
- * machine. Synchronous: nothing that runs in it may wait for the real world, and what tries to is found.
+ * Runs Effect programs in virtual time. The scheduler runs fiber tasks in a seeded order until none is left, then the
+ * clock jumps to the next timer. Random is seeded too, so the same seed gives the same run on every machine. A run is
+ * synchronous: code that waits for the real world is detected and fails the run.
  */
 import { Cause, Clock, Context, Duration, Effect, Exit, Fiber, FiberRef, Option, Random, type Scope } from "effect"
-import * as Burial from "./Burial.ts"
 import { Chance } from "./Chance.ts"
+import * as FiberCleanup from "./FiberCleanup.ts"
 import * as Leaks from "./Leaks.ts"
 import { AnyClock, VirtualClock } from "./VirtualClock.ts"
 import { type Order, VirtualProcess, VirtualScheduler } from "./VirtualScheduler.ts"
 
 export interface Options {
-  /** 0 to 2^64 - 1. Default: 1. */
+  /**
+   * From 0 to 2^64 - 1.
+   * @default 1
+   */
   readonly seed?: number | bigint
-  /** Which of the fibers that could go on does. Default: `seeded`. */
+  /**
+   * The order in which ready fibers run.
+   * @default "seeded"
+   */
   readonly order?: Order
-  /** How much virtual time may pass before the effect must have ended. Default: one hour. */
+  /**
+   * The virtual time within which the effect must finish.
+   * @default "1 hour"
+   */
   readonly timeLimit?: Duration.DurationInput
-  /** Called whenever nothing is left to do at a moment, before time jumps on. What it throws ends the run. */
+  /** Called whenever no task is ready, before time advances. An exception from it ends the run. */
   readonly onRest?: (moment: Moment) => void
 }
 
-/** Where a run stands. */
+/** The progress of a run. */
 export interface Moment {
-  /** Virtual milliseconds since its beginning. */
+  /** Virtual milliseconds since the start. */
   readonly elapsedMs: number
   /** Tasks run so far. */
   readonly tasks: number
-  /** Timers that are set. */
+  /** Pending timers. */
   readonly timers: number
 }
 
-/** The effect waits for something that does not come: nothing can run any more, and no timer is set. Or the time is up. */
+/** The effect is deadlocked (no fiber can run and no timer is set), or it exceeded the time limit. */
 export class StuckError extends Error {
   override readonly name = "StuckError"
 }
 
-/** The clock that a run goes by; for what simulates machines whose clocks differ. */
+/** The run's reference clock, from which `MachineClock`s can be derived. */
 export const clock: Effect.Effect<VirtualClock> = Effect.clockWith((found) =>
-  found instanceof VirtualClock ? Effect.succeed(found) : Effect.dieMessage("this does not run in virtual time")
+  found instanceof VirtualClock
+    ? Effect.succeed(found)
+    : Effect.dieMessage("VirtualTime.clock needs a virtual-time run")
 )
 
-/** A process of its own, to pause and crash: run an effect on it by `Effect.withScheduler`. */
+/** Creates a process that can be paused and crashed. Run an effect on it with `Effect.withScheduler`. */
 export const process: Effect.Effect<VirtualProcess> = Effect.flatMap(
   FiberRef.get(FiberRef.currentScheduler),
   (scheduler) =>
     scheduler instanceof VirtualScheduler
       ? Effect.sync(() => new VirtualProcess(scheduler))
-      : Effect.dieMessage("this does not run in virtual time, or on a process already")
+      : Effect.dieMessage("VirtualTime.process needs a virtual-time run and cannot be used inside another process")
 )
 
 /**
- * The effect's exit.
+ * Runs the effect in virtual time and returns its exit.
  *
- * @throws StuckError, RestlessError (tasks never end although no time passes) or LeakError, which are mistakes of the
- *   program and no outcome of it; and whatever `onRest` throws.
+ * @throws StuckError, RestlessError or LeakError, which indicate bugs in the program, and any exception from `onRest`.
  */
 export const runExit = <A, E>(effect: Effect.Effect<A, E, Scope.Scope>, options: Options = {}): Exit.Exit<A, E> => {
   const chance = new Chance(BigInt(options.seed ?? 1))
@@ -71,7 +81,7 @@ export const runExit = <A, E>(effect: Effect.Effect<A, E, Scope.Scope>, options:
     random: () => random.float(),
     entropy: () => crypto.uint32()
   }
-  const buryAll = Burial.prepare()
+  const releaseFibers = FiberCleanup.prepare()
   const body = (check: () => void): Exit.Exit<A, E> => {
     const fiber = Effect.runFork(
       Effect.scoped(effect).pipe(
@@ -92,11 +102,11 @@ export const runExit = <A, E>(effect: Effect.Effect<A, E, Scope.Scope>, options:
   try {
     return Leaks.watched(world, body)
   } finally {
-    buryAll()
+    releaseFibers()
   }
 }
 
-/** The clock of the machine whose fiber runs at this moment; the run's own where there is none. */
+/** The clock of the current fiber's machine, or the reference clock if there is none. */
 const runningOn = (time: VirtualClock): AnyClock => {
   const fiber = Fiber.getCurrentFiber()
   if (Option.isNone(fiber)) return time
@@ -106,13 +116,18 @@ const runningOn = (time: VirtualClock): AnyClock => {
 
 const whyStuck = (time: VirtualClock, limit: number): string =>
   time.timers.nextAt() === null || time.timers.nextAt() === Number.POSITIVE_INFINITY
-    ? "the program waits for something that does not come: no fiber can go on, and no timer is set"
-    : `the program had not ended after ${limit / 1e6} ms of virtual time`
+    ? "the program is deadlocked: no fiber can run and no timer is set"
+    : `the program did not finish within ${limit / 1e6} ms of virtual time`
 
 /**
- * What the effect gives.
+ * Runs the effect in virtual time and returns its result.
  *
- * @throws what the effect fails with, and as `runExit`.
+ * @throws the effect's failure, and the same errors as `runExit`.
+ * @example
+ * ```ts
+ * // Returns 42 immediately.
+ * VirtualTime.runSync(Effect.delay(Effect.succeed(42), "10 minutes"), { seed: 7 })
+ * ```
  */
 export const runSync = <A, E>(effect: Effect.Effect<A, E, Scope.Scope>, options: Options = {}): A => {
   const exit = runExit(effect, options)

@@ -40,6 +40,8 @@ export interface Options {
   readonly verbose: boolean
   /** The id of a node that keeps its id across restarts. Random by default. */
   readonly idOf?: (slot: number) => PeerId
+  /** Whether random ids increase with the slot. */
+  readonly ranked?: boolean
   /** Adds to or replaces parts of a node. */
   readonly extras?: (slot: number) => Pick<ConstructorParameters<typeof SimulatedNode>[0], "beside" | "journal">
 }
@@ -149,12 +151,12 @@ export class SimulatedCluster {
     const name = `${letterOf(slot.index)}${slot.starts}`
     if (kept) {
       slot.disk ??= new SimulatedDisk(
-        this.options.idOf?.(slot.index) ?? this.freshId(),
+        this.options.idOf?.(slot.index) ?? this.freshId(slot),
         this.chance.stream(`disk ${slot.index}`),
         this.options.journal
       )
     }
-    const peerId = slot.disk?.peerId ?? this.freshId()
+    const peerId = slot.disk?.peerId ?? this.freshId(slot)
     return new SimulatedNode({
       ...this.shell(slot, name, peerId),
       game: this.game,
@@ -174,7 +176,7 @@ export class SimulatedCluster {
     const { nodes, settings } = this.options
     const name = `P${slot.index - nodes + 1}.${slot.starts}`
     const cluster = settings.cluster ?? ClusterConfig.defaults.cluster
-    return new SimulatedPlayer({ ...this.shell(slot, name, this.freshId()), game: this.game, cluster })
+    return new SimulatedPlayer({ ...this.shell(slot, name, this.freshId(slot)), game: this.game, cluster })
   }
 
   private shell({ clock, index }: Slot, name: string, peerId: PeerId) {
@@ -340,8 +342,9 @@ export class SimulatedCluster {
     this.time.at(this.time.elapsedNanos + 1_000, () => this.lan.network.resume(process.peerId))
   }
 
-  private freshId(): PeerId {
-    const hex = Array.from({ length: 4 }, () => this.chance.uint32().toString(16).padStart(8, "0")).join("")
+  private freshId({ index }: Slot): PeerId {
+    const random = Array.from({ length: 4 }, () => this.chance.uint32().toString(16).padStart(8, "0")).join("")
+    const hex = this.options.ranked === true ? index.toString(16).padStart(2, "0") + random.slice(2) : random
     return PeerId.make(
       `${hex.slice(0, 8)}-${hex.slice(8, 12)}-4${hex.slice(13, 16)}-8${hex.slice(17, 20)}-${hex.slice(20, 32)}`
     )

@@ -14,11 +14,12 @@ import { Disturbances } from "./faults/Disturbances.ts"
 import { type FaultKind, faultKinds, type PlannedFault } from "./faults/Fault.ts"
 import { FaultInjector } from "./faults/FaultInjector.ts"
 import * as Plan from "./faults/Plan.ts"
+import type { Script } from "./faults/Script.ts"
 import { Liveness } from "./Liveness.ts"
 import { ExactnessOracle } from "./oracles/Exactness.ts"
 import { JournalOracle } from "./oracles/Journals.ts"
 import { Oracles } from "./oracles/Oracles.ts"
-import { SimulatedCluster } from "./SimulatedCluster.ts"
+import { type Options as ClusterOptions, SimulatedCluster } from "./SimulatedCluster.ts"
 import { SimulatedNode } from "./SimulatedNode.ts"
 import type { SimulatedProcess } from "./SimulatedProcess.ts"
 import { Chance } from "./time/Chance.ts"
@@ -54,6 +55,8 @@ export interface Settings {
   readonly preempt: boolean
   /** The indexes of the planned faults to inject, or null for all. */
   readonly only: ReadonlyArray<number> | null
+  /** A hand-written scenario. If it is given, `kinds` and `every` are ignored. */
+  readonly script?: Script
 }
 
 /** Five nodes play for a minute, with every kind of fault enabled. */
@@ -91,6 +94,8 @@ export interface Outcome {
 /** Nodes start within this time. Faults begin after it. */
 const startWithinMs = 500
 
+const scriptedNetwork: Conditions = { ...wholeCable, latencyMs: 1, jitterMs: 0.1 }
+
 /**
  * Runs one simulation. A broken guarantee is returned as `violation`; an exception means a bug in the simulator.
  *
@@ -102,7 +107,8 @@ const startWithinMs = 500
  */
 export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write: null }): Outcome => {
   const chance = new Chance(settings.seed)
-  const plan = planOf(settings, chance)
+  const { only, script } = settings
+  const plan = planOf(settings, chance).filter(({ index }) => only === null || only.includes(index))
   const trace = new Trace(tracing.kept, tracing.write)
   const { election, isCommitted, quorum } = rulesOf(settings)
   const verbose = tracing.kept > 0 || tracing.write !== null
@@ -126,13 +132,13 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
       violation ??= new Violation(promise, detail, time.elapsedMs)
     }
     const disturbances = new Disturbances(() => time.elapsedMs)
-    const isKept = chance.happens(0.5) || needsDisks(settings, quorum, plan)
+    const options = clusterOptionsOf(settings, plan, chance, verbose)
     const oracles: Oracles = new Oracles({
       nowMs: () => time.elapsedMs,
       election,
       quorum,
       isCommitted,
-      isKept,
+      isKept: options.kept,
       silenced: () => injector!.silenced,
       cables: () => cables!,
       disturbances,
@@ -166,20 +172,7 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
         if (verbose) note(name, words)
       }
     }
-    const cluster = new SimulatedCluster(lan, time, scheduler as VirtualScheduler, chance, observer, {
-      nodes: settings.nodes,
-      players: settings.players,
-      game: gameOf(settings),
-      mayThrow: plan.some(({ fault }) => fault.kind === "rules"),
-      settings: { quorum, preempt: settings.preempt && election === "bully" },
-      election,
-      bots: settings.players === 0 ? 1 : 0,
-      kept: isKept,
-      journal: isKept && !isCommitted ? journalOf(chance.stream("journal"), plan) : null,
-      driftPpm: driftOf(plan),
-      base: baseOf(chance.stream("cables")),
-      verbose
-    })
+    const cluster = new SimulatedCluster(lan, time, scheduler as VirtualScheduler, chance, observer, options)
     lan.network.onDelivery = (delivery) =>
       trace.delivered(time.elapsedMs, named(delivery.from), named(delivery.to), delivery)
     cables = cluster.cables
@@ -188,9 +181,11 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
       nowMs = time.elapsedMs
       oracles.look()
       if (violation !== null) throw violation
+      injector!.checkConditions(() => standingsOf(cluster, oracles))
     }
     for (let slot = 0; slot < cluster.size; slot++) {
-      time.at(chance.between(0, startWithinMs) * 1e6, () => cluster.start(slot))
+      const startMs = script === undefined ? chance.between(0, startWithinMs) : script.startsMs?.[slot] ?? 0
+      time.at(startMs * 1e6, () => cluster.start(slot))
     }
     injector.plan(plan)
     yield* Effect.sleep(Duration.millis(settings.durationMs))
@@ -220,17 +215,49 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
 }
 
 const planOf = (
-  { durationMs, every, kinds, nodes, only, players }: Settings,
+  { durationMs, every, kinds, nodes, players, script }: Settings,
   chance: Chance
 ): ReadonlyArray<PlannedFault> =>
-  Plan.draw(chance.stream("faults"), {
+  script?.faults.map((scripted, index) => ({ index, ...scripted })) ?? Plan.draw(chance.stream("faults"), {
     machines: nodes + players,
     fromMs: startWithinMs,
     toMs: durationMs,
     // The plan must not depend on the order in which the kinds were listed.
     kinds: faultKinds.filter((kind) => kinds.includes(kind)),
     every
-  }).filter(({ index }) => only === null || only.includes(index))
+  })
+
+const clusterOptionsOf = (
+  settings: Settings,
+  plan: ReadonlyArray<PlannedFault>,
+  chance: Chance,
+  verbose: boolean
+): ClusterOptions => {
+  const { nodes, players, preempt, script } = settings
+  const { election, isCommitted, quorum } = rulesOf(settings)
+  const disks = script === undefined ? disksOf(settings, plan, chance) : script.disks ?? "identity"
+  return {
+    nodes,
+    players,
+    game: gameOf(settings),
+    mayThrow: plan.some(({ fault }) => fault.kind === "rules"),
+    settings: { quorum, preempt: preempt && election === "bully" },
+    election,
+    bots: players === 0 ? 1 : 0,
+    kept: disks !== "none",
+    journal: isCommitted || disks === "none" || disks === "identity" ? null : disks,
+    ranked: script !== undefined,
+    driftPpm: driftOf(plan),
+    base: script === undefined ? baseOf(chance.stream("cables")) : { ...scriptedNetwork, ...script.network },
+    verbose
+  }
+}
+
+const standingsOf = (cluster: SimulatedCluster, { known }: Oracles): ReadonlyArray<Standing | null> =>
+  Array.from({ length: cluster.options.nodes }, (_, slot) => {
+    const node = cluster.at(slot)
+    return node && (known.get(node.peerId)?.standing ?? null)
+  })
 
 const wordsOf = ({ cause, reign, role }: Standing, named: (id: string) => string): string =>
   reign === null
@@ -252,9 +279,12 @@ const needsDisks = ({ mode }: Settings, quorum: boolean, plan: ReadonlyArray<Pla
 const needsJournals = (plan: ReadonlyArray<PlannedFault>): boolean =>
   plan.some(({ fault }) => fault.kind === "blackout" || fault.kind === "lying-disk")
 
-const journalOf = (chance: Chance, plan: ReadonlyArray<PlannedFault>) => {
-  const sync = chance.pick(["100ms", "ack"] as const)
-  return chance.happens(0.5) || needsJournals(plan) ? sync : null
+/** Selects what survives a restart: at random, unless the run needs it. */
+const disksOf = (settings: Settings, plan: ReadonlyArray<PlannedFault>, chance: Chance): Required<Script>["disks"] => {
+  if (!chance.happens(0.5) && !needsDisks(settings, rulesOf(settings).quorum, plan)) return "none"
+  const journal = chance.stream("journal")
+  const sync = journal.pick(["100ms", "ack"] as const)
+  return journal.happens(0.5) || needsJournals(plan) ? sync : "identity"
 }
 
 /** Replaces the game's default room options, which the main room opens with. */

@@ -1,11 +1,13 @@
 /** Injects planned faults into a cluster at their scheduled times. */
 import type { VirtualNetwork } from "../../layers/virtual/VirtualNetwork.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
+import type { Standing } from "../../services/Election.ts"
 import type { Cut } from "../Cables.ts"
 import type { SimulatedCluster } from "../SimulatedCluster.ts"
 import type { VirtualClock } from "../time/VirtualClock.ts"
 import type { Disturbances } from "./Disturbances.ts"
 import { describe, type Fault, type FaultKind, type PlannedFault, type Scope, scopeOf, silences } from "./Fault.ts"
+import type { ScriptedFault } from "./Script.ts"
 
 /** If the chosen task has not come up within this time, the process is killed anyway. */
 const crashWithinMs = 2_000
@@ -26,6 +28,8 @@ export class FaultInjector {
   private stopped = false
   /** Faults that wait for a node to follow a host. */
   private readonly armed: Array<Armed> = []
+  /** Scripted faults that are due and wait for their condition. */
+  private readonly conditional = new Map<PlannedFault, NonNullable<ScriptedFault["when"]>>()
 
   constructor(
     private readonly cluster: SimulatedCluster,
@@ -35,8 +39,20 @@ export class FaultInjector {
   ) {}
 
   /** Schedules the faults. Call this at the start of the run. */
-  plan(faults: ReadonlyArray<PlannedFault>): void {
-    for (const planned of faults) this.at(planned.atMs, () => this.happen(planned, triesMax))
+  plan(faults: ReadonlyArray<PlannedFault & ScriptedFault>): void {
+    for (const planned of faults) {
+      const { atMs, when } = planned
+      this.at(atMs, () => when === undefined ? this.happen(planned, triesMax) : this.conditional.set(planned, when))
+    }
+  }
+
+  /** Injects the waiting faults whose conditions now hold. */
+  checkConditions(standings: () => ReadonlyArray<Standing | null>): void {
+    for (const [planned, when] of this.conditional) {
+      if (!when(standings())) continue
+      this.conditional.delete(planned)
+      this.at(0, () => this.happen(planned, triesMax))
+    }
   }
 
   private happen(planned: PlannedFault, tries: number): void {

@@ -30,7 +30,7 @@ describe.skipIf(findChromium() === null)("pages on real nodes", () => {
 
   const gameOf = (page: Page) => known(page, (shown) => shown.view!.game as GatherView)
 
-  /** The node that hosts now, the other, and the reign: who it is may change while browsers take all of a small machine. */
+  /** The node that is now the host, the other, and the reign: who it is may change while browsers take all of a small machine. */
   const roles = async ({ nodes }: Lan) => {
     const all = await untilAll("one host", nodes, agreed)
     const host = nodes[all.findIndex((status) => status.role === "host")]!
@@ -61,7 +61,7 @@ describe.skipIf(findChromium() === null)("pages on real nodes", () => {
       const before = await gameOf(page)
       const clock = await known(page, ({ view }) => view!.clock)
       // Waited for from before it is there: it is not there for long.
-      const told = until(page, ({ banner }) => banner?.includes("hosts now"))
+      const told = until(page, ({ banner }) => banner?.includes("is now the host"))
       await Promise.all([told, host.kill()])
       await until(
         page,

@@ -26,7 +26,7 @@ describe.skipIf(findChromium() === null)("a match in pages of servers", () => {
   const says = (page: Page, text: string) => page.getByText(text, { exact: false }).first().waitFor()
   const choice = (page: Page, of: string, label: string) =>
     page.locator(".room-options label", { hasText: of }).getByRole("combobox").selectOption({ label })
-  const isReady = (page: Page) => page.getByRole("button", { name: "I am ready" }).click()
+  const isReady = (page: Page) => page.getByRole("button", { name: "I'm ready" }).click()
 
   /** A page at a server, that has opened a room with so many seats, or found it in the list. */
   const enter = async (server: RealNode, name: string, room: string, seats: number | null): Promise<Opened> => {
@@ -74,7 +74,7 @@ describe.skipIf(findChromium() === null)("a match in pages of servers", () => {
       await shoot(mia.page, "two-4-frozen")
       await mia.page.waitForTimeout(1_000)
       assert.strictEqual(await known(mia.page, ({ view }) => (view!.game as { readonly serves: number }).serves), clock)
-      const told = says(mia.page, "Going on")
+      const told = says(mia.page, "Resuming")
       await ben.page.goto(address)
       await told
       await shoot(mia.page, "two-5-going-on")

@@ -78,7 +78,7 @@ const doorSays = (door: string, title: string) => async (page: Page): Promise<vo
 
 const states: { readonly [name: string]: State } = {
   lobby: { bots: 3, rooms: ["main", "garden"] },
-  alone: { plays: true, reach: (_, page) => seen("You are alone here.")(page) },
+  alone: { plays: true, reach: (_, page) => seen("You're the only player.")(page) },
   crowd: { plays: true, reach: crowd },
   round: { plays: true, bots: 4, reach: (fixture) => winning(fixture, "round") },
   game: {
@@ -86,10 +86,10 @@ const states: { readonly [name: string]: State } = {
     bots: 4,
     reach: async (fixture, page) => {
       winning(fixture, "game")
-      await page.getByText("This evening").evaluate((title) => title.closest("details")!.open = true)
+      await page.getByText("This session").evaluate((title) => title.closest("details")!.open = true)
       const [picture] = await Promise.all([
         page.waitForEvent("download"),
-        page.getByRole("button", { name: "Keep as a picture" }).click()
+        page.getByRole("button", { name: "Save as image" }).click()
       ])
       await picture.saveAs(`${directory}/evening.png`)
     }
@@ -99,7 +99,7 @@ const states: { readonly [name: string]: State } = {
     share: true,
     reach: async (_, page) => {
       await page.getByRole("button", { name: "Invite" }).click()
-      await page.getByLabel("The address of this game").waitFor()
+      await page.getByLabel("Invitation link").waitFor()
     }
   },
   interregnum: {
@@ -107,7 +107,7 @@ const states: { readonly [name: string]: State } = {
     bots: 4,
     reach: async ({ game }, page) => {
       game.interrupt()
-      await seen(/Finding another/)(page)
+      await seen(/Choosing a new one/)(page)
     }
   },
   succession: {
@@ -183,7 +183,7 @@ const states: { readonly [name: string]: State } = {
     reach: async ({ game }, page) => {
       game.isCutOff = true
       game.tellCluster()
-      await seen("The message broker is away")(page)
+      await seen("The message broker is unreachable")(page)
     }
   },
   elsewhere: {
@@ -198,7 +198,7 @@ const states: { readonly [name: string]: State } = {
         sessionStorage.setItem("hostless:room", "main")
       }, token)
       await other.reload()
-      await seen("Played elsewhere")(page)
+      await seen("Open in another window")(page)
     }
   },
   key: {
@@ -212,8 +212,8 @@ const states: { readonly [name: string]: State } = {
     plays: true,
     bots: 5,
     reach: async (_, page) => {
-      await page.getByRole("button", { name: "Players and room" }).click()
-      await page.getByRole("dialog", { name: "You are in charge" }).waitFor()
+      await page.getByRole("button", { name: "Manage room" }).click()
+      await page.getByRole("dialog", { name: "You are the moderator" }).waitFor()
     }
   },
   // Whose words are the longest.
@@ -223,7 +223,7 @@ const states: { readonly [name: string]: State } = {
     context: { locale: "de" },
     reach: async ({ game }, page) => {
       game.misses(["Ada", "Bo"])
-      await seen("Warte auf Ada und Bo")(page)
+      await seen("Warten auf Ada und Bo")(page)
     }
   },
   "playing-de": { plays: true, bots: 4, context: { locale: "de" } },

@@ -24,9 +24,9 @@ describe.skipIf(findChromium() === null)("a replay", () => {
       await page.keyboard.press(key)
       await until(page, ({ view }, at) => view?.clock === at, tick)
     }
-    await page.getByText("The host dies, another goes on").waitFor()
+    await page.getByText("The host crashes and another node takes over").waitFor()
 
-    await page.getByLabel("Play on from here").selectOption("as Bo")
+    await page.getByLabel("Play from here").selectOption("as Bo")
     const { acknowledged: [before] } = await until(page, ({ inputs }) => inputs)
     await page.keyboard.down("ArrowDown")
     await until(page, ({ inputs }, number) => inputs!.acknowledged[0] > number, before)

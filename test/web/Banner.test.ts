@@ -51,10 +51,10 @@ const say = (situation: Partial<Situation>, nowMs = 1): string | null => {
 
 describe("the banner", () => {
   it("says whose machine has too much to do, where nothing else is to be said", () => {
-    const ada = "Ada's machine has too much to do, and is too slow for the game."
-    assert.strictEqual(say({ tooSlow: ["Ada"] }), `${ada} Play may stall. It helps to close other programs there.`)
-    assert.strictEqual(say({ tooSlow: ["Ada"], silentMs: 5_000 }), `Ada's machine keeps the game waiting… ${ada}`)
-    const both = "The machines of Ada and Bo have too much to do, and are too slow for the game."
+    const ada = "Ada's machine is overloaded and cannot keep up with the game."
+    assert.strictEqual(say({ tooSlow: ["Ada"] }), `${ada} The game may stutter. Closing other programs there can help.`)
+    assert.strictEqual(say({ tooSlow: ["Ada"], silentMs: 5_000 }), `Waiting for the host… ${ada}`)
+    const both = "The machines of Ada and Bo are overloaded and cannot keep up with the game."
     assert.include(say({ tooSlow: ["Ada", "Bo"] }), both)
   })
 
@@ -65,31 +65,34 @@ describe("the banner", () => {
   })
 
   it("says that the host is gone when there is none, or when no view comes", () => {
-    assert.match(say({ host: null })!, /^The host is gone\. Finding another…/)
-    assert.match(say({ silentMs: waitingAfterMs + 1 })!, /^Ada's machine keeps the game waiting…/)
-    assert.match(say({ silentMs: waitingAfterMs + 1, host: null })!, /^The host is gone/)
+    assert.match(say({ host: null })!, /^Lost the host\. Choosing a new one…/)
+    assert.match(
+      say({ silentMs: waitingAfterMs + 1 })!,
+      /^Waiting for the host… Ada's machine is not sending updates\./
+    )
+    assert.match(say({ silentMs: waitingAfterMs + 1, host: null })!, /^Lost the host/)
   })
 
   it("says who went and who hosts, and that nothing was lost only where that was checked", () => {
     assert.strictEqual(
       say({ changed: change({}) }),
-      "Ada's machine went away. Bo's machine hosts now. Nothing was lost."
+      "Ada's machine went offline. Bo's machine is now the host. Nothing was lost."
     )
     assert.strictEqual(
       say({ changed: change({ nothingLost: false }) }),
-      "Ada's machine went away. Bo's machine hosts now."
+      "Ada's machine went offline. Bo's machine is now the host."
     )
     assert.strictEqual(
       say({ changed: change({ cause: "silence" }, "This machine") }),
-      "Ada's machine fell silent. This machine hosts now. Nothing was lost."
+      "Ada's machine stopped responding. This machine is now the host. Nothing was lost."
     )
     assert.strictEqual(
       say({ changed: change({ cause: "handover" }) }),
-      "Bo's machine hosts now — handed over without a break."
+      "Bo's machine took over as host without interruption."
     )
     assert.strictEqual(
       say({ changed: change({ from: null }) }),
-      "The host went away. Bo's machine hosts now. Nothing was lost."
+      "The host went offline. Bo's machine is now the host. Nothing was lost."
     )
     assert.isNull(say({ changed: change({ cause: "start" }) }))
   })
@@ -97,9 +100,9 @@ describe("the banner", () => {
   it("tells what a healed split took, with the scores that changed", () => {
     const banner = bannerOf({ ...calm, changed: change({ cause: "heal" }), lost: loss() }, 1)!
     assert.strictEqual(banner.kind, "loss")
-    assert.strictEqual(banner.detail, "What was played here in the last 5 seconds is gone.")
+    assert.strictEqual(banner.detail, "The last 5 seconds of play here were undone.")
     assert.deepStrictEqual(banner.scores.map(({ name }) => name), ["Ada"])
-    assert.match(bannerOf({ ...calm, lost: loss({ ticks: 20 }) }, 1)!.detail!, /last second is gone/)
+    assert.match(bannerOf({ ...calm, lost: loss({ ticks: 20 }) }, 1)!.detail!, /last second of play here was undone/)
     assert.isNull(bannerOf({ ...calm, lost: loss({ ticks: 0 }) }, 1)!.detail)
   })
 
@@ -110,9 +113,9 @@ describe("the banner", () => {
   })
 
   it("puts what stands still now before what has been", () => {
-    assert.match(say({ host: null, changed: change({}), lost: loss() })!, /^The host is gone/)
-    assert.match(say({ link: { _tag: "lost" }, host: null })!, /^The connection to this node is gone/)
-    assert.match(say({ link: { _tag: "moving", to: "Bo" } })!, /Moving to Bo…/)
+    assert.match(say({ host: null, changed: change({}), lost: loss() })!, /^Lost the host/)
+    assert.match(say({ link: { _tag: "lost" }, host: null })!, /^Lost the connection\. Reconnecting/)
+    assert.match(say({ link: { _tag: "moving", to: "Bo" } })!, /Switching to Bo…/)
     assert.isNull(say({ link: { _tag: "ended", why: "gone" }, host: null }), "that is a halt")
   })
 

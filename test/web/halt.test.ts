@@ -2,7 +2,7 @@ import { assert, describe, it } from "vitest"
 import type * as NodeLink from "../../src/core/screen/NodeLink.ts"
 import * as Halt from "../../src/web/app/play/Halt.ts"
 
-const around = (standing: NodeLink.Standing, of: Partial<Halt.Surroundings> = {}): Halt.Surroundings => ({
+const around = (standing: NodeLink.Standing, of: Partial<Halt.NodeContext> = {}): Halt.NodeContext => ({
   link: { standing, wasIn: true, silentSinceMs: 0, hasLeft: false, failures: 3 },
   node: "Ada",
   isHere: true,
@@ -26,20 +26,20 @@ describe("why nobody can play", () => {
   it("says who plays on, and what becomes of the seat", () => {
     const left = around({ _tag: "ended", why: "left" })
     const { because, seat, title, todo } = Halt.ofLink(left, 1_000)!
-    assert.strictEqual(title, "hostless has ended on this machine")
-    assert.strictEqual(because, "Bo and Cleo play on.")
-    assert.strictEqual(todo, "Start hostless again, and open the address that it prints.")
-    assert.strictEqual(seat, "Your seat is kept there for 9 s.")
-    assert.match(Halt.ofLink(left, 10_001)!.seat!, /^Your seat has been given up/)
+    assert.strictEqual(title, "hostless has shut down on this machine")
+    assert.strictEqual(because, "Bo and Cleo are still playing.")
+    assert.strictEqual(todo, "Restart hostless and open the link it prints.")
+    assert.strictEqual(seat, "Your seat is reserved for another 9 s.")
+    assert.match(Halt.ofLink(left, 10_001)!.seat!, /^Your seat is no longer reserved/)
     assert.isNull(Halt.ofLink({ ...left, plays: false }, 1_000)!.seat)
     const alone = Halt.ofLink({ ...left, others: [] }, 1_000)!
-    assert.deepStrictEqual([alone.because, alone.seat], ["Nobody else was there, so the game has ended with it.", null])
+    assert.deepStrictEqual([alone.because, alone.seat], ["There were no other nodes, so the game has stopped.", null])
   })
 
   it("says it otherwise on another machine than the node's", () => {
     const phone = Halt.ofLink(around({ _tag: "ended", why: "gone" }, { isHere: false }), 1)!
-    assert.strictEqual(phone.title, "Ada is gone")
-    assert.match(phone.todo, /another player's page/)
+    assert.strictEqual(phone.title, "Ada is offline")
+    assert.match(phone.todo, /another player's link/)
   })
 
   it("gives a way on for each end", () => {
@@ -54,14 +54,17 @@ describe("why nobody can play", () => {
   it("names those without whom there is no majority, and how many are needed", () => {
     const halt = Halt.ofCluster({ ...cluster, host: null, missing: ["Ada", "Bo"], voters: 3 })!
     assert.strictEqual(halt.title, "Waiting for Ada and Bo")
-    assert.strictEqual(halt.because, "2 of 3 are needed to go on, and only one is here.")
+    assert.strictEqual(halt.because, "The game needs 2 of its 3 nodes, but only 1 is online.")
     assert.deepStrictEqual(halt.majority, { missing: ["Ada", "Bo"], needed: 2, of: 3 })
   })
 
   it("says for what everybody waits, and that nothing gets here of a host that is there", () => {
-    assert.strictEqual(Halt.ofCluster({ ...cluster, waitsFor: "nats://10.0.0.1" })!.title, "The message broker is away")
+    assert.strictEqual(
+      Halt.ofCluster({ ...cluster, waitsFor: "nats://10.0.0.1" })!.title,
+      "The message broker is unreachable"
+    )
     const stalled = Halt.ofCluster({ ...cluster, behind: 130 })!
     assert.match(stalled.title, /from Ada$/)
-    assert.match(stalled.because, /130 events behind: large packets get lost/)
+    assert.match(stalled.because, /130 events behind\. Large packets are being dropped/)
   })
 })

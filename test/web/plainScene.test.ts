@@ -34,8 +34,8 @@ describe("what a player can want, by the schema of inputs", () => {
   it("is steered by directions where it is those", () => {
     const Direction = Schema.Literal(-1, 0, 1)
     const Step = Schema.Struct({ dx: Direction, dy: Direction })
-    const { deeds, steer } = steering(choices(Step)!)!
-    assert.deepStrictEqual([steer(1, -1), deeds], [{ dx: 1, dy: -1 }, []])
+    const { actions, steer } = steering(choices(Step)!)!
+    assert.deepStrictEqual([steer(1, -1), actions], [{ dx: 1, dy: -1 }, []])
     assert.strictEqual(steering(choices(Schema.Int.pipe(Schema.between(-1, 1)))!)!.steer(-1, 0), -1)
     assert.isNull(steering(choices(Schema.Literal("left", "right"))!))
     assert.isNull(steering(choices(Schema.Struct({ bid: Direction }))!))
@@ -45,8 +45,8 @@ describe("what a player can want, by the schema of inputs", () => {
     const Direction = Schema.Literal(-1, 0, 1)
     const step = { dx: Direction, dy: Direction }
     const told = (schema: Schema.Schema.AnyNoContext) => {
-      const { deeds, steer } = steering(choices(schema)!)!
-      return [steer(0, 1), ...deeds.flatMap(({ input, word }) => [word, input(1, 0)])]
+      const { actions, steer } = steering(choices(schema)!)!
+      return [steer(0, 1), ...actions.flatMap(({ input, word }) => [word, input(1, 0)])]
     }
     assert.deepStrictEqual(told(Schema.Struct({ ...step, jump: Schema.Boolean })), [
       { dx: 0, dy: 1, jump: false },

@@ -1,5 +1,6 @@
 /**
- * The page's middle: messages go to the play and to the atoms, frames to the scene, the player's wishes to the node.
+ * Connects the parts of the page: routes messages from the node to `Play` and the atoms, passes frames to the scene,
+ * and sends the player's actions to the node.
  */
 import type { Atom, Registry } from "@effect-atom/atom-react"
 import { Effect } from "effect"
@@ -37,10 +38,10 @@ import { reducedMotion, theme } from "./theme.ts"
 import { words } from "./words/words.ts"
 
 const pingEveryMs = 1_000
-/** In a match everybody waits for whom the node does not hear (`freezeAfterMs`), so it hears something this often. */
+/** Ping interval during a match. The match freezes if the node hears nothing from a player for `freezeAfterMs`. */
 const heardEveryMs = 90
 const pingsKept = 5
-/** Inputs are sent again even when the page draws nothing. */
+/** Inputs are resent on a timer too, because a hidden page draws no frames. */
 const flushEveryMs = 100
 const reignsMax = 32
 
@@ -63,7 +64,7 @@ export class Controller {
   private readonly measures = new Measures()
   private told = false
   private acts = Acts.initial
-  private saidAtMs = -Infinity
+  private pingedAtMs = -Infinity
   private pings: ReadonlyArray<number> = []
   private framedAtMs = performance.now()
 
@@ -94,7 +95,7 @@ export class Controller {
     else if (moved !== null) this.watch(moved.room)
   }
 
-  /** Starts everything; the page runs until it is closed. */
+  /** Starts the connection, the timers and the frame loop. They run until the page is closed. */
   start(): void {
     Effect.runFork(this.connection.run)
     setInterval(() => this.connection.send({ _tag: "ping", at: performance.now() }), pingEveryMs)
@@ -103,9 +104,9 @@ export class Controller {
     this.replaying.start()
   }
 
-  // ------------------------------------------------------------------ what the player asks for
+  // ------------------------------------------------------------------ player actions
 
-  /** `options`: opens the room with these, if it is not there. */
+  /** Takes a seat. With `options`, first creates the room if it does not exist. */
   join(room: RoomId, profile: Profile, options: RoomOptions | null = null): void {
     if (options !== null) this.connection.send({ _tag: "open", room, options })
     Place.rememberProfile(profile)
@@ -120,13 +121,13 @@ export class Controller {
     this.enter(room, "watching")
   }
 
-  /** Takes a seat again whose page was closed. */
+  /** Resumes a seat whose tab was closed. */
   goOn({ profile, room, token }: KeptSeat): void {
     Place.useToken(token)
     this.join(room, profile)
   }
 
-  /** Back to the lobby; the game goes on behind it. */
+  /** Gives up the seat and returns to the lobby. The game stays visible behind it. */
   leave(): void {
     this.put({ _tag: "leave" })
     Place.forgetSeat()
@@ -135,30 +136,30 @@ export class Controller {
     this.set(state.presence, { stance: "lobby", room: this.room, refusal: null })
   }
 
-  /** The members who are missing are gone for good: the others go on. What comes of it the node tells. */
+  /** Asks the node to continue without the missing members. The result arrives as a cluster update. */
   recover(): void {
     void this.ask("api/recover", "POST")
   }
 
-  /** The program plays along, until another person comes. */
+  /** Adds a bot, which gives up its seat when another person joins. */
   addBot(level: BotLevel): void {
     this.connection.send({ _tag: "add-bot", level })
   }
 
-  /** The seat that another window plays is played here again. */
+  /** Takes the seat back from another window. */
   playHere(): void {
     const profile = Place.profile()
     if (this.room !== null && profile !== null) this.join(this.room, profile)
   }
 
-  /** Another window keeps the seat; this one may have its own. */
+  /** Leaves the seat to the other window, so that this one can join as a new player. */
   takeOther(): void {
     Place.renewToken()
     Place.rememberRoom(null)
     this.set(state.presence, { stance: "lobby", room: this.room, refusal: null })
   }
 
-  /** Says that the player is ready for a match, or a rematch; or not any more. */
+  /** Marks the player as ready, or no longer ready, for a match or rematch. */
   wantMatch(wants: boolean): void {
     this.acts = Acts.want(this.acts, wants)
     this.updateMatch()
@@ -171,12 +172,12 @@ export class Controller {
     if (!muted) this.sounds.play("join")
   }
 
-  /** Looks into a room from the lobby. */
+  /** Shows a room behind the lobby. */
   preview(room: RoomId): void {
     if (this.get(state.presence).stance === "lobby" && room !== this.room) this.enter(room, "lobby")
   }
 
-  /** Asks this page's node for something, with its key. */
+  /** Sends an authenticated HTTP request to this page's node. */
   ask(path: string, method: "GET" | "POST" = "GET", body?: string | Blob): Promise<Response> {
     const headers = Place.headersWith(this.arrival.key)
     return fetch(Place.beside(path), { method, headers, cache: "no-store", ...(body !== undefined && { body }) })
@@ -188,7 +189,7 @@ export class Controller {
 
   // ------------------------------------------------------------------ the field
 
-  /** Gives the scene its place; returns what takes it away. */
+  /** Mounts the scene in `parent`. Returns a function that unmounts it. */
   place(parent: HTMLElement): () => void {
     this.parent = parent
     const observer = new ResizeObserver(([entry]) => {
@@ -284,7 +285,7 @@ export class Controller {
     return { room: this.room, token: seat?.token ?? null, profile }
   }
 
-  /** As if a message had been lost on the way. */
+  /** Simulates a lost message, for tests. */
   dropBase(): void {
     this.session = { ...this.session, views: Views.reconnect(this.session.views) }
   }
@@ -292,10 +293,10 @@ export class Controller {
   private put(input: Session.Input): void {
     const { outputs, state: next } = step(this.session, input, performance.now())
     this.session = next
-    for (const output of outputs) this.heed(output)
+    for (const output of outputs) this.handle(output)
   }
 
-  private heed(output: Session.Output): void {
+  private handle(output: Session.Output): void {
     const now = performance.now()
     switch (output._tag) {
       case "send":
@@ -339,7 +340,7 @@ export class Controller {
     }
   }
 
-  /** Where this browser has played, so that its seat can be offered; else the first. */
+  /** The room to show first: one where this browser has a seat to resume, or else the first. */
   private firstRoom(rooms: Cluster["rooms"]): RoomId {
     const played = Place.keptSeats().find((kept) => rooms.some(({ room }) => room === kept.room))
     return played?.room ?? rooms[0]?.room ?? mainRoom
@@ -352,7 +353,7 @@ export class Controller {
     }
   }
 
-  /** The quickest of the last answers tells of the way; the others tell what this page was busy with. */
+  /** Reports the lowest recent ping. Higher ones mostly measure how busy this page was. */
   private pinged(ms: number): void {
     this.pings = [...this.pings, ms].slice(-pingsKept)
     this.set(state.pingMs, Math.min(...this.pings))
@@ -362,7 +363,7 @@ export class Controller {
     this.set(state.node, node)
     this.pings = []
     this.play.reconnected()
-    // A browser keeps in mind what it could not load: only with the page is it asked for again.
+    // Browsers cache failed module imports, so only a reload fetches the scene again.
     if (this.get(state.sceneError) !== null) return location.reload()
     void this.replaying.look(true)
     if (this.field === null) void this.prepareField(node.game, node.tickRate)
@@ -404,21 +405,21 @@ export class Controller {
     this.put({ _tag: "enter", room, player })
   }
 
-  // ------------------------------------------------------------------ what follows from a view
+  // ------------------------------------------------------------------ state derived from views
 
-  /** What the scene tells of its field and rules, as of the newest view. */
+  /** Publishes the scene's description of its field and rules for the latest view. */
   private describe(): void {
     const view = this.play.shown?.view.game
     if (this.field === null) return
     const { scene } = this.field
-    const tell = <A>(told: Told<A, unknown> | undefined): A | null =>
+    const resolve = <A>(told: Told<A, unknown> | undefined): A | null =>
       typeof told !== "function" ? told ?? null : view === undefined ? null : (told as (view: unknown) => A)(view)
-    this.set(state.aspect, tell(scene.aspect) ?? 1.5)
-    this.set(state.goal, scene.goal === undefined ? "" : tell(scene.goal))
+    this.set(state.aspect, resolve(scene.aspect) ?? 1.5)
+    this.set(state.goal, scene.goal === undefined ? "" : resolve(scene.goal))
     this.set(state.hands, scene.hands ?? "directions")
-    this.set(state.keys, tell(scene.keys))
+    this.set(state.keys, resolve(scene.keys))
     this.set(state.press, scene.press ?? null)
-    this.set(state.scoreMax, tell(scene.scoreMax))
+    this.set(state.scoreMax, resolve(scene.scoreMax))
     this.set(state.roomOptions, scene.roomOptions ?? null)
   }
 
@@ -438,7 +439,7 @@ export class Controller {
     if (!isSame(moderation, this.get(state.moderation))) this.set(state.moderation, moderation)
   }
 
-  /** Driven by views, which come to hidden pages too: their timers are slow. */
+  /** Runs on each view rather than on a timer, because browsers throttle timers in hidden tabs. */
   private updateMatch(): void {
     const view = this.play.shown?.view
     const match = view?.match ?? null
@@ -448,8 +449,8 @@ export class Controller {
     if (isOpen(match)) this.joinAfterMatch(view)
     if (seat !== null) {
       const now = performance.now()
-      if (now - this.saidAtMs >= heardEveryMs) {
-        this.saidAtMs = now
+      if (now - this.pingedAtMs >= heardEveryMs) {
+        this.pingedAtMs = now
         this.connection.send({ _tag: "ping", at: now })
       }
       const [acts, due] = Acts.due(this.acts, view, seat, now)
@@ -467,7 +468,7 @@ export class Controller {
     if (!isSame(shown, this.get(state.match))) this.set(state.match, shown)
   }
 
-  /** Who came while a match was on has watched it. */
+  /** A player who arrived during a match has been watching. Seats them once there is room. */
   private joinAfterMatch({ room, seats }: RoomView): void {
     const { refusal, stance } = this.get(state.presence)
     const profile = Place.profile()
@@ -511,7 +512,7 @@ export class Controller {
     this.set(state.evening, evening)
   }
 
-  /** For how long the game has been standing still, as far as views tell. */
+  /** How long the game has appeared to be stalled, judging by the last view. */
   private silentMs(nowMs: number): number {
     const isHosted = this.get(state.link)._tag === "open" && this.get(state.cluster)?.host != null
     return this.play.isRecorded || (this.play.isCommitted && isHosted) ? 0 : nowMs - this.play.viewedAtMs
@@ -521,7 +522,7 @@ export class Controller {
     return machineOf(node, this.play.shown?.view.seats ?? {}, Place.isAtThisMachine)
   }
 
-  /** What is told of the game's host, and of what is in the way. */
+  /** Updates the banner and the halt card. */
   private updateBanner(nowMs: number): void {
     const cluster = this.get(state.cluster)
     const halt = this.halt(nowMs)

@@ -1,24 +1,21 @@
-/**
- * `window.__hostless`: what the page knows, for tests in a browser. Read it, do not build on it: it changes as the page
- * does. Nothing secret is in it.
- */
+/** `window.__hostless`: the page's state, for browser tests. It is not a stable API and contains no secrets. */
 import type { Registry } from "@effect-atom/atom-react"
 import type { Controller } from "./Controller.ts"
 import * as state from "./state.ts"
 
 const exposed = (controller: Controller, registry: Registry.Registry) => ({
-  /** The newest view that is shown, or null before the first. */
+  /** The latest view, or null before the first. */
   get view() {
     return controller.play.shown?.view ?? null
   },
   get epoch() {
     return controller.play.shown?.epoch ?? null
   },
-  /** The Raft log that says who hosts, if one does. */
+  /** The state of the Raft log, if Raft elects the host. */
   get log() {
     return registry.get(state.cluster)?.log ?? null
   },
-  /** The own seat, or null while it only watches. */
+  /** The player's seat, or null while watching. */
   get seat() {
     return controller.play.seat
   },
@@ -31,24 +28,24 @@ const exposed = (controller: Controller, registry: Registry.Registry) => ({
   get link() {
     return registry.get(state.link)._tag
   },
-  /** Names of the nodes whose pages this one may move to. */
+  /** Names of the nodes that this page can move to. */
   get elsewhere() {
     return registry.get(state.cluster)?.elsewhere.map(({ name }) => name) ?? []
   },
-  /** What the banner says, or null for none. */
+  /** The banner's text, or null if there is none. */
   get banner() {
     const banner = registry.get(state.banner)
     return banner === null ? null : [banner.title, banner.detail].filter((text) => text !== null).join(" ")
   },
-  /** Why nobody can play here now, or null. */
+  /** The title of the halt card, or null if there is none. */
   get halt() {
     return registry.get(state.halt)?.title ?? null
   },
-  /** Where things are drawn now, by name. */
+  /** The drawn position of each tracked object, by name. */
   get points() {
     return controller.play.draw(performance.now())?.points ?? {}
   },
-  /** The own inputs: acknowledged number and hash, how many wait, how many acknowledgements were disputed. */
+  /** The player's inputs: the last acknowledged number and hash, and the counts of pending and disputed ones. */
   get inputs() {
     const { ledger } = controller.play
     return ledger === null ? null : {
@@ -60,7 +57,7 @@ const exposed = (controller: Controller, registry: Registry.Registry) => ({
   get counters() {
     return { ...controller.session.counters, regressions: controller.session.views.regressions }
   },
-  /** As if the next delta had been lost on the way. */
+  /** Simulates losing the next delta. */
   dropBase: () => controller.dropBase()
 })
 

@@ -1,4 +1,4 @@
-/** Where the page begins. */
+/** The page's entry point. */
 import { Registry, RegistryContext, scheduleTask } from "@effect-atom/atom-react"
 import { createRoot } from "react-dom/client"
 import { Controller } from "./Controller.ts"
@@ -18,7 +18,7 @@ import { ControllerContext } from "./ui/context.ts"
 import { words } from "./words/words.ts"
 
 document.documentElement.lang = words.locale
-// Another key for this page, put into its address bar: a browser does not load it anew for that.
+// Pasting a link with a new key changes only the fragment, which does not reload the page by itself.
 addEventListener("hashchange", () => isAddressed() && location.reload())
 
 const registry = Registry.make({ scheduleTask })

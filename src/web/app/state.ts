@@ -1,7 +1,4 @@
-/**
- * What the page shows around the field: small pieces that change now and then, as atoms. What changes with every frame
- * does not come here.
- */
+/** The state of the UI around the field, as atoms. Values that change on every frame do not belong here. */
 import { Atom } from "@effect-atom/atom-react"
 import type { KeptSeat } from "../../core/screen/KeptSeats.ts"
 import type * as NodeLink from "../../core/screen/NodeLink.ts"
@@ -20,80 +17,79 @@ export interface ScoreLine extends ScenePlayer, Standing {
 }
 
 /**
- * `lobby`: choosing a name and a room. `joining`: the seat is on its way. `playing`, `watching`. `elsewhere`: another
- * window plays this seat.
+ * `lobby`: choosing a name and a room. `joining`: waiting for a seat. `elsewhere`: another window has taken this seat.
  */
 export type Stance = "lobby" | "joining" | "playing" | "watching" | "elsewhere"
 
 export interface Presence {
   readonly stance: Stance
   readonly room: RoomId | null
-  /** Why the node refused, to be said in the lobby. */
+  /** Why the node refused a seat. Shown in the lobby. */
   readonly refusal: string | null
 }
 
 const kept = <A>(initial: A) => Atom.keepAlive(Atom.make<A>(initial))
 
 export const link = kept<NodeLink.Standing>({ _tag: "connecting" })
-/** The node as it introduced itself. */
+/** The node's welcome message. */
 export const node = kept<typeof Welcome.Type | null>(null)
 export const cluster = kept<Cluster | null>(null)
-/** What people call the host's machine. */
+/** The display name of the host's machine. */
 export const hostName = kept<string | null>(null)
-/** Screen to node and back, in milliseconds. */
+/** Round-trip time between the page and its node. */
 export const pingMs = kept<number | null>(null)
 export const presence = kept<Presence>({ stance: "lobby", room: null, refusal: null })
 export const scores = kept<ReadonlyArray<ScoreLine>>([])
-/** Everybody who has a seat in the room shown, in the order of seats. */
+/** All players in the current room, ordered by seat. */
 export const players = kept<ReadonlyArray<ScenePlayer>>([])
-/** What was done there by whoever is in charge; null: nothing. */
+/** The moderator's actions in the current room, or null if there are none. */
 export const moderation = kept<ModerationView | null>(null)
-/** Seats of the room shown that players of this browser may have back. */
+/** Seats in the current room that this browser can resume. */
 export const offers = kept<ReadonlyArray<KeptSeat>>([])
-/** How the room's match stands; null where people come and go while the game is played. */
+/** The state of the match, or null in games that players can join and leave at any time. */
 export const match = kept<MatchShown | null>(null)
-/** What may be chosen for a new room. */
+/** The options offered when creating a room. */
 export const roomOptions = kept<RoomOptions | null>(null)
-/** Who plays here and has nobody to play with. */
+/** Whether the player is seated and has no opponents. */
 export const isAlone = Atom.make((get) => {
   const matched = get(match)
   const others = matched === null ? get(scores).length - 1 : matched.stage === "lobby" ? matched.players.length - 1 : 1
   return get(presence).stance === "playing" && others === 0
 })
 export const banner = kept<Banner | null>(null)
-/** Why nobody can play here now; null while one can, or may in a moment. */
+/** Why play is blocked. Null while the game runs, and during short interruptions. */
 export const halt = kept<Halt | null>(null)
 export const muted = kept(false)
-/** The changes of host since the page was opened, oldest first. */
+/** Host changes since the page was opened, oldest first. */
 export const reigns = kept<ReadonlyArray<HostChanged>>([])
-/** Said to players who listen. */
+/** The latest announcement for screen readers. */
 export const spoken = kept("")
-/** What was won, in all rooms that were watched. */
+/** Wins in all the rooms that this tab has shown. */
 export const evening = kept<Evening>([])
-/** The addresses by which others open this page; none where it is not shared. */
+/** The links that other players can open. Empty if the page is not shared. */
 export const sharedPages = kept<ReadonlyArray<string>>([])
-/** Whether it is shown how others come to this game. */
+/** Whether the invitation dialog is open. */
 export const isInviting = kept(false)
-/** The field's shape, width by height. */
+/** The field's width divided by its height. */
 export const aspect = kept(1.5)
-/** How players say what they want. */
+/** How players control the game. */
 export const hands = kept<"directions" | "pointing">("directions")
-/** How to play with a keyboard, if the scene tells. */
+/** The scene's keyboard hint, if it has one. */
 export const keys = kept<string | null>(null)
-/** What a press does. */
+/** The name of the action that the main button triggers. */
 export const press = kept<string | null>(null)
-/** The scene could not be loaded. */
+/** Why the scene cannot be shown, or null. */
 export const sceneError = kept<string | null>(null)
-/** What the scene says of the rules; null until it is there. */
+/** The scene's summary of the rules. Null until the scene has loaded. */
 export const goal = kept<string | null>(null)
-/** Scores up to this are shown as marks. */
+/** Scores up to this maximum are shown as pips. */
 export const scoreMax = kept<number | null>(null)
-/** Whether the first view of the room has come. */
+/** Whether the room's first view has arrived. */
 export const hasView = kept(false)
-/** The replay that is watched, and the tick that it is at. */
+/** The replay being watched, and its current tick. */
 export const showing = kept<Showing | null>(null)
 export const showingAt = kept(0)
-/** The matches that this page's node keeps, for who runs it. */
+/** The matches that the node has recorded. Only its operator sees them. */
 export const recordings = kept<Programme["recordings"]>([])
 /** Why the last replay could not be opened. */
 export const replayRefusal = kept<string | null>(null)

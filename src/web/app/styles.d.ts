@@ -1,7 +1,7 @@
-/** Style sheets are imported for their effect; the build puts them into the page. */
+/** Style sheets are imported for their side effect. The build links them into the page. */
 declare module "*.css"
 
-/** Files that the build puts beside the page as they are: their addresses. */
+/** A `?url` import copies the file into the build and evaluates to its URL. */
 declare module "*?url" {
   const address: string
   export default address

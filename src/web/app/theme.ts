@@ -1,4 +1,4 @@
-/** The page's colours for scenes: the same values as in the style sheet. */
+/** The page's colours, for scenes. Keep them in sync with the style sheet. */
 import type { Theme } from "../Scene.ts"
 
 const light: Theme = {
@@ -11,7 +11,7 @@ const light: Theme = {
   accent: "#e0452b"
 }
 
-/** Also for scenes that are dark in both lights. */
+/** Also used in light mode by scenes that are always dark. */
 export const dark: Theme = {
   dark: true,
   page: "#14121b",
@@ -30,7 +30,7 @@ const motion = matchMedia("(prefers-reduced-motion: reduce)")
 
 export const reducedMotion = (): boolean => motion.matches
 
-/** Twelve colours that hold their own on paper and on night, and beside each other. */
+/** Twelve colours that are easy to tell apart on both light and dark backgrounds. */
 export const playerColors: ReadonlyArray<string> = [
   "#e8503a",
   "#f28a2e",

@@ -1,20 +1,21 @@
 /**
- * Where times lie on the page. An election takes 10 ms between seconds of routine, so no even scale shows both: this one is even where
- * nothing happens, and stretches as far as labels and arrows need. What is later is never higher up.
+ * Maps time to vertical position. An election takes 10 ms between seconds of routine traffic, so no linear scale can
+ * show both. This scale is linear during quiet periods and stretches wherever labels and arrows need room. It is
+ * monotonic.
  */
 import { countUpTo } from "../../core/trace/Recording.ts"
 import type { Entry } from "../../protocol/Trace.ts"
 
 const row = 21
-/** An arrow falls at least so far. */
+/** The minimum vertical drop of an arrow. */
 const fall = 20
-/** What a node says to several within this time has one label. */
+/** Identical messages that a node sends within this time share one label. */
 const togetherMs = 1
 
 export interface Placed {
   readonly entry: Entry
   y: number
-  /** Null while it is on its way. */
+  /** Null while the message is in flight. */
   endY: number | null
   isLabelled: boolean
 }
@@ -23,7 +24,7 @@ export class Axis {
   readonly placed: ReadonlyArray<Placed>
   private readonly knots: Array<{ readonly atMs: number; y: number }> = []
 
-  /** `covers`: the lanes over which an entry's label lies. */
+  /** `covers` returns the lanes that an entry's label overlaps. */
   constructor(
     story: ReadonlyArray<Entry>,
     now: { readonly atMs: number; readonly y: number },

@@ -1,4 +1,6 @@
-/** A space-time diagram (Lamport, 1978): a lane for each node, an arrow for each message, and time running down to now. */
+/**
+ * A space-time diagram (Lamport, 1978): one lane per node, one arrow per message, and time running down to the present.
+ */
 import { countUpTo, lateMs, type Recording } from "../../core/trace/Recording.ts"
 import { isRoutine } from "../../core/trace/Words.ts"
 import type { Entry, Kind } from "../../protocol/Trace.ts"
@@ -8,10 +10,10 @@ import type { Line, Shape } from "./Shapes.ts"
 
 export interface Outlook {
   readonly nowMs: number
-  /** Pixels for a second in which nothing happens. */
+  /** Pixels per second during quiet periods. */
   readonly zoom: number
   readonly show: ReadonlyArray<Kind>
-  /** These stand out. */
+  /** The highlighted entries. */
   readonly marked: ReadonlyArray<Entry>
 }
 
@@ -21,17 +23,17 @@ export interface Sheet {
   readonly palette: Palette
 }
 
-/** Left of the lanes, for times; and above them, for names. */
+/** The margins: `gutter` on the left for times, `head` and `foot` for names and roles. */
 export const gutter = 46
 const head = 26
 const foot = 26
 const storyMax = 500
-/** Routine between two nodes is drawn no denser. */
+/** The minimum spacing of routine messages between two nodes, in pixels. */
 const routineApart = 4
 
 export const isShown = ({ kind, to }: Entry, show: Outlook["show"]): boolean => to === undefined || show.includes(kind)
 
-/** Guessed, not measured: so every browser has the same picture. */
+/** Estimated rather than measured, so that the layout is the same in every browser. */
 const widthOf = (label: string): number => 12 + 5.9 * label.length + 2.2 * label.replace(/[^A-Z]/g, "").length
 
 export class Diagram {
@@ -90,7 +92,7 @@ export class Diagram {
     this.shapes.push({ _tag: "text", x, y, text, color, size })
   }
 
-  /** A band in the colour of the host that it follows; none while it has no host. */
+  /** Draws a node's lane, shaded in the colour of the host it follows and unshaded while it has none. */
   private life(lane: number): void {
     const [{ palette }, { roles }, x] = [this.sheet, this.recording, this.xOf(lane)]
     const own = roles[lane]!.slice(
@@ -160,7 +162,7 @@ export class Diagram {
     }
   }
 
-  /** One that has not arrived is a stub; one that is lost ends in a cross; a late one is dashed. */
+  /** Draws a message: a stub while in flight, ending in a cross if lost, dashed if late. */
   private arrow({ endY, entry, y }: Placed): void {
     const [{ palette }, { marked, nowMs, zoom }] = [this.sheet, this.outlook]
     const isMarked = marked.includes(entry)

@@ -1,4 +1,4 @@
-/** A diagram on a page: pointing tells what an arrow says, a click picks it, the wheel moves through time. */
+/** An interactive diagram: hovering explains an arrow, clicking selects it, and the wheel scrolls through time. */
 import { type JSX, type MouseEvent, useEffect, useEffectEvent, useRef, useState } from "react"
 import type { Recording } from "../../core/trace/Recording.ts"
 import { fateOf, sentenceOf } from "../../core/trace/Words.ts"
@@ -10,7 +10,7 @@ import { magnification, useCanvas } from "./useCanvas.ts"
 
 interface Props {
   readonly recording: Recording
-  /** Asked in each frame. */
+  /** Called on every frame. */
   readonly outlook: () => Outlook
   readonly onPick: (entry: Entry | undefined) => void
   readonly onTravel: (toMs: number) => void
@@ -57,7 +57,7 @@ export const DiagramView = ({ onPick, onTravel, outlook, recording }: Props): JS
       <canvas
         ref={canvas}
         role="img"
-        aria-label="Messages between the nodes. The list of what happened tells the same in words."
+        aria-label="Messages between the nodes. The event list gives the same information as text."
         onMouseMove={point}
         onMouseLeave={() => setTip(null)}
         onClick={(event) => onPick(under(event))}

@@ -1,4 +1,4 @@
-/** The colours of a diagram: one for each kind of entry, and one for each lane, which its player and its reigns have too. */
+/** The diagram's colours: one per kind of entry, and one per lane, which also marks that node's player and epochs. */
 const light = {
   paper: "#fbf6ea",
   field: "#ece4d2",

@@ -1,4 +1,4 @@
-/** A picture as a list, which a canvas and an SVG file show alike. Lengths are CSS pixels. */
+/** A picture as a list of shapes that can be rendered to a canvas or to SVG. Lengths are in CSS pixels. */
 import type { Entry } from "../../protocol/Trace.ts"
 
 interface Painted {
@@ -6,7 +6,7 @@ interface Painted {
   readonly y: number
   readonly color: string
   readonly alpha?: number
-  /** What it stands for, where one may point at it. */
+  /** The entry that the shape represents, if it can be hovered. */
   readonly entry?: Entry
 }
 
@@ -18,14 +18,14 @@ export type Line = Painted & {
   readonly isDashed?: boolean
 }
 type Box = Painted & { readonly _tag: "box"; readonly dx: number; readonly dy: number; readonly radius: number }
-/** Around its middle. */
+/** Centred on its position. */
 type Text = Painted & { readonly _tag: "text"; readonly text: string; readonly size: number }
 export type Shape = Box | Line | Text
 
 const letters = "'Segoe UI', 'Helvetica Neue', 'Liberation Sans', Arial, sans-serif"
 const dashes = [4, 4]
 
-/** `scale`: pixels of the device for one of the picture. */
+/** `scale` is the number of device pixels per CSS pixel. */
 export const paint = (
   canvas: HTMLCanvasElement,
   width: number,
@@ -89,7 +89,7 @@ export const svgOf = (width: number, height: number, shapes: ReadonlyArray<Shape
 
 const reach = 5
 
-/** The topmost at that point. */
+/** The entry of the topmost shape at a point. */
 export const entryAt = (shapes: ReadonlyArray<Shape>, x: number, y: number): Entry | undefined =>
   shapes.findLast((shape) => {
     if (shape.entry === undefined || shape._tag === "text") return false

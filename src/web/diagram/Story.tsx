@@ -1,4 +1,4 @@
-/** A diagram in words: each line belongs to an arrow or a note. */
+/** The diagram as a list of events, with one line per arrow or note. */
 import { type JSX, useEffect, useRef } from "react"
 import { countUpTo, type Recording } from "../../core/trace/Recording.ts"
 import { sentenceOf, timeOf } from "../../core/trace/Words.ts"
@@ -14,7 +14,7 @@ interface Props {
   readonly onPick: (entry: Entry | undefined) => void
 }
 
-/** The last things that happened; or what led to the one that is picked. */
+/** Lists the latest events, or the chain of causes that led to the selected one. */
 export const Story = (
   { onPick, outlook: { marked, nowMs, show }, recording: { lanes, story } }: Props
 ): JSX.Element => {
@@ -30,7 +30,7 @@ export const Story = (
         <h2>{picked ? "Why?" : "What happened"}</h2>
         {picked
           ? <button type="button" onClick={() => onPick(undefined)}>Show all</button>
-          : <span className="quiet">Click for why</span>}
+          : <span className="quiet">Click an event to see its cause</span>}
       </header>
       <ol ref={list}>
         {lines.map((entry) => (

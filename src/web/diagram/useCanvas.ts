@@ -1,23 +1,23 @@
-/** Keeps a canvas painted, at its size and in the reader's colours. */
+/** Keeps a canvas painted at its current size and in the current colour scheme. */
 import { type RefObject, useEffect, useRef, useState, useSyncExternalStore } from "react"
 import type { Sheet } from "./Diagram.ts"
 import { type Palette, palettes } from "./Palette.ts"
 import { paint, type Shape } from "./Shapes.ts"
 
 const night = matchMedia("(prefers-color-scheme: dark)")
-const atDuskAndDawn = (changed: () => void) => {
+const onSchemeChange = (changed: () => void) => {
   night.addEventListener("change", changed)
   return () => night.removeEventListener("change", changed)
 }
 
 export const usePalette = (): Palette =>
-  useSyncExternalStore(atDuskAndDawn, () => night.matches ? palettes.dark : palettes.light)
+  useSyncExternalStore(onSchemeChange, () => night.matches ? palettes.dark : palettes.light)
 
-/** A style sheet may ask for a larger picture, as for a projector. */
+/** A style sheet can enlarge the diagram with `--magnified`, for example for a projector. */
 export const magnification = (canvas: Element): number =>
   Number(getComputedStyle(canvas).getPropertyValue("--magnified") || 1)
 
-/** Draws after each render, and in each frame in which `time` is another. */
+/** Draws after each render, and on every frame in which `time` has changed. */
 export const useCanvas = (
   time: () => number,
   draw: (sheet: Sheet) => ReadonlyArray<Shape>

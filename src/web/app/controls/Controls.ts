@@ -1,11 +1,8 @@
-/**
- * The player's hands: arrow keys and WASD, a thumb-stick that appears where one touches, and gamepads. All come down to
- * one direction, and a press.
- */
+/** Combines the arrow keys, WASD, a virtual thumbstick and gamepads into one direction and one button. */
 import type { Direction, SceneInput } from "../../Scene.ts"
 import { deadZone, idle, octant, Pads, type Pushed, still } from "./Pads.ts"
 
-/** By physical place, so that WASD lies where it should on every keyboard. */
+/** Keyed by physical position, so that WASD works on every keyboard layout. */
 const keys: { readonly [code: string]: readonly [dx: number, dy: number] } = {
   ArrowLeft: [-1, 0],
   KeyA: [-1, 0],
@@ -17,7 +14,7 @@ const keys: { readonly [code: string]: readonly [dx: number, dy: number] } = {
   KeyS: [0, 1]
 }
 
-/** None where the browser keeps them from pages without TLS. */
+/** Some browsers throw here on pages that are not served over HTTPS. */
 const gamepads = (): ReadonlyArray<Gamepad | null> => {
   try {
     return navigator.getGamepads()
@@ -29,21 +26,21 @@ const gamepads = (): ReadonlyArray<Gamepad | null> => {
 const isField = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement && (target.closest("input, select, textarea, [role=dialog]") !== null)
 
-/** Where the thumb-stick is, in CSS pixels of its surface; null when nobody touches. */
+/** The thumbstick's position in CSS pixels. */
 export interface Thumb {
   readonly x: number
   readonly y: number
-  /** The knob, from the stick's middle. */
+  /** The knob's offset from the centre of the stick. */
   readonly dx: number
   readonly dy: number
 }
 
-/** How far the knob goes, in CSS pixels. */
+/** The knob's maximum offset, in CSS pixels. */
 export const stickRadius = 44
 
 export class Controls implements Pick<SceneInput, "direction" | "onDirection" | "onPress"> {
   direction: Direction = still
-  /** Told of the thumb-stick, for drawing it. */
+  /** Called when the thumbstick moves, or with null when it is released. */
   onThumb: (thumb: Thumb | null) => void = () => {}
 
   private readonly pressed = new Set<string>()
@@ -53,18 +50,18 @@ export class Controls implements Pick<SceneInput, "direction" | "onDirection" | 
     null
   private readonly pads = new Pads()
   private pad: Pushed = idle
-  /** Whether the player looks at this page: of others' hands nothing is told, nor of when these let go. */
-  private isHere = document.hasFocus()
+  /** Whether the page has focus. Without it, gamepads are not read and key releases are not reported. */
+  private hasFocus = document.hasFocus()
 
-  /** Whether keys are for the game now. */
+  /** `isPlaying` returns whether keys currently control the game. */
   constructor(private readonly isPlaying: () => boolean) {
     addEventListener("keydown", this.keyDown)
     addEventListener("keyup", this.keyUp)
     addEventListener("focus", () => this.look(true))
     addEventListener("blur", () => this.look(false))
     document.addEventListener("visibilitychange", () => this.look(document.hasFocus()))
-    // What goes up while a menu is open is not told.
-    addEventListener("contextmenu", (event) => event.defaultPrevented || this.letGo())
+    // The browser does not report keys that are released while a context menu is open.
+    addEventListener("contextmenu", (event) => event.defaultPrevented || this.releaseAll())
   }
 
   onDirection = (listener: (direction: Direction) => void): () => void => {
@@ -77,11 +74,11 @@ export class Controls implements Pick<SceneInput, "direction" | "onDirection" | 
     return () => void this.pressListeners.delete(listener)
   }
 
-  /** Takes touches on an element; returns what ends that. */
+  /** Listens for touches on an element. Returns a function that stops listening. */
   surface(element: HTMLElement): () => void {
     const down = (event: PointerEvent): void => {
       if (event.pointerType === "mouse" || !this.isPlaying() || isControl(event.target)) return
-      // One thumb steers, the other presses.
+      // The first finger steers, and a second one presses the button.
       if (this.touch !== null) return this.press()
       element.setPointerCapture(event.pointerId)
       this.touch = { id: event.pointerId, x: event.clientX, y: event.clientY, direction: still }
@@ -118,10 +115,10 @@ export class Controls implements Pick<SceneInput, "direction" | "onDirection" | 
     return () => ending.abort()
   }
 
-  /** Gamepads tell nothing by themselves: to be called once per frame. */
+  /** Call once per frame: gamepads have to be polled. */
   poll(nowMs: number): void {
     const before = this.pad
-    this.pad = this.isHere ? this.pads.read(gamepads(), nowMs) : idle
+    this.pad = this.hasFocus ? this.pads.read(gamepads(), nowMs) : idle
     if (this.pad.pressed && !before.pressed) this.press()
     this.update()
   }
@@ -131,8 +128,8 @@ export class Controls implements Pick<SceneInput, "direction" | "onDirection" | 
   }
 
   private readonly keyDown = (event: KeyboardEvent): void => {
-    // macOS tells of no other key that goes up while Cmd is down.
-    if (event.key === "Meta") this.letGo()
+    // macOS does not report other key releases while Cmd is held.
+    if (event.key === "Meta") this.releaseAll()
     if (event.ctrlKey || event.metaKey || event.altKey || isField(event.target) || !this.isPlaying()) return
     if ((event.code === "Space" || event.code === "Enter") && !event.repeat && !isControl(event.target)) this.press()
     if (keys[event.code] === undefined) return
@@ -145,15 +142,15 @@ export class Controls implements Pick<SceneInput, "direction" | "onDirection" | 
     if (this.pressed.delete(event.code)) this.update()
   }
 
-  /** Whoever looks away lets go. */
-  private look(isHere: boolean): void {
-    this.isHere = isHere
+  /** A change of focus releases all controls. */
+  private look(hasFocus: boolean): void {
+    this.hasFocus = hasFocus
     this.pad = idle
-    this.letGo()
+    this.releaseAll()
   }
 
-  /** Of everything whose end may never be told: a key that is still down says so again. */
-  private readonly letGo = (): void => {
+  /** Releases all controls, for when their release events may never come. Keys that are still held will repeat. */
+  private readonly releaseAll = (): void => {
     this.pressed.clear()
     this.touch = null
     this.onThumb(null)

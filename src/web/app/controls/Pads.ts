@@ -1,7 +1,7 @@
-/** What gamepads say, looked at again and again. */
+/** Reads a direction and a button from polled gamepads. */
 import type { Direction } from "../../Scene.ts"
 
-/** What counts of the browser's Gamepad. */
+/** The part of the browser's `Gamepad` that is used here. */
 export interface Pad {
   readonly index: number
   readonly mapping: string
@@ -17,12 +17,12 @@ export interface Pushed {
 export const still: Direction = { dx: 0, dy: 0 }
 export const idle: Pushed = { direction: still, pressed: false }
 
-/** Sticks count from here on, of 1. */
+/** Stick deflections below this fraction are ignored. */
 export const deadZone = 0.35
-/** An axis of a device that is no standard gamepad, and that nobody has moved for so long since it was there, rests where it is. */
+/** If a non-standard device's axes do not move for this long after it appears, their position counts as neutral. */
 const restsAfterMs = 2_000
 
-/** Of eight sectors, each 45° wide. */
+/** Snaps a vector to one of eight directions. */
 export const octant = (x: number, y: number): Direction => {
   const across = Math.abs(x)
   const down = Math.abs(y)
@@ -34,7 +34,9 @@ export const octant = (x: number, y: number): Direction => {
   }
 }
 
-/** The first two axes are a stick nearly everywhere; of a wheel the second one may be a pedal, which rests at its end. */
+/**
+ * The first two axes are almost always a stick. On a wheel, the second may be a pedal that rests at full deflection.
+ */
 export class Pads {
   private readonly first = new Map<number, { readonly axes: readonly [number, number]; readonly atMs: number }>()
   private readonly moved = new Set<number>()

@@ -1,4 +1,4 @@
-/** For who makes or studies a game: this screen's connection, made worse at will, and the cluster behind it. */
+/** The debug panel: this client's connection, with adjustable delay, jitter and loss, and a diagram of the cluster. */
 import { useAtomValue } from "@effect-atom/atom-react"
 import { type JSX, useEffect, useEffectEvent, useReducer, useState } from "react"
 import * as state from "../state.ts"
@@ -59,11 +59,11 @@ const Connection = (): JSX.Element => {
       ))}
       {Array.from(gauges.graphs, ([name, values]) => <Graph key={name} name={name} values={values} />)}
       <p className="debug-events">
-        <strong>Last events</strong>
+        <strong>Recent events</strong>
         {`\n${gauges.events.join("\n")}`}
       </p>
       <p>
-        <strong>Reigns</strong>
+        <strong>Epochs</strong>
         {reigns.slice(-6).map(({ epoch, interregnumMs, to }) =>
           `\n${epoch}: ${to.name}, ${Math.round(interregnumMs ?? 0)} ms`
         )}
@@ -75,7 +75,7 @@ const Connection = (): JSX.Element => {
 export const DebugPanel = ({ close }: { readonly close: () => void }): JSX.Element => (
   <aside className="debug" lang="en" aria-label="Debug panel">
     <div className="debug-row">
-      <h2>This screen</h2>
+      <h2>This client</h2>
       <button type="button" onClick={close}>Close</button>
     </div>
     <Connection />

@@ -1,4 +1,4 @@
-/** What the debug panel measures, while it is open. */
+/** The measurements that the debug panel takes while it is open. */
 import type { RoomView } from "../../../protocol/View.ts"
 import type { Controller } from "../Controller.ts"
 
@@ -6,18 +6,18 @@ export const sampleEveryMs = 1_000
 export const samplesMax = 30
 const eventsMax = 6
 
-/** A screen has views, not the log: these are the events that two views tell of. */
+/** A client receives views rather than the log, so events are inferred by comparing two views. */
 const between = (before: RoomView, after: RoomView): ReadonlyArray<string> => [
   ...Object.entries({ ...before.seats, ...after.seats }).flatMap(([seat, { away, profile: { name } }]) => {
     if (!before.seats[seat] || !after.seats[seat]) return `${name} ${after.seats[seat] ? "joins" : "leaves"}`
     if (before.seats[seat].away !== away) return `${name} is ${away ? "away" : "back"}`
-    return after.acks[seat]?.[0] > before.acks[seat]?.[0] ? `input ${after.acks[seat]![0]} of ${name}` : []
+    return after.acks[seat]?.[0] > before.acks[seat]?.[0] ? `input ${after.acks[seat]![0]} from ${name}` : []
   }),
-  ...(before.match?.stage === after.match?.stage ? [] : [`the match: ${after.match?.stage}`])
+  ...(before.match?.stage === after.match?.stage ? [] : [`match stage: ${after.match?.stage}`])
 ]
 
 export class Gauges {
-  /** By name, oldest first. */
+  /** Samples by graph name, oldest first. */
   readonly graphs = new Map<string, ReadonlyArray<number>>()
   events: ReadonlyArray<string> = []
   private shown: Controller["play"]["shown"] = null
@@ -35,7 +35,7 @@ export class Gauges {
     if (before === after || !after || before?.view.room !== after.view.room) return
     const told = [
       ...between(before.view, after.view),
-      ...(before.epoch === after.epoch ? [] : [`reign ${after.epoch} begins`])
+      ...(before.epoch === after.epoch ? [] : [`epoch ${after.epoch} starts`])
     ]
     this.events = [...this.events, ...told.map((text) => `${after.view.seq}: ${text}`)].slice(-eventsMax)
   }
@@ -58,7 +58,7 @@ export class Gauges {
         ...Object.entries({
           "Slowest frame, ms": this.slowestMs,
           "Round trip, ms": pingMs,
-          Reign: play.shown?.epoch ?? 0
+          Epoch: play.shown?.epoch ?? 0
         }),
         ...rates
       ]

@@ -1,4 +1,4 @@
-/** The diagram of the real cluster, from what its nodes have recorded. It holds still when the host has changed. */
+/** A live message diagram of the cluster, built from the nodes' traces. It pauses when the host changes. */
 import { type JSX, useEffect, useState } from "react"
 import { merge, recordsIn } from "../../../core/trace/Merge.ts"
 import { Recording } from "../../../core/trace/Recording.ts"
@@ -22,7 +22,7 @@ const recordsAt = (controller: Controller, path: string): Promise<ReadonlyArray<
   controller.ask(path).then(async (answer) => answer.ok ? recordsIn(new Uint8Array(await answer.arrayBuffer())) : [])
     .catch(() => [])
 
-/** Held at the last change of host, if that came after `sinceMs`. */
+/** Pauses at the last host change if that happened after `sinceMs`. */
 const seenIn = (records: ReadonlyArray<NodeRecord>, zeroMs: number, sinceMs: number): Seen => {
   const { entries, lanes } = merge(records, zeroMs)
   const [recording, endMs] = [new Recording(lanes, entries), records[0]!.toMs - zeroMs]
@@ -59,7 +59,7 @@ export const LiveDiagram = (): JSX.Element => {
   if (seen === null || seen === "none") {
     return (
       <p className="quiet">
-        {seen ? "No diagram: this node keeps no trace, or does not answer." : "Asking the nodes…"}
+        {seen ? "No diagram: tracing is off, or the node is not responding." : "Loading traces…"}
       </p>
     )
   }
@@ -76,7 +76,7 @@ export const LiveDiagram = (): JSX.Element => {
       <div className="debug-row">
         <h3>This cluster</h3>
         <button type="button" onClick={() => setSeen({ ...seen, isHeld: !isHeld })}>
-          {isHeld ? "Go live" : "Hold"}
+          {isHeld ? "Go live" : "Pause"}
         </button>
         <button
           type="button"

@@ -1,9 +1,11 @@
-/** What passes between this page and its node is counted here, and held up as the debug panel says. */
+/** Counts the traffic between the page and its node, and adds the delay, jitter and loss set in the debug panel. */
 
-/** A WebSocket loses nothing: what the network loses TCP sends again after this time, and all behind it waits. */
-const againMs = 200
+/**
+ * A WebSocket never loses messages. TCP retransmits a lost packet after this delay, holding up everything behind it.
+ */
+const retransmitMs = 200
 
-class Way {
+class Channel {
   messages = 0
   bytes = 0
   private readonly waiting: Array<{ readonly dueMs: number; readonly deliver: () => void }> = []
@@ -14,7 +16,7 @@ class Way {
     this.messages++
     this.bytes += bytes
     const { delay, jitter, loss } = this.conditions
-    const ms = delay + Math.random() * jitter + (Math.random() * 100 < loss ? againMs : 0)
+    const ms = delay + Math.random() * jitter + (Math.random() * 100 < loss ? retransmitMs : 0)
     if (ms === 0 && this.waiting.length === 0) deliver()
     else if (this.waiting.push({ dueMs: performance.now() + ms, deliver }) === 1) setTimeout(this.release, ms)
   }
@@ -29,8 +31,8 @@ class Way {
 }
 
 export class Cable {
-  /** Each way: milliseconds, milliseconds, per cent. */
+  /** Applied in each direction. `delay` and `jitter` are in milliseconds, `loss` in per cent. */
   readonly conditions = { delay: 0, jitter: 0, loss: 0 }
-  readonly up: Way = new Way(this.conditions)
-  readonly down: Way = new Way(this.conditions)
+  readonly up: Channel = new Channel(this.conditions)
+  readonly down: Channel = new Channel(this.conditions)
 }

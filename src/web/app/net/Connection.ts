@@ -1,6 +1,6 @@
 /**
- * The page's connection to its node: opened again whenever it breaks, and moved to another node's page when the node stays
- * away, as NodeLink says. An Effect that runs as long as the page does.
+ * The page's connection to its node. It reconnects whenever it breaks, and moves to another node's page if the node
+ * stays down. `NodeLink` holds the policy.
  */
 import { Effect } from "effect"
 import * as KeepAlive from "../../../core/screen/KeepAlive.ts"
@@ -13,31 +13,31 @@ import { Cable } from "./Cable.ts"
 import { answerMsMax, leaveAt } from "./Moving.ts"
 import { beside, headersWith } from "./Place.ts"
 
-/** Waits between attempts, in milliseconds. */
-const againMs = { first: 250, max: 2_000 }
-/** A node answers a ping every second: one that says nothing for `silentMsMax` is stuck, or the network is. */
+/** The backoff between connection attempts. */
+const backoffMs = { first: 250, max: 2_000 }
+/** The page pings every second, so silence for `silentMsMax` means that the node or the network is stuck. */
 const times: KeepAlive.Times = {
   openMsMax: 2_000,
   silentMsMax: 3_500,
   pingEveryMs: null,
   lookEveryMs: 500,
-  // A page that nobody looks at may look once a second only.
+  // Browsers run a hidden tab's timers only once a second.
   stalledMs: 1_000
 }
-/** What a node says when it ends a connection because it ends itself (`ScreenEnd`). */
+/** The close reason that a node sends when it shuts down (see `ScreenEnd`). */
 const leaving = "leaving"
 
 export interface ConnectionEvents {
   readonly link: (link: NodeLink.NodeLink) => void
   readonly connected: () => void
   readonly message: (message: FromNode) => void
-  /** Other nodes' pages, as last told. */
+  /** The last known pages of the other nodes. */
   readonly elsewhere: () => ReadonlyArray<Elsewhere>
-  /** What the page takes along to another one. */
+  /** The seat to carry over to another node's page. */
   readonly luggage: () => Luggage["seat"]
 }
 
-/** Sends if there is a connection. */
+/** `send` returns false if there is no open connection. */
 export interface Connection {
   readonly send: (message: ScreenMessage) => boolean
   readonly cable: Cable
@@ -48,7 +48,7 @@ export interface Connection {
 const decode = (data: unknown): FromNode | null =>
   data instanceof ArrayBuffer ? readFromNode(new Uint8Array(data)) : null
 
-/** What the own node's page says of the door that this one does not get through; null where nobody answers. */
+/** Asks the node over HTTP why the WebSocket fails. Returns null if the node does not answer. */
 const door = (key: string): Effect.Effect<NodeLink.Door | null> =>
   Effect.tryPromise(async (signal) => {
     const response = await fetch(beside("api/door"), { headers: headersWith(key), cache: "no-store", signal })
@@ -64,11 +64,11 @@ export const make = (key: string, events: ConnectionEvents): Connection => {
     events.link(link)
   }
 
-  /** One WebSocket, until it ends; tells how. */
+  /** Runs one WebSocket and returns how it ended. */
   const session = Effect.async<NodeLink.Input>((resume) => {
     const address = beside("session")
     address.protocol = address.protocol === "https:" ? "wss:" : "ws:"
-    // Browsers send no headers with this, but protocols: the first is spoken, the second opens the door.
+    // Browsers cannot set headers on a WebSocket, so the key travels as a second subprotocol.
     const opened = new WebSocket(address, ["hostless", ...(key === "" ? [] : [`key.${key}`])])
     opened.binaryType = "arraybuffer"
     const ending = new AbortController()
@@ -104,16 +104,16 @@ export const make = (key: string, events: ConnectionEvents): Connection => {
     return Effect.sync(() => end())
   })
 
-  /** To the first of the other nodes' pages that takes this one in. A page behind TLS may ask those behind TLS only. */
-  const settle = Effect.gen(function*() {
+  /** Moves to the first node that accepts this page. An HTTPS page can only reach other HTTPS pages. */
+  const moveElsewhere = Effect.gen(function*() {
     if (!NodeLink.seeks(link)) return
     for (const { name, page } of events.elsewhere()) {
       const address = yield* leaveAt(page, events.luggage())
       if (address === null) continue
       put({ _tag: "refuge", name })
       location.replace(address)
-      // The browser is on its way; if it does not get there, this goes on.
-      return yield* Effect.sleep(againMs.max)
+      // Navigation has started. If it fails, the loop continues after this pause.
+      return yield* Effect.sleep(backoffMs.max)
     }
     put({ _tag: "alone", door: yield* door(key) })
   })
@@ -122,8 +122,8 @@ export const make = (key: string, events: ConnectionEvents): Connection => {
     events.link(link)
     while (true) {
       put(yield* session)
-      yield* settle
-      yield* Effect.sleep(KeepAlive.againAfterMs(link.failures, againMs))
+      yield* moveElsewhere
+      yield* Effect.sleep(KeepAlive.againAfterMs(link.failures, backoffMs))
     }
   }) as Effect.Effect<never>
 

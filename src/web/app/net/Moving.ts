@@ -1,23 +1,23 @@
-/** The page's own side of a move to another node's page: what it leaves there, and what it finds when it has arrived. */
+/** Moving to another node's page: handing the seat to that node before leaving, and collecting it on arrival. */
 import { Effect, Schema } from "effect"
 import { Luggage, Ticket } from "../../../protocol/Moving.ts"
 import * as Place from "./Place.ts"
 
 export interface Arrival {
-  /** The page's own node's; empty where there is none. */
+  /** The key for this page's node, or an empty string if there is none. */
   readonly key: string
-  /** What was played at the page that this one comes from, if it does. */
+  /** The seat carried over from the previous page, if this page moved. */
   readonly moved: Luggage["seat"]
 }
 
-/** How long a page may take to answer, in milliseconds. */
+/** The timeout for requests to a node's page. */
 export const answerMsMax = 1_500
 
 const decodeTicket = Schema.decodeUnknownPromise(Ticket)
 const decodeLuggage = Schema.decodeUnknownPromise(Luggage)
 
 const post = async (address: URL, said: Luggage | typeof Ticket.Type, signal: AbortSignal): Promise<unknown> => {
-  // As text: a browser asks nobody's leave for that.
+  // Sent as plain text, which avoids a CORS preflight.
   const response = await fetch(address, { method: "POST", body: JSON.stringify(said), cache: "no-store", signal })
   if (!response.ok) throw new Error(await response.text())
   return response.json()
@@ -26,14 +26,14 @@ const post = async (address: URL, said: Luggage | typeof Ticket.Type, signal: Ab
 const answered = <A>(ask: (signal: AbortSignal) => Promise<A>): Effect.Effect<A | null> =>
   Effect.tryPromise(ask).pipe(Effect.timeout(answerMsMax), Effect.orElseSucceed(() => null))
 
-/** Whether another node's page answers. With `no-cors` its content is not readable from here, nor needed. */
+/** Whether another node's page responds. `no-cors` hides the body, which is not needed. */
 const isAlive = (page: URL): Effect.Effect<boolean> =>
   Effect.map(
     answered((signal) => fetch(new URL("alive", page), { mode: "no-cors", cache: "no-store", signal })),
     (response) => response !== null
   )
 
-/** Where the browser is to go, once another node's page has what this one brings along; null where that page does not take it. */
+/** Hands the seat to another node and returns the URL to navigate to, or null if that node does not accept it. */
 export const leaveAt = (address: string, seat: Luggage["seat"]): Effect.Effect<string | null> =>
   Effect.gen(function*() {
     const page = new URL(address)
@@ -46,7 +46,7 @@ export const leaveAt = (address: string, seat: Luggage["seat"]): Effect.Effect<s
     return told === null ? null : `${page.href}#ticket=${told.ticket}`
   })
 
-/** With what this page begins: what stands behind its address's `#`, or was left here for the ticket there, or what this tab remembers. */
+/** Finds the page's key and seat: in the URL fragment, through the ticket in the fragment, or in this tab's storage. */
 export const arrive = async (): Promise<Arrival> => {
   const { key, ticket } = Place.arrive()
   const luggage = ticket === null ? null : await Effect.runPromise(

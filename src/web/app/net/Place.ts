@@ -1,8 +1,8 @@
 /**
- * What the page's address and this browser remember: the key, the seat's token, and how the player wants to be seen.
+ * The page's URL and browser storage: the key, the seat token and the player's profile.
  *
- * Key and token belong to one tab (sessionStorage), and move with it to another node's page (`Moving`). The browser remembers the
- * token too, so that a page that is opened after the tab was closed can offer to go on.
+ * The key and token belong to one tab (sessionStorage) and move with it to another node's page (see `Moving`). The
+ * token is also saved in localStorage, so that a new tab can offer to resume the seat of a closed one.
  */
 import { Encoding, Option, Schema } from "effect"
 import * as KeptSeats from "../../../core/screen/KeptSeats.ts"
@@ -12,7 +12,7 @@ import { guard } from "../../../protocol/Validation.ts"
 
 type Name = "key" | "token" | "profile" | "room" | "seats" | "muted" | "evening"
 
-/** Storage may be switched off: then nothing is remembered. */
+/** Storage may be disabled, in which case nothing is remembered. */
 const read = (storage: () => Storage, name: Name): string | null => {
   try {
     return storage().getItem(`hostless:${name}`)
@@ -26,7 +26,7 @@ const write = (storage: () => Storage, name: Name, value: string | null): void =
     if (value === null) storage().removeItem(`hostless:${name}`)
     else storage().setItem(`hostless:${name}`, value)
   } catch {
-    // Not remembered, then.
+    // Storage is disabled or full. The page works without it.
   }
 }
 
@@ -37,39 +37,39 @@ const isToken = guard(SeatToken)
 const isRoom = guard(RoomId)
 const isProfile = guard(Profile)
 
-/** This tab's token, made when it is first asked for. */
+/** This tab's seat token, created on first use. */
 export const token = (): SeatToken => {
   const known = read(session, "token")
   return isToken(known) ? known : renewToken()
 }
 
-/** A token for a seat of its own, where this tab's is played elsewhere: 128 random bits. (`randomUUID` is not there on pages without TLS.) */
+/** Gives this tab a new token of 128 random bits. (`randomUUID` is only available over HTTPS.) */
 export const renewToken = (): SeatToken => {
   const made = SeatToken.make(Encoding.encodeHex(crypto.getRandomValues(new Uint8Array(16))))
   write(session, "token", made)
   return made
 }
 
-/** This tab plays by a token that another one had. */
+/** Adopts the token of another tab. */
 export const useToken = (token: SeatToken): void => write(session, "token", token)
 
 const SeatsKept = Schema.Array(Schema.Struct({ token: SeatToken, profile: Profile, room: RoomId, seat: SeatId }))
 const readSeats = Schema.decodeUnknownOption(Schema.parseJson(SeatsKept))
 
-/** The seats that pages of this browser had, also those that are closed. */
+/** The seats that this browser's tabs have used, including closed tabs. */
 export const keptSeats = (): ReadonlyArray<KeptSeats.KeptSeat> =>
   Option.getOrElse(readSeats(read(local, "seats")), () => [])
 
 export const keepSeat = (seat: KeptSeats.KeptSeat): void =>
   write(local, "seats", JSON.stringify(KeptSeats.including(keptSeats(), seat)))
 
-/** This tab's player has left for good. */
+/** Forgets this tab's seat after the player has left. */
 export const forgetSeat = (): void => {
   const kept = KeptSeats.without(keptSeats(), token())
   write(local, "seats", kept.length === 0 ? null : JSON.stringify(kept))
 }
 
-/** What this tab played when it was loaded last, so that a reload goes on. */
+/** The room this tab was playing in, so that a reload resumes there. */
 export const playedRoom = (): RoomId | null => {
   const room = read(session, "room")
   return isRoom(room) ? room : null
@@ -78,7 +78,7 @@ export const playedRoom = (): RoomId | null => {
 export const rememberRoom = (room: RoomId | null): void => write(session, "room", room)
 
 export const profile = (): Profile | null => {
-  // This tab's own: another may be played under another name.
+  // Prefer this tab's profile, since another tab may be playing under a different name.
   const known = read(session, "profile") ?? read(local, "profile")
   if (known === null) return null
   const [color, ...name] = known.split(" ")
@@ -90,7 +90,7 @@ export const rememberProfile = ({ color, name }: Profile): void => {
   for (const storage of [session, local]) write(storage, "profile", `${color} ${name}`)
 }
 
-/** What this tab has seen won, as text. */
+/** This tab's tally of wins, serialised. */
 export const evening = (): string | null => read(session, "evening")
 export const rememberEvening = (text: string): void => write(session, "evening", text)
 
@@ -98,18 +98,18 @@ export const isMuted = (): boolean => read(local, "muted") === "yes"
 
 export const rememberMuted = (muted: boolean): void => write(local, "muted", muted ? "yes" : null)
 
-/** What this page's node answers at a path: behind a proxy both may lie below another one. */
+/** Resolves a path relative to the page, which may be served under a prefix behind a proxy. */
 export const beside = (path: string): URL => new URL(path, location.origin + location.pathname)
 
-/** The key is sent to the page's own node only, and in no address. */
+/** The key is sent only to the page's own node, and never in a URL. */
 export const headersWith = (key: string): Readonly<Record<string, string>> => key === "" ? {} : { "hostless-key": key }
 
-/** Whether the page is on its node's own machine. */
+/** Whether the browser runs on the same machine as the node. */
 export const isAtThisMachine = /^(localhost|127\..*|\[::1\])$/.test(globalThis.location?.hostname ?? "")
 
 const isSecret = guard(Secret)
 
-/** What a page's address has behind its `#`, which no server is sent. Nothing else of an address is believed to be a secret. */
+/** Reads the secrets from a URL's fragment, the only part that browsers never send to a server. */
 export const secretsIn = (
   { hash }: Pick<URL, "hash">
 ): { readonly key: string | null; readonly ticket: string | null } => {
@@ -118,12 +118,12 @@ export const secretsIn = (
   return { key: isSecret(key) ? key : null, ticket: isSecret(ticket) ? ticket : null }
 }
 
-/** Whether the address lets somebody in. */
+/** Whether the URL contains a key or a ticket. */
 export const isAddressed = (): boolean => Object.values(secretsIn(location)).some((secret) => secret !== null)
 
 /**
- * Reads the page's address, and leaves nothing of it there but where the page is: it is seen, copied, and kept in histories. This tab
- * remembers the key.
+ * Reads the secrets from the URL and then strips them, because URLs get seen, copied and saved in the history. The key
+ * is kept in this tab's storage.
  */
 export const arrive = (): { readonly key: string; readonly ticket: string | null } => {
   const { key, ticket } = secretsIn(location)

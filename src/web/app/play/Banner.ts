@@ -1,6 +1,6 @@
 /**
- * What the banner says: calmly, what has happened to the game's host and what it meant. Nothing, most of the time. Whatever
- * does not pass by itself within seconds is a Halt.
+ * Chooses the banner: a short notice about the host or the connection. Problems that last more than a few seconds are
+ * shown as a `Halt` instead.
  */
 import type { Standing } from "../../../core/screen/NodeLink.ts"
 import type { HostChanged, Lost } from "../../../protocol/Session.ts"
@@ -9,7 +9,7 @@ import { measureForMs } from "./Measures.ts"
 import { waitingAfterMs } from "./Play.ts"
 import { slowness } from "./Slowness.ts"
 
-/** `wait`: the game stands still. `good`: it goes on. `loss`: it goes on, and something is gone. */
+/** `wait`: the game is stalled. `good`: it continues. `loss`: it continues, but some play was undone. */
 export interface Banner {
   readonly kind: "wait" | "good" | "loss"
   readonly title: string
@@ -17,7 +17,7 @@ export interface Banner {
   readonly scores: Lost["scores"]
 }
 
-/** What a change of host is called by: whose machine it was, and whose it is. */
+/** A host change, with the display names of the old and new host. */
 export interface Change {
   readonly notice: HostChanged
   readonly atMs: number
@@ -27,23 +27,23 @@ export interface Change {
 
 export interface Situation {
   readonly link: Standing
-  /** Milliseconds without a view, or null before the first. */
+  /** Time since the last view, or null before the first. */
   readonly silentMs: number | null
-  /** Null while there is none. */
+  /** The host's display name, or null while there is no host. */
   readonly host: string | null
-  /** Names of nodes whose machines have too much to do. */
+  /** Names of the overloaded nodes. */
   readonly tooSlow: ReadonlyArray<string>
-  /** Whether the node has told of its cluster since the connection was opened. */
+  /** Whether a cluster update has arrived on the current connection. */
   readonly told: boolean
-  /** Whether whoever is in charge has this player pause. */
+  /** Whether the moderator has paused this player. */
   readonly isMuted: boolean
-  /** What whoever is in charge has done last. */
+  /** The latest notice about a moderator action. */
   readonly measure: { readonly text: string; readonly atMs: number } | null
   readonly changed: Change | null
   readonly lost: { readonly notice: Lost; readonly atMs: number } | null
 }
 
-/** How long it is told that the game goes on, and what was lost. */
+/** How long the `good` and `loss` banners stay up. */
 export const goodForMs = 6_000
 export const lossForMs = 15_000
 
@@ -81,7 +81,7 @@ const afterLoss = (notice: Lost): Banner => ({
   scores: notice.scores.filter(({ after, before }) => before !== after)
 })
 
-/** The banner of a situation, or null for none. */
+/** Returns the banner to show, or null for none. */
 export const bannerOf = (situation: Situation, nowMs: number): Banner | null => {
   const { changed, host, isMuted, link, lost, measure, silentMs, told, tooSlow } = situation
   if (link._tag === "moving") return wait(words.banner.moving(link.to), words.banner.seatComes)
@@ -92,7 +92,7 @@ export const bannerOf = (situation: Situation, nowMs: number): Banner | null => 
   if (silentMs > waitingAfterMs || (told && host === null)) {
     return host === null || !told
       ? wait(words.banner.hostGone, words.banner.allKept)
-      : wait(words.banner.waitingFor(host), tooSlow.length > 0 ? slowness(tooSlow) : words.banner.noView)
+      : wait(words.banner.waitingFor, tooSlow.length > 0 ? slowness(tooSlow) : words.banner.noView(host))
   }
   if (isMuted) return wait(words.charge.youPause, words.charge.youPauseUntil)
   if (lost !== null && nowMs - lost.atMs < lossForMs) return afterLoss(lost.notice)

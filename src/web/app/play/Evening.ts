@@ -1,19 +1,19 @@
-/** What a page remembers of an evening: who has won which round, and on whose machine. */
+/** The tally of a playing session (an "evening"): who won each round, and which machine was hosting. */
 import { Option, Schema } from "effect"
 import { Profile } from "../../../protocol/Ids.ts"
 
 const Won = Schema.Struct({
   winner: Profile,
-  /** What people call the machine that hosted then. */
+  /** The display name of the host at the time. */
   host: Schema.NullOr(Schema.String)
 })
-/** A round, or a match, that somebody has won. */
+/** One win of a round or match. */
 export interface Won extends Schema.Schema.Type<typeof Won> {}
 
 /** Oldest first. */
 export type Evening = ReadonlyArray<Won>
 
-/** The oldest rounds are forgotten. */
+/** Older wins are dropped beyond this number. */
 const wonMax = 100
 
 interface Line extends Profile {
@@ -21,7 +21,7 @@ interface Line extends Profile {
   readonly gamesWon: number
 }
 
-/** Who has won since: of those who have been seen before, so that nothing is told twice after a reload. */
+/** The players who have won since `before`. Players not in `before` are ignored, so a reload counts nothing twice. */
 export const winners = (before: ReadonlyArray<Line>, now: ReadonlyArray<Line>): ReadonlyArray<Profile> =>
   now
     .filter((line) =>
@@ -36,7 +36,7 @@ export interface Tally extends Profile {
   readonly won: number
 }
 
-/** Players by how often they have won, most first; of equal ones who did so first. */
+/** Players by number of wins, highest first. Ties go to the player who won first. */
 export const tally = (evening: Evening): ReadonlyArray<Tally> => {
   const players = new Map<string, Tally>()
   for (const { winner } of evening) {
@@ -45,7 +45,7 @@ export const tally = (evening: Evening): ReadonlyArray<Tally> => {
   return [...players.values()].sort((a, b) => b.won - a.won)
 }
 
-/** One after the other, without repetition: the machines that the evening went over. */
+/** The session's hosts in order, without consecutive duplicates. */
 export const hosts = (evening: Evening): ReadonlyArray<string> =>
   evening.flatMap(({ host }, i) => host === null || host === evening[i - 1]?.host ? [] : [host])
 

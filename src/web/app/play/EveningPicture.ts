@@ -1,4 +1,4 @@
-/** An evening as a picture, to keep: who has won how often, the rounds in their order, and the machines that it went over. */
+/** Renders a session's results as an image: wins per player, the order of winners, and the hosts. */
 import { displayFonts, sansFonts } from "../scenes/fonts.ts"
 import { theme } from "../theme.ts"
 import { words } from "../words/words.ts"
@@ -10,7 +10,7 @@ const rowHeight = 76
 const playersMax = 8
 const pip = 30
 
-/** Shortened to fit. */
+/** Truncates text with an ellipsis to fit `width`. */
 const cut = (on: CanvasRenderingContext2D, text: string, width: number): string => {
   if (on.measureText(text).width <= width) return text
   let end = text.length
@@ -25,7 +25,7 @@ const box = (on: CanvasRenderingContext2D, color: string, x: number, y: number, 
   on.fill()
 }
 
-/** `game`: as it is called. */
+/** `game` is the game's display name. */
 export const paint = (evening: Evening, game: string, date: string): HTMLCanvasElement => {
   const players = tally(evening).slice(0, playersMax)
   const perLine = Math.floor((width - 2 * edge + 10) / (pip + 10))
@@ -65,7 +65,7 @@ export const paint = (evening: Evening, game: string, date: string): HTMLCanvasE
   return canvas
 }
 
-/** Has the browser keep the picture as a file. */
+/** Downloads the canvas as a PNG file. */
 export const keep = (canvas: HTMLCanvasElement, name: string): void =>
   canvas.toBlob((blob) => {
     const address = URL.createObjectURL(blob!)

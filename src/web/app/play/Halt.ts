@@ -1,6 +1,6 @@
 /**
- * Why nobody can play on this page now, and what to do about it: what lasts until somebody acts, or something comes back. What
- * passes by itself within seconds is the banner's to tell.
+ * Explains why play is blocked and what to do about it. A halt lasts until someone acts or something comes back online.
+ * Interruptions of a few seconds are shown as a `Banner` instead.
  */
 import { majority } from "../../../core/raft/Quorum.ts"
 import type * as NodeLink from "../../../core/screen/NodeLink.ts"
@@ -9,13 +9,13 @@ import { listed, words } from "../words/words.ts"
 
 export interface Halt {
   readonly title: string
-  /** What is so. */
+  /** The cause. */
   readonly because: string
-  /** What to do, or what happens by itself. */
+  /** What the player should do, or what will happen automatically. */
   readonly todo: string
-  /** What has become of the own seat. */
+  /** What has happened to the player's seat. */
   readonly seat: string | null
-  /** Where a majority is missing: who is, and of how many members so many are needed. */
+  /** Set when the majority is lost: the missing members, and how many of all members are needed. */
   readonly majority: {
     readonly missing: ReadonlyArray<string>
     readonly needed: number
@@ -23,16 +23,16 @@ export interface Halt {
   } | null
 }
 
-/** What a page knows of its node, and of the others. */
-export interface Surroundings {
+/** What the page knows about its node and the rest of the cluster. */
+export interface NodeContext {
   readonly link: NodeLink.NodeLink
-  /** The name of the page's node, or null where it has never been told. */
+  /** The node's name, or null if the page never connected. */
   readonly node: string | null
-  /** Whether the page is on its node's own machine. */
+  /** Whether the browser runs on the same machine as the node. */
   readonly isHere: boolean
-  /** Names of the other nodes, as last told. */
+  /** The last known names of the other nodes. */
   readonly others: ReadonlyArray<string>
-  /** Whether this page plays, and how long its seat is kept. */
+  /** Whether the player has a seat, and how long it stays reserved after a disconnect. */
   readonly plays: boolean
   readonly seatKeptMs: number | null
 }
@@ -46,24 +46,24 @@ const halt = (title: string, because: string, todo: string, rest: Partial<Halt> 
   ...rest
 })
 
-const open = ({ isHere }: Surroundings): string =>
+const open = ({ isHere }: NodeContext): string =>
   isHere
     ? words.halt.startAgain
     : words.halt.askThere
 
-/** Who goes on without this page, as far as it was told. */
-const without = ({ others }: Surroundings): string =>
+/** A sentence about who is still playing, as far as the page knows. */
+const without = ({ others }: NodeContext): string =>
   others.length === 0
     ? words.halt.nobodyElse
     : words.halt.playOn(listed(others), others.length)
 
-const seatOf = ({ link, others, plays, seatKeptMs }: Surroundings, nowMs: number): string | null => {
+const seatOf = ({ link, others, plays, seatKeptMs }: NodeContext, nowMs: number): string | null => {
   if (!plays || seatKeptMs === null || link.silentSinceMs === null || others.length === 0) return null
   const left = Math.ceil((seatKeptMs - (nowMs - link.silentSinceMs)) / 1_000)
   return left > 0 ? words.halt.seatKept(left) : words.halt.seatGone
 }
 
-const ended = (why: NodeLink.End, around: Surroundings, nowMs: number): Halt => {
+const ended = (why: NodeLink.End, around: NodeContext, nowMs: number): Halt => {
   const { isHere, node } = around
   const name = isHere ? words.halt.program : node ?? words.halt.thisNode
   const seat = seatOf(around, nowMs)
@@ -105,11 +105,11 @@ const ended = (why: NodeLink.End, around: Surroundings, nowMs: number): Halt => 
   }
 }
 
-/** Why the link to the node does not let anybody play; null while it does, or may again in a moment. */
-export const ofLink = (around: Surroundings, nowMs: number): Halt | null =>
+/** The halt for a lost connection. Null while connected or still reconnecting. */
+export const ofLink = (around: NodeContext, nowMs: number): Halt | null =>
   around.link.standing._tag === "ended" ? ended(around.link.standing.why, around, nowMs) : null
 
-/** What the whole cluster waits for, as its node tells; null while it waits for nothing, or not for long. */
+/** The halt for a cluster that cannot make progress. Null if it can, or has only been waiting briefly. */
 export const ofCluster = (
   { behind, host, missing, voters = 0, waitsFor }: Pick<Cluster, "behind" | "host" | "missing" | "voters" | "waitsFor">
 ): Halt | null => {

@@ -1,4 +1,4 @@
-/** What people call the machines of nodes. */
+/** Display names for the nodes' machines. */
 import type { PeerId } from "../../../protocol/Ids.ts"
 import type { Cluster } from "../../../protocol/Session.ts"
 import type { RoomView } from "../../../protocol/View.ts"
@@ -6,26 +6,26 @@ import { words } from "../words/words.ts"
 
 interface Machine {
   readonly peerId: PeerId
-  /** The node's own, by default the machine's in its network. */
+  /** The node's name, which defaults to its host name. */
   readonly name: string
   /** Whether it is the page's own node. */
   readonly self: boolean
 }
 
 /**
- * `This machine` where the page is on it; by whoever plays there alone, as `Ada's machine`; else by the node's name. On a phone
- * the machine of the page's own node is another one: `Ada's machine, which you play on,`.
+ * Returns `This machine` for the browser's own machine, `Ada's machine` for a node with exactly one player, and
+ * otherwise the node's name. On a phone, the page's node is a different machine and appears as `Ada (your node)`.
  */
 export const machineOf = ({ name, peerId, self }: Machine, seats: RoomView["seats"], isHere: boolean): string => {
   if (self && isHere) return words.machines.this
   const there = Object.values(seats).filter(({ node }) => node === peerId)
   const [player] = there
-  // Who plays on a phone sits at that node too.
+  // Players on phones count as players at the node they connect to.
   const called = there.length === 1 && player !== undefined && !self ? words.machines.of(player.profile.name) : name
   return self ? words.machines.yours(called) : called
 }
 
-/** The player who is marked as the host: of several at its node the first. Nobody where players' machines are no nodes. */
+/** The seat to label as host: the lowest one at the host's node. Null when the host is a dedicated server. */
 export const seatAtHost = (cluster: Pick<Cluster, "host" | "nodes"> | null, { seats }: RoomView): number | null => {
   const host = cluster?.nodes.find(({ peerId }) => peerId === cluster.host?.peerId)
   if (host === undefined || host.clientPort !== null) return null

@@ -1,6 +1,4 @@
-/**
- * What the page says of a match around the game: who is ready, the countdown, who is waited for, who has won.
- */
+/** The match as the UI shows it: who is ready, the countdown, who is holding it up and who won. */
 import type { Stage } from "../../../protocol/Match.ts"
 import type { RoomView } from "../../../protocol/View.ts"
 
@@ -10,29 +8,29 @@ export interface MatchPlayer {
   readonly color: string
   readonly own: boolean
   readonly away: boolean
-  /** Has said that it is ready; has voted, while the start is agreed on. */
+  /** Whether the player is ready or, during the start vote, has voted. */
   readonly ready: boolean
 }
 
 export interface MatchShown {
   readonly stage: Stage
-  /** All who have a seat. */
+  /** All seated players. */
   readonly players: ReadonlyArray<MatchPlayer>
-  /** How many are still to come. */
+  /** How many more players are needed. */
   readonly missing: number
-  /** Seconds until the stage ends, rounded up; null where it does not end by itself. */
+  /** Seconds until the stage ends, rounded up. Null if it has no time limit. */
   readonly secondsLeft: number | null
-  /** Whether this page's player has a seat, and wants to begin. */
+  /** Whether this page's player has a seat, and whether they are ready. */
   readonly seated: boolean
   readonly wants: boolean
-  /** Who is waited for. */
+  /** The players that the match is waiting for. */
   readonly awaited: ReadonlyArray<string>
-  /** Who kept the last start from coming about. */
+  /** The players who did not respond to the last start vote. */
   readonly absent: ReadonlyArray<string>
   readonly winner: MatchPlayer | null
 }
 
-export interface Around {
+export interface MatchContext {
   readonly seat: number | null
   readonly wants: boolean
   readonly tickRate: number
@@ -40,7 +38,7 @@ export interface Around {
   readonly winner: number | null
 }
 
-export const matchShown = (view: RoomView, around: Around): MatchShown | null => {
+export const matchShown = (view: RoomView, around: MatchContext): MatchShown | null => {
   const { match, seats } = view
   if (match === null) return null
   const marked: ReadonlyArray<number> = match.stage === "starting" ? match.votes : match.ready
@@ -69,5 +67,5 @@ export const matchShown = (view: RoomView, around: Around): MatchShown | null =>
   }
 }
 
-/** Plain data, small: compared as text. */
+/** Structural equality for small, plain data. */
 export const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)

@@ -1,12 +1,12 @@
-/** What is told to players of what whoever is in charge does. */
+/** Notices about moderator actions ("measures"). */
 import type { ModerationView, Told } from "../../../protocol/Moderation.ts"
 import type { RoomView } from "../../../protocol/View.ts"
 import { words } from "../words/words.ts"
 
-/** How long it is told. */
+/** How long a notice stays up. */
 export const measureForMs = 6_000
 
-/** `name`: what the player is called whom it concerns. */
+/** `name` is the name of the affected player. */
 const told = ({ measure, name }: Told): string | null => {
   switch (measure._tag) {
     case "lock":
@@ -25,7 +25,7 @@ const told = ({ measure, name }: Told): string | null => {
 export const isMuted = (moderation: ModerationView | undefined, seat: number | null): boolean =>
   moderation !== undefined && moderation.muted.some((one) => one === seat)
 
-/** Hears of each view, and tells of what is done while somebody watches. */
+/** Watches views for new moderator actions. Actions from before the page entered the room are ignored. */
 export class Measures {
   last: { readonly text: string; readonly atMs: number } | null = null
   private room: RoomView["room"] | null = null

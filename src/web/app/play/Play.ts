@@ -1,6 +1,6 @@
 /**
- * What a screen makes of its room: from views to what a scene draws, and from the player's hands to inputs. Plain and
- * synchronous; times are passed in.
+ * A client's side of a room: turns views into frames to draw, and the player's controls into inputs. It is synchronous
+ * and takes the time as an argument.
  */
 import * as InputLedger from "../../../core/InputLedger.ts"
 import { Prediction } from "../../../core/Prediction.ts"
@@ -15,7 +15,7 @@ import { isShowing } from "../../../protocol/Showing.ts"
 import type { SharedView } from "../../../protocol/View.ts"
 import type { SceneDescription } from "../../Scene.ts"
 
-/** Without a newer view for so long, the game counts as standing still. */
+/** The game counts as stalled after this long without a new view. */
 export const waitingAfterMs = 400
 
 export interface Drawn {
@@ -24,9 +24,9 @@ export interface Drawn {
 }
 
 export class Play {
-  /** The newest view, or null before the first. */
+  /** The latest view, or null before the first. */
   shown: ReceivedView | null = null
-  /** When it came. */
+  /** When the latest view arrived. */
   viewedAtMs = -Infinity
 
   private inputs: SeatInputs.SeatInputs | null = null
@@ -34,20 +34,20 @@ export class Play {
   private prediction: Prediction<unknown> | null = null
   private scene: SceneDescription | null = null
   private codec: ViewCodec | null = null
-  /** The ticks after the newest view, as the rules let one expect them: drawn, and never counted as shown. */
+  /** The next ticks, extrapolated by the rules. They are drawn, but never count as confirmed. */
   private foreseen: ReadonlyArray<SharedView> = []
   private wish: { readonly input: unknown } | null = null
   private pushedAtMs = -Infinity
 
   constructor(
     private tickRate: number,
-    /** Sends inputs to the node; false when there is no connection. */
+    /** Sends inputs to the node. Returns false if there is no connection. */
     private readonly send: (message: typeof Inputs.Type) => boolean
   ) {
     this.smoothing = this.freshSmoothing()
   }
 
-  /** The own seat, or null while the screen only watches. */
+  /** The player's seat, or null while watching. */
   get seat(): SeatId | null {
     return this.inputs?.seat ?? null
   }
@@ -56,7 +56,7 @@ export class Play {
     return this.prediction?.mispredicted ?? 0
   }
 
-  /** The own seat's inputs, as soon as a view has shown it. */
+  /** The ledger of the player's inputs, available once a view includes their seat. */
   get ledger(): InputLedger.Ledger | null {
     return this.inputs?.ledger ?? null
   }
@@ -65,17 +65,17 @@ export class Play {
     if (this.inputs !== null) this.inputs = { ...this.inputs, ledger }
   }
 
-  /** Whether views come only when something was committed: silence says nothing then. */
+  /** Whether views arrive only on commits, in which case silence does not mean a stall. */
   get isCommitted(): boolean {
     return this.scene?.game.ordering === "committed"
   }
 
-  /** Whether a replay is watched: it pauses and jumps, and each view is drawn as it is. */
+  /** Whether this is a replay. Replays pause and seek, so their views are drawn without smoothing. */
   get isRecorded(): boolean {
     return this.seat === null && isShowing(this.shown?.view.room ?? null)
   }
 
-  /** How to read the game's views; until it is told nothing is smoothed or predicted. */
+  /** Sets the scene and returns the codec for its views. Nothing is smoothed or predicted before this call. */
   use(scene: SceneDescription, tickRate: number): ViewCodec {
     this.scene = scene
     this.codec = viewCodec(scene.game)
@@ -89,7 +89,7 @@ export class Play {
     return this.codec?.next == null ? 0 : Math.floor(foreseenMsMax * this.tickRate / 1_000)
   }
 
-  /** Another room: nothing of the one before counts. */
+  /** Resets everything for a different room. */
   enter(): void {
     this.shown = null
     this.viewedAtMs = -Infinity
@@ -97,33 +97,33 @@ export class Play {
     this.smoothing = this.freshSmoothing()
   }
 
-  /** Another connection to this room, perhaps to another node. */
+  /** Resends pending inputs after a reconnect, possibly to a different node. */
   reconnected(): void {
     if (this.ledger !== null) this.ledger = InputLedger.sendAgain(this.ledger)
   }
 
-  /** The node gave this seat. */
+  /** Called when the node grants a seat. */
   seated(seat: SeatId): void {
     if (seat !== this.seat) {
       this.inputs = SeatInputs.of(seat)
       this.prediction = null
     }
     if (this.ledger === null && this.shown !== null) this.hear(this.shown, -Infinity)
-    this.insist()
+    this.resendInput()
   }
 
-  /** A seat that was away stands still, or moves as the program has moved it: what the player wants is said again. */
-  private insist(): void {
+  /** Resends the current input. While the player was away, their seat was stopped or controlled by a bot. */
+  private resendInput(): void {
     if (this.ledger !== null && this.wish !== null) this.ledger = InputLedger.push(this.ledger, this.wish.input)[0]
   }
 
-  /** From here on the screen only watches. */
+  /** Gives up the seat and keeps watching. */
   unseat(): void {
     this.inputs = null
     this.prediction = null
   }
 
-  /** A newer view. `seat`: the own one within it, or null where it has none. */
+  /** Takes a new view. `seat` is the player's seat in that view, or null. */
   viewed(shown: ReceivedView, seat: SeatId | null, nowMs: number): void {
     const { view } = shown
     if (this.shown !== null && view.clock < this.shown.view.clock) this.smoothing.restart()
@@ -131,7 +131,7 @@ export class Play {
     this.shown = shown
     this.viewedAtMs = nowMs
     if (seat !== null && seat === this.seat) this.hear(shown, nowMs)
-    if (wasAway && !view.seats[seat]!.away) this.insist()
+    if (wasAway && !view.seats[seat]!.away) this.resendInput()
     if (this.isRecorded) return this.smoothing.restart()
     this.foreseen = this.codec === null ? [] : foresee(this.codec, view, this.foreseenTicks)
     const track = this.scene?.track
@@ -141,18 +141,18 @@ export class Play {
     this.flush(nowMs)
   }
 
-  /** What the own seat wants from now on; in a committed game an act, which stands for itself. */
+  /** Sets the player's current input. In a committed game, each input is a separate action. */
   want(input: unknown, nowMs: number): void {
     if (this.isCommitted) {
       if (this.ledger !== null) this.ledger = InputLedger.push(this.ledger, input)[0]
       return this.flush(nowMs)
     }
     this.wish = { input }
-    // What changes faster than the game ticks is said once per tick.
+    // Send at most about one input per tick.
     if (nowMs - this.pushedAtMs >= 700 / this.tickRate) this.push(nowMs)
   }
 
-  /** To be called often: sends what is due. */
+  /** Sends the inputs that are due. Call it often. */
   flush(nowMs: number): void {
     if (this.wish !== null && this.wish !== this.pushed && nowMs - this.pushedAtMs >= 700 / this.tickRate) {
       this.push(nowMs)
@@ -170,7 +170,7 @@ export class Play {
     if (this.shown === null) return null
     if (this.isRecorded) return { view: this.shown.view.game, points: this.scene?.track?.(this.shown.view.game) ?? {} }
     const others = this.smoothing.sample(nowMs)
-    // News of a tick may be half a tick late before that one is taken to have gone as foreseen.
+    // Allow a view to be half a tick late before falling back on the extrapolated one.
     const ticks = Math.floor((nowMs - this.viewedAtMs) * this.tickRate / 1_000 - 0.5)
     const { clock, game } = this.foreseen[Math.min(ticks, this.foreseen.length) - 1] ?? this.shown.view
     this.prediction?.assume(game, clock)

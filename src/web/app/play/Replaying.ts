@@ -1,4 +1,4 @@
-/** The page's remote control for replays. Its node folds them, and shows each as a room: so every scene can draw one. */
+/** The page's remote control for replays. The node runs each replay as a room, so any scene can draw it. */
 import type { Registry } from "@effect-atom/atom-react"
 import { mainRoom, type Profile, type RoomId, type SeatId } from "../../../protocol/Ids.ts"
 import type { Programme, Showing, Steering } from "../../../protocol/Showing.ts"
@@ -13,11 +13,11 @@ interface Page {
   readonly lobby: (room: RoomId) => void
 }
 
-/** Marks are still being found, and others may steer too. */
+/** The page polls because markers are still being computed and other viewers may control the replay too. */
 const lookEveryMs = 1_000
 
 export class Replaying {
-  /** What is to be said next: a slider that is dragged asks faster than anybody answers. */
+  /** The next command to send. Commands are merged, because dragging the slider outpaces the responses. */
   private wanted: Steering | null = null
   private isAsking = false
 
@@ -34,7 +34,7 @@ export class Replaying {
     })
   }
 
-  /** Asks what there is. `goes`: to the replay that the node was started for, if any. */
+  /** Fetches the list of recordings. With `goes`, also opens the replay that the node was started with, if any. */
   async look(goes: boolean): Promise<void> {
     const programme = await this.ask<Programme>("").catch(() => null)
     this.registry.set(state.recordings, programme?.recordings ?? [])
@@ -42,7 +42,7 @@ export class Replaying {
     await this.show("/steer", JSON.stringify({ room: programme.featured, steering: {} }))
   }
 
-  /** A file, or a recording by its id. */
+  /** Opens a replay file, or a recording by its id. */
   open(what: Blob | string): Promise<void> {
     return typeof what === "string" ? this.show("/recorded", JSON.stringify({ id: what })) : this.show("/file", what)
   }

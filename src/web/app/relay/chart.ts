@@ -1,4 +1,4 @@
-/** The distance from the truth over the last ten seconds. */
+/** A chart of the position error over the last ten seconds. */
 import uPlot from "uplot"
 import "uplot/dist/uPlot.min.css"
 import { theme } from "../theme.ts"

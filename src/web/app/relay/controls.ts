@@ -1,13 +1,13 @@
-/** What can be turned by hand. */
+/** The demo's settings form. */
 import { type Method, methods } from "../../../core/smoothing/RemoteObject.ts"
 
-export interface Turned {
+export interface Settings {
   method: Method
   ghost: boolean
   updatesPerSecond: number
   lagMs: number
   jitterMs: number
-  /** Now and then everything is held up for so long. */
+  /** The length of the periodic lag spikes. */
   spikeMs: number
   lossPercent: number
 }
@@ -30,27 +30,32 @@ const element = <K extends keyof HTMLElementTagNameMap>(
   return made
 }
 
-/** Fills the form. `changed` is told of each turn. */
-export const make = (form: HTMLFormElement, turned: Turned, changed: () => void): void => {
+/** Fills the form, and calls `changed` whenever a setting changes. */
+export const make = (form: HTMLFormElement, settings: Settings, changed: () => void): void => {
   const choice = methods.map((method) => {
-    const input = element("input", { type: "radio", name: "method", value: method, checked: method === turned.method })
+    const input = element("input", {
+      type: "radio",
+      name: "method",
+      value: method,
+      checked: method === settings.method
+    })
     input.addEventListener("change", () => {
-      turned.method = method
+      settings.method = method
       changed()
     })
     return element("label", {}, input, element("span", {}, method))
   })
-  const ghost = element("input", { type: "checkbox", name: "ghost", checked: turned.ghost })
+  const ghost = element("input", { type: "checkbox", name: "ghost", checked: settings.ghost })
   ghost.addEventListener("change", () => {
-    turned.ghost = ghost.checked
+    settings.ghost = ghost.checked
   })
   const ranges = sliders.map(({ max, min, name, says, step, unit }) => {
     const input = element("input", { type: "range", name, min: `${min}`, max: `${max}`, step: `${step}` })
-    input.value = String(turned[name])
-    const output = element("output", {}, `${turned[name]}${unit}`)
+    input.value = String(settings[name])
+    const output = element("output", {}, `${settings[name]}${unit}`)
     input.addEventListener("input", () => {
-      turned[name] = Number(input.value)
-      output.textContent = `${turned[name]}${unit}`
+      settings[name] = Number(input.value)
+      output.textContent = `${settings[name]}${unit}`
       changed()
     })
     return element("label", {}, says, output, input)

@@ -1,6 +1,6 @@
 /**
- * The relay's demonstration (row E9): circles that move here, sent through a real relay, and shown as they come out of it.
- * Lag, jitter, spikes and loss are put on by this page on the way from the relay to the remote board.
+ * The relay demo: circles move locally, are sent through a real relay, and are drawn again from what arrives. The page
+ * itself adds lag, jitter, spikes and loss on the receiving side.
  */
 import { field, frameMs, move, speed } from "../../../core/smoothing/Course.ts"
 import { RemoteObject } from "../../../core/smoothing/RemoteObject.ts"
@@ -14,10 +14,10 @@ import { connect } from "./relayClient.ts"
 const circles = 6
 const radius = 14
 const spikeEveryMs = 4_000
-/** As a game knows its board. */
+/** The board's bounds, which a real game would also know. */
 const walls = [[0, field.width], [0, field.height]] as const
 
-const turned: controls.Turned = {
+const settings: controls.Settings = {
   method: "combined",
   ghost: true,
   updatesPerSecond: 10,
@@ -27,7 +27,7 @@ const turned: controls.Turned = {
   lossPercent: 5
 }
 
-interface News {
+interface Update {
   readonly circle: number
   readonly stampMs: number
   readonly point: readonly [number, number]
@@ -40,20 +40,20 @@ const sender = connect(address, "local", "demo")
 const receiver = connect(address, "remote", "demo")
 const local = Array.from({ length: circles }, (_, i) => move("ball", () => (0.17 + i * 0.381966) % 1))
 let remote: ReadonlyArray<RemoteObject> = []
-let underWay: Array<{ readonly atMs: number; readonly news: News }> = []
+let inFlight: Array<{ readonly atMs: number; readonly update: Update }> = []
 let spikeUntilMs = 0
 let nextSpikeMs = spikeEveryMs
 const figures = { error: 0, jump: 0, tripMs: 0, received: 0 }
-/** The fastest way through the relay, of late. */
+/** The lowest recent latency through the relay. */
 let fastestMs = Infinity
 
 const renew = (): void => {
   const method = remote[0]?.settings.method
-  if (method !== turned.method) remote = local.map(() => new RemoteObject({ method: turned.method, walls }))
+  if (method !== settings.method) remote = local.map(() => new RemoteObject({ method: settings.method, walls }))
   figures.jump = 0
 }
 renew()
-controls.make(byId<HTMLFormElement>("controls"), turned, renew)
+controls.make(byId<HTMLFormElement>("controls"), settings, renew)
 const chart = chartOf.make(byId("chart"))
 
 // ------------------------------------------------------------------ through the relay
@@ -61,37 +61,37 @@ const chart = chartOf.make(byId("chart"))
 let sentAtMs = 0
 
 const send = (nowMs: number): void => {
-  if (nowMs - sentAtMs < 1000 / turned.updatesPerSecond) return
+  if (nowMs - sentAtMs < 1000 / settings.updatesPerSecond) return
   sentAtMs = nowMs
   local.forEach(({ object }, circle) => {
-    const news: News = { circle, stampMs: nowMs, point: [object.x, object.y], velocity: [object.vx, object.vy] }
-    sender.send(news, `circle ${circle}`)
+    const update: Update = { circle, stampMs: nowMs, point: [object.x, object.y], velocity: [object.vx, object.vy] }
+    sender.send(update, `circle ${circle}`)
   })
 }
 
 const receive = (nowMs: number): void => {
-  if (turned.spikeMs > 0 && nowMs >= nextSpikeMs) {
+  if (settings.spikeMs > 0 && nowMs >= nextSpikeMs) {
     nextSpikeMs = nowMs + spikeEveryMs
-    spikeUntilMs = nowMs + turned.spikeMs
+    spikeUntilMs = nowMs + settings.spikeMs
   }
   for (const event of receiver.events()) {
     if (event._tag !== "event") continue
-    const news = event.event as News
+    const update = event.event as Update
     figures.received++
-    figures.tripMs += 0.05 * (nowMs - news.stampMs - figures.tripMs)
-    fastestMs = Math.min(nowMs - news.stampMs, fastestMs + 0.05)
-    if (Math.random() * 100 < turned.lossPercent) continue
-    const comes = nowMs + turned.lagMs + Math.random() * turned.jitterMs
-    underWay.push({ atMs: Math.max(comes, spikeUntilMs), news })
+    figures.tripMs += 0.05 * (nowMs - update.stampMs - figures.tripMs)
+    fastestMs = Math.min(nowMs - update.stampMs, fastestMs + 0.05)
+    if (Math.random() * 100 < settings.lossPercent) continue
+    const comes = nowMs + settings.lagMs + Math.random() * settings.jitterMs
+    inFlight.push({ atMs: Math.max(comes, spikeUntilMs), update })
   }
-  underWay.sort((a, b) => a.atMs - b.atMs)
-  const due = underWay.filter(({ atMs }) => atMs <= nowMs)
-  underWay = underWay.slice(due.length)
-  for (const object of remote) object.lagMs = turned.lagMs + (fastestMs < Infinity ? fastestMs : 0)
-  for (const { news } of due) remote[news.circle]?.push(news, nowMs)
+  inFlight.sort((a, b) => a.atMs - b.atMs)
+  const due = inFlight.filter(({ atMs }) => atMs <= nowMs)
+  inFlight = inFlight.slice(due.length)
+  for (const object of remote) object.lagMs = settings.lagMs + (fastestMs < Infinity ? fastestMs : 0)
+  for (const { update } of due) remote[update.circle]?.push(update, nowMs)
 }
 
-// ------------------------------------------------------------------ on screen
+// ------------------------------------------------------------------ drawing
 
 const boards = { local: byId<HTMLCanvasElement>("local"), remote: byId<HTMLCanvasElement>("remote") }
 
@@ -130,7 +130,7 @@ const draw = (nowMs: number, passedMs: number): void => {
   shown = local.map(({ object }, i) => {
     const color = playerColors[(i * 5) % playerColors.length]!
     circle(pens.local, object.x, object.y, color, false)
-    if (turned.ghost) circle(pens.remote, object.x, object.y, color, true)
+    if (settings.ghost) circle(pens.remote, object.x, object.y, color, true)
     const point = remote[i]!.sample(nowMs)
     if (point === null) return null
     const [x, y] = point as readonly [number, number]
@@ -139,7 +139,7 @@ const draw = (nowMs: number, passedMs: number): void => {
     count++
     const last = before[i]
     if (last) {
-      // Of a sixtieth of a second, however long this frame took.
+      // Normalised to a 60 Hz frame, however long this frame took.
       const beyond = (Math.hypot(x - last[0], y - last[1]) / passedMs - speed / 1000) * frameMs
       figures.jump = Math.max(figures.jump * 0.9995, beyond)
     }
@@ -156,8 +156,8 @@ const write = (): void => {
   byId("jump").textContent = `${Math.max(0, figures.jump).toFixed(1)} px`
   byId("trip").textContent = `${figures.tripMs.toFixed(0)} ms`
   byId("state").textContent = receiver.id === null
-    ? "no relay: it is tried again"
-    : `${turned.method}, ${turned.updatesPerSecond} updates a second`
+    ? "relay unreachable, retrying…"
+    : `${settings.method}, ${settings.updatesPerSecond} updates per second`
   chart.draw()
 }
 
@@ -168,7 +168,7 @@ let writtenMs = 0
 const frame = (nowMs: number): void => {
   const passedMs = nowMs - lastMs
   lastMs = nowMs
-  // A page that was hidden goes on from where it was.
+  // After the tab was hidden, resume instead of catching up.
   if (nowMs - steppedMs > 1_000) steppedMs = nowMs
   for (; steppedMs < nowMs; steppedMs++) for (const { step } of local) step()
   send(nowMs)
@@ -182,5 +182,5 @@ const frame = (nowMs: number): void => {
 }
 requestAnimationFrame(frame)
 
-/** For tests: what the page measures. */
+/** Exposes the measurements to tests. */
 Object.assign(window, { __relayDemo: figures })

@@ -1,4 +1,4 @@
-/** A member of the relay's channel, over a WebSocket. */
+/** A relay client over a WebSocket. */
 import { ClientLoop, type DialEnd, type Dialled } from "../../../core/eventrelay/ClientLoop.ts"
 
 const dial = (address: string) => (end: DialEnd): Dialled => {
@@ -6,7 +6,7 @@ const dial = (address: string) => (end: DialEnd): Dialled => {
   const text = new TextDecoder()
   socket.addEventListener("open", end.opened)
   socket.addEventListener("message", ({ data }) => end.line(String(data)))
-  socket.addEventListener("close", ({ code }) => end.closed(`closed with ${code}`))
+  socket.addEventListener("close", ({ code }) => end.closed(`closed with code ${code}`))
   return {
     write: (line) => {
       if (socket.readyState === WebSocket.OPEN) socket.send(text.decode(line).trimEnd())

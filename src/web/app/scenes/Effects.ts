@@ -1,4 +1,4 @@
-/** What flies about for a moment on a field: sparks, rings, flares, words, confetti; and the shaking of the field. */
+/** Short-lived particle effects (sparks, rings, flares, text, confetti) and screen shake. */
 import type Phaser from "phaser"
 import { displayFonts } from "./fonts.ts"
 import { shining } from "./lights.ts"
@@ -9,12 +9,12 @@ interface Piece {
   readonly image: Phaser.GameObjects.Image | Phaser.GameObjects.Text
   readonly bornAtMs: number
   readonly livesMs: number
-  /** Units per second, and how much of it is left after one second. */
+  /** Velocity in units per second. `drag` is the fraction of it that remains after one second. */
   readonly vx: number
   readonly vy: number
   readonly drag: number
   readonly gravity: number
-  /** Degrees per second, from an angle. */
+  /** Rotation in degrees per second, starting from `angle`. */
   readonly spin: number
   readonly angle: number
   readonly from: { readonly x: number; readonly y: number }
@@ -22,20 +22,20 @@ interface Piece {
   readonly alpha: number
 }
 
-/** How a piece flies: what is not told stands still. */
+/** A particle's motion. Omitted properties default to no motion. */
 export type Flight = Partial<Omit<Piece, "image" | "from" | "bornAtMs">> & Pick<Piece, "livesMs" | "size">
 
 const still = { vx: 0, vy: 0, drag: 1, gravity: 0, spin: 0, angle: 0, alpha: 1 }
 
 export abstract class Effects<Look extends FieldLook> extends Part<Look> {
-  /** The frame's: to be told before anything of that frame begins. */
+  /** The current frame's time. Set it before starting any effect in that frame. */
   nowMs = 0
   private pieces: Array<Piece> = []
   private shakenAtMs = -Infinity
   private shakenBy = 0
   private drawn = 0
 
-  /** What comes when so many are in the air is not shown. */
+  /** New particles are dropped while `piecesMax` are alive. */
   constructor(look: Look, private readonly piecesMax: number, protected readonly depth: number) {
     super(look)
   }
@@ -49,7 +49,7 @@ export abstract class Effects<Look extends FieldLook> extends Part<Look> {
       }
       const s = age / 1000
       const share = age / piece.livesMs
-      // Distance under drag: the integral of the speed that is left.
+      // Distance under drag: the integral of the decaying speed.
       const pace = piece.drag === 1 ? s : (piece.drag ** s - 1) / Math.log(piece.drag)
       piece.image
         .setPosition(piece.from.x + piece.vx * pace, piece.from.y + piece.vy * pace + piece.gravity * s * s)
@@ -60,18 +60,18 @@ export abstract class Effects<Look extends FieldLook> extends Part<Look> {
     })
   }
 
-  /** Lets an image fly from where it is; it is destroyed when it has lived. */
+  /** Turns an image into a particle, which is destroyed at the end of its lifetime. */
   protected fly(image: Piece["image"], how: Flight): void {
     if (this.pieces.length >= this.piecesMax) image.destroy()
     else this.pieces.push({ ...still, ...how, image, bornAtMs: this.nowMs, from: { x: image.x, y: image.y } })
   }
 
-  /** Lets a picture of a colour fly. */
+  /** Spawns a tinted particle. */
   protected toss(key: string, x: number, y: number, color: string, depth: number, how: Flight): void {
     this.fly(this.look.scene.add.image(x, y, key).setTint(toNumber(color)).setDepth(depth), how)
   }
 
-  /** A word that rises and fades. */
+  /** Spawns text that rises and fades. */
   protected rise(
     text: string,
     x: number,
@@ -90,7 +90,7 @@ export abstract class Effects<Look extends FieldLook> extends Part<Look> {
     return label
   }
 
-  /** Paper from above, over so many units. */
+  /** Drops confetti from the top, across `width` units. */
   protected paper(colors: ReadonlyArray<string>, many: number, width: number, flight: Omit<Flight, "size">): void {
     if (this.look.calm) return
     for (let i = 0; i < many; i++) {
@@ -134,14 +134,14 @@ export abstract class Effects<Look extends FieldLook> extends Part<Look> {
     this.shine("glow", x, y, color, this.depth + 1, { livesMs, size: [this.unit(from), this.unit(to)] })
   }
 
-  /** A weaker one does not end a stronger one that has just begun. */
+  /** A weaker shake does not replace a stronger one that has just started. */
   protected shake(by: number): void {
     if (this.nowMs - this.shakenAtMs < 200 && by < this.shakenBy) return
     this.shakenAtMs = this.nowMs
     this.shakenBy = by
   }
 
-  /** How much the field shakes now, in its units, and since when; a shaking takes so long. */
+  /** The current shake: its strength in field units, the fraction left of `forMs`, and its age. */
   protected shakingNow(forMs: number) {
     const sinceMs = this.nowMs - this.shakenAtMs
     return { much: this.shakenBy, left: this.look.calm ? 0 : Math.max(0, 1 - sinceMs / forMs), sinceMs }
@@ -151,7 +151,7 @@ export abstract class Effects<Look extends FieldLook> extends Part<Look> {
     return size / this.look.scale
   }
 
-  /** 0 to 1. */
+  /** A pseudo-random number from 0 to 1. */
   protected chance(): number {
     return noise(++this.drawn)
   }

@@ -1,4 +1,4 @@
-/** Letters of the system, in the page's two voices: the same as in the style sheet. */
+/** The page's two system font stacks. Keep them in sync with the style sheet. */
 
 export const displayFonts =
   "\"Avenir Next Condensed\", \"DIN Condensed\", \"Roboto Condensed\", Bahnschrift, \"Arial Narrow\", " +

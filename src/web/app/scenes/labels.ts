@@ -1,4 +1,4 @@
-/** Which names are written where players stand close together. */
+/** Chooses which name labels to draw when players are close together. */
 
 export interface Box {
   readonly left: number
@@ -9,7 +9,7 @@ export interface Box {
 
 const touch = (a: Box, b: Box): boolean => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
 
-/** Those that lie over none before them: give the most important first. */
+/** Returns the boxes that do not overlap an earlier chosen one. Pass the most important first. */
 export const legible = <A extends Box>(boxes: ReadonlyArray<A>): ReadonlySet<A> => {
   const found = new Set<A>()
   for (const box of boxes) {

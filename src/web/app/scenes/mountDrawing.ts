@@ -1,15 +1,15 @@
-/** How the built-in scenes bring Phaser into the page. */
+/** Sets up Phaser for the built-in scenes. */
 import type Phaser from "phaser"
 import type { Frame, MountedScene, Stage } from "../../Scene.ts"
 
-/** Everything on a field, once Phaser is ready. */
+/** A scene's contents, created once Phaser is ready. */
 export interface Drawing<View> {
   readonly update: (frame: Frame<View>) => void
-  /** The size or the colours have changed: everything is drawn anew at its size. */
-  readonly dress: () => void
+  /** Repaints everything after a change of size or theme. */
+  readonly restyle: () => void
 }
 
-/** Phaser as large as its place, in the screen's own pixels; `draw` is called when it is ready. */
+/** Starts Phaser at the parent's size and the device's pixel density. Calls `draw` when it is ready. */
 export const mountDrawing = <View>(
   { Phaser, parent }: Stage,
   backgroundColor: string,
@@ -24,9 +24,9 @@ export const mountDrawing = <View>(
     audio: { noAudio: true },
     input: { keyboard: false, mouse: false, touch: false, gamepad: false },
     autoFocus: false,
-    // Pictures have smooth edges of their own; what the browser would add costs more than it shows.
+    // The textures are already antialiased, so multisampling would cost more than it adds.
     antialiasGL: false,
-    // One at a time: choosing among several in the shader goes wrong at the edges of turned pictures on some renderers.
+    // On some renderers, multi-texture batching causes artefacts at the edges of rotated images.
     maxTextures: 1,
     backgroundColor,
     disableContextMenu: false,
@@ -47,10 +47,10 @@ export const mountDrawing = <View>(
     resize: (cssWidth, cssHeight) => {
       game.scale.setZoom(1 / density())
       game.scale.resize(Math.round(cssWidth * density()), Math.round(cssHeight * density()))
-      // Phaser leaves the size before this one there when a pixel of the canvas is one of the page.
+      // Phaser keeps the previous CSS size when the zoom is 1.
       game.canvas.style.width = `${cssWidth}px`
       game.canvas.style.height = `${cssHeight}px`
-      drawing?.dress()
+      drawing?.restyle()
     },
     destroy: () => {
       drawing = null

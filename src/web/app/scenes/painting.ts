@@ -1,14 +1,14 @@
-/** Pictures that scenes draw by themselves, for the size at which they are shown. */
+/** Helpers for painting textures at the size at which they are shown. */
 import type Phaser from "phaser"
 
 export type Pen = CanvasRenderingContext2D
 
-/** An image goes on with its texture's new size; Phaser keeps the old one's middle otherwise. */
+/** Updates an image after its texture was resized. Otherwise Phaser keeps the old origin. */
 export const refit = (image: Phaser.GameObjects.Image): void => {
   image.setTexture(image.texture.key)
 }
 
-/** Draws a texture of so many field units, at `scale` pixels per unit; replaces one of the same name. */
+/** Paints a texture of `width` by `height` field units at `scale` pixels per unit, replacing any with the same key. */
 export const paint = (
   textures: Phaser.Textures.TextureManager,
   key: string,
@@ -33,7 +33,7 @@ export const paint = (
 export type Corner = readonly [x: number, y: number]
 export type Ink = string | CanvasGradient
 
-/** A path from corner to corner. */
+/** Starts a path through the given points. */
 export const trace = (pen: Pen, corners: ReadonlyArray<Corner>): void => {
   pen.beginPath()
   for (const [x, y] of corners) pen.lineTo(x, y)
@@ -87,7 +87,7 @@ export const stroke = (pen: Pen, ink: Ink, lineWidth: number): void => {
   pen.stroke()
 }
 
-/** A gradient by its stops. */
+/** Adds colour stops to a gradient. */
 export const graded = (
   gradient: CanvasGradient,
   ...stops: ReadonlyArray<readonly [at: number, color: string]>
@@ -96,7 +96,7 @@ export const graded = (
   return gradient
 }
 
-/** A small arrow head that shows whose a thing is; its corners in field units. */
+/** Paints the small arrowhead that marks the player's own piece. `corners` are in field units. */
 export const paintPointer = (
   textures: Phaser.Textures.TextureManager,
   { height, scale, width }: { readonly width: number; readonly height: number; readonly scale: number },
@@ -112,23 +112,23 @@ export const paintPointer = (
     stroke(pen, ink, 2)
   })
 
-/** Numbers of 0 to 1 without a pattern that eyes could find. */
+/** Hashes an integer to a pseudo-random number from 0 to 1. */
 export const noise = (n: number): number => {
   const mixed = Math.imul(n ^ (n >>> 15), 0x2c1b3c6d)
   const again = Math.imul(mixed ^ (mixed >>> 12), 0x297a2d39)
   return ((again ^ (again >>> 15)) >>> 0) / 0x100000000
 }
 
-/** A colour as Phaser has it. */
+/** Converts `#rrggbb` to Phaser's numeric colour. */
 export const toNumber = (color: string): number => Number.parseInt(color.slice(1), 16)
 
-/** `#rrggbb` with an opacity, for canvas. */
+/** Converts `#rrggbb` and an opacity to a CSS colour. */
 export const withAlpha = (color: string, alpha: number): string => {
   const value = toNumber(color)
   return `rgba(${value >> 16}, ${(value >> 8) & 255}, ${value & 255}, ${alpha})`
 }
 
-/** So much of the way from one colour to another, as `#rrggbb`. */
+/** Interpolates between two `#rrggbb` colours. */
 export const blend = (from: string, to: string, share: number): string => {
   const [a, b] = [toNumber(from), toNumber(to)]
   const channel = (shift: number): number => {
@@ -138,6 +138,6 @@ export const blend = (from: string, to: string, share: number): string => {
   return `#${((channel(16) << 16) | (channel(8) << 8) | channel(0)).toString(16).padStart(6, "0")}`
 }
 
-/** A name of so many letters at most. */
+/** Truncates a name to `most` characters. */
 export const shortened = (name: string, most: number): string =>
   name.length > most ? `${name.slice(0, most - 1)}…` : name

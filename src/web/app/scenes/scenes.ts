@@ -1,4 +1,4 @@
-/** Which scene shows which game. */
+/** Finds and loads the scene for a game. */
 import type * as PhaserModule from "phaser"
 import phaser from "phaser?url"
 import type { SceneModule } from "../../Scene.ts"
@@ -35,13 +35,16 @@ const loadScene = async (game: string, ask: () => Promise<Response>): Promise<Sc
   }
 }
 
-/** What a field needs, from the node; `scene` is the one that comes with the page, or the user's own. */
+/** What the field needs: Phaser, and either a built-in scene or the game's own. */
 export interface FieldParts {
   readonly Phaser: typeof PhaserModule
   readonly scene: SceneModule
 }
 
-/** Loads them, or tells why there is no field. `ask`: what the node says of its game, after which it gives the scene away. */
+/**
+ * Loads Phaser and the scene, or returns an error message. `ask` fetches the game's description, which also authorises
+ * the download of its scene.
+ */
 export const loadField = async (game: string, ask: () => Promise<Response>): Promise<FieldParts | string> => {
   try {
     const library = import(/* @vite-ignore */ phaser) as Promise<typeof PhaserModule>

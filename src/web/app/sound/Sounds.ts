@@ -1,17 +1,17 @@
 /**
- * Sounds made on the spot, so that nothing has to be loaded. Silent until the player has touched something, as browsers
- * ask, and while muted.
+ * Synthesised sound effects, so there are no audio files to load. Browsers keep them silent until the first user
+ * gesture.
  */
 import type { SceneSound, SoundName } from "../../Scene.ts"
 import { Music } from "./Music.ts"
 
-/** A voice: frequencies in hertz one after another, each so many milliseconds, as loud as told. */
+/** A sound effect: a sequence of frequencies in hertz, each `noteMs` long, at volume `loud`. */
 interface Voice {
   readonly wave: OscillatorType
   readonly notes: ReadonlyArray<number>
   readonly noteMs: number
   readonly loud: number
-  /** What a hand feels of it where the machine can tell, in milliseconds. */
+  /** How long to vibrate, on devices that can. */
   readonly feltMs?: number
 }
 
@@ -42,7 +42,7 @@ export class Sounds implements SceneSound {
   private volume: GainNode | null = null
 
   constructor(private muted: boolean) {
-    // A mouse button counts as it goes down, a finger as it goes up.
+    // Browsers count a mouse press, but a finger's release, as a user gesture.
     for (const gesture of ["pointerdown", "pointerup", "keydown"]) addEventListener(gesture, this.wake)
     document.addEventListener("visibilitychange", this.resume)
   }
@@ -53,7 +53,7 @@ export class Sounds implements SceneSound {
 
   play(sound: SoundName, pitch = 1): void {
     const { feltMs, loud, noteMs, notes, wave } = voices[sound]
-    // Not every browser can, and those that can want to be touched first.
+    // Not every browser can vibrate, and those that can require a user gesture first.
     if (feltMs !== undefined && !this.muted && this.context !== null) navigator.vibrate?.(feltMs)
     for (const [index, note] of notes.entries()) this.note(wave, note * pitch, noteMs * 1.8, loud, index * noteMs)
   }
@@ -76,7 +76,7 @@ export class Sounds implements SceneSound {
     oscillator.type = wave
     oscillator.frequency.value = frequency
     gain.gain.setValueAtTime(0, start)
-    // What lasts comes up slowly, as if bowed.
+    // Long notes fade in slowly.
     gain.gain.linearRampToValueAtTime(loud, start + (ms > 1000 ? 0.3 : 0.008))
     gain.gain.exponentialRampToValueAtTime(0.001, end)
     oscillator.connect(gain).connect(volume)
@@ -95,11 +95,11 @@ export class Sounds implements SceneSound {
     this.resume()
   }
 
-  /** A call, a locked screen or another program may have taken the sound away; not all browsers give it back by themselves. */
+  /** A call, the lock screen or another app can suspend audio, and not all browsers resume it automatically. */
   private readonly resume = (): void => {
     const { context } = this
     if (context === null || context.state === "running" || context.state === "closed") return
-    // Not yet, then: the next gesture asks again.
+    // If this fails, the next gesture retries.
     context.resume().catch(() => {})
   }
 }

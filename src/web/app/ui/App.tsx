@@ -1,4 +1,4 @@
-/** The page: a header, the field, and what is told beside it. */
+/** The page layout: header, field and side panels. */
 import { useAtomValue } from "@effect-atom/atom-react"
 import type { JSX } from "react"
 import * as state from "../state.ts"

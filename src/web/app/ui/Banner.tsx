@@ -1,4 +1,4 @@
-/** What happened to the host, said calmly beside the field. Nothing moves to make room for it. */
+/** The notice about host changes. It overlays the page, so it never shifts the layout. */
 import { useAtomValue } from "@effect-atom/atom-react"
 import type { JSX } from "react"
 import * as state from "../state.ts"

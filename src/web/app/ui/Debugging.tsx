@@ -1,4 +1,4 @@
-/** Opens the debug panel, which is loaded only then: by D, or by Shift+D where D steers. */
+/** Toggles the lazily loaded debug panel with D, or with Shift+D while D moves the player. */
 import { useAtom, useAtomValue } from "@effect-atom/atom-react"
 import { type JSX, lazy, Suspense, useEffect } from "react"
 import * as state from "../state.ts"
@@ -7,9 +7,7 @@ const DebugPanel = lazy(() =>
   import("../debug/DebugPanel.tsx").then(
     (loaded) => ({ default: loaded.DebugPanel }),
     () => ({
-      default: () => (
-        <p className="banner replay-refusal" lang="en">The debug panel could not be loaded: load the page again.</p>
-      )
+      default: () => <p className="banner replay-refusal" lang="en">Could not load the debug panel. Reload the page.</p>
     })
   )
 )

@@ -1,4 +1,4 @@
-/** Who has won what since this page was opened. */
+/** The tally of wins since this tab was opened. */
 import { useAtomValue } from "@effect-atom/atom-react"
 import type { JSX } from "react"
 import { tally } from "../play/Evening.ts"

@@ -1,4 +1,4 @@
-/** Where the game is drawn and touched, with the banner above it. */
+/** The playing field, with its touch controls and overlays. */
 import { useAtomValue } from "@effect-atom/atom-react"
 import { type CSSProperties, type JSX, useEffect, useRef, useState } from "react"
 import { stickRadius, type Thumb } from "../controls/Controls.ts"

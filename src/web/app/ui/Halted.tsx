@@ -1,11 +1,11 @@
-/** The one thing that is said of why nobody can play here now, and what to do about it. */
+/** The card that explains why play is blocked and what to do about it. */
 import { type JSX, useState } from "react"
 import { isAtThisMachine } from "../net/Place.ts"
 import type { Halt } from "../play/Halt.ts"
 import { listed, words } from "../words/words.ts"
 import { useController } from "./context.ts"
 
-/** Who is there and who is missing, as marks: those that are needed are drawn whole. */
+/** One marker per member, showing which are online and how many more a majority needs. */
 const Majority = ({ majority: { missing, needed, of } }: {
   readonly majority: NonNullable<Halt["majority"]>
 }): JSX.Element => (
@@ -19,8 +19,8 @@ const Majority = ({ majority: { missing, needed, of } }: {
   </p>
 )
 
-/** Where most members are gone for good, a person at the node's own machine may have the others go on. */
-const GoOn = ({ ask, isAsked }: {
+/** Lets the node's operator continue without a majority that is permanently lost. */
+const Recover = ({ ask, isAsked }: {
   readonly isAsked: boolean
   readonly ask: (isAsked: boolean) => void
 }): JSX.Element => {
@@ -57,7 +57,7 @@ export const Halted = (
           : todo}
       </p>
       {seat !== null && <p className="halt-seat">{seat}</p>}
-      {mayDecide && <GoOn isAsked={isAsked} ask={ask} />}
+      {mayDecide && <Recover isAsked={isAsked} ask={ask} />}
     </section>
   )
 }

@@ -28,7 +28,7 @@ export const Header = (): JSX.Element => {
   const node = useAtomValue(state.node)
   const { refusal, room, stance } = useAtomValue(state.presence)
   const showing = useAtomValue(state.showing)
-  // Then it stands where that is said.
+  // A lone player already has an Invite button next to the scores.
   const isAlone = useAtomValue(state.isAlone)
   return (
     <header className="head">

@@ -1,4 +1,4 @@
-/** Who hosts, how far away that is, how to play, and who cannot be reached. */
+/** The line below the field: the host, the ping, key hints and connection warnings. */
 import { useAtomValue } from "@effect-atom/atom-react"
 import type { JSX } from "react"
 import * as state from "../state.ts"

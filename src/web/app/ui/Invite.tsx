@@ -1,4 +1,4 @@
-/** How others come to this game: by a code for phones, by an address, or by a node of their own. */
+/** The invitation dialog: a QR code, a link, and the command for joining with another node. */
 import { useAtom, useAtomSet, useAtomValue } from "@effect-atom/atom-react"
 import { type JSX, useEffect, useRef, useState } from "react"
 import type { Controller } from "../Controller.ts"
@@ -13,14 +13,14 @@ const sharedPages = async (controller: Controller): Promise<ReadonlyArray<string
   return response.ok ? ((await response.json()) as { readonly pages: ReadonlyArray<string> }).pages : []
 }
 
-/** Shares the page first, where that is for this person to decide. Fails with what the node says against it. */
+/** Asks the node to share its page on the network. Throws the node's message if it refuses. */
 const share = async (controller: Controller): Promise<ReadonlyArray<string>> => {
   const response = await controller.ask("api/share", "POST")
   if (!response.ok) throw new Error((await response.text()).trim())
   return sharedPages(controller)
 }
 
-/** The first address as a code. An image's own request would not have the key. */
+/** The QR code of the first link. It is fetched by script because an `<img>` request would not carry the key. */
 const Code = (): JSX.Element => {
   const controller = useController()
   const [code, setCode] = useState<string | undefined>(undefined)
@@ -43,7 +43,7 @@ const Address = ({ page }: { readonly page: string }): JSX.Element => {
   const field = useRef<HTMLInputElement>(null)
   const copy = (): void => {
     field.current!.select()
-    // Pages without TLS have no `navigator.clipboard`.
+    // `navigator.clipboard` is only available over HTTPS.
     setCopied(document.execCommand("copy"))
   }
   return (
@@ -56,7 +56,7 @@ const Address = ({ page }: { readonly page: string }): JSX.Element => {
   )
 }
 
-/** Who is at the node's own machine may share its page; others show what is shared. */
+/** Only the node's operator can start sharing. Other players see the button once the page is shared. */
 export const InviteButton = ({ className }: { readonly className: string }): JSX.Element | null => {
   const pages = useAtomValue(state.sharedPages)
   const invite = useAtomSet(state.isInviting)
@@ -88,7 +88,7 @@ export const Invitation = (): JSX.Element => {
   useEffect(() => {
     if (!isInviting) return
     dialog.current!.showModal()
-    // Otherwise the address would have it, and show its end.
+    // Otherwise the link field gets the focus and scrolls to its end.
     dialog.current!.focus()
     setRefusal(null)
     if (pages.length > 0) return

@@ -1,4 +1,4 @@
-/** Before the game: a name, a colour, a room. The game goes on behind it. */
+/** The lobby, where the player picks a name, a colour and a room while the game runs behind it. */
 import { useAtomValue } from "@effect-atom/atom-react"
 import { type CSSProperties, type FormEvent, type JSX, type ReactNode, useEffect, useId, useState } from "react"
 import { nameOf, type RoomId } from "../../../protocol/Ids.ts"
@@ -16,11 +16,11 @@ import { ReplayList } from "./ReplayList.tsx"
 
 const nameMax = 16
 
-/** What may be a room's name of what was typed. */
+/** Converts typed text to a valid room name. */
 const roomName = (typed: string): string =>
   typed.toLowerCase().replace(/[^a-z0-9]+/g, "-").replace(/^-+|-+$/g, "").slice(0, 32)
 
-/** The remembered colour if nobody has it, else the first that is free. */
+/** The preferred colour if it is free, or else the first free one. */
 const firstFree = (wanted: string | null, taken: ReadonlySet<string>): string =>
   wanted !== null && !taken.has(wanted)
     ? wanted
@@ -59,7 +59,7 @@ const Colors = ({ color, choose, taken }: {
   )
 }
 
-/** What the maker of a room may choose. */
+/** The options for a new room. */
 const Options = ({ chosen, options, set }: {
   readonly options: RoomOptions
   readonly chosen: RoomOptions["defaults"]
@@ -89,7 +89,7 @@ const stages: { readonly [stage in Stage]?: string } = {
 }
 
 const Rooms = ({ choose, chosen, children, opened, rooms, setOpened }: {
-  /** What else is to be said of a new room. */
+  /** Extra fields for a new room. */
   readonly children: ReactNode
   readonly rooms: ReadonlyArray<RoomSummary>
   readonly chosen: string | null
@@ -137,7 +137,7 @@ const Rooms = ({ choose, chosen, children, opened, rooms, setOpened }: {
   )
 }
 
-/** The seats that pages of this browser had, and that are kept for who played there. */
+/** Buttons for resuming seats that this browser used earlier and that are still reserved. */
 const Offers = (): JSX.Element | null => {
   const controller = useController()
   const offers = useAtomValue(state.offers)
@@ -182,7 +182,7 @@ const JoinForm = (): JSX.Element => {
   const target = room ?? roomName(opened)
   const ready = node !== null && target !== ""
 
-  // Until a person chooses, the controller does, as soon as it knows what rooms there are.
+  // Until the player picks a room, the controller previews one as soon as it has the list.
   useEffect(() => {
     if (typeof chosen === "string") controller.preview(chosen as RoomId)
   }, [controller, chosen])
@@ -271,14 +271,14 @@ const Elsewhere = (): JSX.Element => {
   )
 }
 
-/** Over the page: what is to be chosen before the game, or why there is none now. */
+/** The overlay that shows the join form, or the reason why play is blocked. */
 export const Lobby = (): JSX.Element => {
   const { stance } = useAtomValue(state.presence)
   const halt = useAtomValue(state.halt)
   return (
     <div className="lobby">
       {halt !== null && <Halted halt={halt} />}
-      {/* What was typed stays. */}
+      {/* Hidden rather than unmounted, to keep what the player has typed. */}
       <div className="lobby-card" hidden={halt !== null}>
         {stance === "elsewhere" ? <Elsewhere /> : stance === "lobby" ? <JoinForm /> : null}
       </div>

@@ -1,10 +1,10 @@
-/** What stands between players and a match, over the field: who is ready, the countdown, who is waited for, who has won. */
+/** The overlay for each stage of a match: ready check, countdown, pause and result. */
 import { useAtomValue } from "@effect-atom/atom-react"
 import type { JSX, ReactNode } from "react"
 import type { MatchPlayer, MatchShown } from "../play/MatchShown.ts"
 import * as state from "../state.ts"
 import { listed, words } from "../words/words.ts"
-import { Company } from "./Company.tsx"
+import { AddPlayers } from "./AddPlayers.tsx"
 import { useController } from "./context.ts"
 import { Face } from "./marks.tsx"
 
@@ -85,7 +85,7 @@ const Panel = ({ match }: { readonly match: MatchShown }): JSX.Element | null =>
           <Ready match={match} again={false} />
           {match.missing > 0 && (
             <div className="acts">
-              <Company />
+              <AddPlayers />
             </div>
           )}
         </Card>

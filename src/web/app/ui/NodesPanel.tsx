@@ -1,15 +1,15 @@
-/** The cluster's nodes as this one sees them, and the hosts that the game has outlived. */
+/** The list of nodes as this node sees them, and the history of hosts. */
 import { useAtomValue } from "@effect-atom/atom-react"
 import type { JSX } from "react"
 import type { HostChanged, NodeView } from "../../../protocol/Session.ts"
 import * as state from "../state.ts"
 import { words } from "../words/words.ts"
 
-/** A duration as people read it. */
+/** Formats a duration in milliseconds. */
 export const ms = (value: number): string =>
   value < 1 ? "< 1 ms" : value < 10 ? `${value.toFixed(1)} ms` : `${Math.round(value)} ms`
 
-/** What it is for the game; of one that does not play, why. */
+/** The node's role, or its state if it is not up. */
 const Part = ({ node: { behind, role, state } }: { readonly node: NodeView }): JSX.Element => {
   if (state !== "up") return <>{behind === undefined ? words.nodes[state] : words.nodes.behind(behind)}</>
   return role === "host" ? <b>{words.nodes.host}</b> : <>{words.nodes.peer}</>
@@ -42,7 +42,7 @@ const Reign = ({ reign }: { readonly reign: HostChanged }): JSX.Element => (
   </li>
 )
 
-/** Panels that take room from thumbs are closed on phones. */
+/** Panels start collapsed on phones, to leave room for touch controls. */
 export const openAtFirst = matchMedia("(min-width: 900px)").matches
 
 export const NodesPanel = (): JSX.Element => {

@@ -1,4 +1,4 @@
-/** Below a replay: its time line with marks, play and pause, steps, speed, and "play on from here". */
+/** The replay controls: a timeline with markers, play and pause, stepping, speed, and "Play from here". */
 import { useAtomValue } from "@effect-atom/atom-react"
 import { type JSX, memo, useEffect, useState } from "react"
 import type { SeatId } from "../../../protocol/Ids.ts"
@@ -14,10 +14,10 @@ interface Props {
 }
 
 const jumpSeconds = 5
-/** For so long what a mark says stands below the time line. */
+/** How long a marker's caption stays below the timeline. */
 const toldSeconds = 4
 
-/** Points are too many to be gone to one by one. */
+/** The markers that P and N jump to. There are too many points to include them. */
 const notable = ({ marks }: Showing) => marks.filter(({ kind }) => kind !== "point")
 
 const byKeys = ({ showing, tickRate }: Props, at: number): Readonly<Record<string, Steering>> => ({
@@ -51,7 +51,7 @@ const Marks = memo(({ showing: { first, last, marks }, tickRate }: Props): JSX.E
   )
 })
 
-/** All that changes with every tick. */
+/** A separate component, because it re-renders on every tick. */
 const TimeLine = (props: Props): JSX.Element => {
   const { showing, tickRate } = props
   const { replaying } = useController()

@@ -1,4 +1,4 @@
-/** The matches that this page's node keeps, and why a replay could not be opened. */
+/** The list of recorded matches, and the error shown when a replay cannot be opened. */
 import { useAtom, useAtomValue } from "@effect-atom/atom-react"
 import { type JSX, useEffect } from "react"
 import * as state from "../state.ts"

@@ -4,9 +4,9 @@ import { isMuted } from "../play/Measures.ts"
 import type { ScoreLine } from "../state.ts"
 import * as state from "../state.ts"
 import { words } from "../words/words.ts"
-import { Company } from "./Company.tsx"
-import { InCharge } from "./InCharge.tsx"
+import { AddPlayers } from "./AddPlayers.tsx"
 import { Face } from "./marks.tsx"
+import { ModeratorDialog } from "./ModeratorDialog.tsx"
 
 const Score = ({ most, score }: { readonly score: number; readonly most: number | null }): JSX.Element =>
   most === null
@@ -23,7 +23,7 @@ const Score = ({ most, score }: { readonly score: number; readonly most: number 
 const Line = ({ hasWinners, line, most, pauses }: {
   readonly line: ScoreLine
   readonly most: number | null
-  /** Somebody has won a round or a match: there is a column for it. */
+  /** Whether anyone has won a round or match yet, which adds a column for wins. */
   readonly hasWinners: boolean
   readonly pauses: boolean
 }): JSX.Element => (
@@ -76,8 +76,8 @@ export const Scoreboard = (): JSX.Element => {
           </ol>
         )}
       <div className="acts">
-        {match === null && <Company />}
-        <InCharge />
+        {match === null && <AddPlayers />}
+        <ModeratorDialog />
       </div>
       {goal !== null && goal !== "" && <p className="goal">{goal}</p>}
     </section>

@@ -5,6 +5,6 @@ export const ControllerContext = createContext<Controller | null>(null)
 
 export const useController = (): Controller => {
   const controller = useContext(ControllerContext)
-  if (controller === null) throw new Error("no controller around this component")
+  if (controller === null) throw new Error("useController must be called inside a ControllerContext provider")
   return controller
 }

@@ -1,7 +1,7 @@
-/** Small pictures of the page. */
+/** The page's icons. */
 import type { JSX } from "react"
 
-/** A player as on the field: a square with eyes. */
+/** A player's avatar: a square with eyes, as on the field. */
 export const Face = ({ asleep = false, color }: { readonly color: string; readonly asleep?: boolean }): JSX.Element => (
   <svg className="face" viewBox="0 0 24 24" aria-hidden="true">
     <rect x="2.4" y="2.4" width="19.200" height="19.200" rx="5.800" fill={color} className="face-body" />

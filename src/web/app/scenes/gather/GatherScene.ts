@@ -1,4 +1,4 @@
-/** Gather as players see it. */
+/** The browser scene for Gather. */
 import type Phaser from "phaser"
 import { gatherRules } from "../../../../games/gather/Field.ts"
 import { dashes } from "../../../../games/gather/Running.ts"
@@ -20,14 +20,14 @@ import { paintAll, paintBoard } from "./textures.ts"
 
 const { height, width } = gatherRules
 const half = gatherRules.square / 2
-/** Whoever is shown so near to a thing that is gone has it, in pixels on both axes together. */
+/** A player within this Manhattan distance of a vanished gem is shown as having collected it. */
 const reach = 80
 
 type Celebration = Extract<GatherPhase, { readonly name: "celebrating" }>
 
 const resting: Doing = { dx: 0, dy: 0, held: 0, isCrowned: false, isSpent: false }
 
-/** The field in the space that there is, and its pictures. */
+/** Fits the field to the canvas and paints its textures. */
 const painted = (scene: Phaser.Scene, stage: Stage<GatherInput>): FieldLook => {
   const look = lookAt(scene, stage, stage.theme(), scene.scale.width / width)
   paintAll(look)
@@ -35,7 +35,7 @@ const painted = (scene: Phaser.Scene, stage: Stage<GatherInput>): FieldLook => {
   return look
 }
 
-/** Everything on the field, once Phaser is ready. */
+/** The contents of the field, created once Phaser is ready. */
 class Field extends Part<FieldLook> {
   private readonly squares = new Map<number, Square>()
   private leaving: Array<Square> = []
@@ -51,28 +51,28 @@ class Field extends Part<FieldLook> {
 
   constructor(scene: Phaser.Scene, private readonly stage: Stage<GatherInput>) {
     super(painted(scene, stage))
-    this.dress()
+    this.restyle()
   }
 
-  /** The size or the colours have changed: everything is drawn anew at its size. */
-  override dress(): void {
+  /** Repaints everything after a change of size or theme. */
+  override restyle(): void {
     const { scene } = this.look
     const look = painted(scene, this.stage)
-    super.dress(look)
+    super.restyle(look)
     scene.cameras.main.setOrigin(0, 0).setZoom(look.scale).setScroll(0, 0)
     this.board.setScale(1 / look.scale)
     this.round.setResolution(Math.min(2, look.scale)).setText("").setColor(look.theme.ink)
     this.veil.setFillStyle(toNumber(look.theme.field))
     const parts = [this.seeds, this.sparks, this.ribbon, ...this.squares.values(), ...this.leaving]
-    for (const part of parts) part.dress(look)
+    for (const part of parts) part.restyle(look)
   }
 
   update(frame: Frame<GatherView>): void {
-    if (this.look.theme !== this.stage.theme() || this.look.calm !== this.stage.reducedMotion()) this.dress()
+    if (this.look.theme !== this.stage.theme() || this.look.calm !== this.stage.reducedMotion()) this.restyle()
     const { nowMs, passedMs, view, waiting } = frame
     this.sparks.nowMs = nowMs
     this.updateSquares(frame)
-    this.tell(frame)
+    this.showChanges(frame)
     this.seeds.update(nowMs, waiting ? 0 : passedMs)
     this.sparks.update()
     this.ribbon.update(nowMs)
@@ -126,7 +126,9 @@ class Field extends Part<FieldLook> {
     this.nameSquares(view.crown, passedMs)
   }
 
-  /** In a crowd some names stay away, so that the others can be read: never one's own, and those that are there stay. */
+  /**
+   * Hides overlapping names. The player's own name has priority, then the crown holder's, then those already visible.
+   */
   private nameSquares(crown: number | null, passedMs: number): void {
     const rank = (seat: number, { isNamed, own }: Square): number =>
       (own ? 4 : 0) + (seat === crown ? 2 : 0) + (isNamed ? 1 : 0)
@@ -137,8 +139,8 @@ class Field extends Part<FieldLook> {
     for (const box of boxes) box.square.name(shown.has(box), passedMs)
   }
 
-  /** What is new in this view: gathered things, rounds won. */
-  private tell(frame: Frame<GatherView>): void {
+  /** Plays effects for what changed in this view: gems collected and rounds won. */
+  private showChanges(frame: Frame<GatherView>): void {
     const { nowMs, view } = frame
     const { before } = this
     const gone = this.seeds.show(view.gatherables, nowMs)
@@ -146,14 +148,14 @@ class Field extends Part<FieldLook> {
       if (before === null && view.phase.name === "celebrating") this.celebrate(frame, view.phase, false)
       return
     }
-    if (view.scoreboard !== before.scoreboard) this.tellScores(frame, before, gone)
-    if (view.crown !== before.crown) this.tellCrown(frame, before.crown)
+    if (view.scoreboard !== before.scoreboard) this.showScores(frame, before, gone)
+    if (view.crown !== before.crown) this.showCrown(frame, before.crown)
     if (view.phase.name === "celebrating" && before.phase.name === "playing") this.celebrate(frame, view.phase, true)
     if (view.phase.name === "playing" && before.phase.name === "celebrating") this.ribbon.end(nowMs)
   }
 
-  /** Who has got something, and who has lost something to whom. */
-  private tellScores(
+  /** Plays effects for gems that were collected or stolen. */
+  private showScores(
     { nowMs, seat, view }: Frame<GatherView>,
     before: GatherView,
     gone: ReadonlyArray<GatherPlace>
@@ -165,7 +167,7 @@ class Field extends Part<FieldLook> {
       if (square === undefined || was === undefined) continue
       const own = Number(key) === seat
       const { color, x, y } = square.place
-      if (held < was.held && view.round === before.round) this.tellRobbed(square, own)
+      if (held < was.held && view.round === before.round) this.showRobbed(square, own)
       if (score <= was.score) continue
       if (own) this.sparks.word(`+${score - was.score}`, x, y - 22)
       if (own && Math.floor(score / 10) > Math.floor(was.score / 10)) {
@@ -174,7 +176,7 @@ class Field extends Part<FieldLook> {
       const away = (place: GatherPlace): number => Math.abs(place.x + half - x) + Math.abs(place.y + half - y)
       places.sort((a, b) => away(a) - away(b))
       const place = places[0] !== undefined && away(places[0]) < reach ? places.shift() : undefined
-      // What the crown gives comes without a noise.
+      // Points from the crown make no sound.
       if (place === undefined && held <= was.held) continue
       square.pop(nowMs)
       if (place !== undefined) this.sparks.pickUp(place.x + half, place.y + half, color, own)
@@ -182,7 +184,7 @@ class Field extends Part<FieldLook> {
     }
   }
 
-  private tellRobbed(square: Square, own: boolean): void {
+  private showRobbed(square: Square, own: boolean): void {
     const { color, x, y } = square.place
     this.sparks.bump(x, y, color)
     if (!own) return
@@ -190,8 +192,8 @@ class Field extends Part<FieldLook> {
     this.stage.sound.play("hit")
   }
 
-  /** Said to whom it concerns: among many it changes heads every few seconds. */
-  private tellCrown({ players, seat, view: { crown } }: Frame<GatherView>, before: number | null): void {
+  /** Announced only to the players involved, because in a crowd the crown changes hands every few seconds. */
+  private showCrown({ players, seat, view: { crown } }: Frame<GatherView>, before: number | null): void {
     if (crown === null || (crown !== seat && before !== seat)) return
     this.stage.announce(
       crown === seat ? words.gather.youCrown : words.gather.crown(players.get(crown)?.name ?? words.scenes.somebody)
@@ -217,7 +219,7 @@ class Field extends Part<FieldLook> {
 const mount = (stage: Stage<GatherInput>): MountedScene<GatherView> => {
   const mounted = mountDrawing<GatherView>(stage, stage.theme().field, (scene) => new Field(scene, stage))
   const { direction, onDirection, onPress, set } = stage.input
-  // Keys may be down already.
+  // Keys may already be held.
   if (direction.dx !== 0 || direction.dy !== 0) set(direction)
   const endDirections = onDirection(set)
   const endPresses = onPress(() => set({ ...stage.input.direction, dash: true }))
@@ -231,5 +233,4 @@ const mount = (stage: Stage<GatherInput>): MountedScene<GatherView> => {
   }
 }
 
-/** The scene of Gather. */
 export const gatherScene = defineScene<GatherInput, GatherView>({ ...gatherDescription, mount })

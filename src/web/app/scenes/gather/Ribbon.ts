@@ -1,4 +1,4 @@
-/** The ribbon across the field that says who took the round. */
+/** The ribbon across the field that names the round's winner. */
 import { gatherRules } from "../../../../games/gather/Field.ts"
 import { displayFonts } from "../fonts.ts"
 import { toNumber } from "../painting.ts"
@@ -10,7 +10,7 @@ const height = 78
 const titleSize = 40
 const sweepMs = 320
 
-/** Whether dark or light letters are read better on a colour. */
+/** Picks dark or light text, whichever is more legible on `color`. */
 const lettersOn = (color: string): string => {
   const value = toNumber(color)
   const [r, g, b] = [value >> 16, (value >> 8) & 255, value & 255]

@@ -1,4 +1,4 @@
-/** The things that lie on the field: they rock a little, and appear with a small jump. */
+/** The gems on the field. They pop in and rock gently. */
 import type Phaser from "phaser"
 import { gatherRules } from "../../../../games/gather/Field.ts"
 import type { GatherPlace } from "../../../../games/gather/Schemas.ts"
@@ -14,7 +14,7 @@ interface Seed {
   appearedAtMs: number
 }
 
-/** Goes a little over its end and back. */
+/** An easing curve that overshoots slightly. */
 const overshoot = (share: number): number => {
   const left = share - 1
   return 1 + 2.7 * left * left * left + 1.7 * left * left
@@ -29,7 +29,7 @@ export class Seeds extends Part<FieldLook> {
   }))
   private timeMs = 0
 
-  /** Puts them where they lie; tells the places whose seed is gone. */
+  /** Moves the gems to `places` and returns the places where a gem has disappeared. */
   show(places: ReadonlyArray<GatherPlace>, nowMs: number): ReadonlyArray<GatherPlace> {
     const gone: Array<GatherPlace> = []
     for (const [index, seed] of this.seeds.entries()) {
@@ -42,7 +42,7 @@ export class Seeds extends Part<FieldLook> {
     return gone
   }
 
-  /** `passedMs` is 0 while the game stands still: then they do too. */
+  /** `passedMs` is 0 while the game is stalled, which freezes the gems too. */
   update(nowMs: number, passedMs: number): void {
     const { calm, scale } = this.look
     this.timeMs += passedMs

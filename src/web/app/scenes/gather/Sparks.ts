@@ -1,9 +1,8 @@
-/** What flies about for a moment: shards and a ring where something was gathered, confetti when a round is won. */
+/** Gather's particle effects: shards and a ring for a collected gem, confetti for a won round. */
 import { gatherRules } from "../../../../games/gather/Field.ts"
 import { Effects } from "../Effects.ts"
 import type { FieldLook } from "../Part.ts"
 
-/** The most pieces in the air. */
 const piecesMax = 320
 
 export class Sparks extends Effects<FieldLook> {
@@ -11,7 +10,7 @@ export class Sparks extends Effects<FieldLook> {
     super(look, piecesMax, 35)
   }
 
-  /** Something was gathered here by the player of this colour. */
+  /** The effect for a gem collected by the player with this colour. */
   pickUp(x: number, y: number, color: string, own: boolean): void {
     const { calm, theme: { gold } } = this.look
     if (calm) return
@@ -32,7 +31,7 @@ export class Sparks extends Effects<FieldLook> {
     }
   }
 
-  /** Somebody was dashed into here, by the player of this colour. */
+  /** The effect for a collision with a dashing player. */
   bump(x: number, y: number, color: string): void {
     if (this.look.calm) return
     this.toss("halo", x, y, color, this.depth, { livesMs: 420, size: [this.unit(0.4), this.unit(1.3)] })
@@ -48,13 +47,13 @@ export class Sparks extends Effects<FieldLook> {
     }
   }
 
-  /** What is left behind by a dash. */
+  /** The trail of a dash. */
   trail(x: number, y: number, color: string): void {
     if (this.look.calm) return
     this.toss("chip", x, y, color, 18, { livesMs: 260, alpha: 0.5, size: [this.unit(2.6), this.unit(0.6)] })
   }
 
-  /** Above a place, in the field's ink. */
+  /** Floating text above a position. */
   word(text: string, x: number, y: number): void {
     const { cssScale, theme: { field, ink } } = this.look
     const fontSize = Math.max(17, 16 / cssScale)

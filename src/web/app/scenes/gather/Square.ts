@@ -1,4 +1,4 @@
-/** One player on the field: a square with eyes that look where it runs, and a name above. */
+/** A player on the field: a square whose eyes look where it is moving, with a name above it. */
 import type Phaser from "phaser"
 import { gatherRules } from "../../../../games/gather/Field.ts"
 import type { Direction, ScenePlayer } from "../../../Scene.ts"
@@ -10,19 +10,19 @@ import { paintSquare, squareKey } from "./textures.ts"
 
 const side = gatherRules.square
 const half = side / 2
-/** It takes so long to go. */
+/** The length of the fade-out when a player leaves. */
 const goMs = 500
-/** The own square is pointed at for so long. */
+/** How long an arrow points at the player's own square. */
 const pointMs = 4_500
 const blinkMs = 130
 const popMs = 320
 
-/** What the view says of a player's square. */
+/** A square's state in the current view. */
 export interface Doing extends Direction {
-  /** Gatherables that it has. */
+  /** The number of gems it holds. */
   readonly held: number
   readonly isCrowned: boolean
-  /** It has run out of breath, and cannot dash. */
+  /** Whether it is recovering and cannot dash. */
   readonly isSpent: boolean
 }
 
@@ -44,7 +44,7 @@ export class Square extends Part<FieldLook> {
   private x = 0
   private y = 0
   private alpha = 0
-  /** How far its name can be seen, and how far it is shown. */
+  /** The label's opacity is the product of these: the square's own fade, and hiding to avoid overlaps. */
   private written = 0
   private named = 1
 
@@ -62,13 +62,13 @@ export class Square extends Part<FieldLook> {
     this.body = this.picture(squareKey(player.color))
     const parts = [this.body, ...this.eyes, ...this.pupils]
     this.figure = this.keep(look.scene.add.container(0, 0, parts).setDepth(own ? 30 : 25))
-    this.dress(look)
+    this.restyle(look)
   }
 
-  override dress(look: FieldLook): void {
+  override restyle(look: FieldLook): void {
     const { cssScale, scale, theme } = look
     paintSquare(look, this.player.color)
-    super.dress(look)
+    super.restyle(look)
     for (const image of [this.body, ...this.eyes, ...this.pupils, this.ring, this.pointer]) image?.setScale(1 / scale)
     const size = Math.max(9.5, 11.5 / cssScale)
     this.label
@@ -80,12 +80,12 @@ export class Square extends Part<FieldLook> {
       .setText(shortened(this.player.name, cssScale < 0.8 ? 9 : 18))
   }
 
-  /** Everybody sees it: it has gathered something. */
+  /** Briefly enlarges the square when it collects a gem. */
   pop(nowMs: number): void {
     this.poppedAtMs = nowMs
   }
 
-  /** The player has left. */
+  /** Starts the fade-out after the player has left. */
   go(nowMs: number): void {
     this.goneAtMs ??= nowMs
   }
@@ -94,7 +94,7 @@ export class Square extends Part<FieldLook> {
     return this.goneAtMs !== null && this.alpha <= 0
   }
 
-  /** Where its name is, with a little air. */
+  /** The label's bounding box, with a small margin. */
   get nameBox(): Box {
     const { height, originY, width, x, y } = this.label
     const top = y - originY * height
@@ -105,7 +105,7 @@ export class Square extends Part<FieldLook> {
     return this.named > 0.5
   }
 
-  /** Another name may be in the way. */
+  /** Fades the label in or out, depending on whether another one overlaps it. */
   name(isShown: boolean, passedMs: number): void {
     this.named += ((isShown ? 1 : 0) - this.named) * Math.min(1, passedMs / 90)
     this.label.setAlpha(this.written * this.named)
@@ -124,7 +124,7 @@ export class Square extends Part<FieldLook> {
   ): void {
     if (player !== undefined && (player.color !== this.player.color || player.name !== this.player.name)) {
       this.player = player
-      this.dress(this.look)
+      this.restyle(this.look)
       this.body.setTexture(squareKey(player.color))
     }
     if (point !== undefined) {
@@ -157,7 +157,7 @@ export class Square extends Part<FieldLook> {
     this.updateMarks(centreX, centreY, doing, nowMs)
   }
 
-  /** Who is away sleeps. */
+  /** An absent player's eyes are closed. */
   private updateEyes(away: boolean, nowMs: number): void {
     if (nowMs > this.blinkAtMs + blinkMs) this.blinkAtMs = nowMs + 1800 + ((nowMs * 7 + this.player.seat * 613) % 2600)
     const shut = away || (!this.look.calm && nowMs > this.blinkAtMs)
@@ -171,7 +171,7 @@ export class Square extends Part<FieldLook> {
     }
   }
 
-  /** What it has gathered lies along its lower edge, and the crown on its head. */
+  /** Draws the held gems along the bottom edge, and the crown on top. */
   private updateHand(centreX: number, { held, isCrowned }: Doing): void {
     const unit = 1 / this.look.scale
     for (const [index, seed] of this.hand.entries()) {
@@ -187,7 +187,7 @@ export class Square extends Part<FieldLook> {
   private updateLabel(centreX: number, away: boolean, isCrowned: boolean): void {
     const high = this.label.height
     const wide = this.label.width / 2
-    // Clear of the crown, and of the own square's ring.
+    // Leave room for the crown, and for the ring around the player's own square.
     const gap = isCrowned ? 14 : this.own ? 7 : 2.5
     const above = this.y - high - gap > 0
     const x = Math.max(wide + 2, Math.min(gatherRules.width - wide - 2, centreX))

@@ -1,4 +1,4 @@
-/** What Gather's screens have in common, however they draw. */
+/** The description of Gather that the browser and the terminal share. */
 import { Gather } from "../../../../games/Gather.ts"
 import { gatherRules } from "../../../../games/gather/Field.ts"
 import type { GatherInput, GatherView } from "../../../../games/gather/Schemas.ts"

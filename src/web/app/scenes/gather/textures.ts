@@ -1,7 +1,4 @@
-/**
- * The pictures of Gather, drawn by the page itself for the size at which they are shown: flat inks on paper, a little off
- * register, as from an old press.
- */
+/** Gather's textures, painted at display size in the style of flat, slightly misaligned print. */
 import { gatherRules } from "../../../../games/gather/Field.ts"
 import type { Theme } from "../../../Scene.ts"
 import {
@@ -21,15 +18,15 @@ import type { FieldLook } from "../Part.ts"
 
 const side = gatherRules.square
 
-/** Field units around a picture, for its shadow and outline. */
+/** The margin around a texture for its shadow and outline, in field units. */
 const margin = 6
 
-/** What outlines are drawn in: ink on paper, night on night. */
+/** The outline colour for the theme. */
 const outline = ({ dark, ink }: Theme): string => dark ? "#0b0910" : ink
 
 const pictureSize = side + 2 * margin
 
-/** A player's square of a colour. */
+/** The texture key of a square with this colour. */
 export const squareKey = (color: string): string => `square${color}`
 
 export const paintSquare = ({ scale, scene, theme }: FieldLook, color: string): void =>
@@ -91,7 +88,7 @@ export const paintAll = ({ scale, scene: { textures }, theme }: FieldLook): void
   })
 }
 
-/** The board: paper with a grid of dots and the marks by which a printer lays one ink on another. */
+/** Paints the board: paper with a dot grid and printer's registration marks. */
 export const paintBoard = ({ scale, scene: { textures }, theme }: FieldLook): void => {
   const { height, width } = gatherRules
   paint(textures, "board", width, height, scale, (pen) => {

@@ -1,15 +1,15 @@
 /**
- * Shows any game decently, of which nothing is known but its view and what its Input takes: things that have a place on a
- * field, all else in words, and a button for whatever a player can want.
+ * The fallback scene for games without one. It uses only the view and the input schema: objects with a position are
+ * drawn on a field, the rest is shown as text, and each possible input gets a button.
  */
 import type { Frame, MountedScene, SceneModule, Stage } from "../../../Scene.ts"
 import { words } from "../../words/words.ts"
-import { choicesOf, type Deed, type InputSchema, steering, wordOf } from "./choices.ts"
+import { type Action, choicesOf, type InputSchema, steering, wordOf } from "./choices.ts"
 import { type Field, fieldIn, including, saysSize, scoresIn, type Thing, thingsIn } from "./things.ts"
 
-/** Of the shorter side. */
+/** An object's size as a fraction of the field's shorter side. */
 const thingShare = 0.055
-/** Words are written anew at most this often, in milliseconds. */
+/** The minimum interval between updates of the text. */
 const wordsEveryMs = 120
 
 const make = <Name extends keyof HTMLElementTagNameMap>(
@@ -22,7 +22,7 @@ const make = <Name extends keyof HTMLElementTagNameMap>(
   return element
 }
 
-/** A value in words, below its name. */
+/** Renders a value as nested lists and tables. */
 const write = (parent: HTMLElement, value: unknown, nameOf: (key: string) => string): void => {
   if (typeof value !== "object" || value === null) {
     make(parent, "span", "plain-value").textContent = String(value)
@@ -43,7 +43,7 @@ const write = (parent: HTMLElement, value: unknown, nameOf: (key: string) => str
 const isEmpty = (value: unknown): boolean =>
   typeof value === "object" && value !== null && Object.keys(value).length === 0
 
-/** What a view has besides the things that are drawn, their field, and the scores that stand beside it. */
+/** Strips from a view what is shown elsewhere: the drawn objects, the field's size and the scores. */
 const withoutThings = (view: unknown): unknown => {
   if (typeof view !== "object" || view === null) return view
   if (Array.isArray(view)) return thingsIn(view).length > 0 ? undefined : view
@@ -100,28 +100,28 @@ class Drawing {
   }
 }
 
-/** A button for each thing that can be wanted; directions come from keys, thumbs and pads. */
+/** Adds a button for each action. Directions come from the keyboard, touch or a gamepad. */
 const controls = (parent: HTMLElement, stage: Stage, choices: ReadonlyArray<unknown> | null): () => void => {
   if (choices === null) {
     make(parent, "p", "plain-note").textContent = words.scenes.needsScene
     return () => {}
   }
   const steered = steering(choices)
-  const deeds = steered?.deeds ?? choices.map((choice) => ({ word: wordOf(choice), input: () => choice }))
-  const does = ({ input }: Deed) => (): void =>
+  const actions = steered?.actions ?? choices.map((choice) => ({ word: wordOf(choice), input: () => choice }))
+  const does = ({ input }: Action) => (): void =>
     stage.input.set(input(stage.input.direction.dx, stage.input.direction.dy))
-  if (deeds.length > 0) {
+  if (actions.length > 0) {
     const buttons = make(parent, "div", "plain-buttons")
-    for (const deed of deeds) {
+    for (const action of actions) {
       const button = make(buttons, "button", "secondary")
       button.type = "button"
-      button.textContent = deed.word
-      button.addEventListener("click", does(deed))
+      button.textContent = action.word
+      button.addEventListener("click", does(action))
     }
   }
   const ends = [
     ...(steered === null ? [] : [stage.input.onDirection(({ dx, dy }) => stage.input.set(steered.steer(dx, dy)))]),
-    ...(deeds.length === 1 ? [stage.input.onPress(does(deeds[0]!))] : [])
+    ...(actions.length === 1 ? [stage.input.onPress(does(actions[0]!))] : [])
   ]
   return () => ends.forEach((end) => end())
 }
@@ -156,7 +156,7 @@ const mount = (choices: ReadonlyArray<unknown> | null) => (stage: Stage): Mounte
   }
 }
 
-/** `input`: what the game's Input takes, or null where no schema can say it. */
+/** `input` is the JSON Schema of the game's input, or null if it cannot be expressed as one. */
 export const plainScene = (name: string, input: InputSchema | null): SceneModule => {
   const choices = input === null ? null : choicesOf(input)
   const steered = choices === null ? null : steering(choices)
@@ -165,7 +165,7 @@ export const plainScene = (name: string, input: InputSchema | null): SceneModule
     hands: choices !== null && steered === null ? "pointing" : "directions",
     ...(choices !== null && steered === null &&
       { keys: choices.length === 1 ? words.scenes.press : words.scenes.choose }),
-    ...(steered?.deeds.length === 1 && { press: steered.deeds[0]!.word }),
+    ...(steered?.actions.length === 1 && { press: steered.actions[0]!.word }),
     track: (view) =>
       Object.fromEntries(thingsIn(view).map(({ at, name, seat }) => [seat === null ? name : `${seat}`, at])),
     standings: (view) => scoresIn(view).map((score) => ({ ...score, gamesWon: 0 })),

@@ -1,6 +1,6 @@
-/** What a player can want in a game that is known by its Input's schema alone. */
+/** Derives a game's controls from its input schema alone. */
 
-/** As much of JSON Schema as `JSONSchema.make` of Effect writes for finite inputs. */
+/** The subset of JSON Schema that Effect's `JSONSchema.make` produces for finite inputs. */
 export interface InputSchema {
   readonly $ref?: string
   readonly $defs?: { readonly [name: string]: InputSchema }
@@ -8,7 +8,7 @@ export interface InputSchema {
   readonly enum?: ReadonlyArray<unknown>
   readonly anyOf?: ReadonlyArray<InputSchema>
   readonly properties?: { readonly [name: string]: InputSchema }
-  /** The others may be absent. */
+  /** Properties not listed here are optional. */
   readonly required?: ReadonlyArray<string>
   readonly minimum?: number
   readonly maximum?: number
@@ -16,7 +16,7 @@ export interface InputSchema {
   readonly exclusiveMaximum?: number
 }
 
-/** More than these nobody finds a way through. */
+/** More buttons than this would be unusable. */
 export const choicesMax = 24
 
 type Defs = NonNullable<InputSchema["$defs"]>
@@ -31,7 +31,7 @@ const range = (
 
 const valuesOf = (schema: InputSchema, defs: Defs): ReadonlyArray<unknown> | null => {
   if (schema.$ref !== undefined) {
-    // What stands beside the reference narrows it.
+    // Keywords next to a reference narrow it.
     const { $ref, ...narrower } = schema
     const named = defs[$ref.split("/").at(-1)!]
     return named === undefined ? null : valuesOf({ ...named, ...narrower }, defs)
@@ -63,7 +63,7 @@ const valuesOf = (schema: InputSchema, defs: Defs): ReadonlyArray<unknown> | nul
   }
 }
 
-/** All inputs that there are; null where there are too many to choose from, or without end. */
+/** Lists every possible input, or returns null if there are too many. */
 export const choicesOf = (schema: InputSchema): ReadonlyArray<unknown> | null => {
   const values = valuesOf(schema, schema.$defs ?? {})
   return values === null || values.length === 0 || values.length > choicesMax ? null : values
@@ -76,24 +76,24 @@ const isFields = (value: unknown): value is Fields => typeof value === "object" 
 
 const directions: ReadonlyArray<unknown> = [-1, 0, 1]
 
-/** Whether these are −1, 0 and 1, and no more. */
+/** Whether the values are exactly −1, 0 and 1. */
 const areDirections = (values: ReadonlyArray<unknown>): boolean =>
   directions.every((one) => values.includes(one)) && values.every((one) => directions.includes(one))
 
-/** What can be wanted besides a direction: in any, or by itself. */
-export interface Deed {
+/** An action other than moving. Its input may include the current direction. */
+export interface Action {
   readonly word: string
   readonly input: (dx: Direction, dy: Direction) => unknown
 }
 
 export interface Steering {
   readonly steer: (dx: Direction, dy: Direction) => unknown
-  readonly deeds: ReadonlyArray<Deed>
+  readonly actions: ReadonlyArray<Action>
 }
 
-const alone = (choice: unknown): Deed => ({ word: wordOf(choice), input: () => choice })
+const alone = (choice: unknown): Action => ({ word: wordOf(choice), input: () => choice })
 
-/** Those that have both fields, by what else they say. The first one says least: no flag is set there. */
+/** The distinct combinations of the non-direction fields, starting with the one that has the fewest flags set. */
 const byRest = (choices: ReadonlyArray<Fields>, across: string, down: string): ReadonlyArray<Fields> => {
   const rests = new Map<string, Fields>()
   for (const { [across]: _dx, [down]: _dy, ...rest } of choices) rests.set(JSON.stringify(rest), rest)
@@ -101,11 +101,11 @@ const byRest = (choices: ReadonlyArray<Fields>, across: string, down: string): R
   return [...rests.values()].sort((a, b) => said(a) - said(b))
 }
 
-/** How inputs are directions, if they are: two fields of −1, 0 and 1 each, or one such number. Null: they are not. */
+/** Detects directional input: two fields that are each −1, 0 or 1, or a single such number. Returns null otherwise. */
 export const steering = (choices: ReadonlyArray<unknown>): Steering | null => {
   const numbers = choices.filter((choice) => typeof choice === "number")
   if (areDirections(numbers)) {
-    return { steer: (dx) => dx, deeds: choices.filter((choice) => typeof choice !== "number").map(alone) }
+    return { steer: (dx) => dx, actions: choices.filter((choice) => typeof choice !== "number").map(alone) }
   }
   const names = new Set(choices.filter(isFields).flatMap(Object.keys))
   const having = (...fields: ReadonlyArray<string>): ReadonlyArray<Fields> =>
@@ -119,14 +119,14 @@ export const steering = (choices: ReadonlyArray<unknown>): Steering | null => {
     Object.fromEntries(Object.entries(rest).filter(([name, value]) => value !== least[name]))
   return {
     steer: to(least),
-    deeds: [
+    actions: [
       ...others.map((rest) => ({ word: wordOf(told(rest)), input: to(rest) })),
       ...choices.filter((choice) => !steered.includes(choice as Fields)).map(alone)
     ]
   }
 }
 
-/** What stands on the button for it. */
+/** The button label for an input. */
 export const wordOf = (choice: unknown): string => {
   if (!isFields(choice)) return String(choice)
   const { _tag, ...rest } = choice

@@ -1,10 +1,10 @@
-/** What there is to be seen in the view of any game: things with a place, and the rest as words. */
+/** Finds positioned objects, scores and the field's size in the view of an arbitrary game. */
 import type { Point } from "../../../Scene.ts"
 
 export interface Thing {
-  /** Its way through the view, such as `players.3`. */
+  /** Its path in the view, such as `players.3`. */
   readonly name: string
-  /** Whose it is: of a record by seat. */
+  /** Its owner, if it is in a record keyed by seat. */
   readonly seat: number | null
   readonly at: Point
 }
@@ -17,7 +17,7 @@ const pointOf = (value: { readonly [name: string]: unknown }): Point | null =>
 
 const depthMax = 6
 
-/** Everything that has an `x` and a `y`. */
+/** Finds every object with an `x` and a `y`. */
 export const thingsIn = (
   view: unknown,
   name = "",
@@ -37,7 +37,7 @@ export const thingsIn = (
   )
 }
 
-/** Scores, where a record by seat has them: as plain numbers, or as `score`. */
+/** Finds scores in a record keyed by seat, either as plain numbers or in a `score` or `points` field. */
 export const scoresIn = (view: unknown): ReadonlyArray<{ readonly seat: number; readonly score: number }> => {
   if (!isRecord(view)) return []
   const entries = Object.entries(view)
@@ -58,7 +58,7 @@ export const scoresIn = (view: unknown): ReadonlyArray<{ readonly seat: number; 
     : []
 }
 
-/** The field that has held all things so far, with some room around them. */
+/** The bounding box of all objects seen so far. */
 export interface Field {
   readonly left: number
   readonly top: number
@@ -66,11 +66,11 @@ export interface Field {
   readonly bottom: number
 }
 
-/** Whether it says by `width` and `height` how large the field is: what has a place as well is a thing. */
+/** Whether a value gives the field's `width` and `height`. One that also has a position is an object instead. */
 export const saysSize = (value: unknown): value is { readonly width: number; readonly height: number } =>
   isRecord(value) && pointOf(value) === null && Number.isFinite(value["width"]) && Number.isFinite(value["height"])
 
-/** How large a view says that its field is. */
+/** The field's size, if the view states it. */
 export const fieldIn = (view: unknown, depth = 0): Field | null => {
   if (saysSize(view)) return { left: 0, top: 0, right: view.width, bottom: view.height }
   if (depth > depthMax || !isRecord(view)) return null

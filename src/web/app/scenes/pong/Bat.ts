@@ -1,4 +1,4 @@
-/** One player's paddle, with its flash when it meets the ball, and the mark of the own one. */
+/** A player's paddle, with its flash on a hit and the marker for the player's own paddle. */
 import type Phaser from "phaser"
 import { pongRules, type Side } from "../../../../games/pong/Board.ts"
 import type { ScenePlayer } from "../../../Scene.ts"
@@ -8,9 +8,9 @@ import { Part } from "../Part.ts"
 import { inwards, lengthOf, lit, type Look, paddleKey, paintPaddle, placeAt, turnOf } from "./look.ts"
 
 const hitMs = 220
-/** How far it gives way to the ball, in field units. */
+/** How far the paddle recoils from a hit, in field units. */
 const recoil = 5
-/** The own paddle is pointed at with a word for so long. */
+/** How long the player's own paddle is labelled. */
 const pointMs = 5_000
 
 export class Bat extends Part<Look> {
@@ -37,17 +37,17 @@ export class Bat extends Part<Look> {
     this.pointer = own ? this.picture("pointer", 12).setAngle(turnOf[side]) : null
     this.word = own ? this.words(displayFonts, 31).setText(words.pong.you) : null
     ;[this.x, this.y] = placeAt(side, look.board, pongRules.paddleInset, lengthOf(side, look.board) / 2)
-    this.dress(look)
+    this.restyle(look)
   }
 
-  override dress(look: Look): void {
+  override restyle(look: Look): void {
     paintPaddle(look, this.player.color)
-    super.dress(look)
+    super.restyle(look)
     for (const image of [this.body, this.flash, this.pointer]) image?.setScale(1 / look.scale)
     this.word?.setResolution(look.scale).setFontSize(Math.max(15, 12 / look.cssScale)).setColor(look.theme.ink)
   }
 
-  /** It has met the ball. */
+  /** Starts the hit animation. */
   hit(nowMs: number): void {
     this.hitAtMs = nowMs
   }
@@ -60,7 +60,7 @@ export class Bat extends Part<Look> {
   ): void {
     if (player !== undefined && player.color !== this.player.color) {
       this.player = player
-      this.dress(this.look)
+      this.restyle(this.look)
       this.body.setTexture(paddleKey(player.color))
     }
     this.x = point?.[0] ?? this.x
@@ -78,7 +78,7 @@ export class Bat extends Part<Look> {
     this.mark(nowMs)
   }
 
-  /** Behind the own paddle, always; a word before it at first. */
+  /** Marks the player's own paddle with an arrow behind it and, at first, a label in front. */
   private mark(nowMs: number): void {
     if (this.pointer === null || this.word === null) return
     const { calm } = this.look
@@ -95,6 +95,6 @@ export class Bat extends Part<Look> {
   }
 }
 
-/** The colour of a paddle's light. */
+/** The colour of a paddle's glow. */
 export const lightOf = (player: ScenePlayer | undefined, fallback: string): string =>
   player === undefined ? fallback : lit(player.color)

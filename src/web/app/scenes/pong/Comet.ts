@@ -1,12 +1,12 @@
-/** The ball: a light with a trail of where it was, in the colour of whoever touched it last. */
+/** The ball: a glow with a trail, in the colour of the player who last hit it. */
 import { toNumber } from "../painting.ts"
 import { Part } from "../Part.ts"
 import type { Look } from "./look.ts"
 
 const dots = 26
-/** How long ago the trail's end was. */
+/** The age of the trail's end. */
 const trailMs = 190
-/** So many CSS pixels across at least, on the smallest screens. */
+/** The ball's minimum size in CSS pixels, for small screens. */
 const cssSizeMin = 7
 
 interface Was {
@@ -27,7 +27,7 @@ export class Comet extends Part<Look> {
     this.hide()
   }
 
-  /** `heat`, 0 to 1: how fast it is. */
+  /** `heat` is the ball's speed, from 0 to 1. */
   update(x: number, y: number, color: string, heat: number, nowMs: number): void {
     const { calm, cssScale, scale } = this.look
     this.shownSinceMs ??= nowMs
@@ -37,7 +37,7 @@ export class Comet extends Part<Look> {
     this.core.setVisible(true).setPosition(x, y).setScale(grown)
     this.halo.setVisible(true).setPosition(x, y).setTint(toNumber(color)).setScale(grown * (0.95 + heat * 0.55))
     const last = this.past.at(-1)
-    // What jumped did not fly.
+    // Draw no trail across a jump.
     if (last !== undefined && Math.abs(last.x - x) + Math.abs(last.y - y) > 160) this.past = []
     this.past = this.past.filter(({ atMs }) => nowMs - atMs < trailMs * 1.5)
     this.past.push({ x, y, atMs: nowMs })
@@ -61,7 +61,7 @@ export class Comet extends Part<Look> {
     for (const image of [this.core, this.halo, ...this.trail]) image.setVisible(false)
   }
 
-  /** Where it was shown then; null if it was not. */
+  /** Where the ball was drawn at a given time, or null if it was hidden. */
   private at(ms: number): { readonly x: number; readonly y: number } | null {
     for (let index = this.past.length - 1; index > 0; index--) {
       const [from, to] = [this.past[index - 1]!, this.past[index]!]

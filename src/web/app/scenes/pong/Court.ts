@@ -1,4 +1,4 @@
-/** Everything on Pong's field, and what is told of it: to the eyes, the ears and those who listen. */
+/** The contents of Pong's field, with their effects, sounds and screen reader announcements. */
 import type Phaser from "phaser"
 import { ballHalf, boardOf, faceDepth, isAcross, pongRules, type Side, sides } from "../../../../games/pong/Board.ts"
 import type { PongGoal, PongInput, PongView } from "../../../../games/pong/Schemas.ts"
@@ -17,11 +17,11 @@ import { type ScoreLine, Scores } from "./Scores.ts"
 import { Serve } from "./Serve.ts"
 import { Victory } from "./Victory.ts"
 
-/** How many balls have been let in: what is new of it is told once, however many views were skipped. */
+/** The number of goals so far. Comparing it announces a goal once, even if views were skipped. */
 const goalsOf = ({ points, scores, serves, winner }: PongView): number =>
   Math.max(0, serves - 1) + (winner !== null && (scores[winner] ?? 0) >= points ? 1 : 0)
 
-/** The whole board in the space that there is, and its pictures. */
+/** Fits the board to the canvas and paints its textures. */
 const painted = (scene: Phaser.Scene, stage: Stage<PongInput>, seats: number): Look => {
   const board = boardOf(seats)
   const { height, width } = scene.scale
@@ -43,7 +43,7 @@ export class Court extends Part<Look> implements Drawing<PongView> {
   private readonly victory = new Victory(this.look)
   private readonly parts = [this.edges, this.comet, this.fireworks, this.scores, this.serve, this.victory]
   private before: PongView | null = null
-  /** The longest rally of this serve that was shown: a prediction that was taken back rings once. */
+  /** The longest rally shown since the serve, so that a hit that was predicted and corrected sounds only once. */
   private rally = 0
   private goals = 0
   private counted = 0
@@ -55,24 +55,24 @@ export class Court extends Part<Look> implements Drawing<PongView> {
     private readonly seats: PongView["seats"]
   ) {
     super(painted(scene, stage, seats))
-    this.dress()
+    this.restyle()
   }
 
-  override dress(): void {
+  override restyle(): void {
     const look = painted(this.look.scene, this.stage, this.seats)
-    super.dress(look)
+    super.restyle(look)
     this.arena.setScale(1 / look.scale)
     this.veil.setSize(look.board.width, look.board.height).setFillStyle(toNumber(look.theme.page))
-    for (const part of [...this.parts, ...this.bats.values()]) part.dress(look)
+    for (const part of [...this.parts, ...this.bats.values()]) part.restyle(look)
     this.aim([0, 0])
   }
 
   update(frame: PongFrame): void {
-    if (this.look.calm !== this.stage.reducedMotion()) this.dress()
+    if (this.look.calm !== this.stage.reducedMotion()) this.restyle()
     const { nowMs, passedMs, view, waiting } = frame
     this.fireworks.nowMs = nowMs
     this.updateBats(frame)
-    this.tell(frame)
+    this.showChanges(frame)
     this.updateBall(frame)
     this.edges.update(this.keepers(frame), nowMs, passedMs)
     this.scores.update(this.lines(frame), view.rally, nowMs)
@@ -95,7 +95,7 @@ export class Court extends Part<Look> implements Drawing<PongView> {
     )
   }
 
-  // ------------------------------------------------------------------ what is where
+  // ------------------------------------------------------------------ positions
 
   private updateBats({ nowMs, passedMs, players, points, seat, view }: PongFrame): void {
     for (const [key, { at, side }] of Object.entries(view.paddles)) {
@@ -128,7 +128,7 @@ export class Court extends Part<Look> implements Drawing<PongView> {
       const player = players.get(Number(key))
       keepers[side] = { color: player?.color ?? dark.quiet, own: Number(key) === seat }
     }
-    // Who is expected has no wall yet.
+    // A side that is waiting for its player has no wall.
     if (view.phase === "waiting") {
       for (const side of sides.slice(0, view.seats)) keepers[side] ??= { color: dark.quiet, own: false }
     }
@@ -144,7 +144,7 @@ export class Court extends Part<Look> implements Drawing<PongView> {
     })
   }
 
-  /** Where the ball is drawn: never beyond the edges, wherever smoothing would lead it. */
+  /** The ball's drawn position, clamped because smoothing can overshoot the edges. */
   private ballAt({ points, view }: PongFrame): readonly [x: number, y: number] {
     const { height, width } = this.look.board
     const [x, y] = points["ball"] ?? [view.ball.x, view.ball.y]
@@ -161,7 +161,7 @@ export class Court extends Part<Look> implements Drawing<PongView> {
     this.comet.update(x, y, color, heatOf(view.rally), nowMs)
   }
 
-  /** The colour of the player to whom the serve goes. */
+  /** The colour of the player who receives the serve. */
   private targetColor({ players, view }: PongFrame): string {
     const { vx, vy } = view.ball
     const side: Side = Math.abs(vx) > Math.abs(vy) ? (vx < 0 ? "left" : "right") : vy < 0 ? "top" : "bottom"
@@ -169,17 +169,17 @@ export class Court extends Part<Look> implements Drawing<PongView> {
     return lightOf(seat === undefined ? undefined : players.get(Number(seat)), dark.ink)
   }
 
-  // ------------------------------------------------------------------ what is new
+  // ------------------------------------------------------------------ effects for new events
 
-  private tell(frame: PongFrame): void {
+  private showChanges(frame: PongFrame): void {
     const { view } = frame
     const { before } = this
     const another = before !== null && (view.serves < before.serves || (this.over && view.phase !== "over"))
     if (before === null || another) return this.begin(frame)
     const goals = goalsOf(view)
-    if (goals > this.goals && view.goal !== null) this.tellGoal(frame, view.goal, before)
+    if (goals > this.goals && view.goal !== null) this.showGoal(frame, view.goal, before)
     if (view.serves !== before.serves) this.rally = 0
-    else if (view.phase === "playing") this.tellMeetings(frame, before)
+    else if (view.phase === "playing") this.showHits(frame, before)
     this.goals = Math.max(goals, this.goals)
     const number = this.serve.numberOf(frame)
     if (number !== this.counted && before.phase !== "waiting") this.stage.sound.play(number === 0 ? "go" : "count")
@@ -187,7 +187,7 @@ export class Court extends Part<Look> implements Drawing<PongView> {
     if (view.phase === "over" && !this.over) this.celebrate(frame, true)
   }
 
-  /** Another match, or the first view of one. */
+  /** Resets for a new match, or for the first view of one. */
   private begin(frame: PongFrame): void {
     const { view } = frame
     this.rally = view.rally
@@ -198,7 +198,7 @@ export class Court extends Part<Look> implements Drawing<PongView> {
     if (view.phase === "over") this.celebrate(frame, false)
   }
 
-  private tellMeetings(frame: PongFrame, before: PongView): void {
+  private showHits(frame: PongFrame, before: PongView): void {
     const { nowMs, players, seat, view } = frame
     const ball = this.ballAt(frame)
     const heat = heatOf(view.rally)
@@ -230,7 +230,7 @@ export class Court extends Part<Look> implements Drawing<PongView> {
     return sides.filter((side) => !guarded.has(side) && offs[side] < near).sort((a, b) => offs[a] - offs[b])[0]
   }
 
-  private tellGoal({ nowMs, players, seat, view }: PongFrame, goal: PongGoal, before: PongView): void {
+  private showGoal({ nowMs, players, seat, view }: PongFrame, goal: PongGoal, before: PongView): void {
     const by = goal.by === null ? undefined : players.get(goal.by)
     const color = lightOf(by, dark.ink)
     const [x, y] = placeAt(goal.side, this.look.board, 4, goal.at)
@@ -270,5 +270,5 @@ export class Court extends Part<Look> implements Drawing<PongView> {
   }
 }
 
-/** 0 at a serve, 1 from the rally on that the ball does not get faster in. */
+/** The ball's speed from 0 at the serve to 1 when it stops accelerating. */
 const heatOf = (rally: number): number => Math.min(1, rally / 16)

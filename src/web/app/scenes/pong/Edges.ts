@@ -1,13 +1,13 @@
-/** The four edges of the field: goals that shine in their guard's colour, walls that are a bright line. */
+/** The four edges of the field. A goal glows in its defender's colour, and a wall is a bright line. */
 import type Phaser from "phaser"
 import { type Side, sides } from "../../../../games/pong/Board.ts"
 import { toNumber } from "../painting.ts"
 import { Part } from "../Part.ts"
 import { lengthOf, type Look, placeAt, turnOf } from "./look.ts"
 
-/** A wall's line, in field units. */
+/** In field units. */
 const wallThickness = 3
-/** A wall stands, and a goal's light comes, in so long. */
+/** How long a wall or a goal's glow takes to appear. */
 const riseMs = 450
 const flashMs = 700
 
@@ -15,14 +15,14 @@ interface Edge {
   readonly light: Phaser.GameObjects.Image
   readonly wall: Phaser.GameObjects.Rectangle
   readonly sheen: Phaser.GameObjects.Image
-  /** 0 to 1. */
+  /** How far the edge has become a goal or a wall, from 0 to 1. */
   guarded: number
   walled: number
   flashedAtMs: number
   flashColor: string
 }
 
-/** Who guards a side. */
+/** The player who defends a side. */
 export interface Keeper {
   readonly color: string
   readonly own: boolean
@@ -31,8 +31,8 @@ export interface Keeper {
 export class Edges extends Part<Look> {
   private readonly edges = { left: this.edge(), right: this.edge(), top: this.edge(), bottom: this.edge() }
 
-  override dress(look: Look): void {
-    super.dress(look)
+  override restyle(look: Look): void {
+    super.restyle(look)
     const { board, scale, theme } = look
     for (const side of sides) {
       const { light, sheen, wall } = this.edges[side]
@@ -44,7 +44,7 @@ export class Edges extends Part<Look> {
     }
   }
 
-  /** Something happened at this edge. */
+  /** Flashes an edge after a goal. */
   flash(side: Side, color: string, nowMs: number): void {
     const edge = this.edges[side]
     edge.flashedAtMs = nowMs

@@ -1,4 +1,4 @@
-/** Sparks where the ball meets something, bursts where it got in, confetti for the winner; and the shaking of the field. */
+/** Pong's particle effects: sparks for hits, bursts for goals, confetti for the winner, and screen shake. */
 import { Effects } from "../Effects.ts"
 import type { Look } from "./look.ts"
 
@@ -9,7 +9,7 @@ export class Fireworks extends Effects<Look> {
     super(look, piecesMax, 20)
   }
 
-  /** Sparks fly from where the ball met something, mostly the way that it goes on. */
+  /** Sparks from a paddle hit, mostly in the ball's new direction. */
   hit(x: number, y: number, inX: number, inY: number, color: string, heat: number): void {
     if (this.look.calm) return
     const facing = Math.atan2(inY, inX)
@@ -23,7 +23,7 @@ export class Fireworks extends Effects<Look> {
     this.shake(1 + heat * 2.2)
   }
 
-  /** A wall: hardly more than a glint. */
+  /** A few sparks from a wall bounce. */
   bounce(x: number, y: number, inX: number, inY: number, color: string): void {
     if (this.look.calm) return
     const facing = Math.atan2(inY, inX)
@@ -33,7 +33,7 @@ export class Fireworks extends Effects<Look> {
     }
   }
 
-  /** The ball got in. */
+  /** A burst for a goal. */
   goal(x: number, y: number, inX: number, inY: number, color: string): void {
     if (this.look.calm) return
     const facing = Math.atan2(inY, inX)
@@ -56,7 +56,7 @@ export class Fireworks extends Effects<Look> {
     this.paper(colors, 130, this.look.board.width, { livesMs: 3400, gravity: 34 })
   }
 
-  /** By how much the field is off its place now, in field units. */
+  /** The current shake offset, in field units. */
   shaking(): readonly [x: number, y: number] {
     const { left, much, sinceMs } = this.shakingNow(320)
     const off = much * left * left

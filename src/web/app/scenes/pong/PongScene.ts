@@ -1,4 +1,4 @@
-/** Pong as players see it: lamps on a night court. */
+/** The browser scene for Pong: glowing paddles on a dark court. */
 import type Phaser from "phaser"
 import { boardOf, isAcross, type Side } from "../../../../games/pong/Board.ts"
 import type { PongInput, PongView } from "../../../../games/pong/Schemas.ts"
@@ -9,7 +9,7 @@ import { Court } from "./Court.ts"
 import { pongDescription } from "./description.ts"
 import type { PongFrame } from "./look.ts"
 
-/** Which way a push goes along a side. */
+/** Projects a direction onto a side. */
 const moveOf = ({ dx, dy }: Direction, side: Side): PongInput["move"] => isAcross(side) ? dy : dx
 
 const mount = (stage: Stage<PongInput>): MountedScene<PongView> => {
@@ -25,7 +25,7 @@ const mount = (stage: Stage<PongInput>): MountedScene<PongView> => {
     court = new Court(ready, stage, seats)
     return {
       update: (frame) => court?.update(frame),
-      dress: () => court?.dress()
+      restyle: () => court?.restyle()
     }
   })
   const steer = (direction: Direction): void => {
@@ -36,8 +36,8 @@ const mount = (stage: Stage<PongInput>): MountedScene<PongView> => {
   }
   const endDirections = stage.input.onDirection(steer)
   /**
-   * A side of one's own, another match in which nothing was wanted yet, or a paddle that somebody else may have moved while its
-   * player was away: keys may be down already, or none.
+   * Resends the current direction when the host may have a different one: after getting a side, at the start of a new
+   * match, and after an absence during which a bot may have moved the paddle.
    */
   const take = ({ players, seat, view }: PongFrame): void => {
     const own = seat === null ? undefined : view.paddles[seat]
@@ -69,5 +69,4 @@ const mount = (stage: Stage<PongInput>): MountedScene<PongView> => {
   }
 }
 
-/** The scene of Pong. */
 export const pongScene = defineScene<PongInput, PongView>({ ...pongDescription, mount })

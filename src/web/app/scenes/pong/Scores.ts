@@ -1,4 +1,6 @@
-/** Names and points on the field: above it for two, before each side on the square; and the length of the rally. */
+/**
+ * The names, points and rally counter on the field. Scores are at the top for two players, and by each side for more.
+ */
 import type Phaser from "phaser"
 import type { Board, Side } from "../../../../games/pong/Board.ts"
 import type { ScenePlayer } from "../../../Scene.ts"
@@ -9,7 +11,7 @@ import { Part } from "../Part.ts"
 import { lengthOf, lit, type Look, placeAt } from "./look.ts"
 
 const popMs = 420
-/** Rallies are counted on the field from here on. */
+/** The rally counter appears from this length. */
 const rallyFrom = 4
 
 interface Line {
@@ -32,11 +34,11 @@ export interface ScoreLine {
 interface Spot {
   readonly points: readonly [x: number, y: number]
   readonly name: readonly [x: number, y: number]
-  /** Of the name: which of its ends is at its place. */
+  /** The name's horizontal origin: 0 for left, 1 for right. */
   readonly align: number
 }
 
-/** Where a side's points and name are. */
+/** The positions of a side's points and name. */
 const spotOf = (side: Side, board: Board): Spot => {
   const { height, width } = board
   if (width !== height) {
@@ -54,14 +56,14 @@ export class Scores extends Part<Look> {
   private rallied = 0
   private ralliedAtMs = -Infinity
 
-  override dress(look: Look): void {
-    super.dress(look)
-    for (const line of this.lines.values()) this.dressLine(line)
+  override restyle(look: Look): void {
+    super.restyle(look)
+    for (const line of this.lines.values()) this.restyleLine(line)
     this.rally.setPosition(look.board.width / 2, look.board.height / 2).setResolution(Math.min(2, look.scale))
       .setFontSize(120).setColor(look.theme.ink)
   }
 
-  /** Beside a player's points, for what flies up from there. */
+  /** A position next to a player's points, where floating text starts. */
   besideOf(seat: number): readonly [x: number, y: number] | null {
     const line = this.lines.get(seat)
     if (line === undefined) return null
@@ -83,7 +85,7 @@ export class Scores extends Part<Look> {
     this.lines.delete(seat)
   }
 
-  private dressLine({ name, own, points, side }: Line): void {
+  private restyleLine({ name, own, points, side }: Line): void {
     const { board, cssScale, scale, theme } = this.look
     const spot = spotOf(side, board)
     const square = board.width === board.height
@@ -114,7 +116,7 @@ export class Scores extends Part<Look> {
         poppedAtMs: -Infinity
       }
       this.lines.set(seat, line)
-      this.dressLine(line)
+      this.restyleLine(line)
     }
     if (score > line.score) line.poppedAtMs = nowMs
     line.score = score

@@ -1,4 +1,4 @@
-/** What is shown before a serve: a ring that runs out around the ball, a number, and where the ball will go. */
+/** The serve countdown: a shrinking ring around the ball, a number, and arrows in the direction of the serve. */
 import { pongRules } from "../../../../games/pong/Board.ts"
 import { displayFonts } from "../fonts.ts"
 import { toNumber } from "../painting.ts"
@@ -6,11 +6,11 @@ import { Part } from "../Part.ts"
 import type { Look, PongFrame } from "./look.ts"
 
 const radius = 30
-/** Three numbers, 3 to 1, over the whole wait. */
+/** The countdown shows 3, 2 and 1, spread over the whole wait. */
 const numbers = 3
 const arrows = 3
 
-/** Not while the page itself counts, or waits for somebody. */
+/** Hidden while the page shows its own countdown or waits for a player. */
 const isCounting = ({ stage, view }: PongFrame): boolean =>
   view.phase === "serving" && (stage === null || stage === "playing")
 
@@ -20,12 +20,12 @@ export class Serve extends Part<Look> {
   private readonly number = this.words(displayFonts, 16)
   private readonly chevrons = Array.from({ length: arrows }, () => this.picture("chevron", 16))
 
-  override dress(look: Look): void {
-    super.dress(look)
+  override restyle(look: Look): void {
+    super.restyle(look)
     this.number.setResolution(look.scale).setFontSize(Math.max(26, 18 / look.cssScale)).setColor(look.theme.ink)
   }
 
-  /** The number that is shown, or 0 for none. */
+  /** The number being shown, or 0 for none. */
   numberOf(frame: PongFrame): number {
     return isCounting(frame) ? Math.ceil((frame.view.serveIn / pongRules.serveTicks) * numbers) : 0
   }
@@ -40,7 +40,7 @@ export class Serve extends Part<Look> {
     const speed = Math.max(1e-6, Math.hypot(vx, vy))
     const left = view.serveIn / pongRules.serveTicks
     const top = -Math.PI / 2
-    // The ring's picture has a radius of 58.
+    // The ring's texture has a radius of 58.
     this.ring.setPosition(x, y).setScale(radius / (58 * scale)).setAlpha(0.25)
     this.arc.lineStyle(3.4, toNumber(color), 1).beginPath()
       .arc(x, y, radius, top, top + left * 2 * Math.PI).strokePath()

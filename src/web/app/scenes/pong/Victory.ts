@@ -1,9 +1,9 @@
-/** The end of a match. */
+/** Pong's victory screen. */
 import { toNumber } from "../painting.ts"
-import { Triumph } from "../Triumph.ts"
+import { VictoryScreen } from "../VictoryScreen.ts"
 import type { Look } from "./look.ts"
 
-export class Victory extends Triumph<Look> {
+export class Victory extends VictoryScreen<Look> {
   private won = { title: "", color: "#ffffff" }
 
   constructor(look: Look) {
@@ -12,8 +12,8 @@ export class Victory extends Triumph<Look> {
     this.hide()
   }
 
-  override dress(look: Look): void {
-    super.dress(look)
+  override restyle(look: Look): void {
+    super.restyle(look)
     const { board: { height, width }, cssScale, scale, theme } = look
     this.veil.setPosition(width / 2, height / 2).setSize(width + 40, height + 40)
       .setFillStyle(toNumber(theme.page))

@@ -1,4 +1,4 @@
-/** What Pong's screens have in common, however they draw. */
+/** The description of Pong that the browser and the terminal share. */
 import { Pong } from "../../../../games/Pong.ts"
 import { boardOf } from "../../../../games/pong/Board.ts"
 import type { PongInput, PongView } from "../../../../games/pong/Schemas.ts"
@@ -6,7 +6,7 @@ import type { SceneDescription } from "../../../Scene.ts"
 import { words } from "../../words/words.ts"
 import { paddleDepth, placeAt } from "./look.ts"
 
-/** Up to so many points are shown as marks on the page's scoreboard. */
+/** The scoreboard shows pips for matches of up to this many points. */
 const marksMax = 10
 
 export const pongDescription: SceneDescription<PongInput, PongView> = {
@@ -37,7 +37,7 @@ export const pongDescription: SceneDescription<PongInput, PongView> = {
   },
   snapBeyond: 150,
   predicts: "everything",
-  // Six ticks: so far prediction leads back to the truth by slowing down, and no ball ever flies backwards.
+  // Six ticks. Up to that, prediction can correct itself by slowing down, so the ball never flies backwards.
   aheadMsMax: 100,
   track: ({ ball, paddles, seats }) => {
     const board = boardOf(seats)

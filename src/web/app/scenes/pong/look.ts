@@ -1,4 +1,4 @@
-/** What everything on Pong's field shares: its size, its colours, its pictures. Dark by day too: light comes from the game. */
+/** Pong's geometry, colours and textures. The field is dark in both colour schemes. */
 import { type Board, isAcross, pongRules, type Side } from "../../../../games/pong/Board.ts"
 import type { PongView } from "../../../../games/pong/Schemas.ts"
 import type { Frame } from "../../../Scene.ts"
@@ -26,23 +26,23 @@ export interface Look extends FieldLook {
   readonly board: Board
 }
 
-/** Field units around a paddle's picture, for its glow. */
+/** The margin around a paddle's texture for its glow, in field units. */
 const margin = 26
-/** How far a goal's light reaches onto the field. */
+/** How far a goal's glow extends into the field. */
 const edgeReach = 110
 
-/** From a side's edge to the middle line of its paddle. */
+/** The distance from an edge to the centre line of its paddle. */
 export const paddleDepth = pongRules.paddleInset + pongRules.paddleThickness / 2
 
-/** A colour as a lamp of it looks: lighter in its middle. */
+/** The lighter shade at the centre of a glow. */
 export const lit = (color: string): string => blend(color, "#ffffff", 0.3)
 
 export const paddleKey = (color: string): string => `paddle${color}`
 
-/** Degrees by which a picture made for the left is turned for a side. */
+/** The rotation for each side, in degrees, of a texture painted for the left side. */
 export const turnOf: { readonly [side in Side]: number } = { left: 0, right: 180, top: 90, bottom: 270 }
 
-/** From a side onto the field. */
+/** The unit vector from each side into the field. */
 export const inwards: { readonly [side in Side]: readonly [x: number, y: number] } = {
   left: [1, 0],
   right: [-1, 0],
@@ -50,7 +50,7 @@ export const inwards: { readonly [side in Side]: readonly [x: number, y: number]
   bottom: [0, -1]
 }
 
-/** A place at a depth from a side, so far along it. */
+/** The point at `depth` from a side and `along` units along it. */
 export const placeAt = (side: Side, { height, width }: Board, depth: number, along: number): Corner =>
   ({
     left: [depth, along],
@@ -59,7 +59,6 @@ export const placeAt = (side: Side, { height, width }: Board, depth: number, alo
     bottom: [along, height - depth]
   } as const)[side]
 
-/** How long a side is. */
 export const lengthOf = (side: Side, { height, width }: Board): number => isAcross(side) ? height : width
 
 export const paintPaddle = ({ scale, scene }: Look, color: string): void => {
@@ -76,7 +75,7 @@ export const paintPaddle = ({ scale, scene }: Look, color: string): void => {
   })
 }
 
-/** The pictures that take their colour from a tint. */
+/** Paints the white textures that are tinted when drawn. */
 export const paintLights = ({ scale, scene: { textures }, theme }: Look): void => {
   const { ball, paddleLength: length, paddleThickness: thickness } = pongRules
   paintSparks(textures, scale)
@@ -89,7 +88,7 @@ export const paintLights = ({ scale, scene: { textures }, theme }: Look): void =
     scale,
     (pen) => fillRounded(pen, "#ffffff", 1, 1, thickness + 2, length + 2, 5)
   )
-  // A goal's light, falling off to the right.
+  // A goal's glow, fading to the right.
   paint(textures, "edge", edgeReach, 8, scale, (pen) => {
     const light = graded(
       pen.createLinearGradient(0, 0, edgeReach, 0),
@@ -109,7 +108,7 @@ export const paintLights = ({ scale, scene: { textures }, theme }: Look): void =
   })
 }
 
-/** The board: night, a little lighter in the middle, with the lines of a court. */
+/** Paints the board: dark, slightly lighter in the centre, with court lines. */
 export const paintArena = ({ board, scale, scene: { textures }, theme }: Look): void => {
   const { height, width } = board
   const [middleX, middleY] = [width / 2, height / 2]
@@ -129,7 +128,7 @@ export const paintArena = ({ board, scale, scene: { textures }, theme }: Look): 
     pen.setLineDash([8, 14])
     pen.beginPath()
     const gap = 58
-    // On the square from corner to corner: whose ball it is.
+    // On the square board, diagonals separate the players' areas.
     const ways = width === height ? [[1, 1], [-1, 1], [1, -1], [-1, -1]] as const : [[0, 1], [0, -1]] as const
     const [from, to] = width === height ? [gap * 0.78, middleY - 16] : [gap, middleY - 10]
     for (const [x, y] of ways) {

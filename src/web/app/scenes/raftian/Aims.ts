@@ -1,6 +1,6 @@
 /**
- * What the own player aims at: what the pointer is over, and what was said and is not committed yet. The mark stays until
- * the view shows what became of the attack, however long nobody leads.
+ * Target markers for the hovered city and for attacks that are not committed yet. A marker stays until the view shows
+ * the attack's outcome, however long the election takes.
  */
 import type Phaser from "phaser"
 import { isInGame, type RaftianView } from "../../../../games/raftian/Schemas.ts"
@@ -15,7 +15,7 @@ import { along } from "./Shots.ts"
 interface Mark {
   readonly reticle: Phaser.GameObjects.Image
   readonly label: Phaser.GameObjects.Text
-  /** Happenings with higher numbers may tell of it. */
+  /** Only events with a higher number can be the outcome of this attack. */
   readonly after: number
 }
 
@@ -45,7 +45,7 @@ export class Aims extends Part<Look> {
     this.marks.set(seat, { reticle, label, after })
   }
 
-  /** Drops what the view tells of, or what cannot be any more. */
+  /** Removes the markers of attacks that have resolved or are no longer possible. */
   hear(view: RaftianView, own: number | null): void {
     for (const [seat, mark] of this.marks) {
       const isTold = view.happenings.some((happening) =>

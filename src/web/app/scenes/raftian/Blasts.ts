@@ -1,4 +1,4 @@
-/** Fire, smoke and dust; words that rise; confetti; and the shaking of the field. */
+/** Raftian's particle effects: fire, smoke, rubble, floating text, confetti and screen shake. */
 import { Effects } from "../Effects.ts"
 import { letters, type Look, type Place } from "./look.ts"
 

@@ -1,4 +1,4 @@
-/** One city: its picture, HP, name and number, and how it is hit, falls, and fades. */
+/** A city: its image, HP, name and number, and its hit and collapse animations. */
 import type Phaser from "phaser"
 import { words } from "../../words/words.ts"
 import { displayFonts, sansFonts } from "../fonts.ts"
@@ -20,7 +20,7 @@ const flashMs = 320
 const crumbleMs = 1100
 const fadeMs = 2600
 const barWidth = 92
-/** Above all cities: none hides what another says. */
+/** Labels are drawn above all cities, so that no city hides another's label. */
 const labelDepth = 24
 
 const ease = (share: number): number => 1 - (1 - share) ** 3
@@ -30,7 +30,7 @@ export class City extends Part<Look> {
   private hitAtMs = -Infinity
   private fellAtMs: number | null = null
   private readonly halo = this.light("ring", "#ffffff")
-  /** What it looked like before, going down. */
+  /** The previous image, which sinks during the collapse. */
   private readonly ghost = this.picture("dot").setVisible(false)
   private readonly image = this.picture("dot")
   private readonly flash = this.light("dot", "#ffffff").setVisible(false)
@@ -38,7 +38,7 @@ export class City extends Part<Look> {
   private readonly name = this.words(sansFonts, labelDepth)
   private readonly number = this.words(displayFonts, labelDepth)
   private readonly note = this.words(sansFonts, labelDepth)
-  /** Pictures of it, and which of them are of the present size. */
+  /** The keys of all its textures, and of those painted at the current size. */
   private readonly keys = new Set<string>()
   private readonly painted = new Set<string>()
 
@@ -46,21 +46,21 @@ export class City extends Part<Look> {
     super(look)
     this.barHp = hp
     if (hp === 0) this.fellAtMs = -Infinity
-    this.dress(look)
+    this.restyle(look)
   }
 
   get ground(): Place {
     return groundOf(this.look.layout, this.shown.place)
   }
 
-  /** Where it is hit. */
+  /** The point where shots land. */
   get heart(): Place {
     const { x, y } = this.ground
     return { x, y: y - 30 }
   }
 
-  override dress(look: Look): void {
-    super.dress(look)
+  override restyle(look: Look): void {
+    super.restyle(look)
     this.painted.clear()
     const { x, y } = this.ground
     const depth = 10 + y / 100
@@ -80,7 +80,7 @@ export class City extends Part<Look> {
     this.label()
   }
 
-  /** A hit leaves so many HP. */
+  /** Animates a hit that leaves `hp`. */
   hit(hp: number, nowMs: number): void {
     this.hitAtMs = nowMs
     this.set(hp)
@@ -93,7 +93,7 @@ export class City extends Part<Look> {
     this.set(0)
   }
 
-  /** As the rules have it, without a show. */
+  /** Sets the HP without an animation. */
   set(hp: number): void {
     if (hp > 0) {
       this.fellAtMs = null
@@ -133,7 +133,7 @@ export class City extends Part<Look> {
     if (this.ghost.visible) {
       const down = crumbled * crumbled
       const { x, y } = this.ground
-      // It sinks into its own ground.
+      // Crop the image so that it appears to sink into the ground.
       this.ghost.setPosition(x + Math.sin(age / 24) * 2.5, y + down * 92)
         .setCrop(
           0,

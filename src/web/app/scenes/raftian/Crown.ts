@@ -1,4 +1,4 @@
-/** The crown above the leader's city; it flies to the next one when another leads. */
+/** The crown above the leader's city. It flies over when the leader changes. */
 import { Part } from "../Part.ts"
 import type { Look, Place } from "./look.ts"
 
@@ -10,8 +10,8 @@ export class Crown extends Part<Look> {
   private readonly image = this.picture("crown", 34)
   private at: Place | null = null
 
-  override dress(look: Look): void {
-    super.dress(look)
+  override restyle(look: Look): void {
+    super.restyle(look)
     this.at = null
   }
 

@@ -1,4 +1,4 @@
-/** A line of words in several colours. */
+/** A line of text in several colours. */
 import type Phaser from "phaser"
 import { blend } from "../painting.ts"
 import type { Word } from "./sentences.ts"
@@ -14,7 +14,7 @@ export class Line {
     private readonly style = "bold"
   ) {}
 
-  /** Writes from a place on, or about it. */
+  /** Draws the text left-aligned or centred at a position. */
   write(
     words: ReadonlyArray<Word>,
     { align, alpha, ink, resolution, room, size, x, y }: {
@@ -25,7 +25,7 @@ export class Line {
       readonly ink: string
       readonly alpha: number
       readonly resolution: number
-      /** No wider than this: smaller letters if need be. */
+      /** The maximum width. The text shrinks to fit. */
       readonly room: number
     }
   ): void {

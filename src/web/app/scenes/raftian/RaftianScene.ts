@@ -1,4 +1,4 @@
-/** Raftian as players see it: cities by night, fire between them, and the log that decides. */
+/** The browser scene for Raftian: cities at night, the shots between them, and the state of the Raft log. */
 import type Phaser from "phaser"
 import { Raftian } from "../../../../games/Raftian.ts"
 import type { RaftianInput, RaftianView } from "../../../../games/raftian/Schemas.ts"
@@ -14,7 +14,7 @@ const upright = matchMedia("(max-width: 899px) and (orientation: portrait)")
 const isField = (target: EventTarget | null): boolean =>
   target instanceof Element && target.closest("input, select, textarea, [role=dialog], dialog") !== null
 
-/** Which digit a key is, of 1 to 8. */
+/** The digit from 1 to 8 that a key stands for, or null. */
 const digitOf = ({ code }: KeyboardEvent): number | null => {
   const digit = /^(?:Digit|Numpad)([1-8])$/.exec(code)?.[1]
   return digit === undefined ? null : Number(digit)
@@ -69,7 +69,6 @@ const mount = (stage: Stage<RaftianInput>): MountedScene<RaftianView> => {
   }
 }
 
-/** The scene of Raftian. */
 export const raftianScene = defineScene<RaftianInput, RaftianView>({
   game: Raftian,
   aspect: () => upright.matches ? tallAspect : wideAspect,

@@ -1,4 +1,4 @@
-/** Everything on Raftian's field, and what is told of it: to the eyes, the ears and those who listen. */
+/** The contents of Raftian's field, with their effects, sounds and screen reader announcements. */
 import type Phaser from "phaser"
 import {
   isInGame,
@@ -15,26 +15,26 @@ import { lookAt, Part } from "../Part.ts"
 import { Aims } from "./Aims.ts"
 import { paintBackdrop } from "./backdrop.ts"
 import { Blasts } from "./Blasts.ts"
-import { Chronicle } from "./Chronicle.ts"
 import { City } from "./City.ts"
 import { Crown } from "./Crown.ts"
-import { perform } from "./Deeds.ts"
+import { EventPanel } from "./EventPanel.ts"
 import { layoutOf, type Look, paintLights, type Place } from "./look.ts"
+import { perform } from "./perform.ts"
 import { Shots } from "./Shots.ts"
 import { Timeline } from "./Timeline.ts"
 import { Victory } from "./Victory.ts"
 
 export type RaftianFrame = Frame<RaftianView>
 
-/** How many happenings the chronicle has. */
+/** How many events the panel lists. */
 const toldMax = 12
-/** Names of those who left are kept while something is told of them, which is not for long. */
+/** Bounds the cache of names, which lets recent events mention players who have left. */
 const personsMax = 64
-/** Half of a city's width and height, for fingers. */
+/** Half the width and height of a city's touch target. */
 const touchX = 74
 const touchY = 62
 
-/** The field in the space that there is, and its pictures. */
+/** Fits the field to the canvas and paints its textures. */
 const painted = (scene: Phaser.Scene, stage: Stage<RaftianInput>): Look => {
   const layout = layoutOf(scene.scale.width, scene.scale.height)
   const look = { ...lookAt(scene, stage, dark, scene.scale.width / layout.width), layout }
@@ -50,9 +50,9 @@ export class Realm extends Part<Look> implements Drawing<RaftianView> {
   private readonly blasts = new Blasts(this.look)
   private readonly aims = new Aims(this.look)
   private readonly crown = new Crown(this.look)
-  private readonly chronicle = new Chronicle(this.look)
+  private readonly eventPanel = new EventPanel(this.look)
   private readonly victory = new Victory(this.look)
-  private readonly parts = [this.shots, this.blasts, this.aims, this.crown, this.chronicle, this.victory]
+  private readonly parts = [this.shots, this.blasts, this.aims, this.crown, this.eventPanel, this.victory]
   private readonly timeline = new Timeline()
   private readonly persons = new Map<number, RaftianPerson>()
   private told: ReadonlyArray<RaftianHappening> = []
@@ -63,20 +63,20 @@ export class Realm extends Part<Look> implements Drawing<RaftianView> {
 
   constructor(scene: Phaser.Scene, private readonly stage: Stage<RaftianInput>) {
     super(painted(scene, stage))
-    this.dress()
+    this.restyle()
   }
 
-  override dress(): void {
+  override restyle(): void {
     const { scene } = this.look
     const look = painted(scene, this.stage)
-    super.dress(look)
+    super.restyle(look)
     scene.cameras.main.setOrigin(0, 0).setZoom(look.scale).setScroll(0, 0)
     this.land.setScale(1 / look.scale)
-    for (const part of [...this.parts, ...this.cities.values()]) part.dress(look)
+    for (const part of [...this.parts, ...this.cities.values()]) part.restyle(look)
   }
 
   update(frame: RaftianFrame): void {
-    if (this.look.calm !== this.stage.reducedMotion()) this.dress()
+    if (this.look.calm !== this.stage.reducedMotion()) this.restyle()
     this.frame = frame
     const { blasts, cities, person, shots, stage } = this
     const { nowMs, passedMs, seat, view } = frame
@@ -100,7 +100,7 @@ export class Realm extends Part<Look> implements Drawing<RaftianView> {
     this.shots.update(nowMs)
     this.blasts.update()
     this.victory.update(nowMs)
-    this.chronicle.update({
+    this.eventPanel.update({
       term: frame.log?.term ?? frame.epoch,
       leader: frame.host,
       committed: frame.log?.index ?? frame.seq,
@@ -109,25 +109,25 @@ export class Realm extends Part<Look> implements Drawing<RaftianView> {
     }, nowMs)
   }
 
-  /** The pointer is here; whether it is over something that can be chosen. */
+  /** Tracks the pointer, and returns whether it is over something clickable. */
   point(place: Place | null): boolean {
     this.hovered = place === null ? null : this.cityAt(place)
     const nowMs = this.frame?.nowMs ?? 0
     return (place !== null && this.victory.takes(place, nowMs)) || this.mayAttack(this.hovered)
   }
 
-  /** A press on a place. */
+  /** Handles a click or tap. */
   press(place: Place): void {
     if (this.victory.isShown) this.callAgain(place)
     else this.attack(this.cityAt(place))
   }
 
-  /** The number of a city on the keyboard. */
+  /** Attacks the city with this number. */
   choose(number: number): void {
     for (const [seat, { shown }] of this.cities) if (shown.place === number - 1) return this.attack(seat)
   }
 
-  /** The next round, by key or button. */
+  /** Requests the next round. `place` is null for a key press. */
   callAgain(place: Place | null): void {
     const { frame } = this
     if (frame === null || this.asked === frame.view.round || !this.victory.takes(place, frame.nowMs)) return
@@ -164,12 +164,12 @@ export class Realm extends Part<Look> implements Drawing<RaftianView> {
 
   private readonly person = (seat: number): RaftianPerson & { readonly own: boolean } => {
     const { color, name } = this.frame?.players.get(seat) ?? this.persons.get(seat) ??
-      { name: "Somebody", color: dark.quiet }
+      { name: words.scenes.somebody, color: dark.quiet }
     return { name, color, own: seat === this.frame?.seat }
   }
 
   private updateCities({ seat, view }: RaftianFrame): void {
-    // First who leaves: whoever comes may have the same colour and place, and so the same pictures.
+    // Remove cities first: a new one may have the same colour and place, and therefore the same texture keys.
     for (const [number, city] of this.cities) {
       if (view.cities[number] !== undefined) continue
       city.destroy()
@@ -189,7 +189,7 @@ export class Realm extends Part<Look> implements Drawing<RaftianView> {
     }
   }
 
-  /** What is new: each happening is shown once, however many views were skipped. */
+  /** Queues new events. Each is shown once, even if views were skipped. */
   private hear({ nowMs, view }: RaftianFrame): void {
     const fresh = view.happenings.filter(({ number }) => number > (this.happened ?? Infinity))
     const isWhole = this.happened !== null && view.happened - this.happened === fresh.length
@@ -198,7 +198,7 @@ export class Realm extends Part<Look> implements Drawing<RaftianView> {
       for (const happening of fresh) this.timeline.add(happening, nowMs, this.look.calm)
       return
     }
-    // The first view, another room, or more than is remembered: as it stands.
+    // This is the first view, a different room, or too many events were missed: show the state without animation.
     this.timeline.clear()
     this.told = view.happenings
   }
@@ -225,7 +225,7 @@ export class Realm extends Part<Look> implements Drawing<RaftianView> {
     }, nowMs)
   }
 
-  /** The city of the node that leads; the first, if several play there. */
+  /** The position of the leader's city, or of the first one if several players share that node. */
   private crowned({ players }: RaftianFrame): Place | null {
     for (const [seat, city] of this.cities) if (players.get(seat)?.hosts === true) return city.ground
     return null

@@ -1,4 +1,4 @@
-/** Balls of fire on their way from city to city, in the colour of who shot them. */
+/** Fireballs that fly between cities, in the attacker's colour. */
 import type Phaser from "phaser"
 import { shining } from "../lights.ts"
 import { blend } from "../painting.ts"
@@ -15,7 +15,7 @@ export interface Shot {
   readonly landsAtMs: number
 }
 
-/** Where an arc is after a share of its way. */
+/** The point on a shot's arc at `share`, from 0 to 1. */
 export const along = (from: Place, to: Place, share: number): Place => {
   const distance = Math.hypot(to.x - from.x, to.y - from.y)
   const rise = 40 + distance * 0.26

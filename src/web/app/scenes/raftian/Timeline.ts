@@ -1,4 +1,4 @@
-/** When each happening is to be seen: shots fly one after another, and what follows from one waits until it has landed. */
+/** Schedules animations: shots launch one after another, and their consequences wait until they land. */
 import type { RaftianHappening } from "../../../../games/raftian/Schemas.ts"
 
 export type Act =
@@ -17,7 +17,7 @@ const betweenShotsMs = 150
 const untilFallMs = 70
 const untilVictoryMs = 1500
 
-/** Of more the page was hidden or held up: nobody wants to see all of it. */
+/** A longer queue means that the tab was hidden or stalled, so the backlog is dropped. */
 const actsMax = 48
 
 export class Timeline {
@@ -50,7 +50,7 @@ export class Timeline {
     this.insert({ kind: "happening", happening, atMs: this.orderedMs })
   }
 
-  /** What is to be seen by now, in order; each once. */
+  /** Removes and returns the animations that are due, in order. */
   due(nowMs: number): ReadonlyArray<Act> {
     const first = this.acts.findIndex(({ atMs }) => atMs > nowMs)
     return this.acts.splice(0, first < 0 ? this.acts.length : first)

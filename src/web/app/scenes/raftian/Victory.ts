@@ -1,21 +1,21 @@
-/** The end of a round: everything steps back behind the winner's name, until somebody asks for the next. */
+/** Raftian's victory screen. It stays up until a player starts the next round. */
 import { displayFonts } from "../fonts.ts"
 import { toNumber } from "../painting.ts"
-import { Triumph } from "../Triumph.ts"
+import { VictoryScreen } from "../VictoryScreen.ts"
 import { letters, type Look, type Place } from "./look.ts"
 
-/** So long nothing can be pressed: whoever still wanted to attack would begin the next round. */
-const deafMs = 1200
+/** Presses are ignored at first, so that a late attack does not start the next round by accident. */
+const pressDelayMs = 1200
 
 export interface Won {
   readonly title: string
   readonly below: string
   readonly color: string
-  /** What the button says; null: there is none, as for those who only watch. */
+  /** The button's label, or null for no button, as for spectators. */
   readonly button: string | null
 }
 
-export class Victory extends Triumph<Look> {
+export class Victory extends VictoryScreen<Look> {
   private readonly crown = this.picture("crown", 62)
   private readonly box = this.picture("button", 61)
   private readonly button = this.padded(displayFonts)
@@ -28,8 +28,8 @@ export class Victory extends Triumph<Look> {
     this.hide()
   }
 
-  override dress(look: Look): void {
-    super.dress(look)
+  override restyle(look: Look): void {
+    super.restyle(look)
     this.write()
   }
 
@@ -51,9 +51,9 @@ export class Victory extends Triumph<Look> {
     this.won = null
   }
 
-  /** Whether a press counts, at a place or by key. */
+  /** Whether a press hits the button. `place` is null for a key press. */
   takes(place: Place | null, nowMs: number): boolean {
-    if (this.shownAtMs === null || this.won?.button == null || nowMs - this.shownAtMs < deafMs) return false
+    if (this.shownAtMs === null || this.won?.button == null || nowMs - this.shownAtMs < pressDelayMs) return false
     if (place === null) return true
     const { x, y } = this.middle
     return Math.abs(place.x - x) < 130 && Math.abs(place.y - (y + 128)) < 40
@@ -72,7 +72,7 @@ export class Victory extends Triumph<Look> {
     this.title.setPosition(x, y).setAlpha(out).setScale(1.4 - 0.4 * out + breath * 0.2)
     const later = Math.max(0, share * 2 - 1)
     this.below.setPosition(x, y + 60).setAlpha(later)
-    const isReady = nowMs - this.shownAtMs >= deafMs
+    const isReady = nowMs - this.shownAtMs >= pressDelayMs
     for (const part of [this.box, this.button]) part.setPosition(x, y + 128).setVisible(this.won.button !== null)
     this.button.setAlpha(later)
     this.box.setScale(1 / scale).setAlpha(later * (isReady ? 1 : 0.35))

@@ -1,4 +1,4 @@
-/** Raftian's land by night: a sky with a moon, far hills, and a plain with the roads that join the cities. */
+/** Raftian's backdrop: a night sky with a moon, distant hills, and a plain with roads between the cities. */
 import { raftianPlaces } from "../../../../games/raftian/Board.ts"
 import { blend, fillCircle, fillRect, graded, noise, paint, type Pen, stroke, trace, withAlpha } from "../painting.ts"
 import { groundOf, type Look } from "./look.ts"
@@ -8,7 +8,7 @@ const skyLow = "#2a2346"
 const plainFar = "#1d1a33"
 const plainNear = "#0b0a14"
 
-/** Hills of so many waves along the horizon. */
+/** Paints wavy hills along the horizon. */
 const hills = (pen: Pen, width: number, base: number, rise: number, seed: number): void => {
   pen.beginPath()
   pen.moveTo(0, base + 60)
@@ -41,7 +41,7 @@ const paintMoon = (pen: Pen, x: number, y: number): void => {
   }
 }
 
-/** The plain, in rings around its middle, with a road from each place to it. */
+/** Paints the plain, with concentric rings and a road from each city to the centre. */
 const paintPlain = (pen: Pen, look: Look, horizon: number): void => {
   const { height, middle, reach, width } = look.layout
   const plain = graded(pen.createLinearGradient(0, horizon, 0, height), [0, plainFar], [1, plainNear])

@@ -1,4 +1,4 @@
-/** Cities as pictures: a skyline behind a wall, with fewer lights and lower towers the less HP is left. */
+/** City textures: a skyline behind a wall, with fewer lights and lower towers as its HP drops. */
 import type Phaser from "phaser"
 import { blend, fillRect, graded, noise, paint, type Pen, stroke, trace, withAlpha } from "../painting.ts"
 
@@ -17,7 +17,7 @@ interface Tower {
   readonly width: number
   readonly height: number
   readonly roof: "flat" | "spire" | "dome" | "mast"
-  /** Falls when less than so many HP are left. */
+  /** The tower collapses below this HP. */
   readonly fallsBelow: number
   readonly seed: number
 }
@@ -25,7 +25,7 @@ interface Tower {
 const roofs = ["flat", "spire", "flat", "mast", "dome"] as const
 const reachX = 56
 
-/** A row of towers, the highest about the middle; each place has its own. */
+/** A row of towers, tallest near the middle. Each place on the board has its own skyline. */
 const towersOf = (place: number, row: "back" | "front"): ReadonlyArray<Tower> => {
   const many = row === "back" ? 7 : 6
   const tallest = row === "back" ? 84 : 52
@@ -56,7 +56,7 @@ const fillRoof = (pen: Pen, { roof, seed, width, x }: Tower, top: number): void 
   pen.fill()
 }
 
-/** What is left of a tower that was hit: a stump with a jagged edge. */
+/** Paints a collapsed tower as a jagged stump. */
 const fillStump = (pen: Pen, { height, seed, width, x }: Tower): void => {
   const top = base - height * (0.2 + 0.24 * noise(seed + 4))
   pen.beginPath()
@@ -112,7 +112,7 @@ const paintRow = (
 const wallHeight = 17
 const merlons = 15
 
-/** The wall before the towers, with a gate; breached when the city is weak. */
+/** Paints the wall and gate in front of the towers. It has breaches at low HP. */
 const paintWall = (pen: Pen, { color, hp, place }: CityPicture): void => {
   const [left, right] = [picture.groundX - reachX - 9, picture.groundX + reachX + 9]
   const stone = hp === 0 ? "#3a3545" : blend(color, "#1a1626", 0.36)
@@ -121,7 +121,7 @@ const paintWall = (pen: Pen, { color, hp, place }: CityPicture): void => {
   for (let index = 0; index < merlons * 2 - 1; index++) {
     const isHole = hp < 75 && noise(place * 53 + index) * 100 > hp + 18
     const x = left + index * step
-    // The wall stands on a curve: nearer in its middle.
+    // The wall curves towards the viewer in the middle.
     const bend = 6 * (1 - ((index / (merlons - 1)) - 1) ** 2)
     const from = top + bend + (isHole ? 6 + noise(index + place) * 5 : index % 2 === 0 ? -4.5 : 0)
     fillRect(pen, stone, x, from, step + 0.4, base + 8 + bend - from)
@@ -178,7 +178,7 @@ const paintEmbers = (pen: Pen, place: number): void => {
   }
 }
 
-/** A city with so many HP; 0 is a ruin. */
+/** Paints a city at the given HP. At 0 it is a ruin. */
 export const paintCity = (textures: Phaser.Textures.TextureManager, city: CityPicture, scale: number): void =>
   paint(textures, cityKey(city), picture.width, picture.height, scale, (pen) => {
     paintGround(pen, city)

@@ -1,10 +1,10 @@
-/** What everything on Raftian's field shares: its size and shape, its colours, the plain pictures. Night in both lights. */
+/** Raftian's layouts and simple textures. The field is dark in both colour schemes. */
 import { raftianPlaces } from "../../../../games/raftian/Board.ts"
 import { glow, paintSparks } from "../lights.ts"
 import { type Corner, fillCircle, fillRounded, paint, stroke, trace, withAlpha } from "../painting.ts"
 import type { FieldLook } from "../Part.ts"
 
-/** Where things are in field units: a wide field has its chronicle on the right, a tall one below. */
+/** Positions in field units. The panel is on the right in the wide layout, and at the bottom in the tall one. */
 export interface Layout {
   readonly wide: boolean
   readonly width: number
@@ -49,20 +49,20 @@ const tall: Layout = {
 
 export const layoutOf = (width: number, height: number): Layout => width >= height ? wide : tall
 
-/** The middle of a city's ground. The ring is drawn a little square, so that no skyline hides another's name. */
+/** The centre of a city's base. The ring of cities is slightly squared, so that no skyline hides another's name. */
 export const groundOf = ({ middle, reach }: Layout, index: number): Place => {
   const { x, y } = raftianPlaces[index] ?? raftianPlaces[0]!
   const [wider, higher] = x !== 0 && y !== 0 ? [0.86, 1.12] : [1, 1]
   return { x: middle.x + x * reach.x * wider, y: middle.y + y * reach.y * higher + 14 }
 }
 
-/** Letters no smaller than so many CSS pixels. */
+/** A font size of `units`, but at least `cssMin` CSS pixels. */
 export const letters = ({ cssScale }: Look, units: number, cssMin: number): number => Math.max(units, cssMin / cssScale)
 
-/** A crown's outline, in a box of 40 by 28. */
+/** The crown's outline, in a box of 40 by 28. */
 const crown: ReadonlyArray<Corner> = [[5, 24], [3, 8], [12, 15], [20, 3], [28, 15], [37, 8], [35, 24]]
 
-/** The pictures that take their colour from a tint, and the crown. */
+/** Paints the tintable textures, the crown and the button. */
 export const paintLights = ({ scale, scene: { textures }, theme }: Look): void => {
   paintSparks(textures, scale)
   paint(textures, "smoke", 48, 48, scale, (pen) => glow(pen, 48, [[0, 0.5], [0.5, 0.26], [1, 0]]))

@@ -1,13 +1,13 @@
-/** What has happened, in words with the colours of those who did it. */
+/** Describes game events as text, with each name in its player's colour. */
 import type { RaftianHappening, RaftianPerson } from "../../../../games/raftian/Schemas.ts"
 import { words } from "../../words/words.ts"
 import { shortened } from "../painting.ts"
 
 export interface Word {
   readonly text: string
-  /** It stands for the one who reads. */
+  /** Whether this word refers to the player on this page. */
   readonly own?: true
-  /** None: the plain ink. */
+  /** Defaults to the normal text colour. */
   readonly color?: string
 }
 
@@ -18,7 +18,7 @@ const nameOf = (people: People, seat: number, most: number): Word => {
   return own ? { text: words.raftian.you, color, own } : { text: shortened(name, most), color }
 }
 
-/** As whom something is done to. */
+/** The form of a name as the object of a sentence. */
 const object = (word: Word): Word => word.own ? { ...word, text: words.raftian.youToo } : word
 
 const plain = {
@@ -30,13 +30,13 @@ const plain = {
   again: words.raftian.calls
 }
 
-/** Who did it, and to whom, if to anybody. */
+/** The event's actor and target. An event without a target has the actor as both. */
 const named = (happening: RaftianHappening, people: People, most: number): readonly [by: Word, on: Word] => {
   const by = nameOf(people, happening.by, most)
   return [by, "on" in happening ? nameOf(people, happening.on, most) : by]
 }
 
-/** A headline. */
+/** An event as a headline. */
 export const sentence = (happening: RaftianHappening, people: People): ReadonlyArray<Word> => {
   const [by, on] = named(happening, people, 16)
   switch (happening.kind) {
@@ -56,7 +56,7 @@ export const sentence = (happening: RaftianHappening, people: People): ReadonlyA
   }
 }
 
-/** An entry of the chronicle. */
+/** An event as a short line for the panel. */
 export const entry = (happening: RaftianHappening, people: People, most: number): ReadonlyArray<Word> => {
   const [by, on] = named(happening, people, most)
   switch (happening.kind) {

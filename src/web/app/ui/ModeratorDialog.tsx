@@ -1,4 +1,4 @@
-/** For whoever is in charge of the game: its players, and who may come. */
+/** The moderator's dialog for managing players and locking or closing the room. */
 import { useAtomValue } from "@effect-atom/atom-react"
 import { type FormEvent, type JSX, useRef, useState } from "react"
 import type { RoomId, SeatId } from "../../../protocol/Ids.ts"
@@ -11,7 +11,7 @@ import { words } from "../words/words.ts"
 import { useController } from "./context.ts"
 import { Face } from "./marks.tsx"
 
-/** What is in the way of it, or null. */
+/** Applies a moderator action. Returns an error message, or null on success. */
 const take = async (controller: Controller, room: RoomId, measure: Measure): Promise<string | null> => {
   try {
     const response = await controller.ask("api/moderate", "POST", JSON.stringify({ room, measure }))
@@ -83,7 +83,7 @@ const Player = ({ isMuted, player, take }: {
   )
 }
 
-/** Ends the game for all, so it is asked twice. */
+/** Closing ends the game for everyone, so it needs a second click. */
 const Closing = ({ take }: { readonly take: Take }): JSX.Element => {
   const [isSure, ask] = useState(false)
   const click = (): void => {
@@ -97,7 +97,7 @@ const Closing = ({ take }: { readonly take: Take }): JSX.Element => {
   )
 }
 
-export const InCharge = (): JSX.Element | null => {
+export const ModeratorDialog = (): JSX.Element | null => {
   const controller = useController()
   const { room } = useAtomValue(state.presence)
   const cluster = useAtomValue(state.cluster)

@@ -1,10 +1,10 @@
-/** At an end everything steps back behind the winner's name. */
+/** The victory screen: dims the field and shows the winner's name. */
 import type Phaser from "phaser"
 import { displayFonts, sansFonts } from "./fonts.ts"
 import { blend } from "./painting.ts"
 import { type FieldLook, Part } from "./Part.ts"
 
-export abstract class Triumph<Look extends FieldLook> extends Part<Look> {
+export abstract class VictoryScreen<Look extends FieldLook> extends Part<Look> {
   protected readonly veil = this.look.scene.add.rectangle(0, 0, 10, 10, 0).setDepth(60)
   protected readonly shine = this.light("glow", "#ffffff", 61)
   protected readonly title = this.padded(displayFonts)
@@ -26,19 +26,19 @@ export abstract class Triumph<Look extends FieldLook> extends Part<Look> {
     for (const part of this.parts) part.setVisible(false)
   }
 
-  /** Room for what shines around the letters. */
+  /** Text with padding for its glow. */
   protected padded(fontFamily: string): Phaser.GameObjects.Text {
     return this.words(fontFamily, 62).setPadding({ x: 40, y: 40 })
   }
 
-  /** How far it has come: from 0 to 1, the same slowing down, and what it breathes by. */
+  /** The entry animation: linear progress from 0 to 1, the same eased out, and a slow pulse. */
   protected progress(shownAtMs: number, nowMs: number) {
     const { calm } = this.look
     const share = calm ? 1 : Math.min(1, (nowMs - shownAtMs) / this.comeMs)
     return { share, out: 1 - (1 - share) ** 3, breath: calm ? 0 : 0.06 * Math.sin(nowMs / 400) }
   }
 
-  /** As large as the field has room for. */
+  /** Sets the title, shrinking it to fit the field. */
   protected writeTitle(title: string, color: string, width: number): void {
     const { scale } = this.look
     this.title.setResolution(scale).setFontSize(this.titleSize).setText(title.toUpperCase())

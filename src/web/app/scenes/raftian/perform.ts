@@ -1,4 +1,4 @@
-/** What each happening looks and sounds like. */
+/** The animation and sound for each game event. */
 import type { RaftianInput, RaftianView } from "../../../../games/raftian/Schemas.ts"
 import type { Frame, Stage } from "../../../Scene.ts"
 import { playerColors } from "../../theme.ts"
@@ -8,7 +8,7 @@ import { type People, sentence, textOf } from "./sentences.ts"
 import type { Shots } from "./Shots.ts"
 import type { Act } from "./Timeline.ts"
 
-export interface Surroundings {
+export interface SceneParts {
   readonly stage: Stage<RaftianInput>
   readonly cities: ReadonlyMap<number, City>
   readonly shots: Shots
@@ -19,7 +19,7 @@ export interface Surroundings {
 export const perform = (
   act: Act,
   { nowMs, seat }: Frame<RaftianView>,
-  { blasts, cities, person, shots, stage: { announce, sound } }: Surroundings
+  { blasts, cities, person, shots, stage: { announce, sound } }: SceneParts
 ): void => {
   if (act.kind === "launch") {
     const [from, to] = [cities.get(act.by), cities.get(act.on)]
@@ -34,7 +34,7 @@ export const perform = (
   const struck = on === null ? undefined : cities.get(on)
   if (kind === "hit") {
     sound.play("impact", on === seat ? 0.8 : 1)
-    // The last hit is seen as it falls, which the next happening tells.
+    // A fatal hit is animated by the `fell` event that follows it.
     if (happening.hp > 0) struck?.hit(happening.hp, nowMs)
     if (struck !== undefined) blasts.hit(struck.heart, person(by).color, happening.damage)
   } else if (kind === "fell") {

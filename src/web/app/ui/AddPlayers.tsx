@@ -1,4 +1,4 @@
-/** Somebody to play with: others, or the program. */
+/** Buttons for inviting players and adding bots. */
 import { useAtomValue } from "@effect-atom/atom-react"
 import { type JSX, useState } from "react"
 import type { BotLevel } from "../../../protocol/Session.ts"
@@ -9,7 +9,7 @@ import { InviteButton } from "./Invite.tsx"
 
 const levels: ReadonlyArray<BotLevel> = ["easy", "medium", "hard"]
 
-export const Company = (): JSX.Element | null => {
+export const AddPlayers = (): JSX.Element | null => {
   const controller = useController()
   const node = useAtomValue(state.node)
   const isAlone = useAtomValue(state.isAlone)

@@ -1,4 +1,4 @@
-/** The log as players see it: who leads in which term, how far it is committed, its last entries; and the headline. */
+/** The headline, and the panel with the Raft term, leader and commit index and the latest game events. */
 import type { RaftianHappening } from "../../../../games/raftian/Schemas.ts"
 import { words } from "../../words/words.ts"
 import { displayFonts, sansFonts } from "../fonts.ts"
@@ -12,17 +12,17 @@ export interface Log {
   readonly term: number
   readonly leader: string | null
   readonly committed: number
-  /** What has been shown so far, newest last. */
+  /** The events shown so far, newest last. */
   readonly happenings: ReadonlyArray<RaftianHappening>
   readonly people: People
 }
 
 const entriesMax = 12
 const changeMs = 1800
-/** Says what to do before anything has happened. */
+/** The headline before the first event. */
 const opening: ReadonlyArray<Word> = [{ text: words.raftian.choose }]
 
-export class Chronicle extends Part<Look> {
+export class EventPanel extends Part<Look> {
   private readonly box = this.graphics(40)
   private readonly head = this.line(displayFonts)
   private readonly term = this.line(displayFonts)
@@ -109,7 +109,7 @@ export class Chronicle extends Part<Look> {
     }
   }
 
-  /** Newest first: what is old goes down and fades. */
+  /** Lists the events newest first, fading with age. */
   private drawEntries({ happenings, people }: Log): void {
     const { layout: { panel, wide }, scale, theme } = this.look
     const size = letters(this.look, 15, 11.5)

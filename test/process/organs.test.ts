@@ -32,7 +32,7 @@ syncBuiltinESMExports()`)
     node.signal("SIGUSR2")
     assert.equal((await node.end()).code, 1)
     watching.within("until it has ended", now() - began, 1_000)
-    assert.match(node.stderr, /^hostless: the storage's thread has ended, .*The thread that writes .* has ended\.$/m)
+    assert.match(node.stderr, /^hostless: storage thread has ended, .*The storage thread for .* has exited\.$/m)
   })
 
   test("in which something throws that nobody catches, hands over first, and ends with exit code 1", async () => {

@@ -50,7 +50,7 @@ describe.skipIf(!hasPostgres)("a storage in PostgreSQL (skipped where none is in
       storage
     ])
     assert.equal(code, 1)
-    assert.match(stderr, /^hostless: PostgreSQL says: password authentication failed/)
+    assert.match(stderr, /^hostless: PostgreSQL refused the request: password authentication failed/)
     assert.notInclude(stderr, "guess")
   })
 

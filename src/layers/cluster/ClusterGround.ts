@@ -1,4 +1,4 @@
-/** What runners and gateways stand on, whatever their links run over. */
+/** The layers that runners and gateways share, independent of the transport. */
 import { Layer } from "effect"
 import type { AnyGame } from "../../games/Game.ts"
 import { Application } from "../../services/Application.ts"
@@ -11,7 +11,10 @@ import { Calls } from "../links/Calls.ts"
 import * as MessageQueuesBounded from "../queues/MessageQueuesBounded.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 
-/** Below the links. All versions of a game are linked with each other, and with no node of a LAN, whose versions begin at 1. */
+/**
+ * Layers that the links depend on. Application version 0 lets all versions of a game link with each other, but not with
+ * LAN nodes, whose versions start at 1.
+ */
 export const below = (game: AnyGame) =>
   Layer.mergeAll(
     Layer.succeed(CurrentGame, game),
@@ -22,9 +25,12 @@ export const below = (game: AnyGame) =>
     Organs.layer
   )
 
-/** Above them. */
+/** Layers that depend on the links. */
 export const above = Layer.merge(Calls.layer, Layer.provide(FailureDetectorBeats.layer, StallsWatch.layer))
 
-/** Shares no part with a node beside it, and is built once: `Layer.provideMerge` would build a merely fresh layer twice. */
+/**
+ * Isolates a node from others in the same process and builds it once. With `Layer.fresh` alone, `Layer.provideMerge`
+ * would build it twice.
+ */
 export const apart = <A, E, R>(node: Layer.Layer<A, E, R>): Layer.Layer<A, E, R> =>
   Layer.suspend(() => Layer.fresh(node))

@@ -1,4 +1,4 @@
-/** What runners and gateways measure, besides what every node does. */
+/** Metrics specific to runners and gateways. */
 import { Effect, Metric, MetricBoundaries, MetricLabel } from "effect"
 import * as NodeLabels from "../../services/NodeLabels.ts"
 
@@ -8,22 +8,22 @@ const counter = (name: string, description: string) =>
 const gauge = (name: string, description: string) => Metric.gauge(`hostless_${name}`, { description })
 
 const metrics = {
-  rooms: gauge("runner_rooms", "Rooms that this runner hosts."),
+  rooms: gauge("runner_rooms", "Rooms hosted by this runner."),
   unprotected: gauge(
     "runner_rooms_without_standby",
-    "Of those, the ones that no other runner could go on with at once."
+    "Rooms hosted by this runner that have no standby."
   ),
-  lag: gauge("standby_lag_seconds", "How long the oldest event has waited that a standby has not confirmed."),
-  storage: gauge("storage_up", "Whether the cluster's storage has answered the last time."),
-  takeovers: counter("takeovers", "Rooms that this runner went on with as their standby, by cause."),
-  placements: counter("placements", "Rooms that began at this runner, by cause: opened, or woken from the journal."),
-  passivations: counter("passivations", "Rooms that went to sleep in the journal."),
-  desyncs: counter("desyncs", "Times that a room was folded to another state here than at its owner."),
-  received: counter("gateway_received_bytes", "Bytes that this gateway got from runners."),
+  lag: gauge("standby_lag_seconds", "Age of the oldest event that a standby has not acknowledged."),
+  storage: gauge("storage_up", "Whether the last request to the cluster storage succeeded."),
+  takeovers: counter("takeovers", "Rooms that this runner took over as their standby, by cause."),
+  placements: counter("placements", "Rooms started on this runner, by cause: opened, or woken from the journal."),
+  passivations: counter("passivations", "Idle rooms unloaded to the journal."),
+  desyncs: counter("desyncs", "Times that a room's state here differed from its owner's."),
+  received: counter("gateway_received_bytes", "Bytes that this gateway received from runners."),
   interregna: Metric.histogram(
     "hostless_room_interregnum_seconds",
     seconds,
-    "From a room's last tick under one reign to its first under the next, at this gateway, by cause."
+    "Failover time seen by this gateway, by cause: from a room's last tick in one epoch to its first in the next."
   )
 }
 

@@ -1,4 +1,4 @@
-/** The status of a runner or gateway, in the form of every node's. */
+/** Builds the status of a runner or gateway in the same shape as that of any other node. */
 import { Clock, Effect } from "effect"
 import type { RoomState } from "../../core/Room.ts"
 import { locksOf } from "../../core/standby/Registry.ts"
@@ -19,7 +19,7 @@ export interface Own extends Pick<Status, "role" | "waitsFor">, Omit<ShardingSta
 
 const zeros = Object.fromEntries(Object.keys(Counters.fields).map((name) => [name, 0])) as Counters
 
-/** What tells of one host for all rooms. */
+/** Status fields that only apply when one host orders all rooms. */
 const hostless = {
   shape: "cluster",
   behind: null,

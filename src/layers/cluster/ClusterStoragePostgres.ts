@@ -1,6 +1,6 @@
 /**
- * `ClusterStorage` in PostgreSQL: the registry is one row, changed by compare-and-set. Every operation is a single statement and no lock
- * belongs to a connection: so a runner that stands still holds nobody up, and a database that restarts has forgotten nothing.
+ * `ClusterStorage` in PostgreSQL. The registry is one row, updated by compare-and-set. Every operation is a single
+ * statement and no lock is tied to a connection, so a paused runner blocks nobody and a database restart loses nothing.
  */
 import { Effect, Either, Layer, type Schema } from "effect"
 import { apply, empty } from "../../core/standby/Registry.ts"
@@ -13,9 +13,12 @@ import { every, organ } from "../../services/Organs.ts"
 import { isMissing } from "../sockets/Missing.ts"
 
 export interface Options {
-  /** `postgres://USER:PASSWORD@HOST:PORT/DATABASE`. The user must be allowed to create two tables. */
+  /** `postgres://USER:PASSWORD@HOST:PORT/DATABASE`. The user needs permission to create tables. */
   readonly url: string
-  /** As of `ClusterStorage`. Default: a minute. */
+  /**
+   * How long rooms keep running while the database is unreachable. See `ClusterStorage`.
+   * @default 60_000
+   */
   readonly outageMs?: number | undefined
 }
 
@@ -37,7 +40,7 @@ const statements = {
     INSERT INTO hostless_registry AS kept
     SELECT $1, $2::bigint, $3::jsonb WHERE $2 = 1 OR EXISTS (SELECT FROM hostless_registry WHERE cluster = $1) ON CONFLICT (cluster)
     DO UPDATE SET version = $2, registry = $3 WHERE kept.version = $2 - 1 RETURNING version`,
-  // FOR SHARE: no lock changes hands between the look at its epoch and the commit.
+  // FOR SHARE prevents a shard from changing owner between the epoch check and the commit.
   append: `
     WITH held AS MATERIALIZED (SELECT registry -> 'locks' -> $2::text AS locks FROM hostless_registry WHERE cluster = $1 FOR SHARE),
     fresh AS (
@@ -61,21 +64,24 @@ const statements = {
     )`
 }
 
-/** By SQLSTATE: no such user or password, no such database, no such right or table. */
+/**
+ * SQLSTATE classes 28 (authentication), 3D (unknown database) and 42 (permission or schema) are fatal; other errors are
+ * outages.
+ */
 const errorOf = (error: unknown): ClusterStorageError => {
   const { code = "", message } = error as NodeJS.ErrnoException
   return /^(?:28|3D|42)/.test(code)
     ? new ClusterStorageError({
       reason: "refused",
-      detail: `PostgreSQL says: ${message}. See to that, or to the address in --storage.`
+      detail: `PostgreSQL refused the request: ${message}. Fix the database or the address in --storage.`
     })
-    : new ClusterStorageError({ reason: "away", detail: `PostgreSQL does not answer (${message || code})` })
+    : new ClusterStorageError({ reason: "away", detail: `PostgreSQL is not responding (${message || code})` })
 }
 
 const checked = <A, I>(schema: Schema.Schema<A, I>) => {
   const decode = decoder(schema)
   const detail =
-    "The tables hostless_registry and hostless_journal hold what this release cannot read. Name another --cluster."
+    "The tables hostless_registry and hostless_journal contain data that this release cannot read. Use another --cluster."
   return (value: unknown) => Either.mapLeft(decode(value), () => new ClusterStorageError({ reason: "refused", detail }))
 }
 const [asRegistry, asRows] = [checked(Registry), checked(JournalRows)]
@@ -87,7 +93,7 @@ const connect = Effect.fnUntraced(function*(url: string) {
       new ClusterStorageError({
         reason: "refused",
         detail: isMissing(error, "pg")
-          ? `Nothing here speaks with PostgreSQL yet: "npm install pg" brings what does.`
+          ? `PostgreSQL storage needs the pg package. Run "npm install pg".`
           : String(error)
       })
   })
@@ -98,7 +104,7 @@ const connect = Effect.fnUntraced(function*(url: string) {
     idleTimeoutMillis: 0
   }
   return yield* Effect.acquireRelease(
-    // A connection that ends while it is idle is made anew when it is needed.
+    // The pool reconnects on demand, so errors on idle connections can be ignored.
     Effect.sync(() =>
       new pg.Pool({ connectionString: url, application_name: "hostless", allowExitOnIdle: true, ...limits }).on(
         "error",
@@ -109,7 +115,10 @@ const connect = Effect.fnUntraced(function*(url: string) {
   )
 })
 
-/** Needs the package `pg`. Fails where the database refuses; one that is not there yet is waited for by whoever uses it. */
+/**
+ * Requires the `pg` package. Fails if the database refuses access. If the database is merely unreachable, the layer
+ * starts and callers retry.
+ */
 export const layer = ({ outageMs = 60_000, url }: Options) =>
   Layer.scoped(
     ClusterStorage,
@@ -133,13 +142,13 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
         return last = row === undefined ? empty : row["registry"] === null ? before : yield* asRegistry(row["registry"])
       })
       yield* Effect.catchIf(registry, ({ reason }) => reason === "away", () => Effect.void)
-      yield* organ("the removal of old rooms", every(tidyEveryMs, Effect.ignore(query("tidy"))))
+      yield* organ("expired room cleanup", every(tidyEveryMs, Effect.ignore(query("tidy"))))
 
       return {
         outageMs,
         registry,
         commit: Effect.fnUntraced(function*(command) {
-          // What was read last is nearly always the newest: that saves a takeover one round trip.
+          // The cached registry is almost always current. Trying it first saves a round trip during a takeover.
           for (let before = last, isFresh = false;; isFresh = true) {
             const next = apply(before, command)
             if (next === before ? isFresh : (yield* query("commit", next.version, next)).length > 0) return last = next

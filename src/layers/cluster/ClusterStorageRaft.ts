@@ -1,4 +1,7 @@
-/** `ClusterStorage` without a database: some runners are the voters of a Raft log, and the others ask one of those. */
+/**
+ * `ClusterStorage` without a database: some runners are voters of a Raft log, and the others send their requests to a
+ * voter.
+ */
 import { Effect, Layer, Random, Schema } from "effect"
 import { encodeBody } from "../../protocol/Frame.ts"
 import { GroupId, type PeerId } from "../../protocol/Ids.ts"
@@ -15,7 +18,7 @@ import { piecesOf, readRequest, StorageMachine } from "./StorageMachine.ts"
 
 const away = new ClusterStorageError({
   reason: "away",
-  detail: "no majority of the runners that --storage names answers"
+  detail: "a majority of the runners listed in --storage is unreachable"
 })
 
 type Ask = <A>(request: StorageRequest, read: (body: Uint8Array) => A | null) => Effect.Effect<A, unknown>
@@ -38,7 +41,7 @@ const storageOf = (anyhow: Ask): ClusterStorageService => {
   }
 }
 
-/** Asks the voters that are there, in turns. */
+/** Sends requests to the live voters, round robin. */
 const byOthers = (voters: ReadonlyArray<PeerId>) =>
   Effect.map(Effect.all([Calls, FailureDetector]), ([calls, detector]): Ask => {
     let turn = 0
@@ -51,7 +54,7 @@ const byOthers = (voters: ReadonlyArray<PeerId>) =>
       )
   })
 
-/** At one of `voters`, which are the same everywhere. */
+/** The storage for a runner that is one of `voters`. The list must be the same on every runner. */
 export const voterLayer = (voters: ReadonlyArray<PeerId>, options: Partial<RaftLogLinks.Options> = {}) =>
   Layer.scoped(
     ClusterStorage,
@@ -85,7 +88,7 @@ export const voterLayer = (voters: ReadonlyArray<PeerId>, options: Partial<RaftL
       calls.serve("storage", (body) =>
         Effect.map(Effect.flatMap(Effect.fromNullable(readRequest(body)), answer), (found) =>
           encodeBody(found, "msgpack")))
-      // A leads, and B reaches only C. Then B asks C: otherwise it could not show that it lives.
+      // If A leads and B can only reach C, B must go through C. Otherwise it could not renew its lease.
       return storageOf((request, read) =>
         Effect.flatMap(Effect.zip(log.leader, detector.health), ([leader, health]) => {
           const isLed = voters.length === 1 || leader === peerId ||
@@ -96,6 +99,6 @@ export const voterLayer = (voters: ReadonlyArray<PeerId>, options: Partial<RaftL
     })
   )
 
-/** At any other runner. */
+/** The storage for a runner that is not a voter. */
 export const clientLayer = (voters: ReadonlyArray<PeerId>) =>
   Layer.effect(ClusterStorage, Effect.map(byOthers(voters), storageOf))

@@ -1,4 +1,4 @@
-/** The newest registry that this process has heard of, from the storage or from a runner. */
+/** The newest registry that this process has received, from the storage or from a runner. */
 import { Context, Effect, Layer, Stream } from "effect"
 import { empty, isSound } from "../../core/standby/Registry.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
@@ -14,7 +14,7 @@ const dialEveryMs = 500
 export const emptied = () =>
   new ClusterStorageError({
     reason: "refused",
-    detail: "The cluster's storage was emptied, or put back to an older state. Start all runners and gateways again."
+    detail: "The cluster storage was emptied or restored to an older state. Restart all runners and gateways."
   })
 
 type Told = ShardMessageOf<"registry">
@@ -25,7 +25,7 @@ class Known {
   private told: Told | null = null
   private readonly listeners: Array<(registry: Registry) => void> = []
 
-  /** Throws where it is of a storage that has taken the known one's place: its epochs begin anew. */
+  /** Adopts a newer registry. Throws if the storage has been recreated, because its epochs then restart from zero. */
   learn(registry: Registry, told: Told | null = null): void {
     const { foundedMs, version } = this.now
     if (version > 0 && registry.foundedMs > foundedMs) throw emptied()
@@ -35,20 +35,20 @@ class Known {
     for (const listener of this.listeners) listener(registry)
   }
 
-  /** As `learn`, from a runner. */
+  /** Like `learn`, for a registry received from a runner. */
   hear(told: Told): void {
     if (told.version <= this.now.version && told.foundedMs <= this.now.foundedMs) return
     const registry = readRegistry(told.body)
     if (registry?.version === told.version) this.learn(registry, told)
   }
 
-  /** For others. */
+  /** The current registry as a message for peers. */
   get message(): Told {
     const { foundedMs, version } = this.now
     return this.told ??= { _tag: "registry", foundedMs, version, body: encodeBody(this.now, "msgpack") }
   }
 
-  /** Told of each newer one at once, in the order in which they began to watch. */
+  /** Listeners are called synchronously with each newer registry, in order of registration. */
   watch(listener: (registry: Registry) => void): void {
     this.listeners.push(listener)
   }
@@ -57,7 +57,7 @@ class Known {
 export class KnownRegistry extends Context.Tag("hostless/cluster/KnownRegistry")<KnownRegistry, Known>() {
   static readonly layer = Layer.sync(KnownRegistry, () => new Known())
 
-  /** Has all its runners dialled, besides whom the discovery below it finds. */
+  /** Adds the registry's runners to the addresses found by the underlying discovery layer. */
   static readonly discovery = Layer.effect(
     Discovery,
     Effect.map(Effect.all([Discovery, KnownRegistry, NodeIdentity]), ([found, known, self]) => {

@@ -1,4 +1,4 @@
-/** How the synchronous parts of a runner or gateway reach their peers, and know who is there. */
+/** Lets the synchronous parts of a runner or gateway send messages and check their peers' health. */
 import { Effect } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
@@ -17,29 +17,31 @@ export const make = Effect.gen(function*() {
   const detector = yield* FailureDetector
   const known = yield* KnownRegistry
   const clock = yield* Effect.clock
-  const run = yield* queued("what is said of shards", waitingMax)
+  const run = yield* queued("shard message sender", waitingMax)
   const health = new Map<PeerId, "up" | "suspect">()
-  /** The version of the registry that each peer has, as far as its present link tells. */
+  /** The registry version that each peer is known to have, reset with each new link. */
   const versions = new Map<PeerId, number>()
 
   return {
     health: health as ReadonlyMap<PeerId, "up" | "suspect">,
     versions,
-    /** Monotonic. */
+    /** Monotonic time. */
     nowMs: () => Number(clock.unsafeCurrentTimeNanos()) / 1e6,
-    /** In order with all that is sent. It must not take long. */
+    /** Runs a short effect, in order with outgoing messages. */
     run,
-    /** Lost where there is no link. */
+    /** The message is dropped if there is no link to the peer. */
     send: (to: PeerId, message: ShardMessage): void => run(links.send(to, "shards", message)),
     sendInput: (to: PeerId, message: InputMessage): void => run(links.send(to, "input", message)),
-    /** Sends the registry to all who lack it. */
+    /** Sends the registry to every peer that has an older one. */
     spread: (): void => {
       const { now: registry } = known
       const behind = [...health.keys()].filter((peer) => (versions.get(peer) ?? 0) < registry.version)
       for (const peer of behind) versions.set(peer, registry.version)
       if (behind.length > 0) run(links.broadcast(behind, "shards", known.message))
     },
-    /** Keeps `health` up to date from now on. `isFresh`: the peer has a new link, and what was on its way may be lost. */
+    /**
+     * Starts tracking `health`. `isFresh` means that the peer has a new link, so messages in flight may have been lost.
+     */
     watch: (changed: (peer: PeerId, isFresh: boolean) => void) =>
       detector.watch((change) =>
         Effect.sync(() => {

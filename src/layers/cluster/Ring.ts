@@ -1,4 +1,7 @@
-/** Where the engine puts rooms, computed as it does: so a standby can be where a room will be put next. */
+/**
+ * Mirrors the room placement of @effect/cluster, so that a shard's standby can be the runner that would get the shard
+ * next.
+ */
 import * as RunnerAddress from "@effect/cluster/RunnerAddress"
 import { Hash, HashRing } from "effect"
 import { shapeHash } from "../../core/Shape.ts"
@@ -10,22 +13,25 @@ export const groupOf = ({ Input, State, version }: AnyGame): string => `v${versi
 
 export const entityIdOf = (group: string, room: RoomId): string => `${group}/${room}`
 
-/** From 0; the engine counts from 1. */
+/** Zero-based; @effect/cluster numbers shards from 1. */
 export const shardOf = (group: string, room: RoomId): number =>
   Math.abs(Hash.string(entityIdOf(group, room)) % shardCount)
 
-/** The engine reaches runners by their links, so an address is a name. With the group in it, another version is another runner. */
+/**
+ * Runners are reached over links, so the address is only a name. It includes the group, so that a restart with another
+ * game version counts as another runner.
+ */
 export const addressOf = ({ group, peerId }: Pick<Member, "group" | "peerId">) =>
   RunnerAddress.make(`${peerId}/${group}`, 0)
 
-/** Those that are not draining; or all, where that leaves nobody. */
+/** The members that are not draining, or all of them if every one is. */
 export const eligible = (members: ReadonlyArray<Member>): ReadonlyArray<Member> =>
   members.every(({ isDraining }) => isDraining) ? members : members.filter(({ isDraining }) => !isDraining)
 
 export const membersOf = ({ members }: Registry, group: string): ReadonlyArray<Member> =>
   members.filter((one) => one.group === group)
 
-/** For each shard the number of the runner that gets it, of these; nothing where there are none. Remembers its last answer. */
+/** Returns a function that maps each shard to a member's number (empty without members). It caches its last result. */
 export const assigner = (): (members: ReadonlyArray<Member>) => ReadonlyArray<number> => {
   let last = { key: "", numbers: [] as ReadonlyArray<number> }
   return (members) => {

@@ -1,4 +1,4 @@
-/** A room as the engine knows it: where it is opened, woken and closed. Play itself goes by links. */
+/** A room as an @effect/cluster entity, used to open, wake and close it. Gameplay traffic goes directly over links. */
 import * as ClusterSchema from "@effect/cluster/ClusterSchema"
 import * as Entity from "@effect/cluster/Entity"
 import * as Rpc from "@effect/rpc/Rpc"
@@ -16,7 +16,8 @@ export const Room = Entity.make("Room", [
   Rpc.make("Close", answer),
   Rpc.make("Status", answer)
 ]).annotate(ClusterSchema.ShardGroup, (id) => id.split("/")[0]!)
-  // Calls end by themselves. The engine would send an interruption after them, and die where no runner is left to take it.
+  // Calls time out on their own. Otherwise @effect/cluster would send an interrupt, and die if no runner is left to
+  // receive it.
   .annotateRpcs(ClusterSchema.Uninterruptible, "client")
 
 const answerWithinMs = 2_000
@@ -24,12 +25,12 @@ const choices = 3
 
 export const away = new PlacementError({
   reason: "away",
-  detail: "No runner answers for this room just now: try again."
+  detail: "No runner is available for this room right now. Try again."
 })
 
 const freshName = Effect.map(Random.nextIntBetween(36 ** 5, 36 ** 6), (number) => RoomId.make(number.toString(36)))
 
-/** Also where the entity ends in the middle of a call, which interrupts that. */
+/** Maps a timeout to `away`, and likewise the interruption caused by an entity that stops during the call. */
 const inTime = (call: Effect.Effect<Placement, unknown>) =>
   Effect.catchAllCause(Effect.timeout(call, answerWithinMs), (cause) => {
     const error = Cause.squash(cause)

@@ -1,4 +1,7 @@
-/** The engine, `Sharding` of @effect/cluster, over hostless' links and registry: one port, and it runs in virtual time too. */
+/**
+ * Runs `Sharding` from @effect/cluster over hostless links and the registry, so that it needs no extra port and works
+ * in virtual time.
+ */
 import { RunnerUnavailable } from "@effect/cluster/ClusterError"
 import * as Envelope from "@effect/cluster/Envelope"
 import * as MachineId from "@effect/cluster/MachineId"
@@ -28,7 +31,7 @@ const encodeRequest = Schema.encode(Envelope.PartialEncodedRequest)
 
 type Self = Pick<Member, "group" | "peerId">
 
-/** Whatever goes wrong, the runner is unavailable: then the engine asks again, whoever has the shard by then. */
+/** Reports every failure as `RunnerUnavailable`, so that `Sharding` retries with the shard's current owner. */
 const runners = Layer.scoped(
   Runners.Runners,
   Effect.flatMap(Calls, ({ ask }) =>
@@ -37,7 +40,8 @@ const runners = Layer.scoped(
       notify: () => Effect.void,
       onRunnerUnavailable: () => Effect.void,
       send: ({ address, message }) =>
-        // The other kind acknowledges a stream, or interrupts a call: there are none, and calls end by themselves.
+        // Other messages acknowledge streams or interrupt calls. There are no streams here, and calls time out on their
+        // own.
         message._tag !== "OutgoingRequest" ? Effect.void : Message.serializeRequest(message).pipe(
           Effect.flatMap(encodeRequest),
           Effect.flatMap((request) => ask(address.host.split("/")[0] as PeerId, "entity", written(request))),
@@ -49,7 +53,7 @@ const runners = Layer.scoped(
     }))
 )
 
-/** Hands the calls of others to this runner's entities. */
+/** Forwards calls from peers to this runner's entities. */
 export const serve = Effect.map(
   Effect.all([Calls, Sharding.Sharding]),
   ([calls, sharding]) =>
@@ -71,8 +75,9 @@ export const serve = Effect.map(
 )
 
 /**
- * A `RunnerStorage` that lists the runners of a group and holds no lock: all that a gateway needs. Runners come and go by
- * `core/standby/Membership`, so what the engine says of that is passed over; it only insists on finding `self` in the list.
+ * A `RunnerStorage` that lists a group's runners and holds no locks, which is all that a gateway needs. Membership is
+ * managed by `core/standby/Membership`, so registrations from `Sharding` are ignored. `Sharding` does require `self` to
+ * be in the list.
  */
 export const listing = (registry: () => Registry, group: string, self: Self | null): RunnerStorage["Type"] => {
   const entry = (member: Self, isHealthy: boolean) =>
@@ -100,7 +105,9 @@ export const listing = (registry: () => Registry, group: string, self: Self | nu
   }
 }
 
-/** `self` null: as a client only. Lists and refreshes are answered from memory, so they may be frequent, and are never late. */
+/**
+ * With `self` null, runs as a client only. Lists and refreshes are served from memory, so short intervals are cheap.
+ */
 export const layer = (group: string, self: Self | null) =>
   Layer.fresh(Sharding.layer.pipe(
     Layer.provide(runners),

@@ -1,4 +1,4 @@
-/** Registry and journal as the state machine of a Raft log. A request that is larger than a command goes in pieces. */
+/** The registry and journal as a Raft state machine. A request larger than one command is split into pieces. */
 import { Schema } from "effect"
 import { Store } from "../../core/standby/Store.ts"
 import { joined } from "../../protocol/Bytes.ts"
@@ -11,14 +11,17 @@ import { JournalRows, Registry, StorageRequest } from "../../protocol/Registry.t
 import type { StateMachineService } from "../../services/StateMachine.ts"
 
 const pieceBytes = commandBytesMax - 256
-/** Pieces of requests that were given up stay until so many others wait. */
+/** Pieces of abandoned requests are evicted once this many pieces are waiting. */
 const piecesMax = 2 * Math.ceil(bodyBytesMax / pieceBytes)
 
 const Piece = Schema.Struct({ from: PeerId, id: Count, at: Count, of: Count, bytes: bytesUpTo(pieceBytes) })
 const readPiece = bodyReader(Piece)
 export const readRequest = bodyReader(StorageRequest)
 
-/** A snapshot is one head and then each room's journal, all as frames: together they may be larger than one. */
+/**
+ * A snapshot is a header, the waiting pieces and each room's journal. Each is its own frame, because the total may
+ * exceed the frame limit.
+ */
 const readHead = bodyReader(Schema.Struct({ registry: Registry, pieces: Count }))
 const readJournal = bodyReader(Schema.Tuple(Schema.String, JournalRows))
 
@@ -33,7 +36,7 @@ function* framesOf(bytes: Uint8Array): Generator<Uint8Array> {
   for (let at = 0; at < bytes.length;) yield bytes.subarray(at + 4, at += 4 + view.getUint32(at))
 }
 
-/** The commands, which may be applied in any order. */
+/** Splits a request into commands, which may be applied in any order. */
 export const piecesOf = (from: PeerId, id: number, request: StorageRequest): ReadonlyArray<Uint8Array> => {
   const bytes = encodeBody(request, "msgpack")
   const of = Math.ceil(bytes.length / pieceBytes)
@@ -48,7 +51,7 @@ export class StorageMachine implements StateMachineService {
   store = new Store()
   private waiting: ReadonlyArray<typeof Piece.Type> = []
 
-  /** One byte: 1 where this piece has completed a request, of which nothing was fenced. */
+  /** Returns one byte: 1 if this piece completed a request and none of it was fenced. */
   readonly apply = (command: Uint8Array): Uint8Array => {
     const piece = readPiece(command)
     const request = piece && this.complete(piece)

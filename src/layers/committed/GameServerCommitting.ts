@@ -1,6 +1,6 @@
 /**
- * `GameServer` of a committed game: what this node's screens want is proposed to the log from here, whoever leads, and has
- * no effect before it is committed. While this node leads, it sees to the rooms besides.
+ * `GameServer` for committed games. Each node proposes its own clients' requests to the Raft log, and a request has no
+ * effect until it is committed. The leader also does the rooms' housekeeping.
  */
 import { Clock, Duration, Effect, Either, Layer, PubSub, Random, Stream } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
@@ -17,12 +17,12 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, every, organ, repeatedly } from "../../services/Organs.ts"
 import { RaftGroup } from "../../services/RaftGroup.ts"
 import * as Succession from "../ticking/Succession.ts"
-import { Caretaker, type Opening } from "./Caretaker.ts"
+import { ClientRequests } from "./ClientRequests.ts"
+import { Housekeeping, type Opening } from "./Housekeeping.ts"
+import { ProposalQueue } from "./ProposalQueue.ts"
 import { decodeOutcomes, Rooms } from "./Rooms.ts"
-import { Taking } from "./Taking.ts"
-import { Wishes } from "./Wishes.ts"
 
-/** Entries that a successor may still have on its way when it is named. */
+/** A follower may lag by this many entries and still be chosen as successor. */
 const inStepEntries = 64
 
 const inStep = (lag: ReadonlyMap<PeerId, number>): ReadonlyArray<PeerId> =>
@@ -41,42 +41,48 @@ export const layer = Layer.scoped(
     const clock = yield* Clock.clockWith(Effect.succeed)
     const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
 
-    const wishes = new Wishes(self, config.inputsPerTick)
-    const caretaker = new Caretaker(config)
+    const queue = new ProposalQueue(self, config.inputsPerTick)
+    const housekeeping = new Housekeeping(config)
     const refusals = yield* PubSub.sliding<SeatRefused>(refusalsMax)
-    const taking = new Taking(self, rooms, wishes, guard(game.Input), (refusal) => void refusals.unsafeOffer(refusal))
+    const requests = new ClientRequests(
+      self,
+      rooms,
+      queue,
+      guard(game.Input),
+      (refusal) => void refusals.unsafeOffer(refusal)
+    )
     /** Open while there may be something to propose. */
     const work = yield* Effect.makeLatch(false)
-    /** Open since something changed that a leader may have to see to. */
+    /** Open when something has changed that may need housekeeping. */
     const changed = yield* Effect.makeLatch(false)
 
     // ---------------------------------------------------------------- proposing
 
     const propose = Effect.gen(function*() {
       const place = group.now()
-      // Without a group nothing can be proposed: it waits.
+      // Nothing can be proposed until this node has joined a group.
       if (place === null) return yield* Effect.sleep(Duration.millis(config.repeatMs))
-      const gathered = wishes.gather()
+      const gathered = queue.gather()
       if (gathered === null) return
       const result = yield* Effect.either(place.log.propose(gathered.bytes))
-      if (Either.isLeft(result)) yield* Effect.logDebug(`a command came to nothing: ${result.left.detail}`)
-      wishes.settle(gathered, Either.isRight(result) ? decodeOutcomes(result.right) : null)
+      if (Either.isLeft(result)) yield* Effect.logDebug(`proposal failed: ${result.left.detail}`)
+      queue.settle(gathered, Either.isRight(result) ? decodeOutcomes(result.right) : null)
       yield* work.open
     })
 
     yield* organ(
-      "the proposals",
+      "Raft proposer",
       Effect.forever(Effect.gen(function*() {
         yield* work.await
-        // Whoever else wants something now is in the same command.
+        // Yield first, so that concurrent requests are batched into one command.
         yield* Effect.yieldNow()
         yield* work.close
         yield* propose
       }))
     )
-    rooms.watch({ begun: () => wishes.forgetInputs() })
+    rooms.watch({ begun: () => queue.forgetInputs() })
 
-    // ---------------------------------------------------------------- what screens want
+    // ---------------------------------------------------------------- client requests
 
     const moderator = yield* Moderator
     const opening = Effect.map(
@@ -87,17 +93,17 @@ export const layer = Layer.scoped(
     const submit = (say: (reign: ReignRef) => InputMessage) =>
       Effect.flatMap(opening, (opening) => {
         const { reign } = election.now()
-        taking.take(say(reign === null ? nobody : ref(reign)), opening)
+        requests.take(say(reign === null ? nobody : ref(reign)), opening)
         return work.open
       })
 
-    // ---------------------------------------------------------------- what a leader sees to
+    // ---------------------------------------------------------------- leader housekeeping
 
-    const care = Effect.gen(function*() {
+    const keepHouse = Effect.gen(function*() {
       const { cause, reign, role } = election.now()
-      if (role !== "host" || reign === null) return caretaker.rest()
+      if (role !== "host" || reign === null) return housekeeping.reset()
       const health = yield* detector.health
-      const wanted = caretaker.look({
+      const wanted = housekeeping.due({
         self,
         reign: ref(reign),
         cause,
@@ -107,22 +113,22 @@ export const layer = Layer.scoped(
         nowMs: nowMs(),
         opening: yield* opening
       })
-      for (const wish of wanted) wishes.add(wish)
+      for (const wish of wanted) queue.add(wish)
       if (wanted.length > 0) yield* work.open
     })
-    yield* organ("what a leader sees to", repeatedly(Effect.all([changed.await, changed.close, care])))
+    yield* organ("leader housekeeping", repeatedly(Effect.all([changed.await, changed.close, keepHouse])))
     yield* organ(
-      "the clock of a leader",
+      "housekeeping timer",
       every(config.repeatMs, Effect.sync(() => election.now().role === "host" && changed.unsafeOpen()))
     )
     yield* election.watch(() => changed.open)
     yield* detector.watch((change) => change._tag === "reported" ? Effect.void : changed.open)
 
-    // ---------------------------------------------------------------- handing over
+    // ---------------------------------------------------------------- handover
 
-    yield* errand("the offers of a reign", Stream.runForEach(election.offers, ({ reign }) => election.takeOver(reign)))
+    yield* errand("handover offers", Stream.runForEach(election.offers, ({ reign }) => election.takeOver(reign)))
 
-    /** What Raft commits a majority holds: whoever is made leader has it, or is not made leader. */
+    /** Lag only matters for speed here: Raft never elects a node that lacks a committed entry. */
     const lag = Effect.suspend((): Effect.Effect<ReadonlyMap<PeerId, number>> =>
       group.now()?.log.lag ?? Effect.succeed(new Map())
     )
@@ -133,8 +139,7 @@ export const layer = Layer.scoped(
       submit,
       refusals: Stream.fromPubSub(refusals),
       followers,
-      // One log carries all rooms.
-      lag: () => lag,
+      lag: () => lag, // All rooms share one log.
       retire: Succession.retire({
         heirs,
         handOver: (to) => election.handOver(to, []),
@@ -142,7 +147,7 @@ export const layer = Layer.scoped(
         detector,
         withinMs: config.handoverMs
       }),
-      counters: Effect.sync(() => ({ ...taking.counters, eventsResent: 0, snapshotsSent: 0 }))
+      counters: Effect.sync(() => ({ ...requests.counters, eventsResent: 0, snapshotsSent: 0 }))
     }
   })
 )

@@ -1,6 +1,6 @@
 /**
- * `Replica` of a committed game: what this node's log has committed is folded, and shown at once, since nothing takes it
- * back any more.
+ * `Replica` for committed games. It applies committed entries and publishes the result immediately, because a committed
+ * entry is never undone.
  */
 import { Clock, Effect, Layer, PubSub, Stream } from "effect"
 import { CommittedReigns } from "../../core/replica/CommittedReigns.ts"
@@ -32,21 +32,24 @@ export const layer = Layer.scoped(
     const notices = yield* PubSub.sliding<Stream.Stream.Success<ReplicaService["notices"]>>(64)
     const reigns = new CommittedReigns()
     const counters = { framesFenced: 0, inputsApplied: 0, regressions: 0, lossesTold: 0 }
-    /** What screens were shown last: of another log, as long as this node reads the present one up. */
+    /**
+     * The last state published to clients. After a change of group it comes from the old log until this node has caught
+     * up with the new one.
+     */
     const shown = new Map<RoomId, Room.RoomState>()
     const screens = new ShownRooms((room) => shown.get(room))
-    /** Whether anything that was shown has been taken back since the last reign. */
+    /** Whether any published state has been undone since the last host change. */
     let parted = false
 
-    const tellEnd = yield* RoomEnds.make(notices)
+    const reportEnd = yield* RoomEnds.make(notices)
     const show = (state: Room.RoomState): void => {
       const before = shown.get(state.room)
       if (before !== undefined) {
-        // Not there yet: screens know more.
+        // Still catching up: clients have already seen a later state.
         if (Room.compareHeads(state, before) <= 0) return
         if (Room.follows(state, before)) {
           const why = state.predecessor?.why
-          if (why !== undefined) tellEnd({ room: state.room, why, fault: null })
+          if (why !== undefined) reportEnd({ room: state.room, why, fault: null })
         } else if (state.seed !== before.seed || !Room.contains(state, before)) {
           parted = true
           counters.lossesTold++
@@ -60,7 +63,7 @@ export const layer = Layer.scoped(
     }
 
     rooms.watch({
-      ended: tellEnd,
+      ended: reportEnd,
       folded: (state, event) => {
         if (event._tag === "tick") counters.inputsApplied += event.inputs.length
         show(state)
@@ -90,7 +93,7 @@ export const layer = Layer.scoped(
     )
     yield* election.weigh(() => weigh(rooms.present().values()))
     yield* detector.tellHeld(() => election.now().role === "electing" ? 0 : held(rooms.present().values()))
-    // What was shown is in the log, which any majority of its voters has.
+    // Published state is committed, so any majority of the voters holds it.
     yield* election.holders(() => {
       const place = group.now()
       return new Set([...place?.voters ?? [], ...place?.learners ?? []])

@@ -1,6 +1,6 @@
 /**
- * The rooms of the log that this node is in, as the state machine of that log. A node that gets into another group begins
- * with none, and folds that one's.
+ * The rooms of a committed game, as the state machine of this node's Raft log. A node that joins another group starts
+ * with no rooms and applies that group's log.
  */
 import { Context, Effect, Layer } from "effect"
 import { CommittedRooms, type Observer } from "../../core/CommittedRooms.ts"
@@ -19,24 +19,24 @@ const readOutcomes = bodyReader(Outcomes)
 const readSnapshot = bodyReader(CommittedSnapshot)
 
 export const encodeCommand = (command: Command): Uint8Array => encodeBody(command, "msgpack")
-/** Empty where the log took it for none. */
+/** Returns an empty list if the command was invalid. */
 export const decodeOutcomes = (bytes: Uint8Array): ReadonlyArray<Outcome> => readOutcomes(bytes) ?? []
 
-/** Told of what happens to the present rooms, one thing after the other, synchronously. */
+/** Receives changes to the current rooms, synchronously and in order. */
 export interface RoomsWatcher extends Observer {
-  /** A snapshot took the place of all that was folded. */
+  /** A snapshot has replaced the whole state. */
   readonly restored: (rooms: ReadonlyMap<RoomId, RoomState>) => void
-  /** This node is in another log, of which it has folded nothing yet. */
+  /** This node has switched to another log and has not applied any of it yet. */
   readonly begun: () => void
 }
 
 export interface RoomsService {
-  /** The state machine of a log that this node gets into: from now on its rooms are the present ones. */
+  /** Creates the state machine for a log that this node is joining. Its rooms become the current ones. */
   readonly machine: () => StateMachineService
   readonly present: () => ReadonlyMap<RoomId, RoomState>
-  /** The newest reign that is committed. */
+  /** The newest committed `Reign`. */
   readonly reign: () => ReignRef | null
-  /** Never ends. */
+  /** Registers a watcher for the lifetime of the layer. */
   readonly watch: (watcher: Partial<RoomsWatcher>) => void
 }
 
@@ -53,16 +53,16 @@ export const layer = Layer.effect(
     let present: CommittedRooms | null = null
 
     const machine = (): StateMachineService => {
-      const tell = (what: (watcher: Partial<RoomsWatcher>) => void): void => {
+      const notify = (what: (watcher: Partial<RoomsWatcher>) => void): void => {
         if (present === rooms) { for (const watcher of watchers) what(watcher) }
       }
       const rooms = new CommittedRooms(game, isInput, {
-        folded: (state, event) => tell((watcher) => watcher.folded?.(state, event)),
-        reigned: (reign, cause) => tell((watcher) => watcher.reigned?.(reign, cause)),
-        ended: (end) => tell((watcher) => watcher.ended?.(end))
+        folded: (state, event) => notify((watcher) => watcher.folded?.(state, event)),
+        reigned: (reign, cause) => notify((watcher) => watcher.reigned?.(reign, cause)),
+        ended: (end) => notify((watcher) => watcher.ended?.(end))
       })
       present = rooms
-      tell((watcher) => watcher.begun?.())
+      notify((watcher) => watcher.begun?.())
       return {
         apply: (bytes) => {
           const command = readCommand(bytes)
@@ -70,14 +70,14 @@ export const layer = Layer.effect(
         },
         snapshot: () => encodeBody(rooms.snapshot(), "msgpack"),
         restore: (bytes) => {
-          // Before the first command there is no state to speak of.
+          // The snapshot before the first command is empty.
           if (bytes.length === 0) return
           const snapshot = readSnapshot(bytes)
           if (snapshot === null || !snapshot.rooms.every((room) => isState(room.game))) {
-            throw new Error(`a snapshot that is none of rooms of ${game.name}`)
+            throw new Error(`The Raft snapshot does not contain valid rooms of ${game.name}.`)
           }
           rooms.restore(snapshot)
-          tell((watcher) => watcher.restored?.(rooms.rooms))
+          notify((watcher) => watcher.restored?.(rooms.rooms))
         }
       }
     }

@@ -1,6 +1,6 @@
 /**
- * The rooms that a gateway's screens want, each followed at its owner: once, however many screens there are. Whatever ends or goes wrong,
- * the answer is to watch again, saying how far the log here goes. Synchronous.
+ * The rooms that a gateway's clients use. Each has one subscription at its owner, however many clients there are. The
+ * recovery from every failure is the same: subscribe again, stating the local head of the log. Synchronous.
  */
 import { Unreadable } from "../../core/codec/Bits.ts"
 import { logsCodec } from "../../core/codec/Logs.ts"
@@ -21,25 +21,27 @@ import type { Measure } from "../cluster/ClusterMetrics.ts"
 import type { Post } from "../cluster/Post.ts"
 import { shardOf } from "../cluster/Ring.ts"
 
-/** A room of which nothing comes for so long is watched again. */
+/** Resubscribe to a room after this long without a message. */
 const againMs = 500
-/** A room is followed for so long after its last screen: that one's seat is given up meanwhile. */
+/** How long a subscription outlives its last client, which leaves time to release that client's seat. */
 const lingerMs = 3_000
 
 export interface Attached {
   readonly shard: number
   users: number
   usedAtMs: number
-  /** What it is to be opened with if it is not there, null for the game's usual options; undefined: nobody wants that. */
+  /**
+   * Options for opening the room if it does not exist. Null means the game's defaults; undefined means do not open it.
+   */
   options: RoomOptions | null | undefined
-  /** Whom it is watched at, and when that was said or answered last. */
+  /** The owner that holds the subscription, and the time of the last request or response. */
   reign: ReignRef | null
   heardAtMs: number
-  /** The last tick that was shown, for interregna. */
+  /** The last tick published, for measuring failover time. */
   last: { reign: ReignRef; clock: number; atMs: number; isLost: boolean } | null
 }
 
-interface Ground extends Omit<Observer, "folded"> {
+interface Dependencies extends Omit<Observer, "folded"> {
   readonly game: AnyGame
   readonly group: string
   readonly post: Post
@@ -54,7 +56,7 @@ export class AttachedRooms {
   readonly folding: Folding
   private readonly isState: (state: unknown) => boolean
 
-  constructor(private readonly ground: Ground) {
+  constructor(private readonly ground: Dependencies) {
     const { ended, game, shown } = ground
     this.isState = guard(game.State)
     const lost: Observer["lost"] = (room, what) => {
@@ -67,7 +69,7 @@ export class AttachedRooms {
 
   readonly stateOf = (room: RoomId): Room.RoomState | null => this.folding.rooms.get(room)?.state ?? null
 
-  /** It is followed from now on, and for a while after the last such call or user. */
+  /** Subscribes to the room. The subscription lasts until `lingerMs` after the last call or user. */
   want(room: RoomId): Attached {
     const usedAtMs = this.ground.post.nowMs()
     let attached = this.all.get(room)
@@ -88,7 +90,10 @@ export class AttachedRooms {
     return attached
   }
 
-  /** How the room is to be opened where no runner has it. One that was played here may have died before the journal had it. */
+  /**
+   * Options for opening the room if no runner has it. A room that was played here may have been lost before it reached
+   * the journal.
+   */
   optionsOf(room: RoomId): RoomOptions | null | undefined {
     const state = this.stateOf(room)
     const wanted = state === null ? this.all.get(room)?.options : state.options
@@ -105,7 +110,7 @@ export class AttachedRooms {
     if (reign !== null) post.send(reign.host, { _tag: "watch", room, epoch: reign.epoch, head: from && headOf(from) })
   }
 
-  /** After each change of the registry, and now and then. `relinked`: a runner whose link is new. */
+  /** Call periodically and after each registry change. `relinked` is a runner whose link has just been replaced. */
   look(relinked?: PeerId): void {
     const { post } = this.ground
     const nowMs = post.nowMs()
@@ -124,7 +129,7 @@ export class AttachedRooms {
   events(from: PeerId, { bits, epochs }: ShardMessageOf<"events">): void {
     const { game, post, reject } = this.ground
     const read = logsCodec(game.Input).unpack(bits)
-    if (read instanceof Unreadable) return reject(from, "events that cannot be read")
+    if (read instanceof Unreadable) return reject(from, "undecodable events")
     const nowMs = post.nowMs()
     for (const [at, log] of read.logs.entries()) {
       if (this.isOwner(from, log.room, epochs[at]!)) this.follow(log, epochs[at]!, nowMs)
@@ -133,7 +138,7 @@ export class AttachedRooms {
 
   room(from: PeerId, { epoch, state }: ShardMessageOf<"room">): void {
     if (!this.isOwner(from, state.room, epoch)) return
-    if (!this.isState(state.game)) return this.ground.reject(from, "a room that cannot be")
+    if (!this.isState(state.game)) return this.ground.reject(from, "an invalid room")
     const before = this.stateOf(state.room)
     if (before !== null && Room.compareHeads(state, before) < 0) return
     if (this.folding.adopt(state, state.reign)) this.show(state, this.ground.post.nowMs())
@@ -152,7 +157,8 @@ export class AttachedRooms {
   private follow(log: LogEvents, epoch: Epoch, nowMs: number): void {
     const { digest, events, room } = log
     const before = this.stateOf(room)
-    // Without the reign's first event their numbers may fit by chance, where a snapshot was lost with its link.
+    // Wait for the epoch's first event. If a snapshot was lost with its link, later sequence numbers could match by
+    // accident.
     if (before === null || (before.reign.epoch !== epoch && !events.some(({ _tag }) => _tag === "reigned"))) return
     const fresh = events[0]!.seq > before.seq ? log : { ...log, events: events.filter(({ seq }) => seq > before.seq) }
     if (this.folding.follow(before.reign, fresh) !== "held") return
@@ -174,7 +180,7 @@ export class AttachedRooms {
     const cause: ReignCause = this.lockOf(attached)!.cause
     const interregnumMs = nowMs - last.atMs
     this.ground.measure("interregna", interregnumMs / 1_000, cause)
-    // Of a planned move players need not know.
+    // Players are not notified of a planned move.
     if (cause === "handover") return
     const change = { room, epoch: reign.epoch, from: last.reign, to: reign, interregnumMs, nothingLost: !last.isLost }
     this.ground.hostChanged({ ...change, cause: cause === "start" ? "crash" : cause })

@@ -1,4 +1,7 @@
-/** A gateway's rooms as its `GameClient` needs them: followed while somebody looks, opened when somebody wants to play. */
+/**
+ * Adapts a gateway's rooms for its `GameClient`: a room is followed while a client watches it, and opened when a client
+ * wants to play.
+ */
 import { Effect, Either, PubSub, Stream } from "effect"
 import { roomsMax } from "../../protocol/Event.ts"
 import type { Epoch, RoomId } from "../../protocol/Ids.ts"
@@ -19,7 +22,7 @@ import * as RoomEnds from "../ticking/RoomEnds.ts"
 import { ShownRooms } from "../ticking/ShownRooms.ts"
 import { type Attached, AttachedRooms } from "./AttachedRooms.ts"
 
-/** So many calls of entities at a time. */
+/** Maximum concurrent entity calls. */
 const callsMax = 32
 
 export const make = Effect.fnUntraced(
@@ -28,7 +31,7 @@ export const make = Effect.fnUntraced(
     const notices = yield* PubSub.sliding<Stream.Stream.Success<Rooms["notices"]>>(2 * roomsMax)
     const changes = yield* PubSub.sliding<Stream.Stream.Success<Rooms["notices"]>>(roomsMax)
     const refusals = yield* PubSub.sliding<Stream.Stream.Success<Wishes["refusals"]>>(refusalsMax)
-    const run = yield* runner("the rooms that are woken")
+    const run = yield* runner("room wake-ups")
     const inTurn = (yield* Effect.makeSemaphore(callsMax)).withPermits(1)
     const screens: ShownRooms = new ShownRooms((room) => rooms.stateOf(room))
     const rooms = new AttachedRooms({
@@ -50,10 +53,10 @@ export const make = Effect.fnUntraced(
     )
 
     const waking = new Set<RoomId>()
-    /** Why a room was not opened the last time. */
+    /** Why the last attempt to open a room failed. */
     const refused = new WeakMap<Attached, SeatError["reason"]>()
 
-    /** Its owner does not have it: its entity is asked. */
+    /** Asks the room's entity to load or open it, because its owner does not have it in memory. */
     const wake = (room: RoomId): void => {
       const attached = rooms.all.get(room)
       if (attached === undefined || waking.has(room)) {
@@ -92,7 +95,7 @@ export const make = Effect.fnUntraced(
       ends: Stream.fromPubSub(notices)
     }
 
-    /** The room of a wish tells its reign, so that is put in afterwards. */
+    /** A placeholder: the real `Reign` depends on the message's room and is filled in afterwards. */
     const unknown = { epoch: 0 as Epoch, host: peerId }
     const wishes: Wishes = {
       refusals: Stream.fromPubSub(refusals),

@@ -1,4 +1,4 @@
-/** A gateway, between its links and its screens: a `GameClient` for the rooms of all runners. It holds nothing that they do not. */
+/** The core of a gateway: a `GameClient` for the rooms of all runners. It holds no state that the runners lack. */
 import { RunnerStorage } from "@effect/cluster/RunnerStorage"
 import { Context, Effect, Layer, SubscriptionRef } from "effect"
 import { isRetiring } from "../../core/standby/Registry.ts"
@@ -21,7 +21,7 @@ import * as Ring from "../cluster/Ring.ts"
 import * as RoomEntity from "../cluster/RoomEntity.ts"
 import * as ShardingLinks from "../cluster/ShardingLinks.ts"
 import * as Attaching from "./Attaching.ts"
-import * as GatewayPicture from "./GatewayPicture.ts"
+import * as GatewayView from "./GatewayView.ts"
 
 const lookEveryMs = 250
 const clusterEveryMs = 1_000
@@ -34,8 +34,8 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
   const sharding = yield* Layer.build(Layer.provide(ShardingLinks.layer(group, null), listing))
   const placement = yield* Effect.provide(RoomEntity.placement(group), sharding)
   const { replica, rooms, states, use, wake, wishes } = yield* Attaching.make(group, post, placement, measure)
-  const picture = yield* GatewayPicture.make(group, () => states().map((state) => summaryOf(game, state)))
-  const { client, giveUpOrphans } = yield* OverReplica.make(replica, wishes, picture.nameOf)
+  const view = yield* GatewayView.make(group, () => states().map((state) => summaryOf(game, state)))
+  const { client, giveUpOrphans } = yield* OverReplica.make(replica, wishes, view.nameOf)
 
   known.watch(() => rooms.look())
   yield* post.watch((peer, isFresh) => {
@@ -43,7 +43,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
     post.send(peer, { _tag: "gateway", group })
     rooms.look(peer)
   })
-  const hear = (from: PeerId, message: ShardMessage): unknown => {
+  const handle = (from: PeerId, message: ShardMessage): unknown => {
     switch (message._tag) {
       case "events":
         return rooms.events(from, message)
@@ -52,21 +52,21 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
       case "absent":
         return wake(message.room)
       case "lobby":
-        return picture.lobbies.set(from, message)
+        return view.lobbies.set(from, message)
       case "registry":
         return known.hear(message)
     }
   }
   yield* organ(
-    "what takes shards",
-    repeatedly(Effect.map(queues.take("shards"), (all) => all.forEach(({ from, message }) => hear(from, message))))
+    "shard message handler",
+    repeatedly(Effect.map(queues.take("shards"), (all) => all.forEach(({ from, message }) => handle(from, message))))
   )
-  yield* organ("the look at rooms", every(lookEveryMs, Effect.sync(() => rooms.look())))
+  yield* organ("room subscriptions", every(lookEveryMs, Effect.sync(() => rooms.look())))
 
-  const cluster = yield* SubscriptionRef.make(yield* picture.lookAround)
+  const cluster = yield* SubscriptionRef.make(yield* view.current)
   let received = new Map<PeerId, number>()
   yield* organ(
-    "the picture of the cluster",
+    "cluster view",
     every(
       clusterEveryMs,
       Effect.gen(function*() {
@@ -77,7 +77,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
           [...received].reduce((sum, [peer, bytes]) => sum + Math.max(0, bytes - (before.get(peer) ?? 0)), 0)
         )
         yield* links.broadcast(post.health.keys(), "shards", { _tag: "gateway", group })
-        yield* SubscriptionRef.set(cluster, yield* picture.lookAround)
+        yield* SubscriptionRef.set(cluster, yield* view.current)
         yield* giveUpOrphans
       })
     )

@@ -1,4 +1,4 @@
-/** The state machine with its table of sessions before it, and both as one snapshot. */
+/** Applies committed entries to the state machine, deduplicated by a session table, and snapshots both together. */
 import { Schema } from "effect"
 import { Packr } from "msgpackr/pack"
 import type { Entry, Snapshot } from "../../core/raft/Entry.ts"
@@ -10,9 +10,9 @@ import { parse } from "./Command.ts"
 import type { CommittedWindow } from "./CommittedWindow.ts"
 import type { ProposalWindow } from "./ProposalWindow.ts"
 
-/** Whoever runs the log, and what leaders have noted there for it. As with a state machine: no clock, no chance. */
+/** Receives notes: metadata that leaders append for the log's owner. Like a state machine, it must be deterministic. */
 export interface Notes {
-  /** `term`: of the leader that noted it; there is one in a term. */
+  /** `term` is the term of the leader that wrote the note. */
   readonly apply: (note: { readonly index: number; readonly term: number; readonly body: Uint8Array }) => void
   readonly snapshot: () => Uint8Array
   readonly restore: (snapshot: Uint8Array) => void
@@ -20,17 +20,20 @@ export interface Notes {
 
 const nothing = new Uint8Array(0)
 
-/** Of a log in which nobody notes anything. */
+/** For a log that has no notes. */
 const noNotes: Notes = { apply: () => {}, snapshot: () => nothing, restore: () => {} }
 
 const packr = new Packr({ useRecords: false, copyBuffers: true })
 
 const Bytes = Schema.Uint8ArrayFromSelf
 const Session = Schema.Tuple(Schema.String, Count, Schema.Array(Schema.Tuple(Count, Bytes)))
-/** The sessions, the machine's state, the notes. */
+/** The sessions, the state machine's snapshot and the notes' snapshot. */
 const isState = guard(Schema.Tuple(Schema.Array(Session), Bytes, Bytes))
 
-/** A snapshot's content; null where the bytes are none. An empty one stands for the state before the first command. */
+/**
+ * Decodes a snapshot, or returns null if it is invalid. An empty snapshot stands for the state before the first
+ * command.
+ */
 export const decodeState = (bytes: Uint8Array) => {
   try {
     const state: unknown = packr.unpack(bytes)
@@ -41,16 +44,16 @@ export const decodeState = (bytes: Uint8Array) => {
 }
 
 export class Applied {
-  /** Everything up to here is in the state. */
+  /** Index of the last applied entry. */
   index = 0
-  /** Of commands, since the last snapshot was made or taken. */
+  /** Command bytes applied since the last snapshot was created or restored. */
   bytes = 0
   private sessions: Sessions<Uint8Array>
 
   constructor(
     private readonly machine: StateMachineService,
     private readonly bounds: Bounds,
-    /** Who waits for what is applied, and where it is told. */
+    /** Both windows are notified of each applied command. */
     private readonly proposals: ProposalWindow,
     private readonly committed: CommittedWindow,
     private readonly notes: Notes = noNotes
@@ -98,7 +101,7 @@ export class Applied {
 
   restore({ data, index }: Snapshot): void {
     const state = decodeState(data)
-    if (state === null) throw new Error(`the snapshot at ${index} is none of a state machine with sessions`)
+    if (state === null) throw new Error(`The Raft snapshot at index ${index} cannot be decoded.`)
     this.index = index
     this.bytes = 0
     const [sessions, machine, notes] = state

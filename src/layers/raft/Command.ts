@@ -1,10 +1,11 @@
 /**
- * How commands stand in the log: one that opens a session, or one of a session with its number (dissertation, 6.3). A
- * session's id is the index of the entry that opened it, so that no late copy of that entry can open it again after it
- * was forgotten. And what a leader notes there for whoever runs the log, which the state machine never sees.
+ * The encoding of commands in the log. A command either opens a session or belongs to one and carries a sequence number
+ * (dissertation, 6.3). A session's id is the index of the entry that opened it, so a late duplicate of that entry
+ * cannot reopen an expired session. A third kind, the note, is metadata from a leader that the state machine never
+ * sees.
  */
 
-/** Before a command's own bytes: kind, session, number, acknowledged. */
+/** The header before a command's body: kind, session, number, acknowledged. */
 export const headerBytes = 19
 const kindOpen = 0
 const kindNumbered = 1
@@ -13,7 +14,7 @@ const integerBytes = 6
 const nonceBytes = 16
 
 export type Command =
-  /** `nonce`: by which its proposer knows it again. */
+  /** The proposer recognises its own entry by `nonce`. */
   | { readonly _tag: "open"; readonly nonce: string }
   | {
     readonly _tag: "numbered"
@@ -22,10 +23,10 @@ export type Command =
     readonly acknowledged: number
     readonly body: Uint8Array
   }
-  /** A leader's own: no other node may propose it. */
+  /** Only a leader may append a note. */
   | { readonly _tag: "note"; readonly body: Uint8Array }
 
-/** `nonce`: 16 characters of ASCII. */
+/** `nonce` is 16 ASCII characters. */
 export const open = (nonce: string): Uint8Array => {
   const bytes = Buffer.alloc(1 + nonceBytes)
   bytes[0] = kindOpen
@@ -50,12 +51,12 @@ export const note = (body: Uint8Array): Uint8Array => {
   return bytes
 }
 
-/** Without a view of the bytes: each would be one more object per command and node. */
+/** Avoids a DataView, which would allocate one more object per command on every node. */
 const integerAt = (bytes: Uint8Array, at: number): number =>
   (bytes[at]! * 0x100 + bytes[at + 1]!) * 0x1_0000_0000
   + ((bytes[at + 2]! << 24 | bytes[at + 3]! << 16 | bytes[at + 4]! << 8 | bytes[at + 5]!) >>> 0)
 
-/** Null: these bytes are no command. */
+/** Returns null if the bytes are not a valid command. */
 export const parse = (bytes: Uint8Array): Command | null => {
   if (bytes[0] === kindOpen && bytes.length === 1 + nonceBytes) {
     return { _tag: "open", nonce: String.fromCharCode(...bytes.subarray(1)) }

@@ -1,18 +1,18 @@
-/** The newest of what was committed, for readers that each go at their own pace. */
+/** A bounded buffer of recently committed commands, which each reader consumes at its own pace. */
 import { Chunk, Effect, Option, Stream } from "effect"
 import { type Committed, RaftLogError } from "../../services/RaftLog.ts"
 
-/** The most items that a reader is given at once. */
+/** Maximum items per chunk. */
 const chunkMax = 1_024
 
 export class CommittedWindow {
   private items: Array<Committed> = []
   private bytes = 0
-  /** How many items came before those that are kept. */
+  /** Number of items dropped so far. */
   private base = 0
-  /** Of the last item that is not kept. */
+  /** Log index of the last dropped item. */
   private droppedIndex = -1
-  /** Open since something was added, or this has ended. */
+  /** Opens when an item is added or the window ends. */
   private readonly news = Effect.unsafeMakeLatch(false)
   private error: RaftLogError | null = null
 
@@ -21,7 +21,7 @@ export class CommittedWindow {
   add(item: Committed): void {
     this.items.push(item)
     this.bytes += sizeOf(item)
-    // A quarter at a time, since that moves the rest.
+    // Drop a quarter at a time, because each drop shifts the remaining items.
     if (this.items.length <= this.itemsMax && this.bytes <= this.bytesMax) return
     const count = Math.max(1, this.items.length >>> 2)
     const dropped = this.items.splice(0, count)
@@ -30,7 +30,7 @@ export class CommittedWindow {
     this.droppedIndex = dropped.at(-1)!.index
   }
 
-  /** Tells the readers that something was added. */
+  /** Wakes the readers. */
   flush(): void {
     this.news.unsafeOpen()
   }
@@ -65,5 +65,5 @@ const sizeOf = (item: Committed): number => item._tag === "command" ? item.comma
 
 const compacted = new RaftLogError({
   reason: "compacted",
-  detail: "what comes next is not kept any more: read the state, and go on from its index"
+  detail: "the requested entries were compacted: read the state and continue from its index"
 })

@@ -1,12 +1,12 @@
-/** What waits for something to become so: looked at after every turn, for so many ticks at most. */
+/** Waits for conditions, which are checked after every turn and time out after a number of ticks. */
 import { Effect } from "effect"
 import { RaftLogError } from "../../services/RaftLog.ts"
 
-/** Undefined: not yet. */
+/** Returns undefined while the condition does not hold. */
 export type Look<A> = () => A | RaftLogError | undefined
 
 interface Condition {
-  /** Whether it is settled. */
+  /** Returns true once the condition has succeeded or failed. */
   readonly look: () => boolean
   readonly fail: (error: RaftLogError) => void
   readonly deadline: number
@@ -21,7 +21,7 @@ export class Conditions {
   until<A>(look: Look<A>, ticks: number, late: RaftLogError): Effect.Effect<A, RaftLogError> {
     return Effect.async<A, RaftLogError>((resume) => {
       if (this.all.size >= this.max) {
-        return resume(Effect.fail(new RaftLogError({ reason: "busy", detail: "too many changes are under way" })))
+        return resume(Effect.fail(new RaftLogError({ reason: "busy", detail: "too many changes are in progress" })))
       }
       const condition: Condition = {
         look: () => {

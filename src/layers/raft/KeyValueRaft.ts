@@ -1,4 +1,4 @@
-/** `KeyValue` on a Raft log: what changes it is a command of the log, what reads it asks the leader first. */
+/** `KeyValue` on a Raft log. Writes are log commands; reads are confirmed by the leader first. */
 import { Effect, Layer, Schema } from "effect"
 import { Store } from "../../core/kv/Store.ts"
 import { type Json, Operation, Result } from "../../protocol/KeyValue.ts"
@@ -14,7 +14,7 @@ const fromUtf8 = new TextDecoder("utf-8", { fatal: true })
 
 const operationOf = reader(Operation, (command) => JSON.parse(fromUtf8.decode(command)))
 
-/** Commands and results as bytes. */
+/** Wraps a store as a state machine whose commands and results are bytes. */
 export const machineOf = (store: Store): StateMachineService => ({
   apply: (command) => {
     const operation = operationOf(command)
@@ -26,9 +26,9 @@ export const machineOf = (store: Store): StateMachineService => ({
 })
 
 const details = {
-  "no-such-key": "the key has no value",
-  mismatch: "the key has another value",
-  full: "the store holds all that it may"
+  "no-such-key": "the key does not exist",
+  mismatch: "the key has a different value",
+  full: "the store is full"
 } as const
 
 const make = (store: Store) =>
@@ -38,7 +38,7 @@ const make = (store: Store) =>
     const change = (operation: Operation) =>
       Effect.flatMap(log.propose(utf8.encode(JSON.stringify(operation))), (bytes) => {
         const result = decodeResult(fromUtf8.decode(bytes))
-        if (result === "not-understood") return Effect.dieMessage("the store did not understand a command of its own")
+        if (result === "not-understood") return Effect.dieMessage("the store could not decode its own command")
         return result === "done" ? Effect.void : Effect.fail(failed(result))
       })
 
@@ -53,7 +53,7 @@ const make = (store: Store) =>
     }
   })
 
-/** A node of the store, with the log that it has for itself. */
+/** One node of the store, together with its dedicated Raft log. */
 export const layer = (options: Partial<RaftLogLinks.Options> = {}) =>
   Layer.unwrapEffect(Effect.sync(() => {
     const store = new Store()

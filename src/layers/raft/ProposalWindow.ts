@@ -1,7 +1,7 @@
 /**
- * The commands that this node proposes: queued, numbered in this node's session, sent to whoever leads, and sent again
- * until the node itself has applied them. Commands of which nobody waits for the result any more are sent again, too:
- * the window goes on only when it is known what became of them.
+ * The commands that this node proposes. They are queued, numbered within this node's session, sent to the leader and
+ * resent until this node has applied them. Cancelled commands are resent too, because the window only advances once
+ * their outcome is known.
  */
 import { Effect } from "effect"
 import type { Plain } from "../../core/raft/Sessions.ts"
@@ -10,27 +10,27 @@ import * as Command from "./Command.ts"
 
 type Resume = (result: Effect.Effect<Uint8Array, RaftLogError>) => void
 
-/** A command that waits for its turn, or for its result. */
+/** A command that is waiting to be sent, or for its result. */
 export interface Waiting {
   readonly command: Uint8Array
   readonly deadline: number
-  /** Null: nobody waits for it. */
+  /** Null once the caller has stopped waiting. */
   resume: Resume | null
 }
 
-/** What is to be in the log. `number` 0: what opens the session. */
+/** An entry to be appended. Number 0 opens the session. */
 export interface Proposal {
   readonly number: number
   readonly bytes: Uint8Array
   readonly waiting: Waiting | null
-  /** How often it may have come to a leader. */
+  /** How many times it may have reached a leader. */
   sends: number
   sentAt: number
 }
 
 const failure = (reason: RaftLogError["reason"], detail: string) => Effect.fail(new RaftLogError({ reason, detail }))
 
-const sessionLost = failure("unknown-outcome", "this node's session was forgotten while the command was under way")
+const sessionLost = failure("unknown-outcome", "this node's session expired while the command was in flight")
 
 export class ProposalWindow {
   private readonly queue = new Set<Waiting>()
@@ -42,7 +42,7 @@ export class ProposalWindow {
   private acknowledged = 0
   private tickNow = 0
 
-  /** `makeNonce`: 16 characters, never the same twice. `resendTicks`: what has no result for so long is sent again. */
+  /** `makeNonce` returns 16 unique characters. A command without a result after `resendTicks` is resent. */
   constructor(
     private readonly options: {
       readonly waitingMax: number
@@ -53,7 +53,7 @@ export class ProposalWindow {
     }
   ) {}
 
-  /** Null: too many wait. */
+  /** Returns null if the queue is full. */
   add(command: Uint8Array, resume: Resume): Waiting | null {
     if (this.queue.size >= this.options.waitingMax) return null
     const waiting: Waiting = { command, resume, deadline: this.tickNow + this.options.timeoutTicks }
@@ -61,13 +61,13 @@ export class ProposalWindow {
     return waiting
   }
 
-  /** Nobody waits for it any more. */
+  /** Call when the caller no longer waits for the result. */
   cancel(waiting: Waiting): void {
     waiting.resume = null
     this.queue.delete(waiting)
   }
 
-  /** What is to be sent now, in order. */
+  /** The proposals to send now, in order. */
   next(): ReadonlyArray<Proposal> {
     if (this.session === null) {
       if (this.nonce === null && this.queue.size > 0) {
@@ -86,7 +86,7 @@ export class ProposalWindow {
     return this.unsent
   }
 
-  /** The first so many of `next` are on their way. */
+  /** Marks the first `count` proposals from `next` as sent. */
   sent(count: number): void {
     for (const proposal of this.unsent.splice(0, count)) {
       proposal.sends++
@@ -94,12 +94,12 @@ export class ProposalWindow {
     }
   }
 
-  /** Whoever had them need not have them any more. */
+  /** Call when the leader may have lost the outstanding proposals. */
   sendAllAgain(): void {
     this.unsent = [...this.outstanding.values()]
   }
 
-  /** They did not get into a leader's log. */
+  /** The leader did not append these proposals. */
   declined(numbers: ReadonlyArray<number>): void {
     for (const number of numbers) {
       const proposal = this.outstanding.get(number)
@@ -114,19 +114,19 @@ export class ProposalWindow {
     for (const waiting of this.queue) {
       if (waiting.deadline > now) break
       this.queue.delete(waiting)
-      waiting.resume?.(failure("unavailable", "no leader took the command in time"))
+      waiting.resume?.(failure("unavailable", "no leader accepted the command in time"))
     }
     let late = false
     for (const { sends, sentAt, waiting } of this.outstanding.values()) {
       if (sends > 0 && now - sentAt >= this.options.resendTicks) late = true
       if (waiting === null || waiting.resume === null || waiting.deadline > now) continue
-      waiting.resume(failure("unknown-outcome", "the command's result did not come in time; it may take effect yet"))
+      waiting.resume(failure("unknown-outcome", "timed out waiting for the result; the command may still take effect"))
       waiting.resume = null
     }
     if (late) this.sendAllAgain()
   }
 
-  // ---------------------------------------------------------------------------------------------- what was applied
+  // ---------------------------------------------------------------- applied entries
 
   opened(nonce: string, session: number): void {
     if (nonce !== this.nonce) return
@@ -146,12 +146,15 @@ export class ProposalWindow {
     proposal.waiting?.resume?.(Effect.succeed(result))
   }
 
-  /** The session is forgotten. What was sent once only was not applied, and goes into the next. */
+  /**
+   * The session has expired. Commands that were sent only once cannot have been applied, so they move to the next
+   * session.
+   */
   unknownSession(session: number): void {
     if (session === this.session) this.lose(({ sends }) => sends <= 1)
   }
 
-  /** What the snapshot's state tells of this session: what was applied before it was not told. */
+  /** Settles commands from a snapshot's session table, since the entries that it replaces are never applied here. */
   restored(sessions: Plain<Uint8Array>): void {
     if (this.session === null) return
     const own = sessions.find(([id]) => id === String(this.session))
@@ -159,7 +162,7 @@ export class ProposalWindow {
     for (const [number, result] of own[2]) this.settled(this.session, number, result)
   }
 
-  /** Nothing will come of anything any more. */
+  /** Fails every queued and outstanding command. */
   fail(error: RaftLogError): void {
     for (const waiting of this.queue) waiting.resume?.(Effect.fail(error))
     for (const { waiting } of this.outstanding.values()) waiting?.resume?.(Effect.fail(error))

@@ -1,4 +1,7 @@
-/** `RaftLog` over links: a fiber each for what is proposed, what peers say and time, which make the core's turns, and one for writes. */
+/**
+ * `RaftLog` over peer links. Three fibers drive the core (proposals, peer messages and ticks), and a fourth writes to
+ * storage.
+ */
 import { Effect, Layer, Random, Stream } from "effect"
 import { initial } from "../../core/raft/Configuration.ts"
 import { fresh } from "../../core/raft/Entry.ts"
@@ -20,32 +23,32 @@ import { type Owner, RaftNode } from "./RaftNode.ts"
 
 export { defaults, type Options } from "./RaftLogOptions.ts"
 
-/** The most changes of leader that wait for a subscriber. */
+/** Maximum leader changes buffered per subscriber. */
 const changesMax = 64
 
 const words = 0x1_0000_0000
 const word = Random.nextIntBetween(0, words)
 const hex = (word: number): string => word.toString(16).padStart(8, "0")
-/** 16 characters each, half of them this node's own. */
+/** Nonces have 16 characters; the first half is fixed for this process. */
 const nonces = Effect.map(Effect.all([word, word]), ([seed, own]) => {
   const random = CoreRandom.source(seed)
   return () => hex(own) + hex(Math.floor(random() * words))
 })
 
-const busy = Effect.fail(new RaftLogError({ reason: "busy", detail: "too much waits at this node already" }))
+const busy = Effect.fail(new RaftLogError({ reason: "busy", detail: "too many requests are pending on this node" }))
 const tooLarge = Effect.fail(
-  new RaftLogError({ reason: "too-large", detail: `a command has at most ${commandBytesMax} bytes` })
+  new RaftLogError({ reason: "too-large", detail: `a command may have at most ${commandBytesMax} bytes` })
 )
 
-/** What a node of a log runs on, where that is not what the layer finds. */
+/** The dependencies of `run`, which `layer` takes from the context instead. */
 export interface Ground extends Pick<Owner, "notes" | "turned"> {
   readonly storage: RaftStorageService
   readonly machine: StateMachineService
-  /** What is not accepted is as if it were lost. */
+  /** Filters incoming messages. A rejected message is treated as lost. */
   readonly accepts?: (message: RaftMessage) => boolean
 }
 
-/** Sends what the node has to say. One fiber at a time does, so that messages leave in order. */
+/** Sends the node's outgoing messages. Only one fiber sends at a time, which keeps them in order. */
 const sender = (node: RaftNode, links: Links, group: Options["group"]): () => Effect.Effect<void> => {
   let isSending = false
   const send = (): Effect.Effect<void> => {
@@ -58,13 +61,13 @@ const sender = (node: RaftNode, links: Links, group: Options["group"]): () => Ef
   return () => isSending ? Effect.void : send()
 }
 
-const showOut = (links: Links, group: Options["group"]) => ([peerId, wrong]: readonly [PeerId, string]) =>
+const disconnectInvalid = (links: Links, group: Options["group"]) => ([peerId, wrong]: readonly [PeerId, string]) =>
   Effect.zipRight(
-    Effect.logWarning(`a peer is disconnected, since it says what cannot be: ${wrong}`, { peerId, group }),
+    Effect.logWarning(`disconnecting a peer that sent an invalid Raft message: ${wrong}`, { peerId, group }),
     links.disconnect(peerId, "invalid")
   )
 
-/** A node of the log, until the scope ends. Until then the `raft` conversation has no other taker. */
+/** Runs one node of the log until the scope closes. It must be the only consumer of the `raft` conversation. */
 export const run = Effect.fnUntraced(function*(given: Partial<Options>, ground: Ground) {
   const { accepts = () => true, machine, notes, storage, turned } = ground
   const options: Options = { ...defaults, ...given }
@@ -75,13 +78,13 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, ground: 
 
   const kept = yield* storage.load
   const stored = kept ?? fresh(initial(options.voters))
-  // The first configuration is in no entry: without it nobody could read what follows.
+  // The initial configuration is not in any entry, but is needed to interpret the log, so store it first.
   if (kept === null) yield* storage.write([{ ...stored, keepTo: 0 }])
 
-  const changes = new Subscribers<Leadership>("the log's leader", changesMax, "sliding")
+  const changes = new Subscribers<Leadership>("Raft leader changes", changesMax, "sliding")
   const work = Effect.unsafeMakeLatch(false)
   const disk = Effect.unsafeMakeLatch(false)
-  /** While whoever has something for the node is about to have its turn made: nobody else need be woken for that. */
+  /** True while an input is being fed in. A turn follows anyway, so there is no need to wake the fiber. */
   let isTurning = false
   const wake = (): void => void (isTurning || work.unsafeOpen())
   let stopped: RaftLogError | null = null
@@ -91,7 +94,7 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, ground: 
     peerId,
     stored,
     CoreRandom.make(yield* word),
-    // So far from those of other lives that none comes near.
+    // A random start keeps read ids from colliding with those used before a restart.
     (yield* Random.nextIntBetween(0, 2 ** 21)) * 2 ** 26,
     machine,
     options,
@@ -104,11 +107,11 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, ground: 
     changes.end()
   }
   yield* Effect.addFinalizer(() =>
-    Effect.sync(() => stop(new RaftLogError({ reason: "stopped", detail: "this node is being closed" })))
+    Effect.sync(() => stop(new RaftLogError({ reason: "stopped", detail: "this node is shutting down" })))
   )
 
   const send = sender(node, links, group)
-  /** Has the node take an input, and carries out what comes of it. */
+  /** Feeds an input to the node, runs a turn and carries out its output. */
   const turnAfter = (input: () => void): Effect.Effect<void> => {
     if (stopped !== null) return Effect.void
     isTurning = true
@@ -119,7 +122,7 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, ground: 
     return send()
   }
 
-  // Whoever can go on now may have more for this turn.
+  // Yield first, so that other runnable fibers can add their work to this turn.
   const turns = repeatedly(
     Effect.flatMap(Effect.zipRight(work.await, Effect.yieldNow()), () => {
       work.unsafeClose()
@@ -142,20 +145,20 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, ground: 
   })
 
   const receive = (envelopes: ReadonlyArray<Envelope<"raft">>): Effect.Effect<void> => {
-    const liars: Array<readonly [PeerId, string]> = []
+    const invalid: Array<readonly [PeerId, string]> = []
     const sent = turnAfter(() => {
       for (const { from, message: { group: about, message } } of envelopes) {
         const wrong = about === group && accepts(message) ? node.receive(from, message) : null
-        if (wrong !== null) liars.push([from, wrong])
+        if (wrong !== null) invalid.push([from, wrong])
       }
     })
-    return liars.length === 0 ? sent : Effect.zipRight(inOrder(liars, showOut(links, group)), sent)
+    return invalid.length === 0 ? sent : Effect.zipRight(inOrder(invalid, disconnectInvalid(links, group)), sent)
   }
 
-  /** A node that does not know what it has promised takes part no more; the others go on without it. */
+  /** After a storage failure the node cannot know what it has promised, so it stops. The others continue without it. */
   const orStop = (effect: Effect.Effect<never, RaftStorageError>) =>
     organ(
-      "the Raft log",
+      "Raft log",
       Effect.tapErrorCause(effect, () =>
         Effect.sync(() => stop(new RaftLogError({ reason: "stopped", detail: "this node's Raft log has failed" }))))
     )
@@ -167,10 +170,11 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, ground: 
   yield* orStop(writing)
   yield* orStop(repeatedly(Effect.flatMap(queues.take("raft"), receive)))
   yield* orStop(every(options.tickMs, Effect.suspend(() => turnAfter(() => node.tick()))))
-  // Not liveness: what was on its way by a link is lost with it. A log also runs where there is no failure detector.
+  // Links are watched because messages in flight are lost with them, not to detect failures: a log also runs without a
+  // failure detector.
   yield* links.watch((change) => {
     if (change._tag === "up") return Effect.sync(() => node.linkUp(change.peer.peerId))
-    // A peer's last words come before its end.
+    // Process the peer's remaining messages before its disconnection.
     return unlessStopped(Effect.zipRight(
       Effect.flatMap(queues.drain("raft"), receive),
       Effect.sync(() => change.reason === "renewed" ? node.linkRenewed(change.peerId) : node.linkDown(change.peerId))
@@ -178,13 +182,13 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, ground: 
   })
 
   const log = serviceOf(node, options, changes, () => stopped, wake)
-  // What storage kept may be there to apply.
+  // There may be stored entries to apply.
   wake()
-  /** `runs`: false once its storage has failed. */
+  /** `runs` returns false once the node has stopped. */
   return { log, node, runs: () => stopped === null }
 })
 
-/** What the node's log promises, as long as it is not stopped. */
+/** The `RaftLog` interface of a node. Requests fail once the node has stopped. */
 const serviceOf = (
   node: RaftNode,
   { core, timeoutTicks }: Options,
@@ -240,7 +244,7 @@ const serviceOf = (
   }
 }
 
-/** A node of the log. Its storage must be its own, and its queues' `raft` conversation has no other taker. */
+/** One node of the log. It needs its own storage, and must be the only consumer of the `raft` conversation. */
 export const layer = (options: Partial<Options> = {}) =>
   Layer.scoped(
     RaftLog,

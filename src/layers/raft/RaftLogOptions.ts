@@ -1,4 +1,4 @@
-/** How a node of a Raft log runs. */
+/** Options for one node of a Raft log. */
 import { defaults as coreDefaults, type Options as CoreOptions } from "../../core/raft/Options.ts"
 import type { Bounds } from "../../core/raft/Sessions.ts"
 import { GroupId, type PeerId } from "../../protocol/Ids.ts"
@@ -6,27 +6,56 @@ import { appendEntriesMax, commandBytesMax } from "../../protocol/Raft.ts"
 import { headerBytes } from "./Command.ts"
 
 export interface Options {
-  /** The log's name, the same on all its nodes. */
+  /**
+   * The log's name, which must be the same on all its nodes.
+   * @default "log"
+   */
   readonly group: GroupId
-  /** The first voters, the same on all nodes that start with nothing; none: this node waits to be added. */
+  /**
+   * The initial voters, which must be the same on all nodes that start with empty storage. If empty, this node waits to
+   * be added.
+   * @default []
+   */
   readonly voters: ReadonlyArray<PeerId>
-  /** One tick, in milliseconds: with ten of them a follower waits 150 to 300 ms for its leader (Raft paper, 5.2). */
+  /**
+   * Length of a tick. With ten election ticks, a follower waits 150 to 300 ms for its leader (Raft paper, 5.2).
+   * @default 15
+   */
   readonly tickMs: number
   readonly core: CoreOptions
-  /** A snapshot is made after so many entries, or so many bytes of commands, and as many as it has itself. */
+  /**
+   * A snapshot is taken after this many entries or `snapshotEveryBytes` bytes of commands, once the log is also as
+   * large as the last snapshot.
+   * @default 8192
+   */
   readonly snapshotEvery: number
   readonly snapshotEveryBytes: number
-  /** The most commands, and the most reads, that wait at this node. */
+  /**
+   * Maximum commands, and maximum reads, queued on this node.
+   * @default 4096
+   */
   readonly waitingMax: number
-  /** The most commands of this node that are under way. No more than `sessions.resultsMax`. */
+  /**
+   * Maximum commands in flight from this node. Must not exceed `sessions.resultsMax`.
+   * @default 256
+   */
   readonly windowMax: number
-  /** How long a command, a read, or a change waits, in ticks. */
+  /**
+   * Timeout for a command, a read or a membership change, in ticks.
+   * @default 667
+   */
   readonly timeoutTicks: number
-  /** What is neither answered nor declined for so long is sent again, in ticks. */
+  /**
+   * A request that is neither answered nor declined is resent after this many ticks.
+   * @default 67
+   */
   readonly resendTicks: number
-  /** The same on all nodes. */
+  /** Limits of the session table, which must be the same on all nodes. */
   readonly sessions: Bounds
-  /** What `committed` keeps. */
+  /**
+   * How many recent commands `committed` can replay.
+   * @default 8192
+   */
   readonly committedMax: number
   readonly committedBytesMax: number
 }

@@ -1,4 +1,4 @@
-/** How the membership and the leadership are changed from the leader (Raft paper, section 6; dissertation, chapter 4). */
+/** Membership changes and leadership transfer, run on the leader (Raft paper, section 6; dissertation, chapter 4). */
 import { Effect } from "effect"
 import { isVoter } from "../../core/raft/Configuration.ts"
 import type { Change } from "../../core/raft/ConfigurationChange.ts"
@@ -7,14 +7,14 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import { RaftLogError } from "../../services/RaftLog.ts"
 import type { RaftNode } from "./RaftNode.ts"
 
-const late = new RaftLogError({ reason: "unknown-outcome", detail: "it did not come about in time; it may do so yet" })
+const late = new RaftLogError({ reason: "unknown-outcome", detail: "the change timed out but may still take effect" })
 
 const errorOf = (refusal: Refusal): RaftLogError =>
   refusal.reason === "not-leader"
-    ? new RaftLogError({ reason: "not-leader", detail: "another node leads, or none", leader: refusal.leader })
+    ? new RaftLogError({ reason: "not-leader", detail: "this node is not the leader", leader: refusal.leader })
     : new RaftLogError({ reason: "refused", detail: refusal.reason })
 
-/** What passes by itself. */
+/** Transient refusals, which are retried. */
 const passing: ReadonlySet<Refusal["reason"]> = new Set(
   ["not-established", "change-pending", "transferring", "log-full", "joint"] as const
 )
@@ -22,7 +22,7 @@ const passing: ReadonlySet<Refusal["reason"]> = new Set(
 export const make = (node: RaftNode, timeoutTicks: number, electionTicks: number, wake: () => void) => {
   const { raft } = node
 
-  /** Makes a change and waits until it is committed, or is overwritten. */
+  /** Proposes a change and waits until it is committed or overwritten. */
   const change = Effect.fnUntraced(function*(change: Change) {
     wake()
     const { index, term } = yield* node.conditions.until(
@@ -33,7 +33,7 @@ export const make = (node: RaftNode, timeoutTicks: number, electionTicks: number
         return { index: proposed.index, term: proposed.term }
       },
       timeoutTicks,
-      new RaftLogError({ reason: "unavailable", detail: "another change was under way all the time" })
+      new RaftLogError({ reason: "unavailable", detail: "timed out waiting for another change to finish" })
     )
     yield* node.conditions.until(
       () => {
@@ -58,7 +58,10 @@ export const make = (node: RaftNode, timeoutTicks: number, electionTicks: number
         return node.hasCaughtUp(peer) || undefined
       },
       timeoutTicks,
-      new RaftLogError({ reason: "unavailable", detail: "the new member did not catch up in time: it is a learner" })
+      new RaftLogError({
+        reason: "unavailable",
+        detail: "the new member did not catch up in time and remains a learner"
+      })
     )
     yield* change({ _tag: "voter", node: peer })
   })

@@ -1,6 +1,7 @@
 /**
- * One node's core and all that hangs on it, as plain synchronous code. Inputs go straight into the core; a turn takes
- * what they have brought, so that whatever came in between goes into one append and one write.
+ * The Raft core of one node together with its proposals, reads and snapshot transfers. Synchronous. Inputs go straight
+ * into the core, and a turn collects their output, so that everything since the last turn is batched into one append
+ * and one write.
  */
 import type { Change } from "../../core/raft/ConfigurationChange.ts"
 import type { Stored } from "../../core/raft/Entry.ts"
@@ -21,24 +22,24 @@ import { fromWire, toWire } from "./RaftWire.ts"
 import { ReadWindow } from "./ReadWindow.ts"
 import { SnapshotReceiving, SnapshotSending } from "./SnapshotTransfer.ts"
 
-/** The most changes of the membership, and the like, that wait at one node. */
+/** Maximum membership changes and transfers waiting on one node. */
 const conditionsMax = 64
-/** The most bytes of commands in one message to the leader. */
+/** Maximum command bytes in one message to the leader. */
 const forwardedBytesMax = 64 * 1024
 
-/** Entries that are on their way soon enough. */
+/** A follower that lags by at most this many entries counts as caught up. */
 const lagMax = 256
 
-/** What the node tells whoever runs it. */
+/** Callbacks to the code that drives the node. */
 export interface Owner {
-  /** There is something for a turn. */
+  /** Requests a turn. */
   readonly wake: () => void
   readonly leadership: (leadership: Leadership) => void
-  /** 16 characters, never the same twice. */
+  /** Returns 16 unique characters. */
   readonly makeNonce: () => string
-  /** What leaders note in the log. */
+  /** Receives the notes that leaders append to the log. */
   readonly notes?: Notes | undefined
-  /** A turn is over: whatever there is to know of the node may have changed. */
+  /** Called after each turn, when any of the node's state may have changed. */
   readonly turned?: (() => void) | undefined
 }
 
@@ -49,14 +50,14 @@ export class RaftNode {
   readonly committed: CommittedWindow
   readonly conditions = new Conditions(conditionsMax)
   readonly applied: Applied
-  /** To be sent. */
+  /** Messages waiting to be sent. */
   outgoing: Array<{ readonly to: PeerId; readonly message: RaftMessage }> = []
-  /** To be written. */
+  /** Writes waiting to be stored. */
   writes: Array<Write> = []
   private readonly linked = new Set<PeerId>()
   private readonly sending: SnapshotSending
   private readonly receiving = new SnapshotReceiving()
-  /** Not to be sent again before the next tick: the leader has no room at the moment. */
+  /** Proposals that the leader had no room for. They are resent on the next tick. */
   private declined: Array<number> = []
   private leadership: Leadership
   private lastSnapshot: number
@@ -103,19 +104,19 @@ export class RaftNode {
     this.sending.forget(peer)
     this.receiving.forget(peer)
     this.raft.snapshotFailed(peer)
-    // What was on its way to a leader may be lost, even if it leads on.
+    // Requests in flight may be lost, even if the peer remains leader.
     if (this.raft.leader === peer) this.sendAgain()
     this.raft.linkEnded(peer)
     this.owner.wake()
   }
 
-  /** Another connection to the same process: what was on its way may be lost. */
+  /** Call after a reconnection to the same process: messages in flight may be lost. */
   linkRenewed(peer: PeerId): void {
     if (this.raft.leader === peer) this.sendAgain()
     this.owner.wake()
   }
 
-  /** Null, or what is wrong with it. */
+  /** Returns null, or the reason why the message is invalid. */
   receive(from: PeerId, message: RaftMessage): string | null {
     this.owner.wake()
     switch (message._tag) {
@@ -124,7 +125,7 @@ export class RaftNode {
         const { received, whole } = this.receiving.take(from, message)
         this.outgoing.push({ to: from, message: { _tag: "snapshot-received", index, of, offset, received } })
         if (whole === null) return null
-        if (decodeState(whole.snapshot.data) === null) return "a snapshot that is none"
+        if (decodeState(whole.snapshot.data) === null) return "an undecodable snapshot"
         return this.raft.receive(from, whole)
       }
       case "snapshot-received":
@@ -160,7 +161,7 @@ export class RaftNode {
     this.committed.end(error)
   }
 
-  /** Afterwards `outgoing` and `writes` are what is to be done. */
+  /** Afterwards, the caller must send `outgoing` and store `writes`. */
   turn(): void {
     const { applied, raft, reads } = this
     this.followLeadership()
@@ -184,26 +185,26 @@ export class RaftNode {
     this.owner.turned?.()
   }
 
-  /** At the leader: one member more or less. False: it cannot now. */
+  /** Leader only: adds or removes one member. Returns false if that is not possible now. */
   change(change: Change): boolean {
     const changed = this.raft.change({ _tag: "simple", changes: [change] })._tag === "accepted"
     if (changed) this.owner.wake()
     return changed
   }
 
-  /** Asks for votes now. */
+  /** Starts an election immediately. */
   campaign(): void {
     this.raft.campaign()
     this.owner.wake()
   }
 
-  /** At the leader: whether a follower's log is so near to this one's that it has all of it soon. */
+  /** Leader only: whether a follower is close enough to the end of the log. */
   hasCaughtUp(peer: PeerId): boolean {
     const follower = this.raft.followers.get(peer)
     return follower?.mode === "replicate" && follower.match + lagMax >= this.raft.lastIndex
   }
 
-  /** At the leader: puts this in its log, for the `notes` of all nodes. False: it cannot now. */
+  /** Leader only: appends a note, which every node passes to its `notes`. Returns false if that is not possible now. */
   note(body: Uint8Array): boolean {
     const noted = this.raft.propose(Command.note(body))._tag === "accepted"
     if (noted) this.owner.wake()
@@ -252,12 +253,12 @@ export class RaftNode {
     this.proposals.sent(proposals.length)
   }
 
-  /** A peer's commands. */
+  /** Handles commands forwarded by a peer. */
   private proposed(from: PeerId, commands: ReadonlyArray<Uint8Array>): string | null {
     const numbers: Array<number> = []
     for (const bytes of commands) {
       const command = Command.parse(bytes)
-      if (command === null || command._tag === "note") return "a proposal that is none"
+      if (command === null || command._tag === "note") return "an invalid proposal"
       if (this.raft.propose(bytes)._tag === "accepted") continue
       numbers.push(command._tag === "open" ? 0 : command.number)
     }
@@ -265,7 +266,7 @@ export class RaftNode {
     return null
   }
 
-  /** No sooner than the log is as large as the state, so that neither costs much more than the other (dissertation, 5.1.2). */
+  /** Waits until the log is as large as the state, which balances the cost of the two (dissertation, 5.1.2). */
   private compact(): void {
     const { applied, options, raft } = this
     const { bytes, index } = applied

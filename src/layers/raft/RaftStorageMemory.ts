@@ -1,6 +1,6 @@
 /**
- * A Raft node's disk in memory, for tests and simulations, and for clusters that never lose a majority at once: what is
- * written survives as long as the disk does, whatever node it is given to.
+ * In-memory Raft storage, for tests, simulations and clusters that never lose a majority at once. Data lasts as long as
+ * the `Disk` object, which can be passed from one node to the next.
  */
 import { Effect, Layer } from "effect"
 import type { Entry, HardState, Snapshot, Stored } from "../../core/raft/Entry.ts"
@@ -12,7 +12,10 @@ import {
 } from "../../services/RaftStorage.ts"
 
 export interface Options {
-  /** What a write waits for before it is synced. Default: nothing. */
+  /**
+   * Runs before each write counts as synced, for example to simulate latency or failure.
+   * @default Effect.void
+   */
   readonly sync?: Effect.Effect<void, RaftStorageError>
 }
 
@@ -21,19 +24,19 @@ export class Disk {
   private snapshot: Snapshot | null = null
   private entries: Array<Entry> = []
   private unsynced: ReadonlyArray<StoredWrite> = []
-  /** A node that was started later owns it: what an earlier one still does is lost. */
+  /** Incremented for each new owner. Writes from an earlier owner are lost. */
   private life = 0
 
   constructor(private readonly options: Options = {}) {}
 
-  /** The power fails: of the unsynced writes the first `kept` are there, and their node writes no more. */
+  /** Simulates a power failure: the first `kept` unsynced writes survive, and the current node can no longer write. */
   crash(kept: number = 0): void {
     this.life++
     for (const write of this.unsynced.slice(0, kept)) this.put(write)
     this.unsynced = []
   }
 
-  /** How many writes wait to be synced. */
+  /** Number of writes waiting to be synced. */
   get waiting(): number {
     return this.unsynced.length
   }
@@ -43,7 +46,7 @@ export class Disk {
     return snapshot === null ? null : { hardState, snapshot, entries: [...entries] }
   }
 
-  /** For the next node that uses it. */
+  /** Opens the disk for a new node, cutting off the previous one. */
   open(): RaftStorageService {
     const life = ++this.life
     this.unsynced = []
@@ -70,15 +73,15 @@ export class Disk {
       this.snapshot = snapshot
       this.entries = this.entries.filter(({ index }) => index > snapshot.index)
     }
-    // A write without news drops nothing.
+    // A write without hard state leaves the entries alone.
     if (hardState === null) return
     while ((this.entries.at(-1)?.index ?? 0) > keepTo) this.entries.pop()
     for (const entry of entries) this.entries.push(entry)
   }
 }
 
-/** A disk that several nodes may use, one after the other. */
+/** Storage on a disk that several nodes can use in turn. */
 export const layerOf = (disk: Disk): Layer.Layer<RaftStorage> => Layer.sync(RaftStorage, () => disk.open())
 
-/** A fresh disk, gone with its node. */
+/** Storage on a new disk that is discarded with its node. */
 export const layer: Layer.Layer<RaftStorage> = Layer.sync(RaftStorage, () => new Disk().open())

@@ -1,4 +1,4 @@
-/** A Raft node's storage in SQLite, on a thread of its own: no sync holds up a frame. */
+/** Raft storage in SQLite. It runs on a worker thread, so that syncing never delays a frame. */
 import { Deferred, Effect, Layer, type Scope } from "effect"
 import { fileURLToPath } from "node:url"
 import { Worker } from "node:worker_threads"
@@ -7,28 +7,28 @@ import { RaftStorage, RaftStorageError, type RaftStorageService } from "../../se
 import * as DirectoryLock from "../identity/DirectoryLock.ts"
 import * as OwnDirectory from "../identity/OwnDirectory.ts"
 import { isMissing } from "../sockets/Missing.ts"
-import { said } from "./StorageRefusal.ts"
+import { messageOf } from "./StorageRefusal.ts"
 import { type Answer, packed, type Request } from "./StorageThread.ts"
 
 export interface Options {
-  /** For this storage alone; made if it is not there. One process at a time. */
+  /** A directory for this storage alone, created if missing. Only one process can use it at a time. */
   readonly directory: string
-  /** The thread's script. Default: the one that is built next to this one. */
+  /** Path of the worker script. Defaults to the one built next to this module. */
   readonly thread?: string | undefined
 }
 
 const built = fileURLToPath(new URL("./storageThreadMain.js", import.meta.url))
 const sqlite = "node-sqlite3-wasm"
-/** A thread whose disk hangs is not waited for any longer when it is to end, in milliseconds. */
+/** How long shutdown waits for a thread whose disk hangs. */
 const closeMs = 5_000
 
 const io = (detail: string): RaftStorageError => new RaftStorageError({ reason: "io", detail })
 
-/** Of files, whatever they are for: `what` says what cannot be done. */
+/** Runs a file operation. `what` describes the failure in the error message. */
 export const attempt = <A>(what: string, run: () => Promise<A>) =>
   Effect.tryPromise({
     try: run,
-    catch: (cause) => io(`${what} (${said(cause)}). Name a directory that this user may write.`)
+    catch: (cause) => io(`${what} (${messageOf(cause)}). Choose a directory that this user can write to.`)
   })
 
 const claim = Effect.fnUntraced(function*(directory: string) {
@@ -38,18 +38,18 @@ const claim = Effect.fnUntraced(function*(directory: string) {
     reason === "locked"
       ? new RaftStorageError({
         reason,
-        detail: `${directory} is in use by another node that is running. Stop that one, or give this one its own.`
+        detail: `${directory} is in use by another running node. Stop that node, or give this one its own directory.`
       })
-      : io(`${directory} cannot be locked (${detail}). Name a directory that this user may write.`))
+      : io(`${directory} cannot be locked (${detail}). Choose a directory that this user can write to.`))
 })
 
 type Asked = Effect.Effect<Answer, RaftStorageError>
 
-/** What asks the thread. Once an answer was an error, so are all that follow. */
+/** Starts the thread and returns a function that sends it requests. After one error, all later requests fail too. */
 const start = (directory: string, script: string): Effect.Effect<(request: Request) => Asked, never, Scope.Scope> =>
   Effect.gen(function*() {
     const worker = new Worker(script, { workerData: directory })
-    /** Who waits for an answer, in the order of the requests. */
+    /** Pending callers, in request order. */
     const waiting: Array<(answer: Asked) => void> = []
     let failure: Asked | null = null
     const over = yield* Deferred.make<never, RaftStorageError>()
@@ -68,11 +68,11 @@ const start = (directory: string, script: string): Effect.Effect<(request: Reque
         isMissing(error, sqlite)
           ? new RaftStorageError({
             reason: "missing",
-            detail: `What is to be kept in ${directory} takes SQLite: "npm install ${sqlite}" brings it.`
+            detail: `Storing a Raft log in ${directory} needs SQLite. Run "npm install ${sqlite}".`
           })
-          : io(`The thread that writes ${directory} failed (${said(error)}).`)
+          : io(`The storage thread for ${directory} failed (${messageOf(error)}).`)
       ))
-    worker.on("exit", () => fail(Effect.fail(io(`The thread that writes ${directory} has ended.`))))
+    worker.on("exit", () => fail(Effect.fail(io(`The storage thread for ${directory} has exited.`))))
     const send = (request: Request): Asked =>
       Effect.async((resume) => {
         waiting.push(resume)
@@ -85,12 +85,12 @@ const start = (directory: string, script: string): Effect.Effect<(request: Reque
         Effect.promise(() => worker.terminate())
       )
     )
-    // Whoever has nothing to write learns of it too.
-    yield* organ("the storage's thread", Deferred.await(over))
+    // Report a failure even when no write is pending.
+    yield* organ("storage thread", Deferred.await(over))
     return (request) => Effect.uninterruptible(ask(request))
   })
 
-/** What an answer says went wrong, if anything. */
+/** The error in a response, or null. */
 const failureOf = (answer: Answer): Asked | null =>
   answer._tag === "refused"
     ? Effect.fail(new RaftStorageError({ reason: answer.reason, detail: answer.detail }))
@@ -113,9 +113,10 @@ const make = Effect.fnUntraced(function*(
 })
 
 /**
- * The storage in a directory: files `raft.sqlite` and `raft.mark`, and while it is open SQLite's own beside the first.
- * RaftStorageError `locked` where another process has the directory, `io` where it cannot be made; `load` reads all of it
- * and checks it. A write that does not follow on those before is a defect.
+ * Raft storage in a directory. It consists of `raft.sqlite`, `raft.mark` and, while open, SQLite's write-ahead log.
+ *
+ * Fails with `RaftStorageError`: `locked` if another process uses the directory, `io` if it cannot be created. `load`
+ * reads and verifies all data. A write that is inconsistent with earlier ones is a defect.
  */
 export const layer = (options: Options): Layer.Layer<RaftStorage, RaftStorageError> =>
   Layer.scoped(RaftStorage, make(options))

@@ -1,4 +1,4 @@
-/** The core's messages as plain data and back. Snapshots apart: they go in parts. */
+/** Converts the core's messages to and from their wire form. Snapshots are sent separately, in parts. */
 import type { Entry, Snapshot } from "../../core/raft/Entry.ts"
 import type { Message, MessageOf } from "../../core/raft/Message.ts"
 import type { Entry as WireEntry, RaftMessage, SnapshotPart } from "../../protocol/Raft.ts"
@@ -30,7 +30,7 @@ export const fromWire = (message: Carried): Plain =>
     } satisfies MessageOf<"append">
     : message
 
-/** The part of a snapshot from `offset` on. */
+/** The part of a snapshot that starts at `offset`. */
 export const partOf = (term: number, snapshot: Snapshot, offset: number, bytesMax: number): SnapshotPart => ({
   _tag: "snapshot-part",
   term,

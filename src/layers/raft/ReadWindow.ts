@@ -1,14 +1,14 @@
-/** The reads that this node asks the leader to confirm, many at a time (dissertation, 6.4). */
+/** Batches the reads that this node asks the leader to confirm (dissertation, 6.4). */
 import { Effect } from "effect"
 import type { Read } from "../../core/raft/Output.ts"
 import { RaftLogError } from "../../services/RaftLog.ts"
 
-/** So many questions may be under way; reads that come meanwhile share the next. */
+/** Maximum confirmation requests in flight. Reads that arrive meanwhile share the next one. */
 const questionsMax = 8
 
 export interface Waiting {
   readonly deadline: number
-  /** Looks, and tells whoever waits; null: nobody does. */
+  /** Performs the read and resumes the caller. Null once cancelled. */
   look: (() => void) | null
   readonly fail: (error: Effect.Effect<never, RaftLogError>) => void
 }
@@ -27,7 +27,10 @@ export class ReadWindow {
   private size = 0
   private tickNow = 0
 
-  /** `firstId`: this node never used it, nor what follows. `askAgainTicks`: a question may be lost. */
+  /**
+   * `nextId` and all later ids must be unused by this node. A request may be lost, so it is repeated after
+   * `askAgainTicks`.
+   */
   constructor(
     private nextId: number,
     private readonly options: {
@@ -37,7 +40,7 @@ export class ReadWindow {
     }
   ) {}
 
-  /** Null: too many wait. */
+  /** Returns null if too many reads are waiting. */
   add(look: () => void, fail: Waiting["fail"]): Waiting | null {
     if (this.size >= this.options.waitingMax) return null
     const waiting: Waiting = { look, fail, deadline: this.tickNow + this.options.timeoutTicks }
@@ -50,7 +53,7 @@ export class ReadWindow {
     waiting.look = null
   }
 
-  /** `ask`: whether the question is under way. */
+  /** The callback returns whether the request was sent. */
   ask(ask: (id: number) => boolean): void {
     if (this.waiting.length === 0 || this.questions.size >= questionsMax) return
     const id = this.nextId++
@@ -67,14 +70,14 @@ export class ReadWindow {
     else this.waiting = [...question.reads, ...this.waiting]
   }
 
-  /** Whoever was asked need not answer any more. */
+  /** Call when the requests in flight may never be answered. */
   askAgain(): void {
     const asked = [...this.questions.values()].flatMap(({ reads }) => reads)
     this.questions.clear()
     this.waiting = [...asked, ...this.waiting]
   }
 
-  /** Everything up to `applied` is in the state: whoever waited for that looks now. */
+  /** Performs the reads that were waiting for entries up to `applied`. */
   answer(applied: number): void {
     if (this.ready.length === 0) return
     const later = this.ready.filter(({ index }) => index > applied)
@@ -103,7 +106,7 @@ export class ReadWindow {
     this.size = 0
   }
 
-  /** Without those whose time is up, or for which nobody waits. */
+  /** Removes the reads that have timed out or were cancelled. */
   private kept(reads: ReadonlyArray<Waiting>): Array<Waiting> {
     return reads.filter(({ deadline, fail, look }) => {
       if (look !== null && deadline > this.tickNow) return true

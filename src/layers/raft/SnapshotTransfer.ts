@@ -1,7 +1,7 @@
 /**
- * Snapshots in parts, since a frame holds no more than so much: at most a window of parts to each follower is under way,
- * and at most one snapshot is put together. Parts arrive in the order in which they were sent, or not at all; from the first one
- * that is missing on they are sent again (go-back-N).
+ * Transfers snapshots in parts, because frames are limited in size. Each follower has at most one window of parts in
+ * flight and assembles one snapshot at a time. Parts arrive in order or not at all, and are resent from the first
+ * missing one (go-back-N).
  */
 import type { Snapshot } from "../../core/raft/Entry.ts"
 import type { MessageOf } from "../../core/raft/Message.ts"
@@ -10,34 +10,34 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import { partBytesMax, type SnapshotPart, type SnapshotReceived } from "../../protocol/Raft.ts"
 import { partOf } from "./RaftWire.ts"
 
-/** Of one snapshot's parts that are not answered. */
+/** Maximum unacknowledged parts per snapshot. */
 const windowParts = 4
 
 interface Sending {
   readonly term: number
   readonly snapshot: Snapshot
-  /** The follower has it up to here. */
+  /** Bytes that the follower has acknowledged. */
   received: number
-  /** What is to be sent next. */
+  /** Offset of the next part to send. */
   next: number
-  /** The parts that are not answered, by their offsets, in the order in which they were sent. */
-  underWay: ReadonlyArray<number>
-  /** For how long nothing was answered, and after how long all that is under way is taken for lost, in ticks. */
+  /** Offsets of the unacknowledged parts, in sending order. */
+  inFlight: ReadonlyArray<number>
+  /** Ticks since the last acknowledgement, and the timeout after which the parts in flight count as lost. */
   quietTicks: number
   patienceTicks: number
 }
 
-/** What a leader sends. */
+/** The leader's side of a transfer. */
 export class SnapshotSending {
   private readonly byPeer = new Map<PeerId, Sending>()
 
-  /** `patienceTicksMax`: the longest time for which an answer is waited for. */
+  /** `patienceTicksMax` is the longest retransmission timeout. */
   constructor(
     private readonly send: (to: PeerId, part: SnapshotPart) => void,
     private readonly patienceTicksMax: number
   ) {}
 
-  /** One that is on its way already goes on from where it is. */
+  /** Starts a transfer, or resumes it if the same snapshot is already being sent. */
   begin(to: PeerId, { snapshot, term }: MessageOf<"snapshot">): void {
     const before = this.byPeer.get(to)
     const isSame = before?.snapshot.index === snapshot.index && before.snapshot.term === snapshot.term
@@ -47,7 +47,7 @@ export class SnapshotSending {
       snapshot,
       received,
       next: received,
-      underWay: [],
+      inFlight: [],
       quietTicks: 0,
       patienceTicks: this.patienceTicksMax
     }
@@ -55,24 +55,24 @@ export class SnapshotSending {
     this.fill(to, sending)
   }
 
-  /** Whether the follower got further. */
+  /** Handles an acknowledgement and returns whether the follower made progress. */
   answered(from: PeerId, { index, of, offset, received }: SnapshotReceived): boolean {
     const sending = this.byPeer.get(from)
     if (sending?.snapshot.index !== index || sending.snapshot.term !== of) return false
     const goesOn = received > sending.received
     sending.received = received
-    // On average, as long as the answers to a window take.
+    // A moving average of the time that it takes to acknowledge a window.
     sending.patienceTicks = (3 * sending.patienceTicks + (windowParts + 1) * (sending.quietTicks + 1)) / 4
     sending.quietTicks = 0
-    sending.underWay = sending.underWay.slice(sending.underWay.indexOf(offset) + 1)
+    sending.inFlight = sending.inFlight.slice(sending.inFlight.indexOf(offset) + 1)
     if (received >= sending.snapshot.data.length) {
       this.byPeer.delete(from)
       return true
     }
-    // What it lacks first was sent before this part, and is lost; or it had more already than was known.
-    if (!sending.underWay.includes(received) && received !== sending.next) {
+    // Either an earlier part was lost, or the follower already had more than the leader knew.
+    if (!sending.inFlight.includes(received) && received !== sending.next) {
       sending.next = received
-      sending.underWay = []
+      sending.inFlight = []
     }
     this.fill(from, sending)
     return goesOn
@@ -84,12 +84,12 @@ export class SnapshotSending {
       sending.quietTicks = 0
       sending.patienceTicks = Math.min(2 * sending.patienceTicks, this.patienceTicksMax)
       sending.next = sending.received
-      sending.underWay = []
+      sending.inFlight = []
       this.fill(to, sending)
     }
   }
 
-  /** Its link has ended, or this node leads no more. */
+  /** Cancels the transfer to a peer whose link has closed. */
   forget(peer: PeerId): void {
     this.byPeer.delete(peer)
   }
@@ -100,24 +100,24 @@ export class SnapshotSending {
 
   private fill(to: PeerId, sending: Sending): void {
     const { snapshot, term } = sending
-    // An empty state is one part, too.
+    // An empty snapshot still takes one part.
     const end = Math.max(snapshot.data.length, 1)
-    while (sending.underWay.length < windowParts && sending.next < end) {
+    while (sending.inFlight.length < windowParts && sending.next < end) {
       this.send(to, partOf(term, snapshot, sending.next, partBytesMax))
-      sending.underWay = [...sending.underWay, sending.next]
+      sending.inFlight = [...sending.inFlight, sending.next]
       sending.next = Math.min(end, sending.next + partBytesMax)
     }
   }
 }
 
-/** What a follower has of the one snapshot that it is sent. */
+/** The follower's side of a transfer. */
 export class SnapshotReceiving {
   private from: PeerId | null = null
   private first: SnapshotPart | null = null
   private parts: Array<Uint8Array> = []
   private bytes = 0
 
-  /** How far it has come, and the whole once that is it. Parts that do not follow are passed over. */
+  /** Returns the bytes received so far, and the snapshot once it is complete. Out-of-order parts are ignored. */
   take(from: PeerId, part: SnapshotPart): { readonly received: number; readonly whole: MessageOf<"snapshot"> | null } {
     const { bytes, configuration, index, of, offset, term, total } = part
     if (this.from !== from || this.first?.index !== index || this.first.of !== of) {
@@ -136,7 +136,7 @@ export class SnapshotReceiving {
     return { received: total, whole: { _tag: "snapshot", term, snapshot: { index, term: of, configuration, data } } }
   }
 
-  /** `peer`: only what comes from there. */
+  /** Discards the partial snapshot if it comes from `peer`. */
   forget(peer = this.from): void {
     if (this.from !== peer) return
     this.from = null

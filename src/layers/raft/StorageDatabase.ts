@@ -1,8 +1,8 @@
 /**
- * A Raft node's storage in a directory: one SQLite database, the log that SQLite keeps beside it while it is open, and a
- * mark. Plain and synchronous: `storageThread.ts` runs it where nobody waits. Whoever opens one has locked the directory.
+ * Raft storage in a directory: one SQLite database, its write-ahead log and a mark file. Synchronous;
+ * `storageThreadMain.ts` runs it on a worker thread. The caller must hold the directory lock.
  *
- * With a log beside the file a commit takes one sync; with SQLite's rollback journal it takes three or four.
+ * In WAL mode a commit takes one sync; with a rollback journal it would take three or four.
  */
 import type { Database, Statement } from "node-sqlite3-wasm"
 import type { Entry, HardState, Snapshot, Stored } from "../../core/raft/Entry.ts"
@@ -18,7 +18,7 @@ const insertEntry = "insert into entries values (?, ?, ?, ?, ?)"
 const updateState = `update state set ${columns.map((name) => `${name} = ?`).join(", ")} where id = 1`
 const replaceSnapshot = "insert or replace into snapshot values (1, ?, ?, ?, ?, ?)"
 
-/** The caller's mistake: a write that does not follow on those before. */
+/** A bug in the caller: a write that is inconsistent with earlier ones. */
 export class Misuse extends Error {}
 
 const hardStateOf = ({ commitIndex, term, vote }: State): HardState => ({ term, vote, commit: commitIndex })
@@ -32,7 +32,7 @@ export class StorageDatabase {
   private readonly updateState: Statement
   private state: State
 
-  /** Throws a Refusal; what is damaged stays as it was. */
+  /** Throws a `Refusal`. Damaged files are left untouched. */
   constructor(directory: string) {
     this.files = filesIn(directory)
     const read = StorageReading.read(this.files)
@@ -44,7 +44,7 @@ export class StorageDatabase {
       if (read === null) create(this.files)
       this.db = openToWrite(this.files.database)
       this.mark = StorageMark.open(this.files.mark)
-      // A commit that a crash left unsynced was read too, and is synced since it was opened to be written.
+      // A commit that a crash left unsynced has been read too, and opening for writing has now synced it.
       this.setMark()
       this.insertEntry = this.db.prepare(insertEntry)
       this.updateState = this.db.prepare(updateState)
@@ -53,14 +53,17 @@ export class StorageDatabase {
     }
   }
 
-  /** What was there when it was opened; null where nothing was ever written. Given once, and not kept. */
+  /**
+   * The contents at the time of opening, or null if nothing was ever written. Returns them only once, to free the
+   * memory.
+   */
   load(): Stored | null {
     const { stored } = this
     this.stored = null
     return stored
   }
 
-  /** One commit, synced. After it has thrown, nothing but `close` is to be called. */
+  /** Stores the writes in one synced commit. If it throws, only `close` may be called afterwards. */
   write(writes: ReadonlyArray<StoredWrite>): void {
     try {
       this.db.exec("begin immediate")
@@ -100,11 +103,11 @@ export class StorageDatabase {
     this.state = { ...this.state, term, vote, commitIndex: commit }
   }
 
-  /** The snapshot takes the place of all entries up to its index. */
+  /** Replaces all entries up to the snapshot's index. */
   private compact(snapshot: Snapshot): void {
     const { baseSum, lastIndex, lastSum, snapshotIndex } = this.state
     const { data, index, term } = snapshot
-    if (index < snapshotIndex) throw new Misuse(`a snapshot of ${index} after one of ${snapshotIndex}`)
+    if (index < snapshotIndex) throw new Misuse(`snapshot ${index} after snapshot ${snapshotIndex}`)
     const sum = sumOfSnapshot(snapshot)
     const base = index === snapshotIndex ? baseSum : index <= lastIndex ? this.sumAt(index) : sum
     this.db.run(replaceSnapshot, [index, term, textOf(snapshot.configuration), data, sum])
@@ -130,7 +133,7 @@ export class StorageDatabase {
 
   private append(entry: Entry): void {
     const { lastIndex, lastSum, term } = this.state
-    if (entry.term > term) throw new Misuse(`entry ${entry.index} of a term that is not written`)
+    if (entry.term > term) throw new Misuse(`entry ${entry.index} has a term that has not been stored`)
     if (entry.index !== lastIndex + 1) throw new Misuse(`entry ${entry.index} after entry ${lastIndex}`)
     const { data, kind, sum } = columnsOf(entry, lastSum)
     this.insertEntry.run([entry.index, entry.term, kind, data, sum])

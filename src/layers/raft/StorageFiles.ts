@@ -1,4 +1,4 @@
-/** The files of a storage, and how they come into being. */
+/** Names, creates and opens the files of a Raft storage. */
 import sqlite, { type Database } from "node-sqlite3-wasm"
 import * as Fs from "node:fs"
 import { dirname, join } from "node:path"
@@ -15,11 +15,11 @@ export const filesIn = (directory: string): Files => ({
   mark: join(directory, "raft.mark")
 })
 
-/** "hsrf": what a database of ours calls itself (SQLite file format, offset 68). */
+/** "hsrf", the application id of our databases (SQLite file format, offset 68). */
 export const applicationId = 0x68737266
 export const formatVersion = 1
 
-/** Of this process only; every commit is synced with one call, in a log beside the file. */
+/** Exclusive access, and one sync of the write-ahead log per commit. */
 const pragmas = ["locking_mode = exclusive", "journal_mode = wal", "synchronous = full"]
 
 const schema = `
@@ -33,7 +33,7 @@ insert into state values (1, ${StorageState.columns.map(() => "?").join(", ")});
 commit`
 
 const syncDirectory = (directory: string): void => {
-  // Windows has no such thing.
+  // Windows cannot sync directories.
   if (process.platform === "win32") return
   const handle = Fs.openSync(directory, "r")
   try {
@@ -43,19 +43,25 @@ const syncDirectory = (directory: string): void => {
   }
 }
 
-/** The driver makes files that all may read. Some disks know no rights. */
+/** The driver creates world-readable files. Some file systems do not support permissions. */
 const closeToOthers = (database: string): void => {
   for (const path of [database, `${database}-wal`]) {
     try {
       Fs.chmodSync(path, 0o600)
-    } catch { /* The directory is closed to others. */ }
+    } catch { /* The directory itself is private. */ }
   }
 }
 
-/** The driver's sign that a file is open, which a killed process leaves behind. The directory is locked otherwise. */
+/**
+ * Removes the driver's lock, which a killed process leaves behind. The directory lock already guarantees exclusive
+ * access.
+ */
 export const unlock = (database: string): void => Fs.rmSync(`${database}.lock`, { recursive: true, force: true })
 
-/** Makes an empty storage, synced. The database is made under another name: one that is there is whole. */
+/**
+ * Creates an empty storage and syncs it. The database is built under a temporary name, so that it never exists
+ * half-made.
+ */
 export const create = ({ database, mark }: Files): void => {
   StorageMark.create(mark, { writes: 0, sum: StorageState.sumOfState(StorageState.empty) })
   syncDirectory(dirname(mark))
@@ -68,7 +74,7 @@ export const create = ({ database, mark }: Files): void => {
     for (const statement of schema.split(";")) {
       db.run(statement, statement.includes("?") ? StorageState.valuesOf(StorageState.empty) : [])
     }
-    // Closing would do it too, and say nothing where the disk refuses.
+    // Closing would also checkpoint, but would not report a disk error.
     db.all("pragma wal_checkpoint(truncate)")
   } finally {
     db.close()
@@ -78,7 +84,9 @@ export const create = ({ database, mark }: Files): void => {
   syncDirectory(dirname(database))
 }
 
-/** Opens the database to be written. What was read of it is synced by then, and so is the log's name. */
+/**
+ * Opens the database for writing. On return, its contents and the directory entry of its write-ahead log are synced.
+ */
 export const openToWrite = (database: string): Database => {
   const db = new sqlite.Database(database, { fileMustExist: true })
   try {

@@ -1,9 +1,9 @@
 /**
- * How far the database is known to be synced, in a small file beside it.
+ * A small file next to the database that records how many commits are known to be synced.
  *
- * A log that a crash cut off and a log that lost its end later look the same. So after each sync this file is told the
- * number of the commit. It need not be synced itself: it never says more than what is on disk, and the system keeps it
- * when the process is killed. A database that knows less than its mark has lost something that was acknowledged.
+ * A write-ahead log cut short by a crash looks the same as one that lost its end later. To distinguish them, the commit
+ * number is written here after each sync. This file needs no sync of its own: it never claims more than is on disk, and
+ * it survives a killed process. A database that is behind its mark has lost acknowledged data.
  */
 import * as Fs from "node:fs"
 import { crc32c } from "../../core/udp/Crc32c.ts"
@@ -13,7 +13,7 @@ const bytes = 24
 
 export interface Mark {
   readonly writes: number
-  /** The state's, after so many. */
+  /** Checksum of the state row after that commit. */
   readonly sum: number
 }
 
@@ -27,7 +27,7 @@ const encode = ({ sum, writes }: Mark): Buffer => {
   return buffer
 }
 
-/** Null where there is no file, `damaged` where it is not what was written. Throws what the system says. */
+/** Returns null if the file is missing and `damaged` if it is invalid. Throws file system errors. */
 export const read = (path: string): Mark | "damaged" | null => {
   if (!Fs.existsSync(path)) return null
   const buffer = Fs.readFileSync(path)
@@ -36,7 +36,7 @@ export const read = (path: string): Mark | "damaged" | null => {
   return Number.isSafeInteger(mark.writes) && encode(mark).equals(buffer) ? mark : "damaged"
 }
 
-/** Makes the file anew, synced. Its directory is not. */
+/** Replaces the file and syncs it, but not its directory. */
 export const create = (path: string, mark: Mark): void => {
   const next = `${path}.new`
   const file = Fs.openSync(next, "w", 0o600)
@@ -54,7 +54,7 @@ export type Marker = ReturnType<typeof open>
 export const open = (path: string) => {
   const file = Fs.openSync(path, "r+")
   return {
-    /** To be told only of what is synced. */
+    /** Call only for a commit that has been synced. */
     set: (mark: Mark): void => void Fs.writeSync(file, encode(mark), 0, bytes, 0),
     close: (): void => Fs.closeSync(file)
   }

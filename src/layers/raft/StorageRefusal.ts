@@ -1,4 +1,4 @@
-/** Why the storage does not go on, as its thread says it. */
+/** The errors with which the storage thread refuses to continue. */
 import type { RaftStorageError } from "../../services/RaftStorage.ts"
 
 export class Refusal extends Error {
@@ -7,24 +7,24 @@ export class Refusal extends Error {
   }
 }
 
-export const said = (cause: unknown): string => cause instanceof Error ? cause.message : String(cause)
+export const messageOf = (cause: unknown): string => cause instanceof Error ? cause.message : String(cause)
 
 export const damaged = (path: string, what: string): Refusal =>
   new Refusal(
     "corrupt",
-    `${path} is not what this program left there (${what}), and is left as it is. Move its directory away and add this ` +
-      "node to the cluster again, under a new id: what it promised under the old one is lost. No older copy will do."
+    `${path} is damaged (${what}) and was left untouched. Move its directory away and add this node to the cluster ` +
+      "again under a new id, because its votes and acknowledgements are lost. Do not restore an older copy."
   )
 
 export const tooNew = (path: string, version: number): Refusal =>
   new Refusal(
     "version",
-    `${path} has format ${version}, which a newer program wrote. Run that one, or a newer one still.`
+    `${path} has format ${version} and was written by a newer release of hostless. It was left untouched. Upgrade hostless to open it.`
   )
 
 export const refused = (path: string, cause: unknown): Refusal =>
   new Refusal(
     "io",
-    `${path} cannot be used (${said(cause)}). See that its disk has room, is sound and may be written, ` +
-      "then start this node again."
+    `${path} cannot be used (${messageOf(cause)}). Check that the disk is healthy, writable and not full, ` +
+      "then restart this node."
   )

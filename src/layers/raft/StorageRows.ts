@@ -1,8 +1,8 @@
 /**
- * What a row of the database holds, and the sums that tell a damaged one.
+ * The database's rows and the checksums that detect damage.
  *
- * The sums are a chain: each entry's covers the one before it, so that the last vouches for the whole log, and no row of
- * an older log can stand among those of a newer one.
+ * The checksums form a chain: each entry's covers that of the previous entry. The last one therefore verifies the whole
+ * log, and a row from an older log cannot go unnoticed in a newer one.
  */
 import type { Entry, Snapshot } from "../../core/raft/Entry.ts"
 import { crc32c } from "../../core/udp/Crc32c.ts"
@@ -10,7 +10,7 @@ import { PeerId } from "../../protocol/Ids.ts"
 import { Configuration } from "../../protocol/Raft.ts"
 import { guard } from "../../protocol/Validation.ts"
 
-/** What SQLite gives for a column. */
+/** A column value as SQLite returns it. */
 export type Value = number | bigint | string | Uint8Array | null
 export type Row = Readonly<Record<string, Value>>
 
@@ -18,7 +18,7 @@ const kinds = ["command", "empty", "configuration"] as const
 const nothing = new Uint8Array(0)
 const text = new TextEncoder()
 
-/** A sum over numbers (whole, from 0) and bytes, in this order. */
+/** Checksum of non-negative integers followed by bytes. */
 export const sumOf = (numbers: ReadonlyArray<number>, bytes: Uint8Array): number => {
   const head = numbers.length * 8
   const all = new Uint8Array(head + bytes.length)
@@ -31,13 +31,13 @@ export const sumOf = (numbers: ReadonlyArray<number>, bytes: Uint8Array): number
 export const isPeerId = guard(PeerId)
 const isConfiguration = guard(Configuration)
 
-/** Whole, from 0. */
+/** Whether the value is a non-negative integer. */
 export const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0
 
 export const textOf = ({ autoLeave, learners, learnersNext, outgoing, voters }: Configuration): string =>
   JSON.stringify({ voters, outgoing, learners, learnersNext, autoLeave })
 
-/** Null where it is none. */
+/** Returns null if the JSON is not a valid configuration. */
 export const configurationOf = (json: string): Configuration | null => {
   try {
     const value: unknown = JSON.parse(json)
@@ -47,7 +47,7 @@ export const configurationOf = (json: string): Configuration | null => {
   }
 }
 
-/** `before`: the sum of the entry before, or of what stands in its place. */
+/** `before` is the checksum of the previous entry, or of the snapshot that replaced it. */
 export const columnsOf = (entry: Entry, before: number) => {
   const data = entry._tag === "command"
     ? entry.data
@@ -58,7 +58,7 @@ export const columnsOf = (entry: Entry, before: number) => {
   return { kind, data, sum: sumOf([before, entry.index, entry.term, kind], data) }
 }
 
-/** The entry of a row, or null where the row is not what was written. */
+/** Decodes an entry, or returns null if the row is damaged. */
 export const entryOf = ({ data, id, kind, sum, term }: Row, before: number): Entry | null => {
   const isWhole = isCount(id) && isCount(term) && isCount(kind) && data instanceof Uint8Array &&
     sum === sumOf([before, id, term, kind], data)
@@ -80,7 +80,7 @@ export const entryOf = ({ data, id, kind, sum, term }: Row, before: number): Ent
 export const sumOfSnapshot = ({ configuration, data, index, term }: Snapshot): number =>
   sumOf([index, term, crc32c(data, data.length)], text.encode(textOf(configuration)))
 
-/** The snapshot of a row, or null where the row is not what was written. */
+/** Decodes a snapshot, or returns null if the row is damaged. */
 export const snapshotOf = ({ configuration: json, data, position, sum, term }: Row): Snapshot | null => {
   if (!isCount(position) || !isCount(term) || typeof json !== "string" || !(data instanceof Uint8Array)) return null
   const configuration = configurationOf(json)

@@ -1,25 +1,25 @@
-/** The row that says what the others must add up to. Written with every commit. */
+/** The summary row against which all other rows are verified. It is updated with every commit. */
 import type { HardState } from "../../core/raft/Entry.ts"
 import { isCount, isPeerId, type Row, sumOf, type Value } from "./StorageRows.ts"
 
-/** In the order of the table's columns. */
+/** In column order. */
 const counts = [
-  /** Commits so far, in all lives. */
+  /** Total commits, across restarts. */
   "writes",
-  /** Of the hard state. */
+  /** The hard state. */
   "term",
   "commitIndex",
-  /** Of the snapshot; zeros where there is none. */
+  /** The snapshot, or zeros if there is none. */
   "snapshotIndex",
   "snapshotTerm",
   "snapshotSum",
-  /** What the first entry's sum goes on from. */
+  /** The checksum that the first entry chains from. */
   "baseSum",
   "lastIndex",
   "lastSum"
 ] as const
 
-/** The columns, as `valuesOf` gives them. */
+/** Column names, in the order of `valuesOf`. */
 export const columns = [...counts, "vote", "sum"] as const
 
 export interface State extends Readonly<Record<(typeof counts)[number], number>> {
@@ -47,7 +47,7 @@ export const sumOfState = (state: State): number => sumOf(numbersOf(state), text
 
 export const valuesOf = (state: State): Array<Value> => [...numbersOf(state), state.vote, sumOfState(state)]
 
-/** The state of a row, or null where the row is not what was written or makes no sense. */
+/** Decodes the state, or returns null if the row is damaged or inconsistent. */
 export const stateOf = ({ id: _, sum, ...row }: Row): State | null => {
   const { vote } = row
   if (!counts.every((name) => isCount(row[name])) || !(vote === null || isPeerId(vote))) return null

@@ -1,11 +1,11 @@
-/** What the storage and its thread say to each other: one request, one answer, one at a time. */
+/** Messages between the storage and its thread. Each request gets one response, in order. */
 import { Packr } from "msgpackr/pack"
 import type { Stored } from "../../core/raft/Entry.ts"
 import type { RaftStorageError, StoredWrite } from "../../services/RaftStorage.ts"
 
 export type Request =
   | { readonly _tag: "load" }
-  /** A list of writes, as `packed` makes it. */
+  /** A list of writes, encoded by `packed`. */
   | { readonly _tag: "write"; readonly writes: Uint8Array }
   | { readonly _tag: "close" }
 
@@ -14,12 +14,15 @@ export type Answer =
   | { readonly _tag: "written" }
   | { readonly _tag: "closed" }
   | { readonly _tag: "refused"; readonly reason: RaftStorageError["reason"]; readonly detail: string }
-  /** The caller's mistake, or this program's. */
+  /** A bug in the caller or in the storage. */
   | { readonly _tag: "broken"; readonly detail: string }
 
 const packr = new Packr()
 
-/** In memory of its own, to be handed over: a copy of each entry would take along all the memory that it is a part of. */
+/**
+ * Packs the writes into their own transferable buffer. Cloning an entry would copy the whole buffer that it is a view
+ * of.
+ */
 export const packed = (writes: ReadonlyArray<StoredWrite>): Uint8Array<ArrayBuffer> => {
   const plain = writes.map(({ entries, hardState, keepTo, snapshot }) => ({ entries, hardState, keepTo, snapshot }))
   return new Uint8Array(packr.pack(plain))

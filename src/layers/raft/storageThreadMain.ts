@@ -1,4 +1,4 @@
-/** The thread that waits for the disk. Started by `RaftStorageSqlite.ts`, with the directory as its data. */
+/** The worker thread that does the disk I/O. `RaftStorageSqlite.ts` starts it with the directory as `workerData`. */
 import { parentPort, workerData } from "node:worker_threads"
 import { StorageDatabase } from "./StorageDatabase.ts"
 import { Refusal } from "./StorageRefusal.ts"

@@ -1,11 +1,14 @@
-/** The events of many rooms, gathered so that each peer gets them in one message. */
+/** Batches the events of many rooms into one message per peer. */
 import type { LogsCodec } from "../../core/codec/Logs.ts"
 import * as Room from "../../core/Room.ts"
 import type { Event } from "../../protocol/Event.ts"
 import type { Epoch } from "../../protocol/Ids.ts"
 import type { LogEvents } from "../../protocol/Replication.ts"
 
-/** Rooms in one message: with the most events that each may bring, no more than its reader takes. */
+/**
+ * Maximum rooms per message, chosen so that a message stays within the receiver's limit even if every room is full of
+ * events.
+ */
 const logsMax = 256
 
 interface Bundle {

@@ -1,33 +1,33 @@
-/** Drives `core/standby/Membership`: reads the registry, sends pulses, and commits who comes and goes. */
+/** Drives `core/standby/Membership`: reads the registry, sends heartbeats (pulses) and commits joins and removals. */
 import { Effect } from "effect"
 import type { Command } from "../../protocol/Registry.ts"
 import { every, organ, runner } from "../../services/Organs.ts"
-import type { Ground } from "./Shards.ts"
+import type { RunnerContext } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
 
 const renewEveryMs = 250
 /**
- * How long after a change these wait. Others may be about to agree that a runner is gone, and a challenge would only hold up its
- * removal. A runner that was removed may still be suspected, and would be removed again.
+ * Delay for these commands after a change. The other runners may be about to agree that one is gone, and a challenge
+ * would only delay its removal. A removed runner that rejoins too early may still be suspected and be removed again.
  */
 const calmMs: Partial<Record<Command["_tag"], number>> = { challenge: 100, join: 400 }
 
-export const make = Effect.fnUntraced(function*({ gateways, membership, post }: Ground, storing: Storing) {
+export const make = Effect.fnUntraced(function*({ gateways, membership, post }: RunnerContext, storing: Storing) {
   const clock = yield* Effect.clock
-  const run = yield* runner("who is a member")
-  const underWay = new Set<Command["_tag"]>()
+  const run = yield* runner("membership commits")
+  const inFlight = new Set<Command["_tag"]>()
   let changedAtMs = post.nowMs()
   let hasRead = false
 
-  /** Commits what is due: one command of each kind at a time. */
+  /** Commits the command that is due, with at most one of each kind in flight. */
   const look = (): void => {
     const command = hasRead ? membership.next(post.nowMs(), Math.round(clock.unsafeCurrentTimeMillis())) : null
-    if (command === null || underWay.has(command._tag)) return
+    if (command === null || inFlight.has(command._tag)) return
     if (post.nowMs() - changedAtMs < (calmMs[command._tag] ?? 0)) return
-    underWay.add(command._tag)
-    run(storing.commit(command)).addObserver(() => underWay.delete(command._tag))
+    inFlight.add(command._tag)
+    run(storing.commit(command)).addObserver(() => inFlight.delete(command._tag))
   }
-  // Each by itself: one that hangs must not cost the lease.
+  // Each read runs in its own fiber, so that one that hangs cannot cost the lease.
   const read = Effect.map(storing.read, (isAnswered) => hasRead ||= isAnswered)
   const pulse = (): void => {
     for (const [to, message] of membership.pulsesAt(post.nowMs(), gateways.size)) post.send(to, message)
@@ -35,15 +35,15 @@ export const make = Effect.fnUntraced(function*({ gateways, membership, post }: 
 
   return {
     look,
-    /** A runner's link or health has changed, or this one was removed. */
+    /** Call when a runner's link or health has changed, or this runner has been removed. */
     changed: (): void => {
       changedAtMs = post.nowMs()
       pulse()
       look()
     },
     start: Effect.zipRight(
-      organ("the pulses", every(renewEveryMs, Effect.sync(pulse))),
-      organ("the lease", every(renewEveryMs, Effect.sync(() => run(read))))
+      organ("runner heartbeats", every(renewEveryMs, Effect.sync(pulse))),
+      organ("lease renewal", every(renewEveryMs, Effect.sync(() => run(read))))
     )
   }
 })

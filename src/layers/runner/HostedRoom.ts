@@ -1,4 +1,4 @@
-/** One room at its owner, for one reign: what comes next in its log. Synchronous. */
+/** A room on its owner, for one epoch. Decides which events are appended to its log. Synchronous. */
 import { InputBuffer } from "../../core/InputBuffer.ts"
 import * as Match from "../../core/Match.ts"
 import * as Room from "../../core/Room.ts"
@@ -15,14 +15,14 @@ import { absences, type Attendance } from "../ticking/Plans.ts"
 import { Substitutes } from "../ticking/Substitutes.ts"
 import { RoomJournal } from "./RoomJournal.ts"
 
-/** What all rooms of a runner share. */
-export interface Surroundings {
+/** Dependencies shared by all rooms of a runner. */
+export interface RoomContext {
   readonly game: AnyGame
   readonly config: ClusterSettings
   readonly nowMs: () => number
   readonly isInput: (input: unknown) => boolean
   readonly isThere: (gateway: PeerId) => boolean
-  /** What the game has thrown; the room ends by it. */
+  /** Reports an exception from the game's rules, which ends the room. */
   readonly threw: (room: string, thrown: unknown) => void
   readonly counters: { inputsApplied: number; inputsDuplicate: number }
 }
@@ -30,21 +30,21 @@ export interface Surroundings {
 export class HostedRoom {
   readonly audience = new Audience()
   readonly journal: RoomJournal
-  /** When somebody sat or watched here last. */
+  /** When the room last had a player or spectator. */
   usedAtMs: number
   private readonly buffer = new InputBuffer()
   private readonly substitutes: Substitutes
   private readonly attendance: Attendance
-  /** For a committed game, whose clock tells no time. */
+  /** Committed games track absence in real time, because their clock only advances on input. */
   private awaySinceMs = new Map<SeatId, number>()
 
   constructor(
-    private readonly around: Surroundings,
+    private readonly context: RoomContext,
     readonly shard: OwnedShard,
     readonly reign: ReignRef,
     public state: Room.RoomState
   ) {
-    const { config, game, nowMs } = around
+    const { config, game, nowMs } = context
     this.journal = new RoomJournal(game, shard.shard, reign.epoch)
     this.substitutes = new Substitutes(game)
     this.attendance = {
@@ -57,12 +57,12 @@ export class HostedRoom {
     this.usedAtMs = nowMs()
   }
 
-  /** Numbers and folds them, as one step of the shard. */
-  order(drafts: ReadonlyArray<Room.Draft>, nowMs = this.around.nowMs()): void {
+  /** Numbers and applies the events as one step of the shard. */
+  order(drafts: ReadonlyArray<Room.Draft>, nowMs = this.context.nowMs()): void {
     const events: Array<Event> = []
     for (const draft of drafts) {
       const event = Room.numbered(draft, this.state)
-      const next = Room.fold(this.around.game, this.state, event, this.reign, this.threw)
+      const next = Room.fold(this.context.game, this.state, event, this.reign, this.threw)
       if (typeof next === "string") break
       this.state = next
       events.push(event)
@@ -76,9 +76,9 @@ export class HostedRoom {
     if (drafts.length > 0) this.order(drafts, nowMs)
   }
 
-  /** What a gateway wants for one of its screens. */
+  /** Handles a client request forwarded by a gateway. */
   wish(from: PeerId, message: InputMessage): SeatRefusal | void {
-    const { around: { counters, isInput }, buffer, state } = this
+    const { context: { counters, isInput }, buffer, state } = this
     if (message._tag === "take-seat") return message.node === from ? this.seat(message) : undefined
     const record = "seat" in message ? state.seats.find(({ seat }) => seat === message.seat) : undefined
     if (record?.node !== from) return
@@ -95,20 +95,21 @@ export class HostedRoom {
     }
   }
 
-  private readonly threw = (thrown: unknown): void => this.around.threw(this.state.room, thrown)
+  private readonly threw = (thrown: unknown): void => this.context.threw(this.state.room, thrown)
 
   private seat(taker: Seats.Taker): SeatRefusal | void {
     const { state } = this
     const back = Seats.back(state, taker)
     for (const { seat } of back ?? []) this.buffer.forget(seat)
     const hasBegun = state.match !== null && !Match.isOpen(state.match)
-    const drafts = back ?? (hasBegun ? "started" : Seats.fresh(state, taker, seatsMax(this.around.game, state.options)))
+    const drafts = back ??
+      (hasBegun ? "started" : Seats.fresh(state, taker, seatsMax(this.context.game, state.options)))
     if (typeof drafts === "string") return drafts
     if (drafts.length > 0) this.order(drafts)
   }
 
   private plan(nowMs: number): ReadonlyArray<Room.Draft> {
-    const { around: { config, counters, game }, state } = this
+    const { context: { config, counters, game }, state } = this
     try {
       const fault = state.seq % config.digestEvery === 0 ? Room.faultOf(game, state) : null
       if (fault !== null) throw fault.thrown
@@ -123,9 +124,9 @@ export class HostedRoom {
     }
   }
 
-  /** A player is missing while its gateway is, or does not watch the room. */
+  /** A player is absent while their gateway is unreachable or is not watching the room. */
   private absent(nowMs: number): Array<Room.Draft> {
-    const { around: { config, game, isThere }, attendance, audience, state } = this
+    const { context: { config, game, isThere }, attendance, audience, state } = this
     const { absentSince } = attendance
     const isMissing = (node: PeerId) => !audience.watchers.has(node) || !isThere(node)
     for (const node of absentSince.keys()) {

@@ -1,4 +1,4 @@
-/** What the entity `Room` does at a runner. The engine has one call of a room run at a time. */
+/** A runner's handlers for the `Room` entity. @effect/cluster runs one call per room at a time. */
 import * as Entity from "@effect/cluster/Entity"
 import { Effect, Random, Schema } from "effect"
 import * as Room from "../../core/Room.ts"
@@ -14,18 +14,22 @@ import { shardOf } from "../cluster/Ring.ts"
 import { away, Room as RoomEntity } from "../cluster/RoomEntity.ts"
 import { opening } from "../ticking/Ordering.ts"
 import { restore } from "./RoomJournal.ts"
-import type { Ground, Shards } from "./Shards.ts"
+import type { RunnerContext, Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
 
 const refusals = {
-  "no-room": "There is no such room, or the game opens none with these options.",
-  "too-many-rooms": "This room's runner has as many as it takes: start another runner, or raise --max-rooms.",
-  "version": "This version of the game opens no more rooms: go by a gateway of the new one."
+  "no-room": "The room does not exist, or the game does not accept these options.",
+  "too-many-rooms": "This room's runner is full. Start another runner or raise --max-rooms.",
+  "version": "This version of the game no longer opens rooms. Use a gateway that runs the new version."
 }
 const refuse = (reason: keyof typeof refusals) => new PlacementError({ reason, detail: refusals[reason] })
 const isRoom = Schema.is(RoomId)
 
-export const layer = ({ game, group, measure, nowMs, threw }: Ground, shards: Shards, { ask, storage }: Storing) =>
+export const layer = (
+  { game, group, measure, nowMs, threw }: RunnerContext,
+  shards: Shards,
+  { ask, storage }: Storing
+) =>
   RoomEntity.toLayer(Effect.gen(function*() {
     const known = yield* KnownRegistry
     const capacity = yield* Capacity
@@ -59,10 +63,10 @@ export const layer = ({ game, group, measure, nowMs, threw }: Ground, shards: Sh
       return status
     }
 
-    /** `options` undefined: no new room is to be opened. */
+    /** Loads the room from the journal. If it is not there, opens a new one unless `options` is undefined. */
     const wake = Effect.fnUntraced(function*(options?: RoomOptions | null) {
       const [shard, hosted] = [owned(), shards.rooms.get(room)]
-      // A room that has ended goes as soon as the journal has its end.
+      // An ended room is unloaded as soon as its last event is in the journal.
       if (hosted !== undefined) return yield* hosted.state.ended ? away : status
       const seed = yield* Random.nextIntBetween(0, 0xffffffff)
       const rows = shard && (yield* ask(storage.journal(group, room)))
@@ -79,7 +83,7 @@ export const layer = ({ game, group, measure, nowMs, threw }: Ground, shards: Sh
           ? refuse("no-room")
           : begin(shard, seed, options, state)
       }
-      // A room that has slept here goes on under the reign that it had.
+      // A room that was unloaded in this same epoch continues without a host change.
       const reign = shards.reignOf(shard)
       shards.host(shard, state, state.reign.epoch === reign.epoch ? [] : [{ _tag: "reigned", reign, cause: "start" }])
       measure("placements", 1, "woken")

@@ -1,4 +1,7 @@
-/** The engine's `RunnerStorage` over the registry, and the moves that follow from it: a lock is released by handing its rooms over. */
+/**
+ * Implements `RunnerStorage` on the registry and moves shards accordingly. Releasing a shard's lock means handing over
+ * its rooms.
+ */
 import type { RunnerStorage } from "@effect/cluster/RunnerStorage"
 import * as ShardId from "@effect/cluster/ShardId"
 import { Effect } from "effect"
@@ -9,32 +12,36 @@ import { runner } from "../../services/Organs.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import * as Ring from "../cluster/Ring.ts"
 import { listing } from "../cluster/ShardingLinks.ts"
-import type { Ground, Shards } from "./Shards.ts"
+import type { RunnerContext, Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
 
-/** About so many rooms are copied or handed over at one look: each costs a snapshot, and no tick is to be late for that. */
+/**
+ * Approximate number of rooms copied or handed over per pass. Each needs a snapshot, and too many would delay a tick.
+ */
 const roomsAtOnce = 2
-/** Between two looks, and after a change of the registry. */
+/** Pause between passes, and after a registry change. */
 const restMs = 60
-/** A runner that has just come stands by for a while first, and compiles its code. Then it gets rooms, once gateways have found it. */
+/**
+ * A new runner first serves as a standby, which warms up its JIT. It receives rooms once the gateways have found it.
+ */
 const warmAfterMs = 2_000
 const foundWithinMs = 5_000
 
 export type Placing = Effect.Effect.Success<ReturnType<typeof make>>
 
 export const make = Effect.fnUntraced(
-  function*({ game, gateways, group, membership, post }: Ground, shards: Shards, storing: Storing) {
+  function*({ game, gateways, group, membership, post }: RunnerContext, shards: Shards, storing: Storing) {
     const known = yield* KnownRegistry
     const { peerId } = yield* NodeIdentity
-    const run = yield* runner("the moves of shards")
+    const run = yield* runner("shard moves")
     const [ownersAmong, standbysAmong] = [Ring.assigner(), Ring.assigner()]
     const ids = Array.from({ length: shardCount }, (_, shard) => ShardId.make(group, shard + 1))
-    /** The shards that the engine has given up here; each latch opens when that is settled. */
+    /** Shards that `Sharding` has asked to release. Each latch opens when the request is resolved. */
     const releasing = new Map<number, Effect.Latch>()
     let joined = { count: 0, atMs: 0 }
     let nextLookMs = 0
     let isCommitting = false
-    /** Whether every shard was where it belongs at the last look, and nothing has happened since. */
+    /** Whether every shard was in place after the last pass, with no change since. */
     let isSettled = false
 
     const members = () => Ring.membersOf(known.now, group)
@@ -47,13 +54,13 @@ export const make = Effect.fnUntraced(
       const [heirs, standbys] = [owners(), standbysAmong(Ring.eligible(others))]
       const changes: Array<LockChange> = []
       let budget = roomsAtOnce * Math.max(1, 1_000 / game.tickRate / restMs)
-      // Whoever drains has the registry to itself until its rooms are gone.
+      // A draining runner has priority on the registry until its rooms have moved.
       const yields = me?.isDraining === false &&
         others.some(({ isDraining, number }) =>
           isDraining && locksOf(known.now, group).some((lock) => lock?.owner === number)
         )
       isSettled = true
-      // Those without a standby first.
+      // Shards without a standby come first.
       for (
         const owned of [...shards.owned.values()].sort((a, b) => Math.sign(a.lock.standby) - Math.sign(b.lock.standby))
       ) {
@@ -92,9 +99,9 @@ export const make = Effect.fnUntraced(
         }
         return held().filter(({ id }) => wanted.includes(id - 1))
       }),
-      // Also those that came by a takeover: the engine releases the ones that its ring has elsewhere.
+      // Includes shards gained by takeover, so that `Sharding` releases those that the ring assigns elsewhere.
       refresh: () => Effect.sync(held),
-      // A shard that the ring has here stays, whatever alarm the engine has had.
+      // A shard that the ring assigns to this runner stays here, even if `Sharding` asks to release it.
       release: (_, { id }) =>
         Effect.suspend(() => {
           if (!releasing.has(id - 1)) releasing.set(id - 1, Effect.unsafeMakeLatch())
@@ -103,7 +110,7 @@ export const make = Effect.fnUntraced(
         })
     }
 
-    /** Whether nothing is here that another runner could take. */
+    /** Whether this runner holds nothing that another runner could take. */
     const isRelieved = (): boolean => {
       const staying = members().filter(({ isDraining }) => !isDraining).length
       const number = membership.me?.number
@@ -119,14 +126,14 @@ export const make = Effect.fnUntraced(
       isReady: () =>
         isSettled && membership.me?.isKnown === true && !membership.wantsToDrain
         && owners().every((number, shard) => number !== membership.me!.number || shards.owned.has(shard)),
-      /** The registry, or who is there, has changed. */
+      /** Call when the registry or a peer's health has changed. */
       changed: (): void => {
         if (isSettled) nextLookMs = post.nowMs() + restMs
         isSettled = false
       },
       /**
-       * After a tick, and after its confirmations. A handover that begins when screens have that tick has the most time until the
-       * next; one that begins before may fence it. Where something always waits, it begins all the same, a little later.
+       * Call after a tick and its acknowledgements. A handover is best started just after clients have received a tick,
+       * which it then cannot fence. If events are always pending, it starts slightly later anyway.
        */
       look: (): void => {
         if (isSettled || isCommitting || post.nowMs() < nextLookMs) return

@@ -1,4 +1,4 @@
-/** A room in the cluster's journal: a snapshot, and the events that follow it. */
+/** A room's rows in the cluster journal: a snapshot and the events after it. */
 import { Schema } from "effect"
 import { Unreadable } from "../../core/codec/Bits.ts"
 import { logsCodec } from "../../core/codec/Logs.ts"
@@ -11,12 +11,14 @@ import type { Epoch } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import type { JournalRow } from "../../protocol/Registry.ts"
 
-/** Events from one snapshot to the next, at most. */
+/** Maximum number of events between snapshots. */
 const snapshotEvery = 600
 
 const readSnapshot = bodyReader(RoomSnapshot)
 
-/** As far as the rows follow one another; null where they have no snapshot. */
+/**
+ * Rebuilds a room from its last snapshot and the consecutive events after it. Returns null without a valid snapshot.
+ */
 export const restore = (game: AnyGame, rows: ReadonlyArray<JournalRow>): RoomState | null => {
   const [first, ...rest] = rows.slice(rows.findLastIndex(({ isSnapshot }) => isSnapshot))
   let state = first?.isSnapshot ? readSnapshot(first.bytes) : null
@@ -29,22 +31,22 @@ export const restore = (game: AnyGame, rows: ReadonlyArray<JournalRow>): RoomSta
   return state
 }
 
-/** What the journal lacks of a room, under one epoch. */
+/** Tracks a room's events that are not yet in the journal, for one epoch. */
 export class RoomJournal {
-  /** The last event that is known to be there. */
+  /** Sequence number of the last event known to be stored. */
   kept = 0
-  /** Null: the next row is a snapshot. */
+  /** Null if the next row must be a snapshot. */
   private unwritten: Array<Event> | null = null
 
   constructor(private readonly game: AnyGame, private readonly shard: number, private readonly epoch: Epoch) {}
 
   push(event: Event): void {
-    // Rooms that were opened together take turns.
+    // Offset by shard, so that rooms opened together do not all snapshot at once.
     if ((event.seq + 10 * this.shard) % snapshotEvery === 0) this.unwritten = null
     this.unwritten?.push(event)
   }
 
-  /** The row that leads to the room's newest state. `written` must follow. */
+  /** Returns the row that brings the journal up to `state`. Call `written` afterwards. */
   take(state: RoomState): JournalRow {
     const { epoch, game, shard, unwritten: events } = this
     const { room, seq } = state

@@ -1,4 +1,4 @@
-/** A runner, between its links and its storage: it hosts the rooms of its shards, and stands by for those of others. */
+/** The core of a runner: it hosts the rooms of its own shards and is the standby for those of other runners. */
 import { RunnerStorage } from "@effect/cluster/RunnerStorage"
 import { Cause, Context, Effect, Layer } from "effect"
 import { Membership } from "../../core/standby/Membership.ts"
@@ -21,29 +21,33 @@ import * as Post from "../cluster/Post.ts"
 import { groupOf } from "../cluster/Ring.ts"
 import * as ShardingLinks from "../cluster/ShardingLinks.ts"
 import { nonce } from "../links/LinkPlace.ts"
-import * as Chores from "./Chores.ts"
 import * as Enrolment from "./Enrolment.ts"
 import * as Opening from "./Opening.ts"
+import * as PeriodicTasks from "./PeriodicTasks.ts"
 import * as Placing from "./Placing.ts"
-import { type Ground, Shards } from "./Shards.ts"
+import { type RunnerContext, Shards } from "./Shards.ts"
 import * as Storing from "./Storing.ts"
 
 export interface Options {
   /**
-   * Milliseconds between two writes to the journal: so much play is lost when a room's owner and standby die together. `ack`: screens
-   * see nothing before the journal has it, as always in a committed game. Default: 100.
+   * Milliseconds between journal writes, which is how much play is lost if a room's owner and standby die together.
+   * With `ack`, clients only see events that are in the journal. Committed games always use `ack`.
+   * @default 100
    */
   readonly journalSync?: number | "ack" | undefined
-  /** For oracles: told of each state that screens may see from now on, and how many milliseconds ago it was ordered. */
-  readonly released?: Ground["released"] | undefined
+  /**
+   * For simulator oracles: called with each state when it becomes visible to clients, and the milliseconds since it was
+   * ordered.
+   */
+  readonly released?: RunnerContext["released"] | undefined
 }
 
 const lookEveryMs = 50
-/** A runner that is to end hands over for so long at most: less than orchestrators wait before they kill. */
+/** Time limit for handing over on shutdown, shorter than the usual grace period of orchestrators. */
 const drainWithinMs = 20_000
 const lastWriteWithinMs = 2_000
 
-const groundOf = Effect.fnUntraced(function*({ journalSync, released = () => {} }: Options) {
+const makeContext = Effect.fnUntraced(function*({ journalSync, released = () => {} }: Options) {
   const [game, { name, peerId }, links, post] = yield* Effect.all([CurrentGame, NodeIdentity, PeerLinks, Post.make])
   const group = groupOf(game)
   const { address, port } = links.place
@@ -68,13 +72,18 @@ const groundOf = Effect.fnUntraced(function*({ journalSync, released = () => {} 
     isThere: (peer) => post.health.get(peer) === "up",
     reject: (peer, detail) => post.run(links.reject(peer, detail)),
     threw: (room, thrown) =>
-      post.run(Effect.logError(`room ${room} has ended: the rules of ${game.name} have failed`, Cause.die(thrown)))
-  } satisfies Ground as Ground
+      post.run(
+        Effect.annotateLogs(Effect.logError("room ended: the game's rules threw", Cause.die(thrown)), {
+          room,
+          game: game.name
+        })
+      )
+  } satisfies RunnerContext as RunnerContext
 })
 
-/** Hears the registry, peers and time. */
+/** Starts the handlers for registry changes, peer messages and timers. */
 const listen = Effect.fnUntraced(
-  function*(ground: Ground, shards: Shards, placing: Placing.Placing, storing: Storing.Storing) {
+  function*(ground: RunnerContext, shards: Shards, placing: Placing.Placing, storing: Storing.Storing) {
     const { gateways, group, membership, post } = ground
     const [known, queues] = yield* Effect.all([KnownRegistry, MessageQueues])
     const enrolment = yield* Enrolment.make(ground, storing)
@@ -89,7 +98,7 @@ const listen = Effect.fnUntraced(
       placing.changed()
       if (wasMember && membership.me === undefined && !shards.isStopped) {
         enrolment.changed()
-        post.run(Effect.logWarning("The other runners took this one for dead, and have its rooms. It joins them anew."))
+        post.run(Effect.logWarning("The other runners considered this runner dead and took over its rooms. Rejoining."))
       }
     })
     yield* post.watch((peer, isFresh) => {
@@ -102,7 +111,7 @@ const listen = Effect.fnUntraced(
       placing.changed()
     })
 
-    const hear = (from: PeerId, message: ShardMessage): unknown => {
+    const handle = (from: PeerId, message: ShardMessage): unknown => {
       switch (message._tag) {
         case "steps":
           return shards.steps(from, message)
@@ -126,25 +135,25 @@ const listen = Effect.fnUntraced(
       }
     }
     yield* organ(
-      "what takes shards",
+      "shard message handler",
       repeatedly(Effect.map(queues.take("shards"), (all) => {
-        for (const { from, message } of all) hear(from, message)
+        for (const { from, message } of all) handle(from, message)
         shards.flush()
         if (all.some(({ message }) => message._tag === "held")) placing.look()
       }))
     )
     yield* organ(
-      "what takes inputs",
+      "input handler",
       repeatedly(Effect.map(queues.take("input"), (all) => {
         for (const { from, message } of all) shards.wish(from, message)
         shards.flush()
       }))
     )
     yield* organ(
-      "the look at members",
+      "membership check",
       every(lookEveryMs, Effect.sync(enrolment.look))
     )
-    yield* organ("the lobby", every(1_000, Chores.telling(ground, shards)))
+    yield* organ("lobby publisher", every(1_000, PeriodicTasks.publishLobby(ground, shards)))
     yield* enrolment.start
   }
 )
@@ -152,9 +161,9 @@ const listen = Effect.fnUntraced(
 const until = (holds: () => boolean, withinMs: number) =>
   Effect.timeoutOption(Effect.repeat(Effect.sleep(lookEveryMs), { until: holds }), withinMs)
 
-/** Hands over what others can take, has the journal keep the rest, and leaves. */
+/** Hands over what other runners can take, writes the rest to the journal and leaves the cluster. */
 const retire = Effect.fnUntraced(
-  function*({ membership }: Ground, shards: Shards, placing: Placing.Placing, storing: Storing.Storing) {
+  function*({ membership }: RunnerContext, shards: Shards, placing: Placing.Placing, storing: Storing.Storing) {
     membership.wantsToDrain = true
     yield* until(() => placing.isRelieved() || storing.trouble() !== null, drainWithinMs)
     shards.isStopped = true
@@ -165,23 +174,23 @@ const retire = Effect.fnUntraced(
     if (membership.me !== undefined) {
       yield* storing.commit({ _tag: "say", by: membership.me.number, what: "leaving" })
     }
-    // The others are to hear of that before its links end.
+    // Give the other runners time to learn of this before the links close.
     yield* Effect.sleep(lookEveryMs)
   }
 )
 
-/** When its scope closes it drains first, for 20 s at most. */
+/** When its scope closes, the runner first drains for up to 20 s. */
 export const layer = (options: Options = {}) =>
   Layer.scopedContext(Effect.gen(function*() {
-    const ground = yield* groundOf(options)
+    const ground = yield* makeContext(options)
     const { counters, game, group, measure, membership, nowMs, waitsForJournal } = ground
     const shards = new Shards(ground)
     const storing = yield* Storing.make(membership, nowMs, measure)
     const placing = yield* Placing.make(ground, shards, storing)
     yield* listen(ground, shards, placing, storing)
-    yield* organ("the ticks", Chores.ticking(ground, shards, placing.look))
+    yield* organ("room ticker", PeriodicTasks.ticking(ground, shards, placing.look))
     const writeEveryMs = waitsForJournal ? 250 / game.tickRate : Number(options.journalSync ?? 100)
-    yield* organ("the journal", every(writeEveryMs, Chores.journaling(ground, shards, storing)))
+    yield* organ("journal writer", every(writeEveryMs, PeriodicTasks.journaling(ground, shards, storing)))
     yield* Layer.build(
       Layer.effectDiscard(ShardingLinks.serve).pipe(
         Layer.provide(Opening.layer(ground, shards, storing)),
@@ -189,17 +198,17 @@ export const layer = (options: Options = {}) =>
         Layer.provide(Layer.succeed(RunnerStorage, placing.storage))
       )
     )
-    // A runner of which a part has ended just goes: its standbys are quicker than what is left of it.
+    // After an internal failure, skip draining: a takeover by the standbys is faster.
     const { failure } = yield* Organs
     yield* Effect.addFinalizer(() => apart(Effect.raceFirst(failure, retire(ground, shards, placing, storing))))
 
     const status = yield* ClusterStatus.make(Effect.sync(() => {
-      const [hasLease, rooms] = [membership.hasLease(nowMs()), Chores.shownOf(shards)]
+      const [hasLease, rooms] = [membership.hasLease(nowMs()), PeriodicTasks.shownOf(shards)]
       return {
         rooms,
         counters,
         role: hasLease ? "host" : "electing",
-        waitsFor: storing.trouble() ?? (hasLease ? null : "links to all other runners, or for their leases to end"),
+        waitsFor: storing.trouble() ?? (hasLease ? null : "links to all other runners, or the expiry of their leases"),
         isReady: hasLease && placing.isReady(),
         isDrained: membership.wantsToDrain && placing.isRelieved() && rooms.every(({ seats }) => seats.length === 0)
       }

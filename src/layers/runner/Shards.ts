@@ -1,8 +1,10 @@
 /**
- * The shards that a runner owns or stands by for, as the registry says. Synchronous; `flush` sends what has come of it.
+ * The shards for which the registry makes this runner owner or standby. Synchronous; `flush` sends the resulting
+ * messages.
  *
- * A takeover and a handover are the same here. A owns a shard and B stands by; the registry makes B the owner. From the moment that B
- * knows, it confirms nothing of A's, and goes on from its copy. Screens saw only what B had confirmed.
+ * Takeover and handover work the same way. Suppose that A owns a shard, B is its standby, and the registry makes B the
+ * owner. As soon as B learns this, it stops acknowledging A's events and continues from its own copy. Clients have only
+ * seen events that B acknowledged.
  */
 import { Unreadable } from "../../core/codec/Bits.ts"
 import { logsCodec } from "../../core/codec/Logs.ts"
@@ -21,19 +23,19 @@ import type { Post } from "../cluster/Post.ts"
 import { shardOf } from "../cluster/Ring.ts"
 import { emptyRoomMs } from "../ticking/Ordering.ts"
 import { Bundles } from "./Bundles.ts"
-import { HostedRoom, type Surroundings } from "./HostedRoom.ts"
+import { HostedRoom, type RoomContext } from "./HostedRoom.ts"
 
-export interface Ground extends Surroundings {
+export interface RunnerContext extends RoomContext {
   readonly group: string
   readonly post: Post
   readonly membership: Membership
-  /** Those of this version that are linked. */
+  /** The linked gateways that run this game version. */
   readonly gateways: Set<PeerId>
   readonly measure: Measure
   readonly isState: (state: unknown) => boolean
-  /** Whether screens see an event only once the journal has it too. */
+  /** Whether an event must be in the journal before clients see it. */
   readonly waitsForJournal: boolean
-  /** Told of each state that screens may see from now on, and how long ago it was ordered. */
+  /** Called with each state when it becomes visible to clients, and the time since it was ordered. */
   readonly released: (state: RoomState, ageMs: number) => void
   readonly reject: (peer: PeerId, detail: string) => void
 }
@@ -41,22 +43,22 @@ export interface Ground extends Surroundings {
 export class Shards {
   readonly owned = new Map<number, OwnedShard>()
   readonly rooms = new Map<RoomId, HostedRoom>()
-  /** Nothing is ordered any more. */
+  /** Once set, no more events are ordered. */
   isStopped = false
   private registry = empty
-  /** This runner's number; 0 while it is no member. */
+  /** This runner's number in the registry, or 0 while it is not a member. */
   private self = 0
   private readonly copies: Copies
-  /** Shards and rooms of which there may be something to send. */
+  /** Shards and rooms that may have something to send. */
   private readonly changed = new Set<OwnedShard>()
   private readonly shown = new Set<HostedRoom>()
   private readonly unconfirmed = new Set<number>()
-  /** Of gateways that have heard of a newer registry before this runner. */
+  /** Watch requests from gateways that have a newer registry than this runner. */
   private readonly early: Array<readonly [PeerId, ShardMessageOf<"watch">]> = []
   private readonly toStandbys: Bundles<number>
   private readonly toGateways: Bundles<PeerId>
 
-  constructor(private readonly ground: Ground) {
+  constructor(private readonly ground: RunnerContext) {
     const { config: { digestEvery }, game, post } = ground
     this.copies = new Copies(game)
     this.toStandbys = new Bundles(
@@ -90,12 +92,12 @@ export class Shards {
     for (const [from, message] of this.early.splice(0)) this.watch(from, message)
   }
 
-  /** Whether events may be ordered there now. */
+  /** Whether the shard may order events now. */
   mayOrder(shard: OwnedShard, nowMs: number): boolean {
     return !this.isStopped && !shard.isHeldUp(nowMs) && this.ground.membership.hasLease(nowMs)
   }
 
-  /** Goes on from that state, or begins with it. */
+  /** Starts hosting a room from `state`. */
   host(shard: OwnedShard, state: RoomState, first: ReadonlyArray<Draft>): HostedRoom {
     const room = new HostedRoom(this.ground, shard, this.reignOf(shard), state)
     this.rooms.set(state.room, room)
@@ -128,12 +130,12 @@ export class Shards {
     }
   }
 
-  /** Something may have changed for that shard: its followers, or what the journal has. */
+  /** Marks a shard for the next flush, after a change to its followers or its journal. */
   touch(shard: OwnedShard): void {
     this.changed.add(shard)
   }
 
-  /** What was on its way to that peer may be lost. */
+  /** Call when the link to a peer was replaced: messages in flight may have been lost. */
   relinked(peer: PeerId): void {
     const number = this.registry.members.find(({ peerId }) => peerId === peer)?.number ?? 0
     for (const shard of this.owned.values()) shard.copyAgain(number)
@@ -172,7 +174,7 @@ export class Shards {
     const { group, isState, reject } = this.ground
     if (to !== this.self || !this.follows(from, shard, epoch)) return
     if (!rooms.every(({ game, room }) => isState(game) && shardOf(group, room) === shard)) {
-      return reject(from, "a room that cannot be")
+      return reject(from, "an invalid room")
     }
     this.copies.keep(shard, { epoch, turn, step, rooms: new Map(rooms.map((state) => [state.room, state])) })
     this.unconfirmed.add(shard)
@@ -182,7 +184,7 @@ export class Shards {
     const { game, group, measure, reject } = this.ground
     if (to !== this.self) return
     const read = logsCodec(game.Input).unpack(bits)
-    if (read instanceof Unreadable) return reject(from, "events that cannot be read")
+    if (read instanceof Unreadable) return reject(from, "undecodable events")
     for (const [at, log] of read.logs.entries()) {
       const shard = shardOf(group, log.room)
       if (!this.follows(from, shard, epochs[at]!)) continue
@@ -223,7 +225,7 @@ export class Shards {
     return memberOf(this.registry, number)!.peerId
   }
 
-  /** The fence. */
+  /** The fence: only the shard's current owner, in the current epoch, is followed. */
   private follows(from: PeerId, shard: number, epoch: Epoch): boolean {
     const lock = locksOf(this.registry, this.ground.group)[shard]
     return lock != null && lock.epoch === epoch && this.peerOf(lock.owner) === from
@@ -242,12 +244,15 @@ export class Shards {
     const states = cause === "start" ? [] : [...this.copies.byShard.get(number)!.rooms.values()]
     const shard = new OwnedShard(number, lock, new Map())
     this.owned.set(number, shard)
-    // At once: the next tick of this runner may be a whole period away, as the last one of the other may have been.
+    // Tick immediately: the old owner's last tick and this runner's next one may each be a whole period away.
     this.tick(states.map((state) => this.host(shard, state, [{ _tag: "reigned", reign: this.reignOf(shard), cause }])))
     if (states.length > 0) this.ground.measure("takeovers", states.length, cause)
   }
 
-  /** Only with a lease: its owner and this runner may both be gone from the registry, and not know. */
+  /**
+   * Acknowledges only while holding a lease: the owner and this runner may both have been removed from the registry
+   * without knowing.
+   */
   private confirm(nowMs: number): void {
     const { copies, ground: { group, membership, post }, unconfirmed } = this
     if (unconfirmed.size === 0 || !membership.hasLease(nowMs)) return

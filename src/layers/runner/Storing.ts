@@ -1,4 +1,7 @@
-/** A runner's dealings with its storage: each answer is learned and renews the lease, and an outage is told once. */
+/**
+ * A runner's access to the cluster storage. Each response updates the known registry and renews the lease; an outage is
+ * logged once.
+ */
 import { Effect } from "effect"
 import { leaseMs, type Membership } from "../../core/standby/Membership.ts"
 import type { Command, Registry } from "../../protocol/Registry.ts"
@@ -9,7 +12,7 @@ import { emptied, KnownRegistry } from "../cluster/KnownRegistry.ts"
 const answerWithinMs = 2_000
 const late = new ClusterStorageError({
   reason: "away",
-  detail: `the storage has not answered within ${answerWithinMs / 1_000} s`
+  detail: `the storage did not respond within ${answerWithinMs / 1_000} s`
 })
 
 export type Storing = Effect.Effect.Success<ReturnType<typeof make>>
@@ -20,28 +23,28 @@ export const make = Effect.fnUntraced(function*(membership: Membership, nowMs: (
   let answeredAtMs = nowMs()
   let trouble: string | null = null
 
-  const tell = (now: string | null) =>
+  const report = (now: string | null) =>
     Effect.suspend(() => {
       const before = trouble
       if (now === null) answeredAtMs = nowMs()
-      // Other questions were answered meanwhile.
+      // Other requests have succeeded recently, so this is not an outage yet.
       else if (nowMs() - answeredAtMs < leaseMs) return Effect.void
       trouble = now
       if ((before === null) === (now === null)) return Effect.void
       measure("storage", Number(now === null))
       return now === null
-        ? Effect.logInfo("The storage answers again.")
-        : Effect.logWarning(`No room can open or move: ${now}.`)
+        ? Effect.logInfo("The cluster storage is reachable again.")
+        : Effect.logWarning(`Rooms cannot open or move: ${now}.`)
     })
 
-  /** Null where the storage is away. One that refuses ends the runner. */
+  /** Returns null if the storage is unreachable. A refusal stops the runner. */
   const ask = <A>(question: Effect.Effect<A, ClusterStorageError>): Effect.Effect<A | null> =>
     Effect.matchEffect(Effect.timeoutFail(question, { duration: answerWithinMs, onTimeout: () => late }), {
-      onSuccess: (answer) => Effect.as(tell(null), answer),
-      onFailure: (error) => error.reason === "refused" ? Effect.die(error) : Effect.as(tell(error.detail), null)
+      onSuccess: (answer) => Effect.as(report(null), answer),
+      onFailure: (error) => error.reason === "refused" ? Effect.die(error) : Effect.as(report(error.detail), null)
     })
 
-  /** Whether it has answered. */
+  /** Returns whether the storage responded. */
   const learn = (question: Effect.Effect<Registry, ClusterStorageError>): Effect.Effect<boolean> =>
     Effect.suspend(() => {
       const [askedMs, before] = [nowMs(), known.now.version]

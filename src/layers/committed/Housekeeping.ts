@@ -1,4 +1,7 @@
-/** What a leader sees to: that its reign is in the log, that there is a room, and who is missing. Synchronous. */
+/**
+ * Works out the housekeeping that a leader must propose: record its epoch, open the main room, mark absent players and
+ * expire old seats and rooms. Synchronous.
+ */
 import type { RoomState } from "../../core/Room.ts"
 import type { Wish, WishOf } from "../../protocol/Committed.ts"
 import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
@@ -7,55 +10,55 @@ import type { ClusterSettings } from "../../services/ClusterConfig.ts"
 import { emptyRoomMs } from "../ticking/Ordering.ts"
 import { absentAfterMs } from "../ticking/Plans.ts"
 
-/** What a room is opened with: a seed by chance, and who is in charge, unless somebody is already. */
+/** Parameters of a new room: a random seed and, optionally, its moderator. */
 export type Opening = Pick<WishOf<"open">, "seed" | "moderator">
 
-/** What the leader knows. Times are monotonic milliseconds. */
-export interface Scene {
+/** The leader's view of the cluster. Times are monotonic milliseconds. */
+export interface LeaderView {
   readonly self: PeerId
   readonly reign: ReignRef
   readonly cause: ReignCause
-  /** The newest reign that is committed. */
+  /** The newest committed `Reign`. */
   readonly committed: ReignRef | null
   readonly rooms: ReadonlyMap<RoomId, RoomState>
-  /** Of peers that a link is up with. */
+  /** Health of the peers that are currently linked. */
   readonly health: ReadonlyMap<PeerId, { readonly state: "up" | "suspect" }>
   readonly nowMs: number
   readonly opening: Opening
 }
 
-type Care = Exclude<Wish, { readonly _tag: "inputs" }>
+type Operation = Exclude<Wish, { readonly _tag: "inputs" }>
 
-export class Caretaker {
-  /** Since when something has been so, by what it is. */
+export class Housekeeping {
+  /** When each tracked condition first became true. */
   private since = new Map<string, number>()
 
   constructor(private readonly config: Pick<ClusterSettings, "seatKeptMs">) {}
 
-  /** What is to be wished now; asked for again and again, until it is so. */
-  look(scene: Scene): ReadonlyArray<Care> {
-    const { cause, committed, opening, reign, rooms } = scene
-    const wishes: Array<Care> = []
+  /** Returns the operations that are due. Each is returned on every call until it has taken effect. */
+  due(view: LeaderView): ReadonlyArray<Operation> {
+    const { cause, committed, opening, reign, rooms } = view
+    const wishes: Array<Operation> = []
     if (!equals(committed, reign)) wishes.push({ _tag: "reigns", reign, cause })
     if (!rooms.has(mainRoom)) wishes.push({ _tag: "open", room: mainRoom, ...opening })
     const since = new Map<string, number>()
-    /** For how long this has been so. */
+    /** Milliseconds for which the condition has held without interruption. */
     const age = (what: string): number => {
-      const from = this.since.get(what) ?? scene.nowMs
+      const from = this.since.get(what) ?? view.nowMs
       since.set(what, from)
-      return scene.nowMs - from
+      return view.nowMs - from
     }
-    wishes.push(...this.absent(scene, age), ...this.over(scene, age))
+    wishes.push(...this.absent(view, age), ...this.over(view, age))
     this.since = since
     return wishes
   }
 
-  /** This node does not lead. */
-  rest(): void {
+  /** Resets all timers. Call it while this node is not the leader. */
+  reset(): void {
     this.since.clear()
   }
 
-  private absent({ health, reign, rooms, self }: Scene, age: (what: string) => number): ReadonlyArray<Care> {
+  private absent({ health, reign, rooms, self }: LeaderView, age: (what: string) => number): ReadonlyArray<Operation> {
     const nodes = new Set<PeerId>()
     for (const { seats } of rooms.values()) {
       for (const { awaySince, node } of seats) if (awaySince === null) nodes.add(node)
@@ -66,8 +69,8 @@ export class Caretaker {
     }).map((node) => ({ _tag: "absent", reign, node }))
   }
 
-  private over({ reign, rooms }: Scene, age: (what: string) => number): ReadonlyArray<Care> {
-    const wishes: Array<Care> = []
+  private over({ reign, rooms }: LeaderView, age: (what: string) => number): ReadonlyArray<Operation> {
+    const wishes: Array<Operation> = []
     for (const { room, seats } of rooms.values()) {
       for (const { awaySince, seat } of seats) {
         if (awaySince === null || age(`away ${room} ${seat}`) < this.config.seatKeptMs) continue

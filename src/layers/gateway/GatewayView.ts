@@ -1,4 +1,7 @@
-/** The cluster as a gateway's screens are told it: the rooms of all runners of its version, and the other gateways. */
+/**
+ * The cluster view that a gateway sends to its clients: the rooms of all runners of its game version, and the other
+ * gateways.
+ */
 import { Effect, Struct } from "effect"
 import { locksOf, memberOf } from "../../core/standby/Registry.ts"
 import type { Epoch, PeerId } from "../../protocol/Ids.ts"
@@ -13,7 +16,7 @@ import { SharedPage } from "../../services/SharedPage.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import * as Ring from "../cluster/Ring.ts"
 
-/** Rooms that are listed besides those that are played here. The others are reached by their links. */
+/** Maximum rooms listed in addition to those in use here. Unlisted rooms can still be joined by URL. */
 const listedMax = 256
 
 export const make = Effect.fnUntraced(function*(group: string, attached: () => ReadonlyArray<RoomSummary>) {
@@ -25,7 +28,7 @@ export const make = Effect.fnUntraced(function*(group: string, attached: () => R
     ClientPort
   ])
   const lobbies = new Map<PeerId, ShardMessageOf<"lobby">>()
-  /** Also of runners that are gone. */
+  /** Includes runners that have left. */
   const names = new Map<PeerId, string>()
   known.watch(({ members }) => {
     if (names.size > 4 * membersMax) names.clear()
@@ -37,7 +40,7 @@ export const make = Effect.fnUntraced(function*(group: string, attached: () => R
     return owner === undefined ? summary : { ...summary, host: owner.peerId }
   }
 
-  const lookAround = Effect.map(detector.health, (health): ClusterView => {
+  const current = Effect.map(detector.health, (health): ClusterView => {
     const members = Ring.membersOf(known.now, group)
     for (const from of lobbies.keys()) if (!members.some(({ peerId }) => peerId === from)) lobbies.delete(from)
     const told = [...lobbies.values()]
@@ -58,7 +61,7 @@ export const make = Effect.fnUntraced(function*(group: string, attached: () => R
     const host = runners.find(({ state }) => state === "up")
     return {
       epoch: known.now.version as Epoch,
-      // For a screen that is in no room yet: that somebody hosts.
+      // Lets a client that has not joined a room see that a host is available.
       host: host === undefined ? null : Struct.pick(host, "peerId", "name", "self", "rttMs"),
       nodes: [
         ...runners,
@@ -76,5 +79,5 @@ export const make = Effect.fnUntraced(function*(group: string, attached: () => R
       pages: gateways.flatMap(({ name, page }) => page === null ? [] : [{ name, page }])
     }
   })
-  return { lobbies, lookAround, nameOf: (peer: PeerId) => names.get(peer) ?? peer.slice(0, 8) }
+  return { lobbies, current, nameOf: (peer: PeerId) => names.get(peer) ?? peer.slice(0, 8) }
 })

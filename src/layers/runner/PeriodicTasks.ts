@@ -1,4 +1,4 @@
-/** What a runner does again and again: ticks, the journal, and the lobby. */
+/** A runner's periodic tasks: ticking rooms, writing the journal and publishing the lobby. */
 import { Duration, Effect, Struct } from "effect"
 import type { RoomState } from "../../core/Room.ts"
 import { roomsMax } from "../../protocol/Event.ts"
@@ -9,33 +9,36 @@ import { summaryOf } from "../clients/ClusterPicture.ts"
 import { Pace } from "../ticking/Pace.ts"
 import { ticksBehindMax } from "../ticking/TickLoop.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
-import type { Ground, Shards } from "./Shards.ts"
+import type { RunnerContext, Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
 
-/** More than this waits for the next write. */
+/** Size at which a journal write is cut off; the remaining rooms wait for the next. */
 const writeBytesMax = 256 * 1024
 
 /**
- * One ticker for all rooms. It rests after each tick, however late it is: meanwhile peers are heard. Runners whose wall clocks agree
- * tick at the same moments, so that a peer is woken once for several of them. Nothing else depends on that.
+ * One ticker drives all rooms. It sleeps after every tick, even when late, so that incoming messages get processed.
+ * Ticks are aligned to the wall clock, so that a peer of several runners wakes once for all of them; correctness does
+ * not depend on this.
  */
-export const ticking = Effect.fnUntraced(function*({ game, nowMs }: Ground, shards: Shards, afterwards: () => void) {
-  const periodMs = 1_000 / game.tickRate
-  const pace = new Pace(periodMs, yield* NodeLabels.ofMetrics)
-  const clock = yield* Effect.clock
-  for (let dueMs = nowMs() - clock.unsafeCurrentTimeMillis() % periodMs;; dueMs += periodMs) {
-    yield* clock.sleep(Duration.millis(Math.max(1, Math.round(dueMs - nowMs()))))
-    if (nowMs() - dueMs > ticksBehindMax * periodMs) dueMs += Math.floor((nowMs() - dueMs) / periodMs) * periodMs
-    pace.ticked(nowMs())
-    shards.tick()
-    shards.flush()
-    afterwards()
+export const ticking = Effect.fnUntraced(
+  function*({ game, nowMs }: RunnerContext, shards: Shards, afterwards: () => void) {
+    const periodMs = 1_000 / game.tickRate
+    const pace = new Pace(periodMs, yield* NodeLabels.ofMetrics)
+    const clock = yield* Effect.clock
+    for (let dueMs = nowMs() - clock.unsafeCurrentTimeMillis() % periodMs;; dueMs += periodMs) {
+      yield* clock.sleep(Duration.millis(Math.max(1, Math.round(dueMs - nowMs()))))
+      if (nowMs() - dueMs > ticksBehindMax * periodMs) dueMs += Math.floor((nowMs() - dueMs) / periodMs) * periodMs
+      pace.ticked(nowMs())
+      shards.tick()
+      shards.flush()
+      afterwards()
+    }
   }
-})
+)
 
-/** One write of what the journal lacks. One at a time. */
+/** Writes pending events to the journal. Must not run concurrently with itself. */
 export const journaling = (
-  { group }: Ground,
+  { group }: RunnerContext,
   shards: Shards,
   { ask, storage, trouble }: Storing
 ): Effect.Effect<void> =>
@@ -60,8 +63,8 @@ export const journaling = (
 export const shownOf = ({ rooms }: Shards): ReadonlyArray<RoomState> =>
   [...rooms.values()].flatMap(({ audience }) => audience.shown ?? [])
 
-/** Tells the gateways of this version which rooms are here, and of each other; and the metrics how it goes. */
-export const telling = ({ game, gateways: linked, measure, nowMs }: Ground, shards: Shards) =>
+/** Sends the room list and the gateway list to the gateways of this game version, and updates the metrics. */
+export const publishLobby = ({ game, gateways: linked, measure, nowMs }: RunnerContext, shards: Shards) =>
   Effect.gen(function*() {
     const links = yield* PeerLinks
     const gateways = (yield* links.peers).filter(({ peerId }) => linked.has(peerId))

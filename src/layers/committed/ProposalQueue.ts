@@ -1,6 +1,6 @@
 /**
- * What this node is going to wish next: one command is under way at a time, so that its wishes take effect in their order,
- * and whatever comes meanwhile gathers for the next. Plain and synchronous.
+ * Queues the operations (`Wish`) that this node will propose. Only one command is in flight at a time, which keeps
+ * operations in order; anything that arrives meanwhile is batched into the next. Synchronous.
  */
 import { InputBuffer } from "../../core/InputBuffer.ts"
 import type { RoomState } from "../../core/Room.ts"
@@ -11,7 +11,7 @@ import type { NumberedInput } from "../../protocol/Input.ts"
 import { commandBytesMax } from "../../protocol/Raft.ts"
 import { encodeCommand } from "./Rooms.ts"
 
-/** Told what came of it; null: nobody knows. */
+/** Receives an operation's outcome, or null if it is unknown. */
 export type Settled = (outcome: Outcome | null) => void
 
 interface Waiting {
@@ -24,7 +24,7 @@ export interface Gathered {
   readonly waiting: ReadonlyArray<Waiting>
 }
 
-/** By which a wish takes the place of an older one that still waits. */
+/** An operation replaces a queued one with the same key. */
 const keyOf = (wish: Exclude<Wish, { readonly _tag: "inputs" }>): string => {
   switch (wish._tag) {
     case "take":
@@ -44,15 +44,15 @@ const keyOf = (wish: Exclude<Wish, { readonly _tag: "inputs" }>): string => {
   }
 }
 
-export class Wishes {
+export class ProposalQueue {
   private readonly waiting = new Map<string, Waiting>()
   private readonly buffers = new Map<RoomId, InputBuffer>()
-  /** The last input of each seat that is under way. */
-  private underWay = new Map<string, InputNumber>()
+  /** The number of each seat's last input in flight. */
+  private inFlight = new Map<string, InputNumber>()
 
   constructor(private readonly self: PeerId, private readonly inputsPerSeat: number) {}
 
-  /** The newest of its kind counts, in its place. False: too many wait. */
+  /** Queues an operation, replacing an older one with the same key. Returns false if the queue is full. */
   add(wish: Exclude<Wish, { readonly _tag: "inputs" }>, settled?: Settled): boolean {
     const key = keyOf(wish)
     if (!this.waiting.has(key) && this.waiting.size >= wishesMax) return false
@@ -61,39 +61,39 @@ export class Wishes {
     return true
   }
 
-  /** How many of them were known already. */
+  /** Buffers a seat's inputs and returns how many were duplicates. */
   input({ room }: RoomState, seat: SeatId, last: InputNumber, inputs: ReadonlyArray<NumberedInput>): number {
     let buffer = this.buffers.get(room)
     if (buffer === undefined) this.buffers.set(room, buffer = new InputBuffer())
-    return buffer.offer(seat, Math.max(last, this.underWay.get(`${room} ${seat}`) ?? 0) as InputNumber, inputs)
+    return buffer.offer(seat, Math.max(last, this.inFlight.get(`${room} ${seat}`) ?? 0) as InputNumber, inputs)
   }
 
-  /** Seats and their inputs are another log's. */
+  /** Drops all buffered inputs. Call it when the node switches logs, because seat ids then mean something else. */
   forgetInputs(): void {
     this.buffers.clear()
-    this.underWay.clear()
+    this.inFlight.clear()
   }
 
-  /** The next command, or null where nothing is wished for: its wishes are under way from then on. */
+  /** Builds the next command and marks its operations as in flight. Returns null if there is nothing to propose. */
   gather(): Gathered | null {
     const all: Array<Waiting> = [...this.waiting.values()]
     this.waiting.clear()
     for (const [room, buffer] of this.buffers) {
       const inputs = buffer.take(this.inputsPerSeat)
       if (inputs.length > 0) all.push({ wish: { _tag: "inputs", room, inputs }, settled: undefined })
-      // What still waits goes with the next.
+      // A buffer is kept until it is empty; the rest goes into the next command.
       else this.buffers.delete(room)
     }
     return all.length === 0 ? null : this.fitting(all)
   }
 
-  /** Nothing is under way any more. */
+  /** Reports the outcomes of the command in flight. */
   settle({ waiting }: Gathered, outcomes: ReadonlyArray<Outcome> | null): void {
-    this.underWay.clear()
+    this.inFlight.clear()
     for (const [at, { settled }] of waiting.entries()) settled?.(outcomes?.[at] ?? null)
   }
 
-  /** As many as one command holds. Of the others wishes wait on; inputs come again. */
+  /** Takes as many operations as fit in one command. The rest are queued again, except inputs, which clients resend. */
   private fitting(all: ReadonlyArray<Waiting>): Gathered | null {
     let some = all.slice(0, wishesMax)
     let bytes = this.encode(some)
@@ -102,7 +102,7 @@ export class Wishes {
       bytes = this.encode(some)
     }
     for (const { settled, wish } of all.slice(some.length)) if (wish._tag !== "inputs") this.add(wish, settled)
-    // No screen's message is so long.
+    // Cannot happen: a single client message is smaller than this.
     if (bytes.length > commandBytesMax) return null
     for (const { wish } of some) if (wish._tag === "inputs") this.note(wish.room, wish.inputs)
     return { bytes, waiting: some }
@@ -114,6 +114,6 @@ export class Wishes {
   }
 
   private note(room: RoomId, inputs: ReadonlyArray<AppliedInput>): void {
-    for (const [seat, number] of inputs) this.underWay.set(`${room} ${seat}`, number)
+    for (const [seat, number] of inputs) this.inFlight.set(`${room} ${seat}`, number)
   }
 }

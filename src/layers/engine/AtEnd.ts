@@ -1,14 +1,16 @@
-/** What a node does before anything of it ends. */
+/** Graceful shutdown: a host hands over its rooms before any of its services stop. */
 import { Duration, Effect, Layer } from "effect"
 import { GameServer } from "../../services/GameServer.ts"
 import { apart, Organs } from "../../services/Organs.ts"
 
-/** What is left of a node whose organ has ended may hand over for so long: it may be what would do that. */
+/**
+ * The time allowed for the handover after a supervised fiber has failed, since the handover may depend on that fiber.
+ */
 const brokenRetireMs = 500
-/** A host that has handed over does nothing for so long: who goes on may run on the same machine. */
+/** How long a host stays idle after handing over, to leave the CPU to a successor on the same machine. */
 const quietMs = 100
 
-/** Hands over, as far as the node still can; also where nothing may be interrupted. */
+/** Hands over hosting, if the node still can. Safe to run in an uninterruptible region such as a finalizer. */
 export const handOver = Effect.gen(function*() {
   const { retire } = yield* GameServer
   const { failure } = yield* Organs
@@ -16,7 +18,7 @@ export const handOver = Effect.gen(function*() {
   yield* apart(Effect.raceFirst(Effect.disconnect(retire), broken))
 })
 
-/** Hands over before whatever it is built upon ends; nothing happens where that was done. */
+/** Hands over before the layers below it are released. Does nothing if the node has already handed over. */
 export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const runtime = yield* Effect.runtime<GameServer>()
   const { followers } = yield* GameServer

@@ -1,7 +1,7 @@
 /**
- * Everything of a node between its links and its screens, composed: stalls, failure detection, election, replica, game
- * server, game client, status. What it still needs is who the node is, what it plays, and a transport. When it ends while it
- * hosts, it hands over first.
+ * The core of a node, between its links and its clients: stall and failure detection, election, replica, game server,
+ * game client and status. It requires an identity, a game and a transport. If the node is the host when the layer is
+ * released, it hands over first.
  */
 import { Layer } from "effect"
 import type { ElectionStatus } from "../../protocol/Status.ts"
@@ -20,21 +20,21 @@ import * as AtEnd from "./AtEnd.ts"
 import * as NodeStatusLive from "./NodeStatusLive.ts"
 import * as Observation from "./Observation.ts"
 
-/** What shows and orders the rooms, whoever says who hosts. */
+/** The services that order and replicate rooms, with either kind of election. */
 const game = NodeStatusLive.layer.pipe(
   Layer.provideMerge(GameClientLocal.layer),
   Layer.provideMerge(GameServerSequencing.layer),
   Layer.provideMerge(ReplicaFolding.layer)
 )
 
-/** Who is there, whichever way leads to them, and whether this node itself was. */
+/** Failure detection for peers, routing of relayed links, and detection of this node's own stalls. */
 export const health = LinkWays.layer.pipe(
   Layer.provideMerge(FailureDetectorBeats.layer),
   Layer.provideMerge(StallsWatch.layer),
   Layer.provideMerge(Rejections.layer)
 )
 
-/** The same engines, which end without handing over: as a process that crashes does. */
+/** The same engines without the handover on release, so that they stop like a crashed process. */
 export const abrupt = {
   bully: game.pipe(Layer.provideMerge(ElectionBully.layer), Layer.provideMerge(health)),
   raft: game.pipe(
@@ -44,14 +44,24 @@ export const abrupt = {
   )
 }
 
-/** What operators see of it, and its end in order. */
+/** Adds metrics, logs and the handover on release to an `abrupt` engine. */
 export const around = Layer.provideMerge(AtEnd.layer, Observation.layer)
 
-/** The host is elected by bully. */
+/**
+ * An engine that elects its host with the bully algorithm. Most programs use `LanNode`, which includes it.
+ *
+ * @example
+ * ```ts
+ * const node = Engine.layer.pipe(
+ *   Layer.provideMerge(NodeTransport.layer({ address: "0.0.0.0" })),
+ *   Layer.provideMerge(Layer.mergeAll(NodeIdentityFresh.layer({ name: "Ada" }), CurrentGame.layer(MyGame), ClusterConfig.layer({})))
+ * )
+ * ```
+ */
 export const layer = labelled(Layer.provideMerge(around, abrupt.bully))
 
-/** The leader of a Raft group hosts. The cluster's configuration must ask for a quorum. */
+/** An engine whose host is the leader of a Raft group. `ClusterConfig` must have `quorum` enabled. */
 export const raftLayer = labelled(Layer.provideMerge(around, abrupt.raft))
 
-/** How a cluster elects its host: the same at all its nodes. */
+/** The election algorithm. It must be the same on all nodes of a cluster. */
 export type ElectionBy = ElectionStatus["by"]

@@ -1,6 +1,6 @@
 /**
- * Everything of a node between its links and its screens for a game that folds a committed log: the nodes' Raft group, its
- * rooms, and the same services on top as for games that tick.
+ * The engine for games with `ordering: "committed"`, whose rooms are the state machine of a Raft log. It provides the
+ * same services as `Engine` does for games that tick.
  */
 import { Effect, Layer } from "effect"
 import { labelled } from "../../services/NodeLabels.ts"
@@ -13,16 +13,16 @@ import * as RaftGroupLinks from "../group/RaftGroupLinks.ts"
 import * as Engine from "./Engine.ts"
 import * as NodeStatusLive from "./NodeStatusLive.ts"
 
-/** How the group behaves; its state machine are the rooms. */
+/** Options for the Raft group. The engine supplies the state machine. */
 export type Options = Partial<Omit<RaftGroupLinks.Options, "machine">>
 
 const group = (options: Options) =>
   Layer.unwrapEffect(Effect.map(Rooms.Rooms, ({ machine }) => RaftGroupLinks.layer({ ...options, machine })))
 
-/** It needs a `RaftGroupStorage`, besides what `Engine.layer` does. */
+/** The engine. It requires a `RaftGroupStorage` in addition to what `Engine.layer` requires. */
 export const layer = (options: Options = {}) => labelled(Layer.provideMerge(Engine.around, abrupt(options)))
 
-/** The same, which ends without handing over. */
+/** The same engine without the handover on release, so that it stops like a crashed process. */
 export const abrupt = (options: Options = {}) =>
   NodeStatusLive.layer.pipe(
     Layer.provideMerge(GameClientLocal.layer),

@@ -1,4 +1,4 @@
-/** What a node finds and decides, in sentences for a trace. */
+/** Describes a node's observations and decisions in sentences, as notes for a trace. */
 import { Effect, Stream } from "effect"
 import type { RoomState } from "../../core/Room.ts"
 import { mainRoom, type PeerId } from "../../protocol/Ids.ts"
@@ -33,7 +33,7 @@ const ofHealth = (self: string, change: HealthChange, nameOf: NameOf): Words | n
     return {
       about,
       label: `suspects ${other}`,
-      detail: `${self} suspects ${other}: no beats get through.`
+      detail: `${self} suspects ${other}: no heartbeats are arriving.`
     }
   }
   if (change._tag === "recovered") return { about, label: `hears ${other}`, detail: `${self} hears ${other} again.` }
@@ -42,7 +42,7 @@ const ofHealth = (self: string, change: HealthChange, nameOf: NameOf): Words | n
     : null
 }
 
-/** Until the scope closes. */
+/** Passes a note to `note` for each notable event, until the scope closes. */
 export const tell = Effect.fnUntraced(function*(nameOf: NameOf, note: (note: Omit<Note, "atMs">) => void) {
   const [{ peerId }, election, detector, replica] = yield* Effect.all([
     NodeIdentity,
@@ -68,13 +68,13 @@ export const tell = Effect.fnUntraced(function*(nameOf: NameOf, note: (note: Omi
     say({ label: "first tick", detail: `${self} shows tick ${clock}, its first of epoch ${epoch}.` })
   })
   yield* errand(
-    "the losses in the trace",
+    "trace loss notes",
     Stream.runForEach(replica.notices, (notice) =>
       Effect.sync(() =>
         notice._tag === "lost" &&
         say({
           label: `loses ${notice.lost.ticks} ticks`,
-          detail: `${self} tells its players that ${notice.lost.ticks} ticks are undone.`
+          detail: `${self} notifies its players that ${notice.lost.ticks} ticks were rolled back.`
         })
       ))
   )

@@ -1,6 +1,4 @@
-/**
- * `NodeStatus`: gathers what the other services know.
- */
+/** Implements `NodeStatus` by collecting the state of the other services. */
 import { Clock, Effect, Layer, Stream } from "effect"
 import { type RoomState, standingsOf } from "../../core/Room.ts"
 import type { AnyGame } from "../../games/Game.ts"
@@ -25,7 +23,7 @@ import { Replica } from "../../services/Replica.ts"
 import * as NodeStates from "../election/NodeStates.ts"
 import * as WaitedFor from "../election/WaitedFor.ts"
 
-/** Peers that went down stay in the status for so long, so that people see them go. */
+/** How long a disconnected peer stays listed in the status, so that users can see that it left. */
 const downShownMs = 10_000
 
 export const playersOf = (game: AnyGame, state: RoomState): Status["players"] => {
@@ -56,7 +54,7 @@ export const roomOf = (game: AnyGame, state: RoomState, lag: ReadonlyMap<PeerId,
   lag: Object.fromEntries(lag)
 })
 
-/** A host has not waited for itself. */
+/** The new host itself reports no failover time. */
 const seenBy = (self: PeerId, reign: Status["reigns"][number]): Status["reigns"][number] =>
   reign.host === self ? { ...reign, interregnumMs: null } : reign
 
@@ -85,7 +83,7 @@ export const layer = Layer.scoped(
 
     let firstViewMs: number | null = null
     yield* errand(
-      "the first view",
+      "first view timer",
       Stream.runForEach(Stream.take(replica.shown(mainRoom), 1), () =>
         Effect.sync(() => {
           firstViewMs = nowMs() - startedAt

@@ -1,6 +1,6 @@
 /**
- * What an operator wants to know of a node: who is there, who hosts, for how long nobody did, what was lost and what waits. As
- * metrics in Effect's registry, tagged by node and cluster; as log lines at `info`; and each change of host as one trace.
+ * Observability for a node: peers, host changes, failover times, rollbacks and queue depths. It updates Effect metrics
+ * tagged with the node and cluster, logs at `info` level, and records each failover as a trace.
  */
 import {
   Clock,
@@ -28,34 +28,34 @@ import { errand, organ } from "../../services/Organs.ts"
 import { Replica, type ReplicaService } from "../../services/Replica.ts"
 import * as WaitedFor from "../election/WaitedFor.ts"
 
-type Told = Stream.Stream.Success<ReplicaService["notices"]>
+type Notice = Stream.Stream.Success<ReplicaService["notices"]>
 
 const counter = (name: string, description: string) => Metric.counter(name, { description, incremental: true })
 
-const links = Metric.gauge("hostless_links", { description: "Nodes that this one is linked with." })
-const hosting = Metric.gauge("hostless_hosting", { description: "1 while this node hosts, else 0." })
-const waiting = Metric.gauge("hostless_queue_messages", { description: "Messages that wait, by conversation." })
+const links = Metric.gauge("hostless_links", { description: "Nodes linked to this one." })
+const hosting = Metric.gauge("hostless_hosting", { description: "1 while this node is the host, otherwise 0." })
+const waiting = Metric.gauge("hostless_queue_messages", { description: "Queued messages, by conversation." })
 const lag = Metric.gauge("hostless_replication_lag_events", {
-  description: "As host: how many events the follower that is furthest behind lacks."
+  description: "On the host: how many events the slowest follower is behind."
 })
-const suspicions = counter("hostless_suspicions_total", "Times that a node was not heard for too long.")
-const reigns = counter("hostless_reigns_total", "Changes of host, by cause.")
-const losses = counter("hostless_losses_total", "Times that the healing of a split undid what was shown here.")
+const suspicions = counter("hostless_suspicions_total", "Times that a peer was suspected after missing heartbeats.")
+const reigns = counter("hostless_reigns_total", "Host changes, by cause.")
+const losses = counter("hostless_losses_total", "Times that play was rolled back here when a network split healed.")
 const interregnum = Metric.histogram(
   "hostless_interregnum_seconds",
   MetricBoundaries.fromIterable([0.01, 0.02, 0.03, 0.05, 0.1, 0.2, 0.3, 0.5, 1, 2, 5]),
-  "How long nobody hosted."
+  "Failover time: how long there was no host."
 )
 
-/** Should more happen at once than can be told, the oldest is not. */
+/** The maximum number of events waiting to be reported. Beyond it, the oldest are dropped. */
 const notesMax = 1_024
-/** What happens is told so much later: a change of host is over by then. */
-const tellAfter = "100 millis"
+/** Events are reported after this delay, by which time a failover has finished. */
+const reportAfter = "100 millis"
 
 /** How often gauges are read. */
 const lookEvery = "1 second"
 
-/** A change of host as a trace: the election, then the time until play goes on. */
+/** Traces a failover: one span for the election, then one for the sync until play resumes. */
 class Takeover {
   private whole: Tracer.Span | null = null
   private part: Tracer.Span | null = null
@@ -73,7 +73,7 @@ class Takeover {
     }
   }
 
-  /** Somebody plays on. */
+  /** Call when play resumes. */
   over(nowNs: bigint): void {
     this.part?.end(nowNs, Exit.void)
     this.whole?.end(nowNs, Exit.void)
@@ -92,8 +92,8 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const clock = yield* Clock.clockWith(Effect.succeed)
   const tags = yield* NodeLabels.ofMetrics
   const tagged = (key: string, value: string) => [...tags, MetricLabel.make(key, value)]
-  const say = (words: string, more: Readonly<Record<string, unknown>> = {}) =>
-    Effect.annotateLogs(Effect.logInfo(words), more)
+  const log = (message: string, more: Readonly<Record<string, unknown>> = {}) =>
+    Effect.annotateLogs(Effect.logInfo(message), more)
 
   const takeover = new Takeover((part, parent, nowNs) => {
     const span = tracer.span(
@@ -115,40 +115,40 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
     if (role === "electing" || reign === null || equals(reign, known)) return Effect.void
     known = reign
     reigns.unsafeUpdate(1, tagged("cause", cause))
-    return say(`${nameOf(reign.host)} hosts`, { epoch: reign.epoch, cause })
+    return log("host changed", { host: nameOf(reign.host), epoch: reign.epoch, cause })
   }
 
   const heard = (change: HealthChange): Effect.Effect<void> => {
     switch (change._tag) {
       case "up":
-        return say(`linked with ${change.peer.name}`, { address: change.peer.address })
+        return log("peer connected", { peer: change.peer.name, address: change.peer.address })
       case "down":
-        return say(`the link with ${nameOf(change.peerId)} is down`, { reason: change.reason })
+        return log("peer disconnected", { peer: nameOf(change.peerId), reason: change.reason })
       case "suspected":
         suspicions.unsafeUpdate(1, tags)
-        return say(`${nameOf(change.peerId)} is not heard`, { silentMs: Math.round(change.silentMs) })
+        return log("peer suspected", { peer: nameOf(change.peerId), silentMs: Math.round(change.silentMs) })
       case "recovered":
-        return say(`${nameOf(change.peerId)} is heard again`)
+        return log("peer recovered", { peer: nameOf(change.peerId) })
       case "leaving":
-        return say(`${nameOf(change.peerId)} is about to end`)
+        return log("peer leaving", { peer: nameOf(change.peerId) })
       case "reported":
       case "stalled":
         return Effect.void
     }
   }
 
-  const told = (notice: Told, nowNs: bigint): Effect.Effect<void> => {
+  const onNotice = (notice: Notice, nowNs: bigint): Effect.Effect<void> => {
     switch (notice._tag) {
       case "host-changed": {
         const { interregnumMs, nothingLost } = notice.change
         takeover.over(nowNs)
         if (interregnumMs === null) return Effect.void
         interregnum.unsafeUpdate(interregnumMs / 1_000, tags)
-        return say("play goes on", { interregnumMs, nothingLost })
+        return log("play resumed", { interregnumMs, nothingLost })
       }
       case "lost":
         losses.unsafeUpdate(1, tags)
-        return say(`what was shown here of room ${notice.room} is lost`, { ticks: notice.lost.ticks })
+        return log("play rolled back", { room: notice.room, ticks: notice.lost.ticks })
       case "ended":
         return Effect.void
     }
@@ -163,26 +163,26 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
     lag.unsafeUpdate(Math.max(0, ...(yield* server.lag(mainRoom)).values()), tags)
   })
 
-  // Whoever watches the election or who is there holds them up, just when another host is waited for: it is told afterwards.
+  // Observers run inline and would delay the election, so they only queue events, which are reported later.
   const notes = yield* Mailbox.make<Effect.Effect<void>>({ capacity: notesMax, strategy: "sliding" })
-  const tell = (happened: Iterable<Effect.Effect<void>>) => Effect.forEach(happened, (note) => note, { discard: true })
-  yield* Effect.addFinalizer(() => Effect.flatMap(notes.clear, tell))
+  const report = (happened: Iterable<Effect.Effect<void>>) => Effect.forEach(happened, (note) => note, { discard: true })
+  yield* Effect.addFinalizer(() => Effect.flatMap(notes.clear, report))
   yield* organ(
-    "what is told of other nodes",
+    "event logger",
     Effect.forever(
-      Effect.flatMap(notes.takeAll, ([happened]) => Effect.ensuring(Effect.sleep(tellAfter), tell(happened)))
+      Effect.flatMap(notes.takeAll, ([happened]) => Effect.ensuring(Effect.sleep(reportAfter), report(happened)))
     )
   )
-  const note = (told: (nowNs: bigint) => Effect.Effect<void>) =>
+  const note = (toReport: (nowNs: bigint) => Effect.Effect<void>) =>
     Effect.sync(() => {
       const nowNs = clock.unsafeCurrentTimeNanos()
-      notes.unsafeOffer(Effect.suspend(() => told(nowNs)))
+      notes.unsafeOffer(Effect.suspend(() => toReport(nowNs)))
     })
   yield* detector.watch((change) => note(() => heard(change)))
   yield* election.watch((standing) => note((nowNs) => stood(standing, nowNs)))
   yield* errand(
-    "what is told to operators",
-    Stream.runForEach(replica.notices, (notice) => note((nowNs) => told(notice, nowNs)))
+    "replica notice logger",
+    Stream.runForEach(replica.notices, (notice) => note((nowNs) => onNotice(notice, nowNs)))
   )
-  yield* organ("the gauges", Effect.repeat(look, Schedule.spaced(lookEvery)))
+  yield* organ("gauge updates", Effect.repeat(look, Schedule.spaced(lookEvery)))
 }))

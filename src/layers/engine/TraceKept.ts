@@ -1,4 +1,7 @@
-/** `Traces` of a real node. Recording is three numbers a message; all else is done when somebody asks, and most of it by whoever asks. */
+/**
+ * Implements `Traces` for a real node. Recording costs three numbers per message. All other work happens on request,
+ * mostly at the requester.
+ */
 import { Context, Effect, Layer } from "effect"
 import { TokenBucket } from "../../core/admission/TokenBucket.ts"
 import { MessageRing } from "../../core/trace/MessageRing.ts"
@@ -15,7 +18,10 @@ import * as Narration from "./Narration.ts"
 const notesMax = 1_024
 const namesMax = 256
 const answerWithinMs = 500
-/** Peers are told so many milliseconds of trace a second, and at once: none keeps a host busy by asking. */
+/**
+ * Rate limit on trace requests from peers, in milliseconds of trace, so that they cannot keep a host busy. `each` is a
+ * fixed cost per request.
+ */
 const told = { each: 1_000, perSecond: 20_000, atOnce: 6 * traceKeptMs }
 
 const readSpan = bodyReader(Count)
@@ -24,7 +30,7 @@ const nowMs = () => timeOrigin + performance.now()
 
 class Ring extends Context.Tag("hostless/TraceKept/Ring")<Ring, MessageRing>() {}
 
-/** Below the links. */
+/** Records messages. Provide it to the links layer. */
 export const tap = Layer.syncContext(() => {
   const ring = new MessageRing()
   return Context.make(Ring, ring).pipe(Context.add(MessageTap, (isSent, peer, number, conversation, message) => {
@@ -32,7 +38,7 @@ export const tap = Layer.syncContext(() => {
   }))
 })
 
-/** Above the engine. */
+/** Provides `Traces`. Requires the engine and `tap`. */
 export const layer = Layer.scoped(
   Traces,
   Effect.gen(function*() {

@@ -1,4 +1,7 @@
-/** A whole runner, and a whole gateway: what `hostless runner` and `hostless gateway` start (docs/run-a-cluster.md). */
+/**
+ * Complete runners and gateways, as started by `hostless runner` and `hostless gateway`. Runners host rooms, and
+ * gateways serve players. See docs/run-a-cluster.md.
+ */
 import { HttpServerResponse } from "@effect/platform"
 import { NodeHttpServer } from "@effect/platform-node"
 import { Clock, Effect, Layer } from "effect"
@@ -42,14 +45,21 @@ interface Options
 {}
 
 export interface RunnerOptions extends Options, Pick<RunnerEngine.Options, "journalSync"> {
-  /** With `address`, which is one address here: where all others reach it, and who it is. Default: 43234. */
+  /**
+   * The port for links. Together with `address`, which must be a specific address, it identifies the runner and is
+   * where other nodes reach it.
+   * @default 43234
+   */
   readonly linkPort?: number | undefined
-  /** The same for all runners: a database, or the runners that are the voters of a Raft log, and where this one keeps its part of that. */
+  /**
+   * Where the cluster's state is stored: in PostgreSQL, or in a Raft log kept by the runners listed in `voters`. All
+   * runners must use the same database or voters. `dataDir` holds this runner's copy of the log.
+   */
   readonly storage: ClusterStoragePostgres.Options | { readonly voters: ReadonlyArray<Place>; readonly dataDir: string }
 }
 
 export interface GatewayOptions extends Options, Pick<LanNode.Options, "origin" | "proxies" | "scene" | "screensMax"> {
-  /** Link ports of runners, each `HOST:PORT` or `HOST`. One that lives is enough: it tells of the others. */
+  /** The link addresses of runners, each as `HOST:PORT` or `HOST`. One live runner is enough to discover the others. */
   readonly peers: ReadonlyArray<string>
 }
 
@@ -93,7 +103,7 @@ const storageOf = (
 }
 
 const noPage = HttpServerResponse.text(
-  "This is a runner: it has /alive, /ready, /metrics and /api/status. Players go to a gateway.\n",
+  "This is a runner. It serves /alive, /ready, /metrics and /api/status. Players connect to a gateway.\n",
   { status: 404 }
 )
 
@@ -105,7 +115,18 @@ const operations = Layer.scopedDiscard(Effect.gen(function*() {
   yield* socket.attach({ request, upgrade: (_, duplex) => duplex.destroy() })
 }))
 
-/** When its scope closes it hands its rooms over first. Its errors say in `detail` what to do. */
+/**
+ * A runner. It hands its rooms over when its scope closes. Each error's `detail` says what to do.
+ *
+ * @example
+ * ```ts
+ * const runner = ClusterNode.runnerLayer({
+ *   game: MyGame,
+ *   address: "10.0.0.1",
+ *   storage: { voters: [{ address: "10.0.0.1", port: 43234 }], dataDir: "./data" }
+ * })
+ * ```
+ */
 export const runnerLayer = (options: RunnerOptions) => {
   const place = { address: options.address, port: options.linkPort ?? usualPorts.linksTcp }
   const [peerId, name] = [idAt(place), options.name ?? nameOf(textOf(place), 48)]
@@ -128,7 +149,14 @@ export const runnerLayer = (options: RunnerOptions) => {
   )
 }
 
-/** The page for players, `GameClient` and `RoomPlacement`. */
+/**
+ * A gateway. It serves the page to players, and provides `GameClient` and `RoomPlacement`.
+ *
+ * @example
+ * ```ts
+ * const gateway = ClusterNode.gatewayLayer({ game: MyGame, address: "10.0.0.9", peers: ["10.0.0.1"], share: true })
+ * ```
+ */
 export const gatewayLayer = (options: GatewayOptions) =>
   WebGatewayHttp.layer.pipe(
     Layer.provideMerge(ScreensServed.layer),
@@ -139,10 +167,10 @@ export const gatewayLayer = (options: GatewayOptions) =>
     ClusterGround.apart
   )
 
-/** A gateway faces players, and believes what comes by its links: so it takes none, and only dials. */
+/** A gateway is exposed to players and trusts its links, so it only dials out and accepts no incoming links. */
 const dialling = ({ address, peers }: GatewayOptions) => linksOf({ address, port: 0 }, peers, true)
 
-/** The same, which takes thin clients too, and answers those that look for servers by broadcast. */
+/** A gateway that also serves thin clients over UDP and answers their broadcast searches. */
 export const serverGatewayLayer = (
   options: GatewayOptions & Pick<LanNode.ServerOptions, "clientPort" | "discoveryPort">
 ) =>

@@ -1,4 +1,4 @@
-/** A whole node on a LAN: what `hostless play` starts, for programs that play a game of their own. */
+/** A complete LAN node, as started by `hostless play`, for programs that run their own game. */
 import { type Config, Layer } from "effect"
 import { join } from "node:path"
 import type { AnyGame } from "../../games/Game.ts"
@@ -32,54 +32,92 @@ import * as Rehearsal from "./Rehearsal.ts"
 
 export interface Options extends NodeTransport.Options {
   readonly game: AnyGame
-  /** What others call this node. Default: the machine's name. */
+  /**
+   * The node's display name.
+   * @default the machine's name
+   */
   readonly name?: string | undefined
-  /** Nodes with the same cluster name and game play together. Default: `lan`. */
+  /**
+   * Nodes with the same cluster name and game play together.
+   * @default "lan"
+   */
   readonly cluster?: string | undefined
-  /** The page's port. Default: the first free one from 8080; 0: any. */
+  /**
+   * The page's HTTP port, or 0 for any free port.
+   * @default the first free port from 8080
+   */
   readonly httpPort?: number | undefined
-  /** Keeps the node's id and accepted reign, and its rooms: a journal, or a committed game's log. Default: all are new with each start. */
+  /**
+   * The directory that stores the node's id, its accepted epoch and its rooms (the journal, or a committed game's log).
+   * Without it, nothing survives a restart.
+   */
   readonly dataDir?: string | undefined
-  /** How the journal in `dataDir` syncs, and how much it keeps. */
+  /** Sync and retention options for the journal in `dataDir`. */
   readonly journal?: JournalOver.Options | undefined
-  /** Whether other machines may open the page. Default: no. */
+  /**
+   * Whether other machines may open the page.
+   * @default false
+   */
   readonly share?: boolean | undefined
-  /** The page's address where a proxy stands before it, such as `https://game.example/pong/`. Default: there is none. */
+  /** The page's public URL behind a reverse proxy, such as `https://game.example/pong/`. */
   readonly origin?: string | undefined
   /**
-   * Takes clients' addresses from the proxies before the page: those at this machine, and those at these addresses. Then nobody counts
-   * as a person at this machine. Default: addresses are those of connections.
+   * The addresses of trusted proxies. If set, client addresses are read from the forwarding headers of requests from
+   * these addresses or from this machine, and no request gets a local user's privileges. By default those headers are
+   * ignored.
    */
   readonly proxies?: ReadonlyArray<string> | undefined
-  /** How much one address may have at this node. Default: 16 screens, 8 seats, 4 rooms, 16 idle connections. */
+  /**
+   * Quotas per IP address. `screens` are client connections.
+   * @default 16 clients, 8 seats, 4 rooms and 16 idle connections
+   */
   readonly perAddress?: Partial<PerAddress> | undefined
-  /** The most screens of other machines, and the most rooms (`Capacity`). Default: 256 each; of a server 4,096 and 1,024. */
+  /**
+   * The maximum number of clients from other machines.
+   * @default 256, or 4,096 for a server
+   */
   readonly screensMax?: number | undefined
+  /**
+   * The maximum number of rooms.
+   * @default 256, or 1,024 for a server
+   */
   readonly roomsMax?: number | undefined
-  /** Whether this node takes over from a host with a lower id. Default: yes. */
+  /**
+   * Whether this node takes over from a host with a lower id.
+   * @default true
+   */
   readonly preempt?: boolean | undefined
-  /** Whether a host needs a majority of the last reign's members; the same for all nodes. Default: no. */
+  /**
+   * Whether a host needs a majority of the previous epoch's members. It must be the same on all nodes.
+   * @default false
+   */
   readonly quorum?: boolean | undefined
   /**
-   * How the host is elected, the same for all nodes; `raft` implies `quorum`, and that hosts stay. Default: `bully`; a
-   * committed game is always played by Raft.
+   * The election algorithm, which must be the same on all nodes. `raft` implies `quorum` and disables `preempt`.
+   * Committed games always use Raft.
+   * @default "bully"
    */
   readonly election?: Engine.ElectionBy | undefined
   /**
-   * Whether the node practises changes of host some time after its start, so that the first one takes no longer than the others.
-   * It plays the game hidden in its memory for that, and frees memory in the whole process. Default: no; `hostless play` does.
+   * Whether to warm up the failover code shortly after the start, so that the first failover is as fast as later ones.
+   * The warm-up runs the game on an in-memory cluster and then forces a garbage collection in the whole process.
+   * `hostless play` enables it.
+   * @default false
    */
   readonly rehearse?: boolean | undefined
-  /** Whether it keeps a trace of its last 30 s, for its page and `hostless trace`: 1 MB. Default: yes. */
+  /**
+   * Whether to keep a trace of the last 30 s for the page and `hostless trace`. It uses 1 MB.
+   * @default true
+   */
   readonly trace?: boolean | undefined
-  /** The file of the game's own scene module for the page (web/Scene). */
+  /** The path of the game's scene module, which draws it on the page (see `hostless/scene`). */
   readonly scene?: string | undefined
 }
 
-/** A node that takes over is to have rehearsed it, and to have tidied up after that. */
+/** A new node waits this long before taking over, so that its warm-up and garbage collection have finished. */
 const preemptAfterMs = 3_000
 
-/** Whether a Raft log says who hosts: always where it is the rooms' own log. */
+/** Whether Raft elects the host. It always does for committed games, whose rooms are in the Raft log. */
 const byRaft = ({ election, game }: Options): boolean => election === "raft" || game.ordering === "committed"
 
 type EngineServices = Extract<
@@ -88,8 +126,8 @@ type EngineServices = Extract<
 >
 
 /**
- * How a committed game's log runs. The end of a leader's process is seen by its links, so patience with a silent one costs
- * little: it may only be held up by the page of whoever plays at its machine.
+ * Raft settings for committed games. The links detect a dead leader process at once, so a long timeout for a silent
+ * leader costs little. Such a leader may only be slowed by a browser on the same machine.
  */
 const committedLog: EngineCommitted.Options = { raft: { tickMs: 30, snapshotEvery: 1_024 } }
 
@@ -98,7 +136,7 @@ const journalOf = ({ dataDir, game, journal }: Options) =>
     ? Layer.succeed(Journal, noJournal)
     : JournalFiles.layer({ ...journal, directory: JournalFiles.within(dataDir) })
 
-/** A committed game's log is all that there is of it. Of other games it says who may vote, and no more. */
+/** Raft storage. For a committed game the log holds the whole game; for other games it only holds the membership. */
 const groupOf = ({ dataDir, game }: Options) =>
   dataDir === undefined
     ? RaftGroupStorageMemory.layer
@@ -113,11 +151,11 @@ const engineOf = (
     ? Engine.raftLayer.pipe(Layer.provide(groupOf(options)))
     : Engine.layer
 
-/** Of a change of host by which all of a game's ticks are held up. */
+/** Only games that tick need the warm-up, because a failover stalls their ticks. */
 const rehearsalOf = ({ game, rehearse = false }: Options) =>
   !rehearse || game.ordering === "committed" ? Layer.empty : Rehearsal.layer
 
-/** How much a node takes on; `capacity` where nothing is said. */
+/** The node's quotas and capacity. `capacity` supplies the defaults. */
 export const limitsOf = (options: Pick<Options, "perAddress" | "roomsMax" | "screensMax">, capacity: NodeCapacity) =>
   Layer.merge(
     Layer.succeed(AddressLimits, { ...usual, ...options.perAddress }),
@@ -127,7 +165,7 @@ export const limitsOf = (options: Pick<Options, "perAddress" | "roomsMax" | "scr
     })
   )
 
-/** Who the node is and what it plays. */
+/** The node's identity, configuration, game and journal. */
 const selfOf = (options: Options, capacity = ofPlayer) =>
   Layer.provideMerge(
     journalOf(options),
@@ -141,7 +179,7 @@ const selfOf = (options: Options, capacity = ofPlayer) =>
       }),
       CurrentGame.layer(options.game),
       limitsOf(options, capacity),
-      // Two nodes in one program are two.
+      // Each node in a process needs its own supervisor.
       Layer.fresh(Organs.layer),
       options.dataDir === undefined
         ? NodeIdentityFresh.layer({ name: options.name })
@@ -152,7 +190,10 @@ const selfOf = (options: Options, capacity = ofPlayer) =>
 const pageOf = ({ address, httpPort, origin, proxies, scene, share }: Options) =>
   PageServerHttp.layer({ port: httpPort, address, share, origin, proxies, scene })
 
-/** All of a node but who it is, and where it takes thin clients, if it does: then its gateways are two. */
+/**
+ * Everything except the node's identity and its thin client port. `gateways` is the web gateway, plus the UDP one for a
+ * server.
+ */
 const nodeOf = <A, R>(options: Options, gateways: Layer.Layer<A, never, R>, servesClients: boolean) =>
   AtEnd.layer.pipe(
     Layer.merge(rehearsalOf(options)),
@@ -169,16 +210,28 @@ const nodeOf = <A, R>(options: Options, gateways: Layer.Layer<A, never, R>, serv
   )
 
 /**
- * Everything that a node offers, from its links to its page. When its scope closes and it hosts, it hands over first. Its
- * errors say in `detail` what to do.
+ * A complete node, from its links to its page. If it is the host when its scope closes, it hands over first. Each
+ * error's `detail` says what to do.
+ *
+ * @example
+ * ```ts
+ * LanNode.layer({ game: MyGame, address: "0.0.0.0" }).pipe(Layer.launch, NodeRuntime.runMain)
+ * ```
  */
 export const layer = (options: Options) =>
   Layer.provideMerge(nodeOf(options, WebGatewayHttp.layer, false), selfOf(options))
 
-/** The same, with options from Effect's `Config`: `{ game: Config.succeed(Taps), address: Config.string("ADDRESS") }`. */
+/**
+ * Like `layer`, with options read from Effect's `Config`.
+ *
+ * @example
+ * ```ts
+ * LanNode.layerOfConfig({ game: Config.succeed(MyGame), address: Config.string("ADDRESS") })
+ * ```
+ */
 export const layerOfConfig = (config: Config.Config.Wrap<Options>) => layerConfig(layer, config)
 
-/** The same without a page: nothing listens for HTTP. Players are bots, thin clients of a server, or what your program makes of `GameClient`. */
+/** A node without a page or HTTP server. Its players are bots or your own code, through `GameClient`. */
 export const headlessLayer = (options: HeadlessOptions) =>
   rehearsalOf(options).pipe(
     Layer.provideMerge(engineOf(options)),
@@ -189,11 +242,14 @@ export const headlessLayer = (options: HeadlessOptions) =>
 export type HeadlessOptions = Omit<Options, "httpPort" | "share" | "origin" | "proxies" | "scene" | "trace">
 
 export interface ServerOptions extends Options {
-  /** The UDP port that thin clients are taken on. Default: 50020, or any where that is taken; 0: any. */
+  /**
+   * The UDP port for thin clients, or 0 for any free port.
+   * @default 50020, or any free port if that one is taken
+   */
   readonly clientPort?: number | undefined
 }
 
-/** The same, which takes thin clients too: players then need not be nodes. */
+/** A node that also serves thin clients over UDP, so that players need not run nodes themselves. */
 export const serverLayer = (options: ServerOptions) =>
   nodeOf(options, Layer.merge(WebGatewayHttp.layer, ClientGatewayUdp.layer), true).pipe(
     Layer.provideMerge(ClientGatewayUdp.endpointLayer({ address: options.address, port: options.clientPort })),

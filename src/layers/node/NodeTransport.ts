@@ -1,4 +1,4 @@
-/** How the nodes of a cluster reach each other: directly, or through a broker. */
+/** The transport between the nodes of a cluster: direct TCP or UDP, or a message broker. */
 import { Context, Effect, Layer } from "effect"
 import type { Format } from "../../protocol/Frame.ts"
 import { usualPorts } from "../../protocol/Ports.ts"
@@ -26,21 +26,39 @@ export type { Needs } from "../discovery/DiscoveryCore.ts"
 
 export interface Options {
   /**
-   * One of this machine's IPv4 addresses, by which alone others reach it; 127.x.y.z for play on one machine; `0.0.0.0`: each
-   * that it has, and will have.
+   * The local IPv4 address at which other nodes reach this one. Use `127.x.y.z` to play on one machine, or `0.0.0.0`
+   * for all addresses, including those that the machine gains later.
    */
   readonly address: string
-  /** The UDP port that nodes call each other on, the same for all. Default: 50000. */
+  /**
+   * The UDP port for discovery broadcasts. It must be the same on all nodes.
+   * @default 50000
+   */
   readonly discoveryPort?: number | undefined
-  /** What links run over, or the broker that carries them; the same for all nodes. Default: `tcp`. */
+  /**
+   * The protocol for links, or the broker that carries them. It must be the same on all nodes.
+   * @default "tcp"
+   */
   readonly transport?: "tcp" | "udp" | BrokerUrl | undefined
-  /** The port for links without a broker. Default: 43234 (50010 over UDP), or any where that is taken; 0: any. */
+  /**
+   * The port for links, or 0 for any free port. Not used with a broker.
+   * @default 43234 for TCP and 50010 for UDP, or any free port if that one is taken
+   */
   readonly linkPort?: number | undefined
-  /** The UDP port for beats where links run over TCP. Default: any. */
+  /**
+   * The UDP port for heartbeats when links use TCP.
+   * @default any free port
+   */
   readonly beatPort?: number | undefined
-  /** Link ports of nodes that broadcast does not reach, each `HOST:PORT` or `HOST`, where there is no broker. */
+  /**
+   * The link addresses of nodes that broadcast does not reach, each as `HOST:PORT` or `HOST`. Not used with a broker.
+   * @default []
+   */
   readonly peers?: ReadonlyArray<string> | undefined
-  /** How frames are written. Default: `msgpack`. */
+  /**
+   * The format in which this node writes frames.
+   * @default "msgpack"
+   */
   readonly format?: Format | undefined
 }
 
@@ -50,7 +68,7 @@ type Transport = Layer.Layer<
   DiscoveryCore.Needs
 >
 
-/** Answers thin clients that look for servers, who know nothing of the broker. */
+/** Also announces the node by UDP broadcast, because thin clients search that way and know nothing of the broker. */
 const withClients = ({ address, discoveryPort }: Options) =>
   Layer.scoped(
     Discovery,
@@ -64,7 +82,7 @@ const withClients = ({ address, discoveryPort }: Options) =>
 
 const throughBroker = (options: Options, url: BrokerUrl, servesClients: boolean): Transport => {
   const { format } = options
-  // Nobody is reached there: it is told to people, and nodes on loopback play by themselves.
+  // Nothing connects to this address. It is shown to users, and keeps nodes on loopback apart from the others.
   const [address] = Networks.addressesOf(options.address)
   const found = DiscoveryBroker.layer({ address })
   return PeerLinksBroker.layer({ address, format }).pipe(
@@ -76,8 +94,13 @@ const throughBroker = (options: Options, url: BrokerUrl, servesClients: boolean)
 }
 
 /**
- * Links, discovery and beats of one node. Its errors say in `detail` what to do. `servesClients`: whether thin clients look
- * for it: by UDP broadcast, whatever links run over.
+ * Provides a node's links, discovery and heartbeat channel. Each error's `detail` says what to do. With
+ * `servesClients`, the node answers thin clients' UDP broadcasts whatever the transport.
+ *
+ * @example
+ * ```ts
+ * const transport = NodeTransport.layer({ address: "0.0.0.0", transport: "udp", peers: ["10.0.1.7"] })
+ * ```
  */
 export const layer = (options: Options, servesClients = false): Transport =>
   labelled(transportOf(options, servesClients))
@@ -90,7 +113,7 @@ const transportOf = (options: Options, servesClients: boolean): Transport => {
     : [PeerLinksTcp.layer, usualPorts.linksTcp] as const
   return links({ address, port: linkPort, format }).pipe(
     Layer.provideMerge(DiscoveryStatic.layerWithUdp({ address, port: discoveryPort, peers, usualPort })),
-    // Over UDP, beats go by the links' own newest-wins channel.
+    // UDP links carry heartbeats on their own newest-wins channel.
     Layer.provideMerge(transport === "udp" ? BeatChannelNone.layer : BeatChannelUdp.layer({ address, port: beatPort })),
     Layer.provideMerge(MessageQueuesBounded.layer)
   )

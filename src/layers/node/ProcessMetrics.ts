@@ -1,8 +1,8 @@
 /**
- * What the process uses, as gauges for `/metrics`: whoever watches a node sees memory or handles grow before it matters.
+ * Gauges of the process's memory and handles for `/metrics`, so that operators can spot leaks early.
  *
- * Read every `everyMs`. In a process that was started with --expose-gc the heap is collected before it is read, every
- * `collectEveryMs`: the figure is then what is really in use, at the price of a pause of some milliseconds.
+ * They are updated every second. If the process was started with `--expose-gc`, they are updated every 2.5 s after a
+ * forced garbage collection. That gives the true live heap size, at the cost of a pause of a few milliseconds.
  */
 import { Duration, Effect, Layer, Metric, Schedule } from "effect"
 import { existsSync, readdirSync } from "node:fs"
@@ -15,21 +15,21 @@ const gauge = (name: string, description: string) => Metric.gauge(name, { descri
 
 const heap = gauge(
   "hostless_heap_bytes",
-  "Bytes of the JavaScript heap in use; after a collection where the process may collect (--expose-gc)."
+  "Bytes of JavaScript heap in use, measured after a garbage collection if --expose-gc is set."
 )
 const external = gauge(
   "hostless_external_bytes",
-  "Bytes outside of the JavaScript heap that its objects hold, buffers among them."
+  "Bytes held by JavaScript objects outside the heap, including buffers."
 )
-const resident = gauge("hostless_resident_bytes", "Bytes of memory that the process occupies.")
+const resident = gauge("hostless_resident_bytes", "Resident memory of the process, in bytes.")
 const handles = gauge(
   "hostless_handles",
-  "Sockets, servers and other resources that keep the process alive, timers apart."
+  "Sockets, servers and other resources that keep the process alive, excluding timers."
 )
-const timers = gauge("hostless_timers", "Timers that wait.")
-const files = gauge("hostless_open_files", "Open file descriptors, where the system tells (Linux).")
+const timers = gauge("hostless_timers", "Pending timers.")
+const files = gauge("hostless_open_files", "Open file descriptors (Linux only).")
 const collections = Metric.counter("hostless_heap_collections_total", {
-  description: "Collections made to measure the heap; 0 unless the process was started with --expose-gc.",
+  description: "Garbage collections forced to measure the heap; 0 unless --expose-gc is set.",
   incremental: true
 })
 
@@ -46,7 +46,7 @@ const read = (): void => {
   const waiting = resources.filter((kind) => kind === "Timeout" || kind === "Immediate").length
   set(timers, waiting)
   set(handles, resources.length - waiting)
-  // Less the one that reads the directory.
+  // Exclude the descriptor used to read the directory.
   if (existsSync(openFiles)) set(files, readdirSync(openFiles).length - 1)
 }
 
@@ -56,7 +56,7 @@ const collect = (): void => {
   collections.unsafeUpdate(1, [])
 }
 
-/** Keeps the gauges up to date while it is in scope. There is one process, and one set of gauges, however many nodes. */
+/** Updates the gauges until the scope closes. They describe the whole process, however many nodes it runs. */
 export const layer: Layer.Layer<never> = Layer.scopedDiscard(Effect.gen(function*() {
   const canCollect = globalThis.gc !== undefined
   const look = Effect.sync(() => {
@@ -64,5 +64,5 @@ export const layer: Layer.Layer<never> = Layer.scopedDiscard(Effect.gen(function
     read()
   })
   const every = Schedule.spaced(Duration.millis(canCollect ? collectEveryMs : everyMs))
-  yield* organ("the measuring of this process", Effect.repeat(look, every))
+  yield* organ("process metrics", Effect.repeat(look, every))
 }))

@@ -1,7 +1,7 @@
 /**
- * A change of host is the rarest and most urgent thing that a node does: the first time, most of its code is not even
- * compiled, and what takes 3 ms takes 15. So a node rehearses it at leisure, some time after its start: three nodes play
- * on a LAN of their own in its memory, and lose one host after the other.
+ * Warms up the failover code. A failover is rare but urgent, and the first one runs code that the JIT has not compiled:
+ * 15 ms instead of 3. So, shortly after starting, a node runs three nodes on an in-memory LAN and removes two hosts in
+ * turn.
  */
 import { Duration, Effect, Layer, Logger, LogLevel } from "effect"
 import { randomBytes } from "node:crypto"
@@ -17,11 +17,11 @@ import { MessageTap } from "../../services/Tracing.ts"
 import * as VirtualLan from "../virtual/VirtualLan.ts"
 import * as VirtualNode from "../virtual/VirtualNode.ts"
 
-/** After the first view, and after the first players have come. */
+/** Late enough for the first view to be shown and the first players to join. */
 const startAfter = Duration.millis(300)
-/** After a cold start there is a real election to be held first, and a match to be taken up. */
+/** After a restart from the journal, wait for the real election and for the match to resume. */
 const restartAfter = Duration.seconds(8)
-/** Long enough for three nodes to settle, and for some ticks. */
+/** Long enough for three nodes to elect a host and run a few ticks. */
 const play = Duration.millis(100)
 const interregnum = Duration.millis(60)
 const pause = Duration.millis(50)
@@ -42,7 +42,7 @@ const once = Effect.scoped(Effect.gen(function*() {
     [3, 2, 1],
     (rank) => VirtualNode.start(lan, { rank, game, settings: { quorum, listenMs: 20, preempt: false } })
   )
-  yield* Effect.forEach(nodes, (node) => errand("a rehearsed player", node.run(seat(`rehearsal ${node.peerId}`))))
+  yield* Effect.forEach(nodes, (node) => errand("warm-up player", node.run(seat(`rehearsal ${node.peerId}`))))
   yield* Effect.sleep(play)
   yield* nodes[0]!.kill
   yield* Effect.sleep(interregnum)
@@ -50,8 +50,8 @@ const once = Effect.scoped(Effect.gen(function*() {
 }))
 
 /**
- * Gives back the memory that the start and the rehearsal took, since a killed process is gone only when its memory is:
- * the first time finds what is free, the second time returns it.
+ * Returns the memory used by start-up and warm-up to the OS. This speeds up failover, because a killed process's
+ * sockets close only after its memory is freed. The first collection finds the garbage, and the second releases it.
  */
 const tidy = Effect.sync(() => {
   setFlagsFromString("--expose-gc")
@@ -65,13 +65,13 @@ const leisure = Effect.flatMap(
 
 export const layer = Layer.scopedDiscard(
   errand(
-    "the rehearsal",
+    "failover warm-up",
     leisure.pipe(
       Effect.zipRight(Effect.repeatN(Effect.delay(once, pause), times - 1)),
-      // Nodes that are not there have nothing to say.
+      // Keep the simulated nodes out of the trace and the log.
       Effect.provideService(MessageTap, null),
       Logger.withMinimumLogLevel(LogLevel.None),
-      Effect.catchAllCause((cause) => Effect.logDebug("the rehearsal of a change of host failed", cause)),
+      Effect.catchAllCause((cause) => Effect.logDebug("failover warm-up failed", cause)),
       Effect.zipRight(tidy)
     )
   )

@@ -1,29 +1,38 @@
 /**
- * Connections to the page's port that are no screens. They are bounded, for each address and in all; who comes always finds room, since
- * the one that has waited longest goes for it. So nobody shuts the port by holding connections.
+ * Limits the plain HTTP connections to the page's port, per address and in total. At the limit, a new connection evicts
+ * the oldest, so holding connections open cannot lock others out.
  */
 import type { Server } from "node:http"
 import type { Socket } from "node:net"
 import type { Source } from "../../core/admission/Source.ts"
 import { WaitingRoom } from "../../core/admission/WaitingRoom.ts"
 
-/** The most of all strangers, and of this machine, which may open a thousand screens at once: of each kind. */
+/**
+ * The limits for all remote addresses together, and for this machine, which may open a thousand clients at once. Idle
+ * and active connections are counted separately.
+ */
 const most = { strangers: 512, here: 2_048 } as const
-/** Of one address that is being answered, for each that may be idle: phones behind one router load a page at once. */
+/**
+ * Active connections allowed per address, as a multiple of its idle limit. Phones behind one router may all load the
+ * page at once.
+ */
 const askingPerIdle = 8
 
 /**
- * So many requests may wait for their answers on one connection: browsers and proxies send one after the other. Of more, Node never
- * tells that they are over where the connection ends before it is their turn, and what belongs to them would stay for good.
+ * The maximum number of requests in flight on one connection. Browsers and proxies do not pipeline. If a connection
+ * closes with pipelined requests still queued, Node never reports them as finished, and their resources would leak.
  */
 const requestsMax = 1
 
-/** `idle`: the most of one address that ask for nothing. `outdone`: told of each that had to go. */
+/**
+ * Applies the limits to a server. `idle` is the maximum number of idle connections per address. `evicted` is called for
+ * each eviction.
+ */
 export const bound = (
   server: Server,
   idle: number,
   sourceOf: (remote: string) => Source,
-  outdone: (source: Source) => void
+  evicted: (source: Source) => void
 ): void => {
   const silent = new WaitingRoom<Socket>({ each: idle, ...most })
   const asking = new WaitingRoom<Socket>({ each: idle * askingPerIdle, ...most })
@@ -33,7 +42,7 @@ export const bound = (
     if (source === undefined || (from !== null && !from.leave(socket, source)) || socket.destroyed) return
     const other = to?.enter(socket, source) ?? null
     if (other === null) return
-    outdone(source)
+    evicted(source)
     other.destroy()
   }
   server.prependListener("connection", (socket: Socket) => {
@@ -47,7 +56,7 @@ export const bound = (
   const waiting = new WeakMap<Socket, number>()
   server.prependListener("request", ({ socket }, response) => {
     const before = waiting.get(socket) ?? 0
-    // What else came with it is read, but nobody does anything about it.
+    // Node still parses the remaining pipelined requests, but they are ignored.
     if (before >= requestsMax) return void socket.destroy()
     waiting.set(socket, before + 1)
     go(silent, asking, socket)
@@ -56,6 +65,6 @@ export const bound = (
       go(asking, silent, socket)
     })
   })
-  // From now on it is a screen, or refused.
+  // After an upgrade, the connection is either counted as a client or refused.
   server.prependListener("upgrade", ({ socket }) => go(silent, null, socket))
 }

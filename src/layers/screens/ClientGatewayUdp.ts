@@ -1,6 +1,7 @@
 /**
- * Takes thin clients over UDP: the messages of a page, what must not be missed by the stream and views by the newest-wins
- * channel. The port is bound early, so that peers can be told of it before there is a game.
+ * Serves thin clients over UDP, with the same messages as the browser page. Views use the newest-wins channel, and
+ * everything else the reliable stream. The port is bound by a separate layer, so that it can be announced to peers
+ * before the game starts.
  */
 import { Context, Effect, Layer, type Scope } from "effect"
 import { sourceOf } from "../../core/admission/Source.ts"
@@ -18,20 +19,26 @@ import type { UdpConnection } from "../udp/UdpConnection.ts"
 import * as UdpEndpoint from "../udp/UdpEndpoint.ts"
 import { atOnce } from "./Screen.ts"
 
-/** The key of the newest-wins channel that views go by. */
+/** The key of the newest-wins channel that carries views. */
 const viewKey = 0
 
-/** The endpoint that takes thin clients. */
+/** The UDP endpoint that thin clients connect to. */
 export class ClientEndpoint extends Context.Tag("hostless/ClientEndpoint")<ClientEndpoint, UdpEndpoint.UdpEndpoint>() {}
 
 export interface Options {
-  /** One of this machine's IPv4 addresses. */
+  /** The local IPv4 address to listen on, or `0.0.0.0` for all of them. */
   readonly address: string
-  /** The port, exactly; 0: any free one. Default: 50020, or any free one where that is taken. */
+  /**
+   * The port to listen on, or 0 for any free port.
+   * @default 50020, or any free port if that one is taken
+   */
   readonly port?: number | undefined
 }
 
-/** Binds the port, and has peers and whoever looks for servers told of it. ClientGatewayError where it cannot be had. */
+/**
+ * Binds the client port and provides it as `ClientPort`, which the node announces. Fails with `ClientGatewayError` if
+ * the port cannot be bound.
+ */
 export const endpointLayer = (
   { address, port }: Options
 ): Layer.Layer<ClientEndpoint | ClientPort, ClientGatewayError> =>
@@ -43,7 +50,7 @@ export const endpointLayer = (
           address,
           port,
           perAddressMax: idle + screens,
-          // As many again may be about to come or go.
+          // Leave room for as many again that are connecting or disconnecting.
           strangersMax: 2 * capacity.screens,
           flooded: (address) => warn(Warnings.flooded("datagrams", "players"), { address }),
           defaultPort: usualPorts.clients,
@@ -55,7 +62,7 @@ export const endpointLayer = (
     }))
   )
 
-/** The same, of an endpoint over any datagrams. */
+/** Like `endpointLayer`, for an endpoint on any datagram network. */
 export const endpointLayerOn = (
   endpoint: Effect.Effect<UdpEndpoint.UdpEndpoint, ClientGatewayError, Scope.Scope>
 ): Layer.Layer<ClientEndpoint | ClientPort, ClientGatewayError> =>
@@ -70,7 +77,7 @@ const make = Effect.gen(function*() {
 
   const take = (connection: UdpConnection): void => {
     const source = sourceOf(connection.ends.there)
-    // Without a handler it ends.
+    // The endpoint closes a connection that is given no handler.
     if (screens.isFull(source)) return
     const splitter = new FrameSplitter(strangerBodyBytesMax)
     let isGone = false
@@ -87,12 +94,12 @@ const make = Effect.gen(function*() {
       sendNewest: (body) => {
         if (!connection.post(viewKey, body)) connection.write(frameOf(body))
       },
-      // It is asked all the time: a connection that is silent ends by itself.
+      // No ping is needed: the connection has its own keepalive and timeout.
       ask: () => {},
       end: (why) => {
         if (atOnce.has(why)) connection.destroy()
         else connection.end()
-        // Not within what it is just being told.
+        // Deferred, because the client may be in the middle of handling a message.
         endpoint.after(0, gone)
       }
     }, source)
@@ -118,7 +125,7 @@ const make = Effect.gen(function*() {
   }
   yield* Effect.acquireRelease(
     Effect.sync(() => endpoint.listen(take)),
-    // Who comes now is turned away.
+    // Refuse new connections from now on.
     () => Effect.sync(() => endpoint.listen(() => {}))
   )
   return ClientGateway.of({
@@ -128,4 +135,5 @@ const make = Effect.gen(function*() {
   })
 })
 
+/** Provides `ClientGateway`, which attaches each connection of the `ClientEndpoint` to `Screens`. */
 export const layer: Layer.Layer<ClientGateway, never, ClientEndpoint | Screens> = Layer.scoped(ClientGateway, make)

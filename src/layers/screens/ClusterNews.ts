@@ -1,4 +1,7 @@
-/** What screens are told of their cluster: all of it when anything is new, and else its round trips now and then. */
+/**
+ * Keeps clients informed about the cluster: the full view when it changes, and otherwise only round-trip times,
+ * periodically.
+ */
 import { Effect } from "effect"
 import { hash } from "../../core/StateHash.ts"
 import type { Elsewhere } from "../../protocol/Session.ts"
@@ -15,8 +18,8 @@ const withoutMeasures = ({ host, nodes, rooms, ...rest }: ClusterView) => ({
   rooms: rooms.map(({ clock: _, ...room }) => room)
 })
 
-/** Tells a screen all of it; encoded once, and only when it is needed. */
-const telling = ({ pages, ...rest }: ClusterView, nearby: ReadonlyArray<Elsewhere>) => {
+/** Returns a function that sends the full view to a client. The message is encoded lazily, and only once. */
+const viewSender = ({ pages, ...rest }: ClusterView, nearby: ReadonlyArray<Elsewhere>) => {
   const bodyWith = (elsewhere: ReadonlyArray<Elsewhere>) => encode({ _tag: "cluster", ...rest, elsewhere })
   let [forNearby, forOthers]: Array<Uint8Array | undefined> = []
   return (screen: Screen): void =>
@@ -25,8 +28,8 @@ const telling = ({ pages, ...rest }: ClusterView, nearby: ReadonlyArray<Elsewher
 
 export const make = Effect.fnUntraced(function*(screens: ReadonlySet<Screen>, now: () => number) {
   const nearbyPages = yield* NearbyPages
-  let tellAll: ReturnType<typeof telling> | null = null
-  let told = { news: 0, atMs: -Infinity }
+  let sendFull: ReturnType<typeof viewSender> | null = null
+  let sent = { news: 0, atMs: -Infinity }
 
   const nearbyOf = ({ nodes, pages: shared }: ClusterView): Effect.Effect<ReadonlyArray<Elsewhere>> =>
     nodes.length < 2 || ![...screens].some(({ isNearby }) => isNearby)
@@ -38,17 +41,17 @@ export const make = Effect.fnUntraced(function*(screens: ReadonlySet<Screen>, no
         }))
 
   return {
-    /** A screen has come. */
-    greet: (screen: Screen): void => tellAll?.(screen),
-    /** So the cluster is now. */
+    /** Sends the latest view to a client that has just connected. */
+    greet: (screen: Screen): void => sendFull?.(screen),
+    /** Publishes the current view of the cluster. */
     tell: (view: ClusterView): Effect.Effect<void> =>
       Effect.map(nearbyOf(view), (nearby) => {
-        tellAll = telling(view, nearby)
+        sendFull = viewSender(view, nearby)
         const news = hash([withoutMeasures(view), nearby])
-        if (news === told.news && now() - told.atMs < roundTripsEveryMs) return
+        if (news === sent.news && now() - sent.atMs < roundTripsEveryMs) return
         const roundTrips = encode({ _tag: "round-trips", host: view.host, nodes: view.nodes })
-        screens.forEach(news === told.news ? (screen) => screen.send(roundTrips) : tellAll)
-        told = { news, atMs: now() }
+        screens.forEach(news === sent.news ? (screen) => screen.send(roundTrips) : sendFull)
+        sent = { news, atMs: now() }
       })
   }
 })

@@ -1,6 +1,5 @@
 /**
- * Players whom people ask for at a page: the program plays along at this node, and makes room when another person comes, the
- * one that came last first.
+ * Bots that players add from the page. They run on this node, and give up their seats, newest first, when people join.
  */
 import { Effect, Fiber, Stream } from "effect"
 import * as BotProfiles from "../../core/BotProfiles.ts"
@@ -12,25 +11,25 @@ import { GameClient } from "../../services/GameClient.ts"
 import { runner } from "../../services/Organs.ts"
 import * as BotsPlaying from "../clients/BotsPlaying.ts"
 
-/** So many play along at one node. */
+/** The maximum number of such bots on one node. */
 export const companionsMax = 8
 
 interface Company {
-  /** The oldest first. */
+  /** Oldest first. */
   readonly bots: Array<Fiber.RuntimeFiber<unknown, unknown>>
   people: number
 }
 
-/** Those who are away for a moment, as their page is loaded again, are among them. */
+/** Counts human players, including those who are briefly away, for example while their page reloads. */
 const peopleIn = ({ seats }: RoomView): number =>
   Object.values(seats).filter(({ profile }) => profile.bot !== true).length
 
 export const make = Effect.gen(function*() {
   const client = yield* GameClient
-  const run = yield* runner<GameClient | CurrentGame>("players who were asked for")
+  const run = yield* runner<GameClient | CurrentGame>("added bots")
   const companies = new Map<RoomId, Company>()
 
-  /** For each person who comes one of them goes, and with the last person all. */
+  /** Removes one bot for each person who joins, and all bots when the last person leaves. */
   const makeRoom = (company: Company, view: RoomView): Effect.Effect<unknown> => {
     const people = peopleIn(view)
     const gone = people === 0 ? company.bots.length : Math.max(0, people - company.people)
@@ -48,7 +47,7 @@ export const make = Effect.gen(function*() {
       }))
     )
 
-  /** One more in the room that is shown, unless there are enough. */
+  /** Adds a bot to the view's room, unless the limit has been reached. */
   const add = Effect.fnUntraced(function*(view: RoomView, level: BotLevel) {
     const { room } = view
     const all = [...companies.values()].reduce((sum, { bots }) => sum + bots.length, 0)

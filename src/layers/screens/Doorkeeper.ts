@@ -1,7 +1,7 @@
 /**
- * Who is let in. Pages from elsewhere must not reach this node through a player's own browser: neither by a name that
- * was rebound to a local address (checked by Host), nor by a WebSocket, which browsers let any page open (checked by
- * Origin and key).
+ * Access checks for HTTP and WebSocket requests. Other websites must not reach this node through a player's browser.
+ * The `Host` check stops DNS rebinding. The `Origin` and key checks stop cross-site WebSockets, which browsers let any
+ * page open.
  */
 import { Effect } from "effect"
 import { timingSafeEqual } from "node:crypto"
@@ -12,34 +12,36 @@ import type { Duplex } from "node:stream"
 import { type Source, sourceOf, strangerOf } from "../../core/admission/Source.ts"
 import { isLoopback, plain } from "../sockets/Networks.ts"
 
-/** Where screens open their WebSocket. */
+/** The path of the WebSocket endpoint. */
 export const sessionPath = "/session"
 
-/** Shows the page's key. */
+/** The request header that carries the page's key. */
 export const keyHeader = "hostless-key"
 
-/** To who comes by another name. */
+/** The response to a request with an unknown `Host`. */
 export const notServed =
-  "This host is not served here. Where a proxy stands before this node, start it with --origin and "
+  "This host name is not served here. If the node is behind a proxy, start it with --origin and "
   + "the address that players open, such as https://game.example/"
 
-/** How this page may be asked for, in lower case. */
-export interface Doors {
-  /** What the Host header may say. */
+/** The hosts and origins that this page accepts, in lower case. */
+export interface AllowLists {
+  /** Allowed values of the `Host` header. */
   readonly hosts: ReadonlySet<string>
-  /** Whose pages may open a WebSocket here. */
+  /** Origins that may open a WebSocket. */
   readonly origins: ReadonlySet<string>
 }
 
-/** The address that players open where a proxy stands before the page, with a `/` at its end; null for what is none. */
+/** Parses the public URL of a page behind a proxy, adding a trailing `/`. Returns null if it is invalid. */
 export const outsideOf = (text: string): URL | null => {
   const url = URL.canParse(text) ? new URL(text) : null
   if (url === null || !/^https?:$/.test(url.protocol) || url.username !== "" || url.href.length > 200) return null
   return new URL(url.pathname.replace(/\/*$/, "/"), url.origin)
 }
 
-/** `places`: each address, as it stands in URLs, with its port. */
-export const doorsOf = (places: Iterable<readonly [address: string, port: number]>, outside: URL | null): Doors => {
+/**
+ * Builds the allow lists. `places` holds each address, formatted for a URL, with its port. `outside` is the public URL.
+ */
+export const allowListsOf = (places: Iterable<readonly [address: string, port: number]>, outside: URL | null): AllowLists => {
   const own = Array.from(places, ([address, port]) => [`${address}:${port}`, ...(port === 80 ? [address] : [])]).flat()
   return {
     hosts: new Set([...own, ...(outside === null ? [] : [outside.host])]),
@@ -47,16 +49,16 @@ export const doorsOf = (places: Iterable<readonly [address: string, port: number
   }
 }
 
-export const isOwnHost = (request: IncomingMessage, { hosts }: Doors): boolean =>
+export const isOwnHost = (request: IncomingMessage, { hosts }: AllowLists): boolean =>
   hosts.has((request.headers.host ?? "").toLowerCase())
 
-/** Takes off what the outside address has before every path, if the proxy has left it there. */
+/** Strips the public URL's path prefix from a request path, if the proxy has not already done so. */
 export const inside = (url: string, outside: URL | null): string =>
   outside !== null && url.startsWith(outside.pathname) ? url.slice(outside.pathname.length - 1) : url
 
 /**
- * Whether a person at this machine asks: no page from elsewhere through that one's browser, and nobody by way of a proxy.
- * `remote`: the connection's other end.
+ * Whether a request comes from a user on this machine, rather than from another site in their browser or through a
+ * proxy. `remote` is the connection's remote address.
  */
 export const isAtThisMachine = (
   remote: string,
@@ -65,11 +67,11 @@ export const isAtThisMachine = (
   isLoopback(plain(remote)) && forwarded === undefined && forwardedFor === undefined && via === undefined
   && (origin === undefined || origin.toLowerCase() === `http://${host}`.toLowerCase())
 
-/** An address as proxies write it, also with a port: `10.0.0.1:4711`, `[fd00::1]:4711`. */
+/** Strips the port and brackets from an address in a proxy header, such as `10.0.0.1:4711` or `[fd00::1]:4711`. */
 const bare = (written: string): string =>
   /^(?:\[([^\]]*)\]|(\d+\.\d+\.\d+\.\d+))(?::\d+)?$/.exec(written)?.slice(1).join("") ?? written
 
-/** Who asked whom, as `Forwarded` has it (RFC 7239): `for=10.0.0.1;proto=https, for="[fd00::1]:4711"`. */
+/** The `for` values of a `Forwarded` header (RFC 7239), such as `for=10.0.0.1;proto=https, for="[fd00::1]:4711"`. */
 const forwardedFor = (header: string): ReadonlyArray<string> =>
   Array.from(
     header.matchAll(/(?:^|[;,\s])for=(?:"([^"]*)"|([^",;\s]*))/gi),
@@ -77,9 +79,11 @@ const forwardedFor = (header: string): ReadonlyArray<string> =>
   )
 
 /**
- * Who asks, for limits, where proxies are trusted: those at this machine, and these others. Each adds the address that asked it
- * to the end of `X-Forwarded-For` or `Forwarded`, so the last that is no proxy's is the client's; what is before may be the client's
- * invention. So may be one of the headers, which the proxy does not know of: where they differ, the client counts for the proxy.
+ * Identifies the client for rate limits and quotas, trusting proxies on this machine and those in `proxies`.
+ *
+ * Each proxy appends its own client's address to `X-Forwarded-For` or `Forwarded`. The last address that is not a proxy
+ * is therefore the client's, and earlier ones may be forged. A client can also forge whichever header the proxy does
+ * not set, so if the two disagree, the request counts against the proxy.
  */
 export const visitorBehind =
   (proxies: ReadonlySet<string>) => (remote: string, headers: IncomingHttpHeaders): Source => {
@@ -96,54 +100,54 @@ export const visitorBehind =
     return strangerOf(isIP(client) === 0 || clients.some((other) => other !== client) ? proxy : client)
   }
 
-/** The same where none is: what such headers say is ignored. */
+/** Identifies the client when no proxy is trusted. Forwarding headers are ignored. */
 export const visitor = (remote: string): Source => sourceOf(remote)
 
-/** The path and query of a request, whatever it asks for: `//:80` is a path here, and no address. */
+/** Parses a request's path and query. A target such as `//:80` is treated as a path, never as a host. */
 export const urlOf = ({ url = "/" }: { readonly url?: string | undefined }): URL =>
   new URL(`http://page${url.startsWith("/") ? url : "/"}`)
 
 type Headers = { readonly [name: string]: string | ReadonlyArray<string> | undefined }
 
 /**
- * The key that comes with a request: in a header of its own, or, since browsers send none with a WebSocket, as one of that one's
- * protocols. Never in an address: those are kept in histories and logs.
+ * Reads a request's key from its header or, because browsers cannot set WebSocket headers, from a subprotocol. Keys are
+ * never read from the URL, which ends up in histories and logs.
  */
 const keyIn = ({ [keyHeader]: key, "sec-websocket-protocol": protocols }: Headers): string | null =>
   key !== undefined ? String(key) : /(?:^|[ ,])key\.([^ ,]+)/.exec(String(protocols))?.[1] ?? null
 
-/** Whether two secrets are the same; takes equally long whichever character differs. */
+/** Compares two secrets in constant time. */
 export const isSecret = (given: string, secret: string): boolean => {
-  // Of the same number of characters it may still have more bytes.
+  // Compare byte lengths: strings of equal length can differ in them.
   const [theirs, ours] = [Buffer.from(given), Buffer.from(secret)]
   return theirs.length === ours.length && timingSafeEqual(theirs, ours)
 }
 
-/** Whether a request has one of these keys. */
+/** Whether a request carries one of the keys. */
 export const hasKey = (headers: Headers, ...keys: ReadonlyArray<string>): boolean => {
   const given = keyIn(headers)
   return given !== null && keys.some((key) => isSecret(given, key))
 }
 
 /**
- * Why a WebSocket request is refused, as an HTTP status with its reason, or null if it is let in. A request without an
- * Origin comes from no browser, and is judged by its key alone.
+ * Returns the HTTP status and reason for refusing a WebSocket request, or null to accept it. A request without an
+ * `Origin` is not from a browser, so it skips the origin check.
  */
 export const refusalOf = (
   request: IncomingMessage,
-  doors: Doors,
+  allowed: AllowLists,
   ...keys: ReadonlyArray<string>
 ): readonly [status: number, reason: string] | null => {
-  if (!isOwnHost(request, doors)) return [403, notServed]
+  if (!isOwnHost(request, allowed)) return [403, notServed]
   const origin = request.headers.origin?.toLowerCase()
-  if (origin !== undefined && !doors.origins.has(origin)) {
-    return [403, "pages from elsewhere may not play here"]
+  if (origin !== undefined && !allowed.origins.has(origin)) {
+    return [403, "pages from other origins may not connect"]
   }
   if (urlOf(request).pathname !== sessionPath) return [404, "no WebSocket is served here"]
   return hasKey(request.headers, ...keys) ? null : [401, "the key is wrong: open the address that the node printed"]
 }
 
-/** Says no on a socket that asked for a WebSocket, and closes it. */
+/** Rejects a WebSocket upgrade with an HTTP error and closes the socket. */
 export const refuseUpgrade = (socket: Duplex, status: string, reason: string): void => {
   const body = `${reason}\n`
   socket.end(
@@ -153,7 +157,10 @@ export const refuseUpgrade = (socket: Duplex, status: string, reason: string): v
   )
 }
 
-/** Lets nobody in any more when the scope closes, and waits until everybody is out. `gate`: what listens for the server, if it does not. */
+/**
+ * When the scope closes, stops listening and closes all connections. Pass `gate` if another server accepts connections
+ * on this one's behalf.
+ */
 export const closedWithScope = (server: Server, gate: Listener = server) =>
   Effect.addFinalizer(() =>
     Effect.async<void>((resume) => {

@@ -1,6 +1,7 @@
 /**
- * What each address has by way of this node: seats and rooms. A seat counts for as long as the host keeps it, though its player is
- * gone, and a room for as long as it is there: so nobody gets more by coming and going.
+ * Per-address quotas on the seats taken and the rooms opened through this node. A seat counts for as long as the host
+ * reserves it, even after its player disconnects, and a room for as long as it exists. Reconnecting therefore does not
+ * reset a quota.
  */
 import { Effect, Schedule } from "effect"
 import { Quota } from "../../core/admission/Quota.ts"
@@ -10,17 +11,17 @@ import { AddressLimits } from "../../services/AddressLimits.ts"
 import { Capacity } from "../../services/Capacity.ts"
 import { organ } from "../../services/Organs.ts"
 
-/** The most seats of all strangers at one node, for each screen that it serves. */
+/** The limit on seats for all remote addresses together, as a multiple of the node's client capacity. */
 const seatsPerScreen = 16
-/** This share of the rooms is left to this machine's own people. */
+/** The fraction of rooms reserved for users on this machine. */
 const roomsKept = 1 / 16
-/** A room that is not there after so long never came. */
+/** A room that has not appeared within this time is assumed to have failed to open. */
 const openedWithinMs = 10_000
 const lookEveryMs = 1_000
 
 interface Seat {
   readonly source: Source
-  /** When it is nobody's any more; null while somebody plays there. */
+  /** When the seat stops counting; null while its player is connected. */
   freeAtMs: number | null
 }
 
@@ -32,7 +33,7 @@ interface Opened {
 
 const nameOf = (room: RoomId, token: SeatToken): string => `${token} ${room}`
 
-/** `keptMs`: how long the host keeps the seat of a player who is gone. */
+/** `keptMs` is how long the host reserves the seat of a disconnected player. */
 export const make = Effect.fnUntraced(function*(keptMs: number, now: () => number) {
   const limits = yield* AddressLimits
   const capacity = yield* Capacity
@@ -52,10 +53,10 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
   const tidy = Effect.sync(() => {
     for (const [name, seat] of seats) if (seat.freeAtMs !== null && seat.freeAtMs <= now()) free(name, seat)
   })
-  yield* organ("the count of seats by address", Effect.repeat(tidy, Schedule.spaced(lookEveryMs)))
+  yield* organ("seat quota cleanup", Effect.repeat(tidy, Schedule.spaced(lookEveryMs)))
 
   return {
-    /** Whether this address may have this seat. From then on it has it. */
+    /** Charges a seat to an address. Returns false if its quota is used up. */
     sit: (room: RoomId, token: SeatToken, source: Source): boolean => {
       const before = seats.get(nameOf(room, token))
       if (before !== undefined) before.freeAtMs = null
@@ -63,14 +64,14 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
       else seats.set(nameOf(room, token), { source, freeAtMs: null })
       return true
     },
-    /** Nobody plays there any more. `isKept`: the host keeps it for a while. */
+    /** Records that a seat's player has left. `isKept` means that the host still reserves the seat. */
     rise: (room: RoomId, token: SeatToken, isKept: boolean): void => {
       const seat = seats.get(nameOf(room, token))
       if (seat === undefined) return
       if (isKept) seat.freeAtMs = now() + keptMs
       else free(nameOf(room, token), seat)
     },
-    /** Why this address may not go there; null: it may open the room, or that is there. */
+    /** Returns null if the room exists or the address may open it, and otherwise the reason for refusing. */
     enter: (room: RoomId, source: Source): "address" | "too-many-rooms" | null => {
       if (there.has(room) || opened.has(room)) return null
       if (there.size >= capacity.rooms || roomQuota.refusal(source) === "all") return "too-many-rooms"
@@ -78,7 +79,7 @@ export const make = Effect.fnUntraced(function*(keptMs: number, now: () => numbe
       opened.set(room, { source, atMs: now(), wasThere: false })
       return null
     },
-    /** These are there now. */
+    /** Updates the set of existing rooms, and releases the quota of those that have closed. */
     look: (rooms: ReadonlyArray<RoomId>): void => {
       there = new Set([mainRoom, ...rooms])
       for (const [room, one] of opened) {

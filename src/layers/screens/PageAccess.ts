@@ -1,6 +1,7 @@
 /**
- * What may be asked of the page, by whom. The client's own files are for everybody, since they are the same everywhere. All that tells of
- * this node needs the key, or a person at this machine; decisions need the key of who started the node, or that person.
+ * Authorisation for the page's routes. The client's static files are public, since they are the same on every node.
+ * Information about this node requires a key or a local user. Administrative actions require the owner's key or a local
+ * user.
  */
 import { HttpServerRequest, HttpServerResponse } from "@effect/platform"
 import { Effect, Option } from "effect"
@@ -11,8 +12,8 @@ import { hasKey, isAtThisMachine, isSecret } from "./Doorkeeper.ts"
 type Request = HttpServerRequest.HttpServerRequest
 
 /**
- * Whether a person at this machine asks, as far as addresses tell. Where a proxy stands before the page, everybody seems to come from
- * here: then nobody is taken for that person.
+ * Whether a request comes from a user on this machine. Behind a proxy every request looks local, so none is treated as
+ * local.
  */
 const isHere = ({ isProxied }: PageSocket, { headers, remoteAddress }: Request): boolean =>
   !isProxied && isAtThisMachine(Option.getOrElse(remoteAddress, () => ""), headers)
@@ -25,7 +26,7 @@ export const mayDecide = (socket: PageSocket, request: Request): boolean =>
 const mayLook = (socket: PageSocket, request: Request): boolean => mayPlay(socket, request) || isHere(socket, request)
 
 export const wrongKey = HttpServerResponse.text(
-  "The key is wrong, or missing. It stands behind the # of the address that the node printed, and is sent as a header: "
+  "The key is wrong or missing. It follows the # in the address that the node printed. Send it in the header "
     + "hostless-key.\n",
   { status: 401, headers: { "cache-control": "no-store" } }
 )
@@ -34,19 +35,20 @@ const sceneSecret = ({ ownKey, page }: PageSocket): string =>
   `hostless-scene-${new URL(page).port}=${createHash("sha256").update(`scene ${ownKey}`).digest("hex")}`
 
 /**
- * The browser itself asks for a scene's files, without the headers of the page that wants them: so it has a cookie, good for nothing else.
- * Without a path that holds below where it was got (RFC 6265, 5.1.4), whatever a proxy calls that.
+ * A cookie that grants access to the scene's files and nothing else. The browser fetches those itself, without the
+ * page's key header. The cookie has no `Path`, so it applies below the URL that set it (RFC 6265, 5.1.4), whatever
+ * prefix a proxy adds.
  */
 export const sceneCookie = (socket: PageSocket): string => `${sceneSecret(socket)}; HttpOnly; SameSite=Strict`
 
-/** Answers those alone who may have the answer. */
+/** Route guards that answer 401 to unauthorised requests. */
 export const make = (socket: PageSocket) => {
   const secret = sceneSecret(socket)
   const closed = (may: (request: Request) => boolean) => <E, R>(answer: Effect.Effect<typeof wrongKey, E, R>) =>
     Effect.flatMap(HttpServerRequest.HttpServerRequest, (request) => may(request) ? answer : Effect.succeed(wrongKey))
   return {
     toLook: closed((request) => mayLook(socket, request)),
-    /** The scene's files. */
+    /** Guards the scene's files. */
     toLoad: closed((request) =>
       mayLook(socket, request) || (request.headers["cookie"] ?? "").split("; ").some((one) => isSecret(one, secret))
     )

@@ -1,6 +1,6 @@
 /**
- * The files of the page: the built browser client, and a user's own scene with the one directory that belongs to it: `coins/`
- * beside `coins.js`.
+ * Serves the page's static files: the built browser client, and a game's own scene module with its asset directory
+ * (`coins/` next to `coins.js`).
  */
 import { HttpServerResponse } from "@effect/platform"
 import { Effect } from "effect"
@@ -31,15 +31,15 @@ const types: { readonly [extension: string]: string } = {
   ".wav": "audio/wav"
 }
 
-/** What a scene may bring along in its directory; nothing else there is served. */
+/** The only file types served from a scene's asset directory. */
 const sceneExtensions = new Set([".js", ".mjs", ".svg", ".png", ".jpg", ".webp", ".mp3", ".ogg", ".wav"])
 
 const compressible = new Set([".html", ".js", ".mjs", ".css", ".svg", ".json", ".webmanifest"])
 
-/** Vite names what never changes by its hash. */
+/** Vite puts a content hash in the names of immutable files. */
 const isHashed = (path: string): boolean => /-[\w-]{8}\.\w+$/.test(path)
 
-/** The file at a path below a directory, or null where the path leads out of it or to hidden files. */
+/** Resolves a path inside a directory. Returns null if it escapes the directory or names a hidden file. */
 const within = (directory: string, path: string): string | null => {
   const wanted = normalize(path)
   if (wanted.includes("\0") || wanted.split(sep).some((part) => part.startsWith("."))) return null
@@ -47,8 +47,8 @@ const within = (directory: string, path: string): string | null => {
 }
 
 /**
- * What is at a path beside a scene, if it is the scene itself or a file in the directory that has its name; null for all else. By
- * real paths: a link may lead from one to the other, and nowhere else.
+ * Resolves a path to the scene module or to a file in its asset directory, and otherwise returns null. It checks real
+ * paths, so symbolic links cannot lead anywhere else.
  */
 const ofScene = async (scene: string, path: string): Promise<string | null> => {
   try {
@@ -60,14 +60,14 @@ const ofScene = async (scene: string, path: string): Promise<string | null> => {
     if (file === own) return file
     const assets = join(dir, name)
     const allowed = file.startsWith(assets + sep) && within(assets, relative(assets, file)) !== null
-    // Whoever reads a pipe waits for its writer.
+    // Regular files only: reading a named pipe would block.
     return allowed && sceneExtensions.has(extname(file)) && (await stat(file)).isFile() ? file : null
   } catch {
     return null
   }
 }
 
-export const notFound = HttpServerResponse.text("There is nothing here.\n", { status: 404 })
+export const notFound = HttpServerResponse.text("Not found.\n", { status: 404 })
 
 interface Kept {
   readonly plain: Uint8Array
@@ -77,26 +77,26 @@ interface Kept {
 export interface PageFiles {
   /** A file of the browser client. */
   readonly client: (path: string, gzip: boolean) => Effect.Effect<HttpServerResponse.HttpServerResponse>
-  /** `/scene.js`: the user's module, at its own place, so that what it imports beside itself is found. */
+  /** `/scene.js`, which re-exports the scene module from under `/scene/`, so that its relative imports resolve. */
   readonly scene: Effect.Effect<HttpServerResponse.HttpServerResponse>
-  /** The same module, and what it brings along. */
+  /** The scene module or one of its assets. */
   readonly besideScene: (path: string) => Effect.Effect<HttpServerResponse.HttpServerResponse>
 }
 
 const missingClient = HttpServerResponse.text(
-  "The browser client is not built. Run \"npm run build\" in the folder of hostless, then load this page again.\n",
+  "The browser client is not built. Run \"npm run build\" in the hostless folder, then reload this page.\n",
   { status: 503 }
 )
 
-/** The browser client's files, seen from the program, from the compiled layers, and from the sources. */
+/** Where the browser client is, relative to the bundled program, the compiled layers and the sources. */
 const places = ["../web/", "../../web/", "../../../dist/web/"]
 
-/** The directory of the browser client's files that has this one, or null where nothing is built. */
+/** Finds the build directory that contains `page`. Returns null if the client is not built. */
 export const built = (page: string): string | null =>
   places.map((place) => fileURLToPath(new URL(place, import.meta.url)))
     .find((directory) => existsSync(`${directory}${page}`)) ?? null
 
-/** Hashed files are read once and kept; everything else is read anew each time. */
+/** Files with hashed names are cached in memory. All others are read on every request. */
 export const make = (webRoot: string | null, scene: string | null): PageFiles => {
   const kept = new Map<string, Kept>()
 

@@ -1,4 +1,4 @@
-/** Takes in the pages of other nodes, as `protocol/Moving` says. */
+/** The HTTP endpoints that let a page move here from another node. See `protocol/Moving`. */
 import { HttpServerRequest, HttpServerResponse } from "@effect/platform"
 import { Effect, Option, type Schema } from "effect"
 import { Luggage, luggageBytesMax, Ticket } from "../../protocol/Moving.ts"
@@ -8,7 +8,7 @@ import { wrongKey } from "./PageAccess.ts"
 
 const fresh = { "cache-control": "no-store" }
 
-/** What was posted, or null where that does not fit. */
+/** Decodes the JSON request body, or returns null if it is invalid or too large. */
 const bodyOf = <A, I>(schema: Schema.Schema<A, I>) =>
   HttpServerRequest.schemaBodyJson(schema).pipe(
     HttpServerRequest.withMaxBodySize(Option.some(luggageBytesMax)),
@@ -16,7 +16,7 @@ const bodyOf = <A, I>(schema: Schema.Schema<A, I>) =>
   )
 
 export const make = ({ collect, keep, key }: PageSocket) => ({
-  /** Any page may ask, and read the answer: the key is in what it says. */
+  /** Any origin may call this and read the response, because the body must contain the key. */
   move: Effect.gen(function*() {
     const luggage = yield* bodyOf(Luggage)
     if (luggage === null || !isSecret(luggage.key, key)) return wrongKey
@@ -27,7 +27,7 @@ export const make = ({ collect, keep, key }: PageSocket) => ({
     const said = yield* bodyOf(Ticket)
     const luggage = said === null ? null : yield* collect(said.ticket)
     return luggage === null
-      ? HttpServerResponse.text("This ticket is used, or too old.\n", { status: 404, headers: fresh })
+      ? HttpServerResponse.text("This ticket has been used or has expired.\n", { status: 404, headers: fresh })
       : HttpServerResponse.unsafeJson(luggage, { headers: fresh })
   })
 })

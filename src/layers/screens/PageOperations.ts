@@ -1,4 +1,4 @@
-/** What operators and their programs ask of any node, runner or gateway over HTTP. */
+/** The HTTP endpoints for operators, served by every node, runner and gateway. */
 import { HttpRouter, HttpServerRequest, HttpServerResponse } from "@effect/platform"
 import { Effect, Metric, Option, Schema } from "effect"
 import { setTimeout } from "node:timers/promises"
@@ -16,23 +16,26 @@ import * as Prometheus from "./Prometheus.ts"
 
 export const fresh = { headers: { "cache-control": "no-store" } } as const
 
-/** Pages of other nodes ask this before they move here; they learn nothing but that something answers. */
+/** Pages of other nodes probe this before they move here. It reveals only that the node is up. */
 const alive = HttpServerResponse.empty({
   status: 204,
   headers: { "cache-control": "no-store", "cross-origin-resource-policy": "cross-origin" }
 })
 
-/** What takes a millisecond to tell is told anew so often at most, in milliseconds, however many ask for it. */
-const tellEveryMs = 20
+/** The minimum interval between recomputing an expensive response, in milliseconds. */
+const refreshEveryMs = 20
 
-/** Who asks again too soon waits, and shares the next answer with all who asked by then: none is older than its question. */
+/**
+ * Coalesces requests. Those that arrive too soon wait and share the next response, so no response is older than its
+ * request.
+ */
 const shared = <E, R>(answer: Effect.Effect<HttpServerResponse.HttpServerResponse, E, R>) => {
   let last: { readonly atMs: number; readonly response: HttpServerResponse.HttpServerResponse } | null = null
   return Effect.gen(function*() {
     const askedMs = performance.now()
     for (;;) {
       if (last !== null && last.atMs >= askedMs) return last.response
-      const waitMs = last === null ? 0 : Math.ceil(last.atMs + tellEveryMs - performance.now())
+      const waitMs = last === null ? 0 : Math.ceil(last.atMs + refreshEveryMs - performance.now())
       if (waitMs <= 0) break
       yield* Effect.promise(() => setTimeout(waitMs))
     }
@@ -43,9 +46,9 @@ const shared = <E, R>(answer: Effect.Effect<HttpServerResponse.HttpServerRespons
   })
 }
 
-const decidedWhere = "This is decided at the machine itself, on the page whose address was printed there.\n"
+const decidedWhere = "This action is only allowed on the node's own machine. Use the address that the node printed there.\n"
 
-/** What is for a person at this machine to decide; fails with what is in the way. */
+/** Runs an administrative action. Answers 403 if the caller is not authorised, and 409 with the reason if it fails. */
 export const decidedHere =
   (socket: PageSocket) => <R>(decision: Effect.Effect<unknown, { readonly detail: string }, R>) =>
     Effect.gen(function*() {
@@ -59,33 +62,35 @@ export const decidedHere =
       })
     })
 
-/** For load balancers and rolling restarts, which have no key: it tells one bit. */
+/**
+ * The readiness probe for load balancers and rolling restarts. It needs no key, because it reveals only ready or not.
+ */
 const readiness = ({ role, sharding }: Status) =>
   HttpServerResponse.empty({ ...fresh, status: sharding?.isReady ?? (role === "host" || role === "peer") ? 204 : 503 })
 
 const encodeStatus = Schema.encode(Status)
 const namedRoom = Effect.orElseFail(
   HttpRouter.schemaPathParams(Schema.Struct({ room: RoomId })),
-  () => ({ detail: "That is no room's name." })
+  () => ({ detail: "Invalid room name." })
 )
 
 export const make = Effect.fnUntraced(function*(socket: PageSocket) {
   const { status } = yield* NodeStatus
   const drain = Effect.orElseFail(
     yield* Effect.serviceOption(Drain),
-    () => ({ detail: "Only a runner is drained, and this is none." })
+    () => ({ detail: "Only a runner can be drained, and this node is not a runner." })
   )
   const placement = Effect.orElseFail(
     yield* Effect.serviceOption(RoomPlacement),
-    () => ({ detail: "That is asked of a gateway." })
+    () => ({ detail: "Send this request to a gateway." })
   )
   const reserved = Effect.flatMap(placement, ({ reserve }) => reserve(null))
   const traces = yield* Effect.serviceOption(Traces)
   const inTurn = (yield* Effect.makeSemaphore(1)).withPermits(1)
-  // A pause after each, by its size: however many ask, ticks come first.
+  // Pause after each trace, in proportion to its length, so that requests cannot starve the tick loop.
   const trace = (lastMs: number) =>
     Option.isNone(traces)
-      ? Effect.succeed(HttpServerResponse.text("This node keeps no trace.\n", { status: 404 }))
+      ? Effect.succeed(HttpServerResponse.text("Tracing is disabled on this node.\n", { status: 404 }))
       : inTurn(Effect.zipLeft(traces.value.collect(lastMs), Effect.sleep(lastMs / 100))).pipe(
         Effect.map((records) => HttpServerResponse.uint8Array(encodeBody(records, "msgpack"), fresh))
       )

@@ -1,6 +1,6 @@
 /**
- * Replays over HTTP. Who runs the node opens them, from its journal or from a file: that takes the node's time, and tells who has
- * played here before. Whoever may play here may watch and steer one that is open.
+ * The HTTP endpoints for replays. Only the node's owner may open a replay, from the journal or a file, because that
+ * costs CPU time and reveals who has played here. Any player may watch and control a replay that is open.
  */
 import { HttpRouter, HttpServerRequest, HttpServerResponse } from "@effect/platform"
 import { Effect, Option, Schema } from "effect"
@@ -15,18 +15,21 @@ import { Replays } from "../../services/Replays.ts"
 import * as PageAccess from "./PageAccess.ts"
 
 const fileBytesMax = 16 * 1024 * 1024
-const wishBytesMax = 1024
+const requestBytesMax = 1024
 const recordingsMax = 50
-/** A jump folds up to 20 s of play. After each the node has so many milliseconds for other things. */
+/**
+ * The pause after each replay command, in milliseconds. A seek re-applies up to 20 s of play, and other work needs time
+ * too.
+ */
 const restMs = 10
 
 const Chosen = Recording.pick("id")
 const Steered = Schema.Struct({ room: RoomId, steering: Steering })
 
-const wish = <A, I>(schema: Schema.Schema<A, I>) =>
+const requestBody = <A, I>(schema: Schema.Schema<A, I>) =>
   HttpServerRequest.schemaBodyJson(schema).pipe(
-    HttpServerRequest.withMaxBodySize(Option.some(wishBytesMax)),
-    Effect.mapError(() => ({ detail: "That is nothing that a replay can be asked for." }))
+    HttpServerRequest.withMaxBodySize(Option.some(requestBytesMax)),
+    Effect.mapError(() => ({ detail: "Invalid replay request." }))
   )
 
 const answer = <R>(effect: Effect.Effect<unknown, { readonly detail: string }, R>) =>
@@ -39,7 +42,7 @@ export const make = Effect.fnUntraced(function*(socket: PageSocket) {
   const game = yield* CurrentGame
   const journal = yield* Journal
   const given = yield* Effect.serviceOption(Replays)
-  const replays = Effect.mapError(given, () => ({ detail: "This node shows no replays." }))
+  const replays = Effect.mapError(given, () => ({ detail: "This node does not serve replays." }))
   const inTurn = (yield* Effect.makeSemaphore(1)).withPermits(1)
   const { toLook } = PageAccess.make(socket)
   const isOwner = Effect.map(HttpServerRequest.HttpServerRequest, (request) => PageAccess.mayDecide(socket, request))
@@ -50,16 +53,16 @@ export const make = Effect.fnUntraced(function*(socket: PageSocket) {
   })
 
   const recorded = Effect.gen(function*() {
-    const segments = yield* journal.read((yield* wish(Chosen)).id)
+    const segments = yield* journal.read((yield* requestBody(Chosen)).id)
     return segments.length > 0
       ? { segments }
-      : yield* Effect.fail({ detail: "Nothing of this match can be read any more." })
+      : yield* Effect.fail({ detail: "This match's recording can no longer be read." })
   })
 
   const sent = Effect.gen(function*() {
     const bytes = yield* (yield* HttpServerRequest.HttpServerRequest).arrayBuffer.pipe(
       HttpServerRequest.withMaxBodySize(Option.some(fileBytesMax)),
-      Effect.mapError(() => ({ detail: "The file has more than 16 MB: \"hostless replay watch FILE\" shows it." }))
+      Effect.mapError(() => ({ detail: "The file is larger than 16 MB. Open it with \"hostless replay watch FILE\"." }))
     )
     const replay = Replay.decode(game, new Uint8Array(bytes))
     return replay instanceof Replay.NoReplay ? yield* Effect.fail({ detail: `The file ${replay.detail}.` }) : replay
@@ -67,12 +70,12 @@ export const make = Effect.fnUntraced(function*(socket: PageSocket) {
 
   const open = (replay: typeof recorded) =>
     toLook(answer(Effect.gen(function*() {
-      if (!(yield* isOwner)) return yield* Effect.fail({ detail: "Replays are opened at the node's own machine." })
+      if (!(yield* isOwner)) return yield* Effect.fail({ detail: "Replays can only be opened on the node's own machine." })
       return yield* (yield* replays).open(yield* replay)
     })))
 
   const steer = Effect.gen(function*() {
-    const { room, steering } = yield* wish(Steered)
+    const { room, steering } = yield* requestBody(Steered)
     return yield* inTurn(Effect.zipLeft((yield* replays).steer(room, steering), Effect.sleep(restMs)))
   })
 

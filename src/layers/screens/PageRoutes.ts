@@ -1,6 +1,4 @@
-/**
- * What the page's address answers over HTTP.
- */
+/** The page's HTTP routes. */
 import { HttpRouter, HttpServerRequest, HttpServerResponse } from "@effect/platform"
 import { Cause, Effect, JSONSchema, Option, type ParseResult, Schema } from "effect"
 import type { Door } from "../../core/screen/NodeLink.ts"
@@ -17,7 +15,7 @@ import * as PageFiles from "./PageFiles.ts"
 import * as PageMoves from "./PageMoves.ts"
 import { decidedHere, fresh } from "./PageOperations.ts"
 
-/** Everything comes from the page's own address; nothing is written inline. */
+/** Resources load only from the page's own origin, and inline scripts and styles are forbidden. */
 const contentSecurityPolicy = (host: string): string =>
   [
     "default-src 'none'",
@@ -26,8 +24,8 @@ const contentSecurityPolicy = (host: string): string =>
     "img-src 'self' data: blob:",
     "media-src 'self' data: blob:",
     "font-src 'self'",
-    // Spelled out, since 'self' did not always take in WebSockets.
-    // http: is for one question, whether another node's page is there (/alive), before a page moves to it.
+    // WebSocket URLs are listed because 'self' does not cover them in older browsers. http: lets the page probe another
+    // node's /alive before moving to it.
     `connect-src 'self' ws://${host} wss://${host} http:`,
     "worker-src 'self' blob:",
     "manifest-src 'self'",
@@ -48,7 +46,7 @@ const secured = (host: string) => (response: HttpServerResponse.HttpServerRespon
 const takesGzip = (request: HttpServerRequest.HttpServerRequest): boolean =>
   /\bgzip\b/.test(request.headers["accept-encoding"] ?? "")
 
-/** What is in the way of a page whose WebSocket does not open (NodeLink.Door): browsers do not say why. */
+/** Reports why a WebSocket would be refused (see `NodeLink.Door`), because browsers hide the reason from the page. */
 const door = (socket: PageSocket, isFull: ScreensService["isFull"]) =>
   Effect.map(HttpServerRequest.HttpServerRequest, (request) => {
     const visitor = socket.visitor(Option.getOrElse(request.remoteAddress, () => ""), request.headers)
@@ -56,7 +54,7 @@ const door = (socket: PageSocket, isFull: ScreensService["isFull"]) =>
     return HttpServerResponse.unsafeJson({ door: said }, fresh)
   })
 
-/** A path with its `%41`s resolved, or null where they are none. */
+/** Decodes a percent-encoded path. Returns null if it is malformed. */
 const plainPath = (path: string): string | null => {
   try {
     return decodeURIComponent(path)
@@ -65,7 +63,7 @@ const plainPath = (path: string): string | null => {
   }
 }
 
-/** The shared page's address as a code that phones read. It holds the key, so it is shown to those who have it. */
+/** The shared page's URL as a QR code. The URL contains the key, so the request must carry the key too. */
 const qrCode = (socket: PageSocket) =>
   Effect.gen(function*() {
     const request = yield* HttpServerRequest.HttpServerRequest
@@ -74,7 +72,7 @@ const qrCode = (socket: PageSocket) =>
     if (!PageAccess.mayPlay(socket, request)) return PageAccess.wrongKey
     const qr = yield* Effect.promise(() => import("qrcode").catch(() => null))
     if (qr === null) {
-      return HttpServerResponse.text("Codes take one more package: npm install qrcode\n", { status: 501 })
+      return HttpServerResponse.text("QR codes need an optional package: npm install qrcode\n", { status: 501 })
     }
     const svg = yield* Effect.promise(() =>
       qr.default.toString(address, { type: "svg", margin: 2, errorCorrectionLevel: "M" })
@@ -83,8 +81,8 @@ const qrCode = (socket: PageSocket) =>
   })
 
 /**
- * For who shows a game that brings no scene: what its Input takes, or null where no JSON schema can say it. From here on the browser may
- * load the scene that there is.
+ * Describes the game: whether it has a scene, and the JSON schema of its input (null if it has none), from which the
+ * page builds controls for a game without a scene. Also sets the cookie for loading the scene.
  */
 const aboutGame = (socket: PageSocket, { Input }: AnyGame) => {
   const input = Option.getOrNull(Option.liftThrowable(() => JSONSchema.make(Input))())
@@ -92,7 +90,7 @@ const aboutGame = (socket: PageSocket, { Input }: AnyGame) => {
   return HttpServerResponse.unsafeJson({ scene: socket.scene !== null, input }, { headers })
 }
 
-/** For the players of this page: the addresses by which others come to it, if any may. */
+/** Whether the page is shared and, for callers with the key, the URLs at which others can open it. */
 const page = (socket: PageSocket) =>
   Effect.map(HttpServerRequest.HttpServerRequest, (request) => {
     const { sharedPages } = socket
@@ -100,20 +98,20 @@ const page = (socket: PageSocket) =>
     return HttpServerResponse.unsafeJson({ shared: sharedPages.length > 0, pages }, fresh)
   })
 
-/** Goes on without the members who are missing. */
+/** Resumes the cluster without its missing members. */
 const recovery = (recover: ElectionService["recover"]) =>
-  Effect.filterOrFail(recover, (isUnderWay) => isUnderWay, () => ({ detail: "Nobody is waited for." }))
+  Effect.filterOrFail(recover, (isUnderWay) => isUnderWay, () => ({ detail: "The cluster is not waiting for any node." }))
 
 const Moderating = Schema.Struct({ room: RoomId, measure: Measure })
 
-/** What whoever is in charge does to a room and its players. */
+/** Applies a moderator's action to a room or its players. */
 const moderation = (moderate: Client["moderate"]) =>
   HttpServerRequest.schemaBodyJson(Moderating).pipe(
-    Effect.mapError(() => ({ detail: "There is no such measure." })),
+    Effect.mapError(() => ({ detail: "Unknown moderation action." })),
     Effect.flatMap(({ measure, room }) => moderate(room, measure))
   )
 
-/** The whole HTTP face, as an app that never fails. */
+/** All routes as one HTTP app that never fails. */
 export const make = (
   socket: PageSocket,
   { recover }: Pick<ElectionService, "recover">,
@@ -127,7 +125,7 @@ export const make = (
   const decided = decidedHere(socket)
   const { toLoad, toLook } = PageAccess.make(socket)
 
-  /** `file`: what answers to the rest of a path, after `from`. */
+  /** Serves the part of the path after the prefix `from` with `file`. */
   const below = (from: string, file: PageFiles.PageFiles["client"]) =>
     Effect.flatMap(HttpServerRequest.HttpServerRequest, (request) => {
       const path = plainPath(urlOf(request).pathname.slice(from.length))
@@ -154,12 +152,12 @@ export const make = (
     HttpRouter.get("/*", below("", files.client)),
     Effect.catchTag("RouteNotFound", () => Effect.succeed(PageFiles.notFound)),
     Effect.catchAllCause((cause) =>
-      // Whoever asked is gone by now.
+      // The client has disconnected.
       Cause.isInterruptedOnly(cause)
         ? Effect.interrupt
         : Effect.as(
-          Effect.logError("The page could not be served", cause),
-          HttpServerResponse.text("Something went wrong here: see the node's log.\n", { status: 500 })
+          Effect.logError("failed to serve an HTTP request", cause),
+          HttpServerResponse.text("Internal error. See the node's log.\n", { status: 500 })
         )
     ),
     Effect.flatMap((response) =>

@@ -1,6 +1,4 @@
-/**
- * The page's socket over HTTP: on loopback, or on the address that other machines know when the page is shared.
- */
+/** The HTTP server for the page. It listens on loopback, or on the network if the page is shared. */
 import { Effect, Layer, Scope } from "effect"
 import { randomBytes } from "node:crypto"
 import type { ServerResponse } from "node:http"
@@ -19,8 +17,8 @@ import * as Warnings from "../sockets/Warnings.ts"
 import * as Callers from "./Callers.ts"
 import {
   closedWithScope,
-  type Doors,
-  doorsOf,
+  type AllowLists,
+  allowListsOf,
   inside,
   isOwnHost,
   notServed,
@@ -35,43 +33,55 @@ import * as PageFiles from "./PageFiles.ts"
 import * as Tickets from "./Tickets.ts"
 
 export interface PageServerOptions {
-  /** The port, or undefined for the first free one from 8080. 0 takes any. */
+  /**
+   * The port to listen on, or 0 for any free port.
+   * @default the first free port from 8080
+   */
   readonly port?: number | undefined
-  /** Where the node is reached by others: one of this machine's IPv4 addresses; `0.0.0.0`: all of them. */
+  /** The local IPv4 address at which others reach this node, or `0.0.0.0` for all of them. */
   readonly address: string
-  /** Whether other machines may open the page. Otherwise it is served on loopback only. */
+  /**
+   * Whether other machines may open the page. If not, it is served on loopback only.
+   * @default false
+   */
   readonly share?: boolean | undefined
   /**
-   * The address that players open where a proxy stands before this page, such as `https://game.example/pong/`. That one is
-   * shown and told to peers, whether the page is shared or not.
+   * The page's public URL behind a reverse proxy, such as `https://game.example/pong/`. It is shown to players and sent
+   * to peers whether or not `share` is set.
    */
   readonly origin?: string | undefined
   /**
-   * Where clients' addresses are taken from proxies (`X-Forwarded-For`): those at this machine, and those at these addresses. Default:
-   * from connections only.
+   * The addresses of trusted proxies. If set, client addresses are read from `X-Forwarded-For` or `Forwarded` in
+   * requests from these addresses or from this machine. By default those headers are ignored.
    */
   readonly proxies?: ReadonlyArray<string> | undefined
-  /** The file of the user's own scene module, served at /scene.js with the directory beside it that has its name: `scene/`. */
+  /**
+   * The path of the game's scene module, which is served at `/scene.js`. The directory of the same name next to it
+   * (`coins/` for `coins.js`) holds its assets.
+   */
   readonly scene?: string | undefined
-  /** The key to play with, 32 hexadecimal digits: for gateways that share one address. Default: a new one with each start. */
+  /**
+   * The players' access key, as 32 hexadecimal digits. Set it when several gateways share one address.
+   * @default a random key on each start
+   */
   readonly key?: string | undefined
-  /** Where the built browser client lies; found by itself if not told. */
+  /** The directory of the built browser client. By default it is found in the package. */
   readonly webRoot?: string | undefined
 }
 
-/** Where ports are tried from when none is asked for, and how many. */
+/** The first port to try when none is given. */
 export const portFrom = 8080
 const portsTried = 200
 
 const tooMany =
-  "One address holds many connections to the page, or many addresses do: the oldest are closed. Players who share "
+  "Too many connections to the page; closing the oldest. Players who share "
   + "an address need a higher limit: --per-address idle=N."
 
-/** Connections a second that are let in, of each address and in all; and how many may wait for it. */
+/** Connections accepted per second, per address and in total, and how many may queue to be accepted. */
 const arrivals = { each: 250, all: 1_000, burst: 4, outside: 2_048 }
-/** Requests a second that are answered: likewise. */
+/** Requests have the same rate limits as connections. */
 const requests = arrivals
-/** As an HTTP server that listens by itself has its sockets. */
+/** The socket options that Node's HTTP server uses when it listens itself. */
 const asHttp = { allowHalfOpen: true, noDelay: true } as const
 
 const isTaken = (error: NodeJS.ErrnoException): boolean => error.code === "EADDRINUSE" || error.code === "EACCES"
@@ -82,11 +92,11 @@ const listenError = (error: NodeJS.ErrnoException, host: string, port: number): 
   error.code === "EADDRINUSE"
     ? because(
       "port",
-      `Port ${port} on ${host} is taken by another program. Choose another one, ` +
-        `or none to take the first free one from ${portFrom}.`
+      `Port ${port} on ${host} is taken by another program. Choose another port, ` +
+        `or omit it to use the first free one from ${portFrom}.`
     )
     : error.code === "EACCES"
-    ? because("port", `This user may not listen on port ${port}. Choose one above 1023.`)
+    ? because("port", `Permission denied for port ${port}. Choose a port above 1023.`)
     : because(
       "address",
       `The page cannot be served on ${host}: ${error.message}. Give one of this machine's addresses.`
@@ -103,7 +113,7 @@ const bind = (server: Listener, host: string, port: number | undefined): Effect.
           ? from(candidate + 1)
           : Effect.fail(
             isTaken(error)
-              ? because("port", `All ports from ${portFrom} to ${candidate} are taken on ${host}. Name a free one.`)
+              ? because("port", `All ports from ${portFrom} to ${candidate} are taken on ${host}. Choose a free port.`)
               : listenError(error, host, candidate)
           )
       )
@@ -125,16 +135,16 @@ const make = (options: PageServerOptions) =>
   Effect.gen(function*() {
     let isShared = options.share ?? false
     const own = Networks.isLoopback(options.address) ? options.address : "127.0.0.1"
-    // Shared on a LAN, the page is served on all addresses, so that this machine's own player keeps a loopback address.
+    // A shared page listens on all addresses, so that the local player can still use loopback.
     const host = isShared && !Networks.isLoopback(options.address) ? "0.0.0.0" : own
     const metrics = yield* GatewayMetrics.make
     const [key, ownKey] = [options.key ?? randomBytes(16).toString("hex"), randomBytes(16).toString("hex")]
     let addresses: ReadonlyArray<string> = []
     const outside = options.origin === undefined ? null : outsideOf(options.origin)
     if (outside === null && options.origin !== undefined) {
-      return yield* because("address", `${options.origin} is no address of a page, such as https://game.example/pong/.`)
+      return yield* because("address", `${options.origin} is not a valid page URL. Write one such as https://game.example/pong/.`)
     }
-    let doors: Doors = doorsOf([], null)
+    let allowed: AllowLists = allowListsOf([], null)
     let handlers: PageHandlers | null = null
     let refused = 0
 
@@ -142,19 +152,19 @@ const make = (options: PageServerOptions) =>
     const visitorOf = proxies === null ? visitor : visitorBehind(proxies)
     const asked = new AddressRateLimiter(requests, randomBytes(4).readUInt32BE(), performance.now())
     const server = Guarded.httpServer((request, response) => {
-      // It asked for too much at once (Callers).
+      // `ConnectionLimits` closed this connection for pipelining requests.
       if (request.socket.destroyed) return
       if (!asked.passes(visitorOf(request.socket.remoteAddress ?? "", request.headers).name, performance.now())) {
-        return refuse(response, 429, "Too many requests come from your address.")
+        return refuse(response, 429, "Too many requests from your address.")
       }
-      if (!isOwnHost(request, doors)) return refuse(response, 403, notServed)
+      if (!isOwnHost(request, allowed)) return refuse(response, 403, notServed)
       if (handlers === null) return refuse(response, 503, "The node is starting.")
       request.url = inside(request.url ?? "/", outside)
       handlers.request(request, response)
     })
     server.on("upgrade", (request, socket, head) => {
       request.url = inside(request.url ?? "/", outside)
-      const refusal = refusalOf(request, doors, key, ownKey)
+      const refusal = refusalOf(request, allowed, key, ownKey)
       if (refusal !== null || handlers === null) {
         refused++
         metrics.refused(1)
@@ -165,14 +175,14 @@ const make = (options: PageServerOptions) =>
     })
     const { idle } = yield* AddressLimits
     const warn = yield* Warnings.make
-    // Whose connections a proxy's are, nobody knows before they ask.
+    // A proxy's connection cannot be attributed to a client before a request arrives, so it counts as local.
     const callerOf = (remote: string) => ({
       ...sourceOf(remote),
       ...(proxies?.has(Networks.plain(remote)) === true && { isHere: true })
     })
     Callers.bound(server, idle, callerOf, ({ name }) => warn(tooMany, { address: name }))
 
-    // An HTTP server looks at its clients' time limits from then on only, and this one never listens by itself.
+    // Node only enforces request timeouts after "listening", and this server never listens itself.
     server.emit("listening")
     const makeGate = () =>
       Gate.server(
@@ -187,12 +197,12 @@ const make = (options: PageServerOptions) =>
     const gate = makeGate()
     yield* closedWithScope(server, gate)
     const port = yield* bind(gate, host, options.port)
-    /** Where other machines come in: another port, where the page is shared only later. */
+    /** The port for other machines. It differs from `port` if sharing was turned on after the start. */
     let portOutside = port
     const look = (): void => {
       if (isShared) addresses = Networks.addressesOf(options.address)
       const at = (port: number) => (address: string) => [Networks.inUrl(address), port] as const
-      doors = doorsOf([...[own, "localhost"].map(at(port)), ...addresses.map(at(portOutside))], outside)
+      allowed = allowListsOf([...[own, "localhost"].map(at(port)), ...addresses.map(at(portOutside))], outside)
     }
     look()
     if (isShared) yield* Networks.watch(options.address, look)
@@ -239,7 +249,15 @@ const make = (options: PageServerOptions) =>
     })
   })
 
-/** Binds the page's socket, and tells peers where the page is if it is shared. */
+/**
+ * Binds the page's port and provides `PageServer`, along with the `SharedPage` URL that is sent to peers. Fails with
+ * `GatewayError` if the port cannot be bound or `origin` is invalid.
+ *
+ * @example
+ * ```ts
+ * const pageServer = PageServerHttp.layer({ address: "0.0.0.0", port: 8080, share: true })
+ * ```
+ */
 export const layer = (options: PageServerOptions): Layer.Layer<PageServer | SharedPage, GatewayError> =>
   Layer.effect(SharedPage, Effect.map(PageServer, ({ sharedPages }) => sharedPages[0] ?? null)).pipe(
     Layer.provideMerge(Layer.scoped(PageServer, make(options)))

@@ -1,9 +1,7 @@
-/**
- * Effect's metrics as Prometheus reads them (text exposition format 0.0.4).
- */
+/** Formats Effect metrics for Prometheus (text exposition format 0.0.4). */
 import { type MetricKey, type MetricPair, MetricState, Option } from "effect"
 
-/** What `GET /metrics` says its answer is. */
+/** The content type of `GET /metrics`. */
 export const contentType = "text/plain; version=0.0.4; charset=utf-8"
 
 const nameOf = (key: MetricKey.MetricKey.Untyped): string => {
@@ -32,7 +30,7 @@ interface Family {
   readonly lines: Array<string>
 }
 
-/** Histograms count per bucket up to its bound, and end with one for everything. */
+/** Bucket counts are cumulative, and the final `+Inf` bucket counts everything. */
 const histogram = (name: string, labels: Labels, state: MetricState.MetricState.Histogram): ReadonlyArray<string> => [
   ...state.buckets
     .filter(([bound]) => Number.isFinite(bound))
@@ -72,7 +70,7 @@ const describe = (
   return { type: "untyped", lines: [] }
 }
 
-/** The text of a snapshot (`Metric.snapshot`): each metric's HELP and TYPE once, then a line per set of labels. */
+/** Formats a `Metric.snapshot`: HELP and TYPE once per metric, then one line per label set. */
 export const format = (snapshot: ReadonlyArray<MetricPair.MetricPair.Untyped>): string => {
   const families = new Map<string, Family>()
   for (const { metricKey, metricState } of snapshot) {
@@ -80,7 +78,7 @@ export const format = (snapshot: ReadonlyArray<MetricPair.MetricPair.Untyped>): 
     const labels = metricKey.tags.map(({ key, value }) => [key, value] as const)
     const { lines, type } = describe(name, labels, metricState)
     const family = families.get(name)
-    // One name, one type: what does not fit is left out, since a reader would refuse the whole answer.
+    // A name can have only one type. Omit conflicting metrics, or Prometheus would reject the whole response.
     if (family === undefined) {
       families.set(name, { type, help: Option.getOrElse(metricKey.description, () => ""), lines: [...lines] })
     } else if (family.type === type) family.lines.push(...lines)

@@ -1,4 +1,7 @@
-/** The rooms that this node's screens watch: one subscription each, however many screens there are, and one pass for all rooms of a tick. */
+/**
+ * The rooms that this node's clients watch. Each room has one subscription however many clients watch it, and the views
+ * of all rooms are sent in one pass per tick.
+ */
 import { Effect, FiberMap } from "effect"
 import { RoomFeed } from "../../core/screen/RoomFeed.ts"
 import { viewCodec } from "../../core/screen/ViewCodec.ts"
@@ -13,13 +16,16 @@ export const make = Effect.fnUntraced(function*(metrics: GatewayMetrics) {
   const game = yield* CurrentGame
   const codec = viewCodec(game)
   const client = yield* GameClient
-  const run = yield* runner("the screens' rooms")
+  const run = yield* runner("room feeds")
   const feedFibers = yield* FiberMap.make<RoomId>()
   const feeds = new Map<RoomId, RoomFeed>()
-  /** Above all numbers of feeds that are closed, so that no screen takes a newer view for an older one. */
+  /**
+   * The highest view number of any closed feed. New feeds start from it, so that clients never mistake a new view for
+   * an old one.
+   */
   let lastNumber = 0
 
-  /** The newest view of each room that its screens have not been shown yet. Peers hear of a tick first. */
+  /** Each room's latest unsent view. Sending is deferred so that peers receive a tick first. */
   let waiting = new Map<RoomFeed, ShownView>()
   const work = Effect.unsafeMakeLatch(false)
   const showAll = (): void => {
@@ -27,9 +33,9 @@ export const make = Effect.fnUntraced(function*(metrics: GatewayMetrics) {
     waiting = new Map()
     work.unsafeClose()
     all.forEach((shown, feed) => feed.show(shown))
-    metrics.tellViews()
+    metrics.flushViews()
   }
-  yield* organ("the views of screens", repeatedly(Effect.map(work.await, showAll)))
+  yield* organ("view sender", repeatedly(Effect.map(work.await, showAll)))
 
   const follow = (room: RoomId, feed: RoomFeed) =>
     client.follow(room, (shown) => {
@@ -44,7 +50,7 @@ export const make = Effect.fnUntraced(function*(metrics: GatewayMetrics) {
     if (feed === undefined) {
       feed = new RoomFeed(codec, game.tickRate, metrics.views, lastNumber)
       feeds.set(room, feed)
-      run(FiberMap.run(feedFibers, room, watched("a room that screens watch", follow(room, feed))))
+      run(FiberMap.run(feedFibers, room, watched("room feed", follow(room, feed))))
     }
     screen.watch(feed, room)
   }

@@ -1,6 +1,6 @@
 /**
- * One screen's connection: what it is sent, and how much. Views are conflated: a screen that does not take them is spared
- * some, and gets the newest when it is ready again; one that takes nothing is closed.
+ * One client's connection (a "screen"), with backpressure. A client that reads slowly skips views and gets the latest
+ * when it catches up. One that stops reading is disconnected.
  */
 import type { Source } from "../../core/admission/Source.ts"
 import { TokenBucket } from "../../core/admission/TokenBucket.ts"
@@ -14,24 +14,24 @@ import type { ScreenEnd, ScreenSocket } from "../../services/Screens.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
 import type { SeatAudit } from "./SeatAudit.ts"
 
-/** With more than this under way, a screen is spared views. */
+/** Views are skipped while more than this many bytes are buffered. */
 export const busyBytes = 64 * 1024
-/** With more than this under way, or busy for so long, a screen is closed. */
+/** A client is disconnected if more than `slowBytes` are buffered, or if it stays busy for `slowAfterMs`. */
 export const slowBytes = 4 * 1024 * 1024
 export const slowAfterMs = 10_000
-/** A screen that answers no ping for so long is gone. */
+/** A client that sends nothing for this long, not even a pong, is disconnected. */
 export const silentAfterMs = 15_000
-/** So is one that has said nothing that makes sense for so long since it came. */
+/** A client must send its first valid message within this time. */
 export const speaksWithinMs = 10_000
-/** A screen that sends so many messages that no schema takes is closed. */
+/** A client is disconnected after this many invalid messages. */
 export const invalidMessagesMax = 32
-/** A screen that sends so many more at once than it may is closed; what is less is dropped. */
+/** Messages over the rate limit are dropped. A client that exceeds the limit by this many is disconnected. */
 const excessMax = 1_920
-/** Messages that a screen may send per second, and at once. */
+/** The rate limit on a client's messages: the rate per second, and the burst size. */
 export const messagesPerSecond = 240
 export const messagesAtOnce = 480
 
-/** For these a connection ends without sending what waits, or hearing the other end's word. */
+/** Reasons for which a connection is closed immediately, without flushing or a closing handshake. */
 export const atOnce: ReadonlySet<ScreenEnd> = new Set(["slow", "silent"])
 
 export const encode = (message: NodeMessage): Uint8Array => encodeBody(message, "msgpack")
@@ -39,30 +39,30 @@ export const encode = (message: NodeMessage): Uint8Array => encodeBody(message, 
 export interface Seating {
   readonly token: string
   readonly held: HeldSeat
-  /** Another one may come for the same token (see GameClient). */
+  /** The seat number for a token can change (see `GameClient`). */
   readonly seat: SeatId
   readonly audit: SeatAudit
 }
 
 export class Screen implements Watcher {
   readonly allowance: TokenBucket
-  /** For what is over the allowance. */
+  /** Counts the messages that exceed `allowance`. */
   readonly patience: TokenBucket
   room: string | null = null
   feed: RoomFeed | null = null
-  /** What the screen calls its newest subscription; 0 before the first. */
+  /** The client's id for its latest subscription; 0 before the first. */
   subscription = 0
   readonly views: ViewSender
   seating: Seating | null = null
-  /** The seat that it says it had, while it waits for that one here. */
+  /** The seat that the client says it held before, while it waits to be seated here. */
   had: SeatId | null = null
-  /** Whether the seat's player can be heard, as far as the seat's holder was told. */
+  /** Whether the player was last reported as present to the held seat. */
   isPresent = true
-  /** The token of the seat that it has or waits for. */
+  /** The token of the seat that the client holds or is waiting for. */
   token: string | null = null
   invalidMessages = 0
   heardAtMs: number
-  /** Whether it has ever said anything that makes sense. */
+  /** Whether the client has ever sent a valid message. */
   hasSpoken = false
   private readonly sinceMs: number
 
@@ -74,7 +74,7 @@ export class Screen implements Watcher {
     readonly source: Source,
     private readonly metrics: GatewayMetrics,
     private readonly now: () => number,
-    /** Told that the seat's inputs were not applied as they were sent. */
+    /** Called when the seat's inputs were not applied as they were sent. */
     private readonly disputed: (screen: Screen, seating: Seating) => void
   ) {
     this.views = new ViewSender(socket.sendNewest !== null)
@@ -91,12 +91,12 @@ export class Screen implements Watcher {
     return this.socket.isOpen()
   }
 
-  /** Sends what must not be missed: small and rare. */
+  /** Sends a message that must not be skipped. Such messages should be small and rare. */
   send(body: Uint8Array): void {
     if (this.isOpen && !this.closeIfSlow()) this.socket.send(body)
   }
 
-  /** Sends the newest picture of the cluster; an older one that still waits is dropped. */
+  /** Sends the latest view of the cluster, replacing any older one that is still unsent. */
   sendCluster(body: Uint8Array): void {
     this.cluster = body
     this.flush()
@@ -122,12 +122,12 @@ export class Screen implements Watcher {
   private audit(): void {
     const { feed, seating } = this
     const newest = feed?.newest ?? null
-    // After a split another player may have this number in the view: only what is this token's counts.
+    // After a network split the seat number may belong to another player, so check that it is this token's.
     if (seating === null || newest === null || seating.held.within(newest) !== seating.seat) return
     if (!seating.audit.viewed(newest.view)) this.disputed(this, seating)
   }
 
-  /** The screen lacks the base of what it was sent: the next view is whole. */
+  /** Makes the next view a full one, because the client lacks the baseline for deltas. */
   resync(): void {
     this.views.reset()
     this.flush()
@@ -159,7 +159,7 @@ export class Screen implements Watcher {
     this.socket.end(why)
   }
 
-  /** Sends what waits, as far as the screen takes it. */
+  /** Sends pending views, unless the client is busy. */
   private flush(): void {
     if (!this.isOpen || this.closeIfSlow()) return
     const busy = this.busySinceMs !== null
@@ -176,7 +176,7 @@ export class Screen implements Watcher {
     else this.socket.sendNewest(body)
   }
 
-  /** Bytes have left: what was held back may go now. */
+  /** Call when the socket's buffer drains, to send the views that were held back. */
   drained(): void {
     if (this.busySinceMs !== null && this.socket.bufferedBytes() <= busyBytes) this.flush()
   }

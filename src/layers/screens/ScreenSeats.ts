@@ -1,4 +1,7 @@
-/** The seats of this node's screens: each is held by a fiber of its own, and a token plays at one screen only. */
+/**
+ * The seats of this node's clients. Each seat is held by its own fiber, and a token can be used by only one client at a
+ * time.
+ */
 import { Effect, Fiber, Stream } from "effect"
 import type { ScreenMessage } from "../../protocol/Session.ts"
 import { GameClient, SeatError } from "../../services/GameClient.ts"
@@ -14,14 +17,14 @@ export type SeatJoin = Join & { readonly seat: NonNullable<Join["seat"]> }
 export const make = Effect.fnUntraced(function*(holdings: Holdings) {
   const client = yield* GameClient
   const { peerId } = yield* NodeIdentity
-  const run = yield* runner("the screens' seats")
+  const run = yield* runner("client seats")
   const seatFibers = new Map<Screen, Fiber.RuntimeFiber<void>>()
   const playing = new Map<string, Screen>()
   const joined = new Map<Screen, SeatJoin>()
 
   /**
-   * The screen has no seat any more, nor waits for one, from now on. The effect ends its seat fiber, and with it its hold on
-   * the seat. `isKept`: the host may keep it for a while.
+   * Immediately detaches a client from the seat that it holds or is waiting for. The returned effect interrupts the
+   * seat's fiber, which releases the seat. `isKept` means that the host may still reserve it.
    */
   const releaseSeat = (screen: Screen, isKept = true): Effect.Effect<unknown> => {
     const join = joined.get(screen)
@@ -52,7 +55,7 @@ export const make = Effect.fnUntraced(function*(holdings: Holdings) {
           Effect.never
         )
       ),
-      // Of the room's end all that watch it are told, whether they play there or not.
+      // A room's end is reported separately, to players and spectators alike.
       Effect.catchTag("SeatError", ({ reason }) =>
         Effect.sync(() => {
           holdings.rise(room, seat.token, false)
@@ -61,7 +64,7 @@ export const make = Effect.fnUntraced(function*(holdings: Holdings) {
       Effect.scoped
     )
 
-  /** A token plays at one screen only: the newest. */
+  /** If another client is using the token, the new client takes over its seat. */
   const takeSeat = (screen: Screen, join: SeatJoin): void => {
     const { room, seat, subscription } = join
     const other = playing.get(seat.token)
@@ -78,14 +81,14 @@ export const make = Effect.fnUntraced(function*(holdings: Holdings) {
     joined.set(screen, join)
     screen.token = seat.token
     playing.set(seat.token, screen)
-    // Whoever interrupts this one waits with it: of those that come in one moment each ends before the next one begins.
+    // The release is uninterruptible, so with several joins in quick succession each one ends before the next begins.
     seatFibers.set(screen, run(Effect.zipRight(Effect.uninterruptible(released), holdSeat(screen, join))))
   }
 
   return {
     take: takeSeat,
     release: (screen: Screen): void => void run(releaseSeat(screen)),
-    /** The screen gives its seat up for good. */
+    /** Gives up the client's seat permanently. */
     leave: (screen: Screen): void =>
       void run(Effect.zipRight(screen.seating?.held.leave ?? Effect.void, releaseSeat(screen, screen.seating === null)))
   }

@@ -1,4 +1,4 @@
-/** What screens say: decoded by its schema, counted where that fails, and done. */
+/** Handles messages from clients: applies the rate limit, validates each message and dispatches it. */
 import { Effect, Schema } from "effect"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
@@ -20,13 +20,16 @@ import type * as RoomFeeds from "./RoomFeeds.ts"
 import { encode, invalidMessagesMax, type Screen } from "./Screen.ts"
 import type * as ScreenSeats from "./ScreenSeats.ts"
 
-/** A room that is not open after so long is not asked for any more. */
+/** How long to keep trying to open a room. */
 const openWithinMs = 5_000
 
-/** More messages with inputs than this wait nowhere: their screens send them again. */
+/** The capacity of the input queue. Excess messages are dropped, and clients resend them. */
 const inputsWaitingMax = 8_192
 
-/** What a message costs of the screen's allowance: what makes work for the whole cluster costs more. */
+/**
+ * Each message's cost against the rate limit (1 if not listed). Messages that make work for the whole cluster cost
+ * more.
+ */
 const costs: { readonly [tag: string]: number } = { join: 24, leave: 24, open: 24, "add-bot": 24, resync: 8, act: 8 }
 
 const decode = bodyReader(ScreenMessage)
@@ -41,16 +44,16 @@ export const make = Effect.fnUntraced(function*(
   const client = yield* GameClient
   const game = yield* CurrentGame
   const rejections = yield* Rejections
-  const run = yield* runner("what screens say")
+  const run = yield* runner("client messages")
   const companions = yield* Companions.make
-  const submit = yield* queued("the inputs of screens", inputsWaitingMax)
+  const submit = yield* queued("client inputs", inputsWaitingMax)
   const isInput = guard(game.Input)
 
   const reject = (screen: Screen): void => {
     rejections.add()
     metrics.rejected(1)
     if (++screen.invalidMessages >= invalidMessagesMax) {
-      run(Effect.logDebug("A screen that sends what no schema takes is closed"))
+      run(Effect.logDebug("disconnecting a client that sends invalid messages"))
       screen.end("invalid")
     }
   }
@@ -61,7 +64,8 @@ export const make = Effect.fnUntraced(function*(
   const sendInputs = (screen: Screen, epoch: number, inputs: ReadonlyArray<NumberedInput>): void => {
     const { feed, seating } = screen
     if (seating === null) return
-    // Numbered under an older reign, perhaps in another lineage: the screen sends them again when it has seen the newer.
+    // These inputs were numbered in an older epoch, possibly in another lineage. The client resends them once it sees
+    // the new epoch.
     if (feed !== null && feed.newest !== null && epoch < feed.newest.epoch) return
     if (!areInputs(inputs) || !seating.audit.sent(inputs)) return reject(screen)
     submit(seating.held.input(inputs))
@@ -70,13 +74,13 @@ export const make = Effect.fnUntraced(function*(
   const join = (screen: Screen, join: ScreenSeats.Join): void => {
     const { room, seat, subscription, version, views } = join
     if (version !== protocolVersion) {
-      const detail = `This page speaks version ${version}, the node version ${protocolVersion}: load the page again.`
+      const detail = `This page uses protocol version ${version}, but the node uses version ${protocolVersion}. Reload the page.`
       screen.send(encode({ _tag: "refused", subscription, reason: "version", detail }))
       return
     }
     screen.subscription = subscription
     screen.views.readsBits = views === feeds.codec.hash
-    // Nobody can foresee when a replay pauses, or how fast it goes.
+    // Replays cannot be predicted: they may pause or change speed at any time.
     screen.views.foresees = join.foresees === true && !isShowing(room)
     screen.had = join.had ?? null
     feeds.watch(screen, room)
@@ -108,20 +112,20 @@ export const make = Effect.fnUntraced(function*(
     }
   }
 
-  /** A room of one's own; what its options may be is the game's business. */
+  /** Opens a new room. The game's schema decides which options are valid. */
   const open = (screen: Screen, room: RoomId, options: RoomOptions): void => {
     if (game.match !== undefined && !Schema.is(game.match.Options)(options)) return reject(screen)
-    // Who goes there next is told why not.
+    // The client learns the reason when it tries to join the room.
     if (holdings.enter(room, screen.source) !== null) return
     run(Effect.timeoutOption(client.open(room, options), openWithinMs))
   }
 
-  /** For who plays there. */
+  /** Only a seated player may add a bot. */
   const addBot = ({ feed, seating }: Screen, level: BotLevel): void => {
     if (seating !== null && feed?.newest != null) run(companions.add(feed.newest.view, level))
   }
 
-  /** A message came; null for what cannot be one. */
+  /** Handles one message. `body` is null for a frame that cannot hold one, such as a WebSocket text frame. */
   const receive = (screen: Screen, body: Uint8Array | null): void => {
     if (!screen.allowance.take(1, now())) {
       if (!screen.patience.take(1, now())) screen.end("invalid")

@@ -1,6 +1,7 @@
 /**
- * `Screens` over `GameClient`: per room one subscription serves all screens, and each view is encoded once. Whatever a screen
- * says is decoded by its schema; what fails is counted, and costs the screen its connection when it goes on.
+ * Implements `Screens`, the service that serves clients (browser pages and thin clients), on top of `GameClient`. All
+ * clients of a room share one subscription, and each view is encoded once. Invalid messages are counted, and a client
+ * that keeps sending them is disconnected.
  */
 import { Effect, Layer, Schedule, Stream } from "effect"
 import { Quota } from "../../core/admission/Quota.ts"
@@ -26,13 +27,13 @@ import { encode, Screen } from "./Screen.ts"
 import * as ScreenSeats from "./ScreenSeats.ts"
 import * as ScreenWords from "./ScreenWords.ts"
 
-/** So many screens of its own machine a node serves, however few of others. */
+/** The minimum capacity for clients on this machine, however low the limit for remote ones. */
 const ownLeast = 2_048
 
-/** How often a screen is asked whether it is still there. */
+/** How often clients are pinged. */
 const pingEveryMs = 5_000
 
-/** How often it is looked whether somebody has fallen silent. */
+/** How often to check for silent players. */
 const silenceEveryMs = 50
 
 type Run = (effect: Effect.Effect<void>) => void
@@ -44,7 +45,7 @@ const hear = (screen: Screen, nowMs: number, run: Run): void => {
   run(screen.seating.held.present(true))
 }
 
-/** In a match everybody waits for who has not been heard for so long. */
+/** Marks a player as absent after `freezeAfterMs` of silence, which pauses the match. */
 const lookForSilent = (screen: Screen, nowMs: number, freezeAfterMs: number, run: Run): void => {
   const match = screen.feed?.newest?.view.match ?? null
   if (match === null || screen.seating === null || !screen.isPresent) return
@@ -53,14 +54,14 @@ const lookForSilent = (screen: Screen, nowMs: number, freezeAfterMs: number, run
   run(screen.seating.held.present(false))
 }
 
-/** Tells the screens whom it concerns. */
-const tell = (screens: ReadonlySet<Screen>, notice: Notice): void => {
+/** Sends a notice to the clients that it concerns. */
+const notify = (screens: ReadonlySet<Screen>, notice: Notice): void => {
   if ("_tag" in notice) {
     const body = encode(notice)
     for (const screen of screens) if ((notice.room ?? screen.room) === screen.room) screen.send(body)
     return
   }
-  if ("ended" in notice) return tellEnd(screens, notice)
+  if ("ended" in notice) return notifyEnd(screens, notice)
   const body = encodeBody(notice.lost, "msgpack")
   for (const screen of screens) {
     if (screen.room !== notice.room) continue
@@ -68,7 +69,7 @@ const tell = (screens: ReadonlySet<Screen>, notice: Notice): void => {
   }
 }
 
-const tellEnd = (
+const notifyEnd = (
   screens: ReadonlySet<Screen>,
   { ended, room }: Extract<Notice, { readonly ended: EndReason }>
 ): void => {
@@ -86,7 +87,7 @@ const make = Effect.gen(function*() {
   const { name, peerId } = yield* NodeIdentity
   const rejections = yield* Rejections
   const clock = yield* Effect.clock
-  const run = yield* runner("the screens")
+  const run = yield* runner("clients")
   const now = () => clock.unsafeCurrentTimeMillis()
 
   const screens = new Set<Screen>()
@@ -116,7 +117,7 @@ const make = Effect.gen(function*() {
     places.take(source)
     const screen = new Screen(socket, source, metrics, now, (_, { seat }) => {
       if (screen.room === null) return
-      run(client.dispute(screen.room as RoomId, seat, "the running hash does not follow from what was sent"))
+      run(client.dispute(screen.room as RoomId, seat, "the input hash does not match the inputs that were sent"))
     })
     screens.add(screen)
     metrics.screens(screens.size)
@@ -124,7 +125,7 @@ const make = Effect.gen(function*() {
     cluster.greet(screen)
     return {
       receive: (body) => {
-        // Whoever is gone would hold what it still asks for, for good; of who is being ended much may still come.
+        // Ignore messages from a client that is closed or closing: a seat that it took now would never be released.
         if (!screens.has(screen) || !screen.isOpen) return
         hear(screen, now(), run)
         receive(screen, body)
@@ -146,23 +147,23 @@ const make = Effect.gen(function*() {
   }
 
   yield* errand(
-    "the cluster for screens",
+    "cluster view sender",
     Stream.runForEach(client.cluster, (view) => {
       holdings.look(view.rooms.map(({ room }) => room))
       return cluster.tell(view)
     })
   )
   yield* errand(
-    "the notices for screens",
-    Stream.runForEach(client.notices, (notice) => Effect.sync(() => tell(screens, notice)))
+    "notice sender",
+    Stream.runForEach(client.notices, (notice) => Effect.sync(() => notify(screens, notice)))
   )
   const each = (act: (screen: Screen) => void) => Effect.sync(() => screens.forEach((screen) => act(screen)))
   const lookAround = Effect.sync(() => {
     const nowMs = now()
     for (const screen of screens) lookForSilent(screen, nowMs, freezeAfterMs, run)
   })
-  yield* organ("the pings of screens", Effect.repeat(each((screen) => screen.ping()), Schedule.spaced(pingEveryMs)))
-  yield* organ("the look at silent screens", every(silenceEveryMs, lookAround))
+  yield* organ("client pings", Effect.repeat(each((screen) => screen.ping()), Schedule.spaced(pingEveryMs)))
+  yield* organ("silent player check", every(silenceEveryMs, lookAround))
   yield* Effect.addFinalizer(() => each((screen) => screen.end("leaving")))
 
   return Screens.of({
@@ -172,4 +173,5 @@ const make = Effect.gen(function*() {
   })
 })
 
+/** Provides `Screens`. Gateways attach their connections to it. */
 export const layer = Layer.scoped(Screens, make)

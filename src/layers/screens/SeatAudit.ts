@@ -1,7 +1,4 @@
-/**
- * Watches over one seat that a screen of this node plays: that what it sent was applied once and in order, by the running
- * hash that comes with each view.
- */
+/** Checks that a seat's inputs were applied exactly once and in order, using the running hash in each view. */
 import { type Acknowledged, follows, type Numbered } from "../../core/InputLedger.ts"
 import { goesOn } from "../../core/screen/Views.ts"
 import { hash } from "../../core/StateHash.ts"
@@ -12,16 +9,22 @@ import type { RoomView } from "../../protocol/View.ts"
 export class SeatAudit {
   /** Null until the first view that shows the seat. */
   private from: Acknowledged | null = null
-  /** What was sent and follows on that: nothing else is applied. */
+  /** The inputs sent after `from`. No others may be applied. */
   private pending: Array<Numbered> = []
   private newest: RoomView | null = null
-  /** Whether the screen has said here what it waits for. Until then what it sent by way of another node may be applied. */
+  /**
+   * Whether the client has sent inputs through this node yet. Until it has, inputs that it sent through another node
+   * may still be applied.
+   */
   private isTold = false
 
-  /** `node`: this one, by way of which it is sent. */
+  /** `node` is this node, through which the inputs are sent. */
   constructor(private readonly seat: number, private readonly node: PeerId) {}
 
-  /** Whether these inputs may go on to the host: not if one contradicts what was sent under its number before. */
+  /**
+   * Records inputs. Returns false if they leave a gap or contradict an earlier input with the same number, in which
+   * case they must not be forwarded.
+   */
   sent(inputs: ReadonlyArray<Numbered>): boolean {
     const last = this.pending.at(-1)
     const first = this.pending[0]
@@ -41,8 +44,9 @@ export class SeatAudit {
   }
 
   /**
-   * Hears what a view says of the seat. False: some input was lost, doubled or changed. Where another lineage goes on, or
-   * another node serves the seat, before or now, it stands where the view says.
+   * Checks a view's acknowledgement for the seat. Returns false if an input was lost, duplicated or changed. The audit
+   * restarts from the view if the lineage has changed, or if this view or the previous one has the seat on another
+   * node.
    */
   viewed(view: RoomView): boolean {
     const to = view.acks[this.seat]

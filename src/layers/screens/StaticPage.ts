@@ -8,7 +8,10 @@ import * as Guarded from "../sockets/Guarded.ts"
 import { closedWithScope, urlOf } from "./Doorkeeper.ts"
 import * as PageFiles from "./PageFiles.ts"
 
-/** The server's address, while in scope. `index`: the page, within `directory`. Port 0 takes any. */
+/**
+ * Serves `directory` until the scope closes, and returns the URL. `index` is the entry page within it. Port 0 picks a
+ * free port.
+ */
 export const serve = (
   directory: string | null,
   index: string,
@@ -28,7 +31,7 @@ export const serve = (
     const bound = yield* Effect.mapError(
       listen(server, host, port),
       ({ message }) =>
-        new GatewayError({ reason: "port", detail: `No page can be served on ${host}:${port}: ${message}.` })
+        new GatewayError({ reason: "port", detail: `Cannot serve the page on ${host}:${port}: ${message}.` })
     )
     return `http://${host}:${bound}/`
   })

@@ -1,12 +1,15 @@
-/** What is kept for pages that come soon, each for whoever has its ticket: once. */
+/** Holds the session data of pages that are about to open here. Each entry can be collected once, with its ticket. */
 import { Clock, Effect } from "effect"
 import { randomBytes } from "node:crypto"
 import type { Luggage } from "../../protocol/Moving.ts"
 import type { PageSocket } from "../../services/PageServer.ts"
 
-/** How long a slow machine may take to start its browser, in milliseconds. */
+/** How long a ticket is valid, in milliseconds. This allows a slow machine to start its browser. */
 export const keptMs = 60_000
-/** A node that dies sends all its players at once, and there are so many screens at one at most. The oldest makes room. */
+/**
+ * The maximum number of tickets, enough for all players of a failed node to move at once. A new ticket evicts the
+ * oldest.
+ */
 export const ticketsMax = 1_024
 
 export const make = (): Pick<PageSocket, "collect" | "keep"> => {

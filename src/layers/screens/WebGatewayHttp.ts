@@ -1,6 +1,4 @@
-/**
- * The page for people: HTTP for the client's files, the status and the metrics, and a WebSocket per screen.
- */
+/** The web gateway: serves the browser client, status and metrics over HTTP, and one WebSocket per client. */
 import { HttpRouter } from "@effect/platform"
 import { NodeHttpServer } from "@effect/platform-node"
 import { Effect, Layer, Option } from "effect"
@@ -24,10 +22,13 @@ import { atOnce } from "./Screen.ts"
 /** WebSocket close codes (RFC 6455, 7.4.1). */
 const closeCodes: { readonly [why in ScreenEnd]: number } = { leaving: 1001, invalid: 1008, slow: 1013, silent: 1001 }
 
-/** Up to so many bytes a message's length is one byte (RFC 6455, 5.2). */
+/** The longest payload whose length fits in the frame's second byte (RFC 6455, 5.2). */
 const shortBytesMax = 125
 
-/** A short binary message, as views are, in one piece: `ws` writes head and body apart, which takes longer than all else for a view. */
+/**
+ * Builds a short binary frame in one buffer. `ws` writes the header and body separately, which would be the largest
+ * cost of sending a view.
+ */
 const shortFrame = (body: Uint8Array): Buffer => {
   const frame = Buffer.allocUnsafe(2 + body.length)
   frame[0] = 0x82
@@ -54,7 +55,7 @@ const make = Effect.gen(function*() {
       return refuseUpgrade(
         duplex,
         "503 Refused",
-        "as many screens are here as this node serves, or as one address may have"
+        "too many clients on this node or from your address"
       )
     }
     sockets.handleUpgrade(request, duplex, head, (ws) => {
@@ -100,5 +101,5 @@ const make = Effect.gen(function*() {
   })
 })
 
-/** The gateway on a page's socket (layers/PageServerHttp). */
+/** Provides `WebGateway` on the port of a `PageServer` (see `PageServerHttp`). */
 export const layer = Layer.scoped(WebGateway, make)

@@ -9,7 +9,7 @@ import {
 } from "@effect/platform"
 import { Duration, Effect, identity, type Scope } from "effect"
 import { recordsIn } from "../core/trace/Merge.ts"
-import { keyHeader } from "../layers/screens/Doorkeeper.ts"
+import { keyHeader } from "../layers/screens/RequestChecks.ts"
 import { Status } from "../protocol/Status.ts"
 import { Told } from "../services/Told.ts"
 import * as OptionChecks from "./OptionChecks.ts"

@@ -105,7 +105,9 @@ const aftermath = async ({ host, metrics, peer }: Scene, what: string): Promise<
 
 /** What a node tells its user about nodes of other versions, or about too much of everything, is no complaint. */
 const withoutRefusals = (stderr: string): string =>
-  stderr.split("\n").filter((line) => line !== "" && !/link refused|the excess is being dropped|One address holds/.test(line))
+  stderr.split("\n").filter((line) =>
+    line !== "" && !/link refused|the excess is being dropped|Too many connections to the page/.test(line)
+  )
     .join("\n")
 
 /** Calls `one` so many times, some at a time, from addresses that change: so ports do not run out. */

@@ -165,7 +165,8 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
 
   // Observers run inline and would delay the election, so they only queue events, which are reported later.
   const notes = yield* Mailbox.make<Effect.Effect<void>>({ capacity: notesMax, strategy: "sliding" })
-  const report = (happened: Iterable<Effect.Effect<void>>) => Effect.forEach(happened, (note) => note, { discard: true })
+  const report = (happened: Iterable<Effect.Effect<void>>) =>
+    Effect.forEach(happened, (note) => note, { discard: true })
   yield* Effect.addFinalizer(() => Effect.flatMap(notes.clear, report))
   yield* organ(
     "event logger",

@@ -1,7 +1,6 @@
 /**
- * One connection of the relay: what it is sent and what it sends, each bounded. Who sends more than its allowance is read no
- * further for a moment, which its own system makes it feel; who reads too little is spared what is out of date, and ended
- * when that does not help.
+ * One relay connection, with limits in both directions. A client that exceeds its rate limit is not read for a moment,
+ * so TCP backpressure slows it down. A slow reader skips outdated events, and is disconnected if that is not enough.
  */
 import { TokenBucket } from "../../core/admission/TokenBucket.ts"
 import type { Client } from "../../core/eventrelay/Channel.ts"
@@ -11,13 +10,13 @@ import { LineSplitter, tooLong } from "../../protocol/LineSplitter.ts"
 import type { Wire } from "./RelayWire.ts"
 
 export interface ConnectionLimits {
-  /** Lines that a connection may send a second, and at once; what is more waits, unread. */
+  /** The rate limit on incoming lines: the rate per second, and the burst size. Excess lines wait unread. */
   readonly linesPerSecond: number
   readonly linesAtOnce: number
-  /** Likewise bytes. */
+  /** The rate limit on incoming bytes. */
   readonly bytesPerSecond: number
   readonly waitingBytesMax: number
-  /** A reader that takes nothing for so long is ended. */
+  /** A client that reads nothing for this long is disconnected. */
   readonly stuckAfterMs: number
 }
 
@@ -29,21 +28,21 @@ export const defaultLimits: ConnectionLimits = {
   stuckAfterMs: 10_000
 }
 
-/** A reader that takes nothing for so long is behind; what is shorter is how sockets work. */
+/** A reader counts as behind once its socket has been blocked for this long. Shorter blocks are normal. */
 const behindAfterMs = 50
 
-/** What is written at once, about. */
+/** The approximate maximum size of one write. */
 const writeBytesMax = 64 * 1024
 
-/** What the relay does with what a connection says. */
+/** The callbacks from a connection to the relay. */
 export interface ConnectionOwner {
   readonly now: () => number
   readonly line: (connection: Connection, line: string) => void
   readonly refuse: (connection: Connection, reason: Reason, detail: string) => void
   readonly over: (connection: Connection, reason: Reason, detail: string) => void
-  /** Calls back when this turn of the event loop is over. */
+  /** Flushes the connection at the end of this event loop turn. */
   readonly soon: (connection: Connection) => void
-  /** How much of its allowance a sender has now, of 1. */
+  /** The fraction of its normal rate limit that a sender currently has, from 0 to 1. */
   readonly share: (client: Client) => number
 }
 
@@ -59,12 +58,12 @@ const decode = (bytes: Uint8Array): string | null => {
 
 export class Connection {
   readonly outbox = new Outbox()
-  /** Whether something had to wait since this was last asked. */
+  /** Whether the reader has fallen behind since this flag was last cleared. */
   wasBehind = false
   private readonly splitter = new LineSplitter(lineBytesMax)
   private readonly lines: TokenBucket
   private readonly bytes: TokenBucket
-  /** Lines that were read and are not handled yet: those of one chunk. */
+  /** Lines from the last chunk that have not been handled yet. */
   private unhandled: Array<Uint8Array | typeof tooLong> = []
   private resuming: NodeJS.Timeout | null = null
   private blockedSinceMs: number | null = null
@@ -81,14 +80,16 @@ export class Connection {
     this.bytes = new TokenBucket(limits.bytesPerSecond, limits.bytesPerSecond, owner.now())
   }
 
-  /** Sends a line, with its end, at the end of this turn or when the reader is ready. */
+  /**
+   * Queues a line, including its newline. It is sent at the end of this event loop turn, or when the reader is ready.
+   */
   post(key: string | null, line: Uint8Array): void {
     if (this.ending) return
     this.outbox.put(key, line)
     if (this.blockedSinceMs !== null) {
       if (this.owner.now() - this.blockedSinceMs > behindAfterMs) this.wasBehind = true
       if (this.outbox.bytes > this.limits.waitingBytesMax) {
-        this.owner.over(this, "slow", `More than ${this.limits.waitingBytesMax / 1024} KiB waited to be read.`)
+        this.owner.over(this, "slow", `More than ${this.limits.waitingBytesMax / 1024} KiB were waiting to be read.`)
       }
     } else if (!this.scheduled) {
       this.scheduled = true
@@ -108,7 +109,7 @@ export class Connection {
     this.flush()
   }
 
-  /** Ends who has taken nothing for too long. */
+  /** Disconnects the client if it has read nothing for too long. */
   check(nowMs: number): void {
     if (this.blockedSinceMs === null || nowMs - this.blockedSinceMs < this.limits.stuckAfterMs) return
     this.owner.over(this, "slow", `Nothing was read for ${this.limits.stuckAfterMs / 1000} s.`)
@@ -123,7 +124,7 @@ export class Connection {
     else this.handle()
   }
 
-  /** Says its last, and closes: who does not close in turn is cut off by `destroy`. */
+  /** Flushes and closes. The owner destroys the wire if the client does not close its side. */
   end(): void {
     if (this.ending) return
     this.blockedSinceMs = null
@@ -155,10 +156,10 @@ export class Connection {
 
   private handleLine(bytes: Uint8Array | typeof tooLong): void {
     if (bytes === tooLong) {
-      return this.owner.refuse(this, "too long", `A line has ${lineBytesMax} bytes at most.`)
+      return this.owner.refuse(this, "too long", `A line must not exceed ${lineBytesMax} bytes.`)
     }
     const line = decode(bytes)
-    if (line === null) this.owner.refuse(this, "no text", "A line is UTF-8.")
+    if (line === null) this.owner.refuse(this, "no text", "Lines must be valid UTF-8.")
     else this.owner.line(this, line)
   }
 

@@ -1,4 +1,4 @@
-/** Clients of an event relay over TCP. */
+/** A TCP client for the event relay. */
 import { Deferred, Effect, Layer, Stream } from "effect"
 import { ClientLoop } from "../../core/eventrelay/ClientLoop.ts"
 import { usualPorts } from "../../protocol/Ports.ts"
@@ -53,7 +53,7 @@ const connect = ({ host, port = usualPorts.eventRelay, ...options }: ConnectOpti
           new EventRelayConnectError({
             reason: reason === null ? "unreachable" : "refused",
             detail: reason === null
-              ? `There is no relay at ${host}:${port} (${detail}). "hostless relay" starts one.`
+              ? `There is no relay at ${host}:${port} (${detail}). Start one with "hostless relay".`
               : `The relay at ${host}:${port} refused this client (${reason}): ${detail}`
           })
         )
@@ -63,14 +63,25 @@ const connect = ({ host, port = usualPorts.eventRelay, ...options }: ConnectOpti
     return connectionOf(loop)
   })
 
+/** Provides `EventRelayClient`, whose connections use TCP and reconnect automatically. */
 export const layer: Layer.Layer<EventRelayClient> = Layer.succeed(EventRelayClient, { connect })
 
-/** A connection of a program that is no Effect program; `close` ends it. */
+/** A connection for programs that do not use Effect. Call `close` when you are done. */
 export interface PlainConnection extends Omit<RelayConnection, "stream"> {
   readonly close: () => void
 }
 
-/** Connects without Effect, and answers at once: `events()` tells when it is connected, or why not. */
+/**
+ * Connects without Effect and returns immediately. `events()` reports when the connection is up, or why it failed.
+ *
+ * @example
+ * ```ts
+ * const relay = EventRelayClientTcp.open({ host: "127.0.0.1", name: "Ada", channel: "lobby" })
+ * setInterval(() => {
+ *   for (const event of relay.events()) console.log(event)
+ * }, 16)
+ * ```
+ */
 export const open = (options: ConnectOptions): PlainConnection => {
   const loop = loopOf(options)
   const { askHistory, events, id, perSecond, send } = connectionOf(loop)

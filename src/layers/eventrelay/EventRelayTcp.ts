@@ -1,6 +1,6 @@
 /**
- * The event relay over TCP, with WebSockets on the same port. What it holds is bounded: connections in all and of each
- * address, what a connection sends and what waits for it, what waits for all of them together.
+ * The event relay server, with TCP and WebSocket clients on one port. Everything is bounded: connections in total and
+ * per address, each client's sending rate, and the output buffered per client and in total.
  */
 import { Effect, Layer, Runtime } from "effect"
 import * as Hub from "../../core/eventrelay/Hub.ts"
@@ -12,26 +12,44 @@ import { Intake } from "./Intake.ts"
 import { Switchboard, type SwitchboardOptions } from "./Switchboard.ts"
 
 export interface EventRelayOptions {
-  /** One of this machine's addresses. Default: all of them. */
+  /**
+   * The local address to listen on.
+   * @default "0.0.0.0"
+   */
   readonly host?: string | undefined
-  /** Default: 32100. 0 takes any. */
+  /**
+   * The port to listen on, or 0 for any free port.
+   * @default 32100
+   */
   readonly port?: number | undefined
-  /** The most connections of others, and as many of this machine. Default: 4096. */
+  /**
+   * The maximum number of connections from other machines. This machine may have as many again.
+   * @default 4096
+   */
   readonly connectionsMax?: number | undefined
-  /** The most connections of one other address. Default: 64. */
+  /**
+   * The maximum number of connections from one remote address.
+   * @default 64
+   */
   readonly perAddressMax?: number | undefined
-  /** Origins whose pages may connect by WebSocket, besides those of this very machine; `*` allows all. */
+  /**
+   * Origins whose pages may connect by WebSocket, in addition to pages on the relay's own host. `*` allows all.
+   * @default []
+   */
   readonly origins?: ReadonlyArray<string> | undefined
-  /** What waits for all readers together, in bytes; beyond it who is farthest behind is ended. Default: 64 MiB. */
+  /**
+   * The maximum output buffered for all clients together, in bytes. Beyond it, the slowest readers are disconnected.
+   * @default 64 MiB
+   */
   readonly waitingBytesMax?: number | undefined
   readonly channels?: Partial<Hub.HubLimits> | undefined
   readonly connections?: Partial<ConnectionLimits> | undefined
 }
 
-/** How long clients have to take the relay's last words. */
+/** How long clients have to read the relay's final messages at shutdown. */
 const lingerMs = 500
 
-/** The most connections that the system keeps until they are taken. */
+/** The listen backlog. */
 const backlogMax = 1_024
 
 const listenError = (error: NodeJS.ErrnoException, host: string, port: number): EventRelayError => {
@@ -43,12 +61,12 @@ const listenError = (error: NodeJS.ErrnoException, host: string, port: number): 
         `TCP port ${port} of ${host} is taken by another program. Choose another one, or 0 for any.`
       )
     case "EACCES":
-      return because("port", `This account may not use TCP port ${port}. Choose one above 1023.`)
+      return because("port", `Permission denied for TCP port ${port}. Choose a port above 1023.`)
     case "EADDRNOTAVAIL":
     case "ENOTFOUND":
       return because("address", `${host} is not an address of this machine.`)
     default:
-      return because("network", `No clients can be taken: ${error.message}`)
+      return because("network", `Cannot listen for clients: ${error.message}`)
   }
 }
 
@@ -76,7 +94,7 @@ const make = (options: EventRelayOptions) =>
     })
     yield* Effect.addFinalizer(() =>
       Effect.async<void>((resume) => {
-        // Done when the last connection is, or when that takes too long.
+        // Finish when the last connection has closed, or after a timeout.
         const late = setTimeout(() => intake.close(), lingerMs)
         intake.server.close(() => {
           clearTimeout(late)
@@ -86,17 +104,24 @@ const make = (options: EventRelayOptions) =>
         board.close()
       })
     )
-    // A connection that could not be accepted, of which others know nothing.
+    // A failed accept affects no other client, so it is ignored.
     intake.server.on("error", () => {})
     const { host = "0.0.0.0", port: wanted = usualPorts.eventRelay } = options
     const port = yield* Effect.mapError(
       listen(intake.server, host, wanted, backlogMax),
       (error) => listenError(error, host, wanted)
     )
-    yield* Effect.logInfo("the relay takes clients").pipe(Effect.annotateLogs({ host, port }))
+    yield* Effect.logInfo("relay listening").pipe(Effect.annotateLogs({ host, port }))
     return EventRelay.of({ place: { address: host, port }, standing: Effect.sync(() => board.standing()) })
   })
 
-/** Takes clients at a port while in scope. */
+/**
+ * Runs the relay until the scope closes. Fails with `EventRelayError` if the address or port cannot be bound.
+ *
+ * @example
+ * ```ts
+ * EventRelayTcp.layer({ port: 32100 }).pipe(Layer.launch, NodeRuntime.runMain)
+ * ```
+ */
 export const layer = (options: EventRelayOptions = {}): Layer.Layer<EventRelay, EventRelayError> =>
   Layer.scoped(EventRelay, make(options))

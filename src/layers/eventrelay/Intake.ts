@@ -1,5 +1,6 @@
 /**
- * The relay's port: who is let in, and what they speak. The first bytes tell HTTP, with which WebSockets begin, from lines.
+ * The relay's listener. It applies the connection limits, and uses a connection's first bytes to distinguish HTTP (a
+ * WebSocket handshake) from JSON lines.
  */
 import type { Server, Socket } from "node:net"
 import { Quota } from "../../core/admission/Quota.ts"
@@ -10,29 +11,29 @@ import * as Gate from "../sockets/Gate.ts"
 import * as Warnings from "../sockets/Warnings.ts"
 import type { Wire, WireEnd } from "./RelayWire.ts"
 import * as TcpRelayWire from "./TcpRelayWire.ts"
-import * as WebSocketDoor from "./WebSocketDoor.ts"
+import * as WebSocketAcceptor from "./WebSocketAcceptor.ts"
 
 export interface IntakeOptions {
-  /** Connections of others in all and as many of this machine, and of each other address. */
+  /** The maximum number of remote connections. This machine may have as many again. */
   readonly connectionsMax: number
   readonly perAddressMax: number
   readonly origins: ReadonlyArray<string>
-  /** A connection stands. `wire` is to be called at once. */
+  /** Called for each accepted connection. It must call `wire` synchronously. */
   readonly opened: (source: Source, wire: (end: WireEnd) => Wire) => void
   readonly refused: (remote: string, reason: Reason, detail: string) => void
 }
 
-/** Connections a second that are taken, of each address and in all; and how many may wait for it. */
+/** Connections accepted per second, per address and in total, and how many may queue to be accepted. */
 const arrivals = { each: 500, all: 1_000, burst: 4, outside: 2_048 }
-/** Bytes that a socket holds for its reader before it says so. */
+/** How many bytes a socket buffers before it signals backpressure. */
 const highWaterMark = 64 * 1024
-/** Who was turned away and stays is cut off after so long. */
+/** A refused client that does not close its connection is cut off after this long. */
 const turnedAwayMs = 1_000
 
 const get = "GET /"
 const methods = /^(?:HEAD|POST|PUT|DELETE|OPTIONS|PATCH|CONNECT|TRACE|PRI) \S+ HTTP\//
 
-/** `null`: more is needed to tell. */
+/** Detects the protocol from the first bytes. Returns null if more are needed. */
 const spoken = (first: Buffer): "http" | "other http" | "lines" | null => {
   const text = first.subarray(0, 1024).toString("latin1")
   if (text.startsWith(get)) return "http"
@@ -46,12 +47,12 @@ export class Intake {
   readonly server: Server
   private readonly sockets = new Set<Socket>()
   private readonly places: Quota
-  private readonly door: WebSocketDoor.Door
+  private readonly door: WebSocketAcceptor.Door
 
   constructor(private readonly options: IntakeOptions) {
     const { connectionsMax, perAddressMax } = options
     this.places = new Quota({ each: perAddressMax, strangers: connectionsMax, here: connectionsMax })
-    this.door = WebSocketDoor.make({
+    this.door = WebSocketAcceptor.make({
       origins: options.origins,
       opened: options.opened,
       refused: (socket, detail) => options.refused(remoteOf(socket), "http", detail)
@@ -78,8 +79,8 @@ export class Intake {
     socket.on("close", () => this.sockets.delete(socket))
     if (refusal !== null) {
       const { connectionsMax, perAddressMax } = this.options
-      const [many, whose] = refusal === "each" ? [perAddressMax, ` of ${source.name}`] : [connectionsMax, ""]
-      this.turnAway(socket, "too many connections", `${many} clients${whose} are here already.`)
+      const [many, whose] = refusal === "each" ? [perAddressMax, ` from ${source.name}`] : [connectionsMax, ""]
+      this.turnAway(socket, "too many connections", `${many} clients${whose} are already connected.`)
       return false
     }
     this.places.take(source)
@@ -94,7 +95,9 @@ export class Intake {
     socket.setTimeout(turnedAwayMs, () => socket.destroy())
   }
 
-  /** Who says nothing is a client too: lines may come to it. What it says first may still be HTTP. */
+  /**
+   * Registers the client at once, because one that never sends still receives events. Its first bytes may yet be HTTP.
+   */
   private open(socket: Socket): void {
     this.options.opened(sourceOf(socket.remoteAddress ?? ""), (end) => {
       let first: Buffer | null = Buffer.alloc(0)
@@ -106,12 +109,12 @@ export class Intake {
         first = null
         if (what === "lines") return end.received(bytes)
         wire.release()
-        end.closed("closed", "goes on as HTTP")
-        if (what === "other http") return this.turnAway(socket, "http", "HTTP is spoken here for WebSockets only.")
+        end.closed("closed", "switched to HTTP")
+        if (what === "other http") return this.turnAway(socket, "http", "This port accepts HTTP only for WebSockets.")
         socket.pause()
         socket.unshift(bytes)
         this.door.take(socket)
-        // Who listens to a socket that was paused by hand does not make it flow.
+        // Adding a listener does not resume a socket that was explicitly paused.
         process.nextTick(() => socket.resume())
       }
       const wire = TcpRelayWire.make(socket, {

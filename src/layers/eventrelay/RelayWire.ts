@@ -1,26 +1,26 @@
-/** A connection as the relay needs it, whatever carries its lines. */
+/** The relay's view of a connection, whether TCP or WebSocket. */
 
-/** What the relay is told by a connection. */
+/** The events that a connection reports to the relay. */
 export interface WireEnd {
   readonly received: (chunk: Uint8Array) => void
-  /** Something came that is not text in lines. */
+  /** A binary message arrived. */
   readonly binary: () => void
-  /** A sign of life that is no line. */
+  /** A keepalive arrived, such as a WebSocket pong. */
   readonly heard: () => void
   readonly drained: () => void
-  /** At most once. */
+  /** Called at most once. */
   readonly closed: (reason: "closed" | "reset", detail: string) => void
 }
 
 export interface Wire {
   readonly remote: string
-  /** Writes lines, each with its end. False: the reader is behind, and `drained` tells when it is no more. */
+  /** Writes lines, each ending in a newline. Returns false on backpressure; `drained` is called when it ends. */
   readonly write: (lines: ReadonlyArray<Uint8Array>) => boolean
-  /** Asks for a sign of life, where that can be done without a line. */
+  /** Sends a transport-level ping; null if the transport has none. */
   readonly ask: (() => void) | null
   readonly pause: () => void
   readonly resume: () => void
-  /** Closes it when all is written that was; `destroy` does not wait. */
+  /** Closes after flushing. `destroy` closes immediately. */
   readonly end: () => void
   readonly destroy: () => void
 }

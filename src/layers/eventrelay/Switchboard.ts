@@ -1,4 +1,4 @@
-/** Carries out what the relay's fold wants done, and tells it what happens to connections and how late it is. */
+/** Drives the relay's pure `Hub`: feeds it connection events and the event loop lag, and carries out its outputs. */
 import { randomUUID } from "node:crypto"
 import { type IntervalHistogram, monitorEventLoopDelay } from "node:perf_hooks"
 import type { Source } from "../../core/admission/Source.ts"
@@ -14,17 +14,17 @@ export interface SwitchboardOptions {
   readonly hub: Hub
   readonly limits: ConnectionLimits
   readonly waitingBytesMax: number
-  /** Milliseconds since 1970. */
+  /** Unix time in milliseconds. */
   readonly wallClock: () => number
   readonly log: (level: "Info" | "Warning" | "Debug", text: string, notes: Readonly<Record<string, unknown>>) => void
 }
 
-/** Turns are looked for so often, and rates set anew so often. */
+/** How often the hub is ticked, and how often its rates are adjusted. */
 const tickMs = 10
 const adaptEveryMs = 250
-/** What is sent without a kind is slowed down to this share of its allowance at most. */
+/** Under load, a sender keeps at least this fraction of its rate limit. */
 const shareMin = 0.25
-/** Nobody's refusals fill a log: of each reason so many a minute are told. */
+/** How many refusals are logged per reason per minute, so that clients cannot flood the log. */
 const logsPerMinuteMax = 1
 
 export class Switchboard implements ConnectionOwner {
@@ -49,7 +49,7 @@ export class Switchboard implements ConnectionOwner {
     this.ticking = setInterval(() => this.tick(), tickMs)
   }
 
-  /** The relay's clock never goes back, whatever the machine's does. */
+  /** The wall clock, adjusted so that it never goes backwards. */
   readonly now = (): number => {
     this.lastMs = Math.max(this.lastMs, this.options.wallClock())
     return this.lastMs
@@ -60,7 +60,7 @@ export class Switchboard implements ConnectionOwner {
     let over = false
     const standing = wire({
       received: (chunk) => connection.received(chunk),
-      binary: () => this.refuse(connection, "no text", "Messages are text."),
+      binary: () => this.refuse(connection, "no text", "Messages must be text."),
       heard: () => this.options.hub.heard(client, this.now()),
       drained: () => connection.drained(),
       closed: (reason, detail) => {
@@ -72,9 +72,9 @@ export class Switchboard implements ConnectionOwner {
     })
     const connection = new Connection(client, standing, this, this.options.limits)
     this.connections.set(client, connection)
-    this.options.log("Debug", "a connection came", { client: client.id, remote: standing.remote })
+    this.options.log("Debug", "connection opened", { client: client.id, remote: standing.remote })
     this.do(outputs)
-    if (this.closed) this.over(connection, "closing", "The relay is being closed.")
+    if (this.closed) this.over(connection, "closing", "The relay is shutting down.")
   }
 
   readonly turnedAway = (remote: string, reason: Reason, detail: string): void => {
@@ -123,7 +123,7 @@ export class Switchboard implements ConnectionOwner {
     clearInterval(this.ticking)
     this.delay.disable()
     for (const connection of Array.from(this.connections.values())) {
-      this.over(connection, "closing", "The relay is being closed.")
+      this.over(connection, "closing", "The relay is shutting down.")
     }
   }
 
@@ -161,7 +161,7 @@ export class Switchboard implements ConnectionOwner {
     return was
   }
 
-  /** What waits for all together is bounded too: who is farthest behind goes first. */
+  /** Enforces the limit on total buffered output by disconnecting the slowest readers first. */
   private boundAll(): void {
     let waiting = this.sum(({ bytes }) => bytes)
     if (waiting <= this.options.waitingBytesMax) return
@@ -169,7 +169,7 @@ export class Switchboard implements ConnectionOwner {
     for (const connection of behind) {
       if (waiting <= this.options.waitingBytesMax) return
       waiting -= connection.outbox.bytes
-      this.over(connection, "slow", "Too much waits for all readers together, and most for this one.")
+      this.over(connection, "slow", "The relay's output buffers are full, and this client was the furthest behind.")
     }
   }
 
@@ -184,7 +184,7 @@ export class Switchboard implements ConnectionOwner {
 
   private tell({ key, line, to }: Output & { readonly _tag: "tell" }): void {
     const connection = this.connections.get(to)
-    // A WebSocket is asked by its own ping, which a browser answers by itself.
+    // WebSockets use their own ping, which browsers answer automatically.
     if (key === "ping" && connection !== undefined && connection.wire.ask !== null) connection.wire.ask()
     else connection?.post(key, Buffer.from(`${line}\n`))
   }
@@ -192,7 +192,7 @@ export class Switchboard implements ConnectionOwner {
   private cast({ channel, except, key, toMembers, toPlain }: Output & { readonly _tag: "cast" }): void {
     const members = Buffer.from(`${toMembers}\n`)
     let plain: Buffer | null = null
-    // One that is too slow is ended in passing, and then no longer there.
+    // Posting may disconnect a slow client, which removes it from the set during this loop.
     for (const client of channel.clients) {
       if (client === except) continue
       const connection = this.connections.get(client)
@@ -210,7 +210,7 @@ export class Switchboard implements ConnectionOwner {
     this.conflated += connection.outbox.conflated
     const notes = this.notes(client)
     if (reason === "closed" || reason === "reset" || reason === "closing") {
-      this.options.log("Debug", "a connection ended", { ...notes, reason, detail })
+      this.options.log("Debug", "connection closed", { ...notes, reason, detail })
     } else this.count(reason, detail, notes)
     this.connections.delete(client)
     connection.end()

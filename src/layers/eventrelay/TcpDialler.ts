@@ -6,7 +6,7 @@ import * as Guarded from "../sockets/Guarded.ts"
 
 const utf8 = new TextDecoder()
 
-/** An attempt is given up after so long. */
+/** The connect timeout. */
 const connectWithinMs = 5_000
 
 export const dial = (host: string, port: number) => (end: DialEnd): Dialled => {
@@ -28,7 +28,7 @@ export const dial = (host: string, port: number) => (end: DialEnd): Dialled => {
   socket.on("close", () => end.closed(detail))
   return {
     write: (line) => socket.write(line),
-    // Who reads no more would never see the other side's end.
+    // Keep reading, or the relay's close would never be seen.
     end: () => {
       socket.end()
       socket.resume()

@@ -1,12 +1,12 @@
-/** A plain TCP socket as a connection of the relay. */
+/** Adapts a TCP socket to the relay's `Wire`. */
 import type { Socket } from "node:net"
 import type { Wire, WireEnd } from "./RelayWire.ts"
 
-/** A machine that is gone without a word is asked after so long by the system itself, and given up ten seconds later. */
+/** The idle time before TCP keepalive probes start. A dead peer is dropped ten seconds later. */
 const keepAliveMs = 5_000
 
 export interface TcpWire extends Wire {
-  /** Lets go of the socket, which goes on as something else: nothing done with this wire touches it any more. */
+  /** Detaches from the socket, so that another protocol can take it over. */
   readonly release: () => void
 }
 
@@ -38,7 +38,7 @@ export const make = (socket: Socket, end: WireEnd): TcpWire => {
     end: () => {
       if (released) return
       socket.end()
-      // What it still sends is read and thrown away: otherwise its end would never be seen.
+      // Read and discard further input, or the client's close would never be seen.
       socket.resume()
     },
     destroy: () => {

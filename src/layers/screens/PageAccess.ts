@@ -7,7 +7,7 @@ import { HttpServerRequest, HttpServerResponse } from "@effect/platform"
 import { Effect, Option } from "effect"
 import { createHash } from "node:crypto"
 import type { PageSocket } from "../../services/PageServer.ts"
-import { hasKey, isAtThisMachine, isSecret } from "./Doorkeeper.ts"
+import { hasKey, isAtThisMachine, isSecret } from "./RequestChecks.ts"
 
 type Request = HttpServerRequest.HttpServerRequest
 

@@ -3,8 +3,8 @@ import { HttpServerRequest, HttpServerResponse } from "@effect/platform"
 import { Effect, Option, type Schema } from "effect"
 import { Luggage, luggageBytesMax, Ticket } from "../../protocol/Moving.ts"
 import type { PageSocket } from "../../services/PageServer.ts"
-import { isSecret } from "./Doorkeeper.ts"
 import { wrongKey } from "./PageAccess.ts"
+import { isSecret } from "./RequestChecks.ts"
 
 const fresh = { "cache-control": "no-store" }
 

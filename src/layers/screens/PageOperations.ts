@@ -46,7 +46,8 @@ const shared = <E, R>(answer: Effect.Effect<HttpServerResponse.HttpServerRespons
   })
 }
 
-const decidedWhere = "This action is only allowed on the node's own machine. Use the address that the node printed there.\n"
+const decidedWhere =
+  "This action is only allowed on the node's own machine. Use the address that the node printed there.\n"
 
 /** Runs an administrative action. Answers 403 if the caller is not authorised, and 409 with the reason if it fails. */
 export const decidedHere =

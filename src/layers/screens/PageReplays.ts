@@ -70,7 +70,9 @@ export const make = Effect.fnUntraced(function*(socket: PageSocket) {
 
   const open = (replay: typeof recorded) =>
     toLook(answer(Effect.gen(function*() {
-      if (!(yield* isOwner)) return yield* Effect.fail({ detail: "Replays can only be opened on the node's own machine." })
+      if (!(yield* isOwner)) {
+        return yield* Effect.fail({ detail: "Replays can only be opened on the node's own machine." })
+      }
       return yield* (yield* replays).open(yield* replay)
     })))
 

@@ -9,11 +9,11 @@ import type { ElectionService } from "../../services/Election.ts"
 import type { Client } from "../../services/GameClient.ts"
 import type { PageSocket } from "../../services/PageServer.ts"
 import type { ScreensService } from "../../services/Screens.ts"
-import { urlOf } from "./Doorkeeper.ts"
 import * as PageAccess from "./PageAccess.ts"
 import * as PageFiles from "./PageFiles.ts"
 import * as PageMoves from "./PageMoves.ts"
 import { decidedHere, fresh } from "./PageOperations.ts"
+import { urlOf } from "./RequestChecks.ts"
 
 /** Resources load only from the page's own origin, and inline scripts and styles are forbidden. */
 const contentSecurityPolicy = (host: string): string =>
@@ -100,7 +100,11 @@ const page = (socket: PageSocket) =>
 
 /** Resumes the cluster without its missing members. */
 const recovery = (recover: ElectionService["recover"]) =>
-  Effect.filterOrFail(recover, (isUnderWay) => isUnderWay, () => ({ detail: "The cluster is not waiting for any node." }))
+  Effect.filterOrFail(
+    recover,
+    (isUnderWay) => isUnderWay,
+    () => ({ detail: "The cluster is not waiting for any node." })
+  )
 
 const Moderating = Schema.Struct({ room: RoomId, measure: Measure })
 

@@ -14,11 +14,13 @@ import * as Guarded from "../sockets/Guarded.ts"
 import * as Networks from "../sockets/Networks.ts"
 import * as Turns from "../sockets/Turns.ts"
 import * as Warnings from "../sockets/Warnings.ts"
-import * as Callers from "./Callers.ts"
+import * as ConnectionLimits from "./ConnectionLimits.ts"
+import * as GatewayMetrics from "./GatewayMetrics.ts"
+import * as PageFiles from "./PageFiles.ts"
 import {
-  closedWithScope,
   type AllowLists,
   allowListsOf,
+  closedWithScope,
   inside,
   isOwnHost,
   notServed,
@@ -27,9 +29,7 @@ import {
   refuseUpgrade,
   visitor,
   visitorBehind
-} from "./Doorkeeper.ts"
-import * as GatewayMetrics from "./GatewayMetrics.ts"
-import * as PageFiles from "./PageFiles.ts"
+} from "./RequestChecks.ts"
 import * as Tickets from "./Tickets.ts"
 
 export interface PageServerOptions {
@@ -73,8 +73,7 @@ export interface PageServerOptions {
 export const portFrom = 8080
 const portsTried = 200
 
-const tooMany =
-  "Too many connections to the page; closing the oldest. Players who share "
+const tooMany = "Too many connections to the page; closing the oldest. Players who share "
   + "an address need a higher limit: --per-address idle=N."
 
 /** Connections accepted per second, per address and in total, and how many may queue to be accepted. */
@@ -142,7 +141,10 @@ const make = (options: PageServerOptions) =>
     let addresses: ReadonlyArray<string> = []
     const outside = options.origin === undefined ? null : outsideOf(options.origin)
     if (outside === null && options.origin !== undefined) {
-      return yield* because("address", `${options.origin} is not a valid page URL. Write one such as https://game.example/pong/.`)
+      return yield* because(
+        "address",
+        `${options.origin} is not a valid page URL. Write one such as https://game.example/pong/.`
+      )
     }
     let allowed: AllowLists = allowListsOf([], null)
     let handlers: PageHandlers | null = null
@@ -180,7 +182,7 @@ const make = (options: PageServerOptions) =>
       ...sourceOf(remote),
       ...(proxies?.has(Networks.plain(remote)) === true && { isHere: true })
     })
-    Callers.bound(server, idle, callerOf, ({ name }) => warn(tooMany, { address: name }))
+    ConnectionLimits.bound(server, idle, callerOf, ({ name }) => warn(tooMany, { address: name }))
 
     // Node only enforces request timeouts after "listening", and this server never listens itself.
     server.emit("listening")

@@ -74,7 +74,8 @@ export const make = Effect.fnUntraced(function*(
   const join = (screen: Screen, join: ScreenSeats.Join): void => {
     const { room, seat, subscription, version, views } = join
     if (version !== protocolVersion) {
-      const detail = `This page uses protocol version ${version}, but the node uses version ${protocolVersion}. Reload the page.`
+      const detail =
+        `This page uses protocol version ${version}, but the node uses version ${protocolVersion}. Reload the page.`
       screen.send(encode({ _tag: "refused", subscription, reason: "version", detail }))
       return
     }

@@ -5,8 +5,8 @@ import { Effect, type Scope } from "effect"
 import { GatewayError } from "../../services/PageServer.ts"
 import { listen } from "../links/LinkPlace.ts"
 import * as Guarded from "../sockets/Guarded.ts"
-import { closedWithScope, urlOf } from "./Doorkeeper.ts"
 import * as PageFiles from "./PageFiles.ts"
+import { closedWithScope, urlOf } from "./RequestChecks.ts"
 
 /**
  * Serves `directory` until the scope closes, and returns the URL. `index` is the entry page within it. Port 0 picks a

@@ -13,10 +13,10 @@ import { PageServer } from "../../services/PageServer.ts"
 import { Rejections } from "../../services/Rejections.ts"
 import { type ScreenEnd, Screens } from "../../services/Screens.ts"
 import { WebGateway } from "../../services/WebGateway.ts"
-import { refuseUpgrade } from "./Doorkeeper.ts"
 import * as PageOperations from "./PageOperations.ts"
 import * as PageReplays from "./PageReplays.ts"
 import * as PageRoutes from "./PageRoutes.ts"
+import { refuseUpgrade } from "./RequestChecks.ts"
 import { atOnce } from "./Screen.ts"
 
 /** WebSocket close codes (RFC 6455, 7.4.1). */

@@ -34,7 +34,8 @@ describe("an operator", () => {
     const lines: Array<string> = []
     const spans: Array<Tracer.Span> = []
     const logger = Logger.make<unknown, void>(({ annotations, message }) => {
-      lines.push(`${[...annotations].find(([key]) => key === "node")?.[1]}: ${[message].flat().join(" ")}`)
+      const note = (name: string) => [...annotations].find(([key]) => key === name)?.[1]
+      lines.push(`${note("node")}: ${[message, note("peer") ?? note("host") ?? []].flat().join(" ")}`)
     })
     const tracer = Tracer.make({
       span: (name, parent, context, links, startTime, kind) => {
@@ -105,10 +106,10 @@ describe("an operator", () => {
     assert.strictEqual(gauge("Bo hostless_links seen"), 0)
     assert.isTrue(seen.has("Bo handover hostless_reigns_total seen"))
     assert.includeMembers(lines, [
-      "Bo: linked with Ada",
-      "Bo: Ada hosts",
-      "Bo: Bo hosts",
-      "Bo: the link with Ada is down"
+      "Bo: peer connected Ada",
+      "Bo: host changed Ada",
+      "Bo: host changed Bo",
+      "Bo: peer disconnected Ada"
     ])
     assert.deepStrictEqual(lines.filter((line) => line.startsWith("undefined:")), [], "each line says whose it is")
     const handover = spans.find(({ name }) => name === "hostless.handover")!

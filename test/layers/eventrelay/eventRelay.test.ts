@@ -309,7 +309,7 @@ describe("bad input", () => {
     const { port, standing } = await start({ perAddressMax: 1, connectionsMax: 4 })
     const check = await bystanders(port)
     const [a, b, c] = [new Plain(port), new Plain(port), new Plain(port)]
-    assert.include(await c.line("bye"), "4 clients are here already")
+    assert.include(await c.line("bye"), "4 clients are already connected")
     await c.end()
     assert.deepStrictEqual([a.ended, b.ended], [false, false])
     a.socket.destroy()

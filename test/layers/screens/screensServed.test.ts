@@ -419,7 +419,7 @@ describe("Screens: what they may say", () => {
         for (const version of [0, protocolVersion + 1]) yield* screen.join("main", token(1), version)
         yield* tick
         assert.deepStrictEqual(screen.all("refused").map(({ reason }) => reason), ["version", "version"])
-        assert.include(screen.last("refused")!.detail, "load the page again")
+        assert.include(screen.last("refused")!.detail, "Reload the page")
         assert.isEmpty(views(screen))
         assert.strictEqual(game.rooms.get("main")!.seats.size, 0)
       })

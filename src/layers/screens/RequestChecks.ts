@@ -19,8 +19,7 @@ export const sessionPath = "/session"
 export const keyHeader = "hostless-key"
 
 /** The response to a request with an unknown `Host`. */
-export const notServed =
-  "This host name is not served here. If the node is behind a proxy, start it with --origin and "
+export const notServed = "This host name is not served here. If the node is behind a proxy, start it with --origin and "
   + "the address that players open, such as https://game.example/"
 
 /** The hosts and origins that this page accepts, in lower case. */
@@ -41,7 +40,10 @@ export const outsideOf = (text: string): URL | null => {
 /**
  * Builds the allow lists. `places` holds each address, formatted for a URL, with its port. `outside` is the public URL.
  */
-export const allowListsOf = (places: Iterable<readonly [address: string, port: number]>, outside: URL | null): AllowLists => {
+export const allowListsOf = (
+  places: Iterable<readonly [address: string, port: number]>,
+  outside: URL | null
+): AllowLists => {
   const own = Array.from(places, ([address, port]) => [`${address}:${port}`, ...(port === 80 ? [address] : [])]).flat()
   return {
     hosts: new Set([...own, ...(outside === null ? [] : [outside.host])]),

@@ -1,29 +1,29 @@
 /**
- * WebSocket clients on the relay's port: connections that begin as HTTP are handed to this. A page of another machine may
- * not use a visitor's browser to get at the relay, unless its origin is allowed.
+ * Accepts WebSocket clients on the relay's port, from connections that begin with HTTP. Pages from other hosts may
+ * connect only if their origin is allowed, so that a website cannot reach the relay through a visitor's browser.
  */
 import type { IncomingMessage } from "node:http"
 import type { Socket } from "node:net"
 import { type RawData, type WebSocket, WebSocketServer } from "ws"
 import { type Source, sourceOf } from "../../core/admission/Source.ts"
 import { lineBytesMax } from "../../protocol/EventRelay.ts"
-import { refuseUpgrade } from "../screens/Doorkeeper.ts"
+import { refuseUpgrade } from "../screens/RequestChecks.ts"
 import * as Guarded from "../sockets/Guarded.ts"
 import type { Wire, WireEnd } from "./RelayWire.ts"
 
-/** With more than this under way, a reader is behind. */
+/** A reader is behind when more than this many bytes are buffered. */
 const busyBytes = 64 * 1024
 const lineFeed = Buffer.from("\n")
 
 export interface DoorOptions {
-  /** Origins whose pages may connect, besides those of this very machine; `*` allows all. */
+  /** Origins whose pages may connect, in addition to pages on the relay's own host. `*` allows all. */
   readonly origins: ReadonlyArray<string>
   readonly opened: (source: Source, wire: (end: WireEnd) => Wire) => void
   readonly refused: (socket: Socket, detail: string) => void
 }
 
 export interface Door {
-  /** Takes a connection whose first bytes say that it is HTTP. */
+  /** Takes over a connection that has been identified as HTTP. */
   readonly take: (socket: Socket) => void
   readonly close: () => void
 }
@@ -42,8 +42,8 @@ const mayConnect = ({ headers }: IncomingMessage, origins: ReadonlyArray<string>
   }
 }
 
-/** Where HTTP is spoken to a relay, this is what to do instead. */
-const advice = "This is an event relay: connect with a WebSocket, or with TCP and a JSON text a line."
+/** The response to a plain HTTP request. */
+const advice = "This is an event relay. Connect with a WebSocket, or over TCP with one JSON value per line."
 
 export const make = ({ opened, origins, refused }: DoorOptions): Door => {
   const sockets = new WebSocketServer({
@@ -57,12 +57,13 @@ export const make = ({ opened, origins, refused }: DoorOptions): Door => {
     response.writeHead(426, { "content-type": "text/plain; charset=utf-8", connection: "close", upgrade: "websocket" })
     response.end(`${advice}\n`)
   })
-  // An HTTP server looks at its clients' time limits from then on only, and this one never listens by itself.
+  // Node only enforces request timeouts after "listening", and this server never listens itself.
   server.emit("listening")
   server.on("upgrade", (request, duplex, head) => {
     const socket = duplex as Socket
     if (!mayConnect(request, origins)) {
-      const detail = `Pages of ${request.headers.origin} may not connect here. The relay's --origin allows them.`
+      const detail =
+        `Pages from ${request.headers.origin} may not connect. Start the relay with --origin to allow them.`
       refused(socket, detail)
       return refuseUpgrade(socket, "403 Forbidden", detail)
     }
@@ -95,7 +96,7 @@ const wireOf = (ws: WebSocket, socket: Socket, end: WireEnd): Wire => {
     end.received(lineFeed)
   })
   ws.on("pong", end.heard)
-  // Messages that are too long or malformed: `ws` closes by itself, with the code that says so.
+  // On an oversized or malformed message, `ws` closes the connection itself with the right code.
   ws.on("error", (error) => end.closed("reset", error.message))
   ws.on("close", (code) => end.closed(code === 1006 ? "reset" : "closed", `closed with ${code}`))
   return {

@@ -1,14 +1,14 @@
 /**
- * The contract between a game and everything else.
+ * The contract between a game and the rest of the library.
  *
- * A game is one value: pure rules over plain data. It knows nothing of networks, hosts or screens. The same seed and the
- * same inputs must give the same states on every machine, so:
- * - randomness comes from a generator kept in the state (`core/Random`), never from `Math.random`;
- * - arithmetic is + − × ÷ and `Math.sqrt` (also floor, abs, min, max), never `Math.sin`, `pow` or `hypot`, whose last
- *   bits differ between engines;
- * - seats are visited in ascending order;
- * - states, inputs and views are plain data (null, booleans, finite numbers, strings, bytes as `Uint8Array`, arrays, records;
- *   no classes, Maps, Dates, `undefined`), and never mutated.
+ * A game is a single value: pure rules over plain data, with no knowledge of networks, hosts or clients. The same seed
+ * and inputs must produce the same states on every machine, so:
+ * - Take random numbers from a generator stored in the state (`Random`), never from `Math.random`.
+ * - Use only + − × ÷ and `Math.sqrt`, `floor`, `abs`, `min` and `max`. The last bits of `Math.sin`, `pow` and `hypot`
+ *   differ between JavaScript engines.
+ * - Visit seats in ascending order.
+ * - Keep states, inputs and views immutable and plain: null, booleans, finite numbers, strings, `Uint8Array`s, arrays
+ *   and records, but no classes, Maps, Dates or `undefined`.
  */
 import { Either, ParseResult, type Schema } from "effect"
 import type { Rules } from "../core/Rules.ts"
@@ -17,7 +17,9 @@ import type { RoomOptions } from "../protocol/Match.ts"
 
 export type { SeatInput } from "../core/Rules.ts"
 
-/** How the match stands. `winner` is set while a winner is to be celebrated; `over` when nothing more will happen. */
+/**
+ * The scores and result of a game. `winner` is set while a win is being shown, and `over` once the game has finished.
+ */
 export interface Outcome {
   readonly standings: ReadonlyArray<{ readonly seat: SeatId; readonly score: number; readonly gamesWon: number }>
   readonly winner: SeatId | null
@@ -25,9 +27,9 @@ export interface Outcome {
 }
 
 /**
- * A player that the program plays. `think` is asked once per tick with the newest view and says what to want now, or
- * `null` to leave the last input in force. `memory` is the bot's own; bots run on the player's side and need not be
- * deterministic across machines, but use `random` (0 ≤ r < 1) for chance.
+ * A computer player. `think` is called once per tick with the latest view and returns the next input, or `null` to keep
+ * the previous one. `start` is its initial `memory`. Bots run on the client side and need not be deterministic across
+ * machines, but should take random numbers from `random` (0 ≤ r < 1).
  */
 export interface Bot<Input, View, Memory = any> {
   readonly start: Memory
@@ -39,51 +41,64 @@ export interface Bot<Input, View, Memory = any> {
   ) => { readonly input: Input | null; readonly memory: Memory }
 }
 
-/** What it adds to the rules that a room's fold goes by. */
+/** A complete game: its `Rules`, plus its identity, schemas and client-side features. Create one with `define`. */
 export interface Game<State = any, Input = any, View = any> extends Rules<State, Input> {
-  /** Told in the handshake; nodes of another game are refused. Lower case, digits and `-`. */
+  /** 1 to 48 lower-case letters, digits and `-`. Nodes that run a different game are refused. */
   readonly name: string
-  /** Counts changes of the rules; nodes with another version are refused. */
+  /** Increase it whenever the rules change. Nodes with a different version are refused. */
   readonly version: number
-  /** `tick`: the host ticks. `committed`: the room folds a Raft log and has no ticks of its own. */
+  /**
+   * With `tick`, the host advances the game at `tickRate`. With `committed`, inputs go through a Raft log and there is
+   * no clock.
+   */
   readonly ordering: "tick" | "committed"
   readonly seats: { readonly min: number; readonly max: number }
-  /** A game of matches, which begin for all players at once and end with a winner. Absent: people come and go as it is played. */
+  /**
+   * Set it for a game of matches, which start for all players at once and end with a winner. Without it, players can
+   * join and leave at any time.
+   */
   readonly match?: {
-    /** What a room's maker may choose: plain data. `initial` gets it. */
+    /**
+     * The schema of the options that a room's creator can choose. They must be plain data and are passed to `initial`.
+     */
     readonly Options: Schema.Schema<any>
     readonly defaults: RoomOptions
-    /** How many play a match; `max` is how many seats the room has. */
+    /** The number of players in a match. `max` is also the room's number of seats. */
     readonly players: (options: any) => { readonly min: number; readonly max: number }
-    /** What becomes of a player who stays away: the program plays on (`bot`), or the seat is given up (`forfeit`). */
+    /** What happens when a player stays away: a bot takes over (`bot`), or the player loses the seat (`forfeit`). */
     readonly absence: (options: any) => "bot" | "forfeit"
   }
-  /** Schemas of plain data: encoded and decoded form are the same. A state or input that does not fit is refused. */
+  /**
+   * `State` and `Input` must describe plain data, with the same encoded and decoded form. Values that do not match are
+   * refused.
+   */
   readonly State: Schema.Schema<State>
   readonly Input: Schema.Schema<Input>
-  /** What screens are sent: plain data, objects keyed by seat where there is one entry per seat (deltas are by key). */
+  /** Returns what clients are sent, as plain data. Key per-seat entries by seat, because deltas are computed by key. */
   readonly view: (state: State) => View
-  /** Of these views. With it screens are sent a tenth of the bytes; `Wire` says what makes them fewer still. */
+  /**
+   * The schema of the views. Providing it cuts client traffic to about a tenth, and `Wire` annotations cut it further.
+   */
   readonly View?: Schema.Schema<View>
   /**
-   * The view one tick later, if nobody does anything but what they do already. Screens are told only what comes otherwise: where
-   * it is wrong that takes bytes, and is shown all the same. Both ends compute it, so it goes by + − × ÷ and `Math.sqrt` alone.
-   * Default: `predict` for each seat.
+   * Extrapolates a view by one tick, assuming no new inputs. Clients are sent only the differences from this, so a
+   * wrong guess costs bandwidth but not correctness. Both ends compute it, so it must be deterministic like the rules.
+   * @default `predict`, applied to each seat
    */
   readonly ahead?: (view: View) => View
   readonly outcome: (state: State) => Outcome
   /**
-   * For prediction on the player's own screen: the view one tick later as far as this seat alone is concerned, with
-   * `inputs` (usually none or one) applied first. Must agree with `step` where nobody else interferes.
+   * Client-side prediction: advances a view by one tick for this seat, after applying `inputs` (usually none or one).
+   * It must agree with `step` as long as no other player interferes.
    */
   readonly predict?: (view: View, seat: SeatId, inputs: ReadonlyArray<Input>) => View
   readonly bot?: Bot<Input, View>
 }
 
-/** Any game, where its own types do not matter. */
+/** A game whose state, input and view types do not matter. */
 export type AnyGame = Game<any, any, any>
 
-/** How many seats a room with these options has; where the game fails to say, as many as any. */
+/** The number of seats in a room with these options. Falls back to `seats.max` if the game's `players` throws. */
 export const seatsMax = ({ match, seats }: AnyGame, options: RoomOptions | null): number => {
   try {
     return match?.players(options).max ?? seats.max
@@ -94,64 +109,88 @@ export const seatsMax = ({ match, seats }: AnyGame, options: RoomOptions | null)
 
 const isCountUpTo = (value: number, most: number): boolean => Number.isInteger(value) && value >= 1 && value <= most
 
-/** The first thing of a value that a schema does not take, and why. */
-const misfit = (error: ParseResult.ParseIssue): string => {
+/** Formats the first issue of a schema error. */
+const firstIssue = (error: ParseResult.ParseIssue): string => {
   const [first] = ParseResult.ArrayFormatter.formatIssueSync(error)
   return first === undefined ? "" : `: ${[first.path.join("."), first.message].filter(String).join(" ").slice(0, 200)}`
 }
 
-/** What is wrong with what the rules give, by its schema. */
-const given = (
+/** Runs a rule and describes the problem if it throws or its result does not match the schema. */
+const checkRule = (
   rule: "initial" | "view",
   schema: "State" | "View",
   take: () => Either.Either<unknown, ParseResult.ParseIssue>
 ) => {
   try {
     const found = take()
-    return Either.isRight(found) ? null : `its ${schema} does not take what ${rule} gives${misfit(found.left)}`
+    return Either.isRight(found)
+      ? null
+      : `the result of ${rule} does not match the ${schema} schema${firstIssue(found.left)}`
   } catch (thrown) {
     const [, at] = /\n\s+(at .*)/.exec(thrown instanceof Error ? thrown.stack ?? "" : "") ?? []
-    return `${rule} throws: ${thrown}${at === undefined ? "" : `, ${at}`}`
+    return `${rule} threw ${thrown}${at === undefined ? "" : `, ${at}`}`
   }
 }
 
 const exactly = (schema: Schema.Schema.AnyNoContext) => (value: unknown) =>
   ParseResult.validateEither(schema)(value, { onExcessProperty: "error" })
 
-/** What is wrong with the state that a room begins with. What its schema lacks would be gone on the way to another node. */
-const firstOf = ({ initial, match, State, View, view }: AnyGame): string | null =>
-  given("initial", "State", () => exactly(State)(initial(0, match?.defaults)))
-    ?? (View && given("view", "View", () => exactly(View)(view(initial(0, match?.defaults)))))
+/** Checks the initial state and view strictly, because fields missing from a schema would be lost in replication. */
+const checkInitial = ({ initial, match, State, View, view }: AnyGame): string | null =>
+  checkRule("initial", "State", () => exactly(State)(initial(0, match?.defaults)))
+    ?? (View && checkRule("view", "View", () => exactly(View)(view(initial(0, match?.defaults)))))
     ?? null
 
-/** What of the contract no type says. Each: what is wrong when it is so. */
-const wrongOf = (game: AnyGame): string | null => {
+/** Checks the parts of the contract that types cannot express. Returns the first problem, or null. */
+const problemOf = (game: AnyGame): string | null => {
   const { match, name, ordering, seats: { max, min }, tickRate, version } = game
-  if (!/^[a-z0-9-]{1,48}$/.test(name)) return "its name is not 1 to 48 of a-z, 0-9 and -"
-  if (!isCountUpTo(version, Number.MAX_SAFE_INTEGER)) return `its version is ${version}, no number from 1`
-  if (!isCountUpTo(tickRate, 240)) return `its tickRate is ${tickRate}, not 1 to 240`
+  if (!/^[a-z0-9-]{1,48}$/.test(name)) return "name must be 1 to 48 characters from a-z, 0-9 and -"
+  if (!isCountUpTo(version, Number.MAX_SAFE_INTEGER)) return `version is ${version}, but must be a positive integer`
+  if (!isCountUpTo(tickRate, 240)) return `tickRate is ${tickRate}, but must be an integer from 1 to 240`
   if (!isCountUpTo(min, max) || !Number.isInteger(max)) {
-    return `its seats are ${min} to ${max}, not 1 or more to as many or more`
+    return `seats are ${min} to ${max}, but must be integers with 1 <= min <= max`
   }
-  const first = firstOf(game)
+  const first = checkInitial(game)
   if (first !== null) return first
   if (match === undefined) return null
   if (ordering === "committed") {
-    return "it has matches, which go by the clock, and its ordering is committed: no clock goes there"
+    return "matches need a clock, so they cannot be used with the committed ordering"
   }
   const players = match.players(match.defaults)
-  if (!isCountUpTo(players.min, players.max)) return `a match has ${players.min} to ${players.max} players by default`
-  return players.max > max ? `a match has ${players.max} players by default, and a room ${max} seats` : null
+  if (!isCountUpTo(players.min, players.max)) {
+    return `a match has ${players.min} to ${players.max} players by default, but needs 1 <= min <= max`
+  }
+  return players.max > max ? `a match has ${players.max} players by default, but a room has only ${max} seats` : null
 }
 
 /**
- * The game, its types checked at the place where it is written.
+ * Defines a game, inferring its types and validating it.
+ * @example
+ * ```ts
+ * import { Schema } from "effect"
+ * import { define } from "hostless/games"
  *
- * @throws TypeError on what no room could play, and says what: a name, version, rate or seats out of bounds, a first
- *   state that throws or that `State` does not take, matches with `ordering: "committed"`, or more players than seats.
+ * const Clicks = define({
+ *   name: "clicks",
+ *   version: 1,
+ *   tickRate: 20,
+ *   ordering: "tick",
+ *   seats: { min: 1, max: 8 },
+ *   State: Schema.Int,
+ *   Input: Schema.Literal("click"),
+ *   initial: (): number => 0,
+ *   join: (total) => total,
+ *   leave: (total) => total,
+ *   step: (total, inputs) => total + inputs.length,
+ *   view: (total) => total,
+ *   outcome: () => ({ standings: [], winner: null, over: false })
+ * })
+ * ```
+ * @throws TypeError if the name, version, tick rate or seats are out of range, the initial state throws or does not
+ * match `State`, `match` is combined with `ordering: "committed"`, or a match has more players than seats.
  */
 export const define = <State, Input, View>(game: Game<State, Input, View>): Game<State, Input, View> => {
-  const wrong = wrongOf(game)
-  if (wrong !== null) throw new TypeError(`The game ${game.name} cannot be: ${wrong}.`)
+  const wrong = problemOf(game)
+  if (wrong !== null) throw new TypeError(`Invalid game "${game.name}": ${wrong}.`)
   return game
 }

@@ -1,12 +1,11 @@
 /**
- * Gather: squares on a field run for the three things that lie on it, and dash into each other to take what they have. Each is
- * a point; who holds five wears the crown, which is a point a second. 50 points win the round, and three rounds the game.
+ * Gather: players race for the three items on the field and dash into each other to steal them. Each item is worth a
+ * point. A player who holds five wears the crown, which earns a point a second. 50 points win a round, and three rounds
+ * win the game.
  *
- * Rows A12 to A17 of the features. The first Gather moved 10 px five times a second, put everyone at (0, 0) and scored
- * on equal coordinates only.
- *
- * Players and gatherables are squares, given by their upper left corner in pixels. A square moves by one of few fixed strides
- * per axis and tick, added and clamped, which every engine computes to the same bit: prediction agrees with the host exactly.
+ * Players and items ("gatherables") are squares, positioned by their top left corner in pixels. Each tick a square
+ * moves by one of a few fixed strides per axis. That needs only addition and clamping, which every engine computes
+ * identically, so prediction matches the host exactly.
  */
 import * as Random from "../core/Random.ts"
 import type { SeatId } from "../protocol/Ids.ts"
@@ -32,7 +31,7 @@ const step = (state: GatherState, inputs: ReadonlyArray<SeatInput<GatherInput>>)
   return moved.ticks > 1 ? { ...moved, ticks: moved.ticks - 1 } : nextRound(moved)
 }
 
-// --- coming and going ------------------------------------------------------------------------------------------------
+// --- joining and leaving ---------------------------------------------------------------------------------------------
 
 const initial = (seed: number): GatherState => {
   const nowhere: GatherPlace = { x: 0, y: 0 }
@@ -62,7 +61,7 @@ const leave = (state: GatherState, seat: SeatId): GatherState => {
   return { ...state, players, scoreboard }
 }
 
-/** Whoever goes or comes back stands still. */
+/** Marks a player as away or back. Either way the player stops moving. */
 const turnAway = (isAway: boolean) => (state: GatherState, seat: SeatId): GatherState => {
   const player = state.players[seat]
   if (player === undefined || (player.away ?? false) === isAway) return state
@@ -99,7 +98,10 @@ const ahead = (view: GatherView): GatherView => {
   return players === view.players ? view : viewWith(view, players)
 }
 
-/** The game. Its options are not used; see the head of this file for the rules. */
+/**
+ * Gather, a drop-in game for 1 to 16 players who race to collect items and steal them from each other. It has no
+ * options.
+ */
 export const Gather = define<GatherState, GatherInput, GatherView>({
   name: "gather",
   version: 2,

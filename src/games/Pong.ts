@@ -1,14 +1,14 @@
 /**
- * Pong, for two, three or four: each guards a side of the board, and the first to so many points wins the match.
+ * Pong for two to four players. Each guards one side of the board, and the first to reach the target score wins.
  *
- * Rows B13 and C2 of the features. The ball speeds up with every hit and leaves a paddle in the direction that tells where
- * it was met; see pong/Board for the measures and pong/Ball for its flight.
+ * The ball speeds up with every hit, and its angle depends on where it hits the paddle. See `pong/Board` for the
+ * dimensions and `pong/Ball` for the physics.
  *
- * - The match begins when as many have joined as the options say; until then paddles can be tried. Who joins later watches.
- * - A ball that reaches the edge of a guarded side is a point against that player. Of two, the other one scores. Of three
- *   or four, whoever of the others touched the ball last scores; if none of them has touched it since the serve, nobody.
- * - After a point the ball is served from the middle towards a guarded side, each as likely, after 90 ticks.
- * - A player who leaves is out of the match: the side becomes a wall. Who is left alone wins.
+ * - The match begins once all seats are taken. Until then players can try their paddles. Latecomers watch.
+ * - A player concedes when the ball reaches their edge. With two players the opponent scores. With more, the last
+ *   opponent to touch the ball scores, or nobody if no opponent has touched it since the serve.
+ * - 90 ticks after a point, the ball is served from the centre towards a random guarded side.
+ * - When a player leaves, their side becomes a wall. The last remaining player wins.
  */
 import { Record, Schema } from "effect"
 import * as Random from "../core/Random.ts"
@@ -33,13 +33,13 @@ import { type PongGoal, PongInput, PongOptions, type PongPaddle, PongState, Pong
 // --- paddles ---------------------------------------------------------------------------------------------------------
 
 type Paddles = PongView["paddles"]
-/** Which way each goes from now on who has said so. */
+/** The new direction of each seat that sent an input in this tick. */
 type Moves = ReadonlyMap<number, PongPaddle["move"]>
 
 const moveOf = (inputs: ReadonlyArray<PongInput>, before: PongPaddle["move"]): PongPaddle["move"] =>
   inputs.at(-1)?.move ?? before
 
-/** One tick of paddles: each as it was told last. Keeps the identity of those that rest. */
+/** Moves each paddle one tick in its latest direction. Paddles that do not change keep their identity. */
 const movePaddles = (paddles: Paddles, board: Board, guards: Guards, moves: Moves): Paddles => {
   let next: Record<string, PongPaddle> | null = null
   for (const seat in paddles) {
@@ -53,7 +53,7 @@ const movePaddles = (paddles: Paddles, board: Board, guards: Guards, moves: Move
   return next ?? paddles
 }
 
-/** After another has come: within the ranges that are left. */
+/** Moves paddles into their allowed ranges, which shrink when a neighbour joins. */
 const clampPaddles = (paddles: Paddles, board: Board): Paddles => {
   const guards = guardsOf(paddles)
   return Record.map(paddles, ({ at, move, side }): PongPaddle => ({ side, at: within(side, board, guards, at), move }))
@@ -63,7 +63,7 @@ const clampPaddles = (paddles: Paddles, board: Board): Paddles => {
 
 const seatsOf = (paddles: Paddles): ReadonlyArray<SeatId> => Object.keys(paddles).map((seat) => Number(seat) as SeatId)
 
-/** The next serve, or its direction drawn anew. */
+/** Starts a serve in a new random direction. */
 const serving = (state: PongState): PongState => {
   const [ball, random] = serve(state.random, boardOf(state.seats), guardsOf(state.paddles))
   return { ...state, phase: "serving", ball, random, serveIn: pongRules.serveTicks, rally: 0, touched: [] }
@@ -79,7 +79,7 @@ const over = (state: PongState, winner: SeatId): PongState => ({
   winner
 })
 
-/** Who scores when the ball got in there; null for nobody. */
+/** The seat that scores when seat `on` concedes, or null if nobody does. */
 const scorer = ({ paddles, touched }: PongView, on: SeatId): SeatId | null => {
   const others = seatsOf(paddles).filter((seat) => seat !== on)
   if (others.length === 1) return others[0]
@@ -104,7 +104,9 @@ const landed = <View extends PongView>(view: View, paddles: Paddles, { ball, hit
   return { ...view, paddles, ball, rally: view.rally + hits.length, touched }
 }
 
-/** A tick of everything but points: paddles first, then the ball. A ball that gets in stops at the edge. */
+/**
+ * Advances one tick without scoring: first the paddles, then the ball. A ball that reaches a goal stops at the edge.
+ */
 const advance = <View extends PongView>(
   view: View,
   moves: Moves
@@ -138,13 +140,13 @@ const step = (state: PongState, inputs: ReadonlyArray<SeatInput<PongInput>>): Po
   return goal === null ? view : score(view, goal)
 }
 
-/** The whole tick as far as it is known: others go on as they move now, and a ball that gets in waits at the edge. */
+/** Predicts a whole tick. Other paddles keep their direction, and a ball that reaches a goal waits at the edge. */
 const predict = (view: PongView, seat: SeatId, inputs: ReadonlyArray<PongInput>): PongView => {
   const own = view.paddles[seat]
   return own === undefined ? view : advance(view, new Map([[seat, moveOf(inputs, own.move)]])).view
 }
 
-// --- coming and going ------------------------------------------------------------------------------------------------
+// --- joining and leaving ---------------------------------------------------------------------------------------------
 
 const decodeOptions = Schema.decodeUnknownSync(PongOptions)
 
@@ -193,7 +195,7 @@ const leave = (state: PongState, seat: SeatId): PongState => {
 }
 
 const outcome = ({ paddles, phase, scores, winner }: PongState): Outcome => ({
-  // Asked for with every tick, and looked at now and then.
+  // A getter, because `outcome` is called every tick but the standings are rarely read.
   get standings() {
     return seatsOf(paddles)
       .map((seat) => ({ seat, score: scores[seat], gamesWon: seat === winner ? 1 : 0 }))
@@ -206,8 +208,8 @@ const outcome = ({ paddles, phase, scores, winner }: PongState): Outcome => ({
 const view = ({ random: _random, ...shown }: PongState): PongView => shown
 
 /**
- * The game. `initial` takes `PongOptions`, and throws a ParseError where they do not fit; see the head of this file for
- * the rules.
+ * Pong, a game of matches for two to four players. `initial` takes `PongOptions` and throws a ParseError if they are
+ * invalid.
  */
 export const Pong = define<PongState, PongInput, PongView>({
   name: "pong",

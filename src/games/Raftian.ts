@@ -1,15 +1,13 @@
 /**
  * Raftian: cities attack each other until one is left standing.
  *
- * Rows D2, D5 and D10 of the features. The first Raftian committed a bare target, knew no attacker and had no victory.
- *
- * The game folds a committed log and has no ticks of its own: `step` is one batch of commands, in their order, and nothing
- * depends on time. `join`, `away`, `back` and `leave` are the committed `add Z` and `del Z`.
- * - A city has 100 HP; a hit takes 30, the last one what is left. Who has none has fallen, for the rest of the round.
- * - A city is in the game while it stands, is there, and has not come too late. Only such cities attack and are attacked.
- * - A city that is away keeps its HP, and its claim to be the last one: that a node is silent decides no round.
- * - A round begins with its first hit; who joins later is in from the next one. The last city standing wins it, and is
- *   celebrated until somebody says `again`.
+ * The game runs on a committed Raft log and has no clock. `step` applies one batch of commands in order, and joining
+ * and leaving are log entries too.
+ * - A city has 100 HP and a hit takes up to 30. At 0 it has fallen for the rest of the round.
+ * - Only cities that are standing, present and part of the current round can attack or be attacked.
+ * - A city that is away keeps its HP and can still win, so a silent node never decides a round.
+ * - A round begins with its first hit, and later arrivals wait for the next. The last city standing wins, and the win
+ *   is shown until a player sends `again`.
  */
 import { Record } from "effect"
 import type { Profile, SeatId } from "../protocol/Ids.ts"
@@ -40,16 +38,16 @@ const withCity = (state: RaftianState, seat: SeatId, city: RaftianCity): Raftian
 })
 
 /**
- * What has happened, newest last, for those who tell it: a header says it in words, a scene shows it, each by number once.
- * The list is bounded; numbers grow by one and never restart, so that whoever missed some knows how many.
+ * Appends an event to the bounded list that the page shows as text and animations. Events are numbered consecutively
+ * and the numbers never restart, so a client can show each one once and count those it missed.
  */
-const tell = (state: RaftianState, event: RaftianEvent): RaftianState => {
+const record = (state: RaftianState, event: RaftianEvent): RaftianState => {
   const happened = state.happened + 1
   const happenings = [...state.happenings, { ...event, number: happened }].slice(-raftianRules.happeningsMax)
   return { ...state, happened, happenings }
 }
 
-/** Forgets those of whom nothing is left to tell. */
+/** Drops the profiles that the state no longer refers to. */
 const forget = (state: RaftianState): RaftianState => {
   const known = knownIn(state)
   const kept = Record.filter(state.people, (_, seat) => known.has(Number(seat)))
@@ -58,7 +56,7 @@ const forget = (state: RaftianState): RaftianState => {
 
 // --- rounds ----------------------------------------------------------------------------------------------------------
 
-/** The round is decided when one city is left that could win it. */
+/** Ends the round when only one city is left standing. */
 const decide = (state: RaftianState): RaftianState => {
   if (state.phase.name !== "fighting") return state
   const standing = seatsOf(state.cities).filter((seat) => stands(state.cities[seat]!))
@@ -66,10 +64,10 @@ const decide = (state: RaftianState): RaftianState => {
   const [winner] = standing as [SeatId]
   const city = state.cities[winner]!
   const won = withCity(state, winner, { ...city, gamesWon: city.gamesWon + 1 })
-  return tell({ ...won, phase: { name: "won", winner } }, { kind: "won", by: winner })
+  return record({ ...won, phase: { name: "won", winner } }, { kind: "won", by: winner })
 }
 
-/** Every city stands again, and those that waited are in. */
+/** Restores every city's HP and admits the cities that were waiting. */
 const nextRound = (state: RaftianState): RaftianState => {
   const cities = Record.map(
     state.cities,
@@ -83,18 +81,24 @@ const nextRound = (state: RaftianState): RaftianState => {
 const attack = (state: RaftianState, by: SeatId, on: SeatId): RaftianState => {
   const target = state.cities[on]
   if (state.phase.name === "won" || by === on || target === undefined || !isInGame(state.cities[by])) return state
-  // Told, so that who attacked learns what became of it.
-  if (!isInGame(target)) return tell(state, { kind: "missed", by, on })
+  // Record the miss, so that the attacker learns what happened.
+  if (!isInGame(target)) return record(state, { kind: "missed", by, on })
   const damage = Math.min(raftianRules.damage, target.hp)
   const hp = target.hp - damage
-  const hit = tell({ ...withCity(state, on, { ...target, hp }), phase: fighting }, { kind: "hit", by, on, damage, hp })
-  return hp > 0 ? hit : decide(tell(hit, { kind: "fell", by, on }))
+  const hit = record({ ...withCity(state, on, { ...target, hp }), phase: fighting }, {
+    kind: "hit",
+    by,
+    on,
+    damage,
+    hp
+  })
+  return hp > 0 ? hit : decide(record(hit, { kind: "fell", by, on }))
 }
 
 const again = (state: RaftianState, by: SeatId): RaftianState => {
   const city = state.cities[by]
   if (state.phase.name !== "won" || city === undefined || city.away) return state
-  return tell(nextRound(state), { kind: "again", by })
+  return record(nextRound(state), { kind: "again", by })
 }
 
 const step = (state: RaftianState, inputs: ReadonlyArray<SeatInput<RaftianInput>>): RaftianState => {
@@ -105,7 +109,7 @@ const step = (state: RaftianState, inputs: ReadonlyArray<SeatInput<RaftianInput>
   return next === state ? state : forget(next)
 }
 
-// --- coming and going ------------------------------------------------------------------------------------------------
+// --- joining and leaving ---------------------------------------------------------------------------------------------
 
 const initial = (): RaftianState => ({ cities: {}, phase: open, round: 1, happenings: [], happened: 0, people: {} })
 
@@ -116,13 +120,15 @@ const join = (state: RaftianState, seat: SeatId, { color, name }: Profile): Raft
   if (place < 0) return state
   const waits = state.phase.name === "open" ? {} : { waits: true as const }
   const joined = withCity(state, seat, { place, hp: raftianRules.hp, gamesWon: 0, ...waits })
-  return forget(tell({ ...joined, people: { ...state.people, [seat]: { name, color } } }, { kind: "joined", by: seat }))
+  return forget(
+    record({ ...joined, people: { ...state.people, [seat]: { name, color } } }, { kind: "joined", by: seat })
+  )
 }
 
 const leave = (state: RaftianState, seat: SeatId): RaftianState => {
   if (state.cities[seat] === undefined) return state
   const { [String(seat)]: _city, ...cities } = state.cities
-  const left = decide(tell({ ...state, cities }, { kind: "left", by: seat }))
+  const left = decide(record({ ...state, cities }, { kind: "left", by: seat }))
   const isDeserted = Object.keys(cities).length === 0 && left.phase.name !== "open"
   return forget(isDeserted ? nextRound(left) : left)
 }
@@ -130,14 +136,14 @@ const leave = (state: RaftianState, seat: SeatId): RaftianState => {
 const away = (state: RaftianState, seat: SeatId): RaftianState => {
   const city = state.cities[seat]
   if (city === undefined || city.away) return state
-  return forget(tell(withCity(state, seat, { ...city, away: true }), { kind: "away", by: seat }))
+  return forget(record(withCity(state, seat, { ...city, away: true }), { kind: "away", by: seat }))
 }
 
 const back = (state: RaftianState, seat: SeatId): RaftianState => {
   const city = state.cities[seat]
   if (city === undefined || !city.away) return state
   const { away: _away, ...here } = city
-  return forget(tell(withCity(state, seat, here), { kind: "back", by: seat }))
+  return forget(record(withCity(state, seat, here), { kind: "back", by: seat }))
 }
 
 const outcome = ({ cities, phase }: RaftianState): Outcome => ({
@@ -151,7 +157,9 @@ const outcome = ({ cities, phase }: RaftianState): Outcome => ({
   over: false
 })
 
-/** The game. Neither its seed nor options are used; see the head of this file for the rules. */
+/**
+ * Raftian, a game for 1 to 8 players in which every attack is committed to a Raft log. It uses no seed and no options.
+ */
 export const Raftian = define<RaftianState, RaftianInput, RaftianView>({
   name: "raftian",
   version: 1,

@@ -1,14 +1,14 @@
-/** What the games' schemas share. */
+/** Schemas shared by the built-in games. */
 import { Schema } from "effect"
 import { SeatId } from "../protocol/Ids.ts"
 
-/** What has more fields than it should is refused. */
+/** An annotation that rejects extra fields. */
 export const strict = { parseOptions: { onExcessProperty: "error" } } as const
 
 export const Seat = Schema.typeSchema(SeatId)
 const isSeat = Schema.is(SeatId)
 
-/** A record has an entry per seat, by its number. */
+/** A record keyed by seat number. */
 export const bySeat = <A>(value: Schema.Schema<A>) =>
   Schema.Record({
     key: Schema.String.pipe(Schema.filter((key) => String(Number(key)) === key && isSeat(Number(key)))),
@@ -18,7 +18,7 @@ export const bySeat = <A>(value: Schema.Schema<A>) =>
 export const Count = Schema.NonNegativeInt
 export const Ordinal = Schema.Int.pipe(Schema.positive())
 
-/** There or not: never `false`. */
+/** An optional flag that is either `true` or absent. */
 export const flag = Schema.optionalWith(Schema.Literal(true), { exact: true })
 
 const Word = Schema.Int.pipe(Schema.between(0, 0xffffffff))

@@ -1,4 +1,13 @@
-/** The contract of a game, and the games that come with the package. */
+/**
+ * The API for defining a game (start with `define`), and the built-in games.
+ * @example
+ * ```ts
+ * import { Pong } from "hostless/games"
+ *
+ * // Rules are pure functions, so they run without a node.
+ * const state = Pong.step(Pong.initial(42, { points: 3 }), [])
+ * ```
+ */
 export * as Random from "../core/Random.ts"
 export * as Wire from "../protocol/Wire.ts"
 export * from "./Game.ts"
@@ -34,8 +43,8 @@ import { Gather } from "./Gather.ts"
 import { Pong } from "./Pong.ts"
 import { Raftian } from "./Raftian.ts"
 
-/** The games that nodes can play, by name. */
+/** The built-in games, by name. */
 export const games: Readonly<Record<string, AnyGame>> = { gather: Gather, pong: Pong, raftian: Raftian }
 
-/** Those of them that tick: a host orders their events, and hands views on. */
+/** The built-in games that use `ordering: "tick"`. */
 export const tickGames: Readonly<Record<string, AnyGame>> = { gather: Gather, pong: Pong }

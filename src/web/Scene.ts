@@ -1,10 +1,10 @@
 /**
- * What the page asks of a game's scene: how to draw it, and what its players can want. The built-in scenes and those of
- * users get the same.
+ * The contract between the page and a game's scene, which draws the game and turns player actions into inputs. Built-in
+ * and custom scenes use the same API.
  *
- * A user's scene is one JavaScript module, given to the node by its file and served at `/scene.js`; its default export is
- * a `SceneModule`. It may import modules and pictures that lie beside it, by relative address, and nothing else: the
- * page's rules allow no other origin. Phaser comes with the stage.
+ * A custom scene is a JavaScript module that the node serves at `/scene.js`. Its default export is a `SceneModule`. It
+ * can import modules and images from its own directory by relative URL, but nothing else, because the page's content
+ * security policy allows no other origin. Phaser is available as `stage.Phaser`.
  */
 // oxlint-disable typescript/no-explicit-any -- defaults of type parameters: a table of scenes holds scenes of any games
 import type { Schema } from "effect"
@@ -14,35 +14,36 @@ import type { Stage as MatchStage } from "../protocol/Match.ts"
 
 export type { Point, Points } from "../core/smoothing/Smoothing.ts"
 
-/** What a scene needs of its game. A whole `Game` fits; so does `{ name }`. */
+/** The parts of a game that a scene needs. Pass a complete `Game`, or just `{ name }`. */
 export interface PlayedGame<Input = any, View = any> {
   readonly name: string
-  /** Ticks per second; the node's word counts if it says another. */
+  /** Ticks per second. The node's value takes precedence. */
   readonly tickRate?: number
   /**
-   * `committed`: each input is an act of its own, said once and never left out for a newer one, and views come only when
-   * something was committed. Default `tick`.
+   * With `committed`, each input is a separate command that a newer one never replaces, and views arrive only when
+   * something is committed.
+   * @default "tick"
    */
   readonly ordering?: "tick" | "committed"
-  /** What its views are (see games/Game): with it they come in few bytes. */
+  /** The schema of the views, which enables their compact encoding. See `Game.View`. */
   readonly View?: Schema.Schema<View>
-  /** What they are a tick later (see games/Game). */
+  /** Extrapolates a view by one tick. See `Game.ahead`. */
   readonly ahead?: (view: View) => View
-  /** With it, the own seat is shown where it will be when the host has heard (see games/Game). */
+  /** Enables client-side prediction for the local player. See `Game.predict`. */
   readonly predict?: (view: View, seat: any, inputs: ReadonlyArray<Input>) => View
 }
 
-/** A player as everybody sees it. */
+/** A player's public details. */
 export interface ScenePlayer {
   readonly seat: number
   readonly name: string
   /** `#rrggbb` */
   readonly color: string
-  /** Its node or screen has vanished; it may come back. */
+  /** Whether the player is disconnected but may return. */
   readonly away: boolean
-  /** Its node hosts the game now. */
+  /** Whether the player's node is the current host. */
   readonly hosts: boolean
-  /** The program plays here. */
+  /** Set if the player is a bot. */
   readonly bot?: true
 }
 
@@ -53,52 +54,52 @@ export interface Standing {
   readonly gamesWon: number
 }
 
-/** Colours of the page, as `#rrggbb`; they change with the player's light or dark preference. */
+/** The page's colours, as `#rrggbb`. They follow the player's light or dark preference. */
 export interface Theme {
   readonly dark: boolean
-  /** Behind everything. */
+  /** The page background. */
   readonly page: string
   /** The play field. */
   readonly field: string
   /** Text and outlines. */
   readonly ink: string
-  /** Text that steps back. */
+  /** Secondary text. */
   readonly quiet: string
-  /** What is to be gone for. */
+  /** Goals and things to collect. */
   readonly gold: string
-  /** What calls. */
+  /** Highlights that should draw attention. */
   readonly accent: string
 }
 
-/** One thing that may be chosen for a new room. */
+/** An option that can be chosen when creating a room. */
 export interface RoomChoice {
-  /** The option's name, as the game knows it. */
+  /** The option's key in the game's `Options`. */
   readonly option: string
   readonly label: string
   readonly choices: ReadonlyArray<{ readonly label: string; readonly value: string | number | boolean }>
 }
 
-/** What a new room is opened with, as the game takes it, and what of that may be chosen. */
+/** The default options of a new room, and those that its creator can change. */
 export interface RoomOptions {
   readonly defaults: { readonly [option: string]: string | number | boolean }
   readonly choices: ReadonlyArray<RoomChoice>
 }
 
-/** Where the player pushes, by arrows, WASD, thumb-stick or gamepad. */
+/** The direction held on the arrow keys, WASD, the on-screen stick or a gamepad. */
 export interface Direction {
   readonly dx: -1 | 0 | 1
   readonly dy: -1 | 0 | 1
 }
 
-/** What the player's hands do, and what comes of it. */
+/** Reads the player's controls and sends game inputs. */
 export interface SceneInput<Input = any> {
-  /** Where the player pushes now. */
+  /** The direction currently held. */
   readonly direction: Direction
-  /** Told of every change of direction; returns what ends that. */
+  /** Calls the listener on every change of direction. Returns a function that removes it. */
   readonly onDirection: (listener: (direction: Direction) => void) => () => void
-  /** Told when the first button is pressed: space, enter, a tap, the gamepad's south button. */
+  /** Calls the listener when the primary button is pressed: Space, Enter, a tap or the gamepad's south button. */
   readonly onPress: (listener: () => void) => () => void
-  /** What the seat wants from now on. Sent once, until another comes; nothing is sent while the page only watches. */
+  /** Sends an input for the local seat. Call it only when the input changes. Ignored while spectating. */
   readonly set: (input: Input) => void
 }
 
@@ -122,54 +123,58 @@ export type SoundName =
   | "fall"
   | "victory"
 
-/** Sounds made by the page; silent when the player has muted them. */
+/** Plays the page's synthesised sounds, unless the player has muted them. */
 export interface SceneSound {
-  /** `pitch` multiplies the frequency; by default 1. */
+  /** Plays a built-in sound. `pitch` multiplies its frequency and defaults to 1. */
   readonly play: (sound: SoundName, pitch?: number) => void
-  /** A tone of one's own: frequency in hertz, length in milliseconds. */
+  /** Plays a custom tone, with its frequency in hertz and its length in milliseconds. */
   readonly tone: (frequency: number, ms: number) => void
-  /** Quiet music below everything, until it is told otherwise. */
+  /** Turns the quiet background music on or off. */
   readonly music: (on: boolean) => void
 }
 
+/** The page's facilities, passed to a scene's `mount`. */
 export interface Stage<Input = any> {
   readonly Phaser: typeof PhaserTypes
-  /** Where to draw. Its size is the space that there is; it may change. */
+  /** The element to draw in. It fills the available space and may be resized. */
   readonly parent: HTMLElement
   readonly input: SceneInput<Input>
   readonly sound: SceneSound
-  /** The player wants little motion: nothing should move that need not. */
+  /** Whether the player prefers reduced motion. If so, avoid unnecessary animation. */
   readonly reducedMotion: () => boolean
   readonly theme: () => Theme
-  /** The own seat, or null while watching. */
+  /** The local player's seat, or null while spectating. */
   readonly seat: () => number | null
-  /** Says something to players who listen instead of looking. */
+  /** Announces text to screen readers. */
   readonly announce: (text: string) => void
 }
 
-/** What there is to be seen now. */
+/** Everything a scene needs to draw one frame. */
 export interface Frame<View = any> {
-  /** The newest view, gone on by the game's `ahead` where none has come since, with the own seat as predicted. */
+  /** The latest view, extrapolated with the game's `ahead` and with the local seat predicted. */
   readonly view: View
-  /** Where what `track` named is to be drawn: others smoothed, the own seat predicted. */
+  /** Where to draw the objects returned by `track`. Remote objects are smoothed and the local seat is predicted. */
   readonly points: Points
   readonly players: ReadonlyMap<number, ScenePlayer>
   readonly seat: number | null
-  /** The last event and tick that the node has confirmed: at once where anything is new, else ten times a second. */
+  /**
+   * The last event that the node confirmed; `clock` is its tick. Updated on every change, and at least ten times a
+   * second.
+   */
   readonly seq: number
   readonly clock: number
   readonly epoch: number
-  /** Where a Raft log says who hosts: its term, up to which entry it is committed here, how many vote. Else null. */
+  /** The Raft log that elects the host: its term, local commit index and number of voters. Null without Raft. */
   readonly log: { readonly term: number; readonly index: number; readonly voters: number } | null
-  /** The name of the node that hosts, or null when none is known. */
+  /** The host's name, or null if no host is known. */
   readonly host: string | null
-  /** Milliseconds without a newer view. Some are normal. */
+  /** Milliseconds since the last view arrived. Short gaps are normal. */
   readonly silentMs: number
-  /** No view comes, because there is no host or no connection: the game stands still. */
+  /** Whether the game is paused because there is no host or no connection. */
   readonly waiting: boolean
-  /** How the room's match stands, which the page tells itself; null where people come and go while the game is played. */
+  /** The stage of the match, which the page displays itself. Null for drop-in games, which have no matches. */
   readonly stage: MatchStage | null
-  /** Milliseconds of a clock that never goes back, and since the last frame. */
+  /** A monotonic clock in milliseconds. `passedMs` is the time since the previous frame. */
   readonly nowMs: number
   readonly passedMs: number
 }
@@ -177,48 +182,59 @@ export interface Frame<View = any> {
 export interface MountedScene<View = any> {
   /** Called once per drawn frame, before Phaser draws. */
   readonly update: (frame: Frame<View>) => void
-  /** The parent's size has changed. */
+  /** Called when the parent element's size changes. */
   readonly resize?: (width: number, height: number) => void
   readonly destroy: () => void
 }
 
-/** What holds for a scene, or follows from each view. */
+/** A constant, or a function that computes the value from each view. */
 export type Told<A, View> = A | ((view: View) => A)
 
-/** What a scene tells of its game, however it is drawn. */
+/** Describes a scene's game to the page, independently of how it is drawn. */
 export interface SceneDescription<Input = any, View = any> {
   readonly game: PlayedGame<Input, View>
-  /** Width by height of the field; the page makes room in this shape. Default 3:2. */
+  /**
+   * The field's width divided by its height. The page reserves space of this shape.
+   * @default 3 / 2
+   */
   readonly aspect?: Told<number, View>
   /**
-   * How players say what they want: by directions, which a thumb-stick gives too, or by pointing at things, which the scene
-   * takes from its parent element by itself. Default: directions.
+   * How the game is controlled. `directions` uses keys or a stick. With `pointing`, the scene handles pointer events on
+   * its parent element itself.
+   * @default "directions"
    */
   readonly hands?: "directions" | "pointing"
-  /** What a press does, where it does something: `dash`. */
+  /** The name of the primary button's action, such as `dash`, if it has one. */
   readonly press?: string
-  /** How to play with a keyboard, in a few words. Default: told for directions and a press. */
+  /** A short description of the keyboard controls. The default describes the directions and the primary button. */
   readonly keys?: Told<string, View>
-  /** What moves, and where it is. The own seat's object is named by the seat's number. Default: nothing. */
+  /**
+   * Returns the positions of the moving objects, by name. Name each player's object by its seat number. By default
+   * nothing is tracked.
+   */
   readonly track?: (view: View) => { readonly [name: string]: Point }
   /**
-   * What a player sees where `predict` puts it: the own object alone, or everything that is tracked, so that a ball and the
-   * paddle that meets it are shown at the same time. Default: the own object.
+   * Which objects are drawn at their predicted positions: only the local player's, or all tracked ones. Use
+   * `everything` so that, for example, a ball and the paddle that hits it are shown at the same moment.
+   * @default "own"
    */
   readonly predicts?: "own" | "everything"
-  /** How far prediction goes on while no view comes, in milliseconds. Default 750. */
+  /**
+   * How far prediction runs ahead while no views arrive, in milliseconds.
+   * @default 750
+   */
   readonly aheadMsMax?: number
-  /** What moved farther than this from one view to the next was put there by the rules, and is not smoothed. */
+  /** An object that moves farther than this between two views has been teleported, and is not smoothed. */
   readonly snapBeyond?: number
-  /** The scoreboard; none if not told. */
+  /** Returns the scoreboard. Without it, none is shown. */
   readonly standings?: (view: View) => ReadonlyArray<Standing>
-  /** Up to this, 2 to 10, scores are shown as a row of marks; else, or with null, as numbers. */
+  /** The maximum score. From 2 to 10, scores are shown as a row of marks; otherwise, or with null, as numbers. */
   readonly scoreMax?: Told<number | null, View>
-  /** For games of matches: how a room may be made. */
+  /** For games of matches: the options offered when creating a room. */
   readonly roomOptions?: RoomOptions
-  /** For games of matches: the seat that has won, once one has. */
+  /** For games of matches: returns the winning seat, or null until there is one. */
   readonly winner?: (view: View) => number | null
-  /** How the game is won, in a few words. */
+  /** A short description of how to win. */
   readonly goal?: Told<string, View>
 }
 
@@ -226,5 +242,18 @@ export interface SceneModule<Input = any, View = any> extends SceneDescription<I
   readonly mount: (stage: Stage<Input>) => MountedScene<View>
 }
 
-/** Checks the contract's types at the place where a scene is written. */
+/**
+ * Returns the scene unchanged, inferring and checking its types.
+ * @example
+ * ```ts
+ * export default defineScene({
+ *   game: { name: "clicks" },
+ *   press: "click",
+ *   mount: ({ input, parent }) => ({
+ *     update: ({ view }) => void (parent.textContent = `${view} clicks`),
+ *     destroy: input.onPress(() => input.set("click"))
+ *   })
+ * })
+ * ```
+ */
 export const defineScene = <Input, View>(scene: SceneModule<Input, View>): SceneModule<Input, View> => scene

@@ -1,65 +1,65 @@
 /**
- * Who plays Gather when no human does: runs for what it reaches before the others, goes after whoever has more than it can
- * find on the field, and away from all with the crown. It takes a human's time to notice, is sometimes wrong about what is
- * best, and steers without a tremble even where its view is some ticks old.
+ * Gather's bot. It runs for items that it can reach first, chases players when that pays better, and flees while it
+ * wears the crown. It has a human reaction time, sometimes picks the second-best target, and steers without jitter even
+ * when its view is a few ticks old.
  */
 import type { Bot } from "../Game.ts"
 import { gatherRules, xMax, yMax } from "./Field.ts"
 import type { GatherInput, GatherPlace, GatherPlayer, GatherView } from "./Schemas.ts"
 import { takesPart } from "./Scoring.ts"
 
-/** What it runs for: a place, or the player who was there. */
+/** A target: a position, with the seat of the player there if the bot is chasing one. */
 interface Aim extends GatherPlace {
   readonly prey?: string
 }
 
-/** What a bot keeps in mind. Plain data. */
+/** The bot's state between ticks. */
 export interface GatherBotMemory {
-  /** Null when it has nothing to run for. What lay there may be gone by now. */
+  /** The current target, or null. The item there may be gone by now. */
   readonly aim: Aim | null
-  /** Ticks until it acts on what it has noticed; null while nothing calls for a change. */
+  /** Ticks until it reacts to a better target, or null if there is none. */
   readonly reactTicks: number | null
-  /** It stops on an axis once it is as near as this to its aim on it, in pixels: a hand of its own per aim. */
+  /** It stops moving along an axis within this many pixels of its target. Chosen at random for each target. */
   readonly stopWithin: number
-  /** What it asked for last. */
+  /** The last input it sent. */
   readonly asked: GatherInput
-  /** Ticks for which the view has shown another direction than the one asked for. */
+  /** For how many ticks the view has not shown the direction it wants. */
   readonly unheardTicks: number
 }
 
-/** A human's reaction, 150 to 350 ms. */
+/** A human reaction time. */
 const reactMsMin = 150
 const reactMsMax = 350
 
-/** Another aim must be nearer by so much (in time) to be worth a change of mind. */
+/** A new target must be this much quicker to reach before the bot switches to it. */
 const changeOfMindMs = 250
 
-/** How much worse (in time) it rates a gatherable that another player reaches first. */
+/** The cost penalty for an item that another player would reach first. */
 const lostRaceMs = 1500
 
 /**
- * How much worse (in time) it rates a player than a gatherable, and how much better whoever wears the crown. Where another is
- * nearer, that one may go.
+ * The cost penalty for chasing a player, the bonus if that player wears the crown, and the penalty if a rival is
+ * closer.
  */
 const chaseMs = 1200
 const crownMs = 3200
 const otherChasesMs = 4000
 
-/** Out of breath it goes after nobody, unless it has caught it by the time that it is there. */
+/** It chases nobody while more than this much of its dash cooldown remains. */
 const breathlessMs = 600
 
-/** One in so many choices is its second best. */
+/** On average, one in this many choices is the second-best target. */
 const choicesPerMistake = 12
 
-/** It asks again when the view still shows another direction after so long: the input was lost, or its seat was away. */
+/** It resends an input that the view has not shown after this long, since the input was lost or its seat was away. */
 const askAgainMs = 500
 
-/** Pixels. All below the side of a square, so that it never rests beside a gatherable without touching it. */
+/** In pixels. All are less than a square's side, so the bot never stops next to an item without touching it. */
 const stopWithinMin = 3
 const stopWithinMax = 12
 const startBeyond = 16
 
-/** It dashes at a player who is so near, in pixels from edge to edge. */
+/** It dashes at a player within this many pixels, edge to edge. */
 const dashWithin = 40
 
 const still: GatherInput = { dx: 0, dy: 0 }
@@ -75,11 +75,11 @@ const start: GatherBotMemory = {
 const ticks = (ms: number): number => Math.round((ms / 1000) * gatherRules.tickRate)
 const stride = gatherRules.speed / gatherRules.tickRate
 
-/** From edge to edge, on the axis on which they are farther apart. */
+/** The edge-to-edge distance along the axis on which the squares are farther apart. */
 const gap = (a: GatherPlace, b: GatherPlace): number =>
   Math.max(0, Math.abs(a.x - b.x) - gatherRules.square, Math.abs(a.y - b.y) - gatherRules.square)
 
-/** How many ticks it takes to touch a place: along the diagonal first, at the same speed, then straight. */
+/** The ticks needed to touch a position, running diagonally first and then straight. */
 const travelTicks = (from: GatherPlace, to: GatherPlace): number => {
   const across = Math.max(0, Math.abs(to.x - from.x) - gatherRules.square)
   const down = Math.max(0, Math.abs(to.y - from.y) - gatherRules.square)
@@ -90,7 +90,7 @@ const travelTicks = (from: GatherPlace, to: GatherPlace): number => {
 interface Scene {
   readonly view: GatherView
   readonly me: GatherPlayer
-  /** Who plays too, by seat. */
+  /** The other active players. */
   readonly rivals: ReadonlyArray<readonly [seat: string, player: GatherPlayer]>
   readonly isCrowned: boolean
 }
@@ -98,30 +98,30 @@ interface Scene {
 const rivalTicks = ({ rivals }: Scene, place: GatherPlace): number =>
   rivals.reduce((least, [, rival]) => Math.min(least, travelTicks(rival, place)), Infinity)
 
-interface Wish {
+interface Candidate {
   readonly aim: Aim
-  /** How little it likes to run there, in ticks. */
+  /** The cost of this target, in ticks. Lower is better. */
   readonly cost: number
 }
 
-/** Places to run to with the crown: the farther from all others, the better. */
+/** Positions to flee to with the crown. The bot prefers those far from its rivals. */
 const refuges: ReadonlyArray<GatherPlace> = [0.1, 0.5, 0.9].flatMap((across) =>
   [0.1, 0.5, 0.9].map((down) => ({ x: Math.round(xMax * across), y: Math.round(yMax * down) }))
 )
 
-const escapes = (scene: Scene): ReadonlyArray<Wish> =>
+const escapes = (scene: Scene): ReadonlyArray<Candidate> =>
   refuges.map((aim) => ({ aim, cost: travelTicks(scene.me, aim) / 2 - rivalTicks(scene, aim) }))
 
-const gains = (scene: Scene): ReadonlyArray<Wish> => {
+const gains = (scene: Scene): ReadonlyArray<Candidate> => {
   const { me, rivals, view } = scene
-  const found = view.gatherables.map((aim): Wish => {
+  const found = view.gatherables.map((aim): Candidate => {
     const [mine, theirs] = [travelTicks(me, aim), rivalTicks(scene, aim)]
     return { aim, cost: mine < theirs ? mine : mine + ticks(lostRaceMs) + (mine - theirs) }
   })
   const prey = (me.rest ?? 0) > ticks(breathlessMs) ? [] : rivals.filter(([seat]) => view.scoreboard[seat]!.held > 0)
   return [
     ...found,
-    ...prey.map(([seat, place]): Wish => {
+    ...prey.map(([seat, place]): Candidate => {
       const mine = travelTicks(me, place)
       const isOthers = rivals.some(([other, rival]) => other !== seat && travelTicks(rival, place) < mine)
       const bonus = view.crown === Number(seat) ? ticks(crownMs) : 0
@@ -131,16 +131,18 @@ const gains = (scene: Scene): ReadonlyArray<Wish> => {
   ]
 }
 
-/** Its aims from the most to the least inviting; the one that it has is given up for a much better one only. */
-const wishes = (scene: Scene, aim: Aim | null): ReadonlyArray<Aim> =>
+/** The possible targets, best first. The current target gets a bonus, so that only a much better one replaces it. */
+const rankedAims = (scene: Scene, aim: Aim | null): ReadonlyArray<Aim> =>
   (scene.isCrowned ? escapes(scene) : gains(scene))
-    .map((wish) => sameAim(wish.aim, aim) ? { ...wish, cost: wish.cost - ticks(changeOfMindMs) } : wish)
+    .map((candidate) =>
+      sameAim(candidate.aim, aim) ? { ...candidate, cost: candidate.cost - ticks(changeOfMindMs) } : candidate
+    )
     .sort((a, b) => a.cost - b.cost)
-    .map((wish) => wish.aim)
+    .map((candidate) => candidate.aim)
 
-/** Notices, waits out its reaction, changes its mind. */
+/** Switches to a better target once the reaction time has passed. */
 const decide = (scene: Scene, memory: GatherBotMemory, random: () => number): GatherBotMemory => {
-  const [best = null, second = null] = scene.view.phase.name === "celebrating" ? [] : wishes(scene, memory.aim)
+  const [best = null, second = null] = scene.view.phase.name === "celebrating" ? [] : rankedAims(scene, memory.aim)
   if (sameAim(best, memory.aim)) return memory.reactTicks === null ? memory : { ...memory, reactTicks: null }
   if (memory.reactTicks === null) {
     const reactTicks = ticks(reactMsMin) + Math.floor(random() * (ticks(reactMsMax) - ticks(reactMsMin) + 1))
@@ -157,7 +159,7 @@ const sameAim = (a: Aim | null, b: Aim | null): boolean =>
 
 const sameInput = (a: GatherInput, b: GatherInput): boolean => a.dx === b.dx && a.dy === b.dy && a.dash === b.dash
 
-/** Whether whom it is after is near enough for a dash. */
+/** Whether the player it is chasing is within dash range. */
 const wantsDash = ({ isCrowned, me, view }: Scene, { aim }: GatherBotMemory): boolean => {
   const prey = aim?.prey === undefined ? undefined : view.players[aim.prey]
   return prey !== undefined && !isCrowned && me.rest === undefined && gap(me, prey) < dashWithin
@@ -171,13 +173,13 @@ const steer = (scene: Scene, memory: GatherBotMemory): GatherInput => {
   const dx = alongAxis(at.x - me.x, asked.dx, stopWithin)
   const dy = alongAxis(at.y - me.y, asked.dy, stopWithin)
   if (!wantsDash(scene, memory)) return { dx, dy }
-  // On top of another any direction will do.
+  // A dash needs a direction. Directly on top of the target, any will do.
   return dx === 0 && dy === 0 ? { dx: 1, dy, dash: true } : { dx, dy, dash: true }
 }
 
 /**
- * Where to run on one axis. It starts only beyond `startBeyond` and stops only within `stopWithin`, which is less: a
- * view up to 8 ticks old makes it run a little too far, but not back and forth.
+ * The direction to run along one axis, with hysteresis: the bot starts beyond `startBeyond` and stops within the
+ * smaller `stopWithin`. A view up to 8 ticks old makes it overshoot slightly but not oscillate.
  */
 const alongAxis = (offset: number, asked: -1 | 0 | 1, stopWithin: number): -1 | 0 | 1 => {
   const towards = offset < 0 ? -1 : 1

@@ -1,33 +1,37 @@
-/** What Gather's rules measure by. Lengths in pixels, speed in pixels per second, times in ticks. */
+/** Gather's constants. Lengths are in pixels, speeds in pixels per second and times in ticks. */
 export const gatherRules = {
   width: 600,
   height: 400,
-  /** The side of players and gatherables alike. */
+  /** The side length of players and items. */
   square: 20,
   tickRate: 60,
   speed: 150,
-  /** A dash is so many times as fast, for so long; then it takes so long to catch one's breath. */
+  /** A dash multiplies the speed by `dashFactor` for `dashTicks`, followed by a cooldown of `breathTicks`. */
   dashFactor: 3,
   dashTicks: 9,
   breathTicks: 111,
   gatherables: 3,
-  /** So many points win the round: one for everything that one gets hold of, and one for each second with the crown. */
+  /** The points that win a round. Each item collected or stolen is a point, as is each second with the crown. */
   pointsToWin: 50,
-  /** One can hold so many gatherables. Who does wears the crown, which weighs: it makes so much slower. */
+  /**
+   * The most items a player can hold. Holding this many earns the crown, which multiplies the speed by `crownFactor`.
+   */
   handful: 5,
   crownFactor: 0.9,
-  /** So many rounds win the game, or the most of so many; where several have the most, they play a final. */
+  /**
+   * The rounds needed to win the game. Otherwise the leader after `rounds` rounds wins, and tied leaders play a final.
+   */
   roundsToWin: 3,
   rounds: 5,
-  /** For how long is celebrated who has won a round, and who the game: 3 s and 10 s. */
+  /** How long the winner of a round (3 s) and of the game (10 s) is shown. */
   celebrationTicks: 180,
   triumphTicks: 600,
   seatsMax: 16,
-  /** No player appears with its centre nearer than this to another's. */
+  /** The minimum centre-to-centre distance from other players when a player spawns. */
   spawnDistanceMin: 50
 } as const
 
-/** How far right and down a square goes. */
+/** The largest coordinates that a square can have. */
 export const xMax = gatherRules.width - gatherRules.square
 export const yMax = gatherRules.height - gatherRules.square
 
@@ -42,5 +46,5 @@ export const overlap = (a: Place, b: Place): boolean =>
 
 export const distanceSquared = (a: Place, b: Place): number => (a.x - b.x) * (a.x - b.x) + (a.y - b.y) * (a.y - b.y)
 
-/** Places are multiples of 1/1024 px: sums of them are exact, and short on a wire. */
+/** Rounds to a multiple of 1/1024 px. Sums of such positions are exact and encode compactly. */
 export const onLattice = (pixels: number): number => Math.round(pixels * 1024) / 1024

@@ -1,12 +1,12 @@
-/** Where things and players appear: clear of all that is there. */
+/** Chooses free positions for new items and players. */
 import * as Random from "../../core/Random.ts"
 import { distanceSquared, gatherRules, overlap, xMax, yMax } from "./Field.ts"
 import type { GatherPlace, GatherState } from "./Schemas.ts"
 
-/** 18 squares, the most there can be, cover under ⅛ of all positions: so many draws fail once in 10^28 times. */
+/** At most 18 other squares block under ⅛ of all positions, so all of these draws fail only once in 10^28 times. */
 const placementDrawsMax = 32
 
-/** A place that overlaps none of `taken`, each as likely. */
+/** A uniformly random position that overlaps none of `taken`. */
 const freePlace = (
   random: Random.Random,
   taken: ReadonlyArray<GatherPlace>
@@ -19,14 +19,17 @@ const freePlace = (
     next = afterY
     if (isFree({ x, y })) return [{ x, y }, next]
   }
-  // Of 600 places side by side each of the 18 squares covers at most four, so one is free.
+  // Fall back to a grid of 600 cells. Each of the 18 squares blocks at most four, so one is free.
   for (let x = 0; x <= xMax; x += gatherRules.square) {
     for (let y = 0; y <= yMax; y += gatherRules.square) if (isFree({ x, y })) return [{ x, y }, next]
   }
   throw new RangeError("Gather: no free place on the field")
 }
 
-/** Puts the gatherables that `moves` tells to new places, clear of all players (those away too: they may be back). */
+/**
+ * Moves the items selected by `moves` to new positions, clear of all players, including those who are away and may
+ * return.
+ */
 export const replaceGatherables = (state: GatherState, moves: (place: GatherPlace) => boolean): GatherState => {
   if (!state.gatherables.some(moves)) return state
   const players = Object.values(state.players)
@@ -44,15 +47,15 @@ export const replaceGatherables = (state: GatherState, moves: (place: GatherPlac
 }
 
 /**
- * Where players appear: 16 places, 150 px apart across and 100 px down. As another player's centre is nearer than 50 px
- * to at most one of them, 15 players leave one that is far enough from all.
+ * The 16 spawn points, 150 px apart horizontally and 100 px vertically. A player is within 50 px of at most one of
+ * them, so 15 players always leave one that is far enough from everyone.
  */
 const spawnPlaces: ReadonlyArray<GatherPlace> = Array.from({ length: gatherRules.seatsMax }, (_, index) => ({
   x: (index % 4) * 150 + 65,
   y: Math.floor(index / 4) * 100 + 40
 }))
 
-/** The place that is farthest from the nearest player; of equal ones the first. */
+/** The spawn point farthest from its nearest player. Ties go to the first. */
 export const spawnPlace = (players: GatherState["players"]): GatherPlace => {
   const others = Object.values(players)
   const room = (place: GatherPlace): number => Math.min(...others.map((player) => distanceSquared(player, place)))

@@ -1,11 +1,11 @@
-/** How players run: by one of few fixed strides per axis and tick, so that prediction agrees with the host exactly. */
+/** Player movement. It uses a few fixed strides per axis and tick, so prediction matches the host exactly. */
 import type { SeatInput } from "../Game.ts"
 import { gatherRules, onLattice, xMax, yMax } from "./Field.ts"
 import type { GatherInput, GatherPlayer, GatherState } from "./Schemas.ts"
 
 const { breathTicks, crownFactor, dashFactor, dashTicks, speed, tickRate } = gatherRules
 
-/** On each axis: of a straight run and of a diagonal one. */
+/** The per-axis stride of a straight run and of a diagonal one. */
 const strides = (factor: number) => {
   const length = (speed / tickRate) * factor
   return { straight: onLattice(length), diagonal: onLattice(length * Math.sqrt(0.5)) }
@@ -16,7 +16,7 @@ const clamp = (value: number, max: number): number => value < 0 ? 0 : value > ma
 
 export const dashes = ({ rest = 0 }: GatherPlayer): boolean => rest > breathTicks
 
-/** What the player wants from now on. With the crown nobody starts to dash. */
+/** Applies an input to a player. The player with the crown cannot start a dash. */
 export const steer = (player: GatherPlayer, { dash, dx, dy }: GatherInput, isCrowned: boolean): GatherPlayer => {
   if (player.away) return player
   const starts = dash === true && !isCrowned && player.rest === undefined && (dx !== 0 || dy !== 0)
@@ -24,7 +24,7 @@ export const steer = (player: GatherPlayer, { dash, dx, dy }: GatherInput, isCro
   return { ...player, dx, dy, ...(starts && { rest: dashTicks + breathTicks }) }
 }
 
-/** One tick of running. */
+/** Moves a player by one tick. */
 export const run = (player: GatherPlayer, isCrowned: boolean): GatherPlayer => {
   const { dx, dy, rest } = player
   if (rest === undefined && dx === 0 && dy === 0) return player
@@ -36,7 +36,7 @@ export const run = (player: GatherPlayer, isCrowned: boolean): GatherPlayer => {
   return x === player.x && y === player.y ? player : { x, y, dx, dy }
 }
 
-/** A tick of all of them. Keeps the identity of those that rest. */
+/** Applies the inputs and moves all players by one tick. Players who do not change keep their identity. */
 export const runAll = (
   { crown, players }: Pick<GatherState, "crown" | "players">,
   inputs: ReadonlyArray<SeatInput<GatherInput>>

@@ -1,4 +1,4 @@
-/** What Gather lets in: inputs, and states as the rules can bring them about. */
+/** Gather's schemas for inputs, views and states. */
 import { Schema } from "effect"
 import * as Wire from "../../protocol/Wire.ts"
 import { bySeat, Count, flag, Random, Seat, strict } from "../Schemas.ts"
@@ -10,10 +10,10 @@ const { breathTicks, celebrationTicks, dashTicks, handful, pointsToWin, rounds, 
 const Direction = Schema.Literal(-1, 0, 1).annotations(Wire.rare)
 const direction = { dx: Direction, dy: Direction }
 
-/** Where to run, by axis; in force until the next. */
+/** The direction to run on each axis. It applies until the next input. */
 export const GatherInput = Schema.Struct({
   ...direction,
-  /** Dash there, once. Whoever stands still, or is out of breath, does not. */
+  /** Dashes once in that direction. Ignored while standing still or during the cooldown. */
   dash: flag
 }).annotations(strict)
 export interface GatherInput extends Schema.Schema.Type<typeof GatherInput> {}
@@ -32,9 +32,11 @@ export interface GatherPlace extends Schema.Schema.Type<typeof Place> {}
 const Player = Schema.Struct({
   ...place,
   ...direction,
-  /** Ticks until it can dash; above `breathTicks` it does. Absent while it can. */
+  /**
+   * Ticks until the player can dash again, or absent if it can now. Above `breathTicks` the dash is still in progress.
+   */
   rest: Schema.optionalWith(Schema.Int.pipe(Schema.between(1, dashTicks + breathTicks)), { exact: true }),
-  /** Its node or screen has vanished: it stands still and gathers nothing. Absent while it plays. */
+  /** Set while the player is disconnected, and so neither moves nor collects. */
   away: flag.annotations(Wire.rare)
 })
 export interface GatherPlayer extends Schema.Schema.Type<typeof Player> {}
@@ -42,9 +44,9 @@ export interface GatherPlayer extends Schema.Schema.Type<typeof Player> {}
 const Score = Schema.Struct({
   /** Points in this round. */
   score: Schema.Int.pipe(Schema.between(0, pointsToWin)),
-  /** How many gatherables it has: others may take them, its points stay. */
+  /** The number of items held. Others can steal them, but the points they earned remain. */
   held: Schema.Int.pipe(Schema.between(0, handful)),
-  /** Rounds won in this game, and in all. */
+  /** Rounds won in this game. `gamesWon` counts rounds won across all games. */
   rounds: Schema.Int.pipe(Schema.between(0, roundsToWin)),
   gamesWon: Count
 })
@@ -52,22 +54,22 @@ export interface GatherScore extends Schema.Schema.Type<typeof Score> {}
 
 const Phase = Schema.Union(
   Schema.Struct({ name: Schema.Literal("playing") }),
-  /** The winner may have left while it is celebrated. */
+  /** The winner may have left in the meantime. */
   Schema.Struct({ name: Schema.Literal("celebrating"), winner: Seat, of: Schema.Literal("round", "game") })
 )
 export type GatherPhase = typeof Phase.Type
 
-/** What screens are sent. `players` changes with every tick that somebody runs in, the rest rarely. */
+/** The view that clients receive. `players` changes whenever someone moves; the rest rarely changes. */
 export const GatherView = Schema.Struct({
   players: bySeat(Player),
-  /** Always three. One that was gathered gives its index to the one that appears for it. */
+  /** Always three items. A collected item's replacement takes its index. */
   gatherables: Schema.Array(Place).pipe(Schema.itemsCount(gatherRules.gatherables)).annotations(Wire.rare),
-  /** A line per player, those away included. */
+  /** One entry per player, including those who are away. */
   scoreboard: bySeat(Score).annotations(Wire.rare),
-  /** Who wears the crown. */
+  /** The seat that wears the crown. */
   crown: Schema.NullOr(Seat).annotations(Wire.rare),
   phase: Phase.annotations(Wire.rare),
-  /** Counts from 1 in each game; after the last comes the final. */
+  /** The round number within the game, from 1. The round after the last regular one is the final. */
   round: Schema.Int.pipe(Schema.between(1, rounds + 1)).annotations(Wire.rare)
 })
 export interface GatherView extends Schema.Schema.Type<typeof GatherView> {}
@@ -75,7 +77,7 @@ export interface GatherView extends Schema.Schema.Type<typeof GatherView> {}
 const State = Schema.Struct({
   ...GatherView.fields,
   random: Random,
-  /** Of the celebration, how many are left; else how many of a second the crown has been worn. */
+  /** While celebrating, the ticks remaining. Otherwise, the ticks of crown time towards the next point. */
   ticks: Count
 })
 export interface GatherState extends Schema.Schema.Type<typeof State> {}
@@ -92,7 +94,8 @@ export const GatherState: Schema.Schema<GatherState> = State.pipe(
     return seats.length <= gatherRules.seatsMax && lines.length === seats.length &&
       seats.every((seat, index) => lines[index] === seat) && ticksFit(state)
   }, {
-    message: () => "at most 16 players, a line on the scoreboard for each, and ticks as its phase has them",
+    message: () =>
+      "expected at most 16 players, one scoreboard entry for each, and ticks within the range of the phase",
     ...strict
   })
 )

@@ -1,4 +1,4 @@
-/** Who gets what: gatherables by touch or by a dash into another, the crown with a handful, points for each, and rounds. */
+/** Gather's scoring: collecting and stealing items, the crown, points and rounds. */
 import { Record } from "effect"
 import type { SeatId } from "../../protocol/Ids.ts"
 import { distanceSquared, gatherRules, overlap } from "./Field.ts"
@@ -10,7 +10,7 @@ const { breathTicks, celebrationTicks, handful, pointsToWin, rounds, roundsToWin
 
 export const playing: GatherPhase = { name: "playing" }
 
-/** Who takes part: in a final those of the players there who have won the most rounds, else all. */
+/** Whether a seat plays in this round. A final is only for the present players with the most round wins. */
 export const takesPart = ({ players, round, scoreboard }: GatherView, seat: string | number): boolean =>
   round <= rounds ||
   Object.keys(players).every((other) => players[other].away || scoreboard[other].rounds <= scoreboard[seat].rounds)
@@ -33,14 +33,14 @@ const win = (state: GatherState, winner: SeatId): GatherState => {
   }
 }
 
-/** A point, which may be the last that it takes. */
+/** Awards a point, which may win the round. */
 const point = (state: GatherState, seat: SeatId): GatherState => {
   const score = state.scoreboard[seat].score + 1
   const next = withLine(state, seat, { score })
   return score === pointsToWin ? win(next, seat) : next
 }
 
-/** Something to hold, as far as there is a hand for it, and a point in any case. */
+/** Awards a point, and the item too if the player can hold another. */
 const get = (state: GatherState, seat: SeatId): GatherState => {
   const { held } = state.scoreboard[seat]
   return point(held < handful ? withLine(state, seat, { held: held + 1 }) : state, seat)
@@ -51,7 +51,7 @@ const canWear = ({ players, scoreboard }: GatherState, seat: string | number): b
 
 // --- dashing into others ---------------------------------------------------------------------------------------------
 
-/** Whom a dash takes something from: of those that it touches the nearest, of equally near ones the lowest seat. */
+/** The nearest player that a dashing player touches and can steal from. Ties go to the lowest seat. */
 const victimOf = (state: GatherState, seat: string): string | null => {
   const player = state.players[seat]
   let victim: string | null = null
@@ -68,8 +68,8 @@ const victimOf = (state: GatherState, seat: string): string | null => {
 }
 
 /**
- * Whoever dashes into another takes a gatherable from them, and the crown where that makes a handful; both are out of breath.
- * Of two who dash neither takes anything.
+ * A player who dashes into another steals an item, and the crown too if the victim wore it and the thief now holds
+ * five. Both then enter the dash cooldown. Two dashing players cannot steal from each other.
  */
 export const rob = (state: GatherState): GatherState => {
   let next = state
@@ -100,12 +100,12 @@ interface Touch {
 }
 
 /**
- * Who gets which gatherable in this tick, nearest first. A gatherable that several touch goes to the one whose centre is
- * nearest to its own, of equally near ones to the lowest seat.
+ * The items collected in this tick, nearest first. An item that several players touch goes to the one whose centre is
+ * nearest, and ties go to the lowest seat.
  */
 const touches = (state: GatherState): ReadonlyArray<Touch> => {
   const found: Array<Touch> = []
-  // Integer keys come in ascending order: the language promises it below 2^32 − 1, and seats are below 2^31.
+  // JavaScript iterates integer keys below 2^32 − 1 in ascending order, and seats are below 2^31.
   const seats = Object.keys(state.players)
   for (const place of state.gatherables) {
     let nearest: Touch | null = null
@@ -120,7 +120,7 @@ const touches = (state: GatherState): ReadonlyArray<Touch> => {
   return found.sort((a, b) => a.distance - b.distance || a.seat - b.seat)
 }
 
-/** Gives everybody what they touch, until one of them has won. */
+/** Awards each touched item, stopping if someone wins. */
 export const gather = (state: GatherState): GatherState => {
   let next = state
   for (const { place, seat } of touches(state)) {
@@ -132,14 +132,14 @@ export const gather = (state: GatherState): GatherState => {
 
 // --- the crown -------------------------------------------------------------------------------------------------------
 
-/** Whoever wears it does until they cannot; then another who can, of several the lowest seat. */
+/** The wearer keeps the crown while eligible. After that it goes to the lowest eligible seat. */
 const wearerOf = (state: GatherState): SeatId | null => {
   if (state.crown !== null && canWear(state, state.crown)) return state.crown
   for (const seat of Object.keys(state.players)) if (canWear(state, seat)) return Number(seat) as SeatId
   return null
 }
 
-/** A tick of wearing it. */
+/** Updates the crown and awards its wearer a point each second. */
 export const wear = (state: GatherState): GatherState => {
   if (state.phase.name !== "playing") return state
   const crown = wearerOf(state)
@@ -150,7 +150,7 @@ export const wear = (state: GatherState): GatherState => {
 
 // --- rounds ----------------------------------------------------------------------------------------------------------
 
-/** Everybody begins with nothing, and what there is to gather lies elsewhere, so that nobody can wait on it. */
+/** Resets the scores and moves all items, so that nobody can wait on top of one. */
 export const nextRound = (state: GatherState): GatherState => {
   const isNewGame = state.phase.name === "celebrating" && state.phase.of === "game"
   const scoreboard = Record.map(

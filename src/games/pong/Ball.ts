@@ -1,6 +1,6 @@
 /**
- * How Pong's ball moves. A tick's motion is swept: from one meeting with a paddle's face or an edge to the next, each at
- * its exact time within the tick, so that nothing is passed through at any speed.
+ * Pong's ball physics. Collision detection is continuous: the ball moves from one contact with a paddle or edge to the
+ * next, each at its exact time within the tick, so it never tunnels at any speed.
  */
 import * as Random from "../../core/Random.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
@@ -23,7 +23,7 @@ import {
   velocityFrom
 } from "./Board.ts"
 
-/** The speed after so many hits, by repeated multiplication. */
+/** The speed after each number of hits, computed by multiplication because `Math.pow` is not deterministic. */
 const speeds: ReadonlyArray<number> = (() => {
   const table: Array<number> = []
   for (let speed: number = pongRules.serveSpeed; speed < pongRules.speedMax; speed *= pongRules.speedGrowth) {
@@ -32,21 +32,21 @@ const speeds: ReadonlyArray<number> = (() => {
   return [...table, pongRules.speedMax]
 })()
 
-/** The ball's speed in pixels per tick after so many hits since the serve. */
+/** The ball's speed in pixels per tick after `hits` hits since the serve. */
 export const speedAfter = (hits: number): number => speeds[Math.min(hits, speeds.length - 1)]
 
 // --- serving ---------------------------------------------------------------------------------------------------------
 
 /**
- * How far a serve goes along the side that it goes to, per pixel towards it. None is flat: a paddle that rests in the
- * middle is missed by every one. On the square board all reach that side without a wall.
+ * The possible slopes of a serve, relative to the direction of the target side. None is flat, so every serve misses a
+ * paddle that rests in the middle. On the square board all of them reach the target side without a bounce.
  */
 const serveSlopes: ReadonlyArray<number> = [-0.6, -0.5, -0.4, -0.3, -0.2, 0.2, 0.3, 0.4, 0.5, 0.6]
 
-/** In the middle, at rest. */
+/** A stationary ball in the centre. */
 export const restingBall = ({ height, width }: Board): PongBall => ({ x: width / 2, y: height / 2, vx: 0, vy: 0 })
 
-/** In the middle, with the velocity of a serve towards a guarded side, each as likely. */
+/** A ball in the centre, aimed at a uniformly chosen guarded side. */
 export const serve = (
   random: Random.Random,
   board: Board,
@@ -62,23 +62,23 @@ export const serve = (
 
 // --- flying ----------------------------------------------------------------------------------------------------------
 
-/** What the ball meets next: a paddle's face (whether the paddle is there or not) or the board's edge. */
-interface Meeting {
+/** The ball's next contact: with the line of a paddle's face (wherever the paddle is) or with the board's edge. */
+interface Contact {
   readonly side: Side
   readonly depth: number
-  /** In ticks, from where the ball is. */
+  /** The time until the contact, in ticks. */
   readonly after: number
 }
 
-/** The last bits of a sum may put a ball behind a face that it has not reached: by less than this, in pixels. */
+/** The tolerance, in pixels, for rounding errors that put the ball just behind a face that it has not reached. */
 const rounding = 1e-9
 
 /**
- * The face of a guarded side counts for a ball that is before it and comes towards it: never for one that is behind, nor
- * one that was `missed` there in this tick. Of meetings at the same time the first side in order comes first.
+ * Finds the next contact. A guarded side's face counts only if the ball approaches it from the front and has not
+ * already `missed` the paddle there in this tick. Simultaneous contacts are resolved in the order of `sides`.
  */
-const nextMeeting = (ball: PongBall, board: Board, guards: Guards, missed: ReadonlyArray<Side>): Meeting | null => {
-  let next: Meeting | null = null
+const nextContact = (ball: PongBall, board: Board, guards: Guards, missed: ReadonlyArray<Side>): Contact | null => {
+  let next: Contact | null = null
   for (const side of sides) {
     const approach = approachTo(side, ball)
     if (!(approach > 0)) continue
@@ -100,37 +100,37 @@ const moved = (ball: PongBall, ticks: number): PongBall => ({
 const reflected = (side: Side, ball: PongBall): PongBall =>
   isAcross(side) ? { ...ball, vx: -ball.vx } : { ...ball, vy: -ball.vy }
 
-/** Its direction tells where the paddle was met: straight from its middle, steepest from its ends. */
+/** Bounces the ball off a paddle: straight from its middle, and most steeply from its ends. */
 const struck = (side: Side, ball: PongBall, at: number, speed: number): PongBall => {
   const slope = pongRules.slopeMax * ((along(side, ball) - at) / reach)
   const away = speed / Math.sqrt(1 + slope * slope)
   return { x: ball.x, y: ball.y, ...velocityFrom(side, away, away * slope) }
 }
 
-/** What comes of a tick of flight. */
+/** The result of one tick of flight. */
 export interface Flight {
   readonly ball: PongBall
-  /** Whose paddles it met, in that order. */
+  /** The seats whose paddles hit the ball, in order. */
   readonly hits: ReadonlyArray<SeatId>
-  /** The guarded side whose edge it reached, where it stops; null while it is in play. */
+  /** The guarded side at whose edge the ball stopped, or null if it is still in play. */
   readonly goal: Side | null
 }
 
-/** More than a tick can hold at the highest speed: a paddle and a wall in each of two corners. */
-const meetingsMax = 8
+/** More contacts than fit in a tick at top speed, which is at most a paddle and a wall in each of two corners. */
+const contactsMax = 8
 
-/** One tick of flight after so many hits, the paddles being where they are at the tick's end. */
+/** Moves the ball by one tick, using the paddles' positions at the end of the tick. */
 export const fly = (start: PongBall, board: Board, guards: Guards, hitsBefore: number): Flight => {
   let ball = start
   let left = 1
   const missed: Array<Side> = []
   const hits: Array<SeatId> = []
-  for (let meetings = 0; meetings < meetingsMax; meetings++) {
-    const meeting = nextMeeting(ball, board, guards, missed)
-    if (meeting === null || meeting.after > left) return { ball: moved(ball, left), hits, goal: null }
-    const { depth, side } = meeting
-    left -= meeting.after
-    ball = atDepth(side, board, moved(ball, meeting.after), depth)
+  for (let contacts = 0; contacts < contactsMax; contacts++) {
+    const contact = nextContact(ball, board, guards, missed)
+    if (contact === null || contact.after > left) return { ball: moved(ball, left), hits, goal: null }
+    const { depth, side } = contact
+    left -= contact.after
+    ball = atDepth(side, board, moved(ball, contact.after), depth)
     const guard = guards[side]
     if (guard === null) ball = reflected(side, ball)
     else if (depth === ballHalf) return { ball, hits, goal: side }
@@ -144,8 +144,8 @@ export const fly = (start: PongBall, board: Board, guards: Guards, hitsBefore: n
 }
 
 /**
- * Where along its side and in how many ticks a paddle can meet the ball, if nobody else does before; null if the ball goes
- * to another guarded side first, or has passed this one.
+ * Predicts where along `side`, and in how many ticks, a paddle can hit the ball. Returns null if the ball reaches
+ * another guarded side first or has already passed this one.
  */
 export const arrivalAt = (
   side: Side,
@@ -155,23 +155,22 @@ export const arrivalAt = (
 ): { readonly at: number; readonly ticks: number } | null => {
   let ball = start
   let ticks = 0
-  for (let meetings = 0; meetings < meetingsMax; meetings++) {
-    const meeting = nextMeeting(ball, board, guards, [])
-    if (meeting === null) return null
-    ticks += meeting.after
-    ball = atDepth(meeting.side, board, moved(ball, meeting.after), meeting.depth)
-    if (guards[meeting.side] !== null) {
-      return meeting.side === side && meeting.depth === faceDepth ? { at: along(side, ball), ticks } : null
+  for (let contacts = 0; contacts < contactsMax; contacts++) {
+    const contact = nextContact(ball, board, guards, [])
+    if (contact === null) return null
+    ticks += contact.after
+    ball = atDepth(contact.side, board, moved(ball, contact.after), contact.depth)
+    if (guards[contact.side] !== null) {
+      return contact.side === side && contact.depth === faceDepth ? { at: along(side, ball), ticks } : null
     }
-    ball = reflected(meeting.side, ball)
+    ball = reflected(contact.side, ball)
   }
   return null
 }
 
 /**
- * A ball that comes to a guarded side in bounded time. Only when a player has left can it be otherwise: between two walls,
- * with hardly any speed towards the sides that are guarded. Then its direction turns, as little as needed, at the same
- * speed.
+ * Makes sure that the ball reaches a guarded side in bounded time. After a player leaves, it could bounce between two
+ * walls almost for ever. In that case it is turned as little as necessary, at the same speed.
  */
 export const turnedToGuards = (ball: PongBall, guards: Guards): PongBall => {
   const across = guards.left !== null || guards.right !== null

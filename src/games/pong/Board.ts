@@ -1,26 +1,26 @@
 /**
- * What Pong measures by, and the geometry of its boards: a side is looked at from itself, as how far off, how fast towards
- * it and where along it, so that the rules are written once for all four.
+ * Pong's constants and board geometry. Positions are expressed relative to a side (distance from it, speed towards it,
+ * position along it), so the rules are written once for all four sides.
  */
 import type { SeatId } from "../../protocol/Ids.ts"
 
-/** Lengths in pixels, speeds in pixels per tick, times in ticks. */
+/** Pong's constants. Lengths are in pixels, speeds in pixels per tick and times in ticks. */
 export const pongRules = {
   tickRate: 60,
-  /** The side of the ball, a square. */
+  /** The side length of the square ball. */
   ball: 10,
   paddleLength: 80,
   paddleThickness: 10,
-  /** Between a paddle's back and its edge of the board. */
+  /** The gap between a paddle and its edge of the board. */
   paddleInset: 30,
   paddleSpeed: 5,
-  /** The ball's speed at a serve; each hit multiplies it, up to the most. */
+  /** The ball's initial speed. Each hit multiplies it by `speedGrowth`, up to `speedMax`. */
   serveSpeed: 6,
   speedGrowth: 1.06,
   speedMax: 15,
-  /** How far a ball goes along a side per pixel away from it, when it was met with a paddle's very end. */
+  /** The slope of a ball hit with the very end of a paddle: pixels along the side per pixel away from it. */
   slopeMax: 1.5,
-  /** From a point, or the last player's coming, to the serve: 1.5 s. */
+  /** The delay before a serve (1.5 s), after a point or after the last player joins. */
   serveTicks: 90,
   seatsMin: 2,
   seatsMax: 4,
@@ -29,7 +29,7 @@ export const pongRules = {
 
 export type Side = "left" | "right" | "top" | "bottom"
 
-/** In the order in which they are given to players. */
+/** The sides, in the order in which they are assigned to players. */
 export const sides: ReadonlyArray<Side> = ["left", "right", "top", "bottom"]
 
 export interface Board {
@@ -40,7 +40,7 @@ export interface Board {
 const boardOfTwo: Board = { width: 800, height: 400 }
 const squareBoard: Board = { width: 600, height: 600 }
 
-/** Two players face each other; three and four have a square with a side each. */
+/** Two players face each other on a wide board. Three or four get one side each of a square. */
 export const boardOf = (seats: number): Board => seats === 2 ? boardOfTwo : squareBoard
 
 /** The ball's centre, and its velocity per tick. */
@@ -51,7 +51,7 @@ export interface PongBall {
   readonly vy: number
 }
 
-/** Who guards a side, and where the paddle's middle is along it. */
+/** The seat that guards a side, and the position of its paddle's middle along that side. */
 export interface Guard {
   readonly seat: SeatId
   readonly at: number
@@ -66,19 +66,19 @@ export const paddleHalf = pongRules.paddleLength / 2
 /** How far from the edge the ball's centre is when the ball touches a paddle's face. */
 export const faceDepth = pongRules.paddleInset + pongRules.paddleThickness + ballHalf
 
-/** A paddle meets a ball whose centre is at most so far, along the side, from its middle. */
+/** The farthest that the ball's centre can be from a paddle's middle, along the side, and still be hit. */
 export const reach = paddleHalf + ballHalf
 
-/** The share of its speed with which a ball leaves a paddle's side, at least. */
+/** The minimum fraction of the ball's speed that is directed away from the paddle's side after a hit. */
 export const awayShareMin = 1 / Math.sqrt(1 + pongRules.slopeMax * pongRules.slopeMax)
 
-/** Whether balls come to a side along x. */
+/** Whether the ball approaches this side horizontally. */
 export const isAcross = (side: Side): boolean => side === "left" || side === "right"
 
-/** Whether a side is where its axis ends, not where it begins. */
+/** Whether the side is at the far end of its axis. */
 const isLast = (side: Side): boolean => side === "right" || side === "bottom"
 
-/** From the edge of a side to a place along its axis, and back. */
+/** Converts a distance from a side's edge to a board coordinate, or the reverse. */
 const mirrored = (side: Side, { height, width }: Board, at: number): number =>
   isLast(side) ? (isAcross(side) ? width : height) - at : at
 
@@ -86,7 +86,7 @@ const mirrored = (side: Side, { height, width }: Board, at: number): number =>
 export const depthTo = (side: Side, board: Board, { x, y }: PongBall): number =>
   mirrored(side, board, isAcross(side) ? x : y)
 
-/** How fast the ball comes towards a side; negative when it goes away from it. */
+/** The ball's speed towards a side. Negative if it is moving away. */
 export const approachTo = (side: Side, { vx, vy }: PongBall): number => {
   const speed = isAcross(side) ? vx : vy
   return isLast(side) ? speed : -speed
@@ -95,19 +95,19 @@ export const approachTo = (side: Side, { vx, vy }: PongBall): number => {
 /** Where the ball's centre is along a side. */
 export const along = (side: Side, ball: PongBall): number => isAcross(side) ? ball.y : ball.x
 
-/** The velocity that goes away from a side with one speed, and along it with another. */
+/** Builds a velocity from its components away from a side and along it. */
 export const velocityFrom = (side: Side, away: number, alongIt: number): Pick<PongBall, "vx" | "vy"> => {
   const speed = isLast(side) ? -away : away
   return isAcross(side) ? { vx: speed, vy: alongIt } : { vx: alongIt, vy: speed }
 }
 
-/** The ball at a depth from a side, elsewhere as it was. */
+/** Places the ball at distance `depth` from a side, leaving its other coordinate unchanged. */
 export const atDepth = (side: Side, board: Board, ball: PongBall, depth: number): PongBall => {
   const at = mirrored(side, board, depth)
   return isAcross(side) ? { ...ball, x: at } : { ...ball, y: at }
 }
 
-/** What the paddles' sides and places tell of the board. */
+/** Indexes the paddles by side. */
 export const guardsOf = (
   paddles: { readonly [seat: string]: { readonly side: Side; readonly at: number } }
 ): Guards => {
@@ -120,8 +120,9 @@ export const guardsOf = (
 }
 
 /**
- * How far a paddle's middle goes along its side. It keeps clear of the strip that a neighbouring paddle moves in, so that
- * two never overlap; whatever flies into that corner has passed the neighbour. Beside a wall it goes up to the wall.
+ * The range of a paddle's middle along its side. Next to a wall it extends to the wall. Next to another paddle it stops
+ * short of that paddle's lane, so the two never overlap; a ball that enters the corner has already passed the
+ * neighbour.
  */
 export const rangeOf = (side: Side, board: Board, guards: Guards): readonly [least: number, most: number] => {
   const [before, after, length]: readonly [Side, Side, number] = isAcross(side)
@@ -134,7 +135,7 @@ export const rangeOf = (side: Side, board: Board, guards: Guards): readonly [lea
   ]
 }
 
-/** As near to a place along a side as a paddle's middle goes. */
+/** Clamps a position to the paddle's range. */
 export const within = (side: Side, board: Board, guards: Guards, at: number): number => {
   const [least, most] = rangeOf(side, board, guards)
   return Math.max(least, Math.min(most, at))

@@ -1,57 +1,57 @@
 /**
- * Who plays Pong when no human does: sees a ball's flight a moment after it has changed, judges where it will arrive, the
- * better the nearer it is, and is never quite right. Good enough to keep a rally going, and beaten by fast, steep balls.
+ * Pong's bot. It reacts to each change in the ball's flight after a delay and estimates where the ball will arrive,
+ * with an error that shrinks as the ball approaches. It can keep a rally going but loses to fast, steep shots.
  */
 import type { Bot } from "../Game.ts"
 import { arrivalAt } from "./Ball.ts"
 import { boardOf, guardsOf, pongRules, rangeOf } from "./Board.ts"
 import type { PongInput, PongPaddle, PongView } from "./Schemas.ts"
 
-/** What a bot keeps in mind. Plain data. */
+/** The bot's state between ticks. */
 export interface PongBotMemory {
-  /** The flight that it has noticed, as `serves/rally`. */
+  /** Identifies the flight it last noticed, as `serves/rally`. */
   readonly flight: string
-  /** Ticks until it looks where the ball goes. */
+  /** Ticks until it next estimates the ball's path. */
   readonly lookIn: number
-  /** How wrong it is about this flight: a factor, −1 to 1 but for lapses. */
+  /** Its error factor for this flight: between −1 and 1, or larger in a lapse. */
   readonly error: number
-  /** Where it means to meet the ball, in pixels from the paddle's middle. */
+  /** Where it wants the ball to hit the paddle, in pixels from the middle. */
   readonly aim: number
-  /** Where it goes, along its side. */
+  /** The position along its side that it is moving to. */
   readonly target: number
-  /** It stops once it will come to rest as near as this to its target, in pixels. */
+  /** It stops when the paddle will come to rest within this many pixels of the target. */
   readonly stopWithin: number
   readonly asked: PongPaddle["move"]
-  /** Ticks since it asked, while the view shows another move; null when it shows the one asked for. */
+  /** Ticks since it sent a move that the view does not show yet, or null if the view shows it. */
   readonly unheardTicks: number | null
-  /** How many ticks its wishes take, as far as it knows. */
+  /** Its estimate of its input latency, in ticks. */
   readonly lagTicks: number
 }
 
-/** A human's reaction, 150 to 320 ms. */
+/** A human reaction time. */
 const reactMsMin = 150
 const reactMsMax = 320
-/** It looks again this often while the ball flies. */
+/** The interval between estimates while the ball is in flight. */
 const lookAgainMs = 200
 
-/** Its error in pixels: of a ball that has arrived, the more the faster that is, and for each tick that is left. */
+/** Its error in pixels is the sum of a constant, a term for the ball's speed and a term for the ticks until arrival. */
 const errorNear = 14
 const errorPerSpeed = 2.2
 const errorPerTick = 0.5
-/** One flight in so many it misjudges by so much more. */
+/** On one in `flightsPerLapse` flights, its error is multiplied by `lapse`. */
 const flightsPerLapse = 12
 const lapse = 2.5
 
-/** How far from the paddle's middle it may mean to meet the ball, in pixels. */
+/** The maximum of `aim`, in pixels. */
 const aimMax = 24
-/** Pixels. It starts only beyond the last. */
+/** In pixels. It starts moving only when the target is more than `startBeyond` away. */
 const stopWithinMin = 3
 const stopWithinMax = 8
 const startBeyond = 14
 
-/** It asks again when the view still shows another move after so long: the input was lost. */
+/** It resends a move that the view has not shown after this long, since the input was lost. */
 const askAgainMs = 500
-/** Nobody's wishes take longer, as far as it reckons. */
+/** The upper bound of its latency estimate. */
 const lagTicksMax = 12
 
 const ticks = (ms: number): number => Math.round((ms / 1000) * pongRules.tickRate)
@@ -70,7 +70,7 @@ const start: PongBotMemory = {
 
 const signed = (random: () => number): number => random() * 2 - 1
 
-/** Another flight: it takes a moment until it is seen for what it is. */
+/** When the flight changes, starts a reaction delay and draws a new error and aim. */
 const notice = (view: PongView, memory: PongBotMemory, random: () => number): PongBotMemory => {
   const flight = `${view.serves}/${view.rally}`
   if (flight === memory.flight) return memory
@@ -84,7 +84,7 @@ const notice = (view: PongView, memory: PongBotMemory, random: () => number): Po
   }
 }
 
-/** Where it wants to be: where it believes that the ball will come, or near the middle when that is for others. */
+/** The target position: the ball's estimated arrival point, or near the middle if the ball is heading elsewhere. */
 const look = (view: PongView, me: PongPaddle, memory: PongBotMemory): number => {
   const board = boardOf(view.seats)
   const guards = guardsOf(view.paddles)
@@ -104,8 +104,8 @@ const decide = (view: PongView, me: PongPaddle, memory: PongBotMemory, random: (
 }
 
 /**
- * Which way to go, seen from where the paddle will be when that is heard. A move takes at least as long as a wish does:
- * what is nearer than half of that is not worth one.
+ * Chooses a direction from where the paddle will be when the input takes effect. A move lasts at least one input
+ * latency, so a target closer than half that distance is not worth moving for.
  */
 const steer = (me: PongPaddle, { asked, lagTicks, stopWithin, target }: PongBotMemory): PongPaddle["move"] => {
   if (target < 0) return 0
@@ -116,14 +116,14 @@ const steer = (me: PongPaddle, { asked, lagTicks, stopWithin, target }: PongBotM
   return asked === towards || distance > Math.max(startBeyond, (lagTicks * pongRules.paddleSpeed) / 2) ? towards : 0
 }
 
-/** Learns from the view how long its last wish took. */
+/** Measures the input latency from when the view shows the last move. */
 const listen = (me: PongPaddle, memory: PongBotMemory): PongBotMemory => {
   if (memory.asked !== me.move) return { ...memory, unheardTicks: (memory.unheardTicks ?? 0) + 1 }
   if (memory.unheardTicks === null) return memory
   return { ...memory, lagTicks: Math.min(lagTicksMax, memory.unheardTicks + 1), unheardTicks: null }
 }
 
-/** The bot. It wants nothing else while a wish is on its way, so that it does not tremble where views are stale. */
+/** The bot. It sends no new move while one is in flight, so stale views do not make it jitter. */
 export const pongBot: Bot<PongInput, PongView, PongBotMemory> = {
   start,
   think: (view, seat, memory, random) => {

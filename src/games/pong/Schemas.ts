@@ -1,4 +1,4 @@
-/** What Pong lets in: options, inputs and states as the rules can bring them about. */
+/** Pong's schemas for options, inputs, views and states. */
 import { Schema } from "effect"
 import * as Wire from "../../protocol/Wire.ts"
 import { bySeat, Count, Random, Seat, strict } from "../Schemas.ts"
@@ -8,8 +8,10 @@ const Seats = Schema.Literal(2, 3, 4)
 const Points = Schema.Int.pipe(Schema.between(1, pongRules.pointsMax))
 
 /**
- * How many play, the points that win (1 to 99), and who plays for a player that stays away: a bot, or nobody. By default
- * 2, 5 and a bot.
+ * The options of a Pong room.
+ * - `seats`: the number of players, 2 to 4. The default is 2.
+ * - `points`: the score that wins, 1 to 99. The default is 5.
+ * - `absence`: whether a player who stays away is replaced by a `bot` (the default) or must `forfeit`.
  */
 export const PongOptions = Schema.Struct({
   seats: Schema.optionalWith(Seats, { default: () => 2 as const }),
@@ -20,32 +22,32 @@ export type PongOptions = typeof PongOptions.Type
 
 const Move = Schema.Literal(-1, 0, 1)
 
-/** Which way a paddle goes along its side, in force until the next: −1 is up or left, 1 is down or right. */
+/** The paddle's direction, which applies until the next input: −1 is up or left, and 1 is down or right. */
 export const PongInput = Schema.Struct({ move: Move }).annotations(strict)
 export interface PongInput extends Schema.Schema.Type<typeof PongInput> {}
 
 const SideName = Schema.Literal(...sides)
 
-/** Within the larger board of its axis; `isConsistent` looks closer. */
+/** Loose bounds that fit every board. `isConsistent` checks them against the actual one. */
 const Across = Schema.Number.pipe(Schema.between(0, boardOf(2).width))
 const Along = Schema.Number.pipe(Schema.between(paddleHalf, boardOf(4).width - paddleHalf))
 const Speed = Schema.Number.pipe(Schema.between(-pongRules.speedMax, pongRules.speedMax))
 
 const Paddle = Schema.Struct({
   side: SideName,
-  /** Its middle, along the side, in pixels. */
+  /** The position of its middle along the side, in pixels. */
   at: Along,
   move: Move
 })
 export interface PongPaddle extends Schema.Schema.Type<typeof Paddle> {}
 
-/** The last ball that was let in. */
+/** The most recent goal. */
 const Goal = Schema.Struct({
   on: Seat,
-  /** Who scored; null for nobody. */
+  /** The seat that scored, or null if nobody did. */
   by: Schema.NullOr(Seat),
   side: SideName,
-  /** Where along the side. */
+  /** Where along the side the ball went in. */
   at: Across
 })
 export interface PongGoal extends Schema.Schema.Type<typeof Goal> {}
@@ -54,24 +56,24 @@ export interface PongGoal extends Schema.Schema.Type<typeof Goal> {}
 const Phase = Schema.Literal("waiting", "serving", "playing", "over")
 export type PongPhase = typeof Phase.Type
 
-/** What screens are sent. */
+/** The view that clients receive. */
 export const PongView = Schema.Struct({
   seats: Seats.annotations(Wire.rare),
-  /** So many win. */
+  /** The score that wins. */
   points: Points.annotations(Wire.rare),
   phase: Phase.annotations(Wire.rare),
-  /** Of those who play. */
+  /** The paddles of the players in the match. */
   paddles: bySeat(Paddle),
   scores: bySeat(Schema.Int.pipe(Schema.between(0, pongRules.pointsMax))).annotations(Wire.rare),
-  /** While serving: at rest in the middle, with the velocity that it will have. */
+  /** During a serve the ball waits in the centre, but already has its launch velocity. */
   ball: Schema.Struct({ x: Across, y: Across, vx: Speed, vy: Speed }),
-  /** Ticks until the ball goes. */
+  /** Ticks until the serve. */
   serveIn: Schema.Int.pipe(Schema.between(0, pongRules.serveTicks)),
-  /** Serves so far, the one that is awaited included: it grows by one with every ball that is let in. */
+  /** The number of serves, including the upcoming one. */
   serves: Count.annotations(Wire.rare),
   /** Hits since the serve. */
   rally: Count.annotations(Wire.rare),
-  /** Who touched the ball since the serve, the last one first; each once. */
+  /** The seats that have touched the ball since the serve, most recent first, without duplicates. */
   touched: Schema.Array(Seat).pipe(Schema.maxItems(pongRules.seatsMax)).annotations(Wire.rare),
   goal: Schema.NullOr(Goal).annotations(Wire.rare),
   winner: Schema.NullOr(Seat).annotations(Wire.rare)
@@ -86,7 +88,7 @@ const isOnBoard = ({ ball: { x, y }, seats }: PongState): boolean => {
   return x >= ballHalf && x <= width - ballHalf && y >= ballHalf && y <= height - ballHalf
 }
 
-/** Each guards another side of those that such a match gives, within its range. */
+/** Whether each paddle is on a different side that this match uses, and within its range. */
 const areGuarding = ({ paddles, seats }: PongState): boolean => {
   const guards = guardsOf(paddles)
   const given = new Set(sides.slice(0, seats))
@@ -116,7 +118,7 @@ const isConsistent = (state: PongState): boolean => {
 export const PongState: Schema.Schema<PongState> = State.pipe(
   Schema.filter(isConsistent, {
     message: () =>
-      "a ball and paddles on the board, a side and a score for each player, and a phase that fits the serve and the winner",
+      "expected the ball and paddles on the board, a side and a score for each player, and a phase consistent with the serve and the winner",
     ...strict
   })
 )

@@ -1,13 +1,13 @@
-/** What Raftian's rules measure by, and where its cities lie. */
+/** Raftian's constants. */
 
 export const raftianRules = {
   hp: 100,
   damage: 30,
   seatsMin: 1,
   seatsMax: 8,
-  /** So many happenings are remembered. */
+  /** The number of recent events kept in the state. */
   happeningsMax: 12,
-  /** Nothing ticks here: how often a second bots are asked, and how fast a screen may speak. */
+  /** The game has no ticks. This only sets how often bots think and how fast clients may send inputs. */
   tickRate: 60
 } as const
 
@@ -18,7 +18,10 @@ export interface RaftianPlace {
 
 const diagonal = Math.sqrt(0.5)
 
-/** A ring of radius 1, y downwards. The first of them lie as far from each other as so many can. */
+/**
+ * The city positions on a unit circle, with y pointing down. They are ordered so that the first few are spread out
+ * evenly.
+ */
 export const raftianPlaces: ReadonlyArray<RaftianPlace> = [
   { x: -1, y: 0 },
   { x: 1, y: 0 },

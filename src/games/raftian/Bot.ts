@@ -1,24 +1,24 @@
-/** Who rules a city when no human does: it goes for the weakest, takes its time, and lets others breathe now and then. */
+/** Raftian's bot. It attacks the weakest city, waits between attacks and sometimes skips one. */
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { Bot } from "../Game.ts"
 import { raftianRules } from "./Board.ts"
 import { isInGame, type RaftianInput, type RaftianView } from "./Schemas.ts"
 
-/** Plain data. */
+/** The bot's state between calls. */
 export interface RaftianBotMemory {
-  /** How often it must still be asked before it does anything; null: it has not thought of that yet. */
+  /** How many more `think` calls pass before it acts, or null if no delay has been chosen yet. */
   readonly waits: number | null
   readonly phase: RaftianView["phase"]["name"] | null
 }
 
-/** It leaves others the time to come, to strike first, and to say `again` themselves. */
+/** Its delay in each phase, which gives people time to join, attack first and start the next round themselves. */
 const waitMs: { readonly [phase in RaftianView["phase"]["name"]]: readonly [min: number, max: number] } = {
   open: [2500, 6000],
   fighting: [900, 2600],
   won: [8000, 12_000]
 }
 
-/** So often it lets a chance go by. */
+/** The probability that it skips an attack. */
 const idles = 0.3
 
 const start: RaftianBotMemory = { waits: null, phase: null }
@@ -28,7 +28,7 @@ const draw = (phase: RaftianView["phase"]["name"], random: () => number): number
   return Math.round(((min + random() * (max - min)) / 1000) * raftianRules.tickRate)
 }
 
-/** The one with the least HP; of several one by chance. */
+/** The opponent with the least HP. Ties are broken at random. */
 const weakest = ({ cities }: RaftianView, seat: SeatId, random: () => number): SeatId | null => {
   const others = Object.keys(cities).filter((key) => Number(key) !== seat && isInGame(cities[key]))
   const least = Math.min(...others.map((key) => cities[key]!.hp))

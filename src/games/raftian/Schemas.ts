@@ -1,10 +1,10 @@
-/** What Raftian lets in: commands, and states as the rules can bring them about. */
+/** Raftian's schemas for commands and states. */
 import { Schema } from "effect"
 import { Profile } from "../../protocol/Ids.ts"
 import { bySeat, Count, flag, Ordinal, Seat, strict } from "../Schemas.ts"
 import { raftianRules } from "./Board.ts"
 
-/** A command: nothing but the target. `again` asks for the next round. */
+/** A command: attack a seat's city, or start the next round (`again`). */
 export const RaftianInput = Schema.Union(
   Schema.Struct({ attacks: Seat }).annotations(strict),
   Schema.Struct({ again: Schema.Literal(true) }).annotations(strict)
@@ -14,14 +14,14 @@ export type RaftianInput = typeof RaftianInput.Type
 const Hp = Schema.Int.pipe(Schema.between(0, raftianRules.hp))
 
 const City = Schema.Struct({
-  /** Its index in `raftianPlaces`; no two have the same. */
+  /** Its index in `raftianPlaces`, unique among the cities. */
   place: Schema.Int.pipe(Schema.between(0, raftianRules.seatsMax - 1)),
   hp: Hp,
   /** Rounds won. */
   gamesWon: Count,
-  /** Its node does not answer. Absent while it plays. */
+  /** Set while its node is not responding. */
   away: flag,
-  /** Came while a round was fought or celebrated, and is in from the next one. */
+  /** Set if it joined after the round began. It plays from the next round on. */
   waits: flag
 })
 export interface RaftianCity extends Schema.Schema.Type<typeof City> {}
@@ -33,7 +33,7 @@ export const isInGame = (city: RaftianCity | undefined): city is RaftianCity =>
 /** Whether a city may still win the round. */
 export const stands = ({ hp, waits }: RaftianCity): boolean => hp > 0 && waits === undefined
 
-/** `open`: nobody was hit yet. The winner may have left while it is celebrated. */
+/** `open` means that no city has been hit yet. In `won`, the winner may have left in the meantime. */
 const Phase = Schema.Union(
   Schema.Struct({ name: Schema.Literal("open") }),
   Schema.Struct({ name: Schema.Literal("fighting") }),
@@ -45,7 +45,7 @@ const Damage = Schema.Int.pipe(Schema.between(1, raftianRules.damage))
 const numbered = { number: Ordinal, by: Seat }
 
 const Happening = Schema.Union(
-  /** `hp` is what the hit left. */
+  /** `hp` is the target's HP after the hit. */
   Schema.Struct({ kind: Schema.Literal("hit"), ...numbered, on: Seat, damage: Damage, hp: Hp }),
   /** `missed`: the target was out of the game already when the attack was committed. */
   Schema.Struct({ kind: Schema.Literal("missed", "fell"), ...numbered, on: Seat }),
@@ -56,7 +56,7 @@ export type RaftianHappening = typeof Happening.Type
 type Unnumbered<One> = One extends unknown ? Omit<One, "number"> : never
 export type RaftianEvent = Unnumbered<RaftianHappening>
 
-/** How a player is told of, also when it has left. */
+/** A player's name and colour, kept so that events can still name a player who has left. */
 export type RaftianPerson = Profile
 
 const State = Schema.Struct({
@@ -64,19 +64,19 @@ const State = Schema.Struct({
   phase: Phase,
   /** Counts from 1. */
   round: Ordinal,
-  /** The last twelve, newest last. */
+  /** The last twelve events, oldest first. */
   happenings: Schema.Array(Happening).pipe(Schema.maxItems(raftianRules.happeningsMax)),
-  /** How many there were ever: the number of the last one. */
+  /** The total number of events, which is also the number of the latest. */
   happened: Count,
-  /** Whoever has a city, was told of lately, or is celebrated. */
+  /** The profiles of all players who have a city, appear in a recent event or won the round. */
   people: bySeat(Profile)
 })
 
-/** Screens see all of it: there are no secrets, and no chance. */
+/** Clients see the whole state, since the game has no secrets and no randomness. */
 export interface RaftianState extends Schema.Schema.Type<typeof State> {}
 export type RaftianView = RaftianState
 
-/** Whose names are to be known. */
+/** The seats whose profiles must be kept in `people`. */
 export const knownIn = ({ cities, happenings, phase }: RaftianState): ReadonlySet<number> =>
   new Set([
     ...happenings.flatMap((happening) => "on" in happening ? [happening.by, happening.on] : [happening.by]),
@@ -94,7 +94,7 @@ const isPhaseRight = ({ cities, phase }: RaftianState): boolean => {
   const standing = all.filter(stands)
   if (phase.name === "fighting") return standing.length > 1
   const winner = cities[phase.winner]
-  // A winner that left and came again waits, as everybody who joins then.
+  // A winner who left and rejoined waits for the next round, like any other latecomer.
   const hasLeft = winner === undefined || winner.waits === true
   return all.length > 0 && standing.length <= 1 && (hasLeft ? standing.length === 0 : standing[0] === winner)
 }
@@ -114,7 +114,7 @@ const isConsistent = (state: RaftianState): boolean => {
 export const RaftianState: Schema.Schema<RaftianState> = State.pipe(
   Schema.filter(isConsistent, {
     message: () =>
-      "at most 8 cities in places of their own, a phase that fits their HP, happenings numbered without a gap, and the people that they tell of",
+      "expected at most 8 cities in distinct places, a phase consistent with their HP, consecutively numbered happenings, and a profile for each player mentioned",
     ...strict
   })
 )

@@ -1,6 +1,6 @@
 /**
- * `Election` by bully: drives `core/bully` with what links, the failure detector and the clock report. One fiber steps;
- * everything else only puts inputs into its mailbox.
+ * Implements `Election` with the bully algorithm. It drives `core/bully` with events from the links, the failure
+ * detector and the clock. One fiber runs the steps; everything else only posts inputs to its mailbox.
  */
 import { Clock, Deferred, Effect, Layer, Mailbox, PubSub, Stream } from "effect"
 import { invariants } from "../../core/bully/Invariants.ts"
@@ -23,13 +23,13 @@ import { takeEach } from "./Letters.ts"
 import { Standings } from "./Standings.ts"
 import * as Timers from "./Timers.ts"
 
-/** What the stepping fiber takes, one after the other. */
-interface Letter {
-  /** Null: only look for a stall. */
+/** An entry in the election fiber's mailbox. */
+interface Mail {
+  /** Null to only check for a stall. */
   readonly input: Bully.Input | null
-  /** Of which setting of a timer it is the time-out. */
+  /** For a timeout: identifies the `set` call that it belongs to. */
   readonly setting?: object
-  /** Done when the input's step has been carried out. */
+  /** Completed when the input's step has been carried out. */
   readonly read?: Deferred.Deferred<void>
 }
 
@@ -49,18 +49,18 @@ const statusOf = ({ newest, options }: Bully.State) => ({
   index: null
 })
 
-const received = ({ from, message }: Envelope<"bully">): Letter => ({ input: { _tag: "received", from, message } })
+const received = ({ from, message }: Envelope<"bully">): Mail => ({ input: { _tag: "received", from, message } })
 
-/** What of a peer's health is news to the election. */
-const lettersOf = (change: HealthChange): ReadonlyArray<Letter> => {
+/** Translates a health change into election inputs. */
+const mailOf = (change: HealthChange): ReadonlyArray<Mail> => {
   switch (change._tag) {
     case "up":
       return [{ input: { _tag: "up", peer: change.peer.peerId, preempts: change.peer.preempts } }]
     case "down": {
-      // The same process has been there all the time: nobody is lost.
+      // The same process reconnected, so the peer was never lost.
       if (change.reason === "renewed") return []
-      const down: Letter = { input: { _tag: "down", peer: change.peerId, left: change.reason === "left" } }
-      // Who was given up may well live: the host was lost by silence.
+      const down: Mail = { input: { _tag: "down", peer: change.peerId, left: change.reason === "left" } }
+      // An abandoned peer may still be alive, so it is reported as silent first.
       return change.reason === "abandoned" ? [{ input: { _tag: "suspected", peer: change.peerId } }, down] : [down]
     }
     case "suspected":
@@ -74,6 +74,7 @@ const lettersOf = (change: HealthChange): ReadonlyArray<Letter> => {
   }
 }
 
+/** Provides `Election`. The live node with the highest id becomes the host. */
 export const layer = Layer.scoped(
   Election,
   Effect.gen(function*() {
@@ -91,8 +92,8 @@ export const layer = Layer.scoped(
     let weigh: () => Bully.Moment["weight"] = () => ({ seated: false, seq: 0 as Bully.Moment["weight"]["seq"] })
 
     const standings = new Standings(standingOf(state))
-    const mailbox = yield* Mailbox.make<Letter>()
-    const tell = (input: Bully.Input) => mailbox.offer({ input })
+    const mailbox = yield* Mailbox.make<Mail>()
+    const post = (input: Bully.Input) => mailbox.offer({ input })
     const wishes = yield* PubSub.sliding<{ readonly to: PeerId }>(1)
     const offers = yield* PubSub.sliding<Stream.Stream.Success<ElectionService["offers"]>>(4)
     const timers = yield* Timers.make<Bully.TimerName>((name, setting) =>
@@ -100,7 +101,7 @@ export const layer = Layer.scoped(
     )
 
     const publish = Effect.suspend(() =>
-      standings.tell(standingOf(state)) ? Effect.logDebug(standings.description) : Effect.void
+      standings.update(standingOf(state)) ? Effect.logDebug(standings.description) : Effect.void
     )
 
     const carryOut = (output: Bully.Output): Effect.Effect<unknown> => {
@@ -115,8 +116,8 @@ export const layer = Layer.scoped(
         case "cancel":
           return timers.cancel(output.name)
         case "accept":
-          // Kept, fenced and told, in this order, before anything else is answered. A node that cannot keep what it
-          // accepts must not go on: its promise would not outlive it.
+          // Persist, fence and announce, in that order, before answering anything else. A node that cannot persist a
+          // reign must stop, because it would forget its promise after a restart.
           return identity.accept(output.reign).pipe(
             Effect.orDie,
             Effect.zipRight(publish),
@@ -148,27 +149,27 @@ export const layer = Layer.scoped(
       yield* publish
     })
 
-    const take = Effect.fnUntraced(function*({ input, read, setting = {} }: Letter) {
+    const take = Effect.fnUntraced(function*({ input, read, setting = {} }: Mail) {
       const isStale = input?._tag === "timer" && !timers.isSet(input.name, setting)
       if (input !== null && !isStale) yield* advance(input)
       if (read !== undefined) Deferred.unsafeDone(read, Effect.void)
     })
 
-    // Nobody is elected whom nobody hears.
+    // Wait while the broker is unavailable: no node could hear the result of an election.
     const lastStall = Effect.zipRight(medium.there, stalls.lastEnd)
-    yield* organ("the election", takeEach(mailbox, -Infinity, lastStall, advance({ _tag: "stalled" }), take))
+    yield* organ("election", takeEach(mailbox, -Infinity, lastStall, advance({ _tag: "stalled" }), take))
     const hear = (envelopes: ReadonlyArray<Envelope<"bully">>) => mailbox.offerAll(envelopes.map(received))
     yield* detector.watch((change) => {
-      const told = mailbox.offerAll(lettersOf(change))
-      // A peer's last words come before its end.
-      return change._tag === "down" ? Effect.zipRight(Effect.flatMap(queues.drain("bully"), hear), told) : told
+      const posted = mailbox.offerAll(mailOf(change))
+      // Deliver a peer's remaining messages before reporting that it is down.
+      return change._tag === "down" ? Effect.zipRight(Effect.flatMap(queues.drain("bully"), hear), posted) : posted
     })
-    yield* organ("what takes what the election is told", Effect.forever(Effect.flatMap(queues.take("bully"), hear)))
+    yield* organ("election messages", Effect.forever(Effect.flatMap(queues.take("bully"), hear)))
     yield* errand(
-      "the stalls that the election hears of",
+      "election stall watcher",
       Stream.runForEach(stalls.changes, () => mailbox.offer({ input: null }))
     )
-    yield* tell({ _tag: "start" })
+    yield* post({ _tag: "start" })
 
     return {
       ...standings.service,
@@ -180,18 +181,18 @@ export const layer = Layer.scoped(
         yield* Deferred.await(read)
         return state.phase._tag === "handing" && state.phase.to === to
       }),
-      takeOver: (over) => Effect.asVoid(tell({ _tag: "take-over", over })),
+      takeOver: (over) => Effect.asVoid(post({ _tag: "take-over", over })),
       weigh: (next) =>
         Effect.sync(() => {
           weigh = next
         }),
-      // Members are renewed by what beats say of the reign that they are in.
+      // Not needed here: bully learns from heartbeats which reign each member has accepted.
       holders: () => Effect.void,
       isMember: Effect.sync(() =>
         config.quorum && state.accepted !== null && state.accepted.members.includes(identity.peerId)
       ),
       recover: Effect.suspend(() =>
-        isStuck(state) ? Effect.as(tell({ _tag: "recover" }), true) : Effect.succeed(false)
+        isStuck(state) ? Effect.as(post({ _tag: "recover" }), true) : Effect.succeed(false)
       ),
       status: Effect.sync(() => statusOf(state))
     }

@@ -1,6 +1,6 @@
 /**
- * `Election` by Raft: the leader of the group's log hosts, once its reign is committed there, and as long as it leads. One
- * fiber steps; everything else only puts letters into its mailbox.
+ * Implements `Election` with Raft. The leader of the group's log becomes the host once its reign is committed there,
+ * and stays the host while it leads. One fiber runs the steps; everything else only posts to its mailbox.
  */
 import { Clock, Deferred, Duration, Effect, FiberHandle, Layer, Mailbox, PubSub, Stream } from "effect"
 import { Electing } from "../../core/group/Electing.ts"
@@ -21,8 +21,8 @@ import * as ReignNotes from "../group/ReignNotes.ts"
 import { takeEach } from "./Letters.ts"
 import { Standings } from "./Standings.ts"
 
-type Letter =
-  /** Only look at what is so now. */
+type Mail =
+  /** Only re-check the current state. */
   | { readonly _tag: "look" }
   | { readonly _tag: "received"; readonly envelopes: ReadonlyArray<Envelope<"leadership">> }
   | { readonly _tag: "down"; readonly peer: PeerId }
@@ -33,15 +33,16 @@ type Letter =
     readonly read: Deferred.Deferred<boolean>
   }
   | { readonly _tag: "take-over"; readonly over: ReignRef }
-  /** A leader that stood still has been told by a majority that it leads, or has not. */
+  /** After a stall, a majority has confirmed that this node still leads, or has failed to. */
   | { readonly _tag: "verified"; readonly by: object; readonly leads: boolean }
 
-/** What whoever uses the election has to say. */
+/** Callbacks registered by the user of the election. */
 interface Asked {
   weigh: Parameters<ElectionService["weigh"]>[0]
   holders: Parameters<ElectionService["holders"]>[0]
 }
 
+/** Provides `Election` on top of a `RaftGroup`. */
 export const layer = Layer.scoped(
   Election,
   Effect.gen(function*() {
@@ -58,8 +59,8 @@ export const layer = Layer.scoped(
     const electing = new Electing(peerId, acceptedBefore)
     const asked: Asked = { weigh: () => ({ seated: false, seq: Seq.make(0) }), holders: () => new Set() }
     const standings = new Standings(electing.standing)
-    const mailbox = yield* Mailbox.make<Letter>()
-    const tell = (letter: Letter) => mailbox.offer(letter)
+    const mailbox = yield* Mailbox.make<Mail>()
+    const post = (mail: Mail) => mailbox.offer(mail)
     const offers = yield* PubSub.sliding<{ readonly reign: ReignRef; readonly cuts: ReadonlyArray<Cut> }>(4)
     const verification = yield* FiberHandle.make()
     const transfer = yield* FiberHandle.make()
@@ -70,28 +71,28 @@ export const layer = Layer.scoped(
 
     // ------------------------------------------------------------------ stalls
 
-    /** Whoever led may have been deposed meanwhile: it asks a majority. */
+    /** A leader may have been deposed during a stall, so it confirms its leadership with a majority. */
     const verify = Effect.suspend((): Effect.Effect<unknown> => {
       const log = place()?.log
       const by = log === undefined ? null : electing.distrust()
       if (log === undefined || by === null) return Effect.void
       const answer = log.read(() => true).pipe(
-        // A log that has stopped says so at once: asked again without a pause, it would leave this process no time to learn why.
+        // A stopped log fails immediately. Retrying without a delay would starve the event loop.
         Effect.catchAll(() => Effect.as(Effect.sleep(Duration.millis(config.repeatMs)), false)),
-        Effect.flatMap((leads) => tell({ _tag: "verified", by, leads }))
+        Effect.flatMap((leads) => post({ _tag: "verified", by, leads }))
       )
-      return Effect.zipRight(publish, FiberHandle.run(verification, watched("the question whether it leads", answer)))
+      return Effect.zipRight(publish, FiberHandle.run(verification, watched("leadership check", answer)))
     })
 
     // ------------------------------------------------------------------ handing over
 
-    const handOver = Effect.fnUntraced(function*({ cuts, to }: Extract<Letter, { readonly _tag: "hand-over" }>) {
+    const handOver = Effect.fnUntraced(function*({ cuts, to }: Extract<Mail, { readonly _tag: "hand-over" }>) {
       const reign = electing.offerable(to)
       if (reign === null || !(yield* detector.health).has(to)) return false
       if (!(yield* links.send(to, "leadership", { _tag: "offer", reign: ref(reign), cuts }))) return false
       electing.offered(to, nowMs() + config.handoverMs)
-      const look = Effect.delay(tell({ _tag: "look" }), Duration.millis(config.handoverMs))
-      yield* FiberHandle.run(timer, watched("the time of a handover", look))
+      const look = Effect.delay(post({ _tag: "look" }), Duration.millis(config.handoverMs))
+      yield* FiberHandle.run(timer, watched("handover timeout", look))
       return true
     })
 
@@ -101,31 +102,31 @@ export const layer = Layer.scoped(
       const log = place()?.log
       return log === undefined
         ? Effect.void
-        : FiberHandle.run(transfer, watched("the transfer of a term", Effect.ignore(log.transfer(from))))
+        : FiberHandle.run(transfer, watched("leadership transfer", Effect.ignore(log.transfer(from))))
     }
 
     // ------------------------------------------------------------------ stepping
 
-    const take = Effect.fnUntraced(function*(letter: Letter) {
+    const take = Effect.fnUntraced(function*(mail: Mail) {
       yield* follow()
-      switch (letter._tag) {
+      switch (mail._tag) {
         case "look":
           break
         case "received":
-          for (const envelope of letter.envelopes) yield* onMessage(envelope)
+          for (const envelope of mail.envelopes) yield* onMessage(envelope)
           break
         case "down":
-          electing.lost(letter.peer)
+          electing.lost(mail.peer)
           break
         case "hand-over":
-          Deferred.unsafeDone(letter.read, Effect.succeed(yield* handOver(letter)))
+          Deferred.unsafeDone(mail.read, Effect.succeed(yield* handOver(mail)))
           break
         case "take-over":
-          if (!electing.takeOver(letter.over)) break
-          yield* links.send(letter.over.host, "leadership", { _tag: "taken", reign: letter.over })
+          if (!electing.takeOver(mail.over)) break
+          yield* links.send(mail.over.host, "leadership", { _tag: "taken", reign: mail.over })
           break
         case "verified":
-          if (electing.assured(letter.by) && !letter.leads) yield* verify
+          if (electing.assured(mail.by) && !mail.leads) yield* verify
           break
       }
       electing.expire(nowMs())
@@ -133,32 +134,32 @@ export const layer = Layer.scoped(
       yield* publish
     })
 
-    yield* organ("the election", takeEach(mailbox, yield* stalls.lastEnd, stalls.lastEnd, verify, take))
-    yield* group.watch(() => tell({ _tag: "look" }))
-    const received = (envelopes: ReadonlyArray<Envelope<"leadership">>) => tell({ _tag: "received", envelopes })
+    yield* organ("election", takeEach(mailbox, yield* stalls.lastEnd, stalls.lastEnd, verify, take))
+    yield* group.watch(() => post({ _tag: "look" }))
+    const received = (envelopes: ReadonlyArray<Envelope<"leadership">>) => post({ _tag: "received", envelopes })
     yield* detector.watch((change) => {
       if (change._tag !== "down" || change.reason === "renewed") return Effect.void
-      // A peer's last words come before its end.
+      // Deliver a peer's remaining messages before reporting that it is down.
       return Effect.zipRight(
         Effect.flatMap(queues.drain("leadership"), received),
-        tell({ _tag: "down", peer: change.peerId })
+        post({ _tag: "down", peer: change.peerId })
       )
     })
     yield* organ(
-      "what takes what the election is told",
+      "election messages",
       Effect.forever(Effect.flatMap(queues.take("leadership"), received))
     )
     yield* errand(
-      "the stalls that the election hears of",
-      Stream.runForEach(stalls.changes, () => tell({ _tag: "look" }))
+      "election stall watcher",
+      Stream.runForEach(stalls.changes, () => post({ _tag: "look" }))
     )
-    yield* organ("the clock of the election", every(config.repeatMs, tell({ _tag: "look" })))
+    yield* organ("election timer", every(config.repeatMs, post({ _tag: "look" })))
 
-    return serviceOf(tell, standings, Stream.fromPubSub(offers), group, asked, peerId)
+    return serviceOf(post, standings, Stream.fromPubSub(offers), group, asked, peerId)
   })
 )
 
-/** What the group's log says of reigns, and what this node has it say. */
+/** Reads reigns from the group's log, and writes this node's own to it. */
 const reading = Effect.fnUntraced(function*(electing: Electing, standings: Standings, nowMs: () => number) {
   const identity = yield* NodeIdentity
   const detector = yield* FailureDetector
@@ -167,8 +168,8 @@ const reading = Effect.fnUntraced(function*(electing: Electing, standings: Stand
   let declared: Declared | null = null
 
   const publish = Effect.suspend(() => {
-    if (!standings.tell(electing.standing)) return Effect.void
-    // Who may join, and what may change, goes by it.
+    if (!standings.update(electing.standing)) return Effect.void
+    // The group's membership decisions depend on the standing.
     group.look()
     return Effect.logDebug(standings.description)
   })
@@ -179,19 +180,19 @@ const reading = Effect.fnUntraced(function*(electing: Electing, standings: Stand
     declared = place?.note == null ? null : place.note === before?.note ? declared : ReignNotes.parse(place.note)
     const newer = electing.look(place, declared)
     if (newer === null) return
-    // Kept, fenced and told, in this order. A node that cannot keep what it accepts must not go on.
+    // Persist, fence and announce, in that order. A node that cannot persist a reign must stop.
     yield* Effect.orDie(identity.accept(newer.reign))
     electing.accept(newer)
     yield* publish
     yield* detector.tellReign(ref(newer.reign))
   })
 
-  /** A leader notes its reign, or the next one of its own. */
+  /** If this node leads, appends its next reign to the log. */
   const declare = Effect.suspend(() => {
     const next = electing.next(nowMs())
     if (next === null || !group.note(ReignNotes.bodyOf(next))) return Effect.void
     electing.note(next, nowMs())
-    return Effect.logDebug(`notes reign ${next.reign.epoch} (${next.cause})`)
+    return Effect.logDebug(`declaring epoch ${next.reign.epoch} (${next.cause})`)
   })
 
   return { place: () => place, publish, follow, declare }
@@ -210,7 +211,7 @@ const guardOf = (electing: Electing, asked: Asked, look: () => void): Guard => (
 })
 
 const serviceOf = (
-  tell: (letter: Letter) => Effect.Effect<unknown>,
+  post: (mail: Mail) => Effect.Effect<unknown>,
   standings: Standings,
   offers: ElectionService["offers"],
   group: RaftGroupService,
@@ -218,15 +219,15 @@ const serviceOf = (
   self: PeerId
 ): ElectionService => ({
   ...standings.service,
-  // A leader stays: a change of host costs a moment, and nobody is the better for it.
+  // A Raft leader is never preempted: a host change would cost a pause and gain nothing.
   wishes: Stream.empty,
   offers,
   handOver: Effect.fnUntraced(function*(to, cuts) {
     const read = yield* Deferred.make<boolean>()
-    yield* tell({ _tag: "hand-over", to, cuts, read })
+    yield* post({ _tag: "hand-over", to, cuts, read })
     return yield* Deferred.await(read)
   }),
-  takeOver: (reign) => Effect.asVoid(tell({ _tag: "take-over", over: reign })),
+  takeOver: (reign) => Effect.asVoid(post({ _tag: "take-over", over: reign })),
   weigh: (next) =>
     Effect.sync(() => {
       asked.weigh = next

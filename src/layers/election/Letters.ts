@@ -1,27 +1,28 @@
-/** What an election's stepping fiber is told, one thing after the other. */
+/** The mailbox loop of an election's fiber. */
 import { Effect, type Mailbox } from "effect"
 
 /**
- * Takes letters as they come, for ever. `lastStall`: when this node's last stall ended; one that is newer than `known`
- * comes first: who lost time distrusts itself before it looks at anything that came meanwhile.
+ * Handles mailbox entries in order, forever. `lastStall` returns when this node's last stall ended. If that is later
+ * than `known`, `stalled` runs first, so that the node doubts its own state before it handles anything that arrived
+ * during the stall.
  */
-export const takeEach = Effect.fnUntraced(function*<Letter>(
-  letters: Mailbox.Mailbox<Letter>,
+export const takeEach = Effect.fnUntraced(function*<Mail>(
+  mailbox: Mailbox.Mailbox<Mail>,
   known: number,
   lastStall: Effect.Effect<number>,
   stalled: Effect.Effect<unknown>,
-  take: (letter: Letter) => Effect.Effect<unknown>
+  take: (mail: Mail) => Effect.Effect<unknown>
 ) {
   let knownStall = known
   while (true) {
-    const [batch] = yield* letters.takeAll
-    for (const letter of batch) {
+    const [batch] = yield* mailbox.takeAll
+    for (const mail of batch) {
       const stallEnd = yield* lastStall
       if (stallEnd > knownStall) {
         knownStall = stallEnd
         yield* stalled
       }
-      yield* take(letter)
+      yield* take(mail)
     }
   }
 })

@@ -1,4 +1,4 @@
-/** What each node is said to do, for people: nobody is `up` where nothing plays. */
+/** The node states shown to users. A node is not shown as `up` while it cannot play. */
 import { Clock, Effect } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
@@ -8,18 +8,18 @@ import { FailureDetector, type PeerHealth } from "../../services/FailureDetector
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { every, organ } from "../../services/Organs.ts"
 
-/** A change of host is over before people could read that anybody waits. */
+/** A node is shown as waiting only after this long, so that a normal failover does not flicker. */
 const waitingAfterMs = 750
-/** By the clock, and not with each change: those come just when another host is waited for. */
+/** States are polled rather than updated on each change, because changes arrive just when a failover needs the CPU. */
 const lookEveryMs = 250
 
 export interface NodeStates {
-  /** How many events of its host this node lacks, where it is stalled. */
+  /** If this node is stalled, how many events it is behind its host. */
   readonly behind: number | null
   readonly role: Status["role"]
-  /** This node's own. */
+  /** This node's state. */
   readonly state: PeerStatus["state"]
-  /** Of a peer whose link is up. */
+  /** The state of a linked peer. */
   readonly of: (peer: PeerId) => { readonly state: PeerStatus["state"]; readonly behind: number | null }
 }
 
@@ -28,7 +28,7 @@ export const make = Effect.gen(function*() {
   const election = yield* Election
   const detector = yield* FailureDetector
   const clock = yield* Clock.clockWith(Effect.succeed)
-  /** Since when somebody has had no host, or another one than this node; monotonic milliseconds. */
+  /** Since when each node has had no host, or a different host from this node, in monotonic milliseconds. */
   const apartSince = new Map<PeerId, number>()
 
   const look = Effect.gen(function*() {
@@ -57,6 +57,6 @@ export const make = Effect.gen(function*() {
     }
     return states
   })
-  yield* organ("the look at who waits", every(lookEveryMs, look))
+  yield* organ("node state poller", every(lookEveryMs, look))
   return look
 })

@@ -1,10 +1,10 @@
-/** What an `Election` tells of where this node stands. */
+/** Holds this node's `Standing` in the election and publishes its changes. */
 import { Effect } from "effect"
 import { equals } from "../../protocol/Reign.ts"
 import type { ElectionService, Standing } from "../../services/Election.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 
-/** The most changes that wait for a subscriber; one that lags further fails. */
+/** The maximum number of changes buffered for a subscriber. One that falls further behind fails. */
 const changesMax = 16_384
 
 export class Standings {
@@ -12,8 +12,8 @@ export class Standings {
 
   constructor(private standing: Standing) {}
 
-  /** Tells what is so now; false where that is nothing new. */
-  tell(next: Standing): boolean {
+  /** Publishes a standing. Returns false if nothing has changed. */
+  update(next: Standing): boolean {
     const { claim, reign, role } = this.standing
     if (role === next.role && equals(reign, next.reign) && equals(claim, next.claim)) return false
     this.standing = next
@@ -23,7 +23,7 @@ export class Standings {
 
   get description(): string {
     const { reign, role } = this.standing
-    return `${role} under reign ${reign === null ? "none" : `${reign.epoch} of ${reign.host}`}`
+    return reign === null ? `${role}, no epoch yet` : `${role} in epoch ${reign.epoch}, hosted by ${reign.host}`
   }
 
   readonly service: Pick<ElectionService, "standing" | "now" | "changes" | "watch"> = {

@@ -1,14 +1,14 @@
 /**
- * Timers by name: each says once that its time is over, unless it was set anew or cancelled meanwhile. It is time that this
- * node has run: what others are given to answer is worth nothing to a node that cannot hear them.
+ * Named timers. Each fires once, unless it is reset or cancelled first. They count only the time that this node was
+ * running, because a stalled node could not have heard the answer that it is waiting for.
  */
 import { Effect } from "effect"
 import { organ, repeatedly } from "../../services/Organs.ts"
 import { Stalls } from "../../services/Stalls.ts"
 
 /**
- * One fiber waits for all timers, since a change of host sets and cancels several, and a fiber for each would hold it up. It sleeps
- * for so many milliseconds at most: a shorter timer may take as long.
+ * The longest sleep, in milliseconds; a shorter timer may take this long to fire. One fiber serves all timers, because
+ * a failover sets and cancels several, and a fiber for each would slow it down.
  */
 const sleepMsMax = 25
 
@@ -34,7 +34,7 @@ export const make = Effect.fnUntraced(function*<Name extends string>(
       yield* over(name, setting)
     }
   })
-  yield* organ("the timers of the election", repeatedly(next))
+  yield* organ("election timers", repeatedly(next))
 
   return {
     set: (name: Name, ms: number): Effect.Effect<void> =>
@@ -43,7 +43,7 @@ export const make = Effect.fnUntraced(function*<Name extends string>(
         work.unsafeOpen()
       }),
     cancel: (name: Name): Effect.Effect<unknown> => Effect.sync(() => settings.delete(name)),
-    /** Whether it is of this setting that the time is over: of an earlier one it may be on its way yet. */
+    /** Whether `setting` is the timer's current one. A timeout from an earlier setting may still be in the mailbox. */
     isSet: (name: Name, setting: object): boolean => settings.get(name) === setting
   }
 })

@@ -1,4 +1,4 @@
-/** Whom or what everybody waits for, where nobody can host: a broker that is away, or members without whom there is no majority. */
+/** Explains why there is no host: the broker is unavailable, or members needed for a majority are missing. */
 import { Effect } from "effect"
 import { majority } from "../../core/raft/Quorum.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
@@ -7,12 +7,12 @@ import { FailureDetector } from "../../services/FailureDetector.ts"
 import { Medium } from "../../services/Medium.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 
-/** Names of nodes that are gone are remembered, at most so many. */
+/** How many node names are remembered, including those of nodes that have left. */
 const namesMax = 256
 
 export interface WaitedFor {
   readonly broker: string | null
-  /** Names of members. */
+  /** The names of the missing members. */
   readonly missing: ReadonlyArray<string>
 }
 

@@ -1,4 +1,7 @@
-/** What the parts of a node's life in groups share: where it is, what it knows of others, and what it has said to them. */
+/**
+ * The state shared by the parts of `RaftGroupLinks`: this node's membership, what it knows about its peers, and what it
+ * has sent them.
+ */
 import { Effect } from "effect"
 import { successor } from "../../core/group/Recovering.ts"
 import type { Join, Presence } from "../../protocol/Group.ts"
@@ -11,17 +14,17 @@ import { GroupSurroundings } from "./GroupSurroundings.ts"
 import { MuteLinks } from "./MuteLinks.ts"
 import { defaults, type Options } from "./RaftGroupOptions.ts"
 
-/** A lighter group's leader is told so often, in milliseconds. */
+/** The interval between repeats of a request to merge groups, in milliseconds. */
 export const againMs = 500
-/** The most things that are not done again at once. */
+/** The maximum number of throttled actions that are remembered. */
 const doneMax = 64
 
 export class GroupDesk {
   readonly around = new GroupSurroundings()
   membership: GroupMembership | null = null
-  /** Since when this node has been where it is: in no group, or in one that it has not got into yet. */
+  /** When this node last entered or left a group. */
   sinceMs: number
-  /** The reign that this node had accepted was given up by a group that it has left. */
+  /** Whether this node left a group that dissolved, giving up the reign that it had accepted there. */
   hasGiven = false
   guard: Guard = {
     mayChange: () => true,
@@ -40,21 +43,21 @@ export class GroupDesk {
     readonly options: Options,
     readonly links: Links,
     readonly nowMs: () => number,
-    /** This node is to look again what there is to do. */
+    /** Wakes the group's fiber for another step. */
     readonly look: () => void
   ) {
     this.sinceMs = nowMs()
   }
 
   /**
-   * Whether a peer can be heard: a link that is up need not be of any use, and what a peer said last may be taken from its
-   * queue only after its link's end was told.
+   * Whether a peer is responsive. This uses the failure detector, because a link can be up without working, and a
+   * peer's last message can be dequeued after its link has gone down.
    */
   isHere(peer: PeerId): boolean {
     return this.health.get(peer)?.state === "up"
   }
 
-  /** It is about to end: whatever is decided is decided without it. */
+  /** Whether a peer is shutting down, in which case decisions are made without it. */
   isLeaving(peer: PeerId): boolean {
     return this.health.get(peer)?.leaving === true
   }
@@ -63,7 +66,7 @@ export class GroupDesk {
     return this.nowMs() - (this.doneAt.get(what) ?? -Infinity) < withinMs
   }
 
-  /** Whether it is to be done, since it was not done for so long; then it counts as done. */
+  /** Throttles an action: returns true, and records the time, if it was not done in the last `everyMs`. */
   isDue(what: string, everyMs: number): boolean {
     if (this.wasDone(what, everyMs)) return false
     if (this.doneAt.size > doneMax) this.doneAt.clear()
@@ -81,12 +84,15 @@ export class GroupDesk {
     return this.links.send(leader, "group", { _tag: "join", group, stage, accepted, given: this.hasGiven })
   }
 
-  /** Of the links that say nothing now, those anew that have been so all along. */
+  /** Reconnects the links of those peers in `mute` that have been silent for long enough. */
   renew(mute: ReadonlyArray<PeerId>): Effect.Effect<void> {
     return Effect.forEach(this.muteLinks.next(mute, this.nowMs()), this.links.renew, { discard: true })
   }
 
-  /** Of what the group is for: the log itself where that has commands, else what hosts have ordered. */
+  /**
+   * How up to date this node's data is: the log's last term and index if it holds commands, and otherwise the accepted
+   * epoch and event number.
+   */
   private get age(): Presence["age"] {
     const raft = this.membership?.node.raft
     return raft === undefined
@@ -96,20 +102,20 @@ export class GroupDesk {
       : [raft.termAt(raft.lastIndex)!, raft.lastIndex]
   }
 
-  /** Who would go on without those who are gone; null: there is no need to. */
+  /** The node that would recover the group without its missing members, or null if no recovery is needed. */
   get successor(): PeerId | null {
     const sights = new Map([...this.around.sights].filter(([peer]) => this.isHere(peer)))
     return successor({ self: this.self, mine: this.presence(), sights })
   }
 
-  /** What this node says of where it is. */
+  /** The `presence` message that describes this node's membership. */
   presence(): Presence {
     const { around, guard, membership } = this
     return {
       _tag: "presence",
       group: membership?.group ?? null,
       term: membership?.node.raft.term ?? 0,
-      // Whoever leads says so once it knows what it leads.
+      // A leader announces itself only once it has applied its log and knows the group's state.
       leader: membership === null || (membership.leader === this.self && !membership.isEstablished)
         ? null
         : membership.leader,

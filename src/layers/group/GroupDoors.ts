@@ -1,4 +1,4 @@
-/** Into a group and out of it: while this node is in one, that one's log runs. */
+/** Enters and leaves groups. A group's Raft log runs while this node is in it. */
 import { Effect, Exit, FiberHandle, Random, Scope } from "effect"
 import { initial } from "../../core/raft/Configuration.ts"
 import { fresh, type Stored } from "../../core/raft/Entry.ts"
@@ -23,11 +23,11 @@ export const make = Effect.fnUntraced(function*(desk: GroupDesk) {
   const queues = yield* MessageQueues
   const storage = yield* RaftGroupStorage
   const context = yield* Effect.context<PeerLinks | MessageQueues | NodeIdentity>()
-  /** What comes for a log that this node is not in. */
+  /** While this node is in no group, this fiber discards Raft messages. */
   const dropping = yield* FiberHandle.make()
   const drop = FiberHandle.run(
     dropping,
-    watched("what drops the words of other groups", Effect.forever(queues.take("raft")))
+    watched("stray Raft message drain", Effect.forever(queues.take("raft")))
   )
 
   const enter = Effect.fnUntraced(function*(kept: KeptGroup, own: RaftStorageService) {
@@ -56,7 +56,7 @@ export const make = Effect.fnUntraced(function*(desk: GroupDesk) {
     )
     desk.sinceMs = nowMs()
     around.missNobody()
-    yield* Effect.logDebug(`is in group ${kept.group}`)
+    yield* Effect.logDebug(`entered group ${kept.group}`)
   })
 
   const begin = Effect.fnUntraced(function*(kept: KeptGroup, first: Stored) {
@@ -68,7 +68,7 @@ export const make = Effect.fnUntraced(function*(desk: GroupDesk) {
     desk.sinceMs = nowMs()
     yield* Scope.close(left.scope, Exit.void)
     yield* drop
-    yield* Effect.logDebug(`has left group ${left.group}`)
+    yield* Effect.logDebug(`left group ${left.group}`)
   })
 
   const freshId = Effect.map(
@@ -76,14 +76,14 @@ export const make = Effect.fnUntraced(function*(desk: GroupDesk) {
     (parts) => GroupId.make(parts.map((part) => part.toString(16).padStart(8, "0")).join(""))
   )
 
-  /** Begins a group whose only voter is this node. */
+  /** Starts a group with this node as its only voter. */
   const beginAlone = Effect.fnUntraced(function*(first: Stored) {
     yield* begin({ group: yield* freshId, welcomedAt: -1 }, first)
     desk.membership?.node.campaign()
   })
 
   return {
-    /** Where this node was when it last ran, if that is kept. */
+    /** Re-enters the group stored by the previous run, if there is one. */
     enterLast: Effect.gen(function*() {
       const last = yield* storage.last
       if (last === null) yield* drop
@@ -92,7 +92,7 @@ export const make = Effect.fnUntraced(function*(desk: GroupDesk) {
     begin,
     found: beginAlone(fresh(initial([self]))),
     leave,
-    /** Goes on alone with all that this node's log has, in a group of its own: the old one counts no more. */
+    /** Starts a new single-voter group from this node's log, replacing the old group. */
     recover: Effect.fnUntraced(function*(mine: GroupMembership) {
       const first = alone(mine.node.raft.stored, self, Command.note(GroupNotes.recovered(mine.group)))
       yield* leave(mine)

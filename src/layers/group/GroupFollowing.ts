@@ -1,4 +1,4 @@
-/** What a node does that leads no group: it looks for one, finds its leader there, and is made a member. */
+/** The steps of a node that is not a leader: finding a group, finding its leader and becoming a member. */
 import { Effect } from "effect"
 import * as Founding from "../../core/group/Founding.ts"
 import { heardStage } from "../../core/group/Stage.ts"
@@ -10,9 +10,10 @@ import type { GroupDoors } from "./GroupDoors.ts"
 import type { GroupMembership } from "./GroupMembership.ts"
 
 /**
- * A newcomer whom its group has forgotten after so long looks for another, in milliseconds; but not while it sees a voter: that
- * one may know more than the newcomer would go on from. Nor once it is a learner: it may have been made a voter without hearing of
- * it, and its group would wait for that vote for ever.
+ * A newcomer that has had no leader for this many milliseconds looks for another group.
+ *
+ * It stays while it can see a voter, which may hold newer data. It also stays once it is a learner: it may have been
+ * promoted without knowing, and the group would then wait for its vote forever.
  */
 const forgottenMs = 3_000
 
@@ -28,7 +29,7 @@ export const make = (desk: GroupDesk, { begin, found, leave, recover }: GroupDoo
         const stored = fresh(initial([]))
         return begin({ group, welcomedAt: index }, { ...stored, hardState: { term, vote: from, commit: 0 } })
       }
-      // Where a group gave way there is another, even if this node cannot see it for a while.
+      // A dissolved group always has a successor, so wait longer for it before founding a new one.
       const patience = desk.hasGiven
         ? { listenMs: options.removeAfterMs, patienceMs: options.removeAfterMs }
         : options
@@ -44,7 +45,7 @@ export const make = (desk: GroupDesk, { begin, found, leave, recover }: GroupDoo
       }
     }),
 
-    /** Whoever holds the newest log of this node's group goes on without those who are gone, if nobody else can lead it. */
+    /** If the group has lost its majority, has the node with the newest log recover it without the missing members. */
     recover: Effect.fnUntraced(function*(mine: GroupMembership) {
       const successor = desk.successor
       if (successor === self) return yield* recover(mine)
@@ -52,12 +53,12 @@ export const make = (desk: GroupDesk, { begin, found, leave, recover }: GroupDoo
     }),
 
     inside: Effect.fnUntraced(function*(mine: GroupMembership) {
-      // It leads, and has not applied yet all that is committed: whom it misses, it goes on missing.
+      // This node leads but has not applied all committed entries yet. Keep its record of missing members.
       if (mine.leader === self) return
       around.missNobody()
       const { term } = mine.node.raft
       const heard = mine.leader ?? around.leaderOf(mine.group, term, self)
-      // Somebody leads, and this node does not hear from it yet.
+      // There is a leader, but this node cannot hear it yet.
       if (heard !== null && !desk.isHere(heard)) return
       yield* desk.renew(mine.leader === null && heard !== null ? [heard] : [])
       const sight = heard === null ? null : around.sights.get(heard) ?? null

@@ -1,4 +1,4 @@
-/** What a group's leader does: it takes nodes in and out, one at a time, and meets other groups. */
+/** The steps of a group's leader: adding and removing members one at a time, and merging with other groups. */
 import { Effect } from "effect"
 import * as Changes from "../../core/group/Changes.ts"
 import * as Meeting from "../../core/group/Meeting.ts"
@@ -8,14 +8,14 @@ import { againMs, type GroupDesk } from "./GroupDesk.ts"
 import type { GroupMembership } from "./GroupMembership.ts"
 import * as GroupNotes from "./GroupNotes.ts"
 
-/** Who was told that its group is the lighter one gives way soon; this one does not give way to it meanwhile. */
+/** After asking another group to dissolve into this one, this group will not dissolve into it for this long. */
 const boundMs = 3_000
 
 export const make = (desk: GroupDesk) => {
   const { around, links, look, nowMs, options, self } = desk
   const isHere = (peer: PeerId): boolean => desk.isHere(peer)
 
-  /** What is asked of this group that may be done by now. */
+  /** The pending join requests that may be granted now. */
   const asksOf = (mine: GroupMembership): ReadonlyMap<PeerId, Join> => {
     const asks = new Map<PeerId, Join>()
     for (const [peer, join] of around.asks) {
@@ -27,7 +27,7 @@ export const make = (desk: GroupDesk) => {
     return asks
   }
 
-  /** Another group is there: one of the two gives way. */
+  /** When two groups meet, the lighter one (see `Meeting`) dissolves into the other. */
   const meet = Effect.fnUntraced(function*(mine: GroupMembership) {
     const { group, notes: { recoveries }, voters } = mine
     const weight = { group, recoveries, voters: voters.length, seq: desk.guard.seq() }
@@ -45,7 +45,7 @@ export const make = (desk: GroupDesk) => {
     }
   })
 
-  /** The entry is asked for again if another leader takes over before it is committed. */
+  /** Appends the dissolve entry. It is repeated, since it can be lost if the leader changes before it commits. */
   const dissolve = (mine: GroupMembership, into: GroupId): void => {
     if (desk.isDue(`dissolve ${mine.group}`, againMs)) mine.node.note(GroupNotes.dissolved(into))
   }

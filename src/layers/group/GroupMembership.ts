@@ -1,4 +1,4 @@
-/** A node's place in one group, as long as it is there: its log, and what that says. */
+/** A node's membership of one group: the group's Raft log, and the state derived from it. */
 import type { Scope } from "effect"
 import { type Stage, stageOf } from "../../core/group/Stage.ts"
 import { isJoint } from "../../core/raft/Configuration.ts"
@@ -19,13 +19,13 @@ export class GroupMembership {
     readonly log: RaftLogService,
     readonly node: RaftNode,
     readonly notes: GroupNotes,
-    /** Whether this node was in another group before, which gave way. */
+    /** Whether this node came from another group that dissolved. */
     private readonly followsAnother: boolean,
     private readonly runs: () => boolean,
     readonly scope: Scope.CloseableScope
   ) {}
 
-  /** Whom this node follows; nobody, if its log has failed. */
+  /** The known leader; null if there is none or the log has failed. */
   get leader(): PeerId | null {
     return this.runs() ? this.node.raft.leader : null
   }
@@ -35,7 +35,10 @@ export class GroupMembership {
     return this.runs() && raft.isEstablished && applied.index >= raft.commit
   }
 
-  /** As this node's next life would know it too: others rely on what they are told of it. */
+  /**
+   * This node's membership stage. It uses only persisted state, because peers rely on it still being true after a
+   * restart.
+   */
   get stage(): Stage {
     const { configuration, configurationIndex, keptCommit, self } = this.node.raft
     return stageOf(self, { commit: keptCommit, configuration, configurationIndex, welcomedAt: this.welcomedAt })
@@ -50,22 +53,25 @@ export class GroupMembership {
     return this.node.raft.configuration.learners
   }
 
-  /** Whether it is committed that these are the members. */
+  /** Whether the current membership configuration is committed. */
   get isSettled(): boolean {
     const { commit, configuration, configurationIndex } = this.node.raft
     return !isJoint(configuration) && commit >= configurationIndex
   }
 
-  /** Whether the log has anything for the group that it had not when this was asked last. Heartbeats bring nothing. */
+  /** Whether the log's state has changed since the last call. Heartbeats alone do not count. */
   hasNews(): boolean {
     const { applied, raft: { commit, configuration, keptCommit, leader, term } } = this.node
     const before = this.known
     this.known = [term, leader, commit, keptCommit, applied.index, configuration]
-    // Any answer of a learner may be the one by which it has caught up.
+    // Any reply from a learner may show that it has caught up.
     return (this.isEstablished && this.learners.length > 0) || this.known.some((value, at) => value !== before[at])
   }
 
-  /** A node whose earlier life may have voted gives no vote before that counts no more. */
+  /**
+   * A newcomer may have voted before it lost its state, so it ignores vote requests until that vote can no longer
+   * count.
+   */
   readonly accepts = (message: RaftMessage): boolean => {
     if (message._tag !== "vote" && message._tag !== "pre-vote") return true
     this.votes ||= this.stage !== "welcomed"

@@ -1,4 +1,4 @@
-/** What a group's leaders have noted in its log: that it is dissolved, and the newest word of whoever uses it. */
+/** The control entries in a group's log: its dissolution, its recoveries, and the latest note from the group's user. */
 import { Packr } from "msgpackr/pack"
 import { dissolvedMax } from "../../protocol/Group.ts"
 import { GroupId } from "../../protocol/Ids.ts"
@@ -12,7 +12,7 @@ const kindRecovered = 2
 const packr = new Packr({ useRecords: false, copyBuffers: true })
 
 export const dissolved = (into: GroupId): Uint8Array => Buffer.concat([Buffer.of(kindDissolved), Buffer.from(into)])
-/** This log goes on in place of that group's, whose majority is gone for good: a person has said so. */
+/** The entry that marks this log as replacing group `from`, after an operator declared that group's majority lost. */
 export const recovered = (from: GroupId): Uint8Array => Buffer.concat([Buffer.of(kindRecovered), Buffer.from(from)])
 export const note = (body: Uint8Array): Uint8Array => Buffer.concat([Buffer.of(kindNote), body])
 
@@ -27,18 +27,18 @@ type Plain = readonly [
 ]
 
 export class GroupNotes implements Notes {
-  /** The group that this one has given way to. */
+  /** The group that this one has dissolved into. */
   into: GroupId | null = null
   note: Note | null = null
-  /** How often people have had it go on without a majority. */
+  /** How many times an operator has recovered this group without a majority. */
   recoveries = 0
-  /** The groups that this one took the place of by that; the oldest are forgotten. */
+  /** The groups that those recoveries replaced. Only the most recent are kept. */
   recovered: ReadonlyArray<GroupId> = []
 
   readonly apply: Notes["apply"] = ({ body, term }) => {
     const content = body.subarray(1)
     if (body[0] === kindNote) this.note = { term, body: content }
-    // It happens once: what comes after it in the log is of no use to anybody.
+    // Only the first dissolve entry counts.
     else if (body[0] === kindDissolved) this.into ??= groupIn(content)
     else if (body[0] === kindRecovered) {
       this.recoveries++
@@ -53,7 +53,7 @@ export class GroupNotes implements Notes {
 
   readonly restore: Notes["restore"] = (snapshot) => {
     if (snapshot.length === 0) return
-    // What an older program wrote has no recoveries.
+    // Snapshots from older versions have no recovery fields.
     const [into, term, body, recoveries = 0, recovered = []] = packr.unpack(snapshot) as Plain
     this.recoveries = recoveries
     this.recovered = recovered.map((group) => GroupId.make(group))

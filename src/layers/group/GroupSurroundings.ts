@@ -1,4 +1,7 @@
-/** What a node knows of the others for its group's sake: where they say they are, what they ask for, and who is missing. */
+/**
+ * What a node knows about its peers' groups: where each says it is, what it has requested, and which members are
+ * missing.
+ */
 import type { Absence } from "../../core/group/Changes.ts"
 import { dissolvedMax, type GroupMessage, type Presence } from "../../protocol/Group.ts"
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"
@@ -12,19 +15,19 @@ const howOf = (reason: DownReason): Absence["how"] =>
   reason === "left" ? "left" : reason === "closed" || reason === "reset" ? "ended" : "silent"
 
 export class GroupSurroundings {
-  /** Of all peers that a link is up with. */
+  /** The latest presence of each linked peer; null until it has sent one. */
   readonly sights = new Map<PeerId, Presence | null>()
-  /** What nodes ask the leader for, the newest of each. */
+  /** Each node's latest join request. */
   readonly asks = new Map<PeerId, MessageOf<"join">>()
-  /** How links ended that are not up again. */
+  /** How the link to each disconnected peer ended. */
   private readonly ends = new Map<PeerId, Absence["how"]>()
-  /** Since when this node has been missing its group's members, while it leads; monotonic milliseconds. */
+  /** While this node leads: since when each member has been missing, in monotonic milliseconds. */
   private missingSince = new Map<PeerId, number>()
-  /** Groups that are known to be dissolved; the oldest are forgotten. */
+  /** Groups known to have dissolved. Only the most recent are kept. */
   readonly dissolved = new Set<GroupId>()
   welcome: EnvelopeOf<"welcome"> | null = null
   lighter: EnvelopeOf<"lighter"> | null = null
-  /** The group that a person wants to go on without those who are gone. */
+  /** The group that an operator has asked to recover. */
   recovering: GroupId | null = null
 
   learnDissolved(group: GroupId): void {
@@ -39,14 +42,17 @@ export class GroupSurroundings {
       this.ends.delete(change.peer.peerId)
       return
     }
-    // The same process, over another connection.
+    // The same process reconnected.
     if (change.reason === "renewed") return
     this.sights.delete(change.peerId)
     this.asks.delete(change.peerId)
     this.ends.set(change.peerId, howOf(change.reason))
   }
 
-  /** Not to be called with what came by a link whose end is told already; its beginning may be told later. */
+  /**
+   * Records a message. Never call this after the sender's link was reported down. Calling it before the link is
+   * reported up is fine.
+   */
   heard(from: PeerId, message: GroupMessage): void {
     switch (message._tag) {
       case "presence":
@@ -67,7 +73,7 @@ export class GroupSurroundings {
     }
   }
 
-  /** Whom peers say they follow in a group's newest term, which is this node's own, `term`, at least. */
+  /** The leader that peers report for the group's newest term, ignoring terms older than `term`. */
   leaderOf(group: GroupId, term: number, self: PeerId): PeerId | null {
     let newest = term
     let found: PeerId | null = null
@@ -80,12 +86,12 @@ export class GroupSurroundings {
     return found
   }
 
-  /** Whether a peer that is there votes in this group, by its own word. */
+  /** Whether any linked peer claims to be a voter of the group. */
   seesVoter(group: GroupId): boolean {
     return [...this.sights].some(([peer, sight]) => sight?.group === group && sight.voters.includes(peer))
   }
 
-  /** Members that are missing now. `isHere`: whether a peer can be heard. */
+  /** The members that are currently missing. `isHere` says whether a peer is responsive. */
   absences(members: Iterable<PeerId>, isHere: (peer: PeerId) => boolean, now: number): Map<PeerId, Absence> {
     const since = new Map<PeerId, number>()
     const absences = new Map<PeerId, Absence>()
@@ -100,11 +106,11 @@ export class GroupSurroundings {
     return absences
   }
 
-  /** This node does not lead any more: it misses nobody. */
+  /** Clears the leader's bookkeeping. Call when this node is not the leader. */
   missNobody(): void {
     this.missingSince = new Map()
     this.asks.clear()
-    // Of others' ends it need not know for ever.
+    // Keep the map bounded.
     if (this.ends.size > endsMax) this.ends.clear()
   }
 }

@@ -1,19 +1,22 @@
 /**
- * Links that say nothing although their peers are heard otherwise: a stream that lost much waits ever longer before it
- * tries again, for seconds after the network is back. Such a link is to be made anew.
+ * Finds links that are silent although their peers' heartbeats arrive. After heavy loss, TCP's retransmission backoff
+ * can stall a stream for seconds after the network has recovered. Reconnecting is faster.
  */
 import type { PeerId } from "../../protocol/Ids.ts"
 
-/** Longer than an election takes, and than a leader goes without a word of a follower that is well; in milliseconds. */
+/**
+ * How long a link must be silent, in milliseconds. This is longer than an election, and than a healthy follower's
+ * silence.
+ */
 export const muteMs = 250
-/** A new link is up, and speaks, sooner than this; in milliseconds. */
+/** The minimum interval between reconnects, in milliseconds: enough for a new link to come up and carry traffic. */
 const againMs = 500
 
 export class MuteLinks {
-  /** When each of them is to be made anew; monotonic milliseconds. */
+  /** When each silent link is due to be reconnected, in monotonic milliseconds. */
   private dueAt = new Map<PeerId, number>()
 
-  /** Of the peers that are mute now, those whose links are to be made anew: whoever has been so all along, and not just been told. */
+  /** Given the peers that are silent now, returns those that are due for a reconnect. */
   next(mute: Iterable<PeerId>, now: number): ReadonlyArray<PeerId> {
     const before = this.dueAt
     this.dueAt = new Map()

@@ -1,6 +1,6 @@
 /**
- * `RaftGroup` over links. One fiber steps: it looks at where this node is, at what peers say and at who is missing, and
- * does what `core/group` makes of that. While this node is in a group, that one's log runs beside it.
+ * Implements `RaftGroup` over peer links. One fiber checks this node's membership, its peers' reports and the missing
+ * members, and carries out what `core/group` decides. The group's Raft log runs alongside it.
  */
 import { Clock, Effect, Exit, Layer, Scope, Stream } from "effect"
 import type { Presence } from "../../protocol/Group.ts"
@@ -23,9 +23,9 @@ import { defaults, type Options } from "./RaftGroupOptions.ts"
 
 export { defaults, type Options } from "./RaftGroupOptions.ts"
 
-/** The most changes that wait for a subscriber. */
+/** The maximum number of changes buffered for a subscriber. */
 const changesMax = 64
-/** How often this node looks, besides when something happens, in milliseconds. */
+/** How often a step runs when no event triggers one, in milliseconds. */
 const lookEveryMs = 50
 
 const make = Effect.fnUntraced(function*(given: Partial<Options>) {
@@ -38,7 +38,7 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
   const clock = yield* Clock.clockWith(Effect.succeed)
   const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
 
-  const changes = new Subscribers<GroupStanding | null>("this node's group", changesMax, "sliding")
+  const changes = new Subscribers<GroupStanding | null>("group membership", changesMax, "sliding")
   const work = Effect.unsafeMakeLatch(true)
   const look = (): void => void work.unsafeOpen()
   const desk = new GroupDesk(self, options, links, nowMs, look)
@@ -86,7 +86,7 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
     yield* before === null ? following.outside : stepInside(before)
     publish()
     yield* tell
-    // A place that is new has its first step at once.
+    // After entering or leaving a group, run the next step immediately.
     if (desk.membership !== before) look()
   })
 
@@ -111,16 +111,16 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
   yield* detector.watch(Effect.fnUntraced(function*(change) {
     if (change._tag === "leaving") return look()
     if (change._tag !== "up" && change._tag !== "down") return
-    // A peer's last words come before its end.
+    // Deliver a peer's remaining messages before reporting that it is down.
     if (change._tag === "down") hear(yield* queues.drain("group"))
     around.linkChanged(change)
     look()
-    // It hears from the first moment on where this node is.
+    // Send a new peer this node's presence straight away.
     if (change._tag === "up") yield* links.send(change.peer.peerId, "group", desk.presence())
   }))
-  yield* organ("what takes what groups say", Effect.forever(Effect.map(queues.take("group"), hear)))
-  yield* organ("the clock of the group", every(lookEveryMs, Effect.sync(look)))
-  yield* organ("this node's place in groups", Effect.orDie(run))
+  yield* organ("group messages", Effect.forever(Effect.map(queues.take("group"), hear)))
+  yield* organ("group timer", every(lookEveryMs, Effect.sync(look)))
+  yield* organ("group membership", Effect.orDie(run))
 
   return {
     now: () => standing,
@@ -144,7 +144,7 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
 const sameIds = (a: ReadonlyArray<PeerId>, b: ReadonlyArray<PeerId>): boolean =>
   a.length === b.length && a.every((id, at) => id === b[at])
 
-/** But for what the group weighs, which grows all the time. */
+/** Compares two presences, ignoring the progress counters, which change constantly. */
 const isSame = (a: Presence, b: Presence): boolean =>
   a.group === b.group && a.term === b.term && a.leader === b.leader && a.dissolved.length === b.dissolved.length
   && sameIds(a.voters, b.voters) && sameIds(a.learners, b.learners)
@@ -154,5 +154,8 @@ const isSameStanding = (a: GroupStanding | null, b: GroupStanding | null): boole
     && a.leader === b.leader && a.isEstablished === b.isEstablished && a.isSettled === b.isSettled && a.note === b.note
     && sameIds(a.voters, b.voters) && sameIds(a.learners, b.learners))
 
-/** A node that finds its group by itself. Its queues' `raft` and `group` conversations have no other taker. */
+/**
+ * Provides `RaftGroup` for a node that finds or founds its group automatically. Nothing else may take from the `raft`
+ * and `group` message queues.
+ */
 export const layer = (options: Partial<Options> = {}) => Layer.scoped(RaftGroup, make(options))

@@ -1,30 +1,49 @@
-/** How a group's nodes behave. All times in milliseconds. */
+/** Options for a Raft group. All times are in milliseconds. */
 import type { GroupId } from "../../protocol/Ids.ts"
 import type { StateMachineService } from "../../services/StateMachine.ts"
 import type { Options as RaftLogOptions } from "../raft/RaftLogOptions.ts"
 
 export interface Options {
-  /** How the group's log runs. Its name and first voters follow from the group. */
+  /**
+   * Options for the group's log. The group supplies its id and initial voters.
+   * @default { snapshotEvery: 256 }
+   */
   readonly raft: Partial<Omit<RaftLogOptions, "group" | "voters">>
-  /** What the commands of the group's log are for; a fresh one for each group that this node gets into. */
+  /**
+   * Creates the log's state machine. It is called for each group that this node enters.
+   * @default a machine that ignores all commands
+   */
   readonly machine: (group: GroupId) => StateMachineService
-  /** A voter that has vanished for so long is taken out, as long as three are left. */
+  /**
+   * A voter that has been missing for this long is removed, provided that three remain.
+   * @default 10_000
+   */
   readonly removeAfterMs: number
-  /** How long a node without a group waits for a higher one to found one, and for a group to find its leader. */
+  /**
+   * How long a node without a group waits for a node with a higher id to found one, and for a group to elect its
+   * leader.
+   * @default 1_500
+   */
   readonly patienceMs: number
-  /** How often a node says where it is, besides when that changes. */
+  /**
+   * How often a node broadcasts its presence when it has not changed.
+   * @default 500
+   */
   readonly tellEveryMs: number
-  /** How often it asks again to be taken in. */
+  /**
+   * How often a node repeats its request to join.
+   * @default 100
+   */
   readonly askEveryMs: number
 }
 
 const nothing = new Uint8Array(0)
 
-/** Of a log that has no commands. */
+/** The state machine of a log that has no commands. */
 const noMachine: StateMachineService = { apply: () => nothing, snapshot: () => nothing, restore: () => {} }
 
 export const defaults: Options = {
-  // There are few entries: a newcomer gets a short log.
+  // Snapshot often, so that a newcomer has only a short log to fetch.
   raft: { snapshotEvery: 256 },
   machine: () => noMachine,
   removeAfterMs: 10_000,

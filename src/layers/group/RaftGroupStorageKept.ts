@@ -1,6 +1,6 @@
 /**
- * A node's group in a directory: which one it is, and that one's log in SQLite beside it. A node that is killed comes back
- * with what it had promised, and with its log.
+ * Stores a node's group in a directory: the group's id in a JSON file, and its log in SQLite. A node that is killed
+ * restarts with its votes and its log intact.
  */
 import { Context, Effect, ExecutionStrategy, Exit, Layer, Schema, Scope } from "effect"
 import * as Fs from "node:fs/promises"
@@ -13,19 +13,19 @@ import * as WholeFile from "../identity/WholeFile.ts"
 import * as RaftStorageSqlite from "../raft/RaftStorageSqlite.ts"
 
 export const fileName = "group.json"
-/** A larger file is none of ours. */
+/** Larger files are not valid group files. */
 const fileBytesMax = 4 * 1024
 
 const Kept = Schema.parseJson(
   Schema.Struct({ hostless: Schema.Literal(1), group: GroupId, welcomedAt: Schema.Int.pipe(Schema.greaterThan(-2)) })
 )
 
-/** `directory`: for this node alone, which has locked it; made if it is not there. */
+/** `directory` is created if necessary. It must belong to this node alone, and the caller must hold its lock. */
 export type Options = RaftStorageSqlite.Options
 
 const { attempt } = RaftStorageSqlite
 
-/** The log's own directory. */
+/** The directory of a group's log. */
 const logOf = (directory: string, { group }: KeptGroup): string => join(directory, `log-${group}`)
 
 const readKept = Effect.fnUntraced(function*(directory: string) {
@@ -35,13 +35,13 @@ const readKept = Effect.fnUntraced(function*(directory: string) {
   return yield* Effect.mapError(Schema.decode(Kept)(text), () =>
     new RaftStorageError({
       reason: "corrupt",
-      detail: `${path} is not what this program wrote, and is left as it is. Put a good copy in its place, or move the `
-        + "whole directory away: the node then comes back as a newcomer."
+      detail: `${path} is corrupt and has been left unchanged. Restore it from a backup, or move the `
+        + "whole directory away so that the node rejoins as a new member."
     }))
 })
 
 const make = Effect.fnUntraced(function*({ directory, thread }: Options) {
-  yield* attempt(`${directory} cannot be made`, async () => {
+  yield* attempt(`${directory} cannot be created`, async () => {
     await Fs.mkdir(directory, { recursive: true, mode: 0o700 })
     await WholeFile.sweep(directory, fileName)
   })
@@ -61,7 +61,7 @@ const make = Effect.fnUntraced(function*({ directory, thread }: Options) {
   })
 
   const forgetOthers = (kept: KeptGroup) =>
-    attempt(`${directory} cannot be tidied`, async () => {
+    attempt(`${directory} cannot be cleaned up`, async () => {
       const own = `log-${kept.group}`
       for (const name of await Fs.readdir(directory)) {
         if (name.startsWith("log-") && name !== own) await Fs.rm(join(directory, name), { recursive: true })
@@ -71,7 +71,7 @@ const make = Effect.fnUntraced(function*({ directory, thread }: Options) {
   const file = yield* readKept(directory)
   const kept = file && { group: file.group, welcomedAt: file.welcomedAt }
   const storage = kept === null ? null : yield* storageOf(kept)
-  // Read before anything begins: what is damaged is told while somebody looks.
+  // Load now, so that corruption is reported at start-up.
   const stored = storage === null ? null : yield* storage.load
   const before = kept !== null && storage !== null && stored !== null
     ? { kept, storage: { ...storage, load: Effect.succeed(stored) } satisfies RaftStorageService }
@@ -82,7 +82,7 @@ const make = Effect.fnUntraced(function*({ directory, thread }: Options) {
     begin: Effect.fnUntraced(function*({ group, welcomedAt }: KeptGroup, first: Stored) {
       const next = { group, welcomedAt }
       yield* close
-      // A log that this node has had before, and left, is forgotten as well.
+      // Discard any log left from an earlier membership of the same group.
       const log = logOf(directory, next)
       yield* attempt(`${log} cannot be removed`, () => Fs.rm(log, { recursive: true, force: true }))
       const storage = yield* storageOf(next)
@@ -98,6 +98,9 @@ const make = Effect.fnUntraced(function*({ directory, thread }: Options) {
   })
 })
 
-/** RaftStorageError where there is something that cannot be read or understood: it is left as it is. */
+/**
+ * Provides `RaftGroupStorage` on disk. Fails with `RaftStorageError` if the stored data is unreadable or corrupt, and
+ * leaves that data unchanged.
+ */
 export const layer = (options: Options): Layer.Layer<RaftGroupStorage, RaftStorageError> =>
   Layer.scoped(RaftGroupStorage, make(options))

@@ -1,17 +1,18 @@
 /**
- * A node's group in memory: it comes back as a newcomer, unless its disk is given to its next life, as in simulations.
+ * Stores a node's group in memory. A restarted node is a new member, unless it is given the same `GroupDisk`, as in
+ * simulations.
  */
 import { Effect, Layer } from "effect"
 import { type KeptGroup, RaftGroupStorage, type RaftGroupStorageService } from "../../services/RaftGroupStorage.ts"
 import * as RaftStorageMemory from "../raft/RaftStorageMemory.ts"
 
-/** What of a node's group outlives it. */
+/** A simulated disk that outlives a node. */
 export class GroupDisk {
   private kept: { readonly group: KeptGroup; readonly disk: RaftStorageMemory.Disk } | null = null
 
   constructor(private readonly options: RaftStorageMemory.Options = {}) {}
 
-  /** The power fails, as with `RaftStorageMemory.Disk`. */
+  /** Simulates a power failure. See `RaftStorageMemory.Disk`. */
   crash(kept: number = 0): void {
     this.kept?.disk.crash(kept)
   }
@@ -20,7 +21,7 @@ export class GroupDisk {
     return this.kept?.disk.waiting ?? 0
   }
 
-  /** For the next node that uses it. */
+  /** Opens the disk for the next node that uses it. */
   open(): RaftGroupStorageService {
     const { options } = this
     const keep = (kept: GroupDisk["kept"]): void => {
@@ -42,5 +43,5 @@ export class GroupDisk {
 export const layerOf = (disk: GroupDisk): Layer.Layer<RaftGroupStorage> =>
   Layer.sync(RaftGroupStorage, () => disk.open())
 
-/** Gone with its node. */
+/** Storage that is lost when the node stops. */
 export const layer: Layer.Layer<RaftGroupStorage> = Layer.sync(RaftGroupStorage, () => new GroupDisk().open())

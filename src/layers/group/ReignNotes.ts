@@ -1,4 +1,4 @@
-/** Reigns as leaders note them in their group's log. */
+/** Encodes the reigns that leaders record in their group's log. */
 import { Either, Schema } from "effect"
 import type { Declared } from "../../core/group/Reigning.ts"
 import { Declaration } from "../../protocol/Reign.ts"
@@ -11,7 +11,7 @@ const encode = Schema.encodeSync(Body)
 
 export const bodyOf = (declaration: Declaration): Uint8Array => Buffer.from(encode(declaration))
 
-/** Null: it is none. */
+/** Returns null if the note is not a valid reign. */
 export const parse = ({ body, term }: Note): Declared | null => {
   const found = decode(Buffer.from(body.buffer, body.byteOffset, body.byteLength).toString())
   return Either.isRight(found) ? { ...found.right, term } : null

@@ -1,23 +1,23 @@
-/** Whoever handles what waits in a queue. */
+/** Helpers for consuming queues. */
 import { Effect } from "effect"
 import { organ, repeatedly } from "../../services/Organs.ts"
 
-/** As `Effect.forEach` that discards; one item, as there nearly always is, costs no loop. */
+/** Like `Effect.forEach` with `discard`, with a fast path for the usual case of one item. */
 export const inOrder = <A>(
   all: ReadonlyArray<A>,
   handle: (item: A) => Effect.Effect<unknown>
 ): Effect.Effect<unknown> => all.length === 1 ? handle(all[0]!) : Effect.forEach(all, handle, { discard: true })
 
-/** Has all that is taken handled, one after the other, until the scope ends. */
+/** Starts a supervised fiber that handles every item from `take` in order, until the scope closes. */
 export const handleEach = <A>(
   name: string,
   take: Effect.Effect<ReadonlyArray<A>>,
   handle: (item: A) => Effect.Effect<unknown>
-) => organ(`what takes ${name}`, repeatedly(Effect.flatMap(take, (all) => inOrder(all, handle))))
+) => organ(`handler for ${name}`, repeatedly(Effect.flatMap(take, (all) => inOrder(all, handle))))
 
 /**
- * For plain callbacks that come too often for a fiber each: one organ runs their effects in order. An effect that finds `capacity`
- * others waiting is dropped.
+ * Runs effects submitted by plain callbacks in order on one supervised fiber, which is cheaper than a fiber each. An
+ * effect is dropped if `capacity` others are already waiting.
  */
 export const queued = (name: string, capacity: number) =>
   Effect.suspend(() => {

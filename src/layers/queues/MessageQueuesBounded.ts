@@ -1,4 +1,4 @@
-/** Message queues in memory, bounded in messages, in bytes, and in what a single peer may fill. */
+/** In-memory message queues, bounded by message count and size, with a quota per peer. */
 import { Chunk, Effect, Layer, Mailbox, Option, Record as Rec } from "effect"
 import { type Conversation, conversations, type DeliveryClass } from "../../protocol/Conversation.ts"
 import { bodyBytesMax } from "../../protocol/Frame.ts"
@@ -6,21 +6,27 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import { type Envelope, MessageQueues, type Offered, type Outbox, type Queues } from "../../services/MessageQueues.ts"
 
 export interface Bounds {
-  /** The most messages that wait in one conversation, and of those the most from one peer. */
+  /** The maximum number of queued messages in one conversation. `messagesPerPeer` is the limit for one peer. */
   readonly messages: number
   readonly messagesPerPeer: number
-  /** The most bytes (as on the wire) that wait in one conversation from one peer. */
+  /** The maximum queued bytes, as encoded, from one peer in one conversation. */
   readonly bytesPerPeer: number
 }
 
 export interface Options {
   readonly inward: Readonly<Record<DeliveryClass, Bounds>>
   readonly outward: {
-    /** The most bytes that wait for one peer. */
+    /**
+     * The maximum bytes queued for one peer.
+     * @default 8 MiB
+     */
     readonly bytes: number
-    /** What control may take beyond that, so that bulk does not crowd it out. */
+    /** Extra bytes reserved for control messages, so that bulk traffic cannot crowd them out. */
     readonly controlReserveBytes: number
-    /** Above this many bytes, hints are dropped: they would be stale when they arrive. */
+    /**
+     * Hints are dropped when more than this many bytes are queued, since they would arrive stale.
+     * @default 256 KiB
+     */
     readonly hintBytes: number
     readonly frames: number
     readonly controlReserveFrames: number
@@ -45,7 +51,7 @@ export const defaults: Options = {
   }
 }
 
-/** Whether a class may lose messages, or costs the link when it cannot keep them. */
+/** When a queue is full, inputs and hints are dropped. Any other class overflows, which ends the link. */
 const whenFull = (delivery: DeliveryClass): Offered =>
   delivery === "input" || delivery === "hint" ? "dropped" : "overflow"
 
@@ -54,7 +60,7 @@ interface Load {
   bytes: number
 }
 
-/** One conversation's queue: Effect's, which is bounded in messages, and around it what a single peer may fill. */
+/** One conversation's incoming queue: a bounded mailbox plus per-peer quotas. */
 class Inward {
   private readonly loads = new Map<PeerId, Load>()
 
@@ -64,17 +70,17 @@ class Inward {
     private readonly full: Offered
   ) {}
 
-  /** All that waits, at least one, in order. For one taker. */
+  /** Waits for at least one message, and takes all of them in order. Only one fiber may take. */
   readonly take = Effect.map(Effect.suspend(() => this.waiting.takeAll), ([all]) => this.taken(all))
 
-  /** All that waits, maybe nothing. */
+  /** Takes all queued messages without waiting. */
   readonly drain = Effect.map(Effect.suspend(() => this.waiting.clear), (all) => this.taken(all))
 
   get size(): number {
     return Option.getOrElse(this.waiting.unsafeSize(), () => 0)
   }
 
-  /** Whoever has nothing here may say one thing, however long. */
+  /** A peer with nothing queued may always add one message, whatever its size. */
   admit(envelope: Envelope, bytes: number): Offered {
     const { bytesPerPeer, messagesPerPeer } = this.bounds
     let load = this.loads.get(envelope.from)
@@ -157,9 +163,9 @@ const make = Effect.fnUntraced(function*(options: Options): Effect.fn.Return<Que
   }
 })
 
-/** Queues with bounds of one's own. */
+/** Provides `MessageQueues` with custom bounds. Omitted options come from `defaults`. */
 export const layerWith = (options: Partial<Options>): Layer.Layer<MessageQueues> =>
   Layer.effect(MessageQueues, make({ ...defaults, ...options }))
 
-/** Queues with the bounds in `defaults`. */
+/** Provides `MessageQueues` with the bounds in `defaults`. */
 export const layer: Layer.Layer<MessageQueues> = layerWith({})

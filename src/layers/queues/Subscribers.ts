@@ -1,4 +1,4 @@
-/** From plain callbacks to any number of streams and watchers, each with a bounded queue of its own. */
+/** Publishes from plain callbacks to any number of streams and watchers, each with its own bounded queue. */
 import { Cause, Effect, Exit, Mailbox, type Scope, Stream } from "effect"
 import { errand } from "../../services/Organs.ts"
 
@@ -8,8 +8,8 @@ export class Subscribers<A> {
   private ended = false
 
   /**
-   * `name`: of what is told. `capacity`: the most items that wait for one subscriber. One that lags further misses the
-   * oldest (`sliding`), or dies, where none may be missing (`dying`).
+   * `name` identifies the topic in error messages. `capacity` is the buffer size per subscriber. A subscriber that
+   * falls further behind either loses the oldest items (`sliding`) or dies with a defect (`dying`).
    */
   constructor(
     private readonly name: string,
@@ -22,16 +22,16 @@ export class Subscribers<A> {
     for (const mailbox of this.mailboxes) {
       if (mailbox.unsafeOffer(item) || this.lag === "sliding") continue
       this.mailboxes.delete(mailbox)
-      mailbox.unsafeDone(Exit.die(new Cause.ExceededCapacityException("a subscriber does not take what it is told")))
+      mailbox.unsafeDone(Exit.die(new Cause.ExceededCapacityException("a subscriber has fallen too far behind")))
     }
   }
 
-  /** A stream of what is published from its start on, after what `first` gives at that moment. */
+  /** A stream of the items that `first` returns on subscription, followed by everything published after that. */
   stream(first: () => Iterable<A>): Stream.Stream<A> {
     return Stream.unwrapScoped(Effect.map(this.subscribe(first), Mailbox.toStream))
   }
 
-  /** Runs the observer on what `stream` would give, in a fiber that ends with the scope. */
+  /** Runs `observer` on the same items as `stream`, in a fiber that ends with the scope. */
   watch(
     first: () => Iterable<A>,
     observer: (item: A) => Effect.Effect<unknown>
@@ -39,7 +39,7 @@ export class Subscribers<A> {
     return Effect.gen(this, function*() {
       const mailbox = yield* this.subscribe(first)
       yield* errand(
-        `what watches ${this.name}`,
+        `watcher of ${this.name}`,
         Effect.gen(function*() {
           while (true) {
             const [items, done] = yield* mailbox.takeAll
@@ -51,7 +51,7 @@ export class Subscribers<A> {
     })
   }
 
-  /** Calls the listener with what `stream` would give, at once and without a fiber, until the scope ends. */
+  /** Calls `listener` synchronously with the same items as `stream`, until the scope closes. */
   listen(first: () => Iterable<A>, listener: (item: A) => void): Effect.Effect<void, never, Scope.Scope> {
     return Effect.acquireRelease(
       Effect.sync(() => {
@@ -78,7 +78,7 @@ export class Subscribers<A> {
     })
   }
 
-  /** Ends all streams, after what they have yet to take. */
+  /** Ends all streams once they have taken their buffered items. */
   end(): void {
     this.ended = true
     for (const mailbox of this.mailboxes) mailbox.unsafeDone(Exit.void)

@@ -1,40 +1,40 @@
-/** Datagram sockets and the time that governs them: a machine's own (`DatagramsDgram`), or a virtual one's. */
+/** The interface for datagram sockets and their clock, real (`DatagramsDgram`) or virtual. */
 import type { Mac } from "../../core/udp/AddressValidation.ts"
 import type { Place } from "../../services/Discovery.ts"
 
 export interface SocketEvents {
-  /** A datagram came. Nobody else changes its bytes. */
+  /** A datagram arrived. Its bytes will not be modified afterwards. */
   readonly receive: (datagram: Uint8Array, from: Place) => void
-  /** Where the socket is connected to, the port is closed (ECONNREFUSED): once for each datagram that was in vain. */
+  /** The connected peer's port is closed (ECONNREFUSED). Called once per refused datagram. */
   readonly refused: () => void
 }
 
 export interface DatagramSocket {
-  /** Its own; once it is connected, with the address that it is reached at from there. */
+  /** The local address and port. Once connected, the address is the one that the peer sees. */
   readonly place: Place
-  /** To a place, or, with null, to where it is connected. What cannot be sent now is lost. */
+  /** Sends to `to`, or to the connected peer if it is null. A datagram that cannot be sent now is dropped. */
   readonly send: (datagram: Uint8Array, to: Place | null) => void
-  /** From now on it takes datagrams from this place only. May be called again. */
+  /** Connects the socket, so that it receives only from `to`. May be called again. */
   readonly connect: (to: Place, done: (error: Error | null) => void) => void
-  /** Nothing is told after that. */
+  /** Closes the socket. No events follow. */
   readonly close: () => void
 }
 
 export interface Datagrams {
-  /** An IPv4 socket, not shared with anybody; port 0: any free one. Whoever binds it closes it. */
+  /** Binds an exclusive socket. Port 0 picks a free port. The caller must close it. */
   readonly bind: (
     place: Place,
     events: SocketEvents,
     done: (result: DatagramSocket | NodeJS.ErrnoException) => void
   ) => void
-  /** Monotonic. */
+  /** Monotonic time. */
   readonly nowMs: () => number
-  /** Calls back after so long, or a little later, unless this ends before. */
+  /** Calls `run` after at least `ms`, unless the scope closes first. */
   readonly after: (ms: number, run: () => void) => void
-  /** Calls back when what has come is taken, before anything else comes. */
+  /** Calls `run` after the current batch of received datagrams, and before the next. */
   readonly soon: (run: () => void) => void
-  /** By chance: 0 ≤ n < 2^32. Nobody can guess it. */
+  /** An unpredictable random integer, 0 ≤ n < 2^32. */
   readonly uint32: () => number
-  /** With a key of its own. */
+  /** A MAC function with a secret key. */
   readonly mac: Mac
 }

@@ -1,4 +1,4 @@
-/** `node:dgram` sockets. */
+/** Implements `Datagrams` with `node:dgram`. */
 import { Effect, type Scope } from "effect"
 import { createHmac, randomBytes } from "node:crypto"
 import type { Socket } from "node:dgram"
@@ -8,28 +8,28 @@ import { plain } from "../sockets/Networks.ts"
 import type { Datagrams, DatagramSocket, SocketEvents } from "./Datagrams.ts"
 import * as UdpSocket from "./UdpSocket.ts"
 
-/** What a socket may keep until it is read, as far as the machine allows: a full window of datagrams and more. */
+/** The requested receive buffer size, which holds more than a full window of datagrams. The OS may grant less. */
 const receiveBufferBytes = 1024 * 1024
 
-/** So many other ports are tried where the one that was free is not any more. */
+/** How many other ports to try if a free port is taken before it can be rebound. */
 const triesMax = 16
 
 type Bound = Socket | NodeJS.ErrnoException
 
-/** A socket that is bound, or why it is not. */
+/** Binds a socket and enlarges its receive buffer. */
 const opened = (place: Place, done: (result: Bound) => void): void =>
   UdpSocket.bind(place, (socket) => {
     if (!(socket instanceof Error)) {
       try {
         socket.setRecvBufferSize(receiveBufferBytes)
       } catch {
-        // Then it keeps as much as it kept before.
+        // Keep the default size.
       }
     }
     done(socket)
   })
 
-/** Any free port, asked for by its number: Linux forgets one that it has chosen itself when the socket is disconnected. */
+/** Finds a free port and binds it by number, because Linux releases an automatically assigned port on disconnect. */
 const openedAnywhere = (address: string, done: (result: Bound) => void, tries = triesMax): void =>
   opened({ address, port: 0 }, (result) => {
     if (result instanceof Error) return done(result)
@@ -50,7 +50,7 @@ const placeOf = (socket: Socket): Place => {
 class DgramSocket implements DatagramSocket {
   place: Place
   private state: "unconnected" | "connected" | "closed" = "unconnected"
-  /** The only place that it takes datagrams from; null: any. */
+  /** The only source that is accepted; null for any. */
   private peer: Place | null = null
 
   constructor(private readonly socket: Socket, private readonly events: SocketEvents) {
@@ -58,7 +58,7 @@ class DgramSocket implements DatagramSocket {
     socket.on("error", this.failed).on("message", (datagram, { address, port }) => {
       if (this.state === "closed") return
       const from = { address: plain(address), port }
-      // What came from another place before is still there to be read.
+      // Datagrams from a previous peer may still be in the receive buffer.
       if (this.peer === null || (from.port === this.peer.port && from.address === this.peer.address)) {
         events.receive(datagram, from)
       }
@@ -76,7 +76,7 @@ class DgramSocket implements DatagramSocket {
     if (this.state === "connected") this.socket.disconnect()
     this.state = "unconnected"
     this.peer = to
-    // The callback is told of errors too, which its type does not say.
+    // The callback also receives errors, although its type does not say so.
     const connected = (error?: Error): void => {
       if (this.state === "closed") return
       if (error === undefined) {
@@ -109,15 +109,15 @@ const bind: Datagrams["bind"] = (place, events, done) => {
   else opened(place, bound)
 }
 
-/** With a key that nobody else has, and that ends with this process. */
+/** Creates a MAC function with a random key that exists only in this process. */
 export const freshMac = (): Mac => {
   const key = randomBytes(32)
   return (bytes) => createHmac("sha256", key).update(bytes).digest()
 }
 
 /**
- * This machine's sockets. Time is the machine's own, too, rather than the Clock's: others that it talks to have no other.
- * What is still to be called back when the scope closes is not.
+ * Real sockets. They use real time rather than Effect's `Clock`, because their peers do. Pending timers are cancelled
+ * when the scope closes.
  */
 export const make: Effect.Effect<Datagrams, never, Scope.Scope> = Effect.gen(function*() {
   const timers = new Set<NodeJS.Timeout>()

@@ -1,63 +1,68 @@
-/** A connection over datagrams, on its socket: what `core/udp` decides, done. Synchronous; owned by its endpoint. */
+/** Drives one `core/udp` connection on its socket. Synchronous; owned by a `UdpEndpoint`. */
 import type { Connection, Delivery } from "../../core/udp/Connection.ts"
 import type { Packet } from "../../core/udp/Packet.ts"
 import type { Ends } from "../sockets/Networks.ts"
 import type { Datagrams } from "./Datagrams.ts"
 
-/** How long a closing connection may take to send what waits, in milliseconds. */
+/** How long a closing connection may take to flush, in milliseconds. */
 export const lingerMs = 250
-/** With so many bytes waiting a connection is full, and not any more below the other. */
+/** The high and low water marks for backpressure. */
 const fullBytes = 64 * 1024
 const drainedBytes = 16 * 1024
-/** The most datagrams of a connection in one turn: a socket's buffer takes about that many from each of a few. */
+/**
+ * The maximum datagrams sent per event loop turn. A receive buffer holds about this many from each of a few
+ * connections.
+ */
 const burst = 64
-/** A closed port that answers so many datagrams in a row is no mistake. */
+/** After this many consecutive "port closed" errors, the peer is considered gone. */
 const refusalsMax = 2
 
-/** What one end of a connection is told. Bytes may be views of what changes later; whoever keeps them copies them. */
+/** A connection's events. Received bytes may be views of a reused buffer, so copy them to keep them. */
 export interface ConnectionHandler {
   /** The next bytes of the stream. */
   readonly receive: (chunk: Uint8Array) => void
-  /** A newest-wins message. */
+  /** A message on the newest-wins channel. */
   readonly message: (key: number, message: Uint8Array) => void
-  /** It is not full any more. */
+  /** The connection is no longer full. */
   readonly drained: () => void
-  /** Once, the last; never after `destroy`. `closed`: the other end finished; this one is to be destroyed here, too. */
+  /**
+   * The last event. It is called once, and never after `destroy`. After `closed`, the handler must close its own end.
+   */
   readonly ended: (reason: "closed" | "reset" | "silent", detail: string) => void
 }
 
-/** Where a connection's datagrams go. */
+/** The route for a connection's datagrams. */
 export interface Path {
-  /** The other end, for logs. */
+  /** The remote address, for logs. */
   readonly remote: string
   readonly ends: Ends
   readonly send: (datagram: Uint8Array) => void
   readonly close: () => void
 }
 
-/** What a connection needs of its endpoint. */
+/** What a connection needs from its endpoint. */
 export interface ConnectionOwner {
   readonly datagrams: Datagrams
-  /** Calls `flush` when this turn is over. */
+  /** Calls `flush` at the end of this event loop turn. */
   readonly flushSoon: (connection: UdpConnection) => void
-  /** Its time-out has changed. */
+  /** The connection's next timeout has changed. */
   readonly timed: (connection: UdpConnection) => void
-  /** The other end of an accepted one speaks for the first time: gives it a handler, unless nobody wants it. */
+  /** An accepted connection has received its first data. The owner gives it a handler or destroys it. */
   readonly heard: (connection: UdpConnection) => void
   readonly over: (connection: UdpConnection) => void
 }
 
 const details = {
   closed: "closed by the other side",
-  reset: "the other side has no such connection any more",
-  silent: "nothing was heard for long"
+  reset: "reset by the other side",
+  silent: "timed out"
 } as const
 
 export class UdpConnection {
   handler: ConnectionHandler | null = null
   private state: "open" | "ending" | "over" = "open"
   private refusals = 0
-  /** More bytes should wait for `drained`. */
+  /** While this is true, wait for `drained` before writing more. */
   isFull = false
   private isTold = false
 
@@ -79,39 +84,39 @@ export class UdpConnection {
     return this.state === "over"
   }
 
-  /** Bytes that wait to be sent for the first time. */
+  /** Bytes that have not been sent yet, excluding retransmissions. */
   get queuedBytes(): number {
     return this.core.queuedBytes
   }
 
-  /** When the other end was last heard: by the endpoint's clock. */
+  /** When the peer was last heard, by the endpoint's clock. */
   get heardAtMs(): number {
     return this.core.heardAtMs
   }
 
-  /** The smoothed round trip in milliseconds, or null before it was measured. */
+  /** The smoothed round-trip time in milliseconds, or null before the first measurement. */
   get roundTripMs(): number | null {
     return this.core.roundTripMs
   }
 
-  /** Whether it only sends what waits. */
+  /** Whether the connection is flushing before it closes. */
   get isEnding(): boolean {
     return this.state === "ending"
   }
 
-  /** Whether it may send anything. */
+  /** Whether the connection is allowed to send yet. */
   get speaks(): boolean {
     return this.core.speaks
   }
 
-  /** The longest that it is silent, in milliseconds. */
+  /** The keepalive interval, in milliseconds. */
   set probeMs(ms: number) {
     this.core.probeMs = ms
   }
 
   // ------------------------------------------------------------------------------------------------- for its handler
 
-  /** Appends to the stream; the bytes must not change any more. */
+  /** Appends to the stream. The caller must not modify the bytes afterwards. */
   write(bytes: Uint8Array): void {
     if (this.state !== "open") return
     this.core.write(bytes)
@@ -119,14 +124,16 @@ export class UdpConnection {
     this.owner.flushSoon(this)
   }
 
-  /** Sends a message in place of the key's last, by the newest-wins channel; false where it is too large for that. */
+  /**
+   * Sends on the newest-wins channel, replacing the previous message with that key. Returns false if it is too large.
+   */
   post(key: number, message: Uint8Array): boolean {
     if (this.state !== "open" || !this.core.post(key, message)) return false
     this.owner.flushSoon(this)
     return true
   }
 
-  /** Sends what waits, for `lingerMs` at most, then closes. */
+  /** Flushes for at most `lingerMs`, and then closes. */
   end(): void {
     if (this.state !== "open") return
     this.state = "ending"
@@ -135,7 +142,7 @@ export class UdpConnection {
     this.owner.datagrams.after(lingerMs, () => this.destroy())
   }
 
-  /** Closes now. The handler is told nothing. */
+  /** Closes immediately, without notifying the handler. */
   destroy(): void {
     if (this.state === "over") return
     if (this.core.speaks) this.path.send(this.core.abort())
@@ -148,11 +155,11 @@ export class UdpConnection {
     return this.state === "over" ? Infinity : this.core.timeoutAtMs
   }
 
-  /** Whether the packet was one of this connection's. */
+  /** Handles a packet. Returns whether it belonged to this connection. */
   receive(packet: Packet): boolean {
     if (this.state === "over") return true
     const { acceptor, dialer } = this.core.id
-    // The handshake's, twice or late.
+    // A duplicate or late handshake packet.
     if (packet._tag === "retry" || packet._tag === "hello") return packet.dialer === dialer
     if (packet.id.dialer !== dialer || packet.id.acceptor !== acceptor) return false
     if (packet._tag === "reset") this.deliver(this.core.reset())
@@ -168,7 +175,7 @@ export class UdpConnection {
     return true
   }
 
-  /** The other end's port is closed. */
+  /** Call when the peer's port is reported closed. */
   refused(): void {
     if (this.state === "over") return
     this.refusals += 1
@@ -183,7 +190,7 @@ export class UdpConnection {
     this.owner.timed(this)
   }
 
-  /** Sends what is to be sent now, or the first part of it. */
+  /** Sends pending datagrams, up to one burst. */
   flush(): void {
     if (this.state === "over") return
     if (!this.transmit(burst)) this.owner.flushSoon(this)
@@ -193,7 +200,7 @@ export class UdpConnection {
     this.handler?.drained()
   }
 
-  /** Whether there was no more than that. */
+  /** Sends up to `max` datagrams. Returns true if nothing is left to send. */
   private transmit(max: number): boolean {
     const nowMs = this.owner.datagrams.nowMs()
     for (let sent = 0; sent < max; sent++) {
@@ -206,7 +213,7 @@ export class UdpConnection {
 
   private deliver(deliveries: ReadonlyArray<Delivery>): void {
     for (const delivery of deliveries) {
-      // Whatever the handler did with the one before.
+      // The handler may have closed the connection during the previous delivery.
       if (this.isOver || this.handler === null) break
       if (delivery._tag === "bytes") this.handler.receive(delivery.bytes)
       else if (delivery._tag === "message") this.handler.message(delivery.key, delivery.bytes)

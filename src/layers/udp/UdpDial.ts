@@ -1,16 +1,16 @@
-/** An attempt to connect over datagrams, from its own socket. Synchronous; owned by its endpoint. */
+/** An outgoing connection attempt, on its own socket. Synchronous; owned by a `UdpEndpoint`. */
 import { type Accepted, Dial } from "../../core/udp/Dial.ts"
 import { type Packet, parse } from "../../core/udp/Packet.ts"
 import type { Place } from "../../services/Discovery.ts"
 import type { Datagrams, DatagramSocket } from "./Datagrams.ts"
 import type { UdpConnection } from "./UdpConnection.ts"
 
-/** What a dial needs of its endpoint. */
+/** What a dial needs from its endpoint. */
 export interface DialOwner {
   readonly datagrams: Datagrams
-  /** Its timer has changed. */
+  /** The dial's next timeout has changed. */
   readonly timed: (dial: UdpDial) => void
-  /** It is accepted: a connection over this socket, which is connected to the other end. */
+  /** The dial was accepted. Creates a connection on the socket, which is already connected to the peer. */
   readonly open: (accepted: Accepted, socket: DatagramSocket, remote: Place) => UdpConnection
   readonly rejected: () => void
   readonly over: (dial: UdpDial) => void
@@ -22,7 +22,7 @@ export class UdpDial {
   private connection: UdpConnection | null = null
   private isOver = false
 
-  /** Begins at once. `connected` or `failed` is told once, unless it is given up. */
+  /** Starts dialling. Calls either `connected` or `failed` once, unless `giveUp` is called first. */
   constructor(
     private readonly owner: DialOwner,
     from: string,
@@ -76,7 +76,7 @@ export class UdpDial {
 
   private refused(): void {
     if (this.connection !== null) this.connection.refused()
-    else this.fail("nobody listens there")
+    else this.fail("connection refused")
   }
 
   private receive(packet: Packet | null): void {
@@ -87,10 +87,10 @@ export class UdpDial {
     }
     const accepted = this.core?.receive(packet, this.owner.datagrams.nowMs()) ?? null
     if (accepted === null) return this.tick()
-    // From now on only time-outs of others end this.
+    // The handshake is complete, so the dial needs no more timers.
     this.core = null
     if (accepted.port === this.to.port) return this.open(accepted)
-    // The listener's connection has a socket of its own.
+    // The acceptor has given the connection its own socket, on another port.
     this.socket!.connect({ address: this.to.address, port: accepted.port }, (error) => {
       if (error !== null) this.fail(error.message)
       else if (!this.isOver) this.open(accepted)

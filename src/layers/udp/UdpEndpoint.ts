@@ -1,7 +1,8 @@
 /**
- * Takes and dials connections over datagrams. It listens at one port; of a connection between servers each end has a
- * socket of its own that is connected to the other's, so that the end of either process is noticed: its port answers the
- * next datagram that it is closed, which only a connected socket is told.
+ * Accepts and dials connections over datagrams, listening on one port.
+ *
+ * Between nodes, each end of a connection has its own connected socket. If either process dies, the next datagram to it
+ * triggers a "port closed" error, which the OS reports only to connected sockets.
  */
 import { Effect, type Scope } from "effect"
 import { AddressRateLimiter } from "../../core/admission/AddressRateLimiter.ts"
@@ -15,48 +16,63 @@ import type { Datagrams, DatagramSocket, SocketEvents } from "./Datagrams.ts"
 import { type ConnectionOwner, lingerMs, type Path, UdpConnection } from "./UdpConnection.ts"
 import { type DialOwner, UdpDial } from "./UdpDial.ts"
 
-/** The most connections that strangers have dialled, and that this machine has. Hellos beyond that are not answered. */
+/** The maximum number of incoming connections from other machines, and from this one. Further hellos are ignored. */
 export const connectionsMax = 512
 const ownMax = 2_048
-/** The most of one address, if not told. */
+/** The default maximum number of connections per address. */
 const perAddressMax = 32
-/** So many cookies that were used lately are remembered, since each may come again: those of strangers, and this machine's. */
+/** How many used cookies are remembered, to recognise repeated hellos: from other machines, and from this one. */
 export const greetedMax = 2_048
 const ownGreetedMax = 4_096
-/** Of one address, for each connection that it may have. */
+/** Cookies remembered per address, as a multiple of its connection limit. */
 const greetedPerConnection = 4
-/** How often those are forgotten that do not count any more, in milliseconds. */
+/** How often expired cookies are removed, in milliseconds. */
 const forgetEveryMs = 250
-/** So many datagrams a second that belong to no connection are looked at: of each address, and in all. */
+/** Rate limit on datagrams that belong to no connection: per second, per address and in total. */
 const strange = { each: 1_000, all: 2_000, burst: 1 }
-/** Between its own datagrams a connection is silent for at least so long, and longer with many of them: in milliseconds. */
+/** The keepalive interval in milliseconds: its minimum, its growth per connection, and its maximum. */
 const probeMsLeast = 5
 const probeMsPerConnection = 2
 const probeMsMost = 250
 
 export interface Options {
-  /** One of this machine's IPv4 addresses: connections are taken there, and dialled from there; `0.0.0.0`: all of them. */
+  /** The local IPv4 address to listen on and dial from, or `0.0.0.0` for all of them. */
   readonly address: string
-  /** The port, exactly; 0: any free one. Without it `defaultPort`, or any free one where that is taken, or not told. */
+  /**
+   * The port to listen on, or 0 for any free port. If omitted, `defaultPort` is used, or any free port if that one is
+   * taken or not given.
+   */
   readonly port?: number | undefined
   readonly defaultPort?: number | undefined
-  /** Whether accepted connections get a socket of their own each, at another port; otherwise all share the listening one. */
+  /**
+   * Whether each accepted connection gets its own connected socket on another port, instead of sharing the listening
+   * one.
+   */
   readonly connected: boolean
-  /** The most connections that one address may have, of strangers. Default: 32. */
+  /**
+   * The maximum number of connections from one remote address.
+   * @default 32
+   */
   readonly perAddressMax?: number | undefined
-  /** The most connections of all strangers. Default: 512. */
+  /**
+   * The maximum number of connections from all remote addresses.
+   * @default 512
+   */
   readonly strangersMax?: number | undefined
-  /** Told of each datagram that is dropped because too many come that belong to no connection. */
+  /** Called for each datagram that the rate limit drops. */
   readonly flooded?: ((address: string) => void) | undefined
-  /** Between its own datagrams a connection is silent for at least so long, in milliseconds. Default: `probeMsLeast`. */
+  /**
+   * The minimum keepalive interval, in milliseconds.
+   * @default 5
+   */
   readonly probeMsLeast?: number | undefined
 }
 
-/** A dialer that proved its address. */
+/** A dialer that has proved its address. */
 interface Greeted {
   readonly source: Source
   readonly atMs: number
-  /** The answer, as soon as there is one, and as long as the connection. */
+  /** The `accept` packet, kept for retransmission while the connection is open. */
   accept: Uint8Array | null
   isOver: boolean
 }
@@ -68,12 +84,12 @@ export class UdpEndpoint implements ConnectionOwner, DialOwner {
   readonly after: Datagrams["after"] = (ms, run) => this.datagrams.after(ms, run)
   private readonly gate: AddressValidation
   private readonly all = new Set<UdpConnection | UdpDial>()
-  /** Those that share the listening socket, by the acceptor's half of their ids. */
+  /** The connections that share the listening socket, keyed by the acceptor's half of their id. */
   private readonly shared = new Map<number, UdpConnection>()
   private readonly greeted = new Map<string, Greeted>()
   private forgotAtMs = -Infinity
   private readonly limiter: AddressRateLimiter
-  /** What each address has of the connections, and of what is remembered. */
+  /** Per-address quotas on connections and on remembered cookies. */
   private readonly accepted: Quota
   private readonly remembered: Quota
   private readonly dirty = new Set<UdpConnection>()
@@ -81,7 +97,7 @@ export class UdpEndpoint implements ConnectionOwner, DialOwner {
   private listener: ((connection: UdpConnection) => void) | null = null
   private emptied: (() => void) | null = null
   private isClosed = false
-  /** Datagrams that were no part of the protocol, or of no connection here. */
+  /** The number of datagrams that were malformed, rate limited or for no known connection. */
   rejectedCount = 0
   private flushing = false
 
@@ -106,14 +122,17 @@ export class UdpEndpoint implements ConnectionOwner, DialOwner {
 
   // ------------------------------------------------------------------------------------------------- for its owner
 
-  /** Takes connections: each when it speaks for the first time. The listener gives it a handler at once, or it ends. */
+  /**
+   * Calls `listener` for each incoming connection when its first data arrives. The listener must set the connection's
+   * handler synchronously, or the connection is closed.
+   */
   listen(listener: (connection: UdpConnection) => void): void {
     this.listener = listener
   }
 
   /**
-   * Dials. `connected` gives the connection a handler at once. It waits for an answer until the attempt is given up, which
-   * the returned function does; a closed port is a failure.
+   * Dials an address. `connected` must set the connection's handler synchronously. A closed port fails the dial. There
+   * is no timeout: call the returned function to cancel.
    */
   dial(to: Place, connected: (connection: UdpConnection) => void, failed: (detail: string) => void): () => void {
     if (this.isClosed) {
@@ -125,7 +144,9 @@ export class UdpEndpoint implements ConnectionOwner, DialOwner {
     return () => dial.giveUp()
   }
 
-  /** Takes nothing any more; `done` when all connections that end have ended. The others are destroyed. */
+  /**
+   * Stops accepting and destroys all connections except those that are flushing. Calls `done` when those have closed.
+   */
   retire(done: () => void): void {
     this.listener = null
     this.isClosed = true
@@ -175,11 +196,11 @@ export class UdpEndpoint implements ConnectionOwner, DialOwner {
     this.rejectedCount += 1
   }
 
-  /** Sees to it that time-outs are kept, to a millisecond. */
+  /** Schedules a wake-up for the next timeout, to the millisecond. */
   timed(one: UdpConnection | UdpDial): void {
     const at = Math.ceil(one.timeoutAtMs)
     if (at === Infinity || this.wakes.has(at)) return
-    // A wake that comes before and finds nothing due sets the next one.
+    // An earlier wake-up will schedule this one when it fires.
     for (const wake of this.wakes) if (wake <= at) return
     this.wakes.add(at)
     this.datagrams.after(Math.max(0, at - this.datagrams.nowMs()), () => this.wake(at))
@@ -194,7 +215,7 @@ export class UdpEndpoint implements ConnectionOwner, DialOwner {
     }
   }
 
-  /** What comes to the listening socket. */
+  /** Handles a datagram from the listening socket. */
   receive(datagram: Uint8Array, from: Place): void {
     const isKnown = this.shared.get(acceptorOf(datagram))?.remote === nameOf(from)
     if (!isKnown && !this.limiter.passes(from.address, this.datagrams.nowMs())) {
@@ -235,7 +256,7 @@ export class UdpEndpoint implements ConnectionOwner, DialOwner {
     this.accept(dialer, from, entry)
   }
 
-  /** Those whose cookies have expired. */
+  /** Removes closed connections whose cookies have expired. */
   private forget(nowMs: number): void {
     if (nowMs - this.forgotAtMs < forgetEveryMs) return
     this.forgotAtMs = nowMs
@@ -271,7 +292,7 @@ export class UdpEndpoint implements ConnectionOwner, DialOwner {
     } else shared.set(acceptor, begin(pathOf(socket, from, from), this.place.port, () => shared.delete(acceptor)))
   }
 
-  /** A socket that is connected to a dialer; null where there is none to be had. */
+  /** Opens a socket connected to a dialer. Passes null to `done` if that fails. */
   private ownSocket(to: Place, done: (path: Path | null, port: number) => UdpConnection | void): void {
     let connection: UdpConnection | void
     const events: SocketEvents = {
@@ -301,7 +322,7 @@ export class UdpEndpoint implements ConnectionOwner, DialOwner {
     return connection
   }
 
-  /** The more connections, the less each says that it is there: all together no more than 500 times a second. */
+  /** Lengthens the keepalive interval as connections are added, aiming at no more than 500 probes a second in total. */
   private pace(): void {
     const speaking = Array.from(this.all).filter((one) => one instanceof UdpConnection && one.speaks)
     const probeMs = Math.min(
@@ -321,7 +342,7 @@ const pathOf = (socket: DatagramSocket, to: Place | null, remote: Place): Path =
   close: to === null ? socket.close : () => {}
 })
 
-/** An endpoint for as long as the scope is open: it then ends its connections, which takes `lingerMs` at most. */
+/** Opens an endpoint until the scope closes. Closing it takes at most `lingerMs`. */
 export const make = Effect.fnUntraced(function*(
   datagrams: Datagrams,
   options: Options

@@ -1,4 +1,4 @@
-/** `node:dgram` sockets, bound. */
+/** Binds `node:dgram` sockets. */
 import { Effect, type Scope } from "effect"
 import type { Socket, SocketOptions } from "node:dgram"
 import { isIPv6 } from "node:net"
@@ -6,21 +6,27 @@ import * as Guarded from "../sockets/Guarded.ts"
 import { everywhere } from "../sockets/Networks.ts"
 
 export interface Options {
-  /** Everywhere, it speaks IPv6 too, if the machine does. */
+  /** The local address. `0.0.0.0` includes IPv6 if the machine supports it. */
   readonly address: string
-  /** 0: any free one. */
+  /** The port, or 0 for any free port. */
   readonly port: number
-  /** Several sockets may share the port: each gets what is broadcast to it. Default: no. */
+  /**
+   * Whether other sockets may share the port. Each of them receives every broadcast.
+   * @default false
+   */
   readonly shared?: boolean
-  /** Default: no. Where it is asked for the socket speaks one family only. */
+  /**
+   * Whether the socket may send broadcasts, which rules out dual-stack mode.
+   * @default false
+   */
   readonly broadcast?: boolean
 }
 
 type Lookup = NonNullable<SocketOptions["lookup"]>
 
-/** Only numeric addresses are sent to; without a look-up a datagram leaves at once. */
+/** Skips DNS. All destinations are numeric, and without a lookup a datagram is sent immediately. */
 const asItIs: Lookup = (address, _options, callback) => callback(null, address, 4)
-/** A socket of IPv6 sends to IPv4 addresses too, written so. */
+/** An IPv6 socket reaches IPv4 addresses in their mapped form. */
 const mapped: Lookup = (address, _options, callback) =>
   callback(null, isIPv6(address) ? address : `::ffff:${address}`, 6)
 
@@ -42,20 +48,20 @@ const bindTo = (
   })
 }
 
-/** Why a machine does not speak IPv6. */
-const speaksNoSix = new Set(["EAFNOSUPPORT", "EADDRNOTAVAIL", "EINVAL"])
+/** Errors that mean the machine has no IPv6. */
+const noIpv6Errors = new Set(["EAFNOSUPPORT", "EADDRNOTAVAIL", "EINVAL"])
 
-/** Whoever binds a socket closes it. */
+/** Binds a socket, which the caller must close. */
 export const bind: typeof bindTo = (options, done) => {
   const { address, broadcast = false, shared = false } = options
   if (address !== everywhere || broadcast || shared) return bindTo(options, done)
   bindTo({ ...options, address: "::" }, (result) => {
-    if (result instanceof Error && speaksNoSix.has(result.code ?? "")) bindTo(options, done)
+    if (result instanceof Error && noIpv6Errors.has(result.code ?? "")) bindTo(options, done)
     else done(result)
   })
 }
 
-/** One that is closed with the scope. */
+/** Binds a socket that closes with the scope. */
 export const open = (options: Options): Effect.Effect<Socket, NodeJS.ErrnoException, Scope.Scope> =>
   Effect.acquireRelease(
     Effect.async<Socket, NodeJS.ErrnoException>((resume) =>

@@ -1,10 +1,10 @@
-/** What a virtual network has yet to do, by time. What is due at the same time happens in the order in which it was set. */
+/** The event queue of a virtual network. Events that are due at the same time run in the order they were posted. */
 
 export class VirtualAgenda {
   private readonly items: Array<{ readonly at: number; readonly run: (now: number) => void }> = []
   private readonly wakes = new Set<number>()
 
-  /** `nowNanos` of a monotonic clock; `wake` must call `run(at)` after so long. */
+  /** `nowNanos` reads a monotonic clock. `wake` must arrange for `run(at)` to be called after `afterNanos`. */
   constructor(
     readonly nowNanos: () => number,
     private readonly wake: (at: number, afterNanos: number) => void
@@ -20,7 +20,7 @@ export class VirtualAgenda {
     this.wake(at, Math.max(0, at - this.nowNanos()))
   }
 
-  /** Does what is due at `at`, the clock having reached it. */
+  /** Runs every event that is due by `at`. Call it when the clock reaches that time. */
   run(at: number): void {
     this.wakes.delete(at)
     while (this.items.length > 0 && this.items[0]!.at <= at) this.items.shift()!.run(at)

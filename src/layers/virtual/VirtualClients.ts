@@ -1,4 +1,4 @@
-/** Thin clients on a virtual LAN: the port at which a node takes them, and clients on machines of their own. */
+/** Thin clients on a virtual LAN: a node's client port, and clients that each have their own machine. */
 import { Effect, Layer } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { usualPorts } from "../../protocol/Ports.ts"
@@ -21,7 +21,7 @@ const endpoint = Effect.fnUntraced(function*(lan: VirtualLan, id: PeerId, port: 
   return yield* Effect.orDie(UdpEndpoint.make(lan.datagrams(machine), options))
 })
 
-/** The port of whichever node it is given the identity of. */
+/** The client port of the node whose identity is provided. */
 export const portLayer = (
   lan: VirtualLan
 ): Layer.Layer<ClientGatewayUdp.ClientEndpoint | ClientPort, never, NodeIdentity> =>
@@ -54,12 +54,12 @@ const serverList = (lan: VirtualLan, id: PeerId, cluster: string): Layer.Layer<S
   )
 
 export interface Options extends Omit<GameClientRemote.Options, "address"> {
-  /** Names its machine, and nothing else. */
+  /** The id of the client's virtual machine. It has no other meaning. */
   readonly machine: PeerId
   readonly cluster: string
 }
 
-/** A client, as `GameClientRemote.layer`; build each by itself, as nodes. */
+/** The virtual equivalent of `GameClientRemote.layer`. Like nodes, each client must be built separately. */
 export const layer = (
   lan: VirtualLan,
   { cluster, machine, ...options }: Options

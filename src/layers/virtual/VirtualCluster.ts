@@ -1,4 +1,7 @@
-/** Runners and gateways on a virtual LAN, for tests and simulations: all that real ones run, but for sockets and pages. */
+/**
+ * Runners and gateways on a virtual LAN, for tests and simulations. They run the real code, except for sockets and
+ * pages.
+ */
 import { Layer } from "effect"
 import type { AnyGame } from "../../games/Game.ts"
 import { ClusterConfig, type ClusterSettings } from "../../services/ClusterConfig.ts"
@@ -28,7 +31,7 @@ const groundOf = (lan: VirtualLan, options: Options) =>
     )
   )
 
-/** A storage that may use the runner's links. */
+/** A cluster storage layer, which may use the runner's links. */
 export type Storage = Layer.Layer<ClusterStorage, unknown, Layer.Layer.Success<ReturnType<typeof groundOf>>>
 
 export const runnerLayer = (lan: VirtualLan, storage: Storage, options: Options & RunnerEngine.Options) =>

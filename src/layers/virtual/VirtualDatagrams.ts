@@ -1,4 +1,4 @@
-/** Datagram sockets of a virtual machine. Everything happens on the network's agenda, so the same run is the same again. */
+/** The datagram sockets of a virtual machine. All events go through the network's agenda, so runs are deterministic. */
 import { createHmac } from "node:crypto"
 import type { Mac } from "../../core/udp/AddressValidation.ts"
 import type { Place } from "../../services/Discovery.ts"
@@ -6,13 +6,12 @@ import type { Datagrams, DatagramSocket, SocketEvents } from "../udp/Datagrams.t
 import type { VirtualMachine, VirtualPort } from "./VirtualMachine.ts"
 import type { VirtualNetwork } from "./VirtualNetwork.ts"
 
-/** Where ports are given out to whoever wants any. */
+/** The start of the ephemeral port range. */
 const ephemeralPort = 32_768
 
-/** A socket of a virtual machine. */
 export class VirtualDatagramSocket implements DatagramSocket, VirtualPort {
   private peer: Place | null = null
-  /** Its machine's when it was connected, for good; before that, whichever the machine has. */
+  /** The local address, fixed when the socket connects. Until then it follows the machine's current address. */
   private address: string | null = null
 
   constructor(
@@ -67,16 +66,16 @@ export class VirtualDatagramSocket implements DatagramSocket, VirtualPort {
 
   readonly receive = (datagram: Uint8Array, from: Place): void => this.events.receive(datagram, from)
 
-  /** The other machine says that nobody listens there. */
+  /** Handles a "port closed" reply from the other machine. */
   private refused(at: Place): void {
     if (this.isOpen && this.peer?.address === at.address && this.peer.port === at.port) this.events.refused()
   }
 }
 
-/** The same in every run. */
+/** A machine's MAC function, with a key that is the same in every run. */
 export const macOf = ({ peerId }: VirtualMachine): Mac => (bytes) => createHmac("sha256", peerId).update(bytes).digest()
 
-/** The sockets of a machine. `chance`: 0 ≤ n < 2^32. */
+/** Creates a machine's `Datagrams`. `chance` returns a random integer, 0 ≤ n < 2^32. */
 export const make = (network: VirtualNetwork, machine: VirtualMachine, chance: () => number): Datagrams => {
   const { agenda } = network
   let lastPort = ephemeralPort - 1
@@ -98,7 +97,7 @@ export const make = (network: VirtualNetwork, machine: VirtualMachine, chance: (
       done(socket)
     },
     nowMs: () => agenda.nowNanos() / 1e6,
-    // To whole milliseconds, as a real machine's timers are: so fewer moments have to be looked at.
+    // Round up to whole milliseconds, like real timers. This also means fewer wake-ups.
     after: (ms, run) => at(Math.ceil(agenda.nowNanos() / 1e6 + ms) * 1e6, run),
     soon: (run) => at(agenda.nowNanos(), run),
     uint32: chance,

@@ -1,6 +1,6 @@
 /**
- * A whole LAN in one process, for tests: the same link protocol, discovery and beats as on a real one, over cables in
- * memory. Latency passes on the Clock, so that a TestClock governs it.
+ * An in-memory LAN for tests, running the real link protocol, discovery and heartbeats. Latency is measured on Effect's
+ * `Clock`, so a `TestClock` controls it.
  */
 import { Duration, Effect, Layer, type Scope } from "effect"
 import type { Format } from "../../protocol/Frame.ts"
@@ -20,58 +20,79 @@ import * as PeerLinksUdp from "../links/PeerLinksUdp.ts"
 import * as Transport from "../links/Transport.ts"
 import type { Datagrams } from "../udp/Datagrams.ts"
 import * as VirtualDatagrams from "./VirtualDatagrams.ts"
-import type { Ears, Neighbour, VirtualMachine, VirtualSocket } from "./VirtualMachine.ts"
+import type { Handlers, Neighbour, VirtualMachine, VirtualSocket } from "./VirtualMachine.ts"
 import { type Conditions, type Stats, VirtualNetwork, wholeCable } from "./VirtualNetwork.ts"
 
 export interface Options {
-  /** How long everything takes from one node to another, in milliseconds. Default: 1. */
+  /**
+   * The one-way latency between nodes, in milliseconds.
+   * @default 1
+   */
   readonly latencyMs?: number
-  /** How nodes write frames. Default: `msgpack`. */
+  /**
+   * The format in which nodes write frames.
+   * @default "msgpack"
+   */
   readonly format?: Format
-  /** What links go over. Default: `tcp`: streams that lose nothing. `udp`: datagrams, as `PeerLinksUdp`. */
+  /**
+   * The transport for links: `tcp` for reliable streams, or `udp` for datagrams as in `PeerLinksUdp`.
+   * @default "tcp"
+   */
   readonly transport?: "tcp" | "udp"
-  /** Numbers of 0 ≤ x < 1, for what happens by chance. Default: always the same ones. */
+  /**
+   * The source of random numbers, 0 ≤ x < 1.
+   * @default a generator with a fixed seed
+   */
   readonly chance?: () => number
-  /** Calls back after so many nanoseconds of the Clock. Default: a fiber that sleeps. */
+  /**
+   * Schedules a callback after `afterNanos` on the `Clock`.
+   * @default a sleeping fiber
+   */
   readonly timer?: (afterNanos: number, run: () => void) => void
-  /** Whether streams go on as late after a cut as TCP's retransmission timer lets them. Default: at once. */
+  /**
+   * Whether streams resume after a cut only when TCP's retransmission backoff would let them, rather than at once.
+   * @default false
+   */
   readonly backsOff?: boolean
 }
 
 /**
- * The layers make whichever node they are given the identity of a member of this LAN. Build each node by itself (its own
- * `Layer.build` or `ManagedRuntime`): within one build a layer is one node.
+ * A virtual LAN. Its layers attach the node whose identity they are given. Build each node separately, with its own
+ * `Layer.build` or `ManagedRuntime`, because layers are memoised within one build.
  */
 export interface VirtualLan {
   readonly discovery: Layer.Layer<Discovery, never, DiscoveryCore.Needs>
   readonly links: Layer.Layer<PeerLinks, never, LinkNeeds>
-  /** Over UDP they go by the links' own newest-wins channel. */
+  /** The heartbeat channel. With the `udp` transport it is unused, because the links carry the heartbeats. */
   readonly beats: Layer.Layer<BeatChannel, never, NodeIdentity | ClusterConfig>
-  /** The machine of this id, while in scope. */
+  /** Adds the machine with this id to the LAN until the scope closes. */
   readonly join: (id: PeerId) => Effect.Effect<VirtualMachine, never, Scope.Scope>
   readonly datagrams: (machine: VirtualMachine) => Datagrams
-  /** Nothing passes between the two: datagrams are lost, streams held; no link goes down by that. */
+  /**
+   * Cuts the connection between two nodes in both directions. Datagrams are lost and streams are held. Links are not
+   * closed.
+   */
   readonly cut: (a: PeerId, b: PeerId) => Effect.Effect<void>
-  /** Nothing passes from the one to the other; the other way all does. */
+  /** Cuts only the direction from `from` to `to`. */
   readonly cutOneWay: (from: PeerId, to: PeerId) => Effect.Effect<void>
-  /** Ends what `cut` and `cutOneWay` did between the two, both ways; streams go on where they were held. */
+  /** Undoes `cut` and `cutOneWay` in both directions. Held streams resume. */
   readonly heal: (a: PeerId, b: PeerId) => Effect.Effect<void>
-  /** Pulls a node's cable: cut from all others. */
+  /** Unplugs a node, cutting it off from all others. */
   readonly detach: (peer: PeerId) => Effect.Effect<void>
   readonly attach: (peer: PeerId) => Effect.Effect<void>
   /**
-   * Kills the process: its links are `down` with `reset` at once on all peers that it is not cut from, and it is silent.
-   * What runs in its scope has no effect any more, and may be closed at leisure. A node may join again under its id.
+   * Kills a node's process. Every peer that can reach it immediately sees its link go `down` with `reset`. Whatever
+   * still runs in its scope has no effect, so the scope can be closed later. A node with the same id may join again.
    */
   readonly crash: (peer: PeerId) => Effect.Effect<void>
-  /** What all cables do with what is sent from now on; what is not said stays as it is. */
+  /** Changes the network conditions for everything sent from now on. Omitted fields keep their values. */
   readonly setConditions: (conditions: Partial<Conditions>) => Effect.Effect<void>
   readonly stats: Effect.Effect<Stats>
-  /** What it is made of, for tests that speak to a node as no node would. */
+  /** The underlying network, for tests that inject raw traffic. */
   readonly network: VirtualNetwork
 }
 
-/** Where virtual nodes take beats: any number will do, there is nothing else. */
+/** The heartbeat port of virtual nodes. Its value is arbitrary. */
 const beatPort = 43235
 
 const joined = (network: VirtualNetwork, id: PeerId): Effect.Effect<VirtualMachine, never, Scope.Scope> =>
@@ -83,14 +104,14 @@ const joined = (network: VirtualNetwork, id: PeerId): Effect.Effect<VirtualMachi
 const member = (network: VirtualNetwork): Effect.Effect<VirtualMachine, never, Scope.Scope | NodeIdentity> =>
   Effect.flatMap(NodeIdentity, ({ peerId }) => joined(network, peerId))
 
-/** What comes to the machine goes there, while in scope. */
-export const take = <E extends keyof Ears>(machine: VirtualMachine, ear: E, heard: VirtualMachine[E]) =>
+/** Installs one of a machine's handlers until the scope closes. */
+export const take = <E extends keyof Handlers>(machine: VirtualMachine, name: E, heard: VirtualMachine[E]) =>
   Effect.acquireRelease(
-    Effect.sync(() => void (machine[ear] = heard)),
-    () => Effect.sync(() => machine[ear] = null as VirtualMachine[E])
+    Effect.sync(() => void (machine[name] = heard)),
+    () => Effect.sync(() => machine[name] = null as VirtualMachine[E])
   )
 
-/** Tells when the machine has another address, while in scope. */
+/** Calls `moved` when the machine's addresses change, until the scope closes. */
 const watchMoves = (machine: VirtualMachine, moved: () => void) =>
   Effect.acquireRelease(
     Effect.sync(() => void machine.onMoved.add(moved)),
@@ -102,7 +123,7 @@ const discovery = (network: VirtualNetwork) =>
     Discovery,
     Effect.gen(function*() {
       const machine = yield* member(network)
-      /** Says whatever there is to say to this address, which is reached from `from`. */
+      /** Sends a discovery datagram, built for the local address that reaches `to`. */
       const tell = (say: (from: string) => Uint8Array, to: Neighbour, isAnswer: boolean): void => {
         const from = { machine, address: machine.towards(to.address) }
         network.datagram(machine, to, "announcement", say(from.address), (bytes) => {
@@ -167,7 +188,7 @@ const wireOf = (socket: VirtualSocket, end: LinkEnd): Wire => {
   }
 }
 
-/** Never the same twice, nor at two machines. */
+/** Generates nonces that are unique across all machines. */
 const noncesOf = ({ peerId }: VirtualMachine): () => string => {
   let nonces = 0
   return () => peerId.replaceAll("-", "").slice(0, 24) + (++nonces).toString(16).padStart(8, "0")
@@ -222,7 +243,19 @@ const xorshift = (seed: number) => {
   }
 }
 
-/** A LAN without nodes, all cables whole. */
+/**
+ * Creates an empty LAN with no faults. Add nodes with `VirtualNode.start`.
+ *
+ * @example
+ * ```ts
+ * const program = Effect.gen(function*() {
+ *   const lan = yield* VirtualLan.make({ latencyMs: 5 })
+ *   const a = yield* VirtualNode.start(lan, { rank: 1, game: MyGame })
+ *   const b = yield* VirtualNode.start(lan, { rank: 2, game: MyGame })
+ *   yield* lan.cut(a.peerId, b.peerId)
+ * }).pipe(Effect.scoped)
+ * ```
+ */
 export const make = Effect.fnUntraced(function*(
   {
     backsOff = false,
@@ -234,7 +267,7 @@ export const make = Effect.fnUntraced(function*(
   }: Options = {}
 ): Effect.fn.Return<VirtualLan, never, Scope.Scope> {
   const clock = yield* Effect.clock
-  const fork = yield* runner("the virtual LAN")
+  const fork = yield* runner("virtual LAN")
   const after = timer ?? ((nanos, run) => {
     fork(Effect.zipRight(Effect.sleep(Duration.millis(nanos / 1e6)), Effect.sync(run)))
   })

@@ -1,25 +1,25 @@
-/** One machine of a virtual network, with one process on it, and its sides of connections. */
+/** A machine on a virtual network, with its single process and its stream sockets. */
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Place } from "../../services/Discovery.ts"
 import type { VirtualAgenda } from "./VirtualAgenda.ts"
 
-/** What a paused process's sockets keep for it: datagrams beyond that are lost. */
+/** How many datagrams are buffered for a paused process. Further ones are lost. */
 const datagramsKeptMax = 256
 
-/** A datagram socket, as those who send to it see it. */
+/** A datagram socket as senders see it. */
 export interface VirtualPort {
   readonly takesFrom: (place: Place) => boolean
   readonly receive: (datagram: Uint8Array, from: Place) => void
 }
 
-/** In the second network all addresses begin so, and no others do. */
+/** The prefix of all addresses on the second network. */
 export const secondNetwork = "10.2."
 export const isSecond = (address: string): boolean => address.startsWith(secondNetwork)
 
-/** Whatever is told what comes to a machine. */
-export type Ears = Pick<VirtualMachine, "onAnnouncement" | "onAnswer" | "onBeat" | "onConnection">
+/** A machine's handlers for incoming traffic. */
+export type Handlers = Pick<VirtualMachine, "onAnnouncement" | "onAnswer" | "onBeat" | "onConnection">
 
-/** A machine, by one of its addresses. */
+/** A machine together with one of its addresses. */
 export interface Neighbour {
   readonly machine: VirtualMachine
   readonly address: string
@@ -29,19 +29,19 @@ export class VirtualMachine {
   private state: "running" | "paused" | "dead" = "running"
   private waiting: Array<() => void> = []
   private datagramsWaiting = 0
-  /** How many layers live on it. */
+  /** How many layers are using the machine. */
   users = 0
   onAnnouncement: ((datagram: Uint8Array, from: Neighbour) => void) | null = null
-  /** Of a program that is no node: what it is told when it looks for servers. */
+  /** For a thin client: receives the answers to its server search. */
   onAnswer: ((datagram: Uint8Array, from: string) => void) | null = null
   onBeat: ((datagram: Uint8Array) => void) | null = null
   onConnection: ((socket: VirtualSocket) => void) | null = null
-  /** Its address in a second network, while it is in one. */
+  /** The machine's address on the second network, if it is on it. */
   second: string | null = null
-  /** Told when the machine has another address. */
+  /** Callbacks for when the machine's addresses change. */
   readonly onMoved = new Set<() => void>()
   readonly sockets = new Set<VirtualSocket>()
-  /** Its datagram sockets, by port. */
+  /** The machine's datagram sockets, by port. */
   readonly ports = new Map<number, VirtualPort>()
 
   constructor(readonly peerId: PeerId, public place: Place) {}
@@ -50,7 +50,7 @@ export class VirtualMachine {
     return address === this.place.address || address === this.second
   }
 
-  /** By which of its addresses it speaks to that one. */
+  /** The local address used to reach `address`. */
   towards(address: string): string {
     return isSecond(address) && this.second !== null ? this.second : this.place.address
   }
@@ -59,18 +59,18 @@ export class VirtualMachine {
     return this.state !== "dead"
   }
 
-  /** Its process takes what its sockets have. */
+  /** Whether the process is reading its sockets: neither paused nor dead. */
   get isRunning(): boolean {
     return this.state === "running"
   }
 
-  /** Something for the process to see to: at once, when it runs again, or never. */
+  /** Runs a callback in the process: now if it is running, on resume if it is paused, and never if it is dead. */
   enter(callback: () => void): void {
     if (this.state === "running") callback()
     else if (this.state === "paused") this.waiting.push(callback)
   }
 
-  /** False: there was no room for it. */
+  /** Like `enter`, for a datagram. Returns false if the datagram was lost. */
   enterDatagram(callback: () => void): boolean {
     if (this.state === "paused") {
       if (this.datagramsWaiting >= datagramsKeptMax) return false
@@ -84,7 +84,7 @@ export class VirtualMachine {
     if (this.state === "running") this.state = "paused"
   }
 
-  /** What waited for the process comes to it now. */
+  /** Resumes the process and delivers everything that was buffered. */
   resume(): void {
     if (this.state !== "paused") return
     this.state = "running"
@@ -95,7 +95,7 @@ export class VirtualMachine {
     for (const socket of Array.from(this.sockets)) socket.other.resend()
   }
 
-  /** The process is gone, and its machine answers for it: nobody listens here. */
+  /** Ends the process. The machine remains, and refuses connections and datagrams. */
   die(): void {
     this.state = "dead"
     this.waiting = []
@@ -109,17 +109,17 @@ export class VirtualMachine {
   }
 }
 
-/** What a stream takes before its sender has to wait, in bytes. */
+/** How many bytes a stream buffers before it applies backpressure. */
 const windowBytes = 256 * 1024
 
-/** What is lost or held is sent again after so long, then after twice as long, and so on (RFC 6298; Linux's least). */
+/** The initial retransmission timeout, which doubles on each retry (RFC 6298, with Linux's minimum). */
 export const retransmitNanos = 200_000_000
 
-/** What one side of a connection is told. */
+/** The events of one end of a connection. */
 export interface EndHandler {
   readonly receive: (chunk: Uint8Array) => void
   readonly ended: (reason: "closed" | "reset", detail: string) => void
-  /** The stream takes more. */
+  /** Backpressure has ended. */
   readonly drained: () => void
 }
 
@@ -128,42 +128,42 @@ type Item = Uint8Array | "end" | "reset"
 
 const sizeOf = (item: Item): number => typeof item === "string" ? 0 : item.length
 
-/** What a connection needs of its network. */
+/** What a connection needs from its network. */
 export interface Cables {
   readonly agenda: VirtualAgenda
-  /** Whether streams go on as late after a cut as TCP's retransmission timer lets them, rather than at once. */
+  /** Whether streams resume after a cut only when TCP's retransmission backoff would let them, rather than at once. */
   readonly backsOff: boolean
-  /** Whether nothing passes from the one to that address of the other. */
+  /** Whether the path from `from` to this address of `to` is cut. */
   isCut(from: VirtualMachine, to: VirtualMachine, address: string): boolean
-  /** Whether a packet of so many bytes that is sent there now never arrives. */
+  /** Whether a packet of this size, sent now, would be dropped. */
   vanishes(from: VirtualMachine, to: VirtualMachine, address: string, bytes: number): boolean
-  /** When so many bytes that are sent now arrive, in nanoseconds. */
+  /** The arrival time of `bytes` sent now, in nanoseconds. */
   arrival(from: VirtualMachine, to: VirtualMachine, bytes: number): number
-  /** The same for a stream, which sends again what was lost. */
+  /** Like `arrival`, for a stream, including retransmissions. */
   streamArrival(from: VirtualMachine, to: VirtualMachine, bytes: number): number
   delivered(from: VirtualMachine, to: VirtualMachine, bytes: Uint8Array): void
   readonly onSend: ((kind: string, from: PeerId, to: PeerId, bytes: Uint8Array) => Ended) | null
   readonly tamper: ((from: PeerId, frame: Uint8Array) => Uint8Array) | null
-  /** A cut holds what this socket said; its process has ended. */
+  /** Registers a socket whose process has ended while a cut still holds its data. */
   orphaned(socket: VirtualSocket): void
 }
 
-/** One side of a connection: a stream of bytes, in order, which waits wherever a cable is cut. */
+/** One end of a connection: an ordered byte stream, which is held while the path is cut. */
 export class VirtualSocket {
   handler: EndHandler | null = null
   other!: VirtualSocket
-  /** On their way to the other side, in order. */
+  /** Data in flight to the other end, in order. */
   private readonly queue: Array<{ at: number; readonly item: Item; readonly ended: Ended | undefined }> = []
   private queuedBytes = 0
   private ended = false
   private over = false
-  /** Since when what is due is held by a cut, in nanoseconds, or null. */
+  /** Since when a cut has been holding data, in nanoseconds, or null. */
   private heldSince: number | null = null
 
-  /** `address`: of its machine's, the one that the connection was made with. */
+  /** `address` is the local address with which the connection was made. */
   constructor(private readonly net: Cables, readonly machine: VirtualMachine, readonly address: string) {}
 
-  /** Nothing passes between the two any more: one of the addresses that it was made between is gone. */
+  /** Whether either end has lost the address that the connection uses, so that nothing can pass. */
   private get isStranded(): boolean {
     return !this.machine.has(this.address) || !this.other.machine.has(this.other.address)
   }
@@ -183,7 +183,7 @@ export class VirtualSocket {
     this.push(chunk, this.net.onSend?.("frame", this.machine.peerId, this.other.machine.peerId, chunk))
   }
 
-  /** The other side hears `closed` after all that was written. */
+  /** Closes gracefully. The other end sees `closed` after all written data. */
   end(): void {
     if (this.ended) return
     this.ended = true
@@ -191,7 +191,7 @@ export class VirtualSocket {
     else this.push("end")
   }
 
-  /** The process died. The other side hears `reset` at once, and nothing else any more. */
+  /** Simulates a crash. The other end sees `reset` immediately, and data in flight is lost. */
   reset(): void {
     this.ended = true
     this.queue.length = 0
@@ -199,7 +199,7 @@ export class VirtualSocket {
     if (!this.isHeld) this.other.finish("reset", "connection reset")
   }
 
-  /** The process died: of what is on its way the other side gets the first `kept` frames, then hears `reset`. */
+  /** Simulates a crash in which the first `kept` frames in flight still arrive, followed by `reset`. */
   resetAfter(kept: number): void {
     this.ended = true
     this.queue.length = Math.min(this.queue.length, kept)
@@ -207,12 +207,12 @@ export class VirtualSocket {
     this.push("reset")
   }
 
-  /** How many frames are on their way. */
+  /** The number of frames in flight. */
   get inFlight(): number {
     return this.isStranded ? 0 : this.queue.length
   }
 
-  /** What a cut or a pause held is sent again: at once, or when a sender would who knows of no cuts. */
+  /** Resends data held by a cut or a pause: at once, or at the next retransmission if `backsOff` is set. */
   resend(): void {
     if (this.queue.length === 0) return
     let at = this.net.arrival(this.machine, this.other.machine, 0)
@@ -248,7 +248,7 @@ export class VirtualSocket {
       const { ended, item } = this.queue.shift()!
       ended?.(!target.isAlive || this.other.over)
       if (!target.isAlive) {
-        // The machine answers for the dead process, once it has sent what that had said.
+        // The dead process's machine replies with a reset, once it has sent that process's remaining data.
         this.queue.length = 0
         if (this.other.inFlight > 0) return
         this.machine.sockets.delete(this)

@@ -1,6 +1,6 @@
 /**
- * Machines and cables that exist in memory only: datagrams that can be lost, byte streams that cannot, whatever can be
- * wrong with cables, and crashes. Synchronous, and deterministic by its chance.
+ * An in-memory network with lossy datagrams, reliable byte streams, network faults and crashes. It is synchronous, and
+ * deterministic for a given random source.
  */
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Place } from "../../services/Discovery.ts"
@@ -15,23 +15,23 @@ import {
   VirtualSocket
 } from "./VirtualMachine.ts"
 
-/** A connection attempt that meets a cut is repeated after so long, and then after twice as long each time (RFC 6298). */
+/** The initial retry delay for a connection attempt across a cut. It doubles on each retry (RFC 6298). */
 const synAgainNanos = 1_000_000_000
 const retransmissionsMax = 4
 
-/** What a cable does in one direction. */
+/** The quality of the network, applied to each direction separately. */
 export interface Conditions {
-  /** In milliseconds. */
+  /** The one-way latency, in milliseconds. */
   readonly latencyMs: number
-  /** Up to so much more, by chance, in milliseconds: datagrams overtake one another. */
+  /** The maximum random extra latency, in milliseconds. It reorders datagrams. */
   readonly jitterMs: number
-  /** The share of packets that get lost, 0 to 1. A datagram is gone; a stream goes on when the packet was sent again. */
+  /** The fraction of packets lost, from 0 to 1. A lost datagram is gone, while a stream waits for a retransmission. */
   readonly loss: number
-  /** The share of datagrams that arrive twice. */
+  /** The fraction of datagrams that arrive twice. */
   readonly duplication: number
-  /** The share of datagrams in which bits are turned. (A stream's checksum makes a lost packet of that.) */
+  /** The fraction of datagrams with flipped bits. On a stream, the checksum turns this into packet loss. */
   readonly corruption: number
-  /** What passes in a second. */
+  /** The bandwidth. */
   readonly bytesPerSecond: number
 }
 
@@ -48,14 +48,14 @@ export interface Stats {
   readonly datagrams: number
   readonly datagramsLost: number
   readonly connections: number
-  /** Frames delivered on connections, and their bytes. */
+  /** The number of frames delivered on streams. `bytes` is their total size. */
   readonly frames: number
   readonly bytes: number
 }
 
 export type DatagramKind = "announcement" | "beat" | "link"
 
-/** Something that arrived, for whoever keeps a record. The bytes are only lent. */
+/** A record of one delivery. `bytes` is only valid during the callback. */
 export interface Delivery {
   readonly kind: DatagramKind | "frame"
   readonly from: PeerId
@@ -63,53 +63,53 @@ export interface Delivery {
   readonly bytes: Uint8Array
 }
 
-/** How a wire is used by now. */
+/** The state of the path in one direction. Times are in nanoseconds. */
 interface Direction {
-  /** When all that was sent so far has left, in nanoseconds. */
+  /** When everything sent so far will have been transmitted. */
   busyUntil: number
-  /** Nothing arrives before. */
+  /** Nothing arrives before this time. */
   cloggedUntil: number
-  /** Nor any stream's next bytes. */
+  /** No stream data arrives before this time. */
   stuckUntil: number
-  /** No beat ever arrives that is sent before as a datagram. */
+  /** Heartbeat datagrams sent before this time are dropped. */
   blockedUntil: number
-  /** Nothing larger than `passingBytes` arrives before. */
+  /** Packets larger than `passingBytes` are dropped until this time. */
   narrowUntil: number
   passingBytes: number
 }
 
-/** What waits for longer for those who sent before it stands in a jam. */
+/** A queueing delay longer than this counts as congestion. */
 const jamNanos = 100_000_000
 
-/** How long a process takes to notice that its machine has another address. */
+/** How long a process takes to notice that its machine's address has changed. */
 const noticedNanos = 100_000_000
 
 export class VirtualNetwork implements Cables {
   readonly agenda: VirtualAgenda
-  /** What all cables do. */
+  /** The conditions on all paths. */
   conditions: Conditions = wholeCable
   backsOff = false
-  /** Called with everything that arrives. */
+  /** Called for every delivery. */
   onDelivery: ((delivery: Delivery) => void) | null = null
-  /** Called with everything that is sent. What it returns is called when that arrives, or is lost as a datagram. */
+  /** Called for everything sent. The function that it returns is called when the data arrives or is lost. */
   onSend: Cables["onSend"] = null
-  /** What a node's frame is made into before it leaves; null: nothing else. */
+  /** If set, rewrites each frame before it is sent. */
   tamper: ((from: PeerId, frame: Uint8Array) => Uint8Array) | null = null
   private readonly machines = new Map<PeerId, VirtualMachine>()
   private readonly addresses = new Map<PeerId, string>()
-  /** Whose process is gone, by address, until another one runs there: the machine still answers. */
+  /** Machines whose process has ended, by address. They refuse traffic until a new process starts there. */
   private readonly left = new Map<string, VirtualMachine>()
   private readdressed = 0
-  /** To whom nothing passes from a machine; null: it is cut off from all, both ways. */
+  /** The peers that each machine cannot send to. A null entry cuts it off from all peers, in both directions. */
   private readonly cuts = new Map<PeerId, Set<PeerId | null>>()
   private readonly directions = new Map<PeerId, Map<PeerId, Direction>>()
-  /** When what waited on a wire for long, or was sent again and again, is there, or was. In nanoseconds. */
+  /** When the last data delayed by congestion or retransmissions arrives, in nanoseconds. */
   private jammedUntil = -Infinity
   private readonly counts = { datagrams: 0, datagramsLost: 0, connections: 0, frames: 0, bytes: 0 }
-  /** Of processes that have ended: what they said is not all there yet. */
+  /** Sockets of ended processes that still have data in flight. */
   private readonly orphans = new Set<VirtualSocket>()
 
-  /** `chance`: 0 ≤ x < 1. */
+  /** `chance` returns random numbers, 0 ≤ x < 1. */
   constructor(
     nowNanos: () => number,
     wake: (at: number, afterNanos: number) => void,
@@ -120,7 +120,7 @@ export class VirtualNetwork implements Cables {
 
   // ---------------------------------------------------------------------------------------------------- machines
 
-  /** The machine of a node; a crashed one is replaced by a new one at the same address. */
+  /** Returns a node's machine, creating it if necessary. A crashed machine is replaced at the same address. */
   join(peerId: PeerId): VirtualMachine {
     let machine = this.machines.get(peerId)
     if (machine === undefined) {
@@ -135,7 +135,10 @@ export class VirtualNetwork implements Cables {
     return machine
   }
 
-  /** A machine gets an address that nobody has had. Its process notices soon, and nobody else does. False: it is not there. */
+  /**
+   * Gives a machine a new address. Its process notices shortly, and peers are not notified. Returns false if the
+   * machine does not exist.
+   */
   readdress(peerId: PeerId): boolean {
     const machine = this.machines.get(peerId)
     if (machine === undefined) return false
@@ -148,8 +151,8 @@ export class VirtualNetwork implements Cables {
   }
 
   /**
-   * A machine has a second network too, with whoever else is there, in which no cable is ever cut; or has it no more. Its
-   * process notices soon. False: that is so already, or it is not there.
+   * Attaches a machine to a second network, which is never cut, or detaches it. Its process notices shortly. Returns
+   * false if nothing changes or the machine does not exist.
    */
   inSecondNetwork(peerId: PeerId, isIn: boolean): boolean {
     const machine = this.machines.get(peerId)
@@ -166,20 +169,20 @@ export class VirtualNetwork implements Cables {
     })
   }
 
-  /** A layer goes; the last one takes the machine with it. */
+  /** Releases one user of a machine. The last one ends its process. */
   leave(machine: VirtualMachine): void {
     machine.users -= 1
     if (machine.users > 0 || this.machines.get(machine.peerId) !== machine) return
     this.machines.delete(machine.peerId)
     this.left.set(machine.place.address, machine)
-    // What it said still arrives, as far as nothing is in the way.
+    // Data that was already sent still arrives, unless the path is cut.
     machine.die()
     for (const socket of machine.sockets) if (socket.inFlight > 0) this.orphans.add(socket)
   }
 
   /**
-   * The process dies: what it does from now on has no effect. Its connections are reset at once, or, where `torn`, after
-   * a part of what was on its way, by chance.
+   * Kills a process, so that nothing it does has any effect. Its connections are reset at once or, with `torn`, after a
+   * random part of the data in flight.
    */
   crash(peerId: PeerId, { torn = false }: { readonly torn?: boolean } = {}): void {
     const machine = this.machines.get(peerId)
@@ -194,7 +197,7 @@ export class VirtualNetwork implements Cables {
     machine.sockets.clear()
   }
 
-  /** The process is stopped: what comes to it waits, as long as there is room. */
+  /** Suspends a process. Incoming data is buffered, up to a limit. */
   pause(peerId: PeerId): void {
     this.machines.get(peerId)?.pause()
   }
@@ -203,7 +206,7 @@ export class VirtualNetwork implements Cables {
     this.machines.get(peerId)?.resume()
   }
 
-  /** Whoever hears what a machine broadcasts: once in each network that both are in. */
+  /** The receivers of a machine's broadcasts, listed once per shared network. */
   neighbours(machine: VirtualMachine): ReadonlyArray<Neighbour> {
     const found: Array<Neighbour> = []
     for (const other of this.machines.values()) {
@@ -219,7 +222,7 @@ export class VirtualNetwork implements Cables {
     return null
   }
 
-  /** The same, or whoever was the last there. */
+  /** The machine at an address, or the one that was there last. */
   lastAt(address: string): VirtualMachine | null {
     return this.at(address) ?? this.left.get(address) ?? null
   }
@@ -232,7 +235,7 @@ export class VirtualNetwork implements Cables {
     return outward?.has(to.peerId) || outward?.has(null) || this.cuts.get(to.peerId)?.has(null) || false
   }
 
-  /** Nothing passes in this direction. `to` null: nor anything else from or to this machine. */
+  /** Cuts one direction. If `to` is null, cuts the machine off completely, in both directions. */
   cut(from: PeerId, to: PeerId | null): void {
     this.cuts.set(from, (this.cuts.get(from) ?? new Set<PeerId | null>()).add(to))
   }
@@ -242,14 +245,14 @@ export class VirtualNetwork implements Cables {
     this.goOn()
   }
 
-  /** Streams go on where they were held, unless something holds them still. */
+  /** Resumes the held streams whose paths are no longer cut. */
   private goOn(): void {
     for (const machine of this.machines.values()) {
       for (const socket of machine.sockets) {
         if (!this.isCut(machine, socket.other.machine, socket.other.address)) socket.resend()
       }
     }
-    // What processes had said that have ended since: their machines still send it.
+    // Machines also send the remaining data of processes that have ended.
     for (const socket of Array.from(this.orphans)) {
       if (!this.isCut(socket.machine, socket.other.machine, socket.other.address)) {
         this.orphans.delete(socket)
@@ -262,24 +265,24 @@ export class VirtualNetwork implements Cables {
     this.orphans.add(socket)
   }
 
-  /** Nothing arrives in this direction for so long; nothing is lost by that. */
+  /** Delays all traffic in this direction until `ms` from now, without losing any. */
   clog(from: PeerId, to: PeerId, ms: number): void {
     this.direction(from, to).cloggedUntil = this.agenda.nowNanos() + ms * 1e6
   }
 
-  /** The same for streams alone: TCP waits for its retransmission timer, while datagrams pass. */
+  /** Like `clog`, for streams only, as when TCP waits to retransmit while datagrams still pass. */
   stick(from: PeerId, to: PeerId, ms: number): void {
     this.direction(from, to).stuckUntil = this.agenda.nowNanos() + ms * 1e6
   }
 
-  /** Beats that are datagrams vanish in this direction for so long, as at a firewall; everything else passes. */
+  /** Drops heartbeat datagrams in this direction for `ms`, like a firewall. All other traffic passes. */
   block(from: PeerId, to: PeerId, ms: number): void {
     this.direction(from, to).blockedUntil = this.agenda.nowNanos() + ms * 1e6
   }
 
   /**
-   * A hole for large packets, in this direction and for so long: what has more than so many bytes vanishes. A stream waits
-   * for it, with all that was said after it.
+   * Simulates an MTU black hole: drops packets larger than `passingBytes` in this direction for `ms`. A stream stalls
+   * at its first such frame.
    */
   narrow(from: PeerId, to: PeerId, passingBytes: number, ms: number): void {
     const direction = this.direction(from, to)
@@ -299,7 +302,7 @@ export class VirtualNetwork implements Cables {
     return this.directions.size > 0 && this.direction(from.peerId, to.peerId).blockedUntil > this.agenda.nowNanos()
   }
 
-  /** For how long nothing has been on its way for long, in milliseconds: that outlasts a narrow or a bad cable. */
+  /** The time since congestion ended, in milliseconds. Congestion can outlast the fault that caused it. */
   get unjammedForMs(): number {
     return (this.agenda.nowNanos() - this.jammedUntil) / 1e6
   }
@@ -344,7 +347,10 @@ export class VirtualNetwork implements Cables {
     return this.directions.size === 0 ? arrival : Math.max(arrival, this.direction(from.peerId, to.peerId).stuckUntil)
   }
 
-  /** `unreachable`: the process that it was for is gone, which its machine is about to tell; null: this is such word. */
+  /**
+   * Sends a datagram. `unreachable` is called if the target process is dead. It is null when this datagram is itself a
+   * "port closed" reply.
+   */
   datagram(
     from: VirtualMachine,
     { address, machine: to }: Neighbour,
@@ -357,7 +363,7 @@ export class VirtualNetwork implements Cables {
     this.counts.datagrams += 1
     const ended = unreachable && this.onSend?.(kind, from.peerId, to.peerId, datagram)
     const { corruption, duplication, loss } = this.conditions
-    // Beats are small beside most games' ticks, though not beside those of the games that are simulated.
+    // Heartbeats ignore the size limit. They are smaller than a real game's ticks, though not a simulated game's.
     const isBeat = kind === "beat"
     const vanishes = this.vanishes(from, to, address, isBeat ? 0 : datagram.length) ||
       (isBeat && this.isBlocked(from, to))
@@ -383,7 +389,7 @@ export class VirtualNetwork implements Cables {
     }
   }
 
-  /** One to eight bits turned. */
+  /** Flips one to eight random bits. */
   private corrupted(datagram: Uint8Array): Uint8Array {
     const bytes = Uint8Array.from(datagram)
     for (let bits = 1 + Math.floor(this.chance() * 8); bits > 0; bits--) {
@@ -393,7 +399,10 @@ export class VirtualNetwork implements Cables {
     return bytes
   }
 
-  /** Returns what gives the attempt up. A cut makes it wait, a place where nobody listens refuses it. */
+  /**
+   * Opens a stream connection, and returns a function that cancels the attempt. The attempt waits across a cut, and is
+   * refused if nothing is listening.
+   */
   connect(
     from: VirtualMachine,
     to: Place,
@@ -425,7 +434,7 @@ export class VirtualNetwork implements Cables {
       if (nobody) {
         return this.agenda.post(arrival(), () =>
           from.enter(() => {
-            if (waiting) refused("nobody listens there")
+            if (waiting) refused("connection refused")
           }))
       }
       const near = new VirtualSocket(this, from, from.towards(to.address))

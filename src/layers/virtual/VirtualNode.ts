@@ -1,6 +1,6 @@
 /**
- * A whole node on a virtual LAN, for tests and simulations: everything that a real node runs, but for sockets and pages.
- * Time passes on the Clock, so that a TestClock governs it.
+ * A complete node on a virtual LAN, for tests and simulations. It runs the real code, except for sockets and pages. It
+ * uses Effect's `Clock`, so a `TestClock` controls it.
  */
 import { Effect, Exit, Layer, Scope } from "effect"
 import type { AnyGame } from "../../games/Game.ts"
@@ -26,26 +26,36 @@ import type { VirtualLan } from "./VirtualLan.ts"
 type JournalLayer = Layer.Layer<Journal, never, ClusterConfig | CurrentGame>
 
 export interface Options {
-  /** Of the live nodes the one with the highest id hosts. */
+  /** The node's id. With bully elections, the live node with the highest id hosts. */
   readonly peerId: PeerId
-  /** Default: `node-` and the id's first digits. */
+  /**
+   * The node's display name.
+   * @default "node-" and the first digits of the id
+   */
   readonly name?: string
   readonly game: AnyGame
-  /** What is not given is as in `ClusterConfig.defaults`. */
+  /** Overrides for `ClusterConfig.defaults`. */
   readonly settings?: Partial<ClusterSettings>
-  /** How the host is elected. Default: `bully`. */
+  /**
+   * The election algorithm.
+   * @default "bully"
+   */
   readonly election?: Engine.ElectionBy
-  /** The reign that this node had accepted before it starts, as if it had been kept. */
+  /** The reign (epoch, host and members) that the node starts with, as if restored from disk. */
   readonly acceptedBefore?: Reign
-  /** For a game that ticks: what the node keeps of its rooms; they come back if `acceptedBefore` is given too. Default: nothing. */
+  /**
+   * For a game that ticks: the journal that stores the node's rooms. They are restored if `acceptedBefore` is also
+   * given.
+   * @default no journal
+   */
   readonly journal?: JournalLayer | undefined
-  /** For a committed game: what the node keeps of its log. Default: nothing that outlives it. */
+  /** For a committed game: the simulated disk that stores the node's log. Without it, the log is lost with the node. */
   readonly disk?: RaftGroupStorageMemory.GroupDisk | undefined
-  /** For a committed game: how its log's group behaves. */
+  /** For a committed game: options for its Raft group. */
   readonly log?: EngineCommitted.Options | undefined
 }
 
-/** What every node has. */
+/** The options common to all kinds of node. */
 interface Basics {
   readonly identity: Layer.Layer<NodeIdentity>
   readonly game: AnyGame
@@ -53,13 +63,13 @@ interface Basics {
   readonly journal?: JournalLayer | undefined
 }
 
-/** All that an engine stands on. */
+/** The services that an engine requires. */
 const groundOf = (lan: VirtualLan, { game, identity, journal, settings }: Basics) =>
   lan.links.pipe(
     Layer.provideMerge(lan.discovery),
     Layer.provideMerge(lan.beats),
     Layer.provideMerge(MessageQueuesBounded.layer),
-    // Never that of a real node around it.
+    // Never inherit the journal of a real node that is running this one.
     Layer.provideMerge(journal ?? Layer.succeed(Journal, noJournal)),
     Layer.provideMerge(identity),
     Layer.provideMerge(ClusterConfig.layer(settings)),
@@ -67,12 +77,15 @@ const groundOf = (lan: VirtualLan, { game, identity, journal, settings }: Basics
     Layer.provideMerge(Layer.fresh(Organs.layer))
   )
 
-/** Whoever the node is. Build each node by itself (its own scope): within one build a layer is one node. */
+/** A node with any identity layer. Build each node in its own scope, because layers are memoised within one build. */
 export const layerOf = (
   lan: VirtualLan,
   { election = "bully", groups = RaftGroupStorageMemory.layer, ...basics }: Basics & {
     readonly election?: Engine.ElectionBy | undefined
-    /** Where it keeps its Raft group. Default: nowhere. */
+    /**
+     * The storage for the node's Raft group.
+     * @default RaftGroupStorageMemory.layer
+     */
     readonly groups?: Layer.Layer<RaftGroupStorage>
   }
 ) =>
@@ -85,7 +98,7 @@ export const layerOf = (
     )
     : Engine.abrupt.bully.pipe(Layer.provideMerge(groundOf(lan, basics)))
 
-/** The same for a game that folds a committed log, of which nothing outlives the node unless `groups` keeps it. */
+/** Like `layerOf`, for a committed game. Its log outlives the node only if `groups` stores it. */
 export const committedLayerOf = (
   lan: VirtualLan,
   { groups = RaftGroupStorageMemory.layer, log, ...basics }: Basics & Pick<Options, "log"> & {
@@ -93,7 +106,7 @@ export const committedLayerOf = (
   }
 ) => EngineCommitted.abrupt(log).pipe(Layer.provideMerge(groundOf(lan, basics)), Layer.provide(groups))
 
-/** The same, which takes thin clients too (`VirtualClients`). */
+/** Like `layerOf`, for a node that also serves thin clients. */
 export const serverLayerOf = (lan: VirtualLan, options: Parameters<typeof layerOf>[1]) =>
   ClientGatewayUdp.layer.pipe(
     Layer.provideMerge(ScreensServed.layer),
@@ -102,16 +115,16 @@ export const serverLayerOf = (lan: VirtualLan, options: Parameters<typeof layerO
     Layer.provide(options.identity)
   )
 
-/** Everything that one offers whose game ticks. */
+/** The services of a virtual node whose game ticks. */
 export type TickServices = Layer.Layer.Success<ReturnType<typeof layerOf>>
 
-/** Everything that a virtual node offers, whatever it plays. */
+/** The services that every virtual node provides, whatever its game. */
 export type Services = Extract<
   TickServices,
   Layer.Layer.Success<ReturnType<typeof committedLayerOf>>
 >
 
-/** A node with this id. Build each by itself, as with `layerOf`. */
+/** A node with the given id. Build each one separately, as with `layerOf`. */
 export const layer = (
   lan: VirtualLan,
   { acceptedBefore, disk, election, game, journal, log, name, peerId, settings }: Options
@@ -126,22 +139,33 @@ export const layer = (
     : layerOf(lan, { identity, game, settings, election, journal })
 }
 
-/** A node that runs. */
+/** A running virtual node. */
 export interface VirtualNode {
   readonly peerId: PeerId
-  /** Gives an effect the node's services: it asks and does things at this node. */
+  /** Runs an effect with this node's services. */
   readonly run: <A, E, R>(effect: Effect.Effect<A, E, R>) => Effect.Effect<A, E, Exclude<R, Services>>
-  /** Kills its process: peers see their links reset at once, and nothing that it still does has any effect. */
+  /** Kills the node's process. Peers see their links reset at once, and nothing that it still does has any effect. */
   readonly kill: Effect.Effect<void>
-  /** Ends it as a user does: if it hosts, it hands over first. */
+  /** Stops the node gracefully. If it is the host, it hands over first. */
   readonly stop: Effect.Effect<void>
 }
 
-/** The id of a node of this rank, 0 to 999: of two nodes the one with the higher rank has the higher id. */
+/** The node id for a rank from 0 to 999. A higher rank gives a higher id. */
 export const peerIdOf = (rank: number): PeerId =>
   PeerId.make(`00000${String(rank).padStart(3, "0")}-0000-4000-8000-000000000000`)
 
-/** Starts a node, by `rank` instead of an id. It is killed when the scope closes. */
+/**
+ * Starts a node with the id for `rank`. It is killed when the scope closes.
+ *
+ * @example
+ * ```ts
+ * const program = Effect.gen(function*() {
+ *   const lan = yield* VirtualLan.make()
+ *   const node = yield* VirtualNode.start(lan, { rank: 1, game: MyGame })
+ *   return yield* node.run(Effect.flatMap(NodeStatus, ({ status }) => status))
+ * }).pipe(Effect.scoped)
+ * ```
+ */
 export const start = Effect.fnUntraced(function*(
   lan: VirtualLan,
   { rank, ...options }: Omit<Options, "peerId"> & { readonly rank: number }

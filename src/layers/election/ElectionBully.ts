@@ -19,7 +19,7 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, organ } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { Stalls } from "../../services/Stalls.ts"
-import { takeEach } from "./Letters.ts"
+import { takeEach } from "./ElectionMailbox.ts"
 import { Standings } from "./Standings.ts"
 import * as Timers from "./Timers.ts"
 
@@ -157,7 +157,7 @@ export const layer = Layer.scoped(
 
     // Wait while the broker is unavailable: no node could hear the result of an election.
     const lastStall = Effect.zipRight(medium.there, stalls.lastEnd)
-    yield* organ("election", takeEach(mailbox, -Infinity, lastStall, advance({ _tag: "stalled" }), take))
+    yield* organ("the election", takeEach(mailbox, -Infinity, lastStall, advance({ _tag: "stalled" }), take))
     const hear = (envelopes: ReadonlyArray<Envelope<"bully">>) => mailbox.offerAll(envelopes.map(received))
     yield* detector.watch((change) => {
       const posted = mailbox.offerAll(mailOf(change))

@@ -18,7 +18,7 @@ import { PeerLinks } from "../../services/PeerLinks.ts"
 import { type GroupStanding, type Guard, RaftGroup, type RaftGroupService } from "../../services/RaftGroup.ts"
 import { Stalls } from "../../services/Stalls.ts"
 import * as ReignNotes from "../group/ReignNotes.ts"
-import { takeEach } from "./Letters.ts"
+import { takeEach } from "./ElectionMailbox.ts"
 import { Standings } from "./Standings.ts"
 
 type Mail =
@@ -134,7 +134,7 @@ export const layer = Layer.scoped(
       yield* publish
     })
 
-    yield* organ("election", takeEach(mailbox, yield* stalls.lastEnd, stalls.lastEnd, verify, take))
+    yield* organ("the election", takeEach(mailbox, yield* stalls.lastEnd, stalls.lastEnd, verify, take))
     yield* group.watch(() => post({ _tag: "look" }))
     const received = (envelopes: ReadonlyArray<Envelope<"leadership">>) => post({ _tag: "received", envelopes })
     yield* detector.watch((change) => {

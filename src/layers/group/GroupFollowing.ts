@@ -5,9 +5,9 @@ import { heardStage } from "../../core/group/Stage.ts"
 import { initial } from "../../core/raft/Configuration.ts"
 import { fresh } from "../../core/raft/Entry.ts"
 import type { RaftStorageError } from "../../services/RaftStorage.ts"
-import type { GroupDesk } from "./GroupDesk.ts"
-import type { GroupDoors } from "./GroupDoors.ts"
+import type { GroupLifecycle } from "./GroupLifecycle.ts"
 import type { GroupMembership } from "./GroupMembership.ts"
+import type { GroupState } from "./GroupState.ts"
 
 /**
  * A newcomer that has had no leader for this many milliseconds looks for another group.
@@ -17,23 +17,23 @@ import type { GroupMembership } from "./GroupMembership.ts"
  */
 const forgottenMs = 3_000
 
-export const make = (desk: GroupDesk, { begin, found, leave, recover }: GroupDoors, listenMs: number) => {
-  const { around, nowMs, options, self } = desk
+export const make = (state: GroupState, { begin, found, leave, recover }: GroupLifecycle, listenMs: number) => {
+  const { peers, nowMs, options, self } = state
 
   return {
     outside: Effect.suspend((): Effect.Effect<unknown, RaftStorageError> => {
-      const { dissolved, sights, welcome } = around
-      around.welcome = null
-      if (welcome !== null && desk.asked?.group === welcome.message.group) {
+      const { dissolved, sights, welcome } = peers
+      peers.welcome = null
+      if (welcome !== null && state.asked?.group === welcome.message.group) {
         const { from, message: { group, index, term } } = welcome
         const stored = fresh(initial([]))
         return begin({ group, welcomedAt: index }, { ...stored, hardState: { term, vote: from, commit: 0 } })
       }
       // A dissolved group always has a successor, so wait longer for it before founding a new one.
-      const patience = desk.hasGiven
+      const patience = state.hasGiven
         ? { listenMs: options.removeAfterMs, patienceMs: options.removeAfterMs }
         : options
-      const forMs = nowMs() - desk.sinceMs
+      const forMs = nowMs() - state.sinceMs
       const step = Founding.next({ self, sights, dissolved, forMs }, { listenMs, ...patience })
       switch (step._tag) {
         case "wait":
@@ -41,34 +41,34 @@ export const make = (desk: GroupDesk, { begin, found, leave, recover }: GroupDoo
         case "found":
           return found
         case "ask":
-          return desk.ask(step.leader, step.group, "fresh")
+          return state.ask(step.leader, step.group, "fresh")
       }
     }),
 
     /** If the group has lost its majority, has the node with the newest log recover it without the missing members. */
     recover: Effect.fnUntraced(function*(mine: GroupMembership) {
-      const successor = desk.successor
+      const successor = state.successor
       if (successor === self) return yield* recover(mine)
-      if (successor !== null) yield* desk.links.send(successor, "group", { _tag: "recover", group: mine.group })
+      if (successor !== null) yield* state.links.send(successor, "group", { _tag: "recover", group: mine.group })
     }),
 
     inside: Effect.fnUntraced(function*(mine: GroupMembership) {
       // This node leads but has not applied all committed entries yet. Keep its record of missing members.
       if (mine.leader === self) return
-      around.missNobody()
+      peers.missNobody()
       const { term } = mine.node.raft
-      const heard = mine.leader ?? around.leaderOf(mine.group, term, self)
+      const heard = mine.leader ?? peers.leaderOf(mine.group, term, self)
       // There is a leader, but this node cannot hear it yet.
-      if (heard !== null && !desk.isHere(heard)) return
-      yield* desk.renew(mine.leader === null && heard !== null ? [heard] : [])
-      const sight = heard === null ? null : around.sights.get(heard) ?? null
+      if (heard !== null && !state.isHere(heard)) return
+      yield* state.renew(mine.leader === null && heard !== null ? [heard] : [])
+      const sight = heard === null ? null : peers.sights.get(heard) ?? null
       const stage = heardStage(self, mine.stage, mine.group, term, heard, sight)
       if (stage === "voter") {
-        desk.hasGiven = false
+        state.hasGiven = false
         return
       }
-      if (heard !== null) yield* desk.ask(heard, mine.group, stage)
-      else if (mine.stage === "welcomed" && nowMs() - desk.sinceMs >= forgottenMs && !around.seesVoter(mine.group)) {
+      if (heard !== null) yield* state.ask(heard, mine.group, stage)
+      else if (mine.stage === "welcomed" && nowMs() - state.sinceMs >= forgottenMs && !peers.seesVoter(mine.group)) {
         yield* leave(mine)
       }
     })

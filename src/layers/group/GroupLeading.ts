@@ -4,25 +4,25 @@ import * as Changes from "../../core/group/Changes.ts"
 import * as Meeting from "../../core/group/Meeting.ts"
 import type { Join } from "../../protocol/Group.ts"
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"
-import { againMs, type GroupDesk } from "./GroupDesk.ts"
 import type { GroupMembership } from "./GroupMembership.ts"
 import * as GroupNotes from "./GroupNotes.ts"
+import { againMs, type GroupState } from "./GroupState.ts"
 
 /** After asking another group to dissolve into this one, this group will not dissolve into it for this long. */
 const boundMs = 3_000
 
-export const make = (desk: GroupDesk) => {
-  const { around, links, look, nowMs, options, self } = desk
-  const isHere = (peer: PeerId): boolean => desk.isHere(peer)
+export const make = (state: GroupState) => {
+  const { peers, links, look, nowMs, options, self } = state
+  const isHere = (peer: PeerId): boolean => state.isHere(peer)
 
   /** The pending join requests that may be granted now. */
   const asksOf = (mine: GroupMembership): ReadonlyMap<PeerId, Join> => {
     const asks = new Map<PeerId, Join>()
-    for (const [peer, join] of around.asks) {
-      const isOver = !isHere(peer) || desk.isLeaving(peer) || join.group !== mine.group ||
+    for (const [peer, join] of peers.asks) {
+      const isOver = !isHere(peer) || state.isLeaving(peer) || join.group !== mine.group ||
         (join.stage !== "fresh" && mine.voters.includes(peer))
-      if (isOver) around.asks.delete(peer)
-      else if (desk.guard.mayJoin(join.accepted, join.given)) asks.set(peer, join)
+      if (isOver) peers.asks.delete(peer)
+      else if (state.guard.mayJoin(join.accepted, join.given)) asks.set(peer, join)
     }
     return asks
   }
@@ -30,33 +30,33 @@ export const make = (desk: GroupDesk) => {
   /** When two groups meet, the lighter one (see `Meeting`) dissolves into the other. */
   const meet = Effect.fnUntraced(function*(mine: GroupMembership) {
     const { group, notes: { recoveries }, voters } = mine
-    const weight = { group, recoveries, voters: voters.length, seq: desk.guard.seq() }
-    const { lighter } = around
-    around.lighter = null
+    const weight = { group, recoveries, voters: voters.length, seq: state.guard.seq() }
+    const { lighter } = peers
+    peers.lighter = null
     if (lighter !== null && lighter.message.lighter.group === mine.group) {
       const { group } = lighter.message.heavier
-      if (around.sights.get(lighter.from)?.group === group && !around.dissolved.has(group)) dissolve(mine, group)
+      if (peers.sights.get(lighter.from)?.group === group && !peers.dissolved.has(group)) dissolve(mine, group)
     }
-    for (const step of Meeting.next(weight, around.sights, around.dissolved)) {
+    for (const step of Meeting.next(weight, peers.sights, peers.dissolved)) {
       if (step._tag === "tell") {
-        if (!desk.isDue(`lighter ${step.lighter.group}`, againMs)) continue
+        if (!state.isDue(`lighter ${step.lighter.group}`, againMs)) continue
         yield* links.send(step.to, "group", { _tag: "lighter", lighter: step.lighter, heavier: step.heavier })
-      } else if (!desk.wasDone(`lighter ${step.into}`, boundMs)) dissolve(mine, step.into)
+      } else if (!state.wasDone(`lighter ${step.into}`, boundMs)) dissolve(mine, step.into)
     }
   })
 
   /** Appends the dissolve entry. It is repeated, since it can be lost if the leader changes before it commits. */
   const dissolve = (mine: GroupMembership, into: GroupId): void => {
-    if (desk.isDue(`dissolve ${mine.group}`, againMs)) mine.node.note(GroupNotes.dissolved(into))
+    if (state.isDue(`dissolve ${mine.group}`, againMs)) mine.node.note(GroupNotes.dissolved(into))
   }
 
   return Effect.fnUntraced(function*(mine: GroupMembership) {
-    desk.hasGiven = false
+    state.hasGiven = false
     const { node } = mine
     const others = [...mine.voters, ...mine.learners].filter((member) => member !== self)
-    const absences = around.absences(others, isHere, nowMs())
-    for (const member of others) if (desk.isLeaving(member)) absences.set(member, { how: "leaving", forMs: 0 })
-    yield* desk.renew(others.filter((peer) => isHere(peer) && node.raft.followers.get(peer)?.active === false))
+    const absences = peers.absences(others, isHere, nowMs())
+    for (const member of others) if (state.isLeaving(member)) absences.set(member, { how: "leaving", forMs: 0 })
+    yield* state.renew(others.filter((peer) => isHere(peer) && node.raft.followers.get(peer)?.active === false))
     yield* meet(mine)
     if (!mine.isSettled) return
     const { learners, voters } = mine
@@ -66,15 +66,15 @@ export const make = (desk: GroupDesk) => {
     )
     if (step === null) return
     if (step._tag === "welcome") {
-      around.asks.delete(step.peer)
+      peers.asks.delete(step.peer)
       const { commit, term } = node.raft
       yield* links.send(step.peer, "group", { _tag: "welcome", group: mine.group, term, index: commit })
       return look()
     }
     const after = Changes.votersAfter(voters, step.change)
-    if (after.length !== voters.length && !desk.guard.mayChange(after)) return
+    if (after.length !== voters.length && !state.guard.mayChange(after)) return
     if (!node.change(step.change)) return
-    if (step.change._tag !== "remove") around.asks.delete(step.change.node)
+    if (step.change._tag !== "remove") peers.asks.delete(step.change.node)
     yield* Effect.logDebug(`${step.change._tag} ${step.change.node} in group ${mine.group}`)
   })
 }

@@ -13,12 +13,12 @@ import { every, organ } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { type GroupStanding, RaftGroup, type RaftGroupService } from "../../services/RaftGroup.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
-import { GroupDesk } from "./GroupDesk.ts"
-import * as GroupDoors from "./GroupDoors.ts"
 import * as GroupFollowing from "./GroupFollowing.ts"
 import * as GroupLeading from "./GroupLeading.ts"
+import * as GroupLifecycle from "./GroupLifecycle.ts"
 import type { GroupMembership } from "./GroupMembership.ts"
 import * as GroupNotes from "./GroupNotes.ts"
+import { GroupState } from "./GroupState.ts"
 import { defaults, type Options } from "./RaftGroupOptions.ts"
 
 export { defaults, type Options } from "./RaftGroupOptions.ts"
@@ -41,57 +41,57 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
   const changes = new Subscribers<GroupStanding | null>("group membership", changesMax, "sliding")
   const work = Effect.unsafeMakeLatch(true)
   const look = (): void => void work.unsafeOpen()
-  const desk = new GroupDesk(self, options, links, nowMs, look)
-  const { around } = desk
-  const doors = yield* GroupDoors.make(desk)
-  const following = GroupFollowing.make(desk, doors, listenMs)
-  const lead = GroupLeading.make(desk)
+  const state = new GroupState(self, options, links, nowMs, look)
+  const { peers } = state
+  const lifecycle = yield* GroupLifecycle.make(state)
+  const following = GroupFollowing.make(state, lifecycle, listenMs)
+  const lead = GroupLeading.make(state)
 
   let standing: GroupStanding | null = null
   let told: Presence | null = null
   let toldAt = -Infinity
 
   const stepInside = (mine: GroupMembership) => {
-    const isRecovering = around.recovering === mine.group
-    around.recovering = null
-    for (const group of mine.notes.recovered) around.learnDissolved(group)
+    const isRecovering = peers.recovering === mine.group
+    peers.recovering = null
+    for (const group of mine.notes.recovered) peers.learnDissolved(group)
     if (isRecovering) return following.recover(mine)
-    if (mine.notes.into === null && !around.dissolved.has(mine.group)) {
+    if (mine.notes.into === null && !peers.dissolved.has(mine.group)) {
       return mine.isEstablished ? lead(mine) : following.inside(mine)
     }
-    desk.hasGiven = true
-    around.learnDissolved(mine.group)
-    return doors.leave(mine)
+    state.hasGiven = true
+    peers.learnDissolved(mine.group)
+    return lifecycle.leave(mine)
   }
 
   const tell = Effect.suspend(() => {
-    const now = desk.presence()
+    const now = state.presence()
     const due = nowMs() - toldAt >= options.tellEveryMs
     if (told !== null && !due && isSame(told, now)) return Effect.void
     told = now
     toldAt = nowMs()
-    return links.broadcast(around.sights.keys(), "group", now)
+    return links.broadcast(peers.sights.keys(), "group", now)
   })
 
   const publish = (): void => {
-    const next = desk.membership?.standing() ?? null
+    const next = state.membership?.standing() ?? null
     if (isSameStanding(standing, next)) return
     standing = next
     changes.publish(next)
   }
 
   const step = Effect.gen(function*() {
-    const before = desk.membership
-    desk.health = yield* detector.health
+    const before = state.membership
+    state.health = yield* detector.health
     yield* before === null ? following.outside : stepInside(before)
     publish()
     yield* tell
     // After entering or leaving a group, run the next step immediately.
-    if (desk.membership !== before) look()
+    if (state.membership !== before) look()
   })
 
   const run = Effect.gen(function*() {
-    yield* doors.enterLast
+    yield* lifecycle.enterLast
     while (true) {
       yield* work.await
       yield* Effect.yieldNow()
@@ -102,10 +102,10 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
 
   yield* Effect.addFinalizer(() => {
     changes.end()
-    return desk.membership === null ? Effect.void : Scope.close(desk.membership.scope, Exit.void)
+    return state.membership === null ? Effect.void : Scope.close(state.membership.scope, Exit.void)
   })
   const hear = (envelopes: ReadonlyArray<Envelope<"group">>): void => {
-    for (const { from, message } of envelopes) around.heard(from, message)
+    for (const { from, message } of envelopes) peers.heard(from, message)
     look()
   }
   yield* detector.watch(Effect.fnUntraced(function*(change) {
@@ -113,10 +113,10 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
     if (change._tag !== "up" && change._tag !== "down") return
     // Deliver a peer's remaining messages before reporting that it is down.
     if (change._tag === "down") hear(yield* queues.drain("group"))
-    around.linkChanged(change)
+    peers.linkChanged(change)
     look()
     // Send a new peer this node's presence straight away.
-    if (change._tag === "up") yield* links.send(change.peer.peerId, "group", desk.presence())
+    if (change._tag === "up") yield* links.send(change.peer.peerId, "group", state.presence())
   }))
   yield* organ("group messages", Effect.forever(Effect.map(queues.take("group"), hear)))
   yield* organ("group timer", every(lookEveryMs, Effect.sync(look)))
@@ -126,14 +126,14 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
     now: () => standing,
     changes: Stream.suspend(() => changes.stream(() => [standing])),
     watch: (observer) => changes.watch(() => [standing], observer),
-    note: (body) => desk.membership?.node.note(GroupNotes.note(body)) ?? false,
+    note: (body) => state.membership?.node.note(GroupNotes.note(body)) ?? false,
     guard: (next) =>
       Effect.sync(() => {
-        desk.guard = next
+        state.guard = next
       }),
     recover: Effect.sync(() => {
-      const isNeeded = desk.successor !== null
-      if (isNeeded) around.recovering = desk.membership!.group
+      const isNeeded = state.successor !== null
+      if (isNeeded) peers.recovering = state.membership!.group
       look()
       return isNeeded
     }),

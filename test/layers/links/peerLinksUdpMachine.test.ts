@@ -148,6 +148,6 @@ describe("a process", () => {
       const mortal = UdpRaw.mortal(yield* DatagramsDgram.make)
       const place = { address: "127.0.5.9", port: closed }
       const exit = yield* Effect.exit(UdpRaw.dial(mortal, "127.0.5.10", place))
-      assert.include(String(exit), "nobody listens there")
+      assert.include(String(exit), "connection refused")
     }))
 })

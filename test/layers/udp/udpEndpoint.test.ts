@@ -187,7 +187,7 @@ describe("a dial", () => {
       const { dial, endpoint } = yield* network()
       const [server, client] = [yield* endpoint(1), yield* endpoint(2)]
       const nowhere = { ...server, place: { ...server.place, port: 9 } }
-      assert.strictEqual(yield* Effect.flip(dial(client, nowhere)), "nobody listens there")
+      assert.strictEqual(yield* Effect.flip(dial(client, nowhere)), "connection refused")
     }))
 
   test("waits for an answer until it is given up", () =>

@@ -10,7 +10,7 @@ import type { PeerHealth } from "../../services/FailureDetector.ts"
 import type { Links } from "../../services/PeerLinks.ts"
 import type { Guard } from "../../services/RaftGroup.ts"
 import type { GroupMembership } from "./GroupMembership.ts"
-import { GroupSurroundings } from "./GroupSurroundings.ts"
+import { GroupPeers } from "./GroupPeers.ts"
 import { MuteLinks } from "./MuteLinks.ts"
 import { defaults, type Options } from "./RaftGroupOptions.ts"
 
@@ -19,8 +19,8 @@ export const againMs = 500
 /** The maximum number of throttled actions that are remembered. */
 const doneMax = 64
 
-export class GroupDesk {
-  readonly around = new GroupSurroundings()
+export class GroupState {
+  readonly peers = new GroupPeers()
   membership: GroupMembership | null = null
   /** When this node last entered or left a group. */
   sinceMs: number
@@ -104,13 +104,13 @@ export class GroupDesk {
 
   /** The node that would recover the group without its missing members, or null if no recovery is needed. */
   get successor(): PeerId | null {
-    const sights = new Map([...this.around.sights].filter(([peer]) => this.isHere(peer)))
+    const sights = new Map([...this.peers.sights].filter(([peer]) => this.isHere(peer)))
     return successor({ self: this.self, mine: this.presence(), sights })
   }
 
   /** The `presence` message that describes this node's membership. */
   presence(): Presence {
-    const { around, guard, membership } = this
+    const { peers, guard, membership } = this
     return {
       _tag: "presence",
       group: membership?.group ?? null,
@@ -124,7 +124,7 @@ export class GroupDesk {
       seq: guard.seq(),
       recoveries: membership?.notes.recoveries ?? 0,
       age: this.age,
-      dissolved: [...around.dissolved]
+      dissolved: [...peers.dissolved]
     }
   }
 }

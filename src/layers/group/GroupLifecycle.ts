@@ -12,14 +12,14 @@ import { type KeptGroup, RaftGroupStorage } from "../../services/RaftGroupStorag
 import type { RaftStorageService } from "../../services/RaftStorage.ts"
 import * as Command from "../raft/Command.ts"
 import * as RaftLogLinks from "../raft/RaftLogLinks.ts"
-import type { GroupDesk } from "./GroupDesk.ts"
 import { GroupMembership } from "./GroupMembership.ts"
 import * as GroupNotes from "./GroupNotes.ts"
+import type { GroupState } from "./GroupState.ts"
 
 const words = 0x1_0000_0000
 
-export const make = Effect.fnUntraced(function*(desk: GroupDesk) {
-  const { around, look, nowMs, options, self } = desk
+export const make = Effect.fnUntraced(function*(state: GroupState) {
+  const { peers, look, nowMs, options, self } = state
   const queues = yield* MessageQueues
   const storage = yield* RaftGroupStorage
   const context = yield* Effect.context<PeerLinks | MessageQueues | NodeIdentity>()
@@ -44,18 +44,18 @@ export const make = Effect.fnUntraced(function*(desk: GroupDesk) {
       },
       accepts: (message) => entered.membership?.accepts(message) ?? false
     }).pipe(Scope.extend(scope), Effect.provide(context))
-    entered.membership = desk.membership = new GroupMembership(
+    entered.membership = state.membership = new GroupMembership(
       kept.group,
       kept.welcomedAt,
       log,
       node,
       notes,
-      desk.hasGiven,
+      state.hasGiven,
       runs,
       scope
     )
-    desk.sinceMs = nowMs()
-    around.missNobody()
+    state.sinceMs = nowMs()
+    peers.missNobody()
     yield* Effect.logDebug(`entered group ${kept.group}`)
   })
 
@@ -64,8 +64,8 @@ export const make = Effect.fnUntraced(function*(desk: GroupDesk) {
   })
 
   const leave = Effect.fnUntraced(function*(left: GroupMembership) {
-    desk.membership = null
-    desk.sinceMs = nowMs()
+    state.membership = null
+    state.sinceMs = nowMs()
     yield* Scope.close(left.scope, Exit.void)
     yield* drop
     yield* Effect.logDebug(`left group ${left.group}`)
@@ -79,7 +79,7 @@ export const make = Effect.fnUntraced(function*(desk: GroupDesk) {
   /** Starts a group with this node as its only voter. */
   const beginAlone = Effect.fnUntraced(function*(first: Stored) {
     yield* begin({ group: yield* freshId, welcomedAt: -1 }, first)
-    desk.membership?.node.campaign()
+    state.membership?.node.campaign()
   })
 
   return {
@@ -96,10 +96,10 @@ export const make = Effect.fnUntraced(function*(desk: GroupDesk) {
     recover: Effect.fnUntraced(function*(mine: GroupMembership) {
       const first = alone(mine.node.raft.stored, self, Command.note(GroupNotes.recovered(mine.group)))
       yield* leave(mine)
-      desk.hasGiven = false
+      state.hasGiven = false
       yield* beginAlone(first)
     })
   }
 })
 
-export type GroupDoors = Effect.Effect.Success<ReturnType<typeof make>>
+export type GroupLifecycle = Effect.Effect.Success<ReturnType<typeof make>>

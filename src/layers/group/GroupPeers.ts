@@ -14,7 +14,7 @@ type EnvelopeOf<T extends GroupMessage["_tag"]> = Envelope<"group"> & { readonly
 const howOf = (reason: DownReason): Absence["how"] =>
   reason === "left" ? "left" : reason === "closed" || reason === "reset" ? "ended" : "silent"
 
-export class GroupSurroundings {
+export class GroupPeers {
   /** The latest presence of each linked peer; null until it has sent one. */
   readonly sights = new Map<PeerId, Presence | null>()
   /** Each node's latest join request. */

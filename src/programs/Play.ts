@@ -24,6 +24,7 @@ import * as NodeOptions from "./NodeOptions.ts"
 import * as NodeProgram from "./NodeProgram.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 import * as RunningNodes from "./RunningNodes.ts"
+import * as Timeouts from "./Timeouts.ts"
 
 const botsMax = 16
 
@@ -65,6 +66,7 @@ const play = (given: Command.Command.ParseConfig<typeof options> & { readonly ga
     const address = yield* NodeProgram.ownAddress(given)
     const node = LanNode.layer({
       rehearse: true,
+      timeouts: yield* Timeouts.fromEnvironment,
       ...NodeOptions.layerOptions(given, { address, game: given.game }),
       transport: given.transport,
       linkPort: Option.getOrUndefined(given.linkPort),

@@ -21,6 +21,7 @@ import * as NodeOptions from "./NodeOptions.ts"
 import * as NodeProgram from "./NodeProgram.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 import * as RunningNodes from "./RunningNodes.ts"
+import * as Timeouts from "./Timeouts.ts"
 
 const options = {
   ...NodeOptions.all,
@@ -88,6 +89,7 @@ export const command = Command.make("serve", options, (given) =>
     if (Option.isSome(given.storage)) return yield* sharded(given, NodeOptions.layerOptions(given, { address, game }))
     const server = LanNode.serverLayer({
       rehearse: true,
+      timeouts: yield* Timeouts.fromEnvironment,
       ...NodeOptions.layerOptions(given, { address, game }),
       transport: given.transport,
       linkPort: Option.getOrUndefined(given.controlPort),

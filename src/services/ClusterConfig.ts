@@ -57,6 +57,9 @@ export interface ClusterSettings extends Bully.Options, Health.Options {
   readonly digestEvery: number
 }
 
+/** The settings that are durations, in milliseconds. */
+export type Timeouts = Pick<ClusterSettings, Extract<keyof ClusterSettings, `${string}Ms`>>
+
 const capitals = (name: string): string => name.replace(/[A-Z]/g, "_$&").toUpperCase()
 
 /** Builds the `Config` for one setting. The type of its default value decides how it is parsed. */

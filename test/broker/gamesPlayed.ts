@@ -5,7 +5,7 @@ import { describe, test } from "vitest"
 import type { BrokerServer } from "../../bench/broker/Server.ts"
 import * as BotAccounts from "../../src/programs/bench/BotAccounts.ts"
 import type { Status } from "../../src/protocol/Status.ts"
-import { stopwatch } from "../process/machine.ts"
+import { relaxed, stopwatch } from "../process/machine.ts"
 import {
   agreed,
   eventually,
@@ -28,21 +28,16 @@ type Play = (server: () => BrokerServer) => void
 /** Play goes on so soon after a broker's return, on a machine that has time. */
 const returnMsMax = 2_000
 
-/**
- * What no change of host, and no absence of a broker, may have done since nodes that start together have met. `hadTime`:
- * whether the machine had: nodes that hear nobody for long after the broker's return go on without each other, and without a
- * quorum some are told then what they lose.
- */
+/** Asserts that no input was disputed, no view went back and no loss was reported between the two statuses. */
 const assertNothingLost = (
   nodes: ReadonlyArray<RealNode>,
   before: ReadonlyArray<Status>,
-  after: ReadonlyArray<Status>,
-  hadTime: boolean
+  after: ReadonlyArray<Status>
 ): void => {
   const said = nodes.map((node) => `${node.name}: ${node.stderr}`).join("\n")
   const found = after.map(({ counters: { inputsDisputed, lossesTold, regressions }, name, peerId }) => {
     const toldBefore = before.find((one) => one.peerId === peerId)!.counters.lossesTold
-    return { name, inputsDisputed, regressions, lossesTold: hadTime ? lossesTold - toldBefore : 0 }
+    return { name, inputsDisputed, regressions, lossesTold: lossesTold - toldBefore }
   })
   assert.deepEqual(found, found.map(({ name }) => ({ name, inputsDisputed: 0, regressions: 0, lossesTold: 0 })), said)
 }
@@ -93,7 +88,7 @@ const away = async (server: BrokerServer, nodes: ReadonlyArray<RealNode>, ms: nu
 export const gather: Play = (server) => {
   test("Gather: started before its broker, whose loss it waits out; its host is killed", async () => {
     const lan = new Lan()
-    const env = { GAME_TRANSPORT: server().url }
+    const env = { ...relaxed(), GAME_TRANSPORT: server().url }
     const directory = temporaryDirectory()
     const logs = new Map(["n1", "n2", "n3"].map((name) => [name, `${directory}/${name}.jsonl`]))
     const launch = (name: string) => lan.launch({ name, env, args: ["--bot-log", logs.get(name)!, "--no-preempt"] })
@@ -115,10 +110,9 @@ export const gather: Play = (server) => {
     for (const eye of eyes) assert.deepEqual((await eye.stop()).regressions, [])
     for (const { epoch, host } of after) {
       assert.equal(host, before[0]!.host, "the same host hosts")
-      // A broker that starts takes all that a busy machine has, and nodes may suspect each other once more.
-      if (watching.hadTime()) assert.equal(epoch, before[0]!.epoch, "in the same reign")
+      assert.equal(epoch, before[0]!.epoch, "in the same reign")
     }
-    assertNothingLost(nodes, before, after, watching.hadTime())
+    assertNothingLost(nodes, before, after)
     await assertInputs(logs, nodes)
     watching.within("play after the broker's return", backMs, returnMsMax)
 
@@ -132,14 +126,14 @@ export const gather: Play = (server) => {
     )
     for (const { epoch, peerId, reigns } of taken) {
       const reign = reigns.find((one) => one.epoch === epoch)!
-      if (ending.hadTime()) assert.equal(reign.cause, "crash")
+      assert.equal(reign.cause, "crash")
       if (reign.host === peerId) continue
       figure("interregnum after kill -9", reign.interregnumMs!)
       ending.within("interregnum", reign.interregnumMs!, 1_000)
     }
     await sleep(500)
     const end = await untilAll("play", others, agreed)
-    assertNothingLost(others, after, end, ending.hadTime())
+    assertNothingLost(others, after, end)
     await assertInputs(logs, others)
     const secret = new URL(server().url).password
     for (const { stderr, stdout } of nodes) assert.ok(secret === "" || !`${stdout}${stderr}`.includes(secret))
@@ -173,7 +167,7 @@ export const byRaft: Play = (server) => {
     figure("play by Raft after the broker's return", backMs)
     const after = await untilAll("all at play", nodes, agreed)
     for (const eye of eyes) assert.deepEqual((await eye.stop()).regressions, [])
-    assertNothingLost(nodes, before, after, true)
+    assertNothingLost(nodes, before, after)
     await assertInputs(logs, nodes)
     watching.within("play after the broker's return", backMs, returnMsMax)
 
@@ -185,7 +179,7 @@ export const byRaft: Play = (server) => {
       (status, all) => agreed(status, all) && status.epoch! > hostStatus.epoch! && status.clock > hostStatus.clock
     )
     await sleep(500)
-    assertNothingLost(others, after, await untilAll("play", others, agreed), true)
+    assertNothingLost(others, after, await untilAll("play", others, agreed))
     await assertInputs(logs, others)
   })
 }
@@ -206,7 +200,11 @@ export const pong: Play = (server) => {
     const servers: Array<RealNode> = []
     for (let n = 0; n < 3; n++) {
       servers.push(
-        await lan.start({ command: ["serve"], env: { GAME_TRANSPORT: server().url }, args: ["--no-preempt"] })
+        await lan.start({
+          command: ["serve"],
+          env: { ...relaxed(), GAME_TRANSPORT: server().url },
+          args: ["--no-preempt"]
+        })
       )
     }
     await untilAll("one host", servers, agreed)
@@ -227,20 +225,18 @@ export const pong: Play = (server) => {
 
     const first = await untilAll("one host", servers, agreed)
     const before = await scores(servers[0]!)
-    const watching = stopwatch()
     figure("play after the broker's return", await away(server(), servers, 1_500))
     const back = await untilAll("one host again", servers, agreed)
-    assertNothingLost(servers, first, back, watching.hadTime())
+    assertNothingLost(servers, first, back)
     notLess(before, await scores(servers[0]!))
 
     const { host, hostStatus, others } = split(servers, back)
     const held = await scores(others[0]!)
-    const ending = stopwatch()
     host.signal("SIGKILL")
     const after = await until("play", ({ epoch, stage }) => epoch > hostStatus.epoch! && stage === "playing")
     assert.deepEqual(after.map(({ seat }) => seat), began.map(({ seat }) => seat))
     const end = await untilAll("one host again", others, agreed)
-    assertNothingLost(others, back, end, ending.hadTime())
+    assertNothingLost(others, back, end)
     assert.equal(end[0]!.players.filter(({ away }) => !away).length, 4)
     notLess(held, await scores(others[0]!))
     await Promise.all([...sitters, ...bots].map((run) => run.kill()))

@@ -5,7 +5,6 @@ import { spawnSync } from "node:child_process"
 import type { Finding } from "../../src/programs/bench/lan/Finding.ts"
 import * as LanNetwork from "../../src/programs/bench/lan/LanNetwork.ts"
 import type { Report } from "../../src/programs/bench/lan/Report.ts"
-import { stopwatch } from "../process/machine.ts"
 import { eventually, figure, Run } from "../process/nodes.ts"
 
 /** Why there can be no LAN of namespaces here, or null. */
@@ -20,10 +19,12 @@ export const silentMax = 1_000
 export const healedMax = 2_000
 export const playedMax = 3_000
 
-/** The findings by scenario; fails where a promise was broken. */
-export const bench = async (...args: ReadonlyArray<string>): Promise<ReadonlyMap<string, Finding>> => {
-  const watching = stopwatch()
-  const run = new Run(["bench", "lan", "--json", ...args])
+/** Returns the findings by scenario, and fails if a promise was broken. The nodes inherit `env`. */
+export const benchWith = async (
+  env: Record<string, string>,
+  ...args: ReadonlyArray<string>
+): Promise<ReadonlyMap<string, Finding>> => {
+  const run = new Run(["bench", "lan", "--json", ...args], env)
   const { code } = await run.end(timeoutMs).catch(async (late: unknown) => {
     // Asked to end, it takes its nodes and its network with it.
     run.signal("SIGINT")
@@ -40,15 +41,15 @@ export const bench = async (...args: ReadonlyArray<string>): Promise<ReadonlyMap
   }
   assert.deepEqual(findings.flatMap(({ broken, scenario }) => broken.map((what) => `${scenario}: ${what}`)), [])
   assert.equal(code, 0, run.stderr)
-  // Only where a machine has no time is a node taken for dead that is well.
-  if (watching.hadTime()) {
-    for (const { counts, inputs, scenario } of findings) {
-      const { lostByCuts = 0, upsets = 0 } = counts
-      assert.deepEqual([inputs.missed, lostByCuts, upsets], [0, 0, 0], scenario)
-    }
+  for (const { counts, inputs, scenario } of findings) {
+    const { lostByCuts = 0, upsets = 0 } = counts
+    assert.deepEqual([inputs.missed, lostByCuts, upsets], [0, 0, 0], scenario)
   }
   return new Map(findings.map((finding) => [finding.scenario, finding]))
 }
+
+/** Runs the benchmark with the default timeouts, which need a machine that is not overloaded. */
+export const bench = (...args: ReadonlyArray<string>) => benchWith({}, ...args)
 
 /** A measure's median, in milliseconds; fails where nothing was measured. */
 export const median = (finding: Finding | undefined, name: string): number => {

@@ -3,8 +3,19 @@
  */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
-import { stopwatch } from "../process/machine.ts"
-import { bench, healedMax, interrupted, killedMax, longest, median, missing, playedMax, silentMax } from "./bench.ts"
+import { relaxed, stopwatch } from "../process/machine.ts"
+import {
+  bench,
+  benchWith,
+  healedMax,
+  interrupted,
+  killedMax,
+  longest,
+  median,
+  missing,
+  playedMax,
+  silentMax
+} from "./bench.ts"
 
 if (missing !== null) console.log(`The tests on a LAN of network namespaces are skipped. ${missing}`)
 
@@ -20,9 +31,8 @@ describe.skipIf(missing !== null)("on a LAN", () => {
 
   test("a network that was cut is one again within 2 s; the larger side goes on, the smaller is told", async () => {
     const watching = stopwatch()
-    const found = await bench("--scenario", "split", "--scenario", "one-way", "--rounds", "2")
-    const { losersTold, upsets } = found.get("split")!.counts
-    assert.equal(losersTold, 4 + upsets!)
+    const found = await benchWith(relaxed(700), "--scenario", "split", "--scenario", "one-way", "--rounds", "2")
+    assert.equal(found.get("split")!.counts.losersTold, 4)
     watching.within("healed", longest(found.get("split"), "healingMs"), healedMax)
     watching.within("healed one way", longest(found.get("one-way"), "healingMs"), healedMax)
   })

@@ -3,22 +3,19 @@
  */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
-import { stopwatch } from "../process/machine.ts"
+import { relaxed, stopwatch } from "../process/machine.ts"
 import { Run } from "../process/nodes.ts"
-import { bench, healedMax, interrupted, killedMax, longest, median, missing } from "./bench.ts"
+import { benchWith, healedMax, interrupted, killedMax, longest, median, missing } from "./bench.ts"
 
 if (missing !== null) console.log(`The tests on a LAN of network namespaces are skipped. ${missing}`)
 
 describe.skipIf(missing !== null)("on a LAN", () => {
   test("hosts are replaced and a split heals; nothing is lost, and losers are told", async () => {
     const watching = stopwatch()
-    const found = await bench("--scenario", "kill", "--scenario", "split", "--rounds", "1")
+    const found = await benchWith(relaxed(1_500), "--scenario", "kill", "--scenario", "split", "--rounds", "1")
     for (const scenario of ["kill", "split"]) assert.ok(found.get(scenario)!.inputs.checked > 0)
-    // Three where a machine had no time, and the larger side lost.
-    const { losersTold, upsets } = found.get("split")!.counts
-    assert.equal(losersTold, 2 + upsets!)
-    // Where a machine has no time, a killed host may have been missed before its links ended.
-    if (watching.hadTime()) watching.within("killed", median(found.get("kill"), "interregnumMs"), killedMax)
+    assert.equal(found.get("split")!.counts.losersTold, 2)
+    watching.within("killed", median(found.get("kill"), "interregnumMs"), killedMax)
     watching.within("healed", longest(found.get("split"), "healingMs"), healedMax)
   })
 

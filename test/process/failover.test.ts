@@ -5,12 +5,12 @@ import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import type { Status } from "../../src/protocol/Status.ts"
 import { often, rarely } from "../setup/often.ts"
-import { stopwatch } from "./machine.ts"
+import { relaxed, stopwatch } from "./machine.ts"
 import { agreed, eventually, figure, Lan, now, type RealNode, settled, sleep, split, untilAll, watch } from "./nodes.ts"
 
 /** Nodes with bots, the highest of which hosts, somebody having scored. */
-const play = async (lan: Lan, count: number) => {
-  const nodes = await lan.startAll(count)
+const play = async (lan: Lan, count: number, env = relaxed()) => {
+  const nodes = await lan.startAll(count, { env })
   await untilAll("the highest to host", nodes, settled)
   const statuses = await untilAll(
     "bots at play",
@@ -60,8 +60,7 @@ describe("a host", () => {
       assert.deepEqual(regressions, [], others[i]!.name)
       assert.ok(seen.at(-1)!.status.clock > before + 30)
       const status = seen.at(-1)!.status
-      // A process that is killed needs its turn to die: until then it is silent.
-      if (watching.hadTime()) assert.equal(reignOf(status)!.cause, "crash")
+      assert.equal(reignOf(status)!.cause, "crash")
       assert.equal(status.peers.find((peer) => peer.peerId === hostStatus.peerId)?.state, "down")
       assertNothingLost(lan.nodes, [status])
     }
@@ -76,7 +75,7 @@ describe("a host", () => {
 
   test("that was stopped and goes on later comes back as a peer, with its state taken over", async () => {
     const lan = new Lan()
-    const { host, hostStatus, others } = await play(lan, 3)
+    const { host, hostStatus, others } = await play(lan, 3, relaxed(2_000))
     const eyes = others.map((node) => watch(node))
     await sleep(300)
     const before = (await others[0]!.status()).clock
@@ -90,7 +89,6 @@ describe("a host", () => {
     await sleep(1_000)
     const eyeOfHost = watch(host, 20)
     host.signal("SIGCONT")
-    const watching = stopwatch()
     const nodes = [host, ...others]
     const epoch = after[0]!.epoch!
     const rejoined = await untilAll(
@@ -112,7 +110,7 @@ describe("a host", () => {
     }
     // It is the highest, and takes over again by handover, having caught up.
     const final = await untilAll("the highest to host again", nodes, settled)
-    if (watching.hadTime()) assert.equal(reignOf(final[0]!)!.cause, "handover")
+    assert.equal(reignOf(final[0]!)!.cause, "handover")
     for (const eye of eyes) assert.deepEqual((await eye.stop()).regressions, [])
     assertNothingLost(nodes, final)
   })
@@ -125,7 +123,6 @@ describe("a host", () => {
       await sleep(300)
       const before = (await others[0]!.status()).clock
       const began = now()
-      const watching = stopwatch()
       host.signal(signal)
       assert.deepEqual(await host.end(), { code: 0, signal: null })
       const endMs = now() - began
@@ -136,9 +133,9 @@ describe("a host", () => {
         const { regressions, seen } = await eye.stop()
         assert.deepEqual(regressions, [])
         const { status } = seen.at(-1)!
-        if (watching.hadTime()) assert.deepEqual(status.reigns.filter(({ cause }) => cause === "crash"), [])
+        assert.deepEqual(status.reigns.filter(({ cause }) => cause === "crash"), [])
         const { cause } = status.reigns.find(({ epoch }) => epoch > hostStatus.epoch!)!
-        if (watching.hadTime()) assert.equal(cause, "handover")
+        assert.equal(cause, "handover")
         assertNothingLost(lan.nodes, [status])
       }
       for (const status of after) {
@@ -155,7 +152,6 @@ describe("a host", () => {
       const { host, hostStatus, others } = await play(lan, 2)
       const [peer] = others
       const left = (await peer!.status()).peerId
-      const watching = stopwatch()
       peer!.signal("SIGTERM")
       assert.deepEqual(await peer!.end(), { code: 0, signal: null })
       const [after] = await untilAll(
@@ -163,8 +159,7 @@ describe("a host", () => {
         [host],
         (status) => status.players.every((player) => player.node !== left)
       )
-      // Who hosts may change meanwhile where machines have too much to do.
-      if (watching.hadTime()) assert.equal(after!.epoch, hostStatus.epoch)
+      assert.equal(after!.epoch, hostStatus.epoch)
       assert.equal(after!.players.length, 1)
     })
 
@@ -188,7 +183,6 @@ describe("a host", () => {
       const lan = new Lan()
       const { host, hostStatus, others } = await play(lan, 2)
       // A successor that has just been stopped is not suspected yet, and cannot take over.
-      const watching = stopwatch()
       others[0]!.signal("SIGSTOP")
       host.signal("SIGINT")
       await sleep(50)
@@ -196,8 +190,7 @@ describe("a host", () => {
       const began = now()
       host.signal("SIGINT")
       const ended = await host.end()
-      // Whoever is late may find the handover given up already: that is an end in order.
-      if (watching.hadTime()) assert.deepEqual(ended, { code: null, signal: "SIGINT" })
+      assert.deepEqual(ended, { code: null, signal: "SIGINT" })
       figure("from the second SIGINT to the process's end", now() - began)
       others[0]!.signal("SIGCONT")
       const after = await eventually("the other to play on", async () => {
@@ -210,7 +203,7 @@ describe("a host", () => {
     rarely(() => {
       test("a handover to a node that does not answer ends with the process's end, not with the game", async () => {
         const lan = new Lan()
-        const { host, others } = await play(lan, 2)
+        const { host, others } = await play(lan, 2, {})
         others[0]!.signal("SIGSTOP")
         host.signal("SIGTERM")
         const began = now()

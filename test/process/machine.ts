@@ -1,6 +1,6 @@
 /**
- * How late this machine is, measured beside a test: what a thread that does nothing else waits for its turn. A bound on
- * time that a test holds is generous, and grows with it; what a test promises does not depend on time.
+ * Makes real-process tests independent of the machine's load: `stopwatch` measures how long an idle thread waits for the
+ * processor and widens time bounds by that much, and `relaxed` keeps nodes from mistaking a slow peer for a dead one.
  */
 import { strict as assert } from "node:assert"
 import { Worker } from "node:worker_threads"
@@ -26,17 +26,23 @@ new Worker(script, { eval: true, workerData: shared }).unref()
 /** Several processes wait one after the other for what a test sees. */
 const waiters = 10
 
-/** A thread that does nothing has its turn long before a process that plays: where even that waits, hosts miss frames. */
-const lateShareMax = 0.03
+/**
+ * The environment for nodes that must not time out while a busy machine keeps them waiting. A crash is still noticed at
+ * once, because the node's links close. Only real silence takes `suspectAfterMs` to notice.
+ */
+export const relaxed = (suspectAfterMs = 8_000): Record<string, string> => ({
+  HOSTLESS_SUSPECT_AFTER_MS: String(suspectAfterMs),
+  HOSTLESS_STALL_MS: String(suspectAfterMs),
+  HOSTLESS_STALLED_AFTER_MS: String(2 * suspectAfterMs),
+  HOSTLESS_HANDOVER_MS: String(suspectAfterMs),
+  HOSTLESS_BEAT_EVERY_MS: "100"
+})
 
 /** Begins to measure. */
 export const stopwatch = () => {
-  const began = performance.now()
   const before = Atomics.load(late, 0)
   const lateMs = () => (Atomics.load(late, 0) - before) / 1000
   return {
-    /** Whether it had its turn in time for nearly all of it: what takes too long otherwise may be given up rightly. */
-    hadTime: (): boolean => lateMs() < lateShareMax * (performance.now() - began),
     /** Fails when `ms` is over `boundMs` and what the machine was late since then, times those that may have waited. */
     within: (what: string, ms: number, boundMs: number): void => {
       assert.ok(ms <= boundMs + waiters * lateMs(), `${what}: ${ms} ms, on a machine that was ${lateMs()} ms late`)

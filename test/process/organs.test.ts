@@ -3,7 +3,7 @@ import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import { mayMount, preloaded } from "./broken.ts"
 import { outlivesDisk } from "./brokenDisks.ts"
-import { stopwatch } from "./machine.ts"
+import { relaxed, stopwatch } from "./machine.ts"
 import { agreed, Lan, now, settled, sleep, split, temporaryDirectory, untilAll } from "./nodes.ts"
 
 describe("a node that is no longer whole", () => {
@@ -37,7 +37,10 @@ syncBuiltinESMExports()`)
 
   test("in which something throws that nobody catches, hands over first, and ends with exit code 1", async () => {
     const lan = new Lan()
-    const env = preloaded("process.on('SIGUSR2', () => { throw new Error('a test has broken it') })")
+    const env = {
+      ...relaxed(),
+      ...preloaded("process.on('SIGUSR2', () => { throw new Error('a test has broken it') })")
+    }
     const nodes = [await lan.start({ env }), await lan.start({ env })]
     const before = await untilAll(
       "bots at play",
@@ -46,13 +49,12 @@ syncBuiltinESMExports()`)
     )
     const { host, hostStatus, others } = split(nodes, before)
     await sleep(300)
-    const watching = stopwatch()
     host.signal("SIGUSR2")
     assert.equal((await host.end(20_000)).code, 1)
     assert.match(host.stderr, /^hostless: the program has ended, so this node has: a test has broken it$/m)
     const [after] = await untilAll("another host", others, (status) => status.host === status.peerId)
     const { cause } = after!.reigns.find(({ epoch }) => epoch > hostStatus.epoch!)!
-    if (watching.hadTime()) assert.equal(cause, "handover")
+    assert.equal(cause, "handover")
     assert.equal(after!.counters.regressions, 0)
   })
 })

@@ -4,7 +4,7 @@ import { join } from "node:path"
 import type { AnyGame } from "../../games/Game.ts"
 import { AddressLimits, type PerAddress, usual } from "../../services/AddressLimits.ts"
 import { Capacity, type NodeCapacity, ofPlayer, ofServer } from "../../services/Capacity.ts"
-import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import { ClusterConfig, type Timeouts } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Journal, noJournal } from "../../services/Journal.ts"
 import { layerConfig } from "../../services/LayerConfig.ts"
@@ -110,6 +110,11 @@ export interface Options extends NodeTransport.Options {
    * @default true
    */
   readonly trace?: boolean | undefined
+  /**
+   * Overrides timeouts such as `suspectAfterMs`. Use the same values on all nodes.
+   * @default the values in `ClusterConfig.defaults`
+   */
+  readonly timeouts?: Partial<Timeouts> | undefined
   /** The path of the game's scene module, which draws it on the page (see `hostless/scene`). */
   readonly scene?: string | undefined
 }
@@ -172,6 +177,7 @@ const selfOf = (options: Options, capacity = ofPlayer) =>
     Layer.mergeAll(
       ClusterConfig.layer({
         preemptAfterMs,
+        ...options.timeouts,
         cluster: options.cluster ?? ClusterConfig.defaults.cluster,
         preempt: !byRaft(options) && (options.preempt ?? ClusterConfig.defaults.preempt),
         election: byRaft(options) ? "raft" : "bully",

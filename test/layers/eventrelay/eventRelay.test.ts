@@ -12,7 +12,7 @@ const host = "127.41.7.1"
 
 /** What `look` finds, as soon as that is not null. */
 const eventually = async <A>(what: string, look: () => A | null | Promise<A | null>): Promise<A> => {
-  const until = performance.now() + 20_000
+  const until = performance.now() + 100_000
   for (;;) {
     const found = await look()
     if (found !== null) return found
@@ -141,8 +141,9 @@ describe("the package's client", () => {
     const values: Array<unknown> = []
     let sent = 0
     const began = performance.now()
-    while (performance.now() - began < 1_000) {
+    while (values.length < 10) {
       ada.send(++sent, "n")
+      for (const event of bo.events()) if (event._tag === "event") values.push(event.event)
       await new Promise((done) => setTimeout(done, 2))
     }
     await eventually("the last", () => {
@@ -150,7 +151,6 @@ describe("the package's client", () => {
       return values.at(-1) === sent || null
     })
     assert.isAtMost(values.length, 2 + ((performance.now() - began) / 1000) * 10)
-    assert.isAtLeast(values.length, 5)
   })
 
   it("sends less often when its readers are behind, and more often again when they are not (E10)", async () => {

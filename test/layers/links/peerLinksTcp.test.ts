@@ -7,6 +7,7 @@ import * as PeerLinksTcp from "../../../src/layers/links/PeerLinksTcp.ts"
 import { protocolVersion } from "../../../src/protocol/Discovery.ts"
 import { usualPorts } from "../../../src/protocol/Ports.ts"
 import { downOf, idOf, introductionOf, linkedTo, shake, World } from "../../../src/testing/LinkNodes.ts"
+import { stopwatch } from "../../process/machine.ts"
 import { rawOf, wiringOf } from "./linkNodes.ts"
 import { describeLinksOf } from "./realLinks.ts"
 
@@ -84,11 +85,12 @@ describe("a process", () => {
         (child) => Effect.sync(() => child.kill("SIGKILL"))
       )
       yield* linkedTo(node, 1)
+      const watching = stopwatch()
       const before = performance.now()
       child.kill("SIGKILL")
       const reason = yield* downOf(node, 1)
       assert.include(["closed", "reset"], reason)
-      assert.isBelow(performance.now() - before, 2_000)
+      watching.within("noticing the crash", performance.now() - before, 2_000)
     }))
 
   it.scopedLive("stops soon, though a peer neither reads nor closes", () =>
@@ -105,8 +107,9 @@ describe("a process", () => {
       yield* shake(rawOf(socket), introductionOf(1))
       yield* linkedTo(node, 1)
       socket.pause()
+      const watching = stopwatch()
       const before = performance.now()
       yield* node.stop
-      assert.isBelow(performance.now() - before, 3_000)
+      watching.within("stopping", performance.now() - before, 3_000)
     }))
 })

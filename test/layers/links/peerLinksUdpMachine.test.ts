@@ -11,6 +11,7 @@ import { usualPorts } from "../../../src/protocol/Ports.ts"
 import * as UdpRaw from "../../../src/testing/DatagramPeers.ts"
 import { bytes, probe, rejected } from "../../../src/testing/LinkMessages.ts"
 import { downOf, idOf, introductionOf, linkedTo, receive, shake, World } from "../../../src/testing/LinkNodes.ts"
+import { stopwatch } from "../../process/machine.ts"
 import { children } from "../../setup/children.ts"
 import { wiringOf } from "./linkNodes.ts"
 import { describeLinksOf } from "./realLinks.ts"
@@ -122,10 +123,11 @@ describe("a process", () => {
       })
       yield* linkedTo(dialling, 2)
       for (const [node, n, { process }] of [[accepting, 1, dialler], [dialling, 2, listening]] as const) {
+        const watching = stopwatch()
         const before = performance.now()
         process.kill("SIGKILL")
         assert.strictEqual(yield* downOf(node, n), "reset")
-        assert.isBelow(performance.now() - before, 2_000)
+        watching.within("noticing the crash", performance.now() - before, 2_000)
       }
     }))
 
@@ -137,9 +139,10 @@ describe("a process", () => {
       yield* shake(raw, introductionOf(1))
       yield* linkedTo(node, 1)
       mortal.pause()
+      const watching = stopwatch()
       const before = performance.now()
       yield* node.stop
-      assert.isBelow(performance.now() - before, 3_000)
+      watching.within("stopping", performance.now() - before, 3_000)
     }))
 
   it.scopedLive("that is not there is found out without a wait", () =>

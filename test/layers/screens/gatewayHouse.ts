@@ -9,7 +9,7 @@ import * as WebGatewayHttp from "../../../src/layers/screens/WebGatewayHttp.ts"
 import { Rejections } from "../../../src/services/Rejections.ts"
 import { type Gateway, WebGateway } from "../../../src/services/WebGateway.ts"
 import { MemoryGame, type MemoryGameOptions } from "./memoryGame.ts"
-import { keyOf, ScreenClient } from "./screenClient.ts"
+import { giveUpAfterMs, keyOf, ScreenClient } from "./screenClient.ts"
 export interface House {
   readonly game: MemoryGame
   readonly gateway: Gateway
@@ -95,7 +95,11 @@ export const ticks = (game: MemoryGame, count: number): Effect.Effect<void> =>
 /** Waits, in real time, until something is so. */
 export const eventually = (test: () => boolean): Effect.Effect<void> =>
   Effect.promise(async () => {
-    for (const until = performance.now() + 5_000; !test(); await new Promise((resolve) => setImmediate(resolve))) {
+    for (
+      const until = performance.now() + giveUpAfterMs;
+      !test();
+      await new Promise((resolve) => setImmediate(resolve))
+    ) {
       if (performance.now() > until) throw new Error(`never: ${test}`)
     }
   })

@@ -10,6 +10,9 @@ import { decodeBody, encodeBody } from "../../../src/protocol/Frame.ts"
 import { NodeMessage, type ScreenMessage } from "../../../src/protocol/Session.ts"
 import { ViewReceiver } from "../../core/screen/viewReceiver.ts"
 
+/** Only a test that is failing waits this long, however busy the machine is. */
+export const giveUpAfterMs = 100_000
+
 const decodeMessage = Schema.decodeUnknownSync(NodeMessage)
 
 /** The key that a page's address has behind its `#`. */
@@ -69,13 +72,13 @@ export class ScreenClient {
     this.say({ _tag: "join", version: protocolVersion, subscription: ++this.subscription, room, seat })
   }
 
-  /** Waits until something is so; fails after 5 s. */
+  /** Waits until `test` finds something. */
   until<A>(what: string, test: () => A | undefined | null | false): Promise<A> {
     return new Promise((resolve, reject) => {
       const timer = setTimeout(() => {
         this.waiting.delete(look)
         reject(new Error(`never: ${what}`))
-      }, 5000)
+      }, giveUpAfterMs)
       const look = (): void => {
         const found = test()
         if (found === undefined || found === null || found === false) return

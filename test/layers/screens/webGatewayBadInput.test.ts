@@ -1,11 +1,24 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, Metric, MetricState, TestClock } from "effect"
+import { subscribe, unsubscribe } from "node:diagnostics_channel"
+import type { Socket } from "node:net"
 import type { AnyGame } from "../../../src/games/Game.ts"
 import { Gather } from "../../../src/games/Gather.ts"
-import { invalidMessagesMax } from "../../../src/layers/screens/Screen.ts"
+import { invalidMessagesMax, slowAfterMs } from "../../../src/layers/screens/Screen.ts"
 import { decodeBody } from "../../../src/protocol/Frame.ts"
 import { eventually, eventuallyEffect, gone, house, ticks, token } from "./gatewayHouse.ts"
 import { ScreenClient } from "./screenClient.ts"
+
+/** Opens a client and returns it with the server's end of its connection. */
+const withServerSocket = <R>(open: Effect.Effect<ScreenClient, never, R>) =>
+  Effect.gen(function*() {
+    const accepted: Array<Socket> = []
+    const onSocket = (message: unknown) => void accepted.push((message as { socket: Socket }).socket)
+    subscribe("net.server.socket", onSocket)
+    const client = yield* Effect.ensuring(open, Effect.sync(() => unsubscribe("net.server.socket", onSocket)))
+    assert.lengthOf(accepted, 1)
+    return [client, accepted[0]!] as const
+  })
 
 describe("WebGateway: bad input", () => {
   it.scoped(
@@ -83,45 +96,43 @@ describe("WebGateway: bad input", () => {
     }))
 
   it.scoped(
-    "a screen that reads nothing is spared views, then closed; the others do not notice",
+    "a client that reads nothing has its views skipped and is then closed, without affecting the others",
     () =>
       Effect.gen(function*() {
+        // Every view is larger than `busyBytes`.
         const big = { ...Gather, view: (state: unknown) => ({ state, ballast: String(Math.random()).repeat(8_000) }) }
         const { game, gateway, open } = yield* house({ game: big as unknown as AnyGame })
-        const lazy = yield* open
+        const [lazy, toLazy] = yield* withServerSocket(open)
         const brisk = yield* open
         lazy.join("main")
         brisk.join("main")
         yield* Effect.promise(() => Promise.all([lazy.message("snapshot"), brisk.message("snapshot")]))
-        lazy.socket.pause()
         const room = game.rooms.get("main")!
-        const skipped = () =>
-          Effect.map(Metric.snapshot, (all) => {
-            const found = all.find(({ metricKey }) => metricKey.name === "hostless_views_skipped_total")?.metricState
-            return found !== undefined && MetricState.isCounterState(found) ? Number(found.count) : 0
-          })
-        const tick = Effect.gen(function*() {
-          yield* ticks(game, 1)
-          const seq = room.seq
-          yield* Effect.promise(() => brisk.until("its view", () => brisk.receiver.shown?.view.seq === seq))
+        const skipped = Effect.map(Metric.snapshot, (all) => {
+          const found = all.find(({ metricKey }) => metricKey.name === "hostless_views_skipped_total")?.metricState
+          return found !== undefined && MetricState.isCounterState(found) ? Number(found.count) : 0
         })
-        // How much the system keeps for who does not read, it decides by itself.
-        const untilSpared = Effect.gen(function*() {
-          const before = yield* skipped()
-          for (let i = 0; i < 1_000 && (yield* skipped()) < before + 10; i++) yield* tick
-          assert.isTrue((yield* skipped()) > before)
-        })
-        yield* untilSpared
-        // It reads again: what it was spared it never sees, but the newest it does.
-        lazy.socket.resume()
-        const seq = room.seq
-        yield* Effect.promise(() => lazy.until("the newest view", () => lazy.receiver.shown?.view.seq === seq))
-        assert.isTrue(lazy.messages.length < brisk.messages.length)
-        // It stops for good: after ten seconds it is closed.
-        lazy.socket.pause()
-        yield* untilSpared
-        yield* TestClock.adjust("11 seconds")
-        for (let i = 0; i < 20; i++) yield* tick
+        const receivesNewest = (client: ScreenClient) =>
+          Effect.promise(() => client.until("the newest view", () => client.receiver.shown?.view.seq === room.seq))
+        const tenTicks = Effect.repeatN(Effect.zipRight(ticks(game, 1), receivesNewest(brisk)), 9)
+
+        // The kernel grows a socket's buffers whenever it likes, so pausing the reader does not reliably block the writer.
+        // A corked socket behaves like one whose kernel buffers are full.
+        const skippedBefore = yield* skipped
+        toLazy.cork()
+        yield* tenTicks
+        assert.isAtLeast((yield* skipped) - skippedBefore, 8)
+        toLazy.uncork()
+        yield* receivesNewest(lazy)
+        assert.isAtMost(lazy.receptions.length, brisk.receptions.length - 8)
+
+        toLazy.cork()
+        yield* tenTicks
+        yield* TestClock.adjust(slowAfterMs - 1)
+        yield* tenTicks
+        assert.strictEqual(yield* gateway.screens, 2)
+        yield* TestClock.adjust(1)
+        yield* tenTicks
         yield* eventuallyEffect(Effect.map(gateway.screens, (count) => count === 1))
         assert.isNull(brisk.closed)
       })

@@ -1,4 +1,6 @@
 /** What provides the services: over sockets, brokers and disks, or in memory; and whole nodes made of those. */
+export * as BrokerAmqp from "./broker/BrokerAmqp.ts"
+export * as BrokerNats from "./broker/BrokerNats.ts"
 export * as BrokerSession from "./broker/BrokerSession.ts"
 export * as BrokerTransport from "./broker/BrokerTransport.ts"
 export * as DiscoveryBroker from "./broker/DiscoveryBroker.ts"

@@ -11,6 +11,8 @@ import type { ReignRef } from "../protocol/Reign.ts"
 import type { ElectionStatus } from "../protocol/Status.ts"
 import type { Watch } from "./Watch.ts"
 
+export type { Cut }
+
 /**
  * This node's role in the cluster.
  * - `host`: it is the host.

@@ -28,6 +28,11 @@ export interface PageSocket {
    * shared.
    */
   readonly sharedPages: ReadonlyArray<string>
+  /**
+   * The first of `sharedPages`, or null if the page is not shared.
+   * @deprecated Use `sharedPages`: a machine can be in several networks.
+   */
+  readonly sharedPage: string | null
   /** Lets other machines open the page until the node stops. Idempotent. */
   readonly share: Effect.Effect<void, GatewayError>
   /** The key that lets its holder play here: 128 random bits in hex, generated at start-up. */

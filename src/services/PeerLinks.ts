@@ -24,8 +24,14 @@ export interface Peer extends
    * sees. Empty if there is none, as with a broker.
    */
   readonly address: string
-  /** The nodes that relay the link, starting with the one nearest to this node. Empty for a direct link. */
-  readonly via: ReadonlyArray<PeerId>
+  /**
+   * The nodes that relay the link, starting with the one nearest to this node. Empty for a direct link.
+   *
+   * The built-in transports give a `ReadonlyArray<PeerId>`. A custom one may also give a single `PeerId` or null, so read
+   * it with `carriersOf`. It is untyped so that code written for either form compiles.
+   */
+  // oxlint-disable-next-line typescript/no-explicit-any -- no other type is both an array and `PeerId | null`
+  readonly via: any
 }
 
 /**
@@ -73,8 +79,11 @@ export interface Links {
    * Opens a relayed link to a peer through the chain of directly linked nodes in `via`. Completes when the attempt
    * fails or the link is up, replacing any earlier link. Interrupting cancels the attempt. The link goes down when one
    * of its hops does, or when a link with fewer hops comes up.
+   *
+   * A single `PeerId` stands for one carrier. A transport without `received` is only ever given that form, and one with it
+   * only arrays. This is a method so that an implementation may declare just the form that it gets.
    */
-  readonly reach: (peer: PeerId, via: ReadonlyArray<PeerId>) => Effect.Effect<void>
+  reach(peer: PeerId, via: ReadonlyArray<PeerId> | PeerId): Effect.Effect<void>
   /**
    * Redials the peer if this node dialled the link or the link is relayed. The new connection replaces the old one once
    * it is established. Use it after an outage: the old connection, or a dial in progress, only resumes at its next
@@ -83,17 +92,26 @@ export interface Links {
   readonly renew: (peer: PeerId) => Effect.Effect<void>
   /**
    * The bytes received over the peer's link, excluding hints that were sent separately. It is 0 if there is no link.
+   * Without it, a link that stalls while heartbeats still arrive is not detected.
+   * @default () => 0
    */
-  readonly received: (peer: PeerId) => number
+  readonly received?: (peer: PeerId) => number
   /** Closes the peer's link. The peer may redial after a delay. */
   readonly disconnect: (peer: PeerId, reason: DownReason) => Effect.Effect<void>
   /**
    * Counts a message that its handler rejected. A peer that keeps sending such messages is disconnected as `invalid`.
    */
   readonly reject: (peer: PeerId, detail: string) => Effect.Effect<void>
-  /** Nodes that announce themselves but for several seconds have neither answered a dial nor dialled this node. */
-  readonly unanswered: Effect.Effect<ReadonlyArray<Unanswered>>
+  /**
+   * Nodes that announce themselves but for several seconds have neither answered a dial nor dialled this node.
+   * @default Effect.succeed([])
+   */
+  readonly unanswered?: Effect.Effect<ReadonlyArray<Unanswered>>
   readonly counters: Effect.Effect<LinkCounters>
 }
 
 export class PeerLinks extends Context.Tag("hostless/PeerLinks")<PeerLinks, Links>() {}
+
+/** The peers that relay a link, starting next to this node. Empty for a direct link. */
+export const carriersOf = ({ via }: { readonly via: ReadonlyArray<PeerId> | PeerId | null }): ReadonlyArray<PeerId> =>
+  typeof via === "string" ? [via] : via ?? []

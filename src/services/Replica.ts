@@ -12,6 +12,8 @@ import type { Trouble } from "../protocol/Journal.ts"
 import type { Lost } from "../protocol/Session.ts"
 import type { Counters, ReignStatus } from "../protocol/Status.ts"
 
+export { shownAs } from "../core/replica/Folding.ts"
+
 /** Counts since the node started. */
 export type ReplicaCounters = Pick<Counters, "framesFenced" | "inputsApplied" | "regressions" | "lossesTold">
 

@@ -2,6 +2,9 @@
 import type { Effect, Scope } from "effect"
 import { BrokerError } from "../../services/Broker.ts"
 
+/** The exchange that nodes use on an AMQP broker. */
+export const amqpExchange = "hostless"
+
 export const refused = (name: string): BrokerError =>
   new BrokerError({
     reason: "refused",

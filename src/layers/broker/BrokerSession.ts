@@ -163,7 +163,8 @@ const careful = (
   }
 }
 
-const isFinal = ({ reason }: BrokerError): boolean => reason === "refused" || reason === "forbidden"
+const isFinal = ({ reason }: BrokerError): boolean =>
+  reason === "refused" || reason === "forbidden" || reason === "missing"
 
 /** One connection, from its beginning to its end. */
 const once = (driver: BrokerDriver, session: Session, stands: Effect.Effect<void>) =>

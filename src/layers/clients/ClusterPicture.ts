@@ -49,7 +49,7 @@ export const make = Effect.gen(function*() {
     const { broker, missing } = yield* waitedFor.now
     const tooSlow = yield* detector.tooSlow
     const peers = yield* links.peers
-    const unanswered = yield* links.unanswered
+    const unanswered = links.unanswered === undefined ? [] : yield* links.unanswered
     const host = role === "electing" || reign === null ? null : reign.host
     const nodes: Array<NodeView> = peers.map((peer) => {
       const { behind, state } = states.of(peer.peerId)

@@ -13,6 +13,8 @@ import { Replica } from "../../services/Replica.ts"
 import * as ClusterPicture from "./ClusterPicture.ts"
 import * as OverReplica from "./OverReplica.ts"
 
+export { hashToken } from "./SeatsHeld.ts"
+
 /** How often screens hear of the cluster when nothing changes. */
 const clusterEveryMs = 1_000
 /** Changes that follow one another so closely are told as one: a change of host is over before people could read of it. */

@@ -27,7 +27,7 @@ export interface Wishes extends Pick<GameServer["Type"], "submit"> {
 }
 
 /** What a room keeps of a seat token. */
-const hashToken = (token: SeatToken): TokenHash => createHash("sha256").update(token).digest("hex") as TokenHash
+export const hashToken = (token: SeatToken): TokenHash => createHash("sha256").update(token).digest("hex") as TokenHash
 
 const standingAt = (self: PeerId, record: SeatRecord | undefined): HeldSeats.Standing => {
   if (record === undefined) return { _tag: "missing" }

@@ -16,7 +16,7 @@ import { GameServer } from "../../services/GameServer.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { NodeStatus } from "../../services/NodeStatus.ts"
 import { errand } from "../../services/Organs.ts"
-import { type Peer, PeerLinks } from "../../services/PeerLinks.ts"
+import { carriersOf, type Peer, PeerLinks } from "../../services/PeerLinks.ts"
 import { ProgramTimes } from "../../services/ProgramTimes.ts"
 import { Rejections } from "../../services/Rejections.ts"
 import { Replica } from "../../services/Replica.ts"
@@ -66,7 +66,7 @@ export const layer = Layer.scoped(
     const identity = yield* NodeIdentity
     const discovery = yield* Discovery
     const beats = yield* BeatChannel
-    const { counters: linkCounters, unanswered } = yield* PeerLinks
+    const { counters: linkCounters, unanswered = Effect.succeed([]) } = yield* PeerLinks
     const detector = yield* FailureDetector
     const election = yield* Election
     const replica = yield* Replica
@@ -120,7 +120,7 @@ export const layer = Layer.scoped(
       const peers: Array<PeerStatus> = []
       for (const [peerId, peer] of here) {
         const { rttMs = null } = health.get(peerId) ?? {}
-        const via = peer.via[0] ?? null
+        const via = carriersOf(peer)[0] ?? null
         peers.push({ peerId, name: peer.name, address: peer.address, ...states.of(peerId), rttMs, via })
       }
       for (const [peerId, { at, peer }] of gone) {

@@ -71,7 +71,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
       clusterEveryMs,
       Effect.gen(function*() {
         const before = received
-        received = new Map(Array.from(post.health.keys(), (peer) => [peer, links.received(peer)]))
+        received = new Map(Array.from(post.health.keys(), (peer) => [peer, links.received?.(peer) ?? 0]))
         measure(
           "received",
           [...received].reduce((sum, [peer, bytes]) => sum + Math.max(0, bytes - (before.get(peer) ?? 0)), 0)

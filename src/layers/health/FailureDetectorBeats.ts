@@ -16,7 +16,7 @@ import { Invariants } from "../../services/Invariants.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { organ, repeatedly } from "../../services/Organs.ts"
-import { type Peer, PeerLinks } from "../../services/PeerLinks.ts"
+import { carriersOf, type Peer, PeerLinks } from "../../services/PeerLinks.ts"
 import { Stalls } from "../../services/Stalls.ts"
 import { MessageTap, type Tap } from "../../services/Tracing.ts"
 import { handleEach } from "../queues/HandleEach.ts"
@@ -144,7 +144,7 @@ export const layer = Layer.scoped(
       Effect.sync(() => {
         take(
           change._tag === "up"
-            ? { _tag: "up", now: ranMs(), peer: change.peer }
+            ? { _tag: "up", now: ranMs(), peer: { ...change.peer, via: carriersOf(change.peer) } }
             : { _tag: "down", peerId: change.peerId, renewed: change.reason === "renewed" }
         )
         changes.publish(change)
@@ -156,7 +156,7 @@ export const layer = Layer.scoped(
       "the failure detector",
       repeatedly(Effect.suspend(() => {
         tooSlow.look(nowMs(), () => beatsOf(identity.peerId, state))
-        return advance({ _tag: "tick", now: ranMs(), held: held(), streamed: links.received })
+        return advance({ _tag: "tick", now: ranMs(), held: held(), streamed: links.received ?? (() => 0) })
       }))
     )
 

@@ -21,6 +21,7 @@ import type { Place } from "../../services/Discovery.ts"
 import { MessageQueues, type Offered, type Queues } from "../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { runner } from "../../services/Organs.ts"
+import { carriersOf } from "../../services/PeerLinks.ts"
 import type { DownReason, LinkChange, Links, Peer } from "../../services/PeerLinks.ts"
 import { SharedPage } from "../../services/SharedPage.ts"
 import { MessageTap, type Tap } from "../../services/Tracing.ts"
@@ -373,7 +374,7 @@ export class LinkMesh implements LinkOwner {
     broadcast: (to, conversation, message) => Effect.sync(() => this.broadcast(to, conversation, message)),
     reach: (peerId, via) =>
       Effect.async<void>((resume) => {
-        const link = this.relay.dial(peerId, via, () => resume(Effect.void))
+        const link = this.relay.dial(peerId, carriersOf({ via }), () => resume(Effect.void))
         return Effect.sync(() => this.abort(link))
       }),
     renew: (peerId) =>

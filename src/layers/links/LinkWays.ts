@@ -10,13 +10,19 @@ import { FailureDetector, type HealthChange } from "../../services/FailureDetect
 import { MessageQueues } from "../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { organ, watched } from "../../services/Organs.ts"
-import { PeerLinks } from "../../services/PeerLinks.ts"
+import { carriersOf, type Links, PeerLinks } from "../../services/PeerLinks.ts"
 import { handleEach } from "../queues/HandleEach.ts"
+
+/** A transport without `received` predates routes through several carriers: its `reach` takes a single one. */
+const reach = (links: Links, peerId: PeerId, via: ReadonlyArray<PeerId>): Effect.Effect<void> => {
+  if (links.received !== undefined) return links.reach(peerId, via)
+  return via.length === 1 ? links.reach(peerId, via[0]!) : Effect.void
+}
 
 const applyChange = (ways: Ways, change: HealthChange, now: number): void => {
   switch (change._tag) {
     case "up":
-      return ways.linked(change.peer.peerId, change.peer.via, now)
+      return ways.linked(change.peer.peerId, carriersOf(change.peer), now)
     case "down":
       return ways.lost(change.peerId, now)
     case "suspected":
@@ -51,7 +57,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
       peerId,
       watched(
         "relayed link dialer",
-        Effect.zipRight(links.reach(peerId, via), after(() => ways.settled(peerId, nowMs())))
+        Effect.zipRight(reach(links, peerId, via), after(() => ways.settled(peerId, nowMs())))
       )
     )
 

@@ -16,12 +16,20 @@ import { linkError, type LinkOptions, type LinksLayer, nonce } from "./LinkPlace
 import * as Transport from "./Transport.ts"
 import * as UdpWire from "./UdpWire.ts"
 
+/**
+ * The default port for links over UDP.
+ * @deprecated Use `usualPorts.linksUdp` from `hostless/protocol`.
+ */
+export const defaultPort = usualPorts.linksUdp
+
 /** How many connections an address may have in their handshake, in addition to its links. */
 const halfOpenMax = 16
 
 /** The parts that differ between real, virtual and broker-based networks. */
 export interface Machine {
   readonly datagrams: Datagrams
+  /** @deprecated Ignored: links are dialled from the address in the options. */
+  readonly dialFrom?: string
   /** Returns a unique 128-bit value in hex. */
   readonly nonce: () => string
   /** The minimum interval between keepalive probes on a connection, in milliseconds. Defaults to the endpoint's. */

@@ -226,6 +226,9 @@ const make = (options: PageServerOptions) =>
       `http://${Networks.withPort(address, port)}/#key=${key}`
     return PageServer.of({
       page: pageAt(port, ownKey)(own),
+      get sharedPage() {
+        return this.sharedPages[0] ?? null
+      },
       get sharedPages() {
         return outside === null ? addresses.map(pageAt(portOutside, key)) : [`${outside.href}#key=${key}`]
       },

@@ -11,7 +11,7 @@ import type { EndReason } from "../../protocol/Event.ts"
 import { encodeBody, withNumber } from "../../protocol/Frame.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { AddressLimits } from "../../services/AddressLimits.ts"
-import { Capacity } from "../../services/Capacity.ts"
+import { Capacity, ofPlayer } from "../../services/Capacity.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { endOf, GameClient, type Notice } from "../../services/GameClient.ts"
@@ -26,6 +26,12 @@ import * as RoomFeeds from "./RoomFeeds.ts"
 import { encode, Screen } from "./Screen.ts"
 import * as ScreenSeats from "./ScreenSeats.ts"
 import * as ScreenWords from "./ScreenWords.ts"
+
+/**
+ * The default limit on the clients that a player's node serves.
+ * @deprecated Read or set the limit with the `Capacity` service.
+ */
+export const screensMax: number = ofPlayer.screens
 
 /** The minimum capacity for clients on this machine, however low the limit for remote ones. */
 const ownLeast = 2_048

@@ -4,7 +4,7 @@
  */
 import { Command, Options } from "@effect/cli"
 import { Console, Effect } from "effect"
-import * as Figures from "../src/programs/bench/Figures.ts"
+import * as Figures from "../src/programs/Figures.ts"
 import * as OptionChecks from "../src/programs/OptionChecks.ts"
 import { subjects, type View, viewsOf, type Way, waysOf } from "./codec/Ways.ts"
 

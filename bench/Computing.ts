@@ -6,7 +6,7 @@
 import { Command, Options } from "@effect/cli"
 import { Console, Effect } from "effect"
 import { games } from "../src/games/index.ts"
-import * as Figures from "../src/programs/bench/Figures.ts"
+import * as Figures from "../src/programs/Figures.ts"
 import * as OptionChecks from "../src/programs/OptionChecks.ts"
 import { ClusterConfig } from "../src/services/ClusterConfig.ts"
 import { bytes } from "./computing/Bytes.ts"

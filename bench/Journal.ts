@@ -1,8 +1,8 @@
 /** `npm run bench -- journal`: what a journal costs, in processor and in bytes, and how fast its replays are. */
 import { Command, Options } from "@effect/cli"
 import { Effect, Option } from "effect"
-import * as Figures from "../src/programs/bench/Figures.ts"
 import * as ExitCode from "../src/programs/ExitCode.ts"
+import * as Figures from "../src/programs/Figures.ts"
 import * as OptionChecks from "../src/programs/OptionChecks.ts"
 import { manyRooms } from "./journal/Costs.ts"
 import { aMillion, anHour } from "./journal/Hours.ts"

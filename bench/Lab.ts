@@ -1,8 +1,8 @@
 /** `npm run bench -- lab`: how quick the lab is in Chromium, and what its trace costs a real host. */
 import { Command, Options } from "@effect/cli"
 import { Effect } from "effect"
-import * as Figures from "../src/programs/bench/Figures.ts"
 import * as ExitCode from "../src/programs/ExitCode.ts"
+import * as Figures from "../src/programs/Figures.ts"
 import { inBrowser } from "./lab/InBrowser.ts"
 import { sideBySide } from "./SideBySide.ts"
 

@@ -1,8 +1,8 @@
 /** Hours of a cluster of runners in virtual time. */
 import { Command, Options } from "@effect/cli"
 import { Console, Effect } from "effect"
-import * as Figures from "../src/programs/bench/Figures.ts"
 import * as ExitCode from "../src/programs/ExitCode.ts"
+import * as Figures from "../src/programs/Figures.ts"
 import * as OptionChecks from "../src/programs/OptionChecks.ts"
 import * as ShardedSimulation from "../src/simulation/sharded/ShardedSimulation.ts"
 

@@ -3,7 +3,7 @@ import { Effect } from "effect"
 import { readdirSync, readFileSync } from "node:fs"
 import { Gather } from "../src/games/Gather.ts"
 import * as BenchCluster from "../src/programs/bench/BenchCluster.ts"
-import * as Figures from "../src/programs/bench/Figures.ts"
+import * as Figures from "../src/programs/Figures.ts"
 
 const pairs = 60
 const pairMs = 500

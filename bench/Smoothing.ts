@@ -3,7 +3,7 @@ import { Command, Options } from "@effect/cli"
 import { Console, Effect } from "effect"
 import * as Course from "../src/core/smoothing/Course.ts"
 import { methods } from "../src/core/smoothing/RemoteObject.ts"
-import * as Figures from "../src/programs/bench/Figures.ts"
+import * as Figures from "../src/programs/Figures.ts"
 import * as OptionChecks from "../src/programs/OptionChecks.ts"
 
 const networks = [

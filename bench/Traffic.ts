@@ -3,8 +3,8 @@ import { Command, Options } from "@effect/cli"
 import { Effect } from "effect"
 import { readFileSync } from "node:fs"
 import * as BenchCluster from "../src/programs/bench/BenchCluster.ts"
-import * as Figures from "../src/programs/bench/Figures.ts"
 import * as ExitCode from "../src/programs/ExitCode.ts"
+import * as Figures from "../src/programs/Figures.ts"
 import * as OptionChecks from "../src/programs/OptionChecks.ts"
 
 const options = {

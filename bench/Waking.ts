@@ -2,7 +2,7 @@
 import { Command, Options } from "@effect/cli"
 import { Console, Effect, Mailbox, Queue, Schedule, type Scope } from "effect"
 import { setImmediate } from "node:timers/promises"
-import * as Figures from "../src/programs/bench/Figures.ts"
+import * as Figures from "../src/programs/Figures.ts"
 import * as OptionChecks from "../src/programs/OptionChecks.ts"
 import * as VirtualTime from "../src/simulation/time/VirtualTime.ts"
 

@@ -1,6 +1,6 @@
 /** A modelled network, and how late a player sees what it did, by who computes. Seeded: the same each time. */
 import { source } from "../../src/core/Random.ts"
-import * as Figures from "../../src/programs/bench/Figures.ts"
+import * as Figures from "../../src/programs/Figures.ts"
 
 export interface Network {
   /** One way, in milliseconds; jitter is the mean of an exponential one. */

@@ -1,6 +1,6 @@
 /** What `npm run bench -- election` finds of one way to elect in one scenario, and how it tells it. */
 import type { ElectionBy } from "../../src/layers/engine/Engine.ts"
-import * as Figures from "../../src/programs/bench/Figures.ts"
+import * as Figures from "../../src/programs/Figures.ts"
 
 export interface Outcome {
   readonly scenario: string

@@ -2,9 +2,9 @@
 import { Duration, Effect, Random } from "effect"
 import type { ElectionBy } from "../../src/layers/engine/Engine.ts"
 import * as BenchCluster from "../../src/programs/bench/BenchCluster.ts"
-import * as Figures from "../../src/programs/bench/Figures.ts"
 import * as Lineage from "../../src/programs/bench/Lineage.ts"
 import * as NodeProcess from "../../src/programs/bench/NodeProcess.ts"
+import * as Figures from "../../src/programs/Figures.ts"
 import type { Status } from "../../src/protocol/Status.ts"
 import type { Outcome } from "./Outcome.ts"
 

@@ -3,8 +3,8 @@ import { Effect } from "effect"
 import { createRequire } from "node:module"
 import type * as Playwright from "playwright-core"
 import * as StaticPage from "../../src/layers/screens/StaticPage.ts"
-import * as Figures from "../../src/programs/bench/Figures.ts"
 import { BenchError } from "../../src/programs/bench/NodeProcess.ts"
+import * as Figures from "../../src/programs/Figures.ts"
 
 const playMs = 15_000
 const pastMs = 300_000

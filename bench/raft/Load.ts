@@ -1,7 +1,7 @@
 /** The same load on whatever takes commands: so many proposers, each of which waits for its command before the next. */
 import { Effect } from "effect"
-import * as Figures from "../../src/programs/bench/Figures.ts"
 import type { BenchError } from "../../src/programs/bench/NodeProcess.ts"
+import * as Figures from "../../src/programs/Figures.ts"
 
 /** Of each command, in bytes. */
 export const payloadBytes = 64

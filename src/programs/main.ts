@@ -18,36 +18,41 @@ import * as Serve from "./Serve.ts"
 import * as Simulate from "./Simulate.ts"
 import * as Status from "./Status.ts"
 
-const hostless = Command.make("hostless").pipe(
-  Command.withDescription("Multiplayer games that outlive their host."),
-  Command.withSubcommands([
-    Bench.command,
-    Cluster.drain,
-    Cluster.gateway,
-    Cluster.runner,
-    Demo.command,
-    Join.command,
-    Lab.lab,
-    Lab.trace,
-    List.command,
-    Lobby.command,
-    New.command,
-    Play.command,
-    Recover.command,
-    Relay.command,
-    Replay.command,
-    Rooms.command,
-    Serve.command,
-    Simulate.command,
-    Status.command
-  ])
-)
+const hostless = (bench: Awaited<ReturnType<typeof Bench.load>>) =>
+  Command.make("hostless").pipe(
+    Command.withDescription("Multiplayer games that outlive their host."),
+    Command.withSubcommands([
+      bench,
+      Bench.maelstrom,
+      Cluster.drain,
+      Cluster.gateway,
+      Cluster.runner,
+      Demo.command,
+      Join.command,
+      Lab.lab,
+      Lab.trace,
+      List.command,
+      Lobby.command,
+      New.command,
+      Play.command,
+      Recover.command,
+      Relay.command,
+      Replay.command,
+      Rooms.command,
+      Serve.command,
+      Simulate.command,
+      Status.command
+    ])
+  )
 
-CommandLine.run(hostless, "hostless", {
-  Play: ["play", "join", "list", "rooms"],
-  Make: ["new"],
-  Host: ["serve", "relay", "lobby", "recover"],
-  Cluster: ["runner", "gateway", "drain"],
-  Look: ["status", "replay", "trace", "lab", "demo"],
-  Measure: ["bench", "simulate"]
-})
+// Not a top-level await: the lazily loaded chunk imports from this bundle, and would wait for it forever.
+void Bench.load(process.argv.slice(2)).then((bench) =>
+  CommandLine.run(hostless(bench), "hostless", {
+    Play: ["play", "join", "list", "rooms"],
+    Make: ["new"],
+    Host: ["serve", "relay", "lobby", "recover"],
+    Cluster: ["runner", "gateway", "drain"],
+    Look: ["status", "replay", "trace", "lab", "demo"],
+    Measure: ["bench", "simulate", "maelstrom"]
+  })
+)

@@ -5,9 +5,9 @@
 import { Command, Options } from "@effect/cli"
 import { Duration, Effect } from "effect"
 import * as ExitCode from "../ExitCode.ts"
+import * as Figures from "../Figures.ts"
 import * as OptionChecks from "../OptionChecks.ts"
 import * as BenchCluster from "./BenchCluster.ts"
-import * as Figures from "./Figures.ts"
 import { BenchError } from "./NodeProcess.ts"
 
 const options = {

@@ -6,8 +6,8 @@ import type { Replay } from "../../core/replay/Replay.ts"
 import * as Verify from "../../core/replay/Verify.ts"
 import type { Event } from "../../protocol/Event.ts"
 import { readable } from "../../protocol/Ids.ts"
-import * as Figures from "../bench/Figures.ts"
 import * as ExitCode from "../ExitCode.ts"
+import * as Figures from "../Figures.ts"
 import * as Files from "./Files.ts"
 
 const { file, game, json } = Files

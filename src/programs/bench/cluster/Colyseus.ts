@@ -2,7 +2,7 @@
 import { Effect, Exit, Random, Scope } from "effect"
 import { spawn } from "node:child_process"
 import { fileURLToPath } from "node:url"
-import * as Figures from "../Figures.ts"
+import * as Figures from "../../Figures.ts"
 import * as AskedProcess from "../hosted/AskedProcess.ts"
 import * as Others from "../hosted/Others.ts"
 import { BenchError } from "../NodeProcess.ts"

@@ -1,7 +1,7 @@
 /** One server under the load: players come, turn, and count what they are sent. */
 import { Effect } from "effect"
 import { readFileSync } from "node:fs"
-import * as Figures from "../Figures.ts"
+import * as Figures from "../../Figures.ts"
 import { BenchError } from "../NodeProcess.ts"
 import type { Contender, Load, Player } from "./Contender.ts"
 import * as Lateness from "./Lateness.ts"

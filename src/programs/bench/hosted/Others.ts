@@ -1,7 +1,7 @@
 /** Servers to compare with. They and their packages are in a clone's `bench/hosted`, and no part of the program. */
 import { Effect } from "effect"
 import { fileURLToPath } from "node:url"
-import * as Figures from "../Figures.ts"
+import * as Figures from "../../Figures.ts"
 import { BenchError } from "../NodeProcess.ts"
 import * as AskedProcess from "./AskedProcess.ts"
 import type { Contender, Load } from "./Contender.ts"

@@ -3,8 +3,8 @@
  * and how long it takes until who was stopped or cut off plays with them again.
  */
 import { Duration, Effect, Random } from "effect"
+import * as Figures from "../../Figures.ts"
 import * as Audit from "../Audit.ts"
-import * as Figures from "../Figures.ts"
 import * as Lineage from "../Lineage.ts"
 import * as NodeProcess from "../NodeProcess.ts"
 import * as Finding from "./Finding.ts"

@@ -4,8 +4,8 @@
  */
 import { Duration, Effect } from "effect"
 import type { Status } from "../../../protocol/Status.ts"
+import * as Figures from "../../Figures.ts"
 import * as Audit from "../Audit.ts"
-import * as Figures from "../Figures.ts"
 import * as Lineage from "../Lineage.ts"
 import * as Finding from "./Finding.ts"
 import { hostOf, type LanCluster, others, untilOneHost } from "./LanCluster.ts"

@@ -1,5 +1,5 @@
 /** The report of `hostless bench lan`, for people. */
-import * as Figures from "../Figures.ts"
+import * as Figures from "../../Figures.ts"
 import type { Finding } from "./Finding.ts"
 
 export interface Report {

@@ -3,8 +3,8 @@
  * dead that has just not had its turn is mistaken.
  */
 import { Duration, Effect } from "effect"
+import * as Figures from "../../Figures.ts"
 import * as Audit from "../Audit.ts"
-import * as Figures from "../Figures.ts"
 import * as NodeProcess from "../NodeProcess.ts"
 import * as Finding from "./Finding.ts"
 import type { LanCluster } from "./LanCluster.ts"

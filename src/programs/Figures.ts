@@ -1,6 +1,6 @@
 /** Distributions, tables and reports, as benches tell them. */
 import { Console, Effect } from "effect"
-import * as ExitCode from "../ExitCode.ts"
+import * as ExitCode from "./ExitCode.ts"
 
 export interface Distribution {
   readonly samples: number

@@ -1,16 +1,16 @@
 import { fileURLToPath } from "node:url"
 import { defineConfig } from "vite"
 
-/** As its makers have made it small: to read and pack it here took a third of a first start. */
+/** Phaser's own minified build, copied as it is: bundling it would take a third of the first start. */
 const phaser = fileURLToPath(new URL("node_modules/phaser/dist/phaser.esm.min.js", import.meta.url))
 
-/** The browser client's build. `bin/build.js` runs it and names the directory, since it builds next to `dist` first. */
+/** Builds the browser client. `bin/build.js` passes the output directory, because it builds next to `dist` first. */
 export default defineConfig({
   root: "src/web/app",
-  // Relative addresses, so that the page works below any path.
+  // Relative URLs, so that the page works under any path.
   base: "./",
   resolve: { alias: [{ find: "phaser?url", replacement: `${phaser}?url` }] },
-  // No React plugin: esbuild's own JSX is all that a build needs.
+  // No React plugin: esbuild's JSX support is enough for a production build.
   esbuild: { jsx: "automatic" },
   build: {
     outDir: "../../../dist/web",
@@ -18,7 +18,7 @@ export default defineConfig({
     target: "es2022",
     license: { fileName: "licences.md" },
     rollupOptions: {
-      // "use client" is for servers that render React; there are none here.
+      // "use client" only matters for server-side rendering, which is not used.
       onwarn: (warning, warn) => {
         if (warning.code !== "MODULE_LEVEL_DIRECTIVE") warn(warning)
       },

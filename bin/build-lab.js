@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** Builds the lab: its worker, its page with the tutorial inside, and what lets it work offline. */
+/** Builds the lab: its worker, its page with the tutorial embedded, and its service worker for offline use. */
 import { build } from "esbuild"
 import highlighter from "highlight.js/lib/common"
 import { Marked } from "marked"
@@ -46,7 +46,7 @@ const chapterOf = (file) => {
           }">Run this</button></figure>`
           : block
       },
-      // Only these pages are here.
+      // The lab contains only these pages, so other links become plain text.
       link({ href, tokens }) {
         const [page, words] = [resolve(file, "..", href.replace(/#.*/, "")), this.parser.parseInline(tokens)]
         return pages.includes(page) ? `<a href="#chapter=${basename(page, ".md")}">${words}</a>` : words
@@ -69,7 +69,7 @@ const forBrowsers = {
   name: "for-browsers",
   setup(bundler) {
     bundler.onResolve({ filter: /^node:/ }, () => ({ path: platform }))
-    // Through Effect's index, esbuild would keep all of each module that is named.
+    // Import Effect's modules directly: through its index, esbuild cannot tree-shake them.
     bundler.onLoad({ filter: /\.ts$/ }, ({ path }) => ({
       loader: "ts",
       contents: readFileSync(path, "utf8").replace(
@@ -89,7 +89,7 @@ const forBrowsers = {
 /** @type {Set<string>} */
 const packages = new Set()
 
-/** The names of the files that it has written. @param {string} name @param {string} source @param {import("esbuild").BuildOptions} options */
+/** Returns the names of the files written. @param {string} name @param {string} source @param {import("esbuild").BuildOptions} options */
 const bundle = async (name, source, options) => {
   const { metafile } = await build({
     absWorkingDir: root,
@@ -132,5 +132,8 @@ const licences = [...packages].sort().flatMap((directory) => [
     readFileSync(join(root, directory, name), "utf8")
   )
 ])
-writeFileSync(join(outdir, "licences.md"), ["# What the lab has of others", ...licences].join("\n\n"))
+writeFileSync(
+  join(outdir, "# Third-party licences in the lab"),
+  ["# What the lab has of others", ...licences].join("\n\n")
+)
 if (process.env.npm_lifecycle_event === "lab:build") console.log(`The lab is in ${outdir}.`)

@@ -1,10 +1,9 @@
 #!/usr/bin/env node
 /**
- * Builds dist: the library and the programs with tsc, the browser client with vite.
- * The lab is built by build-lab.js.
+ * Builds dist: the library with tsc, the programs and the browser client with Vite, and the lab with build-lab.js.
  *
- * Everything is written to a directory next to dist, which takes dist's place at the end: a build that fails leaves the
- * old dist as it was, what has no source any more is gone, and two builds at once do not mix.
+ * Everything is written to a directory next to dist, which replaces dist at the end. A failed build therefore leaves
+ * the old dist intact, outputs without a source disappear, and concurrent builds do not mix.
  */
 import { spawn } from "node:child_process"
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, utimesSync, writeFileSync } from "node:fs"
@@ -16,18 +15,18 @@ const help = `Usage: node bin/build.js [--if-needed] [--to-play | --studies]
 
 Builds dist/ from src/: the library with tsc, the programs and the browser client (dist/web/) with vite, and the lab.
 
-  --if-needed  build nothing that is newer than everything that it is built from
-  --to-play    build no more than the games here need: no library, and no program for games of one's own
-  --studies    build .cache/bench/ from bench/ too, for "npm run bench"
-  --help       this text`
+  --if-needed  skip the build if no source has changed since the last one
+  --to-play    build only what the built-in games need: not the library or the program for your own games
+  --studies    also build bench/ into .cache/bench/, for "npm run bench"
+  --help       show this help`
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "..")
-/** Their times are when the last build began: of everything, or of what is needed to play. */
+/** Marker files. Their modification time is when the last full build, or the last `--to-play` build, started. */
 const stamps = { all: ".built", play: ".playable" }
 const page = join(root, "src", "web", "app", "index.html")
 
 /**
- * A directory and how it is built.
+ * A build output and how to produce it.
  * @typedef {{
  *   what: string
  *   directory: string
@@ -90,7 +89,7 @@ const studies = {
 }
 
 /**
- * The newest change at or below a path, in milliseconds since 1970. Directories count, since they tell of removals.
+ * The latest modification time at or below a path, in milliseconds. Directories count, because a deletion changes them.
  * @param {string} path
  * @returns {number}
  */
@@ -104,18 +103,18 @@ const newest = (path) => {
 }
 
 /**
- * An installed package brings dist and no src: there is nothing to build then.
+ * Whether a target is up to date. An installed package has no src, so there is nothing to build.
  * @param {Target} target
  */
 const isFresh = ({ directory, inputs, stamp }) => {
   if (!existsSync(join(root, "src"))) return existsSync(directory)
-  // Where everything was built, one can play.
+  // A full build includes everything that `--to-play` builds.
   const built = Math.max(...[stamp, stamps.all].map((name) => newest(join(directory, name))))
   return inputs.every((name) => newest(join(root, name)) < built)
 }
 
 /**
- * The script behind a package's command, to be run by this same Node.
+ * The script behind a package's command, so that it can be run with the current Node.
  * @param {string} name
  * @param {string} command
  */
@@ -128,7 +127,7 @@ const scriptOf = (name, command) => {
   }
 }
 
-/** The tools that run now: they are stopped when this program is. @type {Set<import("node:child_process").ChildProcess>} */
+/** The running tools, which are stopped together with this script. @type {Set<import("node:child_process").ChildProcess>} */
 const running = new Set()
 
 /**
@@ -138,7 +137,7 @@ const running = new Set()
  */
 const step = async (what, script, args) => {
   const began = performance.now()
-  // Bundling makes garbage faster than young generations of the usual size can hold.
+  // Bundling allocates faster than a young generation of the default size can absorb.
   const run = ["--max-semi-space-size=64", script, ...args]
   const tool = spawn(process.execPath, run, { cwd: root, stdio: "inherit" })
   running.add(tool)
@@ -152,7 +151,7 @@ const step = async (what, script, args) => {
 }
 
 /**
- * Waits for all of them, also where one fails: what is left of a build is removed when nobody writes there any more.
+ * Waits for all steps even if one fails, so that the partial build is removed only after every tool has exited.
  * @param {ReadonlyArray<Promise<void>>} steps
  */
 const together = async (steps) => {
@@ -175,7 +174,7 @@ const bundle = (what, config, outDir, ...more) =>
   step(what, scriptOf("vite", "vite"), ["build", "--config", config, "--outDir", outDir, "--logLevel", "warn", ...more])
 
 /**
- * Puts a finished build in its place. Another build may be doing the same, so this is tried a few times.
+ * Moves a finished build into place. Retries, because a concurrent build may be doing the same.
  * @param {string} next
  * @param {string} place
  */
@@ -194,10 +193,21 @@ const replace = (next, place) => {
   }
 }
 
+/** Vite's requirement, and `engines` in package.json. The built program also runs on older versions. */
+const isNodeTooOld = () => {
+  const [major = 0, minor = 0] = process.versions.node.split(".").map(Number)
+  return major === 20 ? minor < 19 : major === 22 ? minor < 12 : major < 22
+}
+
 /** @param {Target} target */
 const build = async ({ directory, stamp, steps, what }) => {
+  if (isNodeTooOld()) {
+    throw new Error(
+      `building needs Node 20.19 or 22.12 or newer, and this is ${process.versions.node}. Install one from https://nodejs.org.`
+    )
+  }
   const began = new Date()
-  console.log(`hostless: building ${what}: half a minute, and only after changes`)
+  console.log(`hostless: building ${what}. This takes about half a minute, and happens only after changes.`)
   const next = `${directory}.next-${process.pid}`
   try {
     await steps(next)
@@ -213,7 +223,7 @@ const args = process.argv.slice(2)
 if (args.includes("--help") || args.includes("-h")) {
   console.log(help)
 } else if (args.some((arg) => !["--if-needed", "--to-play", "--studies"].includes(arg))) {
-  console.error(`Not understood: ${args.join(" ")}\n\n${help}`)
+  console.error(`Invalid arguments: ${args.join(" ")}\n\n${help}`)
   process.exitCode = 2
 } else {
   for (const signal of /** @type {const} */ (["SIGINT", "SIGTERM"])) {

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 /**
- * The house's rules that neither the compiler nor the linter knows. Plain Node, no dependencies.
+ * The architecture check: project rules that neither the compiler nor the linter enforces. No dependencies.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs"
 import { dirname, join, posix, resolve } from "node:path"
@@ -10,41 +10,38 @@ import { codeFile, filesBelow, importsOf, lineAt, sourceOf } from "./sources.js"
 
 const help = `Usage: node bin/check-house.js [--root DIR]
 
-Checks the rules of the house that neither the compiler nor the linter knows:
+Checks the architecture rules that neither the compiler nor the linter enforces:
 
-  imports     who may import whom: protocol ← core ← games ← services ← layers ← simulation ← programs,
-              never the other way; web takes protocol, core, games and services, lab all but programs; src/index.ts may take all;
-              nothing of src imports what is outside of it, and bench takes anything of src
-  floors      src/layers has folders only, each on a floor, and imports the floors below its own; the table is in
-              bin/check-house.js
-  packages    no node: modules in protocol, core, games, services and web; no Effect in core (types are fine)
+  imports     modules import in one direction: protocol ← core ← games ← services ← layers ← simulation ← programs;
+              web may import protocol, core, games and services, lab all but programs, and src/index.ts anything;
+              src imports nothing outside src, and bench may import anything in src
+  floors      every file of src/layers is in a folder, and a folder imports only from lower levels (see the table in
+              bin/check-house.js)
+  packages    no node: modules in protocol, core, games, services and web; no Effect in core, except types
   names       no directory or file named utils, common, helpers or misc
-  length      no file under src or bench with more than 600 lines
+  length      no file in src or bench has more than 600 lines
   run-main    runMain only in src/programs
   barrels     "export *" only in src/index.ts and src/*/index.ts
-  organs      nothing is forked in src/layers by itself: an organ or errand of services/Organs is, so that its end is
-              known and ends the node
-  sockets     servers and sockets of Node are made by src/layers/sockets only, where what a listener throws ends no
-              process
-  marks       no TODO, FIXME or XXX under src or bench
-  arithmetic  no ** in src/games: its last bits differ between engines
-  retries     no test is tried again: a promise that breaks in one run of three is broken
-  hurries     no test has less time than its project gives: a busy machine breaks no promise
-  reasons     whoever switches a lint or type rule off under src or bench says why, in that comment or the one
-              before it
-  drawn       the diagrams of docs/architecture are what bin/draw-architecture.js draws of the code
-  paths       files that documents name in code (src/…, test/…, bin/…, docs/…, bench/…, .ci/…) or link to are there;
-              CHANGELOG.md tells of times past, and may name what is gone
-  lock        package-lock.json has one copy of effect, each @effect package, react and phaser, every platform's
-              packages, and no addresses
+  organs      src/layers starts fibers only through services/Organs, which supervises them
+  sockets     only src/layers/sockets creates Node servers and sockets, because it catches exceptions in listeners
+  marks       no TODO, FIXME or XXX in src or bench
+  arithmetic  no ** in src/games: its rounding differs between engines
+  retries     no test is retried: a guarantee that fails one run in three is broken
+  hurries     no test has a shorter timeout than its project, so a busy machine cannot fail it
+  reasons     disabling a lint or type rule in src or bench needs a reason, in that comment or the one before it
+  drawn       the diagrams in docs/architecture match the output of bin/draw-architecture.js
+  paths       files that documents link to or name in code (src/…, test/…, bin/…, docs/…, bench/…, .ci/…) exist;
+              CHANGELOG.md is exempt
+  lock        package-lock.json has one copy of effect, each @effect package, react and phaser, the packages of every
+              platform, and no registry URLs
 
-Prints one line per violation, with its place and what to do. Exits with 1 when there is any.
+Prints one line per violation, with its location and a fix. Exits with 1 if there are any.
 
-  --root DIR  the project to check (default: the one that this script is in)
-  --help      this text`
+  --root DIR  the project to check (default: this one)
+  --help      show this help`
 
-/** What each room of the house may take, itself apart. */
-const mayTake = {
+/** The other modules that each module of src may import. */
+const mayImport = {
   protocol: [],
   core: ["protocol"],
   games: ["protocol", "core"],
@@ -57,7 +54,7 @@ const mayTake = {
   web: ["protocol", "core", "games", "services"]
 }
 
-/** The folders of src/layers from the ground up: each takes what lies below its own floor, and nothing beside it. */
+/** The folders of src/layers by level, lowest first. A folder may import only from lower levels. */
 const floors = [
   ["queues", "sockets"],
   ["udp"],
@@ -77,11 +74,11 @@ const floors = [
 /** @param {string} folder */
 const floorOf = (folder) => floors.findIndex((folders) => folders.includes(folder))
 
-/** The rooms that run on Node only. */
+/** The modules that run only on Node. */
 const onNode = new Set(["layers", "simulation", "testing", "programs"])
 
 const linesMax = 600
-/** Places whose file names are checked. */
+/** The directories whose file names are checked. */
 const named = ["src", "test", "bench", "bin", "docs"]
 const textFile = /\.(?:[cm]?[jt]s|[jt]sx|css|html|json|md|txt|svg|glsl)$/
 /** Packages that break when there are two of them: tags, hooks and registries are compared by reference. */
@@ -93,7 +90,7 @@ const onlyOnce = /^(?:effect|@effect\/.*|@effect-atom\/.*|react|react-dom|phaser
  */
 
 /**
- * The places where a pattern (with the flag g) matches.
+ * One violation for each match of a global pattern.
  * @param {Source} source
  * @param {string} text
  * @param {RegExp} pattern
@@ -120,13 +117,17 @@ const checkImports = (source) => {
     return room === "index.ts" ? [] : [{
       ...place,
       line: 1,
-      text: `only index.ts lives in src itself: move ${room} into one of ${Object.keys(mayTake).join(", ")}`
+      text: `only index.ts belongs directly in src: move ${room} into one of ${Object.keys(mayImport).join(", ")}`
     }]
   }
-  if (!Object.hasOwn(mayTake, room)) {
-    return [{ ...place, line: 1, text: `src has no room named ${room}: use one of ${Object.keys(mayTake).join(", ")}` }]
+  if (!Object.hasOwn(mayImport, room)) {
+    return [{
+      ...place,
+      line: 1,
+      text: `src has no module named ${room}: use one of ${Object.keys(mayImport).join(", ")}`
+    }]
   }
-  const allowed = mayTake[/** @type {keyof typeof mayTake} */ (room)]
+  const allowed = mayImport[/** @type {keyof typeof mayImport} */ (room)]
   return importsOf(source).flatMap(({ line, specifier, typesOnly }) => {
     /** @param {string} text @param {string} rule @returns {Array<Violation>} */
     const violation = (text, rule = "imports") => [{ file: source.path, line, rule, text }]
@@ -136,29 +137,29 @@ const checkImports = (source) => {
     if (!specifier.startsWith(".")) {
       if (typesOnly) return []
       if (specifier.startsWith("node:") && !onNode.has(room)) {
-        return violation(`${room} must run anywhere: put what needs "${specifier}" into src/layers`, "packages")
+        return violation(`${room} must run anywhere: move the code that needs "${specifier}" to src/layers`, "packages")
       }
       return room === "core" && /^(?:effect|@effect\/.*)(?:\/|$)/.test(specifier)
         ? violation(`core is plain functions: leave "${specifier}" to services and layers`, "packages")
         : []
     }
     const target = posix.normalize(posix.join(posix.dirname(source.path), specifier))
-    if (!target.startsWith("src/")) return violation(`"${specifier}" leaves src: what src needs must be in src`)
+    if (!target.startsWith("src/")) return violation(`"${specifier}" is outside src: move it into src`)
     const taken = target.split("/")[1] ?? ""
     if (room === "layers" && taken === room) return checkFloors(source, line, target)
     if (taken === room || allowed.some((name) => name === taken)) return []
     return violation(
-      Object.hasOwn(mayTake, taken)
-        ? `${room} may not import ${taken} (${room} takes ${
+      Object.hasOwn(mayImport, taken)
+        ? `${room} may not import ${taken} (${room} may import ${
           allowed.join(", ") || "nothing"
-        }): move what both need down, or the importer up`
+        }): move the shared code down, or the importer up`
         : `only users of the package import ${target}: import the file that defines it`
     )
   })
 }
 
 /**
- * An import within src/layers goes down, or stays in its folder; src/layers/index.ts takes all.
+ * An import within src/layers must stay in its folder or go to a lower level. src/layers/index.ts may import anything.
  * @param {Source} source
  * @param {number} line
  * @param {string} target
@@ -172,13 +173,13 @@ const checkFloors = (source, line, target) => {
     file: source.path,
     line,
     rule: "floors",
-    text: `layers/${folder} may not import layers/${taken}, which is not below it: ` +
-      `${floors.slice(0, floorOf(folder)).flat().join(", ") || "nothing"} may be taken`
+    text: `layers/${folder} may not import layers/${taken}, which is not on a lower level. It may import ` +
+      `${floors.slice(0, floorOf(folder)).flat().join(", ") || "nothing"}`
   }]
 }
 
 /**
- * Files of src/layers live in the folders that have a floor.
+ * Every file of src/layers must be in a folder that has a level.
  * @param {Source} source
  * @returns {Array<Violation>}
  */
@@ -189,12 +190,12 @@ const checkFolder = ({ parts, path }) => {
     file: path,
     line: 1,
     rule: "floors",
-    text: `${folder} has no floor: use one of ${floors.flat().join(", ")}, or give it one in bin/check-house.js`
+    text: `${folder} has no level: use one of ${floors.flat().join(", ")}, or add it to the table in bin/check-house.js`
   }]
 }
 
 /**
- * What holds for the program and for the studies alike.
+ * The rules for both src and bench.
  * @param {Source} source
  * @returns {Array<Violation>}
  */
@@ -206,7 +207,7 @@ const checkText = (source) => {
         file: source.path,
         line: linesMax + 1,
         rule: "length",
-        text: `${lines} lines, ${linesMax} at most: split it by idea, one file each`
+        text: `${lines} lines, over the limit of ${linesMax}: split it into one file per concept`
       }]
       : []),
     ...matches(
@@ -214,14 +215,14 @@ const checkText = (source) => {
       source.text,
       /\b(?:TODO|FIXME|XXX)\b/g,
       "marks",
-      (match) => `${match[0]}: do it now, or say in a comment what is and why`
+      (match) => `${match[0]}: do it now, or describe the limitation and its reason in a comment`
     ),
     ...checkReasons(source)
   ]
 }
 
 /**
- * Of the modules that make servers and sockets, others take types and the names of address families.
+ * Outside src/layers/sockets, only types and the `isIP` functions may be imported from Node's network modules.
  * @param {Source} source
  * @returns {Array<Violation>}
  */
@@ -236,12 +237,12 @@ const checkSockets = (source) => {
       file: source.path,
       line,
       rule: "sockets",
-      text: "what a listener throws would end the process: make it with layers/sockets/Guarded"
+      text: "an exception in a listener would crash the process: create the socket with layers/sockets/Guarded"
     }))
 }
 
 /**
- * What holds for the program alone.
+ * The rules for src only.
  * @param {Source} source
  * @returns {Array<Violation>}
  */
@@ -273,7 +274,7 @@ const checkSource = (source) => {
         source.code,
         /\b(?:forkScoped|forkDaemon|forkIn|runFork|makeRuntime|Effect\.fork)\b/g,
         "organs",
-        (match) => `${match[0]}: what ends here ends in silence; start it with services/Organs`
+        (match) => `${match[0]}: this fiber could fail unnoticed; start it as a supervised fiber with services/Organs`
       )
       : []),
     ...(isCode && source.parts[2] !== "sockets" ? checkSockets(source) : []),
@@ -283,26 +284,26 @@ const checkSource = (source) => {
         source.code,
         /\*\*/g,
         "arithmetic",
-        () => "** differs in its last bits between engines: multiply instead"
+        () => "** rounds differently between engines: multiply instead"
       )
       : [])
   ]
 }
 
 /**
- * Each name once, where it first occurs in the sorted list.
+ * Reports each vague name once, at its first occurrence in the sorted list.
  * @param {ReadonlyArray<string>} files
  * @returns {Array<Violation>}
  */
 const checkNames = (files) => {
-  const told = new Set()
+  const reported = new Set()
   return files.flatMap((file) => {
     const parts = file.split("/")
     const at = parts.findIndex((part) => /^(?:utils?|commons?|helpers?|misc)(?:\.|$)/i.test(part))
     const path = parts.slice(0, at + 1).join("/")
-    if (at < 0 || told.has(path)) return []
-    told.add(path)
-    return [{ file: path, line: 1, rule: "names", text: `"${parts[at]}" says nothing: name it for the idea it holds` }]
+    if (at < 0 || reported.has(path)) return []
+    reported.add(path)
+    return [{ file: path, line: 1, rule: "names", text: `"${parts[at]}" is too vague: name it after what it contains` }]
   })
 }
 
@@ -318,7 +319,7 @@ const checkReasons = (source) => {
     source.comments,
     /\b(?:oxlint|eslint)-disable\b(?![^\n]* -- \S)|@ts-(?:ignore|nocheck|expect-error)\b(?![^\n\w]*\w)/g,
     "reasons",
-    (match) => `say why, in the same comment ("${match[0]} … -- the reason") or in one before it`
+    (match) => `give a reason in the same comment ("${match[0]} … -- the reason") or in one before it`
   ).filter(({ line }) => (lines[line - 2] ?? "").trim() === "")
 }
 
@@ -333,12 +334,12 @@ const checkDrawn = (root) =>
       file: path,
       line: text.split("\n").findIndex((line, index) => line !== lines[index]) + 1,
       rule: "drawn",
-      text: "the code is another by now: run node bin/draw-architecture.js"
+      text: "the diagram is out of date: run node bin/draw-architecture.js"
     }
   })
 
 /**
- * What documents say in code and name as a file or a folder, with `*` for any name; and what they link to.
+ * Checks the links in documents, and the paths in their code spans and blocks. `*` matches any name.
  * @param {string} root
  * @returns {Array<Violation>}
  */
@@ -364,7 +365,7 @@ const checkPaths = (root) => {
         file,
         line: lineAt(text, index),
         rule: "paths",
-        text: `there is no ${path}: name what took its place`
+        text: `${path} does not exist: update the reference`
       }]
     const code = [...text.matchAll(/^```[^]*?^```|`[^`\n]+`/gm)].flatMap((span) =>
       [...span[0].matchAll(/(?<![\w./@-])(?:(?:src|test|bin|docs|bench)\/|\.ci\/)[\w./*-]*[\w*/]/g)]
@@ -388,7 +389,7 @@ const checkLock = (root) => {
   /** @type {Record<string, { optionalDependencies?: Record<string, string> }>} */
   const packages = JSON.parse(text).packages ?? {}
   const folder = "node_modules/"
-  /** Where each package is, by its name. @type {Map<string, Array<string>>} */
+  /** The paths of each package, by name. @type {Map<string, Array<string>>} */
   const copies = new Map()
   for (const path of Object.keys(packages).filter((each) => each.includes(folder))) {
     const name = path.slice(path.lastIndexOf(folder) + folder.length)
@@ -406,7 +407,7 @@ const checkLock = (root) => {
     ...[...copies].filter(([name, paths]) => paths.length > 1 && onlyOnce.test(name)).map(([name, paths]) =>
       violation(
         paths.at(-1) ?? "",
-        `${paths.length} copies of ${name} (${paths.join(", ")}): bring them to one version, by "overrides" if need be`
+        `${paths.length} copies of ${name} (${paths.join(", ")}): use one version, with "overrides" if necessary`
       )
     ),
     ...Object.entries(packages).flatMap(([path, { optionalDependencies = {} }]) => {
@@ -419,7 +420,7 @@ const checkLock = (root) => {
       file,
       line: lineAt(text, addresses.index),
       rule: "lock",
-      text: "addresses of one registry: run npm install with --omit-lockfile-registry-resolved"
+      text: "contains registry URLs: run npm install with --omit-lockfile-registry-resolved"
     }])
   ]
 }
@@ -441,14 +442,13 @@ const check = (root) => {
         source.code,
         /\bretry\s*:\s*[1-9{]/g,
         "retries",
-        () =>
-          "a promise is never tried again; a bound on time grows with how late the machine is (test/process/machine.ts)"
+        () => "do not retry tests; scale time limits with the machine's load instead (test/process/machine.ts)"
       ).concat(matches(
         source,
         source.code,
         /\btimeout\s*:\s*\d{1,2}_?\d{3}\b/g,
         "hurries",
-        () => "a machine that is busy fails no test: the time-out is the project's (vitest.config.ts), or longer"
+        () => "a short timeout fails on a busy machine: use the project's (vitest.config.ts) or a longer one"
       ))
     ),
     ...checkDrawn(root),
@@ -461,7 +461,7 @@ const args = process.argv.slice(2)
 if (args.includes("--help") || args.includes("-h")) {
   console.log(help)
 } else if (args.length > 0 && (args.length !== 2 || args[0] !== "--root" || !existsSync(String(args[1])))) {
-  console.error(`Not understood: ${args.join(" ")}\n\n${help}`)
+  console.error(`Invalid arguments: ${args.join(" ")}\n\n${help}`)
   process.exitCode = 2
 } else {
   const root = resolve(args[1] ?? join(dirname(fileURLToPath(import.meta.url)), ".."))
@@ -469,8 +469,10 @@ if (args.includes("--help") || args.includes("-h")) {
   for (const { file, line, rule, text } of violations) console.log(`${file}:${line} ${rule}: ${text}`)
   console.log(
     violations.length === 0
-      ? "The house is in order."
-      : `${violations.length} violation${violations.length === 1 ? "" : "s"} of the house's rules (--help lists them).`
+      ? "The architecture check passed."
+      : `${violations.length} violation${
+        violations.length === 1 ? "" : "s"
+      } of the architecture rules (--help lists them).`
   )
   process.exitCode = violations.length === 0 ? 0 : 1
 }

@@ -1,11 +1,10 @@
 #!/usr/bin/env node
 /**
- * Adds to package-lock.json what a registry that holds only some platforms' packages made npm leave out. Plain Node, no
- * dependencies.
+ * Adds the platform packages that npm left out of package-lock.json because the registry lacks them. No dependencies.
  *
- * npm drops an optional dependency that it cannot fetch from the lock file without a word, and `npm ci` then refuses the
- * lock file on every machine. The entries are added with name, version and platform, so other platforms skip them, and
- * the platforms that they are for fetch them; only the checksums are missing.
+ * npm silently drops an optional dependency that it cannot fetch, and `npm ci` then rejects the lock file on every
+ * machine. The entries are added with name, version and platform, so each is fetched only on its own platform. They
+ * have no checksums.
  */
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, join, resolve } from "node:path"
@@ -13,11 +12,11 @@ import { fileURLToPath } from "node:url"
 
 const help = `Usage: node bin/complete-lock.js [--root DIR]
 
-Adds the platforms' packages to package-lock.json that npm left out because its registry lacks them, so that "npm ci"
-takes the file. Run it after "npm install" when "npm run house" asks for it.
+Adds the platform packages that npm left out of package-lock.json because its registry lacks them, so that "npm ci"
+accepts the file. Run it after "npm install" when "npm run house" asks for it.
 
-  --root DIR  the project whose lock file it is (default: the one that this script is in)
-  --help      this text`
+  --root DIR  the project to update (default: this one)
+  --help      show this help`
 
 /**
  * @typedef {{ version?: string, dev?: boolean, devOptional?: boolean, peer?: boolean,
@@ -40,7 +39,7 @@ const systems = new Set([
 const processors = new Set(["arm", "arm64", "ia32", "loong64", "mips64el", "ppc64", "riscv64", "s390x", "x64"])
 
 /**
- * The platform that a package's name tells, as in `@rollup/rollup-linux-arm64-musl`; null when it tells none.
+ * The platform in a package's name, as in `@rollup/rollup-linux-arm64-musl`, or null if there is none.
  * @param {string} name
  */
 const platformOf = (name) => {
@@ -53,7 +52,7 @@ const platformOf = (name) => {
 }
 
 /**
- * Where Node finds a package from another one's place, or null.
+ * The path at which Node resolves a package when it is imported from another, or null.
  * @param {Packages} packages
  * @param {string} from
  * @param {string} name
@@ -79,7 +78,7 @@ const completed = (packages) => {
     for (const [name, version] of Object.entries(entry.optionalDependencies ?? {})) {
       const found = find(complete, from, name)
       const platform = platformOf(name)
-      // A range is met by whatever was found; only exact versions are compared and made up for.
+      // Any installed version is taken to satisfy a range. Only exact versions are compared and added.
       const exact = /^\d+\.\d+\.\d+(?:-[\w.-]+)?$/.test(version)
       if (found !== null && (!exact || complete[found]?.version === version)) continue
       if (platform === null || !exact) {
@@ -108,7 +107,7 @@ const args = process.argv.slice(2)
 if (args.includes("--help") || args.includes("-h")) {
   console.log(help)
 } else if (args.length > 0 && (args.length !== 2 || args[0] !== "--root" || !existsSync(String(args[1])))) {
-  console.error(`Not understood: ${args.join(" ")}\n\n${help}`)
+  console.error(`Invalid arguments: ${args.join(" ")}\n\n${help}`)
   process.exitCode = 2
 } else {
   const file = join(resolve(args[1] ?? join(dirname(fileURLToPath(import.meta.url)), "..")), "package-lock.json")
@@ -118,7 +117,7 @@ if (args.includes("--help") || args.includes("-h")) {
   console.log(`${added.length} package${added.length === 1 ? "" : "s"} added to package-lock.json.`)
   if (unknown.length > 0) {
     console.error(
-      `Not added, since their names tell no platform or their versions are not exact: ${unknown.join(", ")}`
+      `Not added, because the name has no platform or the version is not exact: ${unknown.join(", ")}`
     )
     process.exitCode = 1
   }

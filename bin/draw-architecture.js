@@ -1,7 +1,5 @@
 #!/usr/bin/env node
-/**
- * Draws who imports whom from the imports themselves, into docs/architecture. Plain Node, no dependencies.
- */
+/** Draws the import diagrams in docs/architecture from the source code. No dependencies. */
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, join, posix, resolve } from "node:path"
 import { fileURLToPath } from "node:url"
@@ -9,26 +7,26 @@ import { codeFile, filesBelow, importsOf, sourceOf } from "./sources.js"
 
 const help = `Usage: node bin/draw-architecture.js [--root DIR]
 
-Draws the rooms of src, and the folders of src/layers, as Mermaid diagrams of who imports whom, each between its two
-marks in the files of docs/architecture. An arrow that others imply is left out: with A → B → C there is no A → C.
-The house check refuses drawings that are not up to date.
+Draws the imports between the modules of src, and between the folders of src/layers, as Mermaid diagrams. Each goes
+between its two markers in docs/architecture. Implied arrows are left out: given A → B → C, there is no A → C.
+The architecture check fails if a diagram is out of date.
 
-  --root DIR  the project to draw (default: the one that this script is in)
-  --help      this text`
+  --root DIR  the project to draw (default: this one)
+  --help      show this help`
 
-/** Whatever is drawn: what a file of src belongs to there, or null. @type {Record<string, (path: string) => string | null>} */
+/** For each diagram, the box that a source file belongs to, or null. @type {Record<string, (path: string) => string | null>} */
 const drawings = {
   rooms: (path) => path.split("/").length > 2 ? path.split("/")[1] ?? null : null,
   layers: (path) => /^src\/layers\/([^/]+)\//.exec(path)?.[1] ?? null
 }
 
 /**
- * Who takes what, by the imports of all files, types' included.
+ * The import graph between boxes, including type-only imports.
  * @param {ReadonlyArray<import("./sources.js").Source>} sources
  * @param {(path: string) => string | null} partOf
  * @returns {Map<string, Set<string>>}
  */
-const takes = (sources, partOf) => {
+const importGraph = (sources, partOf) => {
   /** @type {Map<string, Set<string>>} */
   const all = new Map()
   for (const source of sources) {
@@ -46,7 +44,7 @@ const takes = (sources, partOf) => {
 }
 
 /**
- * Whether there is a way from one to the other by way of a third.
+ * Whether there is an indirect path between two boxes.
  * @param {Map<string, Set<string>>} all
  * @param {string} from
  * @param {string} to
@@ -74,7 +72,7 @@ const diagram = (all) => {
 }
 
 /**
- * The files with drawings: what they say, and what they should say.
+ * The pages with diagrams, each with its current and its expected text.
  * @param {string} root
  * @returns {Array<{ path: string, text: string, drawn: string }>}
  */
@@ -91,7 +89,7 @@ export const drawn = (root) => {
       /(<!-- drawn: (\w+)[^\n]*-->\n)[^]*?(<!-- end -->)/g,
       (whole, /** @type {string} */ begin, /** @type {string} */ name, /** @type {string} */ end) => {
         const partOf = drawings[name]
-        return partOf === undefined ? whole : `${begin}\n${diagram(takes(sources, partOf))}\n\n${end}`
+        return partOf === undefined ? whole : `${begin}\n${diagram(importGraph(sources, partOf))}\n\n${end}`
       }
     )
   }))
@@ -101,14 +99,14 @@ const main = () => {
   const args = process.argv.slice(2)
   if (args.includes("--help") || args.includes("-h")) return console.log(help)
   if (args.length > 0 && (args.length !== 2 || args[0] !== "--root" || !existsSync(String(args[1])))) {
-    console.error(`Not understood: ${args.join(" ")}\n\n${help}`)
+    console.error(`Invalid arguments: ${args.join(" ")}\n\n${help}`)
     process.exitCode = 2
     return
   }
   const root = resolve(args[1] ?? join(dirname(fileURLToPath(import.meta.url)), ".."))
   for (const page of drawn(root)) {
     if (page.drawn !== page.text) writeFileSync(join(root, page.path), page.drawn)
-    console.log(`${page.path}: ${page.drawn === page.text ? "up to date" : "drawn anew"}`)
+    console.log(`${page.path}: ${page.drawn === page.text ? "up to date" : "redrawn"}`)
   }
 }
 

@@ -1,8 +1,8 @@
-/** Draws the example of docs/wire.md: a part of `npm run illustrations`. */
+/** Draws the example in docs/wire.md. Part of `npm run illustrations`. */
 import { writeFileSync } from "node:fs"
 
 const colors = ["#868e96", "#1c7ed6", "#d9480f", "#2b8a3e"]
-/** Each with its seat, or 0. @type {ReadonlyArray<[number, string, string]>} */
+/** The seat (or 0), the bits and their meaning. @type {ReadonlyArray<[number, string, string]>} */
 const fields = [
   [0, "1", "the view has changed"],
   [0, "1", "of what changes often: players"],

@@ -1,15 +1,18 @@
-/** The tutorial shows the code that runs, and no copy of it: a line such as [`compare`](../../src/a.ts "excerpt") stands for that code. */
+/**
+ * Embeds source code in the tutorial: a line such as [`compare`](../../src/a.ts "excerpt") is replaced by that
+ * declaration.
+ */
 import { readFileSync } from "node:fs"
 import { dirname, relative, resolve } from "node:path"
 
 const root = resolve(import.meta.dirname, "..")
 
-/** A constant or a method with its comment, by the formatter's indentation. @param {string} path @param {string} name */
+/** The source of a constant or method with its comment, found by indentation. @param {string} path @param {string} name */
 const declarationOf = (path, name) => {
   const lines = readFileSync(path, "utf8").split("\n")
   const declares = new RegExp(`^ *(?:export )?const ${name}\\b|^  (?:private )?${name}\\(.*\\{$`)
   let first = lines.findIndex((line) => declares.test(line))
-  if (first === -1) throw new Error(`${path} declares no ${name}: name what took its place in docs/tutorial.`)
+  if (first === -1) throw new Error(`${path} does not declare ${name}. Update the excerpt in docs/tutorial.`)
   const depth = lines[first].search(/\S/)
   const isBeyond = (/** @type {string} */ line) =>
     line !== "" && line.search(/\S/) <= depth && !/^[)}\]]/.test(line.slice(depth))
@@ -18,7 +21,7 @@ const declarationOf = (path, name) => {
   return lines.slice(first, end).map((line) => line.slice(depth)).join("\n").trimEnd()
 }
 
-/** Throws where a declaration is not there. @param {string} markdown @param {string} file where that lies */
+/** Throws if a declaration is missing. @param {string} markdown @param {string} file the path of the Markdown file */
 export const withExcerpts = (markdown, file) =>
   markdown.replace(/^\[`(\w+)`\]\((\S+) "excerpt"\)$/gm, (_, name, link) => {
     const path = resolve(dirname(file), link)

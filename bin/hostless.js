@@ -1,3 +1,3 @@
 #!/usr/bin/env node
-/** The `hostless` command of a clone. */
+/** The `hostless` command, in a checkout and in the `hostless` package. */
 import "../program/hostless.js"

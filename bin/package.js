@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** Makes the files that people run without installing anything. */
+/** Builds the single-file distributions, which run without installation. */
 import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, statSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join, resolve } from "node:path"
@@ -9,20 +9,23 @@ import { writeImage } from "./release/image.js"
 import { archiveOf, writeExecutable, writeScript } from "./release/oneFile.js"
 import { playOnce } from "./release/trial.js"
 
-/** The newest that starts on a bare Linux: later ones need libatomic, which Debian does not install by itself. */
+/**
+ * The newest version that starts on a minimal Linux: later ones need libatomic, which Debian does not install by
+ * default.
+ */
 const nodeMajor = 24
 
 const help = `Usage: npm run package -- [script] [executable] [image] [--out DIR] [--node FILE]
 
-Makes files that run with nothing to install; by default the first two, each of which plays once before it is kept.
+Builds files that run without installation: by default the script and the executable. Both are smoke-tested.
 
-  script       hostless.cjs, for whoever has Node 20 or newer
-  executable   hostless-SYSTEM-PROCESSOR, for systems like this one, with Node in it
-  image        hostless-image.tar, an OCI image; takes Linux and umoci, and no container engine
+  script       hostless.cjs, for machines with Node 20 or newer
+  executable   hostless-SYSTEM-PROCESSOR, for this platform, with Node included
+  image        hostless-image.tar, an OCI image; needs Linux and umoci, but no container engine
 
-  --out DIR    where they go; by default release/
-  --node FILE  the Node to put into them; by default the newest Node ${nodeMajor} that npm has
-  --help       this text`
+  --out DIR    the output directory (default: release/)
+  --node FILE  the Node binary to include (default: the newest Node ${nodeMajor} on npm)
+  --help       show this help`
 
 const { arch, platform } = process
 const [system, ending] = platform === "win32" ? ["win", ".exe"] : [platform, ""]
@@ -36,7 +39,7 @@ const fetchNode = () => {
   return join(root, prefix, "node_modules", name, "bin", `node${ending}`)
 }
 
-/** The program's package as npm would install it. @param {string} directory */
+/** Lays out `hostless-cli` as npm would install it. @param {string} directory */
 const install = (directory) => {
   const { dependencies, files } = readJson("program/package.json")
   for (const name of ["package.json", ...files].filter((name) => existsSync(join(root, "program", name)))) {
@@ -48,7 +51,7 @@ const install = (directory) => {
   run(process.execPath, "program/pack.js", directory)
 }
 
-/** The file, in `scratch`. @param {string} kind @param {string} scratch @param {string | undefined} givenNode */
+/** Builds one file in `scratch` and returns its path. @param {string} kind @param {string} scratch @param {string | undefined} givenNode */
 const make = async (kind, scratch, givenNode) => {
   const [program, file] = [join(scratch, "program"), join(scratch, names[kind])]
   install(program)
@@ -59,7 +62,7 @@ const make = async (kind, scratch, givenNode) => {
   }
   const node = resolve(givenNode ?? fetchNode())
   const licence = ["../LICENSE", "../../LICENSE"].map((path) => join(node, path)).find(existsSync)
-  if (licence === undefined) throw new Error(`There is no LICENSE near ${node}: name a Node as its makers pack it.`)
+  if (licence === undefined) throw new Error(`No LICENSE found next to ${node}. Use an official Node distribution.`)
   cpSync(licence, join(program, "LICENSE-NODE"))
   if (kind === "image") writeImage(program, file, { node, scratch })
   else {
@@ -74,13 +77,15 @@ await main(help, async () => {
     allowPositionals: true,
     options: { out: { type: "string" }, node: { type: "string" } }
   })
-  const stranger = positionals.find((kind) => !Object.hasOwn(names, kind))
-  if (stranger !== undefined) throw new Error(`"${stranger}" is none of ${Object.keys(names).join(", ")}.`)
-  console.error("Building, if anything has changed…")
+  const unknown = positionals.find((kind) => !Object.hasOwn(names, kind))
+  if (unknown !== undefined) {
+    throw new Error(`Unknown target "${unknown}". Choose from ${Object.keys(names).join(", ")}.`)
+  }
+  console.error("Building if needed…")
   run(process.execPath, "bin/build.js", "--if-needed")
   mkdirSync(out, { recursive: true })
   for (const kind of positionals.length > 0 ? positionals : ["script", "executable"]) {
-    console.error(`Making the ${kind}…`)
+    console.error(`Building the ${kind}…`)
     const [scratch, file] = [mkdtempSync(join(tmpdir(), "hostless-package-")), resolve(out, names[kind])]
     try {
       cpSync(await make(kind, scratch, node), file)

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-/** Prepares a release: docs/release.md. It publishes nothing and pushes nothing. */
+/** Prepares a release, as docs/release.md describes. It neither publishes nor pushes. */
 import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { parseArgs } from "node:util"
@@ -8,12 +8,12 @@ import * as Findings from "./release/findings.js"
 
 const help = `Usage: npm run release -- VERSION [--dry-run | --notes]
 
-Checks the working tree, the changelog and what the three packages hold. Where all is well it sets the version everywhere, dates the
+Checks the working tree, the changelog and the contents of the three packages. If they pass, it sets the version everywhere, dates the
 changelog, commits and tags. Pushing the tag publishes it.
 
-  --dry-run  checks, and changes nothing
-  --notes    prints what the changelog says of that version, and does nothing else
-  --help     this text`
+  --dry-run  run the checks without changing anything
+  --notes    only print the changelog's section for that version
+  --help     show this help`
 
 const packages = ["", "program/", "create-hostless/"]
 const names = packages.map((directory) => readJson(directory, "package.json").name)
@@ -21,13 +21,13 @@ const names = packages.map((directory) => readJson(directory, "package.json").na
 /** @param {string} path */
 const read = (path) => readFileSync(join(root, path), "utf8")
 
-/** The files that tell the version, as they are in the next one. @param {string} from @param {string} to */
-const raised = (from, to) => {
+/** The new contents of every file that states the version. @param {string} from @param {string} to */
+const bumped = (from, to) => {
   const own = new RegExp(
     `("name": "(?:${names.join("|")})",\\s+"version": "|"(?:${names.join("|")})": "\\^?)\\d[^"]*`,
     "g"
   )
-  const manifests = ["package-lock.json", ...[...packages, "program/templates/all/"].map((at) => `${at}package.json`)]
+  const manifests = ["package-lock.json", ...packages.map((at) => `${at}package.json`)]
   const heading = `## [Unreleased]\n\n## [${to}] - ${new Date().toISOString().slice(0, 10)}`
   return new Map(manifests.map((path) => [path, read(path).replace(own, (_, before) => before + to)]))
     .set("src/programs/Version.ts", read("src/programs/Version.ts").replace(from, to))
@@ -40,13 +40,13 @@ const ofGit = (tag, isNew) => {
   const isElsewhere = run("git", "tag", "--list", tag) !== "" &&
     (isNew || run("git", "tag", "--points-at=HEAD", tag) === "")
   return [
-    ...(changed === "" ? [] : [`Commit or remove what has changed:\n${changed}`]),
-    ...(isElsewhere ? [`${tag} is another commit already: name the next version.`] : [])
+    ...(changed === "" ? [] : [`Commit or discard these changes:\n${changed}`]),
+    ...(isElsewhere ? [`${tag} already points at another commit. Choose the next version.`] : [])
   ]
 }
 
 const ofPackages = () => {
-  console.error("Building, if anything has changed, and looking into the packages…")
+  console.error("Building if needed, and checking the packages…")
   run(process.execPath, "bin/build.js", "--if-needed")
   const tracked = new Set(run("git", "ls-files").split("\n"))
   return packages.flatMap((directory) => {
@@ -66,17 +66,17 @@ await main(help, () => {
   const [version, present] = [positionals.join(" "), readJson("package.json").version]
   if (values.notes) return console.log(Findings.sectionOf(read("CHANGELOG.md"), version))
   if (!/^\d+\.\d+\.\d+$/.test(version) || version.localeCompare(present, "en", { numeric: true }) < 0) {
-    throw new Error(`Name a version of three numbers, ${present} or higher: npm run release -- VERSION --dry-run`)
+    throw new Error(`Give a version of the form X.Y.Z, ${present} or higher: npm run release -- VERSION --dry-run`)
   }
   const tag = `v${version}`
-  const changes = version === present ? new Map() : raised(present, version)
+  const changes = version === present ? new Map() : bumped(present, version)
   const findings = [
     ...ofGit(tag, changes.size > 0),
     ...Findings.ofChangelog(changes.get("CHANGELOG.md") ?? read("CHANGELOG.md"), version),
     ...ofPackages()
   ]
   if (findings.length > 0) {
-    throw new Error([...findings, `${version} cannot be released so. Nothing was changed.`].join("\n"))
+    throw new Error([...findings, `${version} cannot be released. Nothing was changed.`].join("\n"))
   }
   if (values["dry-run"]) return console.log(`${version} can be released. Nothing was changed.`)
   for (const [path, text] of changes) writeFileSync(join(root, path), text)

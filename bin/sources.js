@@ -1,4 +1,4 @@
-/** The repository's files as the house check and the drawing of the architecture read them. Plain Node, no dependencies. */
+/** Reads the repository's source files for the architecture check and the diagrams. No dependencies. */
 import { existsSync, readdirSync, readFileSync } from "node:fs"
 import { join, relative, sep } from "node:path"
 
@@ -9,9 +9,9 @@ import { join, relative, sep } from "node:path"
 export const codeFile = /\.(?:[cm]?[jt]s|[jt]sx)$/
 
 /**
- * The program text twice, each as long as the original, line for line: once without comments and with empty strings
- * (quotes stay), and once with nothing but the comments. Knows enough of the language's tokens for that, not more: a
- * string or regular expression ends at its line's end at the latest, so a mistake (an apostrophe in JSX) stays there.
+ * Splits source text into two copies with the original's positions: the code, with comments and string contents blanked,
+ * and the comments alone. The tokeniser is minimal. A string or regular expression ends at the end of its line at the
+ * latest, so a misreading (an apostrophe in JSX) affects only that line.
  * @param {string} text
  */
 const separate = (text) => {
@@ -21,11 +21,11 @@ const separate = (text) => {
   const blank = (from, to) => {
     for (let i = from; i < to; i++) if (code[i] !== "\n") code[i] = " "
   }
-  /** Open braces per template literal that is open around the present place. @type {Array<number>} */
+  /** The number of open braces in each enclosing template literal. @type {Array<number>} */
   const templates = []
   let before = ""
   let i = 0
-  /** Reads a template's characters from `i` to its end or to `${`. */
+  /** Reads a template literal from `i` to its end or to the next `${`. */
   const template = () => {
     const from = i
     while (i < text.length && text[i] !== "`" && !text.startsWith("${", i)) i += text[i] === "\\" ? 2 : 1
@@ -73,7 +73,7 @@ const separate = (text) => {
       const depth = templates.at(-1)
       if (depth !== undefined && c === "{") templates[templates.length - 1] = depth + 1
       if (depth !== undefined && c === "}") templates[templates.length - 1] = depth - 1
-      // Kept are the last sign, or the whole of the last word.
+      // Remember the last symbol, or the whole of the last word.
       if (/\S/.test(c)) before = /\w/.test(c) ? (/\w/.test(text.charAt(i - 1)) ? before + c : c) : c
       i += 1
     }
@@ -82,7 +82,7 @@ const separate = (text) => {
 }
 
 /**
- * All files below a directory, with `/` in their paths, sorted; what installs and builds leave behind apart.
+ * All files below a directory, sorted, with `/` in their paths. Skips installed packages and build output.
  * @param {string} root
  * @param {string} below
  * @returns {Array<string>}
@@ -101,7 +101,7 @@ export const filesBelow = (root, below) => {
 export const lineAt = (text, index) => text.slice(0, index).split("\n").length
 
 /**
- * What a file imports or re-exports, wherever it does so.
+ * Every import and re-export of a file, including dynamic imports.
  * @param {Source} source
  */
 export const importsOf = (source) =>
@@ -119,7 +119,7 @@ export const importsOf = (source) =>
 
 /**
  * @param {string} root
- * @param {string} path from there, with `/`
+ * @param {string} path relative to the root, with `/`
  * @returns {Source}
  */
 export const sourceOf = (root, path) => {

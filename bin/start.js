@@ -1,19 +1,19 @@
 #!/usr/bin/env node
 /**
- * `npm start`: builds what has changed, then plays gather. Arguments are passed on: `npm start -- --help`.
+ * `npm start`: builds if anything has changed, then plays gather. Arguments are passed on: `npm start -- --help`.
  *
- * The program runs in this very process, so signals and the exit code need no passing on.
+ * The program runs in this process, so signals and the exit code need no forwarding.
  */
 import "../program/oldNode.js"
 import { spawnSync } from "node:child_process"
 import { fileURLToPath } from "node:url"
 import { startOptions } from "./startOptions.js"
 
-const nowhere = process.argv.slice(2).find((arg) =>
+const unknown = process.argv.slice(2).find((arg) =>
   arg.startsWith("--") && !startOptions.includes(arg.split("=")[0] ?? "")
 )
-if (nowhere !== undefined) {
-  console.error(`hostless: there is no option ${nowhere}. "npm start -- --help" tells them all.`)
+if (unknown !== undefined) {
+  console.error(`hostless: unknown option ${unknown}. "npm start -- --help" lists the options.`)
   process.exit(1)
 }
 
@@ -24,7 +24,7 @@ const { error, status, signal } = spawnSync(process.execPath, [build, "--if-need
 
 if (error !== undefined || status !== 0) {
   console.error(
-    `hostless: the build did not succeed${error === undefined ? "" : ` (${error.message})`}, so nothing was started.`
+    `hostless: the build failed${error === undefined ? "" : ` (${error.message})`}, so nothing was started.`
   )
   process.exitCode = status ?? (signal === "SIGINT" ? 130 : 1)
 } else {

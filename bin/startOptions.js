@@ -1,6 +1,6 @@
 /**
- * The options of `hostless play`: known before anything is built, so that `npm start` tells of a mistake at once. A test compares them
- * with the command's own.
+ * The options of `hostless play`, listed here so that `npm start` can report a typo before it builds. A test compares them with
+ * the command's own.
  * @type {ReadonlyArray<string>}
  */
 export const startOptions = [

@@ -1,4 +1,4 @@
 #!/usr/bin/env node
-/** `npm create hostless` is `hostless new`. The new game needs the program anyway, so npm fetches nothing twice. */
+/** `npm create hostless` runs `hostless new`. */
 process.argv.splice(2, 0, "new")
 await import("hostless-cli/hostless.js")

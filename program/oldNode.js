@@ -1,4 +1,4 @@
-/** Says so where Node is too old for what follows, which would end in errors that help nobody. To be imported first. */
+/** Exits with a clear message on a Node that is too old, before other modules fail obscurely. Import it first. */
 const [major = 0, minor = 0] = process.versions.node.split(".").map(Number)
 
 if (major < 20 || (major === 20 && minor < 11)) {

@@ -1,9 +1,9 @@
 /**
- * A game of the user's own brings its own Effect and its own hostless. The program for it (`dist/program/own.js`) is built without
- * them, and this has Node find them where the game's project has them: one of each in the process.
+ * A user's game brings its own copies of Effect and hostless. The program that runs it (`dist/program/own.js`) is built
+ * without them, and this module makes Node resolve them from the game's project, so the process has one copy of each.
  */
 import { readFileSync, statSync } from "node:fs"
-// By its default export: older Nodes lack the other name, and would say no more than that.
+// The default export, because on an old Node a missing named export fails before the version check can run.
 import module from "node:module"
 import { dirname, join, resolve } from "node:path"
 import { fileURLToPath, pathToFileURL } from "node:url"
@@ -13,7 +13,7 @@ const version = (/** @type {string} */ directory) =>
   JSON.parse(readFileSync(join(directory, "package.json"), "utf8")).version
 
 /**
- * The file that is to be played: the first argument of `play`, or the `--game` of a command that takes one, if that is a path.
+ * The game file on a command line, or null: the first argument of `play`, or the value of `--game`, if it is a path.
  * @param {ReadonlyArray<string>} args
  */
 export const gameFile = ([command, ...rest]) => {
@@ -28,10 +28,10 @@ export const gameFile = ([command, ...rest]) => {
 }
 
 /**
- * From here on what the program asks of Effect and of the library is answered by the game's project.
- * @param {string} file the game's
- * @param {string} program where the program is
- * @returns {string | null} why it cannot be
+ * Makes the program's later imports of Effect and the library resolve in the game's project.
+ * @param {string} file the game's file
+ * @param {string} program the program's entry point
+ * @returns {string | null} an error message, or null on success
  */
 export const takeLibraryOf = (file, program) => {
   if (!statSync(file, { throwIfNoEntry: false })?.isFile()) return `There is no file ${file}.`
@@ -39,17 +39,17 @@ export const takeLibraryOf = (file, program) => {
   try {
     index = module.createRequire(file).resolve("hostless")
   } catch {
-    return `The project of ${file} has no hostless. In its directory, "npm install hostless effect@3 @effect/platform-node@0.108" `
-      + "brings it."
+    return `hostless is not installed in the project of ${file}. Run "npm install" there if it is a dependency already, `
+      + `or create a project that has it with "hostless new".`
   }
   const library = dirname(dirname(index))
   const [theirs, ours] = [version(library), version(dirname(fileURLToPath(import.meta.url)))]
   if (theirs !== ours) {
-    return `This program is hostless ${ours}, and the game's project has ${theirs}: say "npx hostless-cli@${theirs}" instead.`
+    return `This program is hostless ${ours}, but the game's project has ${theirs}. Run "npx hostless" in that project instead.`
   }
   const data = { program: pathToFileURL(dirname(program)).href, library: pathToFileURL(library).href }
   hooks.initialize(data)
-  // Node 26 warns of the older way.
+  // `module.register` prints a warning from Node 26 on.
   if (parseInt(process.versions.node) >= 26) Reflect.get(module, "registerHooks")({ resolve: hooks.resolve })
   else module.register("./resolve.js", { parentURL: import.meta.url, data })
   return null

@@ -1,25 +1,31 @@
 #!/usr/bin/env node
 /**
- * Puts beside this file what its package brings and a clone has elsewhere: the built program, the page, the licence. `--undo` takes
- * it away again. `npm pack` and `npm publish` run both. Given a directory, it puts them there instead.
+ * Copies into this directory what `hostless-cli` ships and a checkout keeps elsewhere: the built program, the page, the
+ * lab, the licence, and the library's tarball for `hostless new`. `npm pack` and `npm publish` run it before packing,
+ * and with `--undo` afterwards. Given a directory, it copies the files there instead.
  */
-import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { resolve } from "node:path"
+import { packLibrary } from "./library.js"
 
 const [, , given = "."] = process.argv
-const here = (/** @type {string} */ path) => resolve(import.meta.dirname, given === "--undo" ? "." : given, path)
+const target = (/** @type {string} */ path) => resolve(import.meta.dirname, given === "--undo" ? "." : given, path)
 
-for (const path of ["dist/program", "dist/web", "dist/lab", "LICENSE"]) {
-  if (given === "--undo") rmSync(here(path.split("/")[0] ?? path), { recursive: true, force: true })
-  // Maps without their sources say nothing, and of the page only its bundle is served.
-  else {cpSync(resolve(import.meta.dirname, "..", path), here(path), {
+if (given === "--undo") {
+  for (const path of ["dist", "LICENSE"]) rmSync(target(path), { recursive: true, force: true })
+} else {
+  mkdirSync(target("dist"), { recursive: true })
+  // First, because this builds the checkout if it is out of date.
+  packLibrary(target("dist/hostless.tgz"))
+  for (const path of ["dist/program", "dist/web", "dist/lab", "LICENSE"]) {
+    cpSync(resolve(import.meta.dirname, "..", path), target(path), {
       recursive: true,
+      // Source maps are useless without the sources, and only the page's bundle is served.
       filter: (source) => !/\.map$|\bweb.(?:app|Scene\.js|Scene\.d\.ts)$/.test(source)
-    })}
-}
-if (given !== "--undo") {
-  for (const name of readdirSync(here("dist/program"))) {
-    const file = here(`dist/program/${name}`)
+    })
+  }
+  for (const name of readdirSync(target("dist/program"))) {
+    const file = target(`dist/program/${name}`)
     writeFileSync(file, readFileSync(file, "utf8").replace(/^\/\/# sourceMappingURL=.*$/m, ""))
   }
 }

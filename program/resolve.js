@@ -1,6 +1,6 @@
-/** Where the program for a game of the user's own finds modules: a hook of Node's. */
+/** A Node resolve hook that finds Effect and the library for the program that runs a user's game. */
 
-/** Their URLs, without a slash at the end. */
+/** The URLs of the two directories, without a trailing slash. */
 let [program, library] = ["", ""]
 
 /** @param {{ readonly program: string, readonly library: string }} places */
@@ -14,7 +14,7 @@ export const resolve = (specifier, context, next) => {
   if (!context.parentURL?.startsWith(`${program}/`)) return next(specifier, context)
   return specifier.startsWith("hostless/")
     ? next(specifier.replace("hostless", library), context)
-    // As the library finds it: a package manager may hide from a project what only its packages need.
+    // Resolve from the library: a package manager may hide transitive dependencies from the project.
     : /^(?:effect|@effect\/)/.test(specifier)
     ? next(specifier, { ...context, parentURL: `${library}/dist/index.js` })
     : next(specifier, context)

@@ -1,11 +1,12 @@
-/** How V8 runs a node. Whoever runs what a node does sets this first. */
+/** V8 flags for a node. Import this first in anything that runs or measures one. */
 import { setFlagsFromString } from "node:v8"
 
-// A killed process is gone only when its memory is, some 0.1 ms for each megabyte, and its peers can take over no sooner.
-// A young generation that stays at its first size keeps a node 30 MB smaller; it makes little garbage, so that is enough.
-// That of a server grows with its rooms, which make much: in a small one, what lives for a tick or two would grow old.
+// A killed process closes its sockets only after its memory is freed, at about 0.1 ms per megabyte, and its peers
+// cannot take over sooner. A fixed-size young generation keeps a node 30 MB smaller, and a node allocates little.
+// Servers and gateways allocate much more: in a small young generation, objects that live for a tick or two would be
+// promoted.
 if (!["serve", "gateway"].includes(process.argv[2] ?? "")) setFlagsFromString("--semi-space-growth-factor=1")
-// So little is collected in a moment; help from other threads costs more than it gives, most of all on a busy machine.
+// Collections are so short that helper threads cost more than they save, especially on a busy machine.
 setFlagsFromString("--no-parallel-scavenge")
-// What a change of host runs is compiled in advance; it must not be forgotten because it is rarely used.
+// The failover code is compiled in advance and rarely runs, so V8 must not discard its bytecode.
 setFlagsFromString("--no-flush-bytecode")

@@ -450,5 +450,5 @@ it("does not guess at what it is asked", () => {
     encoding: "utf8"
   })
   assert.strictEqual(status, 2)
-  assert.include(stderr, "Not understood: --roof")
+  assert.include(stderr, "Invalid arguments: --roof")
 })

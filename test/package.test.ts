@@ -17,7 +17,7 @@ describe("the packages", () => {
   })
 
   it("leave Effect, and whatever only some need, to the program that they are installed in", () => {
-    assert.deepStrictEqual(Object.keys(library.dependencies), ["fflate", "msgpackr", "ws"])
+    assert.deepStrictEqual(Object.keys(library.dependencies), ["fflate", "msgpackr", "node-sqlite3-wasm", "ws"])
     for (const [name, range] of Object.entries(library.peerDependencies)) {
       assert.strictEqual(library.devDependencies[name], range, `${name} is what it is tested with`)
     }
@@ -26,16 +26,19 @@ describe("the packages", () => {
       assert.strictEqual(told, library.version)
     }
     for (const [name, range] of Object.entries(program.dependencies)) {
-      assert.strictEqual(range, library.peerDependencies[name])
+      assert.strictEqual(range, library.dependencies[name])
     }
   })
 
   it("begin a new game with what they are tested with", () => {
     const { dependencies, devDependencies } = JSON.parse(read("program/templates/all/package.json"))
     for (const [name, range] of Object.entries({ ...dependencies, ...devDependencies })) {
-      const own = name === "hostless" || name === "hostless-cli"
-      assert.strictEqual(range, own ? `^${library.version}` : library.devDependencies[name], name)
+      assert.strictEqual(range, name === "hostless" ? "file:vendor/hostless.tgz" : library.devDependencies[name], name)
     }
+  })
+
+  it("ask for the Node versions that the bundler supports", () => {
+    assert.strictEqual(library.engines.node, JSON.parse(read("node_modules/vite/package.json")).engines.node)
   })
 
   it("are locked by checksum on every system", () => {

@@ -1,9 +1,9 @@
-name: Something is wrong
-description: A fault of the program, a broken promise, a document that says what is not so
+name: Bug report
+description: A bug, a broken guarantee or a mistake in the documentation
 body:
   - type: markdown
     attributes:
-      value: A vulnerability? Please report it in private, as SECURITY.md says.
+      value: Please report vulnerabilities privately, as described in SECURITY.md.
   - type: textarea
     id: what
     attributes:
@@ -13,20 +13,20 @@ body:
   - type: textarea
     id: again
     attributes:
-      label: How can one see it again?
-      description: Commands, each node's options; or a seed of `hostless simulate` with its options.
+      label: How can we reproduce it?
+      description: The commands and options of each node, or a `hostless simulate` seed with its options.
     validations:
       required: true
   - type: textarea
     id: said
     attributes:
-      label: What did the nodes say?
-      description: Output with `--log-level debug`, and `npx hostless status` on each node, as far as there is any.
+      label: Logs and status
+      description: If available, each node's output with `--log-level debug` and the output of `npx hostless status`.
       render: text
   - type: input
     id: versions
     attributes:
       label: Versions
-      description: hostless, Node, the system, the browser
+      description: hostless, Node, operating system and browser
     validations:
       required: true

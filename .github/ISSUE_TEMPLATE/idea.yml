@@ -1,5 +1,5 @@
-name: Something is missing
-description: A game, a transport, an option, a promise
+name: Feature request
+description: A new game, transport, option or guarantee
 body:
   - type: textarea
     id: want
@@ -11,4 +11,4 @@ body:
     id: how
     attributes:
       label: How might it be done?
-      description: If you know. docs/architecture/how-to-add.md says where such things go.
+      description: Optional. docs/architecture/how-to-add.md explains where new code goes.

@@ -3,7 +3,7 @@ name: Release
 on:
   push:
     tags: ["v*"]
-  # By hand: makes and starts the files, and publishes nothing.
+  # A manual run builds and smoke-tests the files without publishing them.
   workflow_dispatch:
 
 permissions:
@@ -26,9 +26,9 @@ jobs:
           node-version: 24
           check-latest: true
       - run: npm ci
-      - name: Make the executable, and play with it
+      - name: Build and smoke-test the executable
         run: npm run package -- executable --node "$(node -p process.execPath)"
-      - name: Make the script and the image, and start them
+      - name: Build and smoke-test the script and the image
         if: matrix.system == 'ubuntu-latest'
         run: |
           sudo apt-get update && sudo apt-get install -y umoci
@@ -67,7 +67,7 @@ jobs:
       - uses: actions/attest-build-provenance@v2
         with:
           subject-path: release/hostless*
-      - name: Publish the packages, each after those that it needs
+      - name: Publish the packages in dependency order
         run: |
           npm pkg set --workspaces --include-workspace-root "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
           npm publish --provenance

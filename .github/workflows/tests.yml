@@ -13,7 +13,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # macOS has no loopback addresses but 127.0.0.1, and Windows no Unix sockets, rights and signals: there, what runs in memory.
+        # Only in-memory tests run on macOS (one loopback address) and Windows (no Unix sockets, permissions or signals).
         include:
           - system: ubuntu-latest
             tests: ""

@@ -1,4 +1,4 @@
-/** What the scripts of a release share: other programs, run to their end, and their own command lines. */
+/** Shared by the release scripts: running other programs, and handling their own command lines. */
 import { spawnSync } from "node:child_process"
 import { readFileSync } from "node:fs"
 import { resolve } from "node:path"
@@ -8,16 +8,16 @@ export const root = resolve(import.meta.dirname, "../..")
 /** @param {ReadonlyArray<string>} path */
 export const readJson = (...path) => JSON.parse(readFileSync(resolve(root, ...path), "utf8"))
 
-/** What it printed. Throws with its own words unless it succeeds. @param {string} command @param {ReadonlyArray<string>} args */
+/** Runs a command and returns its output. Throws with that output if it fails. @param {string} command @param {ReadonlyArray<string>} args */
 export const run = (command, ...args) => {
   const shell = command === "npm" && process.platform === "win32"
   const { error, status, stderr, stdout } = spawnSync(command, args, { cwd: root, encoding: "utf8", shell })
-  if (error !== undefined) throw new Error(`${command} cannot be run (${error.message}): install it.`)
+  if (error !== undefined) throw new Error(`Cannot run ${command} (${error.message}). Is it installed?`)
   if (status !== 0) throw new Error(`"${[command, ...args].join(" ")}" failed:\n${stdout}${stderr}`.trim())
   return stdout
 }
 
-/** Exit code 2 for a command line that `parseArgs` refuses, 1 for all else that is thrown. @param {string} help @param {() => unknown} act */
+/** Runs a script. Exits with 2 if `parseArgs` rejects the command line, and with 1 on any other error. @param {string} help @param {() => unknown} act */
 export const main = async (help, act) => {
   if (process.argv.includes("--help")) return console.log(help)
   try {

@@ -1,4 +1,4 @@
-/** What stands in the way of a release, each in a sentence that says what to do. */
+/** Finds problems that block a release. Each is reported in a sentence that says what to do. */
 
 /** @param {string} changelog @param {string} heading a version, or `Unreleased` */
 export const sectionOf = (changelog, heading) =>
@@ -8,9 +8,9 @@ export const sectionOf = (changelog, heading) =>
 export const ofChangelog = (changelog, version) => [
   ...(/^- /m.test(sectionOf(changelog, version))
     ? []
-    : [`CHANGELOG.md has no entry for ${version}: say under "## [Unreleased]" what has changed.`]),
+    : [`CHANGELOG.md has no entry for ${version}. List the changes under "## [Unreleased]".`]),
   ...(/^- /m.test(sectionOf(changelog, "Unreleased"))
-    ? [`CHANGELOG.md has entries that are newer than ${version}: name the next version.`]
+    ? [`CHANGELOG.md has entries that are newer than ${version}. Choose the next version.`]
     : [])
 ]
 
@@ -20,8 +20,8 @@ const lab = /^dist\/lab\/(?:index\.html|\w+-\w{8}\.(?:js|css)|offline\.js|icon\.
 const program = /^dist\/program\/(?:(?:main|own|simulation|storageThreadMain|\w+-[\w-]{8})\.js|licences\.md)$/
 
 /**
- * A file belongs into a package if git knows it or its source, or if it is a part of a bundle.
- * @param {string} directory the package's, with a slash at its end, or nothing for the root
+ * A file belongs in a package if git tracks it or its source, or if it is part of a bundle.
+ * @param {string} directory the package's directory with a trailing slash, or "" for the root
  * @param {{ name: string, exports?: Record<string, string>, bin?: Record<string, string> }} manifest
  * @param {ReadonlyArray<string>} packed
  * @param {ReadonlySet<string>} tracked
@@ -30,9 +30,9 @@ export const ofContents = (directory, { bin = {}, exports = {}, name }, packed, 
   /** @param {string} path */
   const belongs = (path) =>
     path === "LICENSE" || page.test(path) || lab.test(path) || (directory === ""
-      ? ["package.json", "README.md"].includes(path)
+      ? tracked.has(path) || program.test(path)
         || (path.startsWith("dist/") && tracked.has(path.replace(/^dist(.*?)\.(?:js|d\.ts)$/, "src$1.ts")))
-      : tracked.has(directory + path) || program.test(path))
+      : tracked.has(directory + path) || program.test(path) || path === "dist/hostless.tgz")
   const modules = Object.values(exports).flatMap((path) =>
     path.includes("*") ? [] : [path, path.replace(/js$/, "d.ts")]
   )
@@ -40,10 +40,10 @@ export const ofContents = (directory, { bin = {}, exports = {}, name }, packed, 
   return [
     ...packed.filter((path) => !belongs(path))
       .map((path) =>
-        `${name} has a file too many, ${path}: remove it, or leave it out by "files" in ${directory}package.json.`
+        `${name} contains an unexpected file, ${path}. Remove it, or exclude it with "files" in ${directory}package.json.`
       ),
     ...needed.filter((path) => !packed.includes(path)).map((path) =>
-      `${name} lacks ${path}: see "files" in ${directory}package.json.`
+      `${name} is missing ${path}. Check "files" in ${directory}package.json.`
     )
   ]
 }

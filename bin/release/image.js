@@ -1,10 +1,12 @@
-/** An OCI image, by umoci and without an engine: Node, the libraries that it is linked with, the program, and nothing else. */
+/**
+ * Builds an OCI image with umoci, without a container engine. It holds only Node, its shared libraries and the program.
+ */
 import { createHash } from "node:crypto"
 import { chmodSync, cpSync, existsSync, mkdirSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { readJson, run } from "./commands.js"
 
-/** As other images without a distribution number theirs. */
+/** The user id that distroless images use. */
 const user = 65_532
 const second = 1e9
 
@@ -16,7 +18,7 @@ const writeRoot = (files, program, node) => {
   cpSync(node, join(files, "usr/bin/node"), { dereference: true })
   cpSync(program, join(files, "opt/hostless"), { recursive: true })
   for (const name of ["etc", "data", "tmp"]) mkdirSync(join(files, name))
-  // Whichever user it is run as: the program closes the directories that it makes there.
+  // Writable by any user that the image is run as. The program restricts the directories that it creates there.
   for (const name of ["data", "tmp"]) chmodSync(join(files, name), 0o1777)
   writeFileSync(join(files, "usr/bin/hostless"), `#!/usr/bin/node\nimport("/opt/hostless/hostless.js")\n`, {
     mode: 0o755
@@ -30,8 +32,8 @@ const writeRoot = (files, program, node) => {
 const pathOf = ({ digest }) => `blobs/${digest.replace(":", "/")}`
 
 /**
- * Sets the image's configuration, and adds the list by which Docker reads an archive. umoci cannot write `Healthcheck`, a field that
- * the OCI only reserves.
+ * Sets the image's configuration, and adds the manifest.json that `docker load` reads. umoci cannot write `Healthcheck`, which
+ * the OCI specification only reserves.
  * @param {string} layout @param {string} tag @param {object} config
  */
 const configure = (layout, tag, config) => {
@@ -45,7 +47,9 @@ const configure = (layout, tag, config) => {
   const index = readJson(layout, "index.json")
   const manifest = readJson(layout, pathOf(index.manifests[0]))
   const configured = changed(manifest.config, { config })
-  index.manifests = [changed(index.manifests[0], { config: configured })]
+  // containerd, and so Kubernetes and newer Docker, names an imported image by this annotation.
+  const annotations = { ...index.manifests[0].annotations, "io.containerd.image.name": `docker.io/library/${tag}` }
+  index.manifests = [{ ...changed(index.manifests[0], { config: configured }), annotations }]
   writeFileSync(join(layout, "index.json"), JSON.stringify(index))
   run("umoci", "gc", "--layout", layout)
   const listed = { Config: pathOf(configured), RepoTags: [tag], Layers: manifest.layers.map(pathOf) }
@@ -54,7 +58,9 @@ const configure = (layout, tag, config) => {
 
 /** @param {string} program its directory @param {string} file @param {{ node: string, scratch: string }} tools */
 export const writeImage = (program, file, { node, scratch }) => {
-  if (process.platform !== "linux") throw new Error("The image holds this machine's own libraries: make it on Linux.")
+  if (process.platform !== "linux") {
+    throw new Error("The image includes this machine's shared libraries, so it must be built on Linux.")
+  }
   const { description, license, version } = readJson("program/package.json")
   const [layout, bundle, tag] = [join(scratch, "image"), join(scratch, "bundle"), "hostless:latest"]
   const image = `--image=${layout}:${tag}`

@@ -1,8 +1,9 @@
 /**
- * What the one file begins with, be it an executable or a script. It holds the program's package, unpacks that once into the user's
- * cache, and runs it there: so page, threads and SQLite find their files as they do in any other installation.
+ * The entry point of the single-file script and executable. It contains the program's package, unpacks it once into the
+ * user's cache and runs it from there, so the page, worker threads and SQLite find their files as in any other
+ * installation.
  */
-// oxlint-disable typescript/no-require-imports -- a single executable begins with CommonJS
+// oxlint-disable typescript/no-require-imports -- the entry point of a single executable must be CommonJS
 const fs = require("node:fs")
 const modules = require("node:module")
 const os = require("node:os")
@@ -10,7 +11,7 @@ const { dirname, join } = require("node:path")
 const { pathToFileURL } = require("node:url")
 
 /**
- * `id`: the version and a hash of all files. `bytes`: the files one after the other, by Brotli.
+ * `id` is the version plus a hash of all files. `bytes` returns the files, concatenated and compressed with Brotli.
  * @typedef {{ id: string, files: ReadonlyArray<[path: string, size: number]>, bytes: () => Buffer }} Archive
  */
 
@@ -19,13 +20,15 @@ const cacheHome = () =>
   || join(os.homedir(), process.platform === "darwin" ? "Library/Caches" : ".cache")
 
 /**
- * Writes the files that are missing or cut short, each whole or not at all: several nodes may start at once.
+ * Writes the files that are missing or truncated. Each write is atomic, because several nodes may start at once.
  * @param {Archive} archive @param {string} directory
  */
 const unpack = ({ bytes, files }, directory) => {
   fs.mkdirSync(directory, { recursive: true, mode: 0o700 })
   const { mode, uid } = fs.lstatSync(directory)
-  if (process.getuid && (uid !== process.getuid() || mode & 0o022)) throw new Error(`others may write ${directory}`)
+  if (process.getuid && (uid !== process.getuid() || mode & 0o022)) {
+    throw new Error(`${directory} is writable by other users`)
+  }
   let all
   let end = 0
   for (const [name, size] of files) {
@@ -40,7 +43,7 @@ const unpack = ({ bytes, files }, directory) => {
   return directory
 }
 
-/** Where the program is. Without a cache it is unpacked for this run alone. @param {Archive} archive */
+/** Returns the program's directory. Without a usable cache, it is unpacked for this run only. @param {Archive} archive */
 const installed = (archive) => {
   try {
     const directory = unpack(archive, join(cacheHome(), "hostless", archive.id))
@@ -59,21 +62,21 @@ exports.launch = (archive) => {
   try {
     directory = installed(archive)
   } catch (error) {
-    console.error(`hostless cannot unpack itself (${error}). Name a directory that it may write in XDG_CACHE_HOME.`)
+    console.error(`hostless cannot unpack itself (${error}). Set XDG_CACHE_HOME to a writable directory.`)
     process.exit(1)
   }
   const load = modules.createRequire(join(directory, "hostless.js"))
   const args = process.argv.slice(2)
   if (process.argv[2] === "--as-node") {
-    // src/programs/ChildNode.ts: flags of V8, then a script's file, or -e and its text.
+    // See src/programs/ChildNode.ts: V8 flags, then either a script's path or -e and its source.
     args.shift()
     while (args[0]?.startsWith("--")) require("node:v8").setFlagsFromString(String(args.shift()))
     if (args[0] === "-e") return require("node:vm").compileFunction(String(args[1]), ["require"])(load)
   } else {
-    // A double click gives no arguments.
+    // A double click passes no arguments.
     args.unshift(join(directory, "hostless.js"), ...(args.length === 0 ? ["play", "gather"] : []))
   }
   process.argv = [process.execPath, ...args]
-  // An executable's own script may import nothing from files.
+  // The main script of a single executable cannot import files itself.
   load("./import.cjs")(pathToFileURL(String(args[0])).href)
 }

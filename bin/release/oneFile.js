@@ -1,11 +1,11 @@
-/** The program in one file: a script for whoever has Node, and a single executable application for whoever has not. */
+/** The program in one file: a script for machines with Node, and a single executable application for those without. */
 import { createHash } from "node:crypto"
 import { chmodSync, copyFileSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { brotliCompressSync, constants } from "node:zlib"
 import { readJson, root, run } from "./commands.js"
 
-/** All files of a directory, as the launcher reads them. The same files give the same bytes. @param {string} directory */
+/** Packs a directory in the launcher's format. The output is reproducible. @param {string} directory */
 export const archiveOf = (directory) => {
   const contents = new Map(
     readdirSync(directory, { recursive: true, encoding: "utf8" })

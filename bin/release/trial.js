@@ -1,4 +1,4 @@
-/** No file is given away that was never started: each plays once where it was made. */
+/** A smoke test that every single-file build must pass on the machine that built it. */
 import { spawn } from "node:child_process"
 import { once } from "node:events"
 import { mkdtempSync } from "node:fs"
@@ -8,7 +8,7 @@ import { setTimeout } from "node:timers/promises"
 const timeoutMs = 60_000
 
 /**
- * Plays Raftian on loopback, which takes a thread and SQLite. Throws unless the page is served and a bot gets a seat.
+ * Plays Raftian on loopback, which exercises worker threads and SQLite. Throws unless the page is served and a bot gets a seat.
  * @param {ReadonlyArray<string>} command @param {string} scratch
  */
 export const playOnce = async ([program, ...first], scratch) => {
@@ -29,5 +29,5 @@ export const playOnce = async ([program, ...first], scratch) => {
   const hasPlayed = await Promise.race([plays().catch(() => false), ended.then(() => false)])
   node.kill("SIGKILL")
   await ended
-  if (!hasPlayed) throw new Error(`"${[program, ...first, ...args].join(" ")}" does not play.`)
+  if (!hasPlayed) throw new Error(`"${[program, ...first, ...args].join(" ")}" failed its smoke test.`)
 }

@@ -1,26 +1,27 @@
-/** `hostless new`: a game of one's own to begin with. */
+/** `hostless new`: creates a game project from a template. */
 import { Args, Command, Options, Prompt } from "@effect/cli"
 import { Console, Effect, Option } from "effect"
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs"
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs"
 import { basename, join, resolve } from "node:path"
+import { pathToFileURL } from "node:url"
 import { games } from "../games/index.ts"
 import { Told } from "../services/Told.ts"
 import { ownFile } from "./ChildNode.ts"
 import * as ExitCode from "./ExitCode.ts"
 
-/** No game can be begun there. `detail` says why, and what to do. */
+/** The project cannot be created. `detail` gives the reason and what to do. */
 export class NewGameError extends Told<NewGameError>()("NewGameError", {}) {}
 
-/** Each is a directory of `program/templates`; `all` has what they share. */
+/** Each is a directory of `program/templates`; `all` has the files they share. */
 const templates = {
-  tick: "people come and go while it moves: run for coins",
-  match: "a lobby, a countdown, a winner: push each other off the ice",
-  committed: "moves that are never taken back: four in a row"
+  tick: "real time, players join and leave freely: collect coins",
+  match: "rounds with a lobby, a countdown and a winner: push each other off the ice",
+  committed: "turn-based, moves are never lost: four in a row"
 }
 type Template = keyof typeof templates
 const kinds = Object.keys(templates) as Array<Template>
 
-/** What the templates call their game. */
+/** The game's name in the templates. */
 const placeholder = "my-game"
 
 const check = (given: string): Effect.Effect<string, NewGameError> => {
@@ -28,32 +29,68 @@ const check = (given: string): Effect.Effect<string, NewGameError> => {
   const directory = resolve(given)
   const name = basename(directory)
   if (!/^[a-z][a-z0-9-]{0,47}$/.test(name)) {
-    return because(`${JSON.stringify(name)} is no name for a game: say one of a-z, 0-9 and -, such as "coins".`)
+    return because(
+      `${
+        JSON.stringify(name)
+      } is not a valid game name. Use up to 48 of a-z, 0-9 and -, starting with a letter, such as "coins".`
+    )
   }
-  // Pages would show it by the scene of that game.
+  // The page would draw it with the built-in game's scene.
   if (Object.hasOwn(games, name)) {
-    return because(`A game named ${name} comes with hostless: say another name, such as "my-${name}".`)
+    return because(`${name} is the name of a built-in game. Choose another name, such as "my-${name}".`)
   }
   const isTaken = existsSync(directory) &&
     (!statSync(directory).isDirectory() || readdirSync(directory).some((file) => file !== ".git"))
-  return isTaken ? because(`There is something in ${directory} already: say another name.`) : Effect.succeed(given)
+  return isTaken ? because(`${directory} already exists and is not empty. Choose another name.`) : Effect.succeed(given)
 }
 
-const write = (directory: string, template: Template) =>
+const failure = (what: string) => (error: unknown): NewGameError =>
+  new NewGameError({ detail: `${what}: ${(error as Error).message}` })
+
+/**
+ * Puts this copy of hostless into the project as a tarball, which the template's package.json depends on. A path to the
+ * copy itself would not do: an npx cache can vanish, and a linked checkout would bring a second copy of Effect.
+ */
+const vendorLibrary = (directory: string): Effect.Effect<void, NewGameError> =>
+  Effect.tryPromise({
+    try: async () => {
+      const library: { writeLibrary: (tarball: string) => void } = await import(
+        pathToFileURL(ownFile("library.js")).href
+      )
+      library.writeLibrary(join(directory, "vendor", "hostless.tgz"))
+    },
+    catch: failure(`Cannot copy hostless into ${directory}`)
+  })
+
+const copyTemplate = (directory: string, template: Template): Effect.Effect<void, NewGameError> =>
   Effect.try({
     try: () => {
-      mkdirSync(join(directory, "scene"), { recursive: true })
+      for (const folder of ["scene", "vendor"]) mkdirSync(join(directory, folder), { recursive: true })
       for (const source of [ownFile("templates/all"), ownFile(`templates/${template}`)]) {
         for (const file of readdirSync(source, { recursive: true, encoding: "utf8" })) {
           if (statSync(join(source, file)).isDirectory()) continue
           const text = readFileSync(join(source, file), "utf8").replaceAll(placeholder, basename(directory))
-          // npm packs no file named .gitignore.
+          // npm leaves .gitignore out of packages, so the template calls it _gitignore.
           writeFileSync(join(directory, file.replace(/^_/, ".")), text)
         }
       }
     },
-    catch: (error) => new NewGameError({ detail: `${directory} cannot be written (${(error as Error).message}).` })
+    catch: failure(`Cannot write ${directory}`)
   })
+
+/** Empties the directory again, so that the same command can be retried. It held nothing but `.git` before. */
+const removeProject = (directory: string): Effect.Effect<void> =>
+  Effect.ignore(Effect.try(() => {
+    for (const name of readdirSync(directory).filter((name) => name !== ".git")) {
+      rmSync(join(directory, name), { recursive: true, force: true })
+    }
+  }))
+
+const write = (directory: string, template: Template): Effect.Effect<void, NewGameError> =>
+  copyTemplate(directory, template).pipe(
+    Effect.zipRight(vendorLibrary(directory)),
+    Effect.onError(() => removeProject(directory))
+  )
 
 const askName = Prompt.text({
   message: "What is your game called?",
@@ -66,11 +103,11 @@ const askTemplate = Prompt.select<Template>({
 
 const options = {
   name: Args.text({ name: "name" }).pipe(
-    Args.withDescription("what the game is called; a directory of that name is made for it; without one you are asked"),
+    Args.withDescription("name of the game and of the directory to create; prompts if omitted"),
     Args.optional
   ),
   template: Options.choice("template", kinds).pipe(
-    Options.withDescription(`${kinds.map((kind) => `${kind} (${templates[kind]})`).join(", ")}; by default tick`),
+    Options.withDescription(`${kinds.map((kind) => `${kind} (${templates[kind]})`).join(", ")}; default: tick`),
     Options.optional
   )
 }
@@ -78,12 +115,12 @@ const options = {
 export const command = Command.make("new", options, ({ name, template }) =>
   Effect.gen(function*() {
     if (Option.isNone(name) && !process.stdin.isTTY) {
-      return yield* new NewGameError({ detail: "Say what the game is called, such as \"coins\"." })
+      return yield* new NewGameError({ detail: "The game needs a name, for example: hostless new coins" })
     }
     const given = Option.isSome(name) ? yield* check(name.value) : yield* askName
     const directory = resolve(given)
     yield* write(directory, Option.getOrNull(template) ?? (Option.isSome(name) ? "tick" : yield* askTemplate))
-    yield* Console.log(`${basename(directory)} is there. Go on with:\n\n  cd ${given}\n  npm install\n  npm start`)
+    yield* Console.log(`Created ${basename(directory)}. Next steps:\n\n  cd ${given}\n  npm install\n  npm start`)
   }).pipe(Effect.catchTags({ NewGameError: ExitCode.complain, QuitException: () => ExitCode.failed }))).pipe(
-    Command.withDescription("Begins a game of your own: rules, a scene, a bot and tests to change.")
+    Command.withDescription("Creates a game project with rules, a scene, a bot and tests.")
   )

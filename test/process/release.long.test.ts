@@ -1,4 +1,4 @@
-/** `npm run release`, in a repository of its own that has this one's files. */
+/** `npm run release`, in a scratch repository with a copy of this one's files. */
 import { strict as assert } from "node:assert"
 import { cpSync, existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
@@ -6,7 +6,7 @@ import { test } from "vitest"
 import { complete, root } from "./commands.ts"
 import { temporaryDirectory } from "./nodes.ts"
 
-test("a dry run finds a missing entry and a file too many; without them a version is set and tagged", async () => {
+test("a dry run finds a missing entry and an unexpected file; once they are fixed, the version is set and tagged", async () => {
   const clone = temporaryDirectory()
   const run = (line: string) => complete(clone, ...line.split(" "))
   const write = (path: string, text: string) => writeFileSync(join(clone, path), text)
@@ -25,7 +25,7 @@ test("a dry run finds a missing entry and a file too many; without them a versio
   write("dist/web/secrets.env", "")
   await assert.rejects(
     run("node bin/release.js 99.0.0 --dry-run"),
-    /no entry for 99\.0\.0[^]*a file too many, dist\/web\/secrets\.env/
+    /no entry for 99\.0\.0[^]*an unexpected file, dist\/web\/secrets\.env/
   )
   assert.equal(await run("git status --short") + await run("git tag"), "")
 

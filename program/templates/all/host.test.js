@@ -9,7 +9,7 @@ import game from "./game.js"
 
 const status = Effect.flatMap(NodeStatus, (node) => node.status)
 
-/** Three whole nodes. Two bots play at one of them, and the one that hosts is killed. */
+/** Starts three nodes, lets two bots play on one that is not the host, and kills the host. */
 const killed = Effect.gen(function*() {
   const lan = yield* VirtualLan.make()
   const nodes = yield* Effect.forEach([1, 2, 3], (rank) => VirtualNode.start(lan, { game, rank }))
@@ -26,8 +26,8 @@ const killed = Effect.gen(function*() {
   return { before, after: yield* survivor.run(status) }
 })
 
-test("play goes on when the host dies, and nothing is lost", () => {
-  // With another seed things happen in another order.
+test("the game continues without loss when the host dies", () => {
+  // A different seed gives a different order of events.
   const { after, before } = VirtualTime.runSync(killed, { seed: 1 })
   assert.notEqual(after.host, before.host)
   assert.equal(after.counters.lossesTold, 0)

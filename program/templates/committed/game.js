@@ -1,29 +1,29 @@
 /**
- * The rules: four in a row. No clock goes here: `step` is called when a majority of the nodes holds a move, so nothing that anybody has
- * seen is ever taken back.
+ * The rules: four in a row. There are no ticks: `step` is called once a majority of the nodes has stored a move, so a
+ * move that a player has seen is never undone.
  */
 import { Schema } from "effect"
 import { define } from "hostless/games"
 
 export const rules = { columns: 7, rows: 6, inARow: 4 }
 
-/** Each column has the seats of its discs, from the bottom up. */
+/** Each column lists the seats that own its discs, from the bottom up. */
 const empty = { columns: Array.from({ length: rules.columns }, () => []), winner: null, over: false }
 
-/** Whether a disc of this seat, dropped into this column, completes a row. */
+/** Whether this seat wins by dropping a disc into this column. */
 const wins = (columns, seat, column) => {
   const beside = (dx, dy, far = 1) =>
     columns[column + far * dx]?.[columns[column].length + far * dy] === seat ? 1 + beside(dx, dy, far + 1) : 0
   return [[1, 0], [0, 1], [1, 1], [1, -1]].some(([dx, dy]) => beside(dx, dy) + 1 + beside(-dx, -dy) >= rules.inARow)
 }
 
-/** The seat after the one that has moved last. */
+/** The seat whose turn it is: the next one after the seat that moved last. */
 const turnOf = ({ last, scores }) => {
   const seats = Object.keys(scores).map(Number)
   return seats.find((seat) => seat > last) ?? seats[0] ?? null
 }
 
-/** A move that is not allowed changes nothing. After the end of a round any move clears the board. */
+/** An illegal move changes nothing. Once a round is over, any move clears the board. */
 const move = (state, { input: { column }, seat }) => {
   if (state.over) return { ...state, ...empty }
   if (seat !== turnOf(state) || state.columns[column].length === rules.rows) return state
@@ -35,9 +35,9 @@ const move = (state, { input: { column }, seat }) => {
 
 export default define({
   name: "my-game",
-  // Goes up when the rules change: nodes with other rules are refused.
+  // Increase this when the rules change. Nodes with different versions do not play together.
   version: 1,
-  // How often a second bots are asked.
+  // How many times per second bots think.
   tickRate: 10,
   ordering: "committed",
   seats: { min: 1, max: 4 },
@@ -56,14 +56,14 @@ export default define({
     return { ...state, ...empty, scores }
   },
   step: (state, inputs) => inputs.reduce(move, state),
-  /** What screens are sent. */
+  /** The part of the state that is sent to clients. */
   view: (state) => ({ ...state, rules, turn: turnOf(state) }),
   outcome: ({ scores, winner }) => ({
     standings: Object.entries(scores).map(([seat, score]) => ({ seat: Number(seat), score, gamesWon: 0 })),
     winner,
     over: false
   }),
-  /** It waits a moment; then it wins if it can, else keeps the other from winning, else drops a disc anywhere. */
+  /** The bot pauses briefly. Then it wins if it can, blocks its opponent if it must, or else picks a random column. */
   bot: {
     start: 0,
     think: ({ columns, last, over, scores, turn }, seat, waited, random) => {

@@ -1,4 +1,4 @@
-/** How the page shows the game. It runs in the browser, and knows of the rules only what their `view` gives. */
+/** Draws the game. This file runs in the browser and sees only what the game's `view` returns. */
 import { makeBoard } from "./scene/board.js"
 
 /** @type {import("hostless/scene").SceneModule} */

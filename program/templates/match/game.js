@@ -1,11 +1,11 @@
 /**
- * The rules: push the others off the ice, which melts. Lobby, countdown and pauses are not here: `initial` and `join` are called when a
- * match begins, `step` while it is played, and it ends when `outcome` says so.
+ * The rules: push the other players off the melting ice. hostless handles the lobby, the countdown and pauses. It calls
+ * `initial` and `join` when a match starts and `step` on every tick, and ends the match when `outcome` reports it over.
  */
 import { Schema } from "effect"
 import { define } from "hostless/games"
 
-/** Lengths from the middle of the ice; speeds per tick. */
+/** Distances are measured from the centre of the ice, and speeds are per tick. */
 export const rules = { ice: 100, melting: 0.1, body: 10, push: 0.2, glide: 0.96, bounce: 0.6, pointsToWin: 3 }
 const starts = [[-50, 0], [50, 0], [0, -50], [0, 50]]
 
@@ -20,7 +20,7 @@ const Player = Schema.Struct({
   score: Schema.Int
 })
 
-/** Not Math.hypot, whose last bits differ between machines. */
+/** Avoids Math.hypot, whose rounding differs between JavaScript engines. */
 const length = (x, y) => Math.sqrt(x * x + y * y)
 
 const each = (players, change) =>
@@ -55,13 +55,13 @@ const towards = (from, to) => from < to - 3 ? 1 : from > to + 3 ? -1 : 0
 
 export default define({
   name: "my-game",
-  // Goes up when the rules change: nodes with other rules are refused.
+  // Increase this when the rules change. Nodes with different versions do not play together.
   version: 1,
   tickRate: 30,
   ordering: "tick",
   seats: { min: 2, max: 4 },
   match: {
-    // What the maker of a room chooses.
+    // The options that a player chooses when creating a room.
     Options: Schema.Struct({ seats: Schema.Literal(2, 3, 4) }),
     defaults: { seats: 2 },
     players: ({ seats }) => ({ min: seats, max: seats }),
@@ -75,7 +75,7 @@ export default define({
     const { [seat]: _gone, ...others } = players
     return newRound(others)
   },
-  /** One tick. When somebody falls off, all others get a point. */
+  /** One tick. When a player falls off, everyone still on the ice scores a point. */
   step: (state, inputs) => {
     const steered = { ...state.players }
     for (const { input, seat } of inputs) steered[seat] = { ...steered[seat], ...input }
@@ -85,10 +85,10 @@ export default define({
       ? { ice: Math.max(0, state.ice - rules.melting), players }
       : newRound(each(players, (player) => ({ ...player, score: player.score + (stands(player) ? 1 : 0) })))
   },
-  /** What screens are sent. */
+  /** The part of the state that is sent to clients. */
   view: (state) => ({ ...state, rules, winner: outcome(state).winner }),
   outcome,
-  /** Asked once per tick. It goes for another player, or back to the middle where the edge is near. */
+  /** The bot thinks once per tick. It chases another player, and heads for the centre when it is near the edge. */
   bot: {
     start: null,
     think: ({ ice, players }, seat, memory, random) => {

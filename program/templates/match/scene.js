@@ -1,4 +1,4 @@
-/** How the page shows the game. It runs in the browser, and knows of the rules only what their `view` gives. */
+/** Draws the game. This file runs in the browser and sees only what the game's `view` returns. */
 import { makeBoard } from "./scene/board.js"
 
 /** @type {import("hostless/scene").SceneModule} */
@@ -13,7 +13,7 @@ export default {
   winner: ({ winner }) => winner,
   standings: ({ players }) =>
     Object.entries(players).map(([seat, { score }]) => ({ seat: Number(seat), score, gamesWon: 0 })),
-  // What is named here glides from tick to tick, in `points`, unless it jumps farther than `snapBeyond`.
+  // These positions are interpolated between ticks and passed as `points`. A jump beyond `snapBeyond` is not smoothed.
   track: ({ players }) => Object.fromEntries(Object.entries(players).map(([seat, { x, y }]) => [seat, [x, y]])),
   snapBeyond: 25,
   mount: (stage) => {

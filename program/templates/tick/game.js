@@ -1,8 +1,11 @@
-/** The rules. Every machine folds the same inputs to the same states: that is why any of them can go on when the host dies. */
+/**
+ * The rules. Every node applies the same inputs and gets the same state, so any of them can take over when the host
+ * dies.
+ */
 import { Schema } from "effect"
 import { define, Random } from "hostless/games"
 
-/** The field, in steps. Who leaves it on one side comes back on the other. */
+/** The size of the field in cells. A player who leaves on one side comes back on the other. */
 export const field = { width: 24, height: 16 }
 
 const Direction = Schema.Literal(-1, 0, 1)
@@ -24,7 +27,7 @@ const towards = (from, to) => from < to ? 1 : from > to ? -1 : 0
 
 export default define({
   name: "my-game",
-  // Goes up when the rules change: nodes with other rules are refused.
+  // Increase this when the rules change. Nodes with different versions do not play together.
   version: 1,
   tickRate: 10,
   ordering: "tick",
@@ -47,7 +50,7 @@ export default define({
     ...state,
     players: Object.fromEntries(Object.entries(state.players).filter(([key]) => key !== String(seat)))
   }),
-  /** One tick: everybody takes a step, and whoever comes to the coin has it. */
+  /** One tick: every player moves one cell, and a player who reaches the coin collects it. */
   step: (state, inputs) => {
     const players = { ...state.players }
     let { coin, random } = state
@@ -61,14 +64,14 @@ export default define({
     }
     return { players, coin, random }
   },
-  /** What screens are sent. */
+  /** The part of the state that is sent to clients. */
   view: ({ coin, players }) => ({ field, players, coin }),
   outcome: ({ players }) => ({
     standings: Object.entries(players).map(([seat, { score }]) => ({ seat: Number(seat), score, gamesWon: 0 })),
     winner: null,
     over: false
   }),
-  /** A player that the program plays: asked once per tick. */
+  /** A computer player. It thinks once per tick. */
   bot: {
     start: null,
     think: ({ coin, players }, seat) => {

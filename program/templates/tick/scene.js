@@ -1,14 +1,14 @@
-/** How the page shows the game. It runs in the browser, and knows of the rules only what their `view` gives. */
+/** Draws the game. This file runs in the browser and sees only what the game's `view` returns. */
 import { makeBoard } from "./scene/board.js"
 
 /** @type {import("hostless/scene").SceneModule} */
 export default {
   game: { name: "my-game" },
-  goal: "Be the first at the coin.",
+  goal: "Be the first to reach the coin.",
   aspect: ({ field }) => field.width / field.height,
   standings: ({ players }) =>
     Object.entries(players).map(([seat, { score }]) => ({ seat: Number(seat), score, gamesWon: 0 })),
-  // What is named here glides from tick to tick, in `points`, unless it jumps farther than `snapBeyond`.
+  // These positions are interpolated between ticks and passed as `points`. A jump beyond `snapBeyond` is not smoothed.
   track: ({ players }) => Object.fromEntries(Object.entries(players).map(([seat, { x, y }]) => [seat, [x, y]])),
   snapBeyond: 4,
   mount: (stage) => {

@@ -1,15 +1,17 @@
-/** A canvas that fills the page's field, and is drawn on in the game's own units. For more than discs, the stage has `Phaser`. */
+/**
+ * A canvas that fills the playing area and is drawn in game units. For richer graphics, the stage provides `Phaser`.
+ */
 
 /** @param {import("hostless/scene").Stage} stage */
 export const makeBoard = ({ parent, theme }) => {
   const canvas = parent.appendChild(document.createElement("canvas"))
   canvas.style.cssText = "display: block; width: 100%; height: 100%"
   const pen = canvas.getContext("2d")
-  /** Pixels of the screen for one unit of the game. */
+  /** Pixels per game unit. */
   let scale = 1
   return {
     canvas,
-    /** Begins an empty picture that is so many units wide. */
+    /** Clears the canvas and sets its width in game units. */
     clear: (width) => {
       canvas.width = parent.clientWidth * devicePixelRatio
       canvas.height = parent.clientHeight * devicePixelRatio

@@ -71,6 +71,9 @@ export interface PageServerOptions {
 
 /** The first port to try when none is given. */
 export const portFrom = 8080
+
+const pageAt = (port: number, key: string) => (address: string) =>
+  `http://${Networks.withPort(address, port)}/#key=${key}`
 const portsTried = 200
 
 const tooMany = "Too many connections to the page; closing the oldest. Players who share "
@@ -175,8 +178,7 @@ const make = (options: PageServerOptions) =>
       }
       handlers.upgrade(request, socket, head)
     })
-    const { idle } = yield* AddressLimits
-    const warn = yield* Warnings.make
+    const [{ idle }, warn] = [yield* AddressLimits, yield* Warnings.make]
     // A proxy's connection cannot be attributed to a client before a request arrives, so it counts as local.
     const callerOf = (remote: string) => ({
       ...sourceOf(remote),
@@ -222,8 +224,6 @@ const make = (options: PageServerOptions) =>
       look()
     }).pipe(Scope.extend(scope), Effect.uninterruptible, (yield* Effect.makeSemaphore(1)).withPermits(1))
 
-    const pageAt = (port: number, key: string) => (address: string) =>
-      `http://${Networks.withPort(address, port)}/#key=${key}`
     return PageServer.of({
       page: pageAt(port, ownKey)(own),
       get sharedPage() {

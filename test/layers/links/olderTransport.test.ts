@@ -1,5 +1,5 @@
 /** A transport and a discovery layer written against the first release's interfaces still compile and run a cluster. */
-import { Context, Effect, Exit, Layer, Scope, Stream } from "effect"
+import { Context, Effect, Exit, Layer, Logger, LogLevel, Scope, Stream } from "effect"
 import { assert, it } from "vitest"
 import { Gather } from "../../../src/games/index.ts"
 import { BeatChannelNone, Engine, MessageQueuesBounded, NodeIdentityFixed } from "../../../src/layers/index.ts"
@@ -107,7 +107,7 @@ it("three nodes elect a host, report their peers and fail over", () => {
       yield* Effect.fork(third!.stop)
       yield* Effect.sleep("3 seconds")
       return [before, yield* first!.status] as const
-    })),
+    })).pipe(Logger.withMinimumLogLevel(LogLevel.Warning)),
     { seed: 1 }
   )
   assert.deepStrictEqual([before.host, after.host], [idOf(3), idOf(2)])

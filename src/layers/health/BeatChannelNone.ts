@@ -1,8 +1,8 @@
-/** For transports without datagrams: beats go over the links. */
+/** For transports without a separate datagram channel, where heartbeats travel over the links. */
 import { Effect, Layer } from "effect"
 import { BeatChannel } from "../../services/BeatChannel.ts"
 
-/** Sends nothing, takes nothing. */
+/** A `BeatChannel` that neither sends nor receives. */
 export const layer: Layer.Layer<BeatChannel> = Layer.succeed(BeatChannel, {
   port: null,
   send: () => Effect.succeed(false),

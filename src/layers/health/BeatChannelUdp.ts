@@ -1,4 +1,4 @@
-/** Beats as UDP datagrams. */
+/** Sends heartbeats ("beats") as UDP datagrams. */
 import { Effect, Layer } from "effect"
 import { BeatChannel, BeatError } from "../../services/BeatChannel.ts"
 import type { ClusterConfig } from "../../services/ClusterConfig.ts"
@@ -9,9 +9,12 @@ import * as UdpSocket from "../udp/UdpSocket.ts"
 import * as BeatIntake from "./BeatIntake.ts"
 
 export interface Options {
-  /** One of this machine's IPv4 addresses. */
+  /** The local IPv4 address to listen on, or `0.0.0.0` for all of them. */
   readonly address: string
-  /** Default: any free one. */
+  /**
+   * The UDP port to listen on.
+   * @default any free port
+   */
   readonly port?: number | undefined
 }
 
@@ -25,14 +28,14 @@ const make = Effect.fnUntraced(function*({ address, port = 0 }: Options) {
           ? { reason: "port", detail: `${place} is taken by another program. Choose another.` }
           : error.code === "EADDRNOTAVAIL"
           ? { reason: "address", detail: `${address} is not an address of this machine. Choose one that is.` }
-          : { reason: "network", detail: `No beats can be taken at ${place}: ${error.message}` }
+          : { reason: "network", detail: `Cannot listen for heartbeats on ${place}: ${error.message}` }
       )
     )
   )
-  const run = yield* runner("the beats' socket")
+  const run = yield* runner("heartbeat socket")
   socket.on("message", intake.receive)
-  socket.on("error", (error) => run(Effect.logDebug("beat socket", { detail: error.message })))
-  // What cannot be sent now is lost, like any beat may be.
+  socket.on("error", (error) => run(Effect.logDebug("heartbeat socket error", { detail: error.message })))
+  // Send errors are ignored, since any heartbeat may be lost.
   const lost = () => {}
   return {
     port: socket.address().port,
@@ -48,6 +51,6 @@ const make = Effect.fnUntraced(function*({ address, port = 0 }: Options) {
   } satisfies BeatChannel["Type"]
 })
 
-/** Beats over UDP at an address of this machine; BeatError where the address or port cannot be had. */
+/** Provides `BeatChannel` over UDP. Fails with `BeatError` if the address or port cannot be bound. */
 export const layer = (options: Options): Layer.Layer<BeatChannel, BeatError, NodeIdentity | ClusterConfig> =>
   Layer.scoped(BeatChannel, make(options))

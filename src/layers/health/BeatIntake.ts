@@ -1,6 +1,7 @@
 /**
- * Datagrams to beats, the same over every transport: what is no beat for this node is counted and dropped. Behind the body
- * stand four bytes of checksum: a beat whose number was changed on its way would make those after it look old.
+ * Decodes heartbeat datagrams on any transport. Anything that is not a heartbeat for this node is counted and dropped.
+ * Each datagram ends with a four-byte checksum, because one corrupted sequence number would make all later heartbeats
+ * look old.
  */
 import { Chunk, Effect, Mailbox } from "effect"
 import { crc32c } from "../../core/udp/Crc32c.ts"
@@ -12,14 +13,14 @@ import { bodyReader } from "../../protocol/Reading.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 
-/** The most beats that wait to be taken; more are dropped. */
+/** The maximum number of queued heartbeats. Further ones are dropped. */
 const waitingMax = 1_024
 
 const readBeat = bodyReader(Beat)
 
 const sumBytes = 4
 
-/** A body with its checksum. */
+/** Appends the checksum to a body. */
 export const sealed = (body: Uint8Array): Uint8Array => {
   const datagram = new Uint8Array(body.length + sumBytes)
   datagram.set(body)
@@ -27,14 +28,14 @@ export const sealed = (body: Uint8Array): Uint8Array => {
   return datagram
 }
 
-/** The body, or null where it is not what was sent. */
+/** Returns the body, or null if the checksum does not match. */
 const opened = (datagram: Uint8Array): Uint8Array | null => {
   const length = datagram.length - sumBytes
   if (length < 0 || viewOf(datagram).getUint32(length) !== crc32c(datagram, length)) return null
   return datagram.subarray(0, length)
 }
 
-/** The datagram of a beat. */
+/** Encodes a heartbeat as a datagram. */
 export const encode = (beat: Beat): Uint8Array => sealed(encodeBody(beat, "msgpack"))
 
 export const make = Effect.gen(function*() {
@@ -50,7 +51,7 @@ export const make = Effect.gen(function*() {
   }
 
   return {
-    /** One datagram, whatever it is. */
+    /** Handles any received datagram. */
     receive: (datagram: Uint8Array): void => {
       const beat = beatOf(datagram)
       if (

@@ -1,6 +1,6 @@
 /**
- * `FailureDetector` over beats: datagrams where the transport has them, frames on the link otherwise. Drives `core/health`
- * with links, beats and time.
+ * Implements `FailureDetector` with heartbeats, sent as datagrams if the transport has them and over the links
+ * otherwise. It drives `core/health` with link changes, heartbeats and time.
  */
 import { Clock, Duration, Effect, Layer } from "effect"
 import * as Health from "../../core/health/State.ts"
@@ -22,7 +22,7 @@ import { MessageTap, type Tap } from "../../services/Tracing.ts"
 import { handleEach } from "../queues/HandleEach.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 
-/** The most changes that wait for a subscriber; one that lags further fails. */
+/** The maximum number of changes buffered for a subscriber. One that falls further behind fails. */
 const changesMax = 16_384
 
 type Told = Extract<Health.Output<Peer>, { readonly _tag: Exclude<HealthChange["_tag"], "up" | "down"> }>
@@ -32,9 +32,9 @@ const isTold = (output: Health.Output<Peer>): output is Told => {
   return _tag === "suspected" || _tag === "recovered" || _tag === "reported" || _tag === "stalled" || _tag === "leaving"
 }
 
-/** Told once each time. */
-const noEvents = "The host is heard, but none of its events come: on the way here large packets may get lost "
-  + "(a VPN, or a network whose MTU is not what it says). The link is made anew."
+/** Logged once per stall. */
+const noEvents = "The host's heartbeats arrive, but its events do not. The network may be dropping large packets "
+  + "(a VPN, or a wrong MTU). Reconnecting."
 
 const healthOf = ({ peers }: Health.State<Peer>, now: number): ReadonlyMap<PeerId, PeerHealth> => {
   const health = new Map<PeerId, PeerHealth>()
@@ -48,10 +48,13 @@ const healthOf = ({ peers }: Health.State<Peer>, now: number): ReadonlyMap<PeerI
 type Suspected = Extract<Health.Output<Peer>, { readonly _tag: "suspected" }>
 const suspicion = (name: string, { deafMs, silentMs }: Suspected): string =>
   deafMs === null
-    ? `${name} was not heard for ${Math.round(silentMs)} ms`
-    : `${name} has not heard this node for ${Math.round(deafMs)} ms`
+    ? `no heartbeat from ${name} for ${Math.round(silentMs)} ms`
+    : `${name} has had no heartbeat from this node for ${Math.round(deafMs)} ms`
 
-/** How many each node has sent, by its own count. Of who is silent nothing is known: a process that has died is not slow. */
+/**
+ * How many heartbeats each node has sent, by its own count. Suspected peers are omitted, so that a dead process is not
+ * taken for a slow one.
+ */
 const beatsOf = (self: PeerId, { peers, sent }: Health.State<Peer>): ReadonlyMap<PeerId, number> =>
   new Map([
     [self, sent],
@@ -74,7 +77,7 @@ export const layer = Layer.scoped(
     const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
     const tooSlow = new TooSlow(config.beatEveryMs)
     let held = () => 0
-    const changes = new Subscribers<HealthChange>("peers' health", changesMax, "dying")
+    const changes = new Subscribers<HealthChange>("peer health", changesMax, "dying")
 
     const beatTo = ({ beat, to, way }: Extract<Health.Output<Peer>, { readonly _tag: "beat" }>) => {
       const whole: Beat = {
@@ -119,7 +122,7 @@ export const layer = Layer.scoped(
       if (input._tag === "heard" && state.peers.has(input.from)) tapHeard(tap, input)
       const outputs = step(state, input)
       invariants.check("health", Health.invariants, state)
-      // Told at once, so that the order of changes is that of the steps.
+      // Publish immediately, so that changes are in the same order as the steps.
       for (const output of outputs) if (isTold(output)) changes.publish(output)
       return outputs
     }
@@ -150,10 +153,10 @@ export const layer = Layer.scoped(
         changes.publish(change)
       })
     )
-    yield* handleEach("beats by datagram", channel.take, (beat) => hear(beat.from, beat, "datagram"))
-    yield* handleEach("beats by link", queues.take("beat"), ({ from, message }) => hear(from, message, "link"))
+    yield* handleEach("heartbeat datagrams", channel.take, (beat) => hear(beat.from, beat, "datagram"))
+    yield* handleEach("link heartbeats", queues.take("beat"), ({ from, message }) => hear(from, message, "link"))
     yield* organ(
-      "the failure detector",
+      "failure detector",
       repeatedly(Effect.suspend(() => {
         tooSlow.look(nowMs(), () => beatsOf(identity.peerId, state))
         return advance({ _tag: "tick", now: ranMs(), held: held(), streamed: links.received ?? (() => 0) })

@@ -1,6 +1,6 @@
 /**
- * `Stalls` by a fiber that wakes many times within `stallMs` and sees how late it is. As long as nobody can be reached, a
- * node is as good as stopped: that is a stall, too, and lasts until then.
+ * Implements `Stalls` with a fiber that wakes several times per `stallMs` and measures how late it is. A broker outage
+ * also counts as a stall, because a node that can reach no peers is effectively stopped.
  */
 import { Clock, Duration, Effect, Layer, PubSub, Stream } from "effect"
 import { RunningTime } from "../../core/health/RunningTime.ts"
@@ -10,9 +10,9 @@ import { every, organ } from "../../services/Organs.ts"
 import { Stalls } from "../../services/Stalls.ts"
 
 const wakesPerStall = 6
-/** A wake may be so much later than it was to be, as a factor, and all of the time counts as run. */
+/** An interval up to this many times its intended length still counts fully as running time. */
 const lateFactor = 2
-/** Node's timers are no more exact, in milliseconds. */
+/** The precision of Node's timers, in milliseconds. */
 const timerMs = 0.5
 
 export const layer = Layer.scoped(
@@ -31,7 +31,7 @@ export const layer = Layer.scoped(
     let wall = clock.unsafeCurrentTimeMillis()
     let lastEnd = -Infinity
     let cutOffAt: number | null = null
-    /** Finds a stall once, whoever looks first. */
+    /** Checks for a stall. Each stall is reported once, by whichever caller notices it first. */
     const look = Effect.suspend(() => {
       const nowMonotonic = monotonicMs()
       const nowWall = clock.unsafeCurrentTimeMillis()
@@ -51,7 +51,7 @@ export const layer = Layer.scoped(
     })
 
     yield* organ(
-      "the look at stalls",
+      "stall detector",
       every(
         everyMs,
         Effect.suspend(() => {

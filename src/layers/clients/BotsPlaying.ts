@@ -1,6 +1,6 @@
 /**
- * Players that the program plays at this node, through `GameClient` like any screen. They check what becomes of their
- * inputs as a screen does.
+ * Bots that play through `GameClient` like any other client, including the check that their inputs are applied
+ * correctly.
  */
 import { Clock, Effect, Mailbox, Random, Schema, Stream } from "effect"
 import * as InputLedger from "../../core/InputLedger.ts"
@@ -15,13 +15,13 @@ import { GameClient, type SeatError, type ShownView } from "../../services/GameC
 import { every, repeatedly } from "../../services/Organs.ts"
 import { Told } from "../../services/Told.ts"
 
-/** The game has no bot. */
+/** The game does not define a bot. */
 export class NoBotError extends Told<NoBotError>()("NoBotError", {}) {}
 
-/** The game's bot threw when it was to think. */
+/** The game's `bot.think` threw an exception. */
 export class BotFailedError extends Told<BotFailedError>()("BotFailedError", { thrown: Schema.Unknown }) {}
 
-/** What a bot did, for whoever keeps an account of it. */
+/** An entry in the record of a bot's inputs and their acknowledgements. */
 export type BotRecord =
   | { readonly _tag: "seated"; readonly seat: SeatId }
   | { readonly _tag: "input"; readonly seat: SeatId; readonly number: number; readonly input: unknown }
@@ -33,23 +33,30 @@ export type BotRecord =
     readonly hash: number
     readonly verdict: InputLedger.Verdict
   }
-  /** Another lineage goes on, in which the seat stands here; what is sent from now on follows on that. */
+  /** The room switched to another lineage. Later inputs continue from this number and hash. */
   | { readonly _tag: "rebased"; readonly seat: SeatId; readonly number: number; readonly hash: number }
 
 export interface BotOptions {
   readonly room: RoomId
   readonly profile: Profile
-  /** Default: `hard`, as well as the game's bot can. */
+  /**
+   * The bot's skill. `hard` is the game's bot without any handicap.
+   * @default "hard"
+   */
   readonly level?: BotLevel
-  /** Default: one of its own. */
+  /**
+   * The seat token.
+   * @default a new random token
+   */
   readonly token?: SeatToken
-  /** Called synchronously, before the input is sent and after the acknowledgement is seen. */
+  /** Called synchronously, before each input is sent and after each acknowledgement is seen. */
   readonly record?: (entry: BotRecord) => void
 }
 
 /**
- * Whoever plays badly sees late, and thinks slowly; that makes a beginner of any game's bot. Milliseconds behind what is shown,
- * and from one thought to the next. The bot of a committed game has no other clock than its thoughts: there it is so many times `slower`.
+ * Handicaps that make any game's bot easier: it sees views `lateMs` late, and thinks only every `thinkEveryMs`. A
+ * committed game's bot measures time by counting its own `think` calls, so it is instead called less often, by the
+ * factor `slower`.
  */
 const handicaps: { readonly [level in BotLevel]: Readonly<Record<"lateMs" | "thinkEveryMs" | "slower", number>> } = {
   easy: { lateMs: 500, thinkEveryMs: 350, slower: 3 },
@@ -57,19 +64,26 @@ const handicaps: { readonly [level in BotLevel]: Readonly<Record<"lateMs" | "thi
   hard: { lateMs: 0, thinkEveryMs: 0, slower: 1 }
 }
 
-/** How often a bot says again what was not heard. */
+/** How often a bot repeats a match action that has not taken effect. */
 const actEveryMs = 200
 
-/** A bot that is slow misses the oldest of more views than this. */
+/** The maximum number of buffered views. A slow bot skips the oldest. */
 const unseenMax = 16
 
-/** 128 random bits. */
+/** Generates a random 128-bit seat token. */
 export const freshToken: Effect.Effect<SeatToken> = Effect.map(
   Effect.replicateEffect(Random.nextIntBetween(0, 0x10000), 8),
   (parts) => parts.map((part) => part.toString(16).padStart(4, "0")).join("") as SeatToken
 )
 
-/** Plays one seat until interrupted; then gives it up. Fails when there is no seat for it, or not any more. */
+/**
+ * Plays one seat until interrupted, and then gives it up. Fails with `SeatError` if it cannot get a seat or loses it.
+ *
+ * @example
+ * ```ts
+ * const bot = BotsPlaying.play({ room: mainRoom, profile: { name: "Robo", color: "#3366ff" }, level: "easy" })
+ * ```
+ */
 export const play = (
   options: BotOptions
 ): Effect.Effect<never, NoBotError | BotFailedError | SeatError, GameClient | CurrentGame> =>
@@ -80,7 +94,7 @@ export const play = (
     if (bot === undefined) return yield* new NoBotError({ detail: `${name} has no bot.` })
     const clock = yield* Clock.clockWith(Effect.succeed)
     const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
-    // A sequence of the bot's own, so that bots of one node do not think alike.
+    // Each bot has its own random sequence, so that bots on one node behave differently.
     const chance = source(yield* Random.nextIntBetween(1, 0x7fffffff))
 
     const token = options.token ?? (yield* freshToken)
@@ -88,7 +102,7 @@ export const play = (
     yield* Effect.addFinalizer(() => held.leave)
     let inputs: SeatInputs.SeatInputs | null = null
     let memory = bot.start
-    /** The game's views that it has not seen yet, and the one that it sees; once the seat is in it. */
+    /** Views held back by the handicap, and the view that the bot currently sees. Both are empty until it is seated. */
     let coming: Array<{ readonly game: unknown; readonly atMs: number }> = []
     let newest: unknown = null
     let thoughtAtMs = -Infinity
@@ -142,7 +156,7 @@ export const play = (
         try {
           thought = bot.think(newest, seat, memory, chance)
         } catch (thrown) {
-          return new BotFailedError({ detail: `The bot of ${name} has failed: ${String(thrown)}`, thrown })
+          return new BotFailedError({ detail: `The bot of ${name} failed: ${String(thrown)}`, thrown })
         }
         memory = thought.memory
         if (thought.input !== null) {
@@ -156,7 +170,7 @@ export const play = (
       return due === null ? Effect.void : held.input(due as ReadonlyArray<NumberedInput>)
     })
 
-    // Views come only when something was committed: without being asked in between no bot would ever begin.
+    // A committed game only produces a view after a commit, so without a timer no bot would make the first move.
     const thinking = isCommitted
       ? every(slower * 1000 / tickRate, think)
       : Effect.void

@@ -1,4 +1,4 @@
-/** The cluster as the node that serves a screen sees it: links, health, the election and the rooms that it follows. */
+/** Builds the `ClusterView` that a node shows its clients, from its links, failure detector, election and rooms. */
 import { Effect } from "effect"
 import type { RoomState } from "../../core/Room.ts"
 import { type AnyGame, seatsMax } from "../../games/Game.ts"
@@ -18,7 +18,7 @@ import * as NodeStates from "../election/NodeStates.ts"
 import * as WaitedFor from "../election/WaitedFor.ts"
 import * as Networks from "../sockets/Networks.ts"
 
-/** A room as lobbies list it. */
+/** A room's summary for room lists. */
 export const summaryOf = (game: AnyGame, state: RoomState): RoomSummary => ({
   room: state.room,
   players: state.seats.filter((record) => record.awaySince === null).length,

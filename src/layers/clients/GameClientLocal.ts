@@ -1,6 +1,4 @@
-/**
- * `GameClient` at the node that serves the screen: views from this node's replica, inputs to whoever hosts.
- */
+/** `GameClient` on a node. Views come from the node's own replica, and inputs go to the current host. */
 import { Duration, Effect, Layer, SubscriptionRef } from "effect"
 import { mainRoom } from "../../protocol/Ids.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
@@ -15,9 +13,11 @@ import * as OverReplica from "./OverReplica.ts"
 
 export { hashToken } from "./SeatsHeld.ts"
 
-/** How often screens hear of the cluster when nothing changes. */
+/** How often the cluster view is refreshed when nothing changes. */
 const clusterEveryMs = 1_000
-/** Changes that follow one another so closely are told as one: a change of host is over before people could read of it. */
+/**
+ * Changes within this time are reported together. A failover is over before anyone could read its intermediate states.
+ */
 const settleMs = 20
 
 export const layer = Layer.scoped(
@@ -33,16 +33,16 @@ export const layer = Layer.scoped(
 
     const cluster = yield* SubscriptionRef.make(yield* lookAround)
     const refresh = Effect.flatMap(lookAround, (view) => SubscriptionRef.set(cluster, view))
-    /** Open since something changed. */
+    /** Open when something has changed since the last refresh. */
     const changed = yield* Effect.makeLatch(false)
     yield* election.watch(() => changed.open)
     yield* detector.watch((change) => change._tag === "reported" ? Effect.void : changed.open)
-    // Who plays such a game watches its log grow.
+    // Players of a committed game are shown the log's index, so refresh on every commit.
     if (game.ordering === "committed") {
       yield* replica.follow(mainRoom, () => changed.unsafeOpen())
     }
     yield* organ(
-      "the picture of the cluster",
+      "cluster view",
       Effect.forever(Effect.gen(function*() {
         yield* Effect.timeoutOption(changed.await, Duration.millis(clusterEveryMs))
         yield* Effect.sleep(Duration.millis(settleMs))

@@ -1,6 +1,6 @@
 /**
- * `GameClient` in a program that is no node: everything by way of one server of the cluster, and of another one as soon as
- * that is gone, with the same seat token. What is played, the servers tell.
+ * `GameClient` for a thin client, which is not a node itself. It connects to one server of the cluster and, if that one
+ * fails, to another with the same seat token. It learns from the servers which game they run.
  */
 import { Context, Deferred, Effect, Layer, Random, type Scope, Stream } from "effect"
 import * as Session from "../../core/screen/State.ts"
@@ -30,22 +30,23 @@ import * as DatagramsDgram from "../udp/DatagramsDgram.ts"
 import * as UdpEndpoint from "../udp/UdpEndpoint.ts"
 import * as ServerSession from "./ServerSession.ts"
 
-/** How long a server that was no use is left alone while there are others, in milliseconds. */
+/** How long a failed server is avoided while there are others, in milliseconds. */
 const shunnedMs = 2_000
-/** Between two looks at the list of servers where none is to be had, in milliseconds. */
+/** How often to check the server list while no server is available, in milliseconds. */
 const lookAgainMs = 50
-/** What is to be opened, and is not there after so long, is asked for again, in milliseconds. */
+/** How long to wait for a room to open before asking again, in milliseconds. */
 const openAgainMs = 500
 const noticesMax = 64
 
 export interface Options {
-  /** One of this machine's IPv4 addresses, to dial from; `0.0.0.0`: whichever leads there. */
+  /** The local IPv4 address to connect from, or `0.0.0.0` to let the system choose. */
   readonly address: string
-  /** What can be played, by name. */
+  /** The games that this client can play, by name. */
   readonly games: Readonly<Record<string, AnyGame>>
   /**
-   * Whether whoever watches goes on by the game's `ahead` between views. Then no view comes of a tick that went so, but for ten a
-   * second. Default: each tick's view comes.
+   * Set this if the caller extrapolates between views with the game's `ahead` function. The server then skips views of
+   * ticks that `ahead` predicts correctly, but still sends ten a second.
+   * @default false
    */
   readonly foresees?: boolean | undefined
 }
@@ -56,33 +57,33 @@ const nobody: ClusterView = { epoch: null, host: null, nodes: [], rooms: [], log
 
 const viewOf = ({ _tag: _, elsewhere, ...rest }: Cluster): ClusterView => ({ ...rest, pages: elsewhere })
 
-/** Who waits for the seat, and for its end. */
+/** The pending results of `take`: getting the seat, and losing it. */
 interface Holder {
   readonly got: Deferred.Deferred<SeatId, SeatError>
   readonly gone: Deferred.Deferred<never, SeatError>
 }
 
-interface Surroundings {
+interface RemoteScreenDeps {
   readonly endpoint: UdpEndpoint.UdpEndpoint
-  /** Told what is played, by every server that welcomes it. */
+  /** Called with the game's name each time a server welcomes this client. */
   readonly told: (game: string) => void
   readonly learn: (places: ReadonlyArray<Place>) => void
 }
 
-/** Carries out what the session wants; synchronous. */
+/** Drives the pure client session and carries out its outputs. Synchronous. */
 class RemoteScreen {
   readonly views = new Subscribers<ShownView>("views", 1, "sliding")
   readonly notices = new Subscribers<Notice>("notices", noticesMax, "sliding")
-  readonly clusters = new Subscribers<ClusterView>("the cluster", 1, "sliding")
+  readonly clusters = new Subscribers<ClusterView>("cluster view", 1, "sliding")
   readonly seats = new Subscribers<SeatId>("seats", 1, "sliding")
   cluster = nobody
   session: Session.State
   server: ServerSession.ServerSession | null = null
-  /** Where that is. */
+  /** The current server's address. */
   private at: Place | null = null
   holder: Holder | null = null
 
-  constructor(private readonly around: Surroundings, foresees: Options["foresees"]) {
+  constructor(private readonly deps: RemoteScreenDeps, foresees: Options["foresees"]) {
     this.session = Session.initial({ version: protocolVersion, isView, foresees })
   }
 
@@ -97,7 +98,7 @@ class RemoteScreen {
   }
 
   put(input: Session.Input): void {
-    const { endpoint } = this.around
+    const { endpoint } = this.deps
     const before = Session.wakeAtMs(this.session)
     const { outputs, state } = step(this.session, input, endpoint.nowMs())
     this.session = state
@@ -112,9 +113,9 @@ class RemoteScreen {
       case "send":
         return this.say(output.message)
       case "welcomed":
-        return this.around.told(output.node.game)
+        return this.deps.told(output.node.game)
       case "stranger":
-        return this.server?.close(`it plays ${output.game}`)
+        return this.server?.close(`the server runs another game: ${output.game}`)
       case "viewed":
         return this.views.publish(output.shown)
       case "seated":
@@ -135,7 +136,7 @@ class RemoteScreen {
     }
   }
 
-  /** No server has told what was taken back. */
+  /** Reports a rollback that this client noticed itself, without a notice from a server. */
   private setBack({ clock, shown: { epoch, view } }: Extract<Session.Output, { readonly _tag: "set-back" }>): void {
     const ticks = Math.max(0, clock - view.clock)
     const lost: Lost = { _tag: "lost", epoch, ticks, tickRate: this.session.node?.tickRate ?? 0, scores: [] }
@@ -144,9 +145,9 @@ class RemoteScreen {
 
   private clustered(message: Cluster): void {
     this.cluster = viewOf(message)
-    this.around.learn(
+    this.deps.learn(
       message.nodes.flatMap(({ address, clientPort, self }) =>
-        // It cannot know by which of its addresses it is reached from here.
+        // Use the address that was dialled: a server cannot know which of its addresses this client reaches.
         self ? this.at ?? [] : clientPort === null || address === "" ? [] : { address, port: clientPort }
       )
     )
@@ -163,7 +164,7 @@ class RemoteScreen {
   }
 }
 
-/** One server after the other, for ever. */
+/** Connects to a server, and to another whenever the connection ends. */
 const serve = Effect.fnUntraced(function*(
   endpoint: UdpEndpoint.UdpEndpoint,
   screen: RemoteScreen
@@ -194,7 +195,7 @@ const serve = Effect.fnUntraced(function*(
   }
 })
 
-/** What is asked of the session by those who hold a seat. */
+/** Implements `GameClient.take` on the session. */
 const take = (screen: RemoteScreen): Client["take"] =>
   Effect.fnUntraced(function*(room, player) {
     if (screen.holder !== null) return yield* Effect.dieMessage("a remote client holds one seat at a time")
@@ -249,7 +250,7 @@ const take = (screen: RemoteScreen): Client["take"] =>
 const clientOf = (screen: RemoteScreen): Client => {
   const disputes = { count: 0 }
   const clusters = screen.clusters.stream(() => [screen.cluster])
-  /** The room's newest view, if there is one yet. */
+  /** Enters a room and returns its latest view, if there is one yet. */
   const enter = (room: RoomId): ReadonlyArray<ShownView> => {
     if (room !== screen.session.room) screen.put({ _tag: "enter", room, player: null })
     return screen.session.views.shown === null ? [] : [screen.session.views.shown]
@@ -269,7 +270,7 @@ const clientOf = (screen: RemoteScreen): Client => {
           yield* Effect.timeoutOption(Stream.runHead(opened), openAgainMs)
         }
       }),
-    moderate: () => new ModerationError({ detail: "Who is in charge decides that at a node of the cluster." }),
+    moderate: () => new ModerationError({ detail: "Moderation is only possible on a node, not from a thin client." }),
     dispute: (room, seat, detail) =>
       Effect.suspend(() => {
         disputes.count++
@@ -285,7 +286,7 @@ const make = Effect.fnUntraced(function*(
 ): Effect.fn.Return<{ readonly client: Client; readonly game: AnyGame }, ServerListError, Scope.Scope | ServerList> {
   const servers = yield* ServerList
   const playing = yield* Deferred.make<AnyGame, ServerListError>()
-  const run = yield* runner("the places of servers")
+  const run = yield* runner("server list updates")
   const screen = new RemoteScreen({
     endpoint,
     told: (game) =>
@@ -297,13 +298,13 @@ const make = Effect.fnUntraced(function*(
       ),
     learn: (places) => void run(servers.learn(places))
   }, foresees)
-  yield* organ("what a server says", serve(endpoint, screen))
+  yield* organ("server connection", serve(endpoint, screen))
   const game = yield* Deferred.await(playing)
   screen.put({ _tag: "reads", codec: viewCodec(game) })
   return { client: clientOf(screen), game }
 })
 
-/** The client over any datagrams, a virtual machine's for one; `endpoint` takes nothing. */
+/** Like `layer`, on any datagram network, such as a virtual one. `endpoint` is only used to dial. */
 export const layerOn = (
   endpoint: Effect.Effect<UdpEndpoint.UdpEndpoint, ServerListError, Scope.Scope>,
   options: Omit<Options, "address">
@@ -314,8 +315,15 @@ export const layerOn = (
   }))
 
 /**
- * Is there as soon as a server has told what is played: whoever builds it waits for that as long as it takes. One client
- * watches one room at a time, and holds one seat.
+ * Provides `GameClient` and `CurrentGame`. Building the layer waits, without a timeout, until a server has said which
+ * game it runs. A client watches one room and holds one seat at a time.
+ *
+ * @example
+ * ```ts
+ * const client = GameClientRemote.layer({ address: "0.0.0.0", games: { [MyGame.name]: MyGame } }).pipe(
+ *   Layer.provide(ServerListUdp.layer({ address: "0.0.0.0", cluster: "lan" }))
+ * )
+ * ```
  */
 export const layer = ({ address, ...options }: Options) =>
   layerOn(
@@ -323,7 +331,7 @@ export const layer = ({ address, ...options }: Options) =>
       UdpEndpoint.make(datagrams, { address, port: 0, connected: false }))
       .pipe(
         Effect.mapError((error) =>
-          new ServerListError({ detail: `No UDP port is to be had at ${address}: ${error.message}.` })
+          new ServerListError({ detail: `Cannot bind a UDP port on ${address}: ${error.message}.` })
         )
       ),
     options

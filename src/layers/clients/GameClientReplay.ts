@@ -1,4 +1,7 @@
-/** `GameClient` with replays among its rooms, and `Replays`, which opens and steers them. All other rooms are those of the client below it. */
+/**
+ * Wraps a `GameClient` so that replays appear as rooms, and provides `Replays` to open and control them. All other
+ * rooms pass through to the wrapped client.
+ */
 import { Context, Effect, Layer, Stream } from "effect"
 import { Playback } from "../../core/replay/Playback.ts"
 import type { Sequel } from "../../core/replay/Sequel.ts"
@@ -10,7 +13,7 @@ import { organ, repeatedly } from "../../services/Organs.ts"
 import { Replays, type ReplaysService } from "../../services/Replays.ts"
 
 const showingsMax = 4
-/** Views are made so often, and no more time than that of some counts at once; in milliseconds. */
+/** The interval between replay frames, and the most that one frame may advance, in milliseconds. */
 const frameMs = 15
 const passedMsMax = 100
 
@@ -19,7 +22,9 @@ interface Stage {
   readonly listeners: Set<(shown: ShownView) => void>
 }
 
-/** What a game throws at a replay stops the replay, and not the node. */
+/**
+ * Sends the replay's view to its listeners. An exception from the game pauses the replay rather than crashing the node.
+ */
 const tell = ({ listeners, playback }: Stage, isNews: () => boolean = () => true): void => {
   try {
     const shown = isNews() ? playback.shown : null
@@ -62,7 +67,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
       })
     }
   })
-  yield* organ("the replays that are watched", repeatedly(isWatched.whenOpen(Effect.delay(frame, frameMs))))
+  yield* organ("replay playback", repeatedly(isWatched.whenOpen(Effect.delay(frame, frameMs))))
 
   const follow: Client["follow"] = (room, listener) =>
     !isShowing(room) ? live.follow(room, listener) : Effect.suspend(() => {

@@ -1,4 +1,4 @@
-/** Who comes while a match is on watches it, and plays from the next one on. */
+/** A player who joins during a match watches it, and plays from the next one. */
 import { Effect, Stream } from "effect"
 import { isOpen } from "../../core/Match.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
@@ -6,7 +6,7 @@ import { GameClient, SeatError } from "../../services/GameClient.ts"
 
 const isLate = (error: unknown): boolean => error instanceof SeatError && error.reason === "started"
 
-/** Plays; where that fails because of a match, `watching` is run, and it is tried again when the match is over. */
+/** Runs `play`. If that fails because a match has started, runs `watching` and retries when the match is over. */
 export const afterMatch = <A, E, R>(
   room: RoomId,
   play: Effect.Effect<A, E, R>,

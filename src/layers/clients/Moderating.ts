@@ -1,4 +1,4 @@
-/** How the people at a node who are in charge have their way: said to whoever hosts until the log shows it. */
+/** Sends a moderator's actions to the host, repeating each until the room's state shows it. */
 import { Duration, Effect } from "effect"
 import * as Moderation from "../../core/Moderation.ts"
 import type { TokenHash } from "../../protocol/Ids.ts"
@@ -6,10 +6,10 @@ import { type Client, ModerationError } from "../../services/GameClient.ts"
 import type { GameServer } from "../../services/GameServer.ts"
 import type { Replica } from "../../services/Replica.ts"
 
-/** Nobody hosts, or who hosts does not hear it. */
+/** How long to keep trying, in case there is no host or it is unreachable. */
 const withinMs = 5_000
 
-/** `moderator`: by which this node's people are in charge. `repeatMs`: how often a message is said again. */
+/** `moderator` is the hash of this node's moderator token. `repeatMs` is the cluster's base retry interval. */
 export const make = (
   replica: Pick<Replica["Type"], "state">,
   server: Pick<GameServer["Type"], "submit">,
@@ -19,10 +19,10 @@ export const make = (
   Effect.fnUntraced(
     function*(room, measure) {
       let state = yield* replica.state(room)
-      if (state === null) return yield* new ModerationError({ detail: "This room is not there any more." })
+      if (state === null) return yield* new ModerationError({ detail: "This room no longer exists." })
       if (moderator === null || state.moderation?.moderator !== moderator) {
         return yield* new ModerationError({
-          detail: "That is for who began this game to decide, at their own machine."
+          detail: "Only the person who started this game can do that, on their own machine."
         })
       }
       while (state !== null && !Moderation.holds(state, measure)) {
@@ -33,6 +33,6 @@ export const make = (
     },
     Effect.timeoutFail({
       duration: Duration.millis(withinMs),
-      onTimeout: () => new ModerationError({ detail: "Nobody hosts just now, or the player is gone: try again." })
+      onTimeout: () => new ModerationError({ detail: "There is no host at the moment, or the player has left. Try again." })
     })
   )

@@ -1,4 +1,4 @@
-/** All of a `GameClient` but its picture of the cluster: views from a replica, wishes to whoever orders events. */
+/** All of `GameClient` except the cluster view. Views come from a replica, and requests go to the host. */
 import { Duration, Effect, Option, Stream } from "effect"
 import type { Shown } from "../../core/replica/Folding.ts"
 import * as Room from "../../core/Room.ts"
@@ -12,7 +12,7 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import * as Moderating from "./Moderating.ts"
 import * as SeatsHeld from "./SeatsHeld.ts"
 
-/** A view with the state that it shows, which knows more than screens may (hashes of seat tokens). */
+/** A view together with its room state, which is private because clients must not see the hashes of seat tokens. */
 class LocalView implements ShownView {
   readonly #state: Room.RoomState
 
@@ -23,7 +23,7 @@ class LocalView implements ShownView {
   static readonly stateOf = (shown: ShownView): Room.RoomState | undefined => #state in shown ? shown.#state : undefined
 }
 
-/** `giveUpOrphans` is to be run about once a second. */
+/** Creates the client. The caller should run `giveUpOrphans` about once a second. */
 export const make = Effect.fnUntraced(
   function*(replica: SeatsHeld.Rooms, server: SeatsHeld.Wishes, nameOf: (peer: PeerId) => string) {
     const config = yield* ClusterConfig
@@ -32,7 +32,7 @@ export const make = Effect.fnUntraced(
     const { giveUpOrphans, take } = yield* SeatsHeld.make(replica, server, LocalView.stateOf)
     const disputes = { count: 0 }
 
-    /** Nothing where the game's rules throw: then its host ends the room. */
+    /** Maps states to views. Yields none if the game's rules throw, in which case the host ends the room. */
     const viewed = (): (shown: Shown) => Option.Option<ShownView> => {
       let previous: { readonly state: Room.RoomState; readonly view: RoomView } | undefined
       return Option.liftThrowable(({ epoch, state }: Shown) => {

@@ -1,9 +1,9 @@
 /**
- * The seat of a program that is no node, kept in a file while it plays: who is killed, and started anew, has it again.
+ * Saves a thin client's seat token in a file, so that it gets its seat back after being killed and restarted.
  *
- * Each process has a file of its own, which ends with its process id. Whoever starts takes over a file of the same player whose
- * process is gone, by renaming it: of two that start at once, one gets it. So two players of one machine never share a seat.
- * The system may give the id of a process that is gone to another one; so whoever holds a file also touches it now and then.
+ * Each process has its own file, named with its process id. On start, a process claims a file that belongs to the same
+ * player and a dead process by renaming it. The rename is atomic, so two processes never share a seat. Process ids can
+ * be reused, so the owner also touches its file periodically.
  */
 import { Clock, Effect, Either, Schedule, Schema, type Scope } from "effect"
 import { createHash } from "node:crypto"
@@ -16,12 +16,12 @@ import { periodic } from "../../services/Organs.ts"
 import * as OwnDirectory from "../identity/OwnDirectory.ts"
 import * as WholeFile from "../identity/WholeFile.ts"
 
-/** No room keeps a seat for so long: what is older is tidied away, in milliseconds. */
+/** Files older than this are deleted, since no room reserves a seat for so long. */
 const keptMs = 24 * 60 * 60 * 1_000
-/** How often a file is touched, and how old one is whose process is another one by now, in milliseconds. */
+/** How often a file is touched, and the age at which it counts as abandoned even if its process id is in use. */
 const touchEveryMs = 5_000
 const untouchedMs = 30_000
-/** A larger file is none of ours. */
+/** Larger files are not seat files. */
 const fileBytesMax = 4_096
 
 const Kept = Schema.parseJson(Schema.Struct({ hostless: Schema.Literal(1), token: SeatToken, profile: Profile }))
@@ -29,7 +29,7 @@ const decode = Schema.decodeUnknownEither(Kept)
 const fileName = /^seat-[0-9a-f]{16}-(\d{1,10})\.json$/
 
 const isRunning = (pid: number): boolean => {
-  // In a container every life of a program may have the same number.
+  // In a container, a restarted program often has the same process id.
   if (pid === process.pid) return false
   try {
     process.kill(pid, 0)
@@ -39,7 +39,7 @@ const isRunning = (pid: number): boolean => {
   }
 }
 
-/** Takes over the first file of this player that nobody uses; tells what it keeps. */
+/** Claims this player's first abandoned file, and returns its contents. */
 const takeOver = async (directory: string, prefix: string, own: string, nowMs: number): Promise<Player | null> => {
   for (const name of await Fs.readdir(directory)) {
     const pid = fileName.exec(name)?.[1]
@@ -55,16 +55,16 @@ const takeOver = async (directory: string, prefix: string, own: string, nowMs: n
         if (Either.isRight(kept)) return { token: kept.right.token, profile: kept.right.profile }
       }
     } catch {
-      // Somebody else has been faster.
+      // Another process claimed or deleted the file first.
     }
   }
   return null
 }
 
 /**
- * The seat that a player of this machine had when its program was killed, or else what `fresh` gives; kept in `directory`,
- * for this user's eyes only, until the scope closes. `whose` tells this player from others. Where nothing can be written
- * there, that is logged, and the seat is lost with the process.
+ * Returns the seat that this player held when its program was killed, or else the result of `fresh`. The seat is saved
+ * in `directory`, readable only by this user, until the scope closes. `whose` identifies the player. If the file cannot
+ * be written, a warning is logged and the seat will not survive the process.
  */
 export const hold = <E, R>(
   directory: string,
@@ -75,7 +75,7 @@ export const hold = <E, R>(
     const id = createHash("sha256").update(JSON.stringify([hostname(), ...whose])).digest("hex").slice(0, 16)
     const own = `seat-${id}-${process.pid}.json`
     const nowMs = yield* Clock.currentTimeMillis
-    const told = (why: string) => Effect.logWarning(`the seat is not kept should this program be killed: ${why}`)
+    const told = (why: string) => Effect.logWarning(`cannot save the seat, so it will be lost if this program is killed: ${why}`)
     const attempt = <A>(run: () => Promise<A>) =>
       Effect.tryPromise({ try: run, catch: (error) => error instanceof Error ? error.message : String(error) })
 
@@ -99,6 +99,6 @@ export const hold = <E, R>(
       Clock.currentTimeMillis,
       (ms) => attempt(() => Fs.utimes(path, ms / 1_000, ms / 1_000))
     )
-    yield* periodic("the sign that a seat is held", Schedule.spaced(touchEveryMs), Effect.ignore(touch))
+    yield* periodic("seat file refresh", Schedule.spaced(touchEveryMs), Effect.ignore(touch))
     return player
   })

@@ -1,6 +1,6 @@
 /**
- * The seats of this node's players: asked for until the log shows them, kept in sight, and given up when nobody plays them
- * any more. What is wanted of a seat, core/screen/HeldSeat decides.
+ * Holds seats for this node's players: requests each seat until the log shows it, monitors it, and gives it up when its
+ * player leaves. The decisions are made in `core/screen/HeldSeat`.
  */
 import { Clock, Deferred, Duration, Effect, Scope, Stream, SubscriptionRef } from "effect"
 import { createHash } from "node:crypto"
@@ -15,9 +15,11 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, every, organ } from "../../services/Organs.ts"
 import type { Replica } from "../../services/Replica.ts"
 
-/** Where seats are seen, and where they are asked for: at a node, or at a gateway. */
+/** Read access to rooms, on a node or a gateway. */
 export interface Rooms extends Omit<Replica["Type"], "counters" | "reigns"> {
-  /** Of the notices at least those of rooms' ends, where the others are many: every seat listens to these. */
+  /**
+   * A stream with at least the notices of rooms ending. Provide it if `notices` is busy, because every seat subscribes.
+   */
   readonly ends?: Replica["Type"]["notices"]
 }
 export interface Wishes extends Pick<GameServer["Type"], "submit"> {
@@ -26,7 +28,7 @@ export interface Wishes extends Pick<GameServer["Type"], "submit"> {
   >
 }
 
-/** What a room keeps of a seat token. */
+/** Hashes a seat token. Rooms store only the hash. */
 export const hashToken = (token: SeatToken): TokenHash => createHash("sha256").update(token).digest("hex") as TokenHash
 
 const standingAt = (self: PeerId, record: SeatRecord | undefined): HeldSeats.Standing => {
@@ -35,28 +37,28 @@ const standingAt = (self: PeerId, record: SeatRecord | undefined): HeldSeats.Sta
   return { _tag: awaySince !== null ? "away" : node === self ? "here" : "elsewhere", seat }
 }
 
-/** What the room has of the token. */
+/** The room's seat record for a token. */
 const recordIn = (replica: Rooms, room: RoomId, tokenHash: TokenHash) => {
   const state = replica.now(room)
   return state?.ended === false ? state.seats.find((one) => one.tokenHash === tokenHash) : undefined
 }
 
-interface Around {
+interface SeatDeps {
   readonly config: ClusterConfig["Type"]
   readonly peerId: PeerId
   readonly replica: Rooms
   readonly server: Wishes
   readonly refused: Refused
   readonly layerScope: Scope.Scope
-  /** How many hold a seat here, by token. */
+  /** The number of local holders of each token. */
   readonly holders: Map<TokenHash, number>
-  /** For each seat that is held here: what is to be done about it now. */
+  /** One function per held seat, which checks the seat and takes any action that is needed. */
   readonly looks: Set<() => Effect.Effect<void>>
-  /** What a view of this node shows. */
+  /** The room state behind one of this node's views. */
   readonly stateOf: (shown: ShownView) => Room.RoomState | undefined
 }
 
-/** Fails when the room ends though people play there. */
+/** Fails when the room is ended while it still has players. */
 const untilEnd = (replica: Rooms, room: RoomId): Effect.Effect<never, SeatError> =>
   (replica.ends ?? replica.notices).pipe(
     Stream.filter((notice) => notice._tag === "ended"),
@@ -68,11 +70,11 @@ const untilEnd = (replica: Rooms, room: RoomId): Effect.Effect<never, SeatError>
 /** Fails when the host refuses this token a seat of the room. */
 type Refused = (room: RoomId, tokenHash: TokenHash) => Effect.Effect<never, SeatError>
 
-/** A thousand screens may ask at once: each refusal is told to the one that it is for, and to no other. */
+/** Routes each refusal to the one request that it concerns, since a thousand clients may be asking at once. */
 const refusals = Effect.fnUntraced(function*({ refusals }: Wishes) {
   const waiting = new Map<string, Set<(error: SeatError) => void>>()
   yield* organ(
-    "the refusals of seats",
+    "seat refusal router",
     Stream.runForEach(refusals, ({ reason, room, tokenHash }) =>
       Effect.sync(() => {
         for (const tell of Array.from(waiting.get(`${tokenHash} ${room}`) ?? [])) tell(new SeatError({ reason }))
@@ -92,9 +94,9 @@ const refusals = Effect.fnUntraced(function*({ refusals }: Wishes) {
   return refused
 })
 
-const take = (around: Around): Client["take"] =>
+const take = (deps: SeatDeps): Client["take"] =>
   Effect.fnUntraced(function*(room, player) {
-    const { config, holders, layerScope, looks, peerId, replica, server, stateOf } = around
+    const { config, holders, layerScope, looks, peerId, replica, server, stateOf } = deps
     const tokenHash = hashToken(player.token)
     const record = Effect.sync(() => recordIn(replica, room, tokenHash))
     const standing = () => standingAt(peerId, recordIn(replica, room, tokenHash))
@@ -110,7 +112,7 @@ const take = (around: Around): Client["take"] =>
       profile: player.profile,
       node: peerId
     }))
-    // By the log, since the number may be another player's where another side of a split goes on.
+    // Look the seat number up in the log: after a network split heals, the old number may belong to another player.
     const quit = (why: "away" | "leave") =>
       Effect.flatMap(record, (found) =>
         found?.node !== peerId
@@ -126,20 +128,20 @@ const take = (around: Around): Client["take"] =>
         ? quit("away")
         : SubscriptionRef.set(told, held.seat)
     }
-    // A node that was out of sight finds its seats away or gone, and takes them again at once.
+    // A node that was cut off finds its seats marked away or removed, and takes them again at once.
     const look = () => heed(HeldSeats.look(held, standing(), 0, 0))
 
-    /** Asks until the log shows the seat; every `repeatMs`, since hosts come and go. */
+    /** Repeats the request until the log shows the seat, because the host may change in the meantime. */
     const acquire = Effect.gen(function*() {
       while (true) {
         yield* look()
-        // Where this node hosts, the seat is there at once.
+        // If this node is the host, the seat is granted immediately.
         if (held.seat === null && standing()._tag === "here") yield* look()
         if (held.seat !== null) return held.seat
         yield* Effect.sleep(Duration.millis(config.repeatMs / 4))
       }
     })
-    const refused = Effect.raceFirst(around.refused(room, tokenHash), untilEnd(replica, room))
+    const refused = Effect.raceFirst(deps.refused(room, tokenHash), untilEnd(replica, room))
     const seat = yield* Effect.interruptible(Effect.raceFirst(refused, acquire))
     yield* Effect.addFinalizer(() => Effect.sync(() => looks.delete(look)))
     looks.add(look)
@@ -148,8 +150,9 @@ const take = (around: Around): Client["take"] =>
         held = HeldSeats.refused(held, standing())
         return held.end === "gone" ? Deferred.fail(gone, error) : Effect.void
       }))
-    yield* organ("the refusals of a seat", Effect.forever(lookAtRefusal))
-    // In a match everybody waits for who is away: whoever comes back soon, here or at another node, never was.
+    yield* organ("seat refusal watcher", Effect.forever(lookAtRefusal))
+    // An absent player pauses a match, so report the absence only if the player does not return soon, here or
+    // elsewhere.
     const unlessBack = Effect.suspend(() => holders.has(tokenHash) ? Effect.void : quit("away"))
     const goAway = Effect.flatMap(replica.state(room), (state) =>
       held.end === "left"
@@ -158,7 +161,7 @@ const take = (around: Around): Client["take"] =>
         ? quit("away")
         : Scope.extend(
           errand(
-            "a seat's going away",
+            "delayed seat release",
             Effect.zipRight(Effect.sleep(Duration.millis(config.freezeAfterMs)), unlessBack)
           ),
           layerScope
@@ -204,31 +207,33 @@ const take = (around: Around): Client["take"] =>
     } satisfies HeldSeat
   })
 
-/** `stateOf`: what a view of this node shows. */
+/** `stateOf` returns the room state behind one of this node's views. */
 export const make = Effect.fnUntraced(
   function*(replica: Rooms, server: Wishes, stateOf: (shown: ShownView) => Room.RoomState | undefined) {
     const config = yield* ClusterConfig
     const { peerId } = yield* NodeIdentity
     const layerScope = yield* Effect.scope
     const refused = yield* refusals(server)
-    /** How many hold a seat here, by token. */
+    /** The number of local holders of each token. */
     const holders = new Map<TokenHash, number>()
-    /** Seats that are this node's by the log, though nobody plays them here, and since when. */
+    /**
+     * Seats that the log assigns to this node but that have no local player, with the time when each was first noticed.
+     */
     const orphans = new Map<TokenHash, number>()
 
-    const looks: Around["looks"] = new Set()
+    const looks: SeatDeps["looks"] = new Set()
     const lookAtAll = Effect.gen(function*() {
       for (const look of looks) {
         const wanted = look()
-        // Of a thousand seats nearly all want nothing.
+        // Skip the yield for the usual case: nearly all seats need no action.
         if (wanted !== Effect.void) yield* wanted
       }
     })
-    yield* organ("the look at seats", every(config.repeatMs, lookAtAll))
+    yield* organ("seat monitor", every(config.repeatMs, lookAtAll))
 
     /**
-     * That a player has left is said once, and is lost where nobody hosts just then, or where the log of another side of a
-     * split goes on; then the seat would stay this node's, and its player be heard at no other.
+     * Releases seats that have no player. A player's departure is sent only once, so it can be lost in a failover or
+     * when a network split heals. The seat would then stay with this node, and its player could not use another.
      */
     const giveUpOrphans = Effect.gen(function*() {
       const nowMs = yield* Clock.currentTimeMillis

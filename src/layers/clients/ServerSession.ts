@@ -1,6 +1,6 @@
 /**
- * A thin client's connection to one server, until it ends: the same messages as between a page and its node. What must not
- * be missed goes by the stream, views and inputs by the newest-wins channel.
+ * A thin client's connection to one server, with the same messages as between a page and its node. Views and inputs use
+ * the newest-wins channel, and everything else the reliable stream.
  */
 import { Effect } from "effect"
 import * as KeepAlive from "../../core/screen/KeepAlive.ts"
@@ -11,28 +11,28 @@ import type { Place } from "../../services/Discovery.ts"
 import type { UdpConnection } from "../udp/UdpConnection.ts"
 import type { UdpEndpoint } from "../udp/UdpEndpoint.ts"
 
-/** The key of the newest-wins channel that inputs go by. */
+/** The key of the newest-wins channel that carries inputs. */
 const inputsKey = 1
 
 const times: KeepAlive.Times = { openMsMax: 700, silentMsMax: 400, pingEveryMs: 100, lookEveryMs: 50, stalledMs: 150 }
 
-/** A connection that is there. */
+/** An open connection. */
 export interface ServerSession {
   readonly send: (message: ScreenMessage) => void
-  /** Does not ask any more, so that the server thinks that nobody is there; or asks again. */
+  /** Stops or resumes pings. Without them, the server treats the player as absent. */
   readonly hush: (isQuiet: boolean) => void
-  /** Is of no use. */
+  /** Abandons the connection. */
   readonly close: (why: string) => void
 }
 
 export interface SessionEvents {
   readonly opened: (session: ServerSession) => void
   readonly message: (message: FromNode) => void
-  /** The number of the newest view that has come. */
+  /** The number of the latest view received. */
   readonly holds: () => number | null
 }
 
-/** Runs until the connection has ended; tells why. */
+/** Runs until the connection ends, and returns the reason. */
 export const run = (
   endpoint: UdpEndpoint,
   place: Place,
@@ -56,7 +56,7 @@ export const run = (
     }
     const send = (said: ScreenMessage): void => {
       if (connection === null) return
-      // Each says all that is not acknowledged yet.
+      // Each inputs message repeats all unacknowledged inputs, so only the newest matters.
       if (said._tag === "inputs" && connection.post(inputsKey, encodeBody(said, "msgpack"))) return
       connection.write(encodeFrame(said, "msgpack"))
     }
@@ -81,7 +81,7 @@ export const run = (
           try {
             for (const body of splitter.push(chunk)) take(body)
           } catch (cause) {
-            end(`it makes no sense: ${String(cause)}`)
+            end(`invalid data from the server: ${String(cause)}`)
           }
         },
         message: (_key, body) => take(body),
@@ -99,7 +99,7 @@ export const run = (
     }, end)
     look()
     return Effect.sync(() => {
-      // What was said last is still sent.
+      // Close gracefully, so that the last messages are still sent.
       isOver = true
       giveUp()
       connection?.end()

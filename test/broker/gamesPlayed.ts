@@ -64,7 +64,7 @@ const away = async (server: BrokerServer, nodes: ReadonlyArray<RealNode>, ms: nu
   await Effect.runPromise(server.kill)
   await eventually(
     "everybody to notice",
-    async () => nodes.every(({ stderr }) => stderr.includes("the broker is away")) || null
+    async () => nodes.every(({ stderr }) => stderr.includes("the broker is unavailable")) || null
   )
   let stopped = await untilAll("the statuses", nodes, () => true)
   // What was on its way when the last one noticed has come by then.

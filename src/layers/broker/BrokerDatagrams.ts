@@ -1,4 +1,4 @@
-/** Datagram sockets whose network is a broker: each is a subject that no other process subscribes to. */
+/** Datagram sockets on top of a broker. Each socket is a subject that no other process subscribes to. */
 import { Effect, type Scope } from "effect"
 import { createHmac, randomBytes, randomInt } from "node:crypto"
 import { BrokerError, type BrokerService } from "../../services/Broker.ts"
@@ -6,17 +6,17 @@ import type { Place } from "../../services/Discovery.ts"
 import { runner } from "../../services/Organs.ts"
 import type { Datagrams, DatagramSocket, SocketEvents } from "../udp/Datagrams.ts"
 
-/** Ports are names here; those below belong to whoever asks for one by number. */
+/** A port is only part of a subject's name. Random ports start here, leaving lower ones for explicit requests. */
 const portLeast = 1_024
 const portMax = 65_535
-/** So many ports are tried at random before that is given up. */
+/** How many random ports to try before giving up. */
 const attemptsMax = 16
 
 const prefix = "hostless.link."
 
 const subjectOf = ({ address, port }: Place): string => `${prefix}${address.replaceAll(".", "-")}.${port}`
 
-/** Null where it is no such subject. */
+/** Parses a socket's subject. Returns null for any other subject. */
 const placeOf = (subject: string): Place | null => {
   const found = /^hostless\.link\.(\d{1,3}-\d{1,3}-\d{1,3}-\d{1,3})\.(\d{1,5})$/.exec(subject)
   return found === null ? null : { address: found[1]!.replaceAll("-", "."), port: Number(found[2]) }
@@ -71,7 +71,7 @@ class BrokerSocket implements DatagramSocket {
 const taken = (port: number): NodeJS.ErrnoException =>
   Object.assign(new Error(`port ${port} is taken`), { code: "EADDRINUSE" })
 
-/** A place whose subject nobody has. */
+/** Finds an address and port whose subject has no subscriber. */
 const free = Effect.fnUntraced(function*(broker: BrokerService, { address, port }: Place) {
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
     const place = { address, port: port === 0 ? randomInt(portLeast, portMax + 1) : port }
@@ -81,11 +81,11 @@ const free = Effect.fnUntraced(function*(broker: BrokerService, { address, port 
   return yield* Effect.fail(taken(port))
 })
 
-/** Sockets for as long as the scope is open. Their time stands still while the broker is away. */
+/** Creates the socket factory, valid until the scope closes. Its clock is paused while the broker is unavailable. */
 export const make = Effect.fnUntraced(function*(
   broker: BrokerService
 ): Effect.fn.Return<Datagrams, never, Scope.Scope> {
-  const run = yield* runner("sockets over the broker")
+  const run = yield* runner("broker sockets")
   const key = randomBytes(32)
   const soon = (callback: () => void) => void setImmediate(callback)
   const bind: Datagrams["bind"] = (place, events, done) => {

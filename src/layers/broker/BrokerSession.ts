@@ -1,9 +1,10 @@
 /**
- * `Broker` and `Medium` over any driver: connects, and connects anew; makes subscriptions again; tells whether the broker
- * is there.
+ * Implements `Broker` and `Medium` over any driver. It connects, reconnects, restores subscriptions and tracks whether
+ * the broker is available.
  *
- * It is there while it gives back what this node sends to itself. When it is back, nodes return one after the other:
- * until they have had the time to, nobody is suspected, and a subject without a subscriber means nothing.
+ * The broker counts as available while it delivers the echoes that this node sends to itself. After an outage, nodes
+ * reconnect at different times, so there is a grace period in which no peer is suspected and missing subscribers are
+ * ignored.
  */
 import { Context, Deferred, Duration, Effect, Layer, Ref, Schedule, type Scope } from "effect"
 import { randomUUID } from "node:crypto"
@@ -14,23 +15,23 @@ import { attempt } from "../sockets/Guarded.ts"
 import { type BrokerDriver, type DriverConnection, type DriverEvents, lost } from "./BrokerDriver.ts"
 import { HeldTimers } from "./HeldTimers.ts"
 
-/** How often this node sends to itself, and how many of those in a row may not come back. */
+/** The interval between echoes, and how many in a row may be lost before the broker counts as unavailable. */
 const echoEveryMs = 30
 const unechoedMax = 5
-/** After so many the connection is taken for dead, and made anew. */
+/** After this many lost echoes the connection is closed and reopened. */
 const unechoedDead = 100
-/** How long the others have to come back, too, in milliseconds: after a lost connection, and after mere silence. */
+/** The grace period in milliseconds: after a lost connection, and after an outage that left the connection open. */
 export const settleMs = 600
 const silenceSettleMs = 60
-/** While it is silent, so many datagrams go all the same: others may hear what this node does not. */
+/** How many datagrams are still sent while the broker is silent, since other nodes may still be receiving. */
 const silentMax = 64
-/** The pauses between two attempts to connect, in milliseconds; long ones where the broker answers but refuses. */
+/** The delay between connection attempts, in milliseconds. It is longer if the broker answers but refuses. */
 const retryMs = 100
 const refusedRetryMs = 2_000
 
 const echo = Uint8Array.of(0)
 
-/** Everything of it but connecting. Synchronous. */
+/** The session's state, apart from connecting. Synchronous. */
 class Session {
   connection: DriverConnection | null = null
   readonly subscriptions = new Map<string, { readonly taker: SubjectTaker }>()
@@ -67,7 +68,7 @@ class Session {
     this.connection?.publish(to, datagram, from)
   }
 
-  /** The connection stands, and all subscriptions with it. */
+  /** Call when a connection is up and all subscriptions have been restored. */
   connected(connection: DriverConnection): void {
     this.connection = connection
     this.unechoed = 0
@@ -80,12 +81,12 @@ class Session {
     this.go(detail)
   }
 
-  /** Sends to itself. True: the connection is of no use any more. */
+  /** Sends an echo. Returns true if the connection should be considered dead. */
   beat(): boolean {
     if (this.connection === null) return false
     this.unechoed += 1
     this.connection.publish(this.ownSubject, echo, this.ownSubject)
-    if (this.unechoed === unechoedMax + 1) this.go("it gives nothing back")
+    if (this.unechoed === unechoedMax + 1) this.go("no response from the broker")
     return this.unechoed > unechoedDead
   }
 
@@ -125,36 +126,37 @@ class Session {
     this.sentInSilence = 0
     this.latch.unsafeClose()
     this.timers.hold()
-    this.log(Effect.logWarning("the broker is away: everybody waits for it", { broker: this.name, detail }))
+    this.log(Effect.logWarning("the broker is unavailable; waiting for it", { broker: this.name, detail }))
   }
 }
 
 /**
- * The driver's connection, but what its library throws at once ends nobody: a datagram is lost, as any may be, and who asked
- * for more asks again. It is told once, since it may be so with every datagram.
+ * Wraps a driver's connection so that an exception from its library cannot crash the node. A failed publish counts as a
+ * lost datagram, and a failed request is retried. Each distinct error is logged once, since it may recur on every
+ * datagram.
  */
-const careful = (
+const guarded = (
   { isTaken, publish, subscribe, unsubscribe }: DriverConnection,
   { log, name }: Pick<Session, "log" | "name">
 ): DriverConnection => {
-  const told = new Set<string>()
-  const tell = (thrown: unknown): string => {
+  const logged = new Set<string>()
+  const report = (thrown: unknown): string => {
     const detail = thrown instanceof Error ? thrown.message : String(thrown)
-    if (!told.has(detail)) {
-      log(Effect.logWarning("the broker's library does not do what it is asked for", { broker: name, detail }))
+    if (!logged.has(detail)) {
+      log(Effect.logWarning("the broker's client library threw an exception", { broker: name, detail }))
     }
-    told.add(detail)
+    logged.add(detail)
     return detail
   }
   const attempt = (run: () => void): void => {
     try {
       run()
     } catch (thrown) {
-      tell(thrown)
+      report(thrown)
     }
   }
   const ask = <A>(run: () => Effect.Effect<A, BrokerError>): Effect.Effect<A, BrokerError> =>
-    Effect.catchAllDefect(Effect.suspend(run), (thrown) => Effect.suspend(() => lost(`${name}: ${tell(thrown)}.`)))
+    Effect.catchAllDefect(Effect.suspend(run), (thrown) => Effect.suspend(() => lost(`${name}: ${report(thrown)}.`)))
   return {
     publish: (to, datagram, from) => attempt(() => publish(to, datagram, from)),
     unsubscribe: (subject) => attempt(() => unsubscribe(subject)),
@@ -166,21 +168,21 @@ const careful = (
 const isFinal = ({ reason }: BrokerError): boolean =>
   reason === "refused" || reason === "forbidden" || reason === "missing"
 
-/** One connection, from its beginning to its end. */
+/** Runs one connection until it ends. */
 const once = (driver: BrokerDriver, session: Session, stands: Effect.Effect<void>) =>
   Effect.scoped(Effect.gen(function*() {
     const over = yield* Deferred.make<never, BrokerError>()
     let isOver = false
     yield* Effect.addFinalizer(() => Effect.sync(() => isOver = true))
     const events = session.events((error) => {
-      // It says so once, and not when the next one stands.
+      // Ignore repeated or late reports, which would otherwise affect the next connection.
       if (isOver) return
       isOver = true
-      // At once: what waits for a connection that stands must not go on with this one while it closes.
+      // Mark it disconnected immediately, so that waiting requests do not use it while it closes.
       session.disconnected(error.detail)
       Deferred.unsafeDone(over, Effect.fail(error))
     })
-    const connection = careful(yield* driver.connect(events), session)
+    const connection = guarded(yield* driver.connect(events), session)
     yield* connection.subscribe(session.ownSubject)
     yield* Effect.forEach(session.subscriptions.keys(), (subject) => connection.subscribe(subject), {
       concurrency: "unbounded",
@@ -190,26 +192,28 @@ const once = (driver: BrokerDriver, session: Session, stands: Effect.Effect<void
     yield* stands
     const beats = Effect.gen(function*() {
       while (!session.beat()) yield* Effect.sleep(Duration.millis(echoEveryMs))
-      return yield* lost("it gives nothing back")
+      return yield* lost("no response from the broker")
     })
     yield* Effect.raceFirst(Deferred.await(over), beats)
   })).pipe(
     Effect.tapError((error) => Effect.sync(() => session.disconnected(error.detail)))
   )
 
-/** Connects on and on. The first connection's refusal is told to `first`, and ends it. */
+/**
+ * Reconnects forever. If the broker refuses the node before its first connection, `first` fails and the attempts stop.
+ */
 const keepConnected = Effect.fnUntraced(function*(
   driver: BrokerDriver,
   session: Session,
   first: Deferred.Deferred<void, BrokerError>
 ) {
-  const told = yield* Ref.make("")
-  const stands = Effect.asVoid(Effect.zipRight(Ref.set(told, ""), Deferred.succeed(first, undefined)))
+  const logged = yield* Ref.make("")
+  const stands = Effect.asVoid(Effect.zipRight(Ref.set(logged, ""), Deferred.succeed(first, undefined)))
   while (true) {
     const error = yield* Effect.flip(once(driver, session, stands))
-    // Then there is no session, and nothing that would have to live.
+    // The layer fails. The fiber must not end too, or that would be reported as a crash.
     if (isFinal(error) && (yield* Deferred.fail(first, error))) return yield* Effect.never
-    if ((yield* Ref.getAndSet(told, error.detail)) !== error.detail && error.reason !== "lost") {
+    if ((yield* Ref.getAndSet(logged, error.detail)) !== error.detail && error.reason !== "lost") {
       yield* Effect.logWarning(`waiting for the broker: ${error.detail}`, { broker: driver.name })
     }
     yield* Effect.sleep(Duration.millis(isFinal(error) ? refusedRetryMs : retryMs))
@@ -217,7 +221,7 @@ const keepConnected = Effect.fnUntraced(function*(
 })
 
 const serviceOf = (session: Session): BrokerService => {
-  /** On the connection that stands; again on the next where it ends meanwhile. */
+  /** Runs a request on the current connection, and retries on the next one if the connection is lost. */
   const onConnection = <A>(ask: (connection: DriverConnection) => Effect.Effect<A, BrokerError>) => {
     const attempt: Effect.Effect<A, BrokerError> = Effect.zipRight(
       session.latch.await,
@@ -225,7 +229,7 @@ const serviceOf = (session: Session): BrokerService => {
         session.connection === null ? Effect.fail(lost(`${session.name} went away.`)) : ask(session.connection)
       )
     )
-    // Without a pause it would never let this process hear that the connection is over.
+    // Retrying without a delay would starve the event loop, so the disconnect would never be processed.
     return Effect.retry(attempt, { while: ({ reason }) => reason === "lost", schedule: Schedule.spaced(retryMs) })
   }
   return {
@@ -251,21 +255,24 @@ const serviceOf = (session: Session): BrokerService => {
   }
 }
 
-/** A session for as long as the scope is open; it stands when this returns. BrokerError where it is refused at first. */
+/**
+ * Opens a session that lasts until the scope closes. It returns once connected, or fails with `BrokerError` if the
+ * broker refuses the first connection.
+ */
 export const make = Effect.fnUntraced(function*(
   driver: BrokerDriver
 ): Effect.fn.Return<{ readonly broker: BrokerService; readonly medium: MediumService }, BrokerError, Scope.Scope> {
-  const run = yield* runner("what the broker brings")
+  const run = yield* runner("broker events")
   const session = new Session(driver.name, (effect) => run(effect))
   yield* Effect.addFinalizer(() => Effect.sync(() => session.timers.close()))
   const first = yield* Deferred.make<void, BrokerError>()
-  yield* organ("the session with the broker", keepConnected(driver, session, first))
+  yield* organ("broker session", keepConnected(driver, session, first))
   yield* Deferred.await(first)
   const away = (): string | null => session.isAway ? driver.name : null
   return { broker: serviceOf(session), medium: { away, there: session.latch.await } }
 })
 
-/** The broker of a driver, and whether it is there. */
+/** Provides `Broker` over a driver, along with the `Medium` that reports whether the broker is available. */
 export const layer = (driver: BrokerDriver): Layer.Layer<Broker, BrokerError> =>
   Layer.scopedContext(
     Effect.map(make(driver), ({ broker, medium }) => Context.make(Broker, broker).pipe(Context.add(Medium, medium)))

@@ -1,4 +1,4 @@
-/** The broker of an address, whichever it is. */
+/** Connects to a broker by URL, choosing the AMQP or NATS driver. */
 import { Layer } from "effect"
 import { type Broker, BrokerError } from "../../services/Broker.ts"
 import * as BrokerAmqp from "./BrokerAmqp.ts"
@@ -7,17 +7,27 @@ import { type BrokerUrl, parse } from "./BrokerUrl.ts"
 
 const brokers = { amqp: BrokerAmqp, nats: BrokerNats }
 
-/** The broker at an address; BrokerError where it refuses this node. Waits for one that is not there yet. */
+/**
+ * Provides `Broker` for a parsed URL. Waits until the broker is reachable, and fails with `BrokerError` if it refuses
+ * this node or its client library is not installed.
+ */
 export const layer = (url: BrokerUrl): Layer.Layer<Broker, BrokerError> => brokers[url.protocol].layer(url)
 
-/** The same for the text of an address, which is no broker's where this fails. */
+/**
+ * Like `layer`, for a URL string. Also fails with `BrokerError` if the URL is invalid.
+ *
+ * @example
+ * ```ts
+ * const broker = BrokerTransport.layerOf("nats://localhost:4222")
+ * ```
+ */
 export const layerOf = (text: string): Layer.Layer<Broker, BrokerError> => {
   const url = parse(text)
   return url === null
     ? Layer.fail(
       new BrokerError({
         reason: "unreachable",
-        detail: "That is no broker's address. "
+        detail: "Invalid broker URL. "
           + "Write amqp://user:password@host:port/vhost or nats://user:password@host:port."
       })
     )

@@ -1,4 +1,7 @@
-/** Discovery through a broker: everybody hears what is sent to one subject; answers go to a subject of each node's own. */
+/**
+ * Discovery through a broker. Announcements go to one subject that all nodes subscribe to, and answers to each node's
+ * own.
+ */
 import { Effect, Layer } from "effect"
 import { randomUUID } from "node:crypto"
 import { Broker } from "../../services/Broker.ts"
@@ -6,11 +9,11 @@ import { Discovery, DiscoveryError } from "../../services/Discovery.ts"
 import * as DiscoveryCore from "../discovery/DiscoveryCore.ts"
 import { freshMac } from "../udp/DatagramsDgram.ts"
 
-/** Where nodes call each other, whatever they play. */
+/** The subject for announcements, shared by all clusters and games. */
 const everybody = "hostless.calls"
 
 export interface Options {
-  /** This node's address, as others know it: from 127.x.y.z only nodes at such addresses are found. */
+  /** The address that this node announces. Nodes with a loopback address (127.x.y.z) find only each other. */
   readonly address: string
 }
 
@@ -44,11 +47,11 @@ const make = Effect.fnUntraced(function*({ address }: Options) {
     )
     yield* Effect.acquireRelease(subscribed, (end) => Effect.sync(end))
   }
-  // Whoever is back is heard of at once, too.
+  // Announce again as soon as the broker is back.
   yield* Effect.acquireRelease(Effect.sync(() => broker.onReturn(call)), (end) => Effect.sync(end))
   return core.service
 })
 
-/** DiscoveryError where the broker does not let this node call or hear. */
+/** Provides `Discovery` through the broker. Fails with `DiscoveryError` if the broker refuses its subscriptions. */
 export const layer = (options: Options): Layer.Layer<Discovery, DiscoveryError, Broker | DiscoveryCore.Needs> =>
   Layer.scoped(Discovery, make(options))

@@ -1,4 +1,4 @@
-/** Time that can be made to stand still: what is due meanwhile waits until it goes on. */
+/** A clock and timers that can be paused. Timers that expire during a pause fire when it ends. It starts paused. */
 export class HeldTimers {
   private readonly timers = new Set<NodeJS.Timeout>()
   private due: Array<() => void> = []
@@ -6,12 +6,12 @@ export class HeldTimers {
   private lostMs = 0
   private isClosed = false
 
-  /** Monotonic. */
+  /** Monotonic time, excluding pauses. */
   nowMs(): number {
     return (this.heldSinceMs ?? performance.now()) - this.lostMs
   }
 
-  /** Calls back after so long, or later; never once it is closed. */
+  /** Calls `run` after at least `ms`, unless the timers have been closed. */
   after(ms: number, run: () => void): void {
     if (this.isClosed) return
     const timer = setTimeout(() => {

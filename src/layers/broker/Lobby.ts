@@ -1,6 +1,6 @@
 /**
- * A lobby, and being in one, through a broker. Nothing is kept: members say which id they hold, so a lobby that is started
- * anew gives nobody another, and whoever comes before it waits.
+ * Runs or joins a lobby through a broker. The lobby stores nothing: members keep reporting their own ids, so a
+ * restarted lobby gives everyone the same id as before. A member that starts before the lobby waits for it.
  */
 import { Effect, Schedule, type Scope, type Stream } from "effect"
 import { createHash, randomUUID } from "node:crypto"
@@ -11,13 +11,13 @@ import { Broker, type BrokerError } from "../../services/Broker.ts"
 import { periodic } from "../../services/Organs.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 
-/** How often a member says that it is here, and a lobby who is. */
+/** How often members send a heartbeat, and the lobby its member list. */
 const everyMs = 300
 
 const hereOf = jsonReader(Here, lobbyBytesMax)
 const listOf = jsonReader(LobbyList, lobbyBytesMax)
 
-/** Whatever a cluster is called, a subject is a word. */
+/** The cluster name is hashed, because it may contain characters that are invalid in a subject. */
 const subjectOf = (what: "here" | "list", cluster: string): string =>
   `hostless.lobby.${createHash("sha256").update(cluster).digest("hex").slice(0, 16)}.${what}`
 
@@ -36,13 +36,13 @@ export interface LobbyOptions {
   readonly seats: number
 }
 
-/** Runs a lobby in scope: its list, whenever it changes. */
+/** Runs a lobby until the scope closes. Returns a stream that emits the member list on every change. */
 export const run = Effect.fnUntraced(function*(
   { cluster, seats }: LobbyOptions
 ): Effect.fn.Return<Stream.Stream<ReadonlyArray<LobbyMember>>, BrokerError, Scope.Scope | Broker> {
   const broker = yield* Broker
   const book = new LobbyBook(seats, broker.nowMs())
-  const changes = new Subscribers<ReadonlyArray<LobbyMember>>("the lobby's list", 64, "sliding")
+  const changes = new Subscribers<ReadonlyArray<LobbyMember>>("lobby list", 64, "sliding")
   const subject = subjectOf("list", cluster)
   const tell = (): void => broker.publish(subject, encode({ _tag: "list", cluster, members: book.list() }), subject)
   const changed = (): void => {
@@ -54,26 +54,29 @@ export const run = Effect.fnUntraced(function*(
     if (here !== null && here.cluster === cluster && book.hear(here, broker.nowMs())) changed()
   })
   yield* periodic(
-    "the lobby's list",
+    "lobby list",
     Schedule.spaced(everyMs),
     Effect.sync(() => book.expire(broker.nowMs()) ? changed() : tell())
   )
   return changes.stream(() => [book.list()])
 })
 
-/** What a member knows: its own place, and everybody's. */
+/** What the lobby reports to a member: its own place, and the list of all members. */
 export interface Told {
   readonly place: LobbyPlace
   readonly members: ReadonlyArray<LobbyMember>
 }
 
-/** Is in a lobby in scope; what it is told, as soon as it has a place, and whenever that changes. */
+/**
+ * Joins a lobby until the scope closes. Returns a stream that emits once the member has a place, and then on every
+ * change.
+ */
 export const join = Effect.fnUntraced(function*(
   { cluster, name }: { readonly cluster: string; readonly name: string }
 ): Effect.fn.Return<Stream.Stream<Told>, BrokerError, Scope.Scope | Broker> {
   const broker = yield* Broker
   const key = randomUUID()
-  const changes = new Subscribers<Told>("a member's place", 64, "sliding")
+  const changes = new Subscribers<Told>("lobby place", 64, "sliding")
   let told: Told | null = null
   let writtenAt = ""
   const subject = subjectOf("here", cluster)
@@ -89,6 +92,6 @@ export const join = Effect.fnUntraced(function*(
     changes.publish(told)
   })
   yield* Effect.acquireRelease(Effect.sync(() => say(false)), () => Effect.sync(() => say(true)))
-  yield* periodic("a member's word to the lobby", Schedule.spaced(everyMs), Effect.sync(() => say(false)))
+  yield* periodic("lobby heartbeat", Schedule.spaced(everyMs), Effect.sync(() => say(false)))
   return changes.stream(() => told === null ? [] : [told])
 })

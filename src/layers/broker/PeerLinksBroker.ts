@@ -1,7 +1,7 @@
 /**
- * Peer links through a broker: those of UDP (`core/udp`), whose datagrams go from subject to subject. So what a broker
- * loses is sent again, what it doubles is dropped, and a process that dies is noticed with the next datagram to it, since
- * nobody subscribes to its subject any more. While the broker is away links wait; nothing of them is lost.
+ * Peer links through a broker, using the UDP link protocol (`core/udp`) with subjects in place of sockets. Lost
+ * messages are retransmitted and duplicates dropped. A dead process is detected by the next datagram sent to it,
+ * because its subject has no subscriber. During a broker outage, links pause without losing data.
  */
 import { Effect, Layer } from "effect"
 import { Broker } from "../../services/Broker.ts"
@@ -11,13 +11,16 @@ import * as PeerLinksUdp from "../links/PeerLinksUdp.ts"
 import * as BrokerDatagrams from "./BrokerDatagrams.ts"
 
 export interface Options extends Pick<LinkOptions, "format"> {
-  /** This node's address, as others know it. */
+  /** The address by which other nodes know this one. */
   readonly address: string
-  /** A name within the address, like a port; 0: any free one. */
+  /**
+   * A number that distinguishes nodes with the same address, like a port. 0 picks a free one.
+   * @default 0
+   */
   readonly port?: number | undefined
 }
 
-/** A broker has more to do for a datagram than a kernel: less of them say nothing but that this node is there. */
+/** Keepalive probes are less frequent than over UDP, because a datagram costs a broker more than it costs a kernel. */
 const probeMsLeast = 20
 
 const make = Effect.fnUntraced(function*({ address, format, port = 0 }: Options) {
@@ -26,6 +29,17 @@ const make = Effect.fnUntraced(function*({ address, format, port = 0 }: Options)
   return (yield* PeerLinksUdp.makeOn(machine, { address, port, format })).service
 })
 
-/** Links through a broker, as `PeerLinks` promises them; LinkError where the port is taken, or the broker forbids it. */
+/**
+ * Provides `PeerLinks` through the broker. Fails with `LinkError` if the port is taken or the broker refuses the
+ * subscription.
+ *
+ * @example
+ * ```ts
+ * const links = PeerLinksBroker.layer({ address: "10.0.0.1" }).pipe(
+ *   Layer.provideMerge(DiscoveryBroker.layer({ address: "10.0.0.1" })),
+ *   Layer.provide(BrokerTransport.layerOf("nats://localhost:4222"))
+ * )
+ * ```
+ */
 export const layer = (options: Options): Layer.Layer<PeerLinks, LinkError, Broker | LinkNeeds> =>
   Layer.scoped(PeerLinks, make(options))

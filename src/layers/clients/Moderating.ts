@@ -33,6 +33,7 @@ export const make = (
     },
     Effect.timeoutFail({
       duration: Duration.millis(withinMs),
-      onTimeout: () => new ModerationError({ detail: "There is no host at the moment, or the player has left. Try again." })
+      onTimeout: () =>
+        new ModerationError({ detail: "There is no host at the moment, or the player has left. Try again." })
     })
   )

@@ -75,7 +75,8 @@ export const hold = <E, R>(
     const id = createHash("sha256").update(JSON.stringify([hostname(), ...whose])).digest("hex").slice(0, 16)
     const own = `seat-${id}-${process.pid}.json`
     const nowMs = yield* Clock.currentTimeMillis
-    const told = (why: string) => Effect.logWarning(`cannot save the seat, so it will be lost if this program is killed: ${why}`)
+    const told = (why: string) =>
+      Effect.logWarning(`cannot save the seat, so it will be lost if this program is killed: ${why}`)
     const attempt = <A>(run: () => Promise<A>) =>
       Effect.tryPromise({ try: run, catch: (error) => error instanceof Error ? error.message : String(error) })
 

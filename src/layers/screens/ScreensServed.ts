@@ -19,13 +19,13 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, every, organ, runner } from "../../services/Organs.ts"
 import { Rejections } from "../../services/Rejections.ts"
 import { type AttachedScreen, Screens, type ScreenSocket } from "../../services/Screens.ts"
+import * as ClientMessages from "./ClientMessages.ts"
 import * as ClusterNews from "./ClusterNews.ts"
 import * as GatewayMetrics from "./GatewayMetrics.ts"
 import * as Holdings from "./Holdings.ts"
 import * as RoomFeeds from "./RoomFeeds.ts"
 import { encode, Screen } from "./Screen.ts"
 import * as ScreenSeats from "./ScreenSeats.ts"
-import * as ScreenWords from "./ScreenWords.ts"
 
 /**
  * The default limit on the clients that a player's node serves.
@@ -104,7 +104,7 @@ const make = Effect.gen(function*() {
   const metrics = yield* GatewayMetrics.make
   const feeds = yield* RoomFeeds.make(metrics)
   const seats = yield* ScreenSeats.make(holdings)
-  const receive = yield* ScreenWords.make(feeds, seats, holdings, metrics, now)
+  const receive = yield* ClientMessages.make(feeds, seats, holdings, metrics, now)
   const cluster = yield* ClusterNews.make(screens, now)
 
   const welcome = encode({

@@ -1,10 +1,13 @@
-/** What people can do about what is in the way, in the same words on pages, in status and in logs. */
+/** Troubleshooting advice, shared by the page, the status and the log. */
 import type { Unanswered } from "../protocol/Discovery.ts"
 
-/** Both nodes dial, so one whose dials pass is enough: it must only know where to. */
+/**
+ * Advice for a node that does not answer. Both nodes dial, so it is enough for one of them to know an address that
+ * works.
+ */
 export const ofUnanswered = ({ address, connects, here, name }: Unanswered): string =>
   connects
-    ? `${name} takes connections at ${address}, but answers nothing: on the way there large packets may get lost, as with some `
-      + "VPNs, or its machine has far too much to do."
-    : `${name} is announced at ${address} but does not answer: a firewall there? Let Node.js through it, or start hostless `
+    ? `${name} accepts connections at ${address} but does not answer. The network may be dropping large packets, as some `
+      + "VPNs do, or that machine may be overloaded."
+    : `${name} was discovered at ${address} but does not answer. Allow Node.js through the firewall on that machine, or start hostless `
       + `there with --peer ${here}.`

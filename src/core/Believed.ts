@@ -1,26 +1,26 @@
 /**
- * Which epochs a node goes by when others tell them. Epochs are counted, and what is counted has an end (`countMax`): whoever
- * could take a cluster there by a word would stop it for good.
+ * Limits which epochs a node accepts from its peers. Epochs have a maximum (`countMax`), so a forged message that
+ * jumped to it would stop the cluster for good.
  *
- * Up to half of that every epoch is believed, so that clusters can meet however far apart they have come. Beyond it no
- * word and no claim raises a node's epoch by more than a step. A liar says 2⁴⁷ to A, whose next reign begins above that;
- * everybody accepts it, and the reigns after it as well, since none is more than a step ahead. Another liar that claims the
- * next one, and the next, ten times a second (`claimEveryMs`), comes to the end after 155 days.
+ * Any epoch up to half the maximum is accepted, so clusters can merge however far apart their epochs are. Above that,
+ * one message raises a node's epoch by at most `stepMax`. If a liar reports 2⁴⁷ to a node, that node's next epoch is
+ * just above it, and all nodes accept it and its successors because none is more than a step ahead. A liar that claims
+ * a new epoch ten times a second (`claimEveryMs`) needs 155 days to reach the maximum.
  */
 import { countMax } from "../protocol/Ids.ts"
 
 export const stepMax = 2 ** 20
 
-/** The highest epoch that a node whose reign has the epoch `own` accepts. */
+/** The highest epoch that a node at epoch `own` accepts in a claim. */
 export const claimMax = (own: number): number => Math.max(countMax / 2, own) + stepMax
 
 /**
- * The highest that it claims above, whatever others say: far enough below `claimMax` that its own claims are believed, also
- * the later ones where the first come to nothing.
+ * The highest reported epoch that a node tries to outbid. It is far enough below `claimMax` that peers accept the
+ * node's own claims, including retries.
  */
 export const wordMax = (own: number): number => Math.max(countMax / 2, own + stepMax / 2)
 
-/** A peer's claims are heeded no faster than one in so long, but for the first ones. */
+/** The rate limit for a peer's claims: one per interval, after an initial burst. */
 export const claimEveryMs = 100
-/** So many claims of a peer may come at once: a host changes its reign with each of its members. */
+/** The burst size for claims. A host starts a new reign with every membership change, so many can come at once. */
 export const claimsAtOnce = 64

@@ -1,6 +1,6 @@
 /**
- * What bots are called and how they look. Nodes do not ask one another: each begins at a place of its own in the lists,
- * and passes over what players have already.
+ * Names and colours for bots. Nodes do not coordinate: each starts at its own offset in the lists and skips entries in
+ * use.
  */
 import type { Profile } from "../protocol/Ids.ts"
 import { playerColors } from "./PlayerColors.ts"
@@ -18,13 +18,13 @@ const hash = (text: string): number => {
   return value >>> 0
 }
 
-/** The first that nobody has, from a place in the list on; where all are taken, the one at that place. */
+/** The first unused entry at or after `from`, wrapping around. If all are in use, the entry at `from`. */
 const free = (list: ReadonlyArray<string>, from: number, taken: ReadonlySet<string>): string => {
   const first = from % list.length
   return [...list.slice(first), ...list.slice(0, first)].find((one) => !taken.has(one)) ?? list[first]!
 }
 
-/** The next bot of this node, beside the players that it knows of. */
+/** Chooses a profile for this node's next bot that differs from the known players. */
 export const choose = (node: string, beside: ReadonlyArray<Profile>): Profile => {
   const place = hash(node)
   return {

@@ -1,6 +1,6 @@
 /**
- * The rooms of a committed game, folded from the commands of its log: what comes of each wish is decided by the state at
- * that place of the log, so all nodes decide alike. Synchronous, without a clock or chance.
+ * The rooms of a committed game, derived from the commands in its Raft log. Each request's result depends only on the
+ * state at that log position, so all nodes agree. Synchronous and deterministic.
  */
 import type { Command, CommittedSnapshot, Outcome, Wish, WishOf } from "../protocol/Committed.ts"
 import { type AppliedInput, roomsMax } from "../protocol/Event.ts"
@@ -13,7 +13,7 @@ import * as Seats from "./Seats.ts"
 
 type EndedRoom = NonNullable<CommittedSnapshot["ended"]>[number]
 
-/** Told of what comes of a command, one event after the other. */
+/** Notified of each event that a command produces, in order. */
 export interface Observer {
   readonly folded: (state: Room.RoomState, event: Room.Event) => void
   readonly reigned: (reign: ReignRef, cause: WishOf<"reigns">["cause"]) => void
@@ -22,20 +22,20 @@ export interface Observer {
 
 export class CommittedRooms {
   private states = new Map<RoomId, Room.RoomState>()
-  /** Of rooms that have ended the last event: the next one of that name goes on from there. */
+  /** The last event of each ended room. A new room of the same name continues its numbering. */
   private ends = new Map<RoomId, EndedRoom>()
   private present: ReignRef | null = null
-  /** By which who opened the first room is in charge. */
+  /** The hash of the moderator's secret, set by the first `open` request that carries one. */
   private moderator: TokenHash | undefined
 
-  /** `isInput`: whether the game takes it. */
+  /** `isInput` checks an input against the game's schema. */
   constructor(
     private readonly rules: Room.AnyRules & { readonly seats: { readonly max: number } },
     private readonly isInput: (input: unknown) => boolean,
     private readonly observer: Observer
   ) {}
 
-  /** The newest that began by this log. */
+  /** The latest reign recorded in the log. */
   get reign(): ReignRef | null {
     return this.present
   }
@@ -44,12 +44,12 @@ export class CommittedRooms {
     return this.states
   }
 
-  /** What came of each wish. */
+  /** Applies a command and returns the outcome of each of its requests. */
   apply({ node, wishes }: Command): ReadonlyArray<Outcome> {
     return wishes.map((wish) => this.carryOut(node, wish))
   }
 
-  /** In a fixed order: states that are the same give the same. */
+  /** Rooms are sorted, so equal states produce equal snapshots. */
   snapshot(): CommittedSnapshot {
     return {
       reign: this.present,
@@ -73,7 +73,7 @@ export class CommittedRooms {
   private carryOut(node: PeerId, wish: Wish): Outcome {
     if (wish._tag === "reigns") return this.reigns(wish)
     const reign = this.present
-    // Nobody has led yet.
+    // There has been no leader yet.
     if (reign === null) return "nothing"
     if ("reign" in wish && !equals(wish.reign, reign)) return "nothing"
     if (wish._tag === "open") return this.open(wish)
@@ -96,7 +96,7 @@ export class CommittedRooms {
     }
   }
 
-  /** `state`: null for a room that is to be opened. */
+  /** Numbers and applies events. `state` is null for a room that is being opened. */
   private append(
     state: Room.RoomState | null,
     drafts: ReadonlyArray<Room.Draft>,
@@ -124,7 +124,7 @@ export class CommittedRooms {
     if (this.ends.size > roomsMax) this.ends.delete(this.ends.keys().next().value!)
   }
 
-  // -------------------------------------------------------------------- the leader's
+  // -------------------------------------------------------------------- requests from the leader
 
   private reigns({ cause, reign }: WishOf<"reigns">): Outcome {
     if (this.present !== null && compare(reign, this.present) <= 0) return "nothing"
@@ -155,7 +155,7 @@ export class CommittedRooms {
     return this.append(state, [{ _tag: "ended" }])
   }
 
-  // -------------------------------------------------------------------- anybody's
+  // -------------------------------------------------------------------- requests from any node
 
   private open({ moderator: opener, room, seed }: WishOf<"open">): Outcome {
     if (this.states.has(room)) return "nothing"
@@ -182,8 +182,8 @@ export class CommittedRooms {
   }
 
   /**
-   * Of these inputs the ones that come next in their seats. Those of a seat that is away wait until it is back: they are
-   * not acknowledged, and so come again.
+   * Selects the inputs that are next in sequence for their seats. Inputs of a seat that is away stay unacknowledged, so
+   * the client resends them.
    */
   private next(
     { seats }: Room.RoomState,

@@ -1,24 +1,23 @@
 /**
- * Structural deltas of plain data: what a screen that holds one view needs to hold the next.
+ * Structural deltas of plain data, which turn a client's current view into the next.
  *
- * A patch reads like the part that changed. In `{ players: { 3: { x: 4 } }, gone: [], list: [[1, 2]] }` the third
- * player's `x` is now 4, the key `gone` is removed and `list` is replaced by `[1, 2]`. Everything else stays, shared by
- * reference: subtrees that are `===` cost nothing to compare, so the delta of two states of a persistent game costs what
- * changed between them.
+ * A patch mirrors the part that changed. `{ players: { 3: { x: 4 } }, gone: [], list: [[1, 2]] }` sets player 3's `x`
+ * to 4, removes the key `gone` and replaces `list` with `[1, 2]`. Everything else is shared by reference. Subtrees that
+ * are `===` are skipped, so diffing two immutable states costs time only for what changed.
  *
- * Plain data means null, booleans, finite numbers, strings, bytes (`Uint8Array`), arrays and plain objects; a key whose
- * value is `undefined` counts as absent. Bytes are replaced whole. Numbers are compared by `===`, so that −0 and 0 are the same. The order of an
- * object's keys means nothing, and is not kept.
+ * Plain data means null, booleans, finite numbers, strings, bytes (`Uint8Array`), arrays and plain objects. A key whose
+ * value is `undefined` counts as absent, and key order is not preserved. Bytes are replaced whole. Numbers are compared
+ * with `===`, so −0 equals 0.
  */
 
 import { isContainer, own, sameBytes } from "./StateHash.ts"
 
 /**
- * A change of plain data:
- * - null, a boolean, a number, a string or bytes stand for themselves, as the new value;
- * - `[value]` puts a new object or array in place;
- * - `[]` removes a key of an object (never at the top, never in an array);
- * - an object changes the given keys of an object, or the given indices of an array; `{}` changes nothing.
+ * A change to plain data:
+ * - null, a boolean, a number, a string or bytes is the new value;
+ * - `[value]` replaces the value with a new object or array;
+ * - `[]` removes an object's key (not allowed at the top level or in an array);
+ * - an object changes the given keys of an object or indices of an array; `{}` changes nothing.
  */
 export type Patch =
   | null
@@ -30,20 +29,20 @@ export type Patch =
   | readonly [replacement: unknown]
   | { readonly [key: string]: Patch }
 
-/** How deep views, and with them their patches, may nest: a container in a container is two deep. */
+/** The maximum nesting depth of views and patches. A container inside a container has depth 2. */
 export const patchDepthMax = 32
 
 /** The patch that changes nothing. */
 export const empty: Patch = Object.freeze({})
 
-/** A patch met a base that it was not made for: whoever holds that base must ask for the whole. */
+/** A patch was applied to a base that it was not made for. The receiver must request a snapshot. */
 export class PatchMisfit extends Error {
   override readonly name = "PatchMisfit"
 }
 
 type Values = { readonly [key: string]: unknown }
 
-/** Plain objects only: whatever else there may be (Map, Date) is no plain data. */
+/** Rejects instances of classes such as Map and Date, which are not plain data. */
 const isPlainObject = (value: object): value is Values => {
   const prototype = Object.getPrototypeOf(value)
   return prototype === Object.prototype || prototype === null
@@ -51,23 +50,22 @@ const isPlainObject = (value: object): value is Values => {
 
 const isReplacement = (patch: Patch): patch is readonly [] | readonly [unknown] => Array.isArray(patch)
 
-/** Keys by which an assignment could reach a prototype. */
+/** Keys that could be used for prototype pollution. */
 const isRefusedKey = (key: string): boolean => key === "__proto__" || key === "constructor" || key === "prototype"
 
 /**
- * The patch that makes `next` of `base`; `{}` if they are equal. Objects are compared key by key, arrays index by index
- * where their lengths are equal and that comes out smaller, else replaced whole. Parts of `next` are put into the patch
- * by reference.
- *
- * @throws TypeError if a key that differs is `__proto__`, `constructor` or `prototype`, which no receiver would take.
+ * Returns the patch that turns `base` into `next`, or `{}` if they are equal. Objects are compared by key. Arrays are
+ * compared by index if they have the same length and that gives a smaller patch, and otherwise replaced. The patch
+ * shares parts of `next` by reference.
+ * @throws TypeError if a changed key is `__proto__`, `constructor` or `prototype`, which receivers reject.
  */
 export const diff = (base: unknown, next: unknown): Patch => {
   const patch = between(base, next)
-  // Not `??`: null is a patch.
+  // `??` would be wrong here, because null is a valid patch.
   return patch === undefined ? empty : patch
 }
 
-/** As `diff`, but `undefined` for no change. */
+/** Like `diff`, but returns `undefined` if nothing changed. */
 const between = (base: unknown, next: unknown): Patch | undefined => {
   if (base === next) return undefined
   if (isContainer(base) && isContainer(next)) {
@@ -91,18 +89,18 @@ const betweenObjects = (base: Values, next: Values): Patch | undefined => {
     if (before !== undefined) kept++
     const change = before === undefined ? whole(next[key]) : between(before, next[key])
     if (change === undefined) continue
-    if (isRefusedKey(key)) throw new TypeError(`diff: the key ${key} is refused by every receiver`)
+    if (isRefusedKey(key)) throw new TypeError(`diff: the key ${key} is not allowed`)
     patch[key] = change
     changed = true
   }
   let removed = 0
   for (const key of Object.keys(base)) {
     if (base[key] === undefined || own(next, key) !== undefined) continue
-    if (isRefusedKey(key)) throw new TypeError(`diff: the key ${key} is refused by every receiver`)
+    if (isRefusedKey(key)) throw new TypeError(`diff: the key ${key} is not allowed`)
     patch[key] = []
     removed++
   }
-  // Nothing in common: to name what goes would only add to what comes.
+  // With no keys in common, replacing the object is smaller than listing the removals.
   if (removed > 0 && kept === 0) return [next]
   return changed || removed > 0 ? patch : undefined
 }
@@ -122,7 +120,7 @@ const betweenArrays = (base: ReadonlyArray<unknown>, next: ReadonlyArray<unknown
   return weight(patch) < weight(replacement) ? patch : replacement
 }
 
-/** About how many bytes the value takes on the wire, as MessagePack. */
+/** Estimates the value's size as MessagePack, in bytes. */
 const weight = (value: unknown): number => {
   if (typeof value === "number") return Number.isInteger(value) ? (Math.abs(value) < 128 ? 1 : 3) : 9
   if (typeof value === "string" || value instanceof Uint8Array) return 1 + value.length
@@ -137,25 +135,23 @@ const weight = (value: unknown): number => {
 }
 
 /**
- * `base` with the patch applied: `apply(base, diff(base, next))` equals `next`. `base` is not changed; what the patch
- * does not touch is shared with it. The result is of `base`'s type only if the patch was made for it: decode it where
- * the patch comes from outside. Never touches a prototype, whatever the patch holds.
- *
- * @throws PatchMisfit if the patch cannot have been made for this base (a key to be removed or changed within is
- *   missing, an index out of bounds, …), or is none (see `isPatch`).
+ * Applies a patch, so that `apply(base, diff(base, next))` equals `next`. `base` is not modified, and unchanged parts
+ * are shared with it. Validate the result if the patch is untrusted. No patch can modify a prototype.
+ * @throws PatchMisfit if the patch is malformed (see `isPatch`) or does not fit this base, for example because it
+ * refers to a missing key or an index out of bounds.
  */
 export const apply = <A>(base: A, patch: Patch): A => applyAt(base, patch, patchDepthMax) as A
 
 const applyAt = (base: unknown, patch: Patch, depthLeft: number): unknown => {
   if (!isContainer(patch)) return patch
   if (isReplacement(patch)) {
-    if (patch.length !== 1) throw new PatchMisfit("removes what is no key of an object")
+    if (patch.length !== 1) throw new PatchMisfit("patch removes something other than an object key")
     return patch[0]
   }
   const keys = Object.keys(patch)
   if (keys.length === 0) return base
-  if (depthLeft === 0) throw new PatchMisfit("nests too deep")
-  if (!isContainer(base)) throw new PatchMisfit("changes within what is no object or array")
+  if (depthLeft === 0) throw new PatchMisfit("patch is nested too deeply")
+  if (!isContainer(base)) throw new PatchMisfit("patch descends into a value that is not an object or array")
   return Array.isArray(base)
     ? applyToArray(base, patch, keys, depthLeft - 1)
     : applyToObject(base as Values, patch, keys, depthLeft - 1)
@@ -171,7 +167,7 @@ const applyToArray = (
   for (const key of keys) {
     const index = Number(key)
     if (!(index >= 0 && index < base.length) || String(index) !== key || !Number.isInteger(index)) {
-      throw new PatchMisfit(`changes index ${key} of ${base.length}`)
+      throw new PatchMisfit(`patch changes index ${key} of an array of length ${base.length}`)
     }
     next[index] = applyAt(base[index], patch[key], depthLeft)
   }
@@ -186,11 +182,11 @@ const applyToObject = (
 ): Values => {
   const next: Record<string, unknown> = { ...base }
   for (const key of keys) {
-    if (isRefusedKey(key)) throw new PatchMisfit(`changes the key ${key}`)
+    if (isRefusedKey(key)) throw new PatchMisfit(`patch changes the forbidden key ${key}`)
     const change = patch[key]
     const before = own(base, key)
     if (isContainer(change) && !(isReplacement(change) && change.length === 1) && before === undefined) {
-      throw new PatchMisfit(`changes within or removes the key ${key}, which is not there`)
+      throw new PatchMisfit(`patch descends into or removes the missing key ${key}`)
     }
     if (isReplacement(change) && change.length === 0) delete next[key]
     else next[key] = applyAt(before, change, depthLeft)
@@ -199,9 +195,8 @@ const applyToObject = (
 }
 
 /**
- * Whether something that came from outside is a patch: of the structure above, nested at most `patchDepthMax` deep, all
- * of it plain data without `undefined`, and without a key (`__proto__`, `constructor`, `prototype`) that could reach a prototype.
- * Whether it fits a base, `apply` tells.
+ * Whether an untrusted value is a well-formed `Patch`: plain data without `undefined`, nested at most `patchDepthMax`
+ * deep, and without the keys `__proto__`, `constructor` or `prototype`. Only `apply` checks whether it fits a base.
  */
 export const isPatch = (value: unknown): value is Patch => isPatchWithin(value, patchDepthMax, false)
 
@@ -212,7 +207,7 @@ const isScalar = (value: unknown): boolean =>
 const isPatchWithin = (value: unknown, depthLeft: number, removable: boolean): boolean => {
   if (!isContainer(value)) return isScalar(value)
   if (Array.isArray(value)) {
-    // The brackets stand where the value will: they are no level of their own.
+    // The wrapper array does not count as a nesting level.
     return value.length === 0
       ? removable
       : value.length === 1 && isContainer(value[0]) && isPlainWithin(value[0], depthLeft)

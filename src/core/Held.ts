@@ -1,12 +1,10 @@
-/**
- * What screens may see of a room whose host knows how far its followers hold the log.
- */
+/** Decides how much of a room's log clients may see, given how much of it each follower holds. */
 import type { PeerId, Seq } from "../protocol/Ids.ts"
 import { majority } from "./raft/Quorum.ts"
 
 /**
- * The newest event that may be shown: with a quorum, what a majority of the members holds (this node included, up to
- * `tip`); otherwise what at least one follower holds, or everything when there is no follower.
+ * The latest event that may be shown. With a quorum, a majority of the members (including this node, at `tip`) must
+ * hold it. Without one, any one follower must hold it, and everything is shown if there are no followers.
  */
 export const shown = (
   tip: Seq,

@@ -1,5 +1,5 @@
 /**
- * Inputs that wait at the host for their tick: per seat in order, without gaps, each once, and bounded.
+ * The host's bounded queue of inputs waiting for a tick. Each seat's inputs are in order, without gaps or duplicates.
  */
 import { type AppliedInput, inputsPerTickMax } from "../protocol/Event.ts"
 import type { InputNumber, SeatId } from "../protocol/Ids.ts"
@@ -9,8 +9,8 @@ export class InputBuffer {
   private readonly waiting = new Map<SeatId, Array<NumberedInput>>()
 
   /**
-   * Takes what is new of a seat's inputs. `applied` is the last number that the room has applied. Returns how many were
-   * known already. What comes after a gap, or finds the seat's place full, is dropped: it is sent again.
+   * Queues a seat's new inputs and returns the number of duplicates. `applied` is the last number that the room has
+   * applied. Inputs after a gap or beyond the queue's limit are dropped, and the client resends them.
    */
   offer(seat: SeatId, applied: InputNumber, inputs: ReadonlyArray<NumberedInput>): number {
     let queue = this.waiting.get(seat)
@@ -28,8 +28,8 @@ export class InputBuffer {
   }
 
   /**
-   * The inputs for the next tick: at most `perSeat` of each seat, fewer where that would be more than a tick holds; sorted
-   * by seat, then by number.
+   * Takes the inputs for the next tick, sorted by seat and then by number. Each seat gets at most `perSeat`, or fewer
+   * if the total would exceed a tick's limit.
    */
   take(perSeat: number): ReadonlyArray<AppliedInput> {
     if (this.waiting.size === 0) return []
@@ -43,7 +43,7 @@ export class InputBuffer {
     return taken
   }
 
-  /** Everything that waits, per seat, for a successor; the buffer is empty after that. */
+  /** Removes and returns all queued inputs by seat, to hand them to a successor. */
   drain(): ReadonlyArray<readonly [SeatId, ReadonlyArray<NumberedInput>]> {
     const all = [...this.waiting].sort(([a], [b]) => a - b)
     this.waiting.clear()

@@ -1,30 +1,30 @@
 /**
- * A screen's side of "an acknowledged input is applied exactly once": it numbers its inputs, keeps those that no view
- * has acknowledged, sends all of them until they are, and checks by the running hash what became of them.
+ * The client's side of exactly-once input delivery. It numbers its inputs, resends them until a view acknowledges them,
+ * and uses the running hash to verify that they were applied as sent.
  */
 import { chain } from "./StateHash.ts"
 
-/** `[number, input]`, as the session and the replication carry it. */
+/** `[number, input]`, the form used on the wire. */
 export type Numbered = readonly [number: number, input: unknown]
 
-/** A seat's entry in the view: the last input applied, and the running hash of all that were. */
+/** A seat's ack in a view: the last applied input and the running hash of all applied inputs. */
 export type Acknowledged = readonly [number: number, hash: number]
 
-/** `old`: an older view than one that was heard before. `disputed`: some input was lost, doubled, changed or not ours. */
+/** `old`: the ack is older than one already seen. `disputed`: an input was lost, duplicated, altered or not ours. */
 export type Verdict = "ok" | "old" | "disputed"
 
 /** Before the first input. */
 const nothingAcknowledged: Acknowledged = [0, 0]
 
-/** What is not acknowledged is sent again after so long. */
+/** The retransmission timeout for unacknowledged inputs. */
 export const sendAgainAfterMs = 250
 
 /** The running hash after one more input. */
 export const chainInput = (hash: number, number: number, input: unknown): number => chain(chain(hash, number), input)
 
 /**
- * Whether `to` follows from `from` when exactly the pending inputs up to its number were applied, each once and in
- * order. `pending` is numbered without gaps from `from` on.
+ * Whether ack `to` results from ack `from` by applying the pending inputs up to its number, each once and in order.
+ * `pending` must be numbered consecutively after `from`.
  */
 export const follows = (from: Acknowledged, pending: ReadonlyArray<Numbered>, to: Acknowledged): boolean => {
   const count = to[0] - from[0]
@@ -45,15 +45,15 @@ export interface Ledger {
   readonly acknowledged: Acknowledged
   /** Oldest first, numbered without gaps. */
   readonly pending: ReadonlyArray<Numbered>
-  /** The newest input while `pending` is full: it has no number yet, so that a newer one may take its place. */
+  /** The newest input while `pending` is full. It has no number yet, so a newer one can replace it. */
   readonly waiting: { readonly input: unknown } | null
   readonly sentNumber: number
   readonly sentAtMs: number
-  /** How often an acknowledgement did not follow from what was sent. */
+  /** The number of acks that did not match the inputs sent. */
   readonly disputed: number
 }
 
-/** `max`: the most inputs kept without acknowledgement. `from`: what the view says of the seat when it is taken. */
+/** Creates a ledger that keeps at most `max` unacknowledged inputs. `from` is the seat's ack when the seat is taken. */
 export const make = (max: number, from: Acknowledged = nothingAcknowledged): Ledger => ({
   max,
   acknowledged: from,
@@ -70,15 +70,15 @@ const numbered = (ledger: Ledger, input: unknown): readonly [ledger: Ledger, num
 }
 
 /**
- * Takes the next input. Its number, or null while too many are unacknowledged: then only the newest such input is kept,
- * and numbered as soon as there is room.
+ * Adds an input and returns its number. If too many inputs are unacknowledged it returns null, keeps only the newest
+ * such input, and numbers it once there is room.
  */
 export const push = (ledger: Ledger, input: unknown): readonly [ledger: Ledger, number: number | null] =>
   ledger.pending.length >= ledger.max ? [{ ...ledger, waiting: { input } }, null] : numbered(ledger, input)
 
 /**
- * Hears what a view says of the seat. After a dispute the view's word counts from here on; the newest input that was
- * not acknowledged is kept, under the next number, so that the player's hand still rules the seat.
+ * Processes a view's ack. After a dispute the ledger adopts that ack and renumbers the newest unacknowledged input, so
+ * that the player stays in control of the seat.
  */
 export const acknowledge = (ledger: Ledger, to: Acknowledged): readonly [ledger: Ledger, verdict: Verdict] => {
   const { acknowledged, pending, waiting } = ledger
@@ -91,7 +91,7 @@ export const acknowledge = (ledger: Ledger, to: Acknowledged): readonly [ledger:
   return [hasRoom ? numbered({ ...rest, waiting: null }, waiting.input)[0] : rest, "ok"]
 }
 
-/** Another lineage goes on (a split healed): the seat stands where its view says. Keeps the newest input only. */
+/** Restarts from ack `to`, as after a partition heals onto another lineage. Keeps only the newest input. */
 export const rebase = (ledger: Ledger, to: Acknowledged): Ledger => {
   const last = ledger.pending.at(-1)
   const newest = ledger.waiting ?? (last === undefined ? null : { input: last[1] })
@@ -100,17 +100,17 @@ export const rebase = (ledger: Ledger, to: Acknowledged): Ledger => {
   return newest === null ? fresh : numbered(fresh, newest.input)[0]
 }
 
-/** All inputs that no view has acknowledged, to be sent; null where they were, and their answer is not overdue. */
+/** The unacknowledged inputs if it is time to send them, because one is new or the ack is overdue. Otherwise null. */
 export const due = (ledger: Ledger, nowMs: number): ReadonlyArray<Numbered> | null => {
   const { pending, sentAtMs, sentNumber } = ledger
   const last = pending.at(-1)
   return last !== undefined && (last[0] > sentNumber || nowMs - sentAtMs >= sendAgainAfterMs) ? pending : null
 }
 
-/** The host has changed, or the connection: whatever is unacknowledged is due at once. */
+/** Makes all unacknowledged inputs due immediately. Call it when the host or the connection changes. */
 export const sendAgain = (ledger: Ledger): Ledger => ({ ...ledger, sentAtMs: -Infinity })
 
-/** All unacknowledged inputs were sent just now. */
+/** Records that all unacknowledged inputs were just sent. */
 export const sent = (ledger: Ledger, nowMs: number): Ledger => {
   const last = ledger.pending.at(-1)
   return last === undefined ? ledger : { ...ledger, sentNumber: last[0], sentAtMs: nowMs }

@@ -1,16 +1,22 @@
-/** Who has which place: the lowest free id to each newcomer, its room and side by that. No clock: the time is passed in. */
+/**
+ * The lobby's member list. Each newcomer gets the lowest free id, which determines its room and side. Time is passed
+ * in.
+ */
 import { type Here, type LobbyMember, lobbyMembersMax, type LobbyPlace, type Side } from "../protocol/Lobby.ts"
 
-/** Who says nothing for so long is gone, in milliseconds. */
+/** A member that is silent for this long is removed. */
 export const goneAfterMs = 2_000
-/** A lobby that has just begun gives no new place for so long: whoever has one says so meanwhile. */
+/** A newly started lobby assigns no new ids for this long, so that existing members can reclaim theirs. */
 export const listenMs = 700
 
 const sides: ReadonlyArray<Side> = ["left", "right", "top", "bottom"]
-/** How far from its edge a member begins, as a share of the field. */
+/** A member's starting distance from its edge, as a fraction of the field. */
 const margin = 0.05
 
-/** The place with this id where `seats` play in a room: opposite each other first, and evenly along an edge. */
+/**
+ * The position for an id, with `seats` players per room. Opposite sides fill first, and players on one side are evenly
+ * spaced.
+ */
 export const placeOf = (id: number, seats: number): LobbyPlace => {
   const seat = (id - 1) % seats
   const side = sides[seat % sides.length]!
@@ -29,10 +35,10 @@ interface Entry {
 export class LobbyBook {
   private readonly entries = new Map<string, Entry>()
 
-  /** `seats`: how many play in a room. */
+  /** `seats` is the number of players per room. */
   constructor(private readonly seats: number, private readonly beganAtMs: number) {}
 
-  /** A member was heard. Whether the list has changed. */
+  /** Processes a member's message. Returns whether the list changed. */
   hear({ id, key, leaves, name }: Here, nowMs: number): boolean {
     const known = this.entries.get(key)
     if (leaves) return this.entries.delete(key)
@@ -46,19 +52,22 @@ export class LobbyBook {
     return true
   }
 
-  /** Forgets who has not been heard. Whether the list has changed. */
+  /** Removes silent members. Returns whether the list changed. */
   expire(nowMs: number): boolean {
     const before = this.entries.size
     for (const [key, { heardAtMs }] of this.entries) if (nowMs - heardAtMs >= goneAfterMs) this.entries.delete(key)
     return this.entries.size < before
   }
 
-  /** By id. */
+  /** The members, sorted by id. */
   list(): ReadonlyArray<LobbyMember> {
     return Array.from(this.entries.values(), ({ member }) => member).sort((a, b) => a.place.id - b.place.id)
   }
 
-  /** The id that a newcomer holds already, if nobody else has it, or the lowest free one; null: none yet. */
+  /**
+   * Chooses a newcomer's id: its previous one if that is free, otherwise the lowest free one. Null if none can be
+   * assigned yet.
+   */
   private give(held: number | null, nowMs: number): number | null {
     const taken = new Set(Array.from(this.entries.values(), ({ member }) => member.place.id))
     if (held !== null && !taken.has(held)) return held

@@ -1,7 +1,8 @@
 /**
- * A match's fold: pure, driven by the room's events. A start is a two-phase commit whose coordinator is the log itself
- * (Gray and Lamport, "Consensus on Transaction Commit", 2006): `starting` is prepare, the last vote is the commit, and the
- * clock is the time-out. So no change of host leaves some playing and some not.
+ * The pure state machine of a match, driven by the room's events. A start is a two-phase commit with the log as
+ * coordinator (Gray and Lamport, "Consensus on Transaction Commit", 2006): `starting` is the prepare phase, the last
+ * vote commits, and the room's clock provides the timeout. A change of host therefore cannot start the match for only
+ * some players.
  */
 import type { Clock, SeatId } from "../protocol/Ids.ts"
 import type { Act, Match, MatchView } from "../protocol/Match.ts"
@@ -11,14 +12,14 @@ export const voteSeconds = 2
 export const countdownSeconds = 3
 export const resumeSeconds = 1
 
-/** What a fold knows of the room around the match. */
+/** The context that the match needs from its room. */
 export interface Around {
   readonly clock: Clock
   /** Ticks per second. */
   readonly tickRate: number
   /** All seats of the room that are not away, ascending. */
   readonly present: ReadonlyArray<SeatId>
-  /** How many players a match needs at least. */
+  /** The minimum number of players in a match. */
   readonly playersMin: number
 }
 
@@ -39,7 +40,7 @@ export const opened: Match = {
 /** Whether seats can still be taken. */
 export const isOpen = ({ stage }: Pick<Match, "stage">): boolean => stage === "lobby" || stage === "over"
 
-/** Whether the game's state is that of a match with these players: from the countdown on. */
+/** Whether a match is under way, from the countdown until it is over. */
 export const isOn = ({ stage }: Match): boolean =>
   stage === "countdown" || stage === "playing" || stage === "frozen" || stage === "resuming"
 
@@ -51,7 +52,7 @@ const without = (seats: ReadonlyArray<SeatId>, seat: SeatId): ReadonlyArray<Seat
 const including = (seats: ReadonlyArray<SeatId>, seat: SeatId): ReadonlyArray<SeatId> =>
   seats.includes(seat) ? seats : [...seats, seat].sort((a, b) => a - b)
 
-/** Everybody is ready, and they are enough: everybody's screen is asked. */
+/** Begins a start attempt if enough players are present and all of them are ready. */
 const considered = (match: Match, around: Around): Match => {
   const { playersMin, present } = around
   if (!isOpen(match) || present.length < playersMin || !present.every((seat) => match.ready.includes(seat))) {
@@ -68,7 +69,7 @@ const considered = (match: Match, around: Around): Match => {
   }
 }
 
-/** The start comes to nothing because of these: the others stay ready. */
+/** Aborts a start attempt because of the `absent` seats. The others stay ready. */
 const aborted = (match: Match, absent: ReadonlyArray<SeatId>): Match => ({
   ...opened,
   round: match.round,
@@ -77,13 +78,13 @@ const aborted = (match: Match, absent: ReadonlyArray<SeatId>): Match => ({
   absent
 })
 
-/** Nobody is waited for any more. */
+/** Resumes a paused match once it is no longer waiting for anyone. */
 const released = (match: Match, around: Around): Match =>
   match.stage === "frozen" && match.awaited.length === 0
     ? { ...match, stage: "resuming", until: after(around, resumeSeconds) }
     : match
 
-/** Whether it would change anything, if the seat is there. */
+/** Whether the action would change the match, assuming that the seat is present. */
 export const matters = (match: Match, seat: SeatId, act: Act, ballot: number): boolean =>
   act === "vote"
     ? match.stage === "starting" && ballot === match.ballot && match.players.includes(seat) &&
@@ -110,8 +111,8 @@ export const acted = (match: Match, seat: SeatId, act: Act, ballot: number, arou
 }
 
 /**
- * What a player's screen has to say now, and again until this is null: its vote, and whether it is ready where that is not
- * what it `wants`.
+ * The action that a player's client must send now, and repeat until this returns null: its vote, or a change of
+ * readiness if the match does not yet show what the player `wants`.
  */
 export const due = (
   match: MatchView,
@@ -124,7 +125,7 @@ export const due = (
   return ready.includes(seat) === wants ? null : { act: wants ? "ready" : "unready", ballot }
 }
 
-/** The seat's player has fallen silent. */
+/** The seat's player has disconnected. */
 export const away = (match: Match, seat: SeatId, around: Around): Match => {
   if (isOpen(match)) return considered({ ...match, ready: without(match.ready, seat) }, around)
   if (!match.players.includes(seat)) return match
@@ -138,7 +139,7 @@ export const back = (match: Match, seat: SeatId, around: Around): Match =>
     around
   )
 
-/** The program plays for somebody who stays away. */
+/** A bot takes over a seat whose player stayed away. */
 export const substituted = (match: Match, seat: SeatId, around: Around): Match =>
   match.awaited.includes(seat)
     ? released(
@@ -147,7 +148,7 @@ export const substituted = (match: Match, seat: SeatId, around: Around): Match =
     )
     : match
 
-/** The seat is gone for good; `isOver`: so is the match. */
+/** The seat has been removed. `isOver` is whether the game ended as a result. */
 export const left = (match: Match, seat: SeatId, isOver: boolean, around: Around): Match => {
   if (isOpen(match)) {
     return considered({ ...match, ready: without(match.ready, seat), absent: without(match.absent, seat) }, around)
@@ -172,7 +173,7 @@ export const over = (match: Match): Match => ({
   substituted: match.substituted
 })
 
-/** One tick of the room, before the game's: `around.clock` is that after it. */
+/** Advances the match by one tick, before the game's own step. `around.clock` is the clock after the tick. */
 export const ticked = (match: Match, around: Around): Match => {
   if (match.until === null || around.clock < match.until) return match
   switch (match.stage) {
@@ -186,7 +187,7 @@ export const ticked = (match: Match, around: Around): Match => {
   }
 }
 
-/** An input of a tick in which nothing moves. */
+/** Stores an input received while play is paused. */
 export const hold = (match: Match, seat: SeatId, input: unknown): Match => ({
   ...match,
   held: [...match.held.filter(([one]) => one !== seat), [seat, input] as const].sort(([a], [b]) => a - b)

@@ -1,10 +1,10 @@
-/** What a room's moderator may do, and what comes of it. Pure: a host and a committed log decide alike. */
+/** The effects of moderation actions. Pure, so a host and a committed log reach the same decisions. */
 import type { EventOf, RoomSnapshot as RoomState, SeatRecord } from "../protocol/Event.ts"
 import type { SeatId, Seq, TokenHash } from "../protocol/Ids.ts"
 import type { SeatRefusal } from "../protocol/Input.ts"
 import { barredMax, type Measure, type Moderation, type ModerationView } from "../protocol/Moderation.ts"
 
-/** Of a room whose moderator has done nothing yet. */
+/** The initial moderation state. */
 export const begun = (moderator: TokenHash): Moderation => ({
   moderator,
   isLocked: false,
@@ -15,7 +15,7 @@ export const begun = (moderator: TokenHash): Moderation => ({
 
 const seatOf = (state: RoomState, seat: SeatId): SeatRecord | undefined => state.seats.find((one) => one.seat === seat)
 
-/** Whether the room already is as the measure wants it. */
+/** Whether the room is already in the state that the action asks for. */
 export const holds = (state: RoomState, measure: Measure): boolean => {
   const { moderation } = state
   switch (measure._tag) {
@@ -34,18 +34,21 @@ export const holds = (state: RoomState, measure: Measure): boolean => {
 
 type Draft = Omit<EventOf<"moderated">, "seq"> | Omit<EventOf<"ended">, "seq">
 
-/** What comes of a measure by whoever has this hash; nothing where that is not the moderator, or it is so already. */
+/**
+ * The events that an action produces. There are none if `moderator` is the wrong hash or the action would change
+ * nothing.
+ */
 export const drafts = (state: RoomState, moderator: TokenHash, measure: Measure): ReadonlyArray<Draft> => {
   if (state.moderation?.moderator !== moderator || holds(state, measure)) return []
   if ("seat" in measure && seatOf(state, measure.seat) === undefined) return []
   return measure._tag === "close" ? [{ _tag: "ended", why: "closed" }] : [{ _tag: "moderated", measure }]
 }
 
-/** How the room stands by the measure; `state` is the one before it. */
+/** The moderation state after an action. `state` is the room before it. */
 export const after = (moderation: Moderation, state: RoomState, measure: Measure, seq: Seq): Moderation => {
   const record = "seat" in measure ? seatOf(state, measure.seat) : undefined
   const last = { seq, measure, name: record?.profile.name ?? null }
-  // Whose seats are gone needs no silence any more.
+  // Drop the mutes of seats that no longer exist.
   const muted = moderation.muted.filter((seat) => seatOf(state, seat) !== undefined)
   switch (measure._tag) {
     case "lock":
@@ -67,7 +70,7 @@ export const after = (moderation: Moderation, state: RoomState, measure: Measure
   }
 }
 
-/** Why whoever has no seat yet gets none. */
+/** Why moderation denies this token a new seat, or null if it does not. */
 export const refusalOf = (
   { moderation }: RoomState,
   tokenHash: TokenHash

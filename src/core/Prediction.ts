@@ -1,58 +1,64 @@
 /**
- * A player's own seat, shown where it will be when the host has applied what the player wants: from the newest view on,
- * with the inputs that no view has acknowledged yet, each at the tick for which it was meant (row F4).
+ * Client-side prediction for the local seat. Starting from the latest view, it replays the unacknowledged inputs, each
+ * at the tick it was meant for.
  *
- * The predicted time runs ahead of the newest view by the lead: as many ticks as an input takes to be applied and shown.
- * It goes on while there is no host, at first at full pace, then ever slower and for a bounded time, since a host that
- * comes back has not played those ticks. When a view tells otherwise, the difference fades instead of showing at once.
+ * Predicted time runs ahead of the latest view by the lead: the ticks that an input takes to be applied and shown.
+ * While there is no host it continues at full speed, then slows down and stops, because the next host will not have
+ * played those ticks. When a view contradicts the prediction, the error fades out instead of causing a jump.
  */
 import { FadingErrors, type Point, type Points } from "./smoothing/Smoothing.ts"
 
 export interface PredictionSettings<View> {
   readonly tickRate: number
   readonly seat: number
-  /** A game's `predict` (see games/Game): the view one tick later, as far as this seat is concerned. */
+  /** The game's `predict`, bound to this seat. */
   readonly predict: (view: View, inputs: ReadonlyArray<unknown>) => View
-  /** What of a view is shown as predicted: the seat's objects, or all that `predict` moves. */
+  /** Extracts the positions to draw as predicted: the seat's own objects, or everything that `predict` moves. */
   readonly points: (view: View) => Points
-  /** As in Smoothing. */
+  /** Corrections larger than this jump instead of fading. */
   readonly snapBeyond: number
-  /** How far the predicted time may be ahead of the lead while no view comes, in milliseconds; by default `aheadMsMax`. */
+  /**
+   * How far predicted time may run beyond the lead while no views arrive, in milliseconds.
+   * @default 750
+   */
   readonly aheadMsMax?: number | undefined
-  /** Of so many ticks in a row no view may come, since they applied no input. Default: 0. */
+  /**
+   * How many consecutive ticks may pass without a view because they applied no input.
+   * @default 0
+   */
   readonly unsentTicks?: number | undefined
 }
 
-/** The predicted time is at most so far ahead of the newest view, in milliseconds of play. */
+/** The default for `PredictionSettings.aheadMsMax`. */
 export const aheadMsMax = 750
 
-/** Without views for so long, the predicted time slows down; after the second it stands still. */
+/** Predicted time slows down after this long without views, and stops after `standAfterMs`. */
 export const slowAfterMs = 250
 const standAfterMs = 1500
 
-/** The lead is learned within these bounds. */
+/** The upper bound and the initial value of the estimated lead. */
 const leadTicksMax = 30
 const leadTicksFirst = 2
 
 interface Wanted {
   readonly number: number
   readonly input: unknown
-  /** The predicted tick that it first counts for. */
+  /** The predicted tick at which the input first applies. */
   readonly tick: number
 }
 
 export class Prediction<View> {
-  /** By how far views have corrected what was predicted, all added up, in the units of its points. */
+  /** The total distance by which views have corrected the prediction, in the units of its points. */
   mispredicted = 0
   private readonly tickMs: number
   private readonly errors: FadingErrors
-  /** The newest view's clock, and when it came. */
+  /** The latest view's clock and arrival time. */
   private base: { readonly clock: number; readonly atMs: number } | null = null
-  /** What is predicted from: that view, or one that is foreseen after it. */
+  /** The view that prediction starts from: the latest one, or an extrapolation of it. */
   private start: { readonly view: View; readonly clock: number } | null = null
   private acknowledged = 0
   private wanted: Array<Wanted> = []
-  /** The predicted time in ticks, and the view at its whole part. */
+  /** The predicted time, in fractional ticks. `current` is the view at the last whole tick. */
   private time = 0
   private timeAtMs = 0
   private tick = 0
@@ -65,25 +71,25 @@ export class Prediction<View> {
     this.errors = new FadingErrors(settings.snapBeyond)
   }
 
-  /** How many ticks an input takes from the hand to the screen, as far as is known. */
+  /** The estimated number of ticks between an input and the view that shows it. */
   get lead(): number {
     return this.leadTicks
   }
 
-  /** The player wants something: counts from the next predicted tick on. */
+  /** Adds a local input, which applies from the next predicted tick. */
   want(number: number, input: unknown, nowMs: number): void {
     const before = this.exact()
     this.wanted.push({ number, input, tick: this.tick + 1 })
     this.next = null
-    // The tick is under way already: it does not start again elsewhere.
+    // The current tick is already partly drawn, so fade the change instead of jumping.
     this.glide(before, nowMs)
   }
 
-  /** A newer view: the seat's inputs up to `acknowledged` are in it. */
+  /** Reconciles with a newer view, which includes the seat's inputs up to `acknowledged`. */
   push(view: View, clock: number, acknowledged: number, nowMs: number): void {
     this.advanceTime(nowMs)
     if (this.current !== null) this.stepTo(Math.floor(this.time))
-    // As of now: what has moved since it was shown last has not moved by mistake.
+    // Compare at the current time, so that normal movement since the last frame does not count as error.
     const before = this.exact()
     this.learn(clock, acknowledged)
     this.acknowledged = Math.max(this.acknowledged, acknowledged)
@@ -92,15 +98,15 @@ export class Prediction<View> {
     this.base = { clock, atMs: nowMs }
     this.start = { view, clock }
     const off = clock + this.leadTicks - this.time
-    // Small differences of pace are evened out, a pause is not.
+    // Smooth out small drift, but resynchronise after a pause.
     this.time = first || Math.abs(off) > 6 ? clock + this.leadTicks : Math.max(clock, this.time + off * 0.1)
     this.replay()
     this.mispredicted += this.glide(before, nowMs)
   }
 
   /**
-   * No view has come of this tick, so it went as foreseen, for all that is known. What `predict` leaves alone goes on by this; while
-   * an input is under way, the view that applies it comes soon enough.
+   * Continues from an extrapolated view for a tick that the node did not send, which keeps objects that `predict`
+   * ignores moving. Skipped while an input is in flight, since the view that applies it will arrive soon.
    */
   assume(view: View, clock: number): void {
     if (this.base === null || this.wanted.length > 0 || clock <= this.start!.clock || clock > this.tick) return
@@ -108,7 +114,7 @@ export class Prediction<View> {
     this.replay()
   }
 
-  /** Tells how far, along the axes. */
+  /** Fades from `before` to the new positions. Returns the total correction, as a Manhattan distance. */
   private glide(before: Points, nowMs: number): number {
     let far = 0
     const after = this.exact()
@@ -121,7 +127,7 @@ export class Prediction<View> {
     return far
   }
 
-  /** Another lineage goes on, or another seat's story: nothing of what was wanted counts. */
+  /** Discards the prediction and all pending inputs, after a change of lineage or seat. */
   restart(): void {
     this.base = null
     this.current = null
@@ -130,7 +136,7 @@ export class Prediction<View> {
     this.acknowledged = 0
   }
 
-  /** The predicted view (whole ticks), and where to show the seat's objects now; null before the first view. */
+  /** The predicted view at the last whole tick, and the positions to draw now. Null before the first view. */
   sample(nowMs: number): { readonly view: View; readonly points: Points } | null {
     if (this.base === null || this.current === null) return null
     this.advanceTime(nowMs)
@@ -141,7 +147,7 @@ export class Prediction<View> {
     return { view: this.current, points: shown }
   }
 
-  /** Where the seat's objects are at the predicted time, between its tick and the next. */
+  /** The predicted positions, interpolated between the current tick and the next. */
   private exact(): Points {
     if (this.current === null) return {}
     this.next ??= this.settings.predict(this.current, this.inputsOf(this.tick + 1))
@@ -167,7 +173,7 @@ export class Prediction<View> {
     this.time = Math.min(farthest, this.time + (Math.min(passed, 250) * pace) / this.tickMs)
   }
 
-  /** Inputs that were applied later or earlier than they were predicted for tell the lead. */
+  /** Adjusts the lead by how much earlier or later than predicted the inputs were applied. */
   private learn(clock: number, acknowledged: number): void {
     const gap = this.base === null ? Infinity : clock - this.base.clock
     if (gap > 2 + (this.settings.unsentTicks ?? 0)) return
@@ -181,7 +187,7 @@ export class Prediction<View> {
   private replay(): void {
     const { clock, view } = this.start!
     const target = Math.floor(this.time)
-    // After a pause the host applies at once what was meant for ticks that it did not play.
+    // After a pause, the host immediately applies the inputs meant for ticks that it never played.
     this.wanted = this.wanted.map((wanted) => wanted.tick > target + 1 ? { ...wanted, tick: target + 1 } : wanted)
     this.current = view
     this.tick = clock
@@ -197,7 +203,7 @@ export class Prediction<View> {
     }
   }
 
-  /** The inputs that count first at this tick: what is overdue counts at the first tick after the view. */
+  /** The inputs that first apply at this tick. Overdue inputs apply at the first tick after the view. */
   private inputsOf(tick: number): ReadonlyArray<unknown> {
     const first = tick === this.start!.clock + 1
     return this.wanted.filter((one) => one.tick === tick || (first && one.tick < tick)).map(({ input }) => input)

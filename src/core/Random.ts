@@ -1,28 +1,39 @@
 /**
- * A small deterministic random generator whose state is plain JSON data, so that it can live in a game's state and go
- * on, number for number, on another machine.
+ * A small deterministic random number generator. Its state is plain JSON, so it can be part of a game's state and
+ * continue the same sequence on another machine.
  *
- * It is sfc32 (Chris Doty-Humphrey, PractRand 0.94): four 32-bit words, a period of at least 2^32 and 2^127 on average,
- * integer arithmetic only. Good for games, never for secrets.
+ * It is sfc32 (Chris Doty-Humphrey, PractRand 0.94): four 32-bit words, integer arithmetic only, and a period of at
+ * least 2^32 and 2^127 on average. It is not suitable for secrets.
  */
 
-/** The generator's state: four unsigned 32-bit integers. Never mutated; each draw answers the next state. */
+/** The generator's state: four unsigned 32-bit integers. It is immutable; each draw returns the next state. */
 export type Random = readonly [a: number, b: number, c: number, counter: number]
 
-/** As in PractRand: after so many draws every bit of the state depends on every bit of the seed. */
+/** As in PractRand: after this many draws, every bit of the state depends on every bit of the seed. */
 const warmUpDraws = 12
 
-/** How often `nextInt` draws anew before it takes what it has: each draw fails with less than ½, all with < 2^-64. */
+/**
+ * The retry limit of `nextInt`. Each draw is rejected with probability below ½, so all are with probability below
+ * 2^-64.
+ */
 const redrawsMax = 64
 
-/** A generator from a seed, of which the low 32 bits count. Near seeds give unrelated sequences. */
+/**
+ * Creates a generator from the low 32 bits of a seed. Similar seeds give unrelated sequences.
+ * @example
+ * ```ts
+ * import { Random } from "hostless/games"
+ *
+ * const [roll, next] = Random.nextInt(Random.make(42), 6) // 0 to 5; keep `next` in the game's state
+ * ```
+ */
 export const make = (seed: number): Random => {
   let random: Random = [0, seed >>> 0, 0, 1]
   for (let draw = 0; draw < warmUpDraws; draw++) random = nextUint32(random)[1]
   return random
 }
 
-/** The next integer of 0 ≤ n < 2^32, each as likely, and the state after it. */
+/** Returns a uniform integer with 0 ≤ n < 2^32, and the next state. */
 export const nextUint32 = ([a, b, c, counter]: Random): readonly [value: number, next: Random] => {
   const value = (a + b + counter) >>> 0
   return [value, [
@@ -34,14 +45,12 @@ export const nextUint32 = ([a, b, c, counter]: Random): readonly [value: number,
 }
 
 /**
- * The next integer of 0 ≤ n < `below`, each as likely (draws that would favour small ones are thrown away), and the
- * state after it.
- *
- * @throws RangeError unless `below` is an integer of 1 to 2^32.
+ * Returns a uniform integer with 0 ≤ n < `below`, and the next state. Rejection sampling avoids modulo bias.
+ * @throws RangeError unless `below` is an integer from 1 to 2^32.
  */
 export const nextInt = (random: Random, below: number): readonly [value: number, next: Random] => {
   if (!Number.isInteger(below) || below < 1 || below > 0x100000000) {
-    throw new RangeError(`nextInt: below must be an integer of 1 to 2^32, got ${below}`)
+    throw new RangeError(`nextInt: below must be an integer from 1 to 2^32, got ${below}`)
   }
   const fair = 0x100000000 - (0x100000000 % below)
   let [value, next] = nextUint32(random)
@@ -50,9 +59,8 @@ export const nextInt = (random: Random, below: number): readonly [value: number,
 }
 
 /**
- * A source of numbers 0 ≤ n < 1 for what need not be kept, such as a bot's whims: cheaper than the above, its state out of
- * reach. The low 32 bits of the seed count; the same seed gives the same sequence. It is mulberry32 (Tommy Ettinger), with
- * a period of 2^32.
+ * Creates a cheaper, stateful source of numbers with 0 ≤ n < 1, for randomness that need not be stored, such as a
+ * bot's. The low 32 bits of the seed determine the sequence. It is mulberry32 (Tommy Ettinger), with a period of 2^32.
  */
 export const source = (seed: number): () => number => {
   let state = seed | 0

@@ -1,5 +1,5 @@
 /**
- * The newest events of a room's log, for whoever missed some. Bounded: the oldest go first; who lacks those gets a
+ * A ring buffer of a room's latest events, for followers that missed some. A follower that needs older ones gets a
  * snapshot.
  */
 import type { Event, EventOf } from "../protocol/Event.ts"
@@ -8,16 +8,16 @@ import type { Seq } from "../protocol/Ids.ts"
 import type { ReignRef } from "../protocol/Reign.ts"
 import { equals } from "../protocol/Reign.ts"
 
-/** How far a log goes: the number of its last event, and the reign that ordered it. */
+/** The end of a log: the number of its last event and the reign that ordered it. */
 export interface End {
   readonly seq: Seq
   readonly reign: ReignRef
 }
 
-/** What takes more than so many bytes is kept as it is. */
+/** Ticks whose inputs encode to more than this are stored unpacked. */
 const packedBytesMax = 2_048
 
-/** One character for each byte; null where there are no inputs. */
+/** Packs a tick's inputs into a string with one character per byte. Returns null if there are no inputs. */
 const packed = (event: EventOf<"tick">): EventOf<"tick"> | string | null => {
   if (event.inputs.length === 0) return null
   const bytes = encodeBody(event.inputs, "msgpack")
@@ -34,23 +34,23 @@ const tickOf = (seq: Seq, inputs: string | null): EventOf<"tick"> => ({
 
 export class RecentEvents {
   /**
-   * By number; null for a tick without inputs, the packed inputs of one with some. Hundreds of rooms remember hundreds of
-   * thousands of ticks: as objects they would keep the garbage collector busier than the game.
+   * Indexed by event number. A tick is stored as its packed inputs, or null if it has none. Hundreds of rooms hold
+   * hundreds of thousands of ticks, and as objects those would cost more in garbage collection than the game itself.
    */
   private readonly ring: Array<Event | string | null>
   private newest: Seq = 0 as Seq
   private count = 0
-  /** From which event on which reign ordered them, oldest first. */
+  /** The first event of each reign, oldest first. */
   private reigns: Array<End> = []
-  /** The end of what comes before the oldest event that is kept, as far as it is known. */
+  /** The position just before the oldest stored event, if known. */
   private base: End | null = null
 
-  /** `max`: how many events are kept, at least 1. */
+  /** `max` is the number of events to keep, at least 1. */
   constructor(readonly max: number) {
     this.ring = new Array<Event | string | null>(max).fill(null)
   }
 
-  /** The event must be the one after the newest; otherwise all that was kept is forgotten first. */
+  /** Appends an event. If it does not directly follow the newest one, the buffer is cleared first. */
   push(event: Event, reign: ReignRef): void {
     if (event.seq !== this.newest + 1) this.reset(null)
     if (this.count === this.max) this.forgetOldest()
@@ -61,7 +61,7 @@ export class RecentEvents {
     if (last === undefined || !equals(last.reign, reign)) this.reigns.push({ seq: event.seq, reign })
   }
 
-  /** Forgets everything; what is pushed next comes after this end of a log. */
+  /** Clears the buffer. The next event pushed follows `end`. */
   reset(end: End | null): void {
     this.ring.fill(null)
     this.count = 0
@@ -71,14 +71,14 @@ export class RecentEvents {
   }
 
   /**
-   * All events after the head, or null when they are not here, or the head is not part of this log (the reign under
-   * which that event was ordered is another one).
+   * All events after `head`. Returns null if they are no longer stored, or if `head` is not in this log because that
+   * event belongs to a different reign.
    */
   after(head: End): ReadonlyArray<Event> | null {
     return this.has(head) ? this.from(head.seq) : null
   }
 
-  /** Whether `after` has them. */
+  /** Whether `after(head)` would return events rather than null. */
   has(head: End): boolean {
     return equals(this.base?.seq === head.seq ? this.base.reign : this.reignOf(head.seq), head.reign)
   }

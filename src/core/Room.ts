@@ -1,7 +1,4 @@
-/**
- * A room's fold: what the log's events, one after the other, make of its state. Pure; all nodes fold the same events to
- * the same state.
- */
+/** Applies a log's events to a room's state. Pure, so all nodes get the same state from the same events. */
 import {
   bySubstitute,
   type Event,
@@ -25,27 +22,26 @@ export type { AnyRules } from "./Rules.ts"
 /** An event that has no number yet. */
 export type Draft = Event extends infer E ? E extends Event ? Omit<E, "seq"> : never : never
 
-/** The event that a draft is after this one, or as the first one of a room. */
+/** Gives a draft the number after `before`, or 1 if it is a room's first event. */
 export const numbered = (draft: Draft, before: { readonly seq: Seq } | null): Event => {
   const seq = (before?.seq ?? 0) + 1 as Seq
-  // Nearly all are ticks, and a spread of drafts of all kinds is slow.
+  // Ticks are by far the most common event, and a spread over the whole union is slow.
   return draft._tag === "tick" ? { _tag: "tick", inputs: draft.inputs, seq } : { ...draft, seq } as Event
 }
 
-/** A room's folded state; the same data as its snapshot. */
+/** A room's state. It has the same form as its snapshot. */
 export type RoomState = RoomSnapshot
 
 export type { Event } from "../protocol/Event.ts"
 
-/** The event is not the next one of this room's log. */
+/** Why an event cannot be applied next. */
 export type Refusal = "gap" | "old" | "not-open" | "ended"
 
 /**
- * The state after the event, or why it does not follow. `reign` is the one that a room is opened under; from there on the
- * log itself says which one orders it.
+ * Returns the state after the event, or the reason it cannot be applied. `reign` is used only when the event opens the
+ * room; after that the log records the reign itself.
  *
- * Inputs are applied once, in order, by number: one that was applied before, or that comes before its predecessor, or
- * of a seat that is not there, changes nothing.
+ * Inputs are applied exactly once, in order. Duplicates, inputs after a gap and inputs for unknown seats are ignored.
  */
 export const apply = (
   rules: AnyRules,
@@ -94,8 +90,8 @@ export const apply = (
 }
 
 /**
- * As `apply`, but what the game's rules throw ends the room with this event: on all nodes alike, since they all fold the
- * same. A room that they do not even open is not there.
+ * Like `apply`, but if the game's rules throw, the room ends at this event. That happens identically on all nodes. If
+ * they throw while opening the room, it is not created.
  */
 export const fold = (
   rules: AnyRules,
@@ -129,7 +125,7 @@ const opened = (rules: AnyRules, event: EventOf<"opened">, reign: ReignRef): Roo
   game: rules.initial(event.seed, event.options)
 })
 
-/** What the rules throw when they are asked how the game stands, as screens and statuses do; null where they answer. */
+/** Returns the error if the game's `view` or `outcome` throws for this state, otherwise null. */
 export const faultOf = (rules: AnyRules, { game }: RoomState): { readonly thrown: unknown } | null => {
   try {
     rules.view(game)
@@ -140,13 +136,13 @@ export const faultOf = (rules: AnyRules, { game }: RoomState): { readonly thrown
   }
 }
 
-/** Of a game: who stands where. */
+/** The part of a game that reports standings. */
 interface Scored<Standing> {
-  // oxlint-disable-next-line typescript/no-explicit-any -- a game's states are its own
+  // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own state type
   readonly outcome: (state: any) => { readonly standings: ReadonlyArray<Standing> }
 }
 
-/** Nobody stands anywhere where the rules throw: until the host ends the room, everything else goes on. */
+/** The standings, or none if the rules throw, so that everything else keeps working until the host ends the room. */
 export const standingsOf = <Standing>(rules: Scored<Standing>, { game }: RoomState): ReadonlyArray<Standing> => {
   try {
     return rules.outcome(game).standings
@@ -168,7 +164,7 @@ const withSeat = (
   game: rule === undefined ? state.game : rule(state.game, seat)
 })
 
-/** In a match's room, who takes a seat plays from the next match on. */
+/** In a game of matches, a new seat joins the game only when the next match begins. */
 const seated = (rules: AnyRules, state: RoomState, event: EventOf<"seated">): RoomState => ({
   ...state,
   nextSeat: Math.min(Math.max(state.nextSeat, event.seat + 1), seatIdMax) as SeatId,
@@ -200,7 +196,7 @@ const moderated = (rules: AnyRules, state: RoomState, { measure, seq }: EventOf<
   const next = { ...state, moderation: Moderation.after(state.moderation, state, measure, seq) }
   switch (measure._tag) {
     case "mute":
-      // A muted player's part stands still, as that of one who is away; who is away already stays so.
+      // The game treats a muted player as away. A player who really is away is left as is.
       return state.seats.some(({ awaySince, seat }) => seat === measure.seat && awaySince === null)
         ? withSeat(next, measure.seat, (record) => record, measure.on ? rules.away : rules.back)
         : next
@@ -239,14 +235,14 @@ const act = (rules: AnyRules, state: RoomState, { act, ballot, seat }: EventOf<"
   return begins ? { ...next, game: begun(rules, next) } : next
 }
 
-/** The game as it stands before the first tick of a match. */
+/** The game's state at the start of a match. */
 const begun = (rules: AnyRules, { match, options, seats, seed }: RoomState): unknown =>
   match!.players.reduce(
     (game, seat) => rules.join(game, seat, seats.find((record) => record.seat === seat)!.profile),
     rules.initial(seedOf(seed, match!.round), options)
   )
 
-/** Each match of a room has a seed of its own. */
+/** Derives a different seed for each match in a room. */
 const seedOf = (seed: number, round: number): number => (seed + Math.imul(round - 1, 0x9e3779b9)) >>> 0
 
 // -------------------------------------------------------------------- ticks
@@ -267,7 +263,7 @@ const tick = (rules: AnyRules, state: RoomState, event: EventOf<"tick">): RoomSt
   return next.match === null ? next : tickMatch(rules, next, next.match, inputs)
 }
 
-/** Time passes in all stages; the game goes on in one. */
+/** The clock advances in every stage, but the game only steps while `playing`. */
 const tickMatch = (
   rules: AnyRules,
   state: RoomState,
@@ -283,7 +279,7 @@ const tickMatch = (
   return { ...state, game, match: rules.outcome(game).over ? Match.over(still) : still }
 }
 
-/** The players' inputs, those that were held first. */
+/** The inputs of the match's players. For each seat, an input held during a pause comes first. */
 const played = (
   { held, players }: MatchRecord,
   inputs: ReadonlyArray<SeatInput<unknown>>
@@ -296,14 +292,15 @@ const played = (
     .sort((a, b) => a.seat - b.seat)
 }
 
-/** The hash that nodes compare now and then. The reign is left out: it is not part of the game. */
+/** The state hash that nodes compare periodically. It omits the reign, which is not part of the game. */
 export const hash = (state: RoomState): number => {
   const { reign: _, ...rest } = state
   return StateHash.hash(rest)
 }
 
 /**
- * What screens are sent of a state. Keeps what did not change of `previous`, by identity, so that a delta finds it fast.
+ * Builds the view that clients receive. Unchanged parts are reused from `previous`, so that deltas can skip them by
+ * identity.
  */
 export const view = (rules: AnyRules, state: RoomState, previous?: { state: RoomState; view: RoomView }): RoomView => {
   return {
@@ -358,13 +355,16 @@ const seatViews = ({ seats }: RoomState): Record<string, SeatView> =>
     seats.map(({ awaySince, node, profile, seat }) => [seat, { profile, node, away: awaySince !== null }])
   )
 
-/** Whether a log that ends at `seq` under `reign` goes further than another: positive when `a` does. */
+/** Compares two log heads by reign, then by event number. Positive if `a` is further ahead. */
 export const compareHeads = (
   a: { readonly reign: ReignRef; readonly seq: Seq },
   b: { readonly reign: ReignRef; readonly seq: Seq }
 ): number => compare(a.reign, b.reign) || a.seq - b.seq
 
-/** Whether a log that ends there is part of the log that made this state. True where the room's memory is too short to tell. */
+/**
+ * Whether a log that ends at `head` is a prefix of this state's log. Returns true if the lineage does not reach back
+ * that far.
+ */
 export const contains = (state: RoomState, head: { readonly reign: ReignRef; readonly seq: Seq }): boolean => {
   if (head.seq > state.seq) return false
   if (head.seq < state.lineage[0]!.seq) return true
@@ -372,12 +372,15 @@ export const contains = (state: RoomState, head: { readonly reign: ReignRef; rea
   return at >= 0 && head.seq >= state.lineage[at]!.seq && head.seq < (state.lineage[at + 1]?.seq ?? Infinity)
 }
 
-/** Whether it is the next room of that name, or a later one of the same reign: so the other one has ended. */
+/**
+ * Whether this room succeeds `before`, which has therefore ended: it is the next room of that name, or a later one
+ * opened in the same reign.
+ */
 export const follows = ({ lineage, predecessor, seed }: RoomState, before: RoomState): boolean =>
   seed !== before.seed && predecessor != null
   && (predecessor.seed === before.seed || (equals(lineage[0]!.reign, before.reign) && lineage[0]!.seq > before.seq))
 
-/** The clock up to which two states share their log: what came after it, each has for itself. */
+/** The last tick that two states' logs have in common. */
 export const partedAt = (a: RoomState, b: RoomState): Clock => {
   const common = a.lineage.findLastIndex((entry) => b.lineage.some((other) => equals(other.reign, entry.reign)))
   if (common < 0) return 0 as Clock

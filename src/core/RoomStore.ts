@@ -1,6 +1,6 @@
 /**
- * A node's rooms: folded to their newest event, remembered for who missed some, and shown up to where that is safe.
- * Synchronous and without a clock; one owner.
+ * A node's rooms: the latest state of each, its recent events for followers that missed some, and the latest state that
+ * is safe to show. Synchronous, with no clock and a single owner.
  */
 import type { Event, Head, RoomSnapshot } from "../protocol/Event.ts"
 import { roomsMax } from "../protocol/Event.ts"
@@ -11,13 +11,13 @@ import * as Room from "./Room.ts"
 import type { RoomState } from "./Room.ts"
 import { isWornOut } from "./Wear.ts"
 
-/** States that wait to be shown, at most; beyond it the oldest are never shown by themselves. */
+/** The maximum number of states waiting to be shown. Beyond it, the oldest are skipped. */
 const unshownMax = 600
 
 interface Entry {
-  /** Folded to the newest event held. */
+  /** The state after the latest event. */
   state: RoomState
-  /** The newest state that screens may see, or null before the first. */
+  /** The latest state that clients may see, or null if there is none yet. */
   shown: RoomState | null
   readonly recent: RecentEvents
   readonly unshown: Array<RoomState>
@@ -25,7 +25,7 @@ interface Entry {
 
 export type StoredRoom = Readonly<Omit<Entry, "unshown">>
 
-/** For whoever may look, and nothing else. */
+/** The read-only part of the store. */
 export type HeldRooms = Pick<RoomStore, "get" | "head" | "heads" | "ids">
 
 export const headOf = ({ reign, room, seed, seq, why }: RoomState): Head => ({
@@ -36,21 +36,21 @@ export const headOf = ({ reign, room, seed, seq, why }: RoomState): Head => ({
   ...(why !== undefined && { why })
 })
 
-/** Whether this is the end of the room that the other one tells of. */
+/** Whether `end` shows that the room described by `head` has ended. */
 export const isEndOf = (end: Head | undefined, head: Head): boolean =>
   end?.ended === true && head.ended !== true && end.seed === head.seed && Room.compareHeads(end, head) >= 0
 
 export class RoomStore {
   private readonly rooms = new Map<RoomId, Entry>()
   /**
-   * Of rooms that have ended: whoever has missed that must not bring them back, and a new one of the same name goes on
-   * counting, so that its log goes further than theirs.
+   * The heads of ended rooms. They stop a node that missed the end from reviving the room, and let a new room of the
+   * same name continue the numbering so that its log counts as newer.
    */
   private readonly ends = new Map<RoomId, Head>()
-  /** Asked for with every tick. */
+  /** Cached, because `ids` is called every tick. */
   private sorted: ReadonlyArray<RoomId> | null = null
 
-  /** `remembered`: how many events per room are kept for who missed some. */
+  /** `remembered` is the number of recent events to keep per room. */
   constructor(readonly rules: Room.AnyRules, readonly remembered = 1200) {}
 
   ids(): ReadonlyArray<RoomId> {
@@ -66,15 +66,15 @@ export class RoomStore {
     return entry === undefined ? this.ends.get(room) : headOf(entry.state)
   }
 
-  /** Of all rooms, then of those that have ended, as far as there is place for them. */
+  /** The heads of all open rooms, followed by those of ended rooms, up to `roomsMax` in total. */
   heads(): ReadonlyArray<Head> {
     const ended = [...this.ends.keys()].filter((room) => !this.rooms.has(room))
     return [...this.ids(), ...ended].slice(0, roomsMax).map((room) => this.head(room)!)
   }
 
   /**
-   * Folds the event, or says why it does not follow. `reign`: the one that it comes under, for a room that it opens.
-   * `threw`: told of what the game's rules throw; the room has ended then.
+   * Applies an event, or returns the reason it cannot be applied. `reign` is used if the event opens the room. If the
+   * game's rules throw, the room ends and `threw` gets the error.
    */
   append(
     room: RoomId,
@@ -101,7 +101,7 @@ export class RoomStore {
     return next
   }
 
-  /** Takes a snapshot for the room's state, whatever was held before. False when there are too many rooms. */
+  /** Replaces a room's state with a snapshot. Returns false if there are too many rooms. */
   adopt(snapshot: RoomSnapshot): boolean {
     const entry = this.rooms.get(snapshot.room)
     if (entry === undefined && this.rooms.size >= roomsMax) return false
@@ -112,7 +112,7 @@ export class RoomStore {
     return true
   }
 
-  /** Lets screens see up to this event; the state that is newly shown, or null when there is none. */
+  /** Lets clients see the room up to `seq`. Returns the newly visible state, or null if there is none. */
   show(room: RoomId, seq: Seq): RoomState | null {
     const entry = this.rooms.get(room)
     const count = 1 + (entry?.unshown.findLastIndex((state) => state.seq <= seq) ?? -1)
@@ -120,12 +120,12 @@ export class RoomStore {
     return entry.shown = entry.unshown.splice(0, count).at(-1)!
   }
 
-  /** The last event of a room that is here, or was. */
+  /** The last event of an open or ended room. */
   end(room: RoomId): { readonly seq: Seq } | null {
     return this.rooms.get(room)?.state ?? this.ends.get(room) ?? null
   }
 
-  /** Forgets a room that has ended, but for its end. */
+  /** Removes an ended room, keeping only its head. */
   remove(room: RoomId): void {
     const state = this.rooms.get(room)?.state
     this.rooms.delete(room)
@@ -133,7 +133,7 @@ export class RoomStore {
     if (state !== undefined && !isWornOut(state)) this.conclude(headOf(state))
   }
 
-  /** The room has ended there, after all that is held of it here. */
+  /** Records that a room ended at `end`, which is at or beyond its last event here, and discards its state. */
   conclude(end: Head): void {
     const { room } = end
     this.rooms.delete(room)

@@ -1,19 +1,22 @@
-/** Who gets which seat. Pure: a host and a committed log decide alike. */
+/** Seat assignment. Pure, so a host and a committed log reach the same decisions. */
 import type { EventOf, SeatRecord } from "../protocol/Event.ts"
 import type { PeerId, Profile, TokenHash } from "../protocol/Ids.ts"
 import * as Moderation from "./Moderation.ts"
 import { unlike } from "./PlayerColors.ts"
 import type { Draft, RoomState } from "./Room.ts"
 
-/** Whoever wants a seat of a room. */
+/** A player who asks for a seat. */
 export interface Taker {
   readonly tokenHash: TokenHash
   readonly profile: Profile
-  /** Which serves the screen. */
+  /** The node that serves the player's client. */
   readonly node: PeerId
 }
 
-/** The seat that is the taker's by its token, back from wherever it was; none, if it is played there already. */
+/**
+ * The events that return a token's existing seat to it: none if it is already active on that node. Null if the token
+ * has no seat.
+ */
 export const back = (
   state: RoomState,
   { node, tokenHash }: Taker
@@ -24,8 +27,8 @@ export const back = (
 }
 
 /**
- * A new seat, or why there is none. A seat that is only kept for somebody makes room for who is here, and the program for
- * a person.
+ * The events that assign a new seat, or the reason for refusing one. In a full room, a newcomer displaces a player who
+ * is away, and a person displaces a bot.
  */
 export const fresh = (
   state: RoomState,

@@ -1,6 +1,6 @@
 /**
- * What a schema's data look like, as a number that is the same in every program that has the same schema. Bounds are left out:
- * which of them a schema tells of depends on the release that it was made with.
+ * Hashes the structure of schemas, giving the same number in every program with the same schemas. Bounds are omitted,
+ * because the bounds that a schema reports depend on the release that built it.
  */
 import type { Schema, SchemaAST } from "effect"
 import { hash } from "./StateHash.ts"
@@ -41,6 +41,6 @@ const shapeOf = (ast: SchemaAST.AST, within: Suspended): unknown => {
   }
 }
 
-/** An unsigned 32-bit integer. */
+/** The structural hash of the schemas, as an unsigned 32-bit integer. */
 export const shapeHash = (schemas: ReadonlyArray<Schema.Schema.All>): number =>
   hash(schemas.map(({ ast }) => shapeOf(ast, [])))

@@ -1,20 +1,19 @@
 /**
- * Hashes of plain data, by which nodes tell that they folded the same events to the same state, and the report of
- * where two states differ when they did not.
+ * Hashes of plain data, with which nodes verify that they reached the same state, and a diff for when they did not.
  *
- * A hash depends on structure only: not on the order of an object's keys, nor on how a number came about. It is 32 bits
- * wide, built on MurmurHash3 (Austin Appleby, x86_32) over tagged words; it finds accidents, not attacks: two different
- * states have the same hash once in four billion, and states that went apart are compared again and again.
+ * A hash depends only on structure and values, not on key order. It is 32 bits of MurmurHash3 (Austin Appleby, x86_32)
+ * over tagged words, and detects accidents rather than attacks. Two different states collide once in four billion
+ * times, and diverged states are compared repeatedly.
  *
- * Plain data means null, booleans, numbers, strings, bytes (`Uint8Array`), arrays and plain objects, nested at most `depthMax` deep. A
- * key whose value is `undefined` counts as absent. Infinities and NaN have hashes too, so that a state that went wrong
- * there is found rather than crashed over.
+ * Plain data means null, booleans, numbers, strings, bytes (`Uint8Array`), arrays and plain objects, nested at most
+ * `depthMax` deep. A key whose value is `undefined` counts as absent. Infinities and NaN are hashed too, so that they
+ * show up as a divergence rather than a crash.
  */
 
 /** How deep a hashed value may nest. */
 export const depthMax = 64
 
-/** Each value's first word tells its kind, so that no two structures give the same words. */
+/** Each value starts with a type tag, so different structures never produce the same words. */
 const tag = {
   null: 1,
   false: 2,
@@ -29,17 +28,17 @@ const tag = {
   bytes: 11
 } as const
 
-/** Scratch for a number's bits; written and read within one call. */
+/** A scratch buffer for a number's bits, used only within one call. */
 const bits = new DataView(new ArrayBuffer(8))
 
-/** One word into the running hash: MurmurHash3's round. */
+/** Mixes one word into the hash (a MurmurHash3 round). */
 const mix = (hash: number, word: number): number => {
   const k = Math.imul(word, 0xcc9e2d51)
   const mixed = hash ^ Math.imul((k << 15) | (k >>> 17), 0x1b873593)
   return (Math.imul((mixed << 13) | (mixed >>> 19), 5) + 0xe6546b64) | 0
 }
 
-/** MurmurHash3's end: every bit of the hash comes to depend on every other. */
+/** The MurmurHash3 finaliser, which makes every output bit depend on every input bit. */
 const finish = (hash: number): number => {
   let mixed = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b)
   mixed = Math.imul(mixed ^ (mixed >>> 13), 0xc2b2ae35)
@@ -47,14 +46,14 @@ const finish = (hash: number): number => {
 }
 
 const mixNumber = (hash: number, value: number): number => {
-  // The common case, of a few words less. −0 comes here too, as 0.
+  // The fast path for 32-bit integers. It also hashes −0 as 0.
   if ((value | 0) === value) return mix(mix(hash, tag.int32), value)
-  // One NaN, whatever bits the engine keeps it in.
+  // Normalise NaN, whose bit pattern varies between engines.
   bits.setFloat64(0, value === value ? value : Number.NaN)
   return mix(mix(mix(hash, tag.float64), bits.getInt32(0)), bits.getInt32(4))
 }
 
-/** The length, then two UTF-16 units a word. */
+/** Mixes the length, then two UTF-16 code units per word. */
 const mixString = (hash: number, kind: number, value: string): number => {
   const length = value.length
   let mixed = mix(mix(hash, kind), length)
@@ -64,7 +63,7 @@ const mixString = (hash: number, kind: number, value: string): number => {
   return mixed
 }
 
-/** The length, then four bytes a word. */
+/** Mixes the length, then four bytes per word. */
 const mixBytes = (hash: number, value: Uint8Array): number => {
   let mixed = mix(mix(hash, tag.bytes), value.length)
   for (let at = 0; at < value.length; at += 4) {
@@ -73,10 +72,10 @@ const mixBytes = (hash: number, value: Uint8Array): number => {
   return mixed
 }
 
-/** An object's keys in the order of their UTF-16 units. */
+/** An object's keys, sorted by UTF-16 code units. */
 const sortedKeys = (value: object): ReadonlyArray<string> => {
   const keys = Object.keys(value)
-  // Most objects are short and nearly in order; the general sort costs several times as much on them.
+  // Most objects are small and nearly sorted, so insertion sort is several times faster than `sort`.
   if (keys.length > 24) return keys.sort()
   for (let at = 1; at < keys.length; at++) {
     const key = keys[at]
@@ -92,7 +91,7 @@ const mixValue = (hash: number, value: unknown, depthLeft: number): number => {
   if (typeof value === "string") return mixString(hash, tag.string, value)
   if (value === null) return mix(hash, tag.null)
   if (typeof value === "boolean") return mix(hash, value ? tag.true : tag.false)
-  if (typeof value !== "object") throw new TypeError(`hash: a ${typeof value} is no plain data`)
+  if (typeof value !== "object") throw new TypeError(`hash: a value of type ${typeof value} is not plain data`)
   if (value instanceof Uint8Array) return mixBytes(hash, value)
   if (depthLeft === 0) throw new RangeError(`hash: nested deeper than ${depthMax}`)
   if (Array.isArray(value)) {
@@ -109,43 +108,42 @@ const mixValue = (hash: number, value: unknown, depthLeft: number): number => {
 }
 
 /**
- * The hash of a value: an unsigned 32-bit integer, the same on every machine and in every release (journals keep it).
- *
- * @throws TypeError on what is no plain data (functions, symbols, bigints, `undefined` but as a key's value).
- * @throws RangeError on what is nested deeper than `depthMax`.
+ * Hashes a value to an unsigned 32-bit integer. Journals store it, so it must be the same on every machine and in every
+ * release.
+ * @throws TypeError for functions, symbols, bigints, and `undefined` anywhere but as an object's value.
+ * @throws RangeError if the value is nested deeper than `depthMax`.
  */
 export const hash = (value: unknown): number => chain(0, value)
 
 /**
- * The running hash of a sequence: `chain(chain(0, a), b)` tells that `a` came first, then `b`, and nothing else. Takes
- * and gives unsigned 32-bit integers; 0 is before the first. Throws as `hash` does.
+ * Extends a running hash, which starts at 0: `chain(chain(0, a), b)` hashes the sequence `a`, `b`. Takes and returns
+ * unsigned 32-bit integers, and throws like `hash`.
  */
 export const chain = (previous: number, value: unknown): number => finish(mixValue(previous | 0, value, depthMax))
 
-/** A place where two values differ. A side that has nothing there lacks its key. */
+/** A difference between two values. `a` or `b` is omitted if that side has no value at the path. */
 export interface Difference {
-  /** The place as a JSON Pointer (RFC 6901), as `/players/3/x`; `""` is the whole. */
+  /** A JSON Pointer (RFC 6901) such as `/players/3/x`, or `""` for the root. */
   readonly path: string
   readonly a?: unknown
   readonly b?: unknown
 }
 
-/** Whether both are bytes, and the same. */
+/** Whether both values are byte arrays with equal contents. */
 export const sameBytes = (a: unknown, b: unknown): boolean =>
   a instanceof Uint8Array && b instanceof Uint8Array && a.length === b.length && a.every((byte, at) => byte === b[at])
 
 const same = (a: unknown, b: unknown): boolean => a === b || (a !== a && b !== b) || sameBytes(a, b)
 
-/** Arrays and objects, but for bytes. */
+/** Whether a value is an array or object, other than a byte array. */
 export const isContainer = <A>(value: A): value is Exclude<A, Uint8Array> & object =>
   typeof value === "object" && value !== null && !(value instanceof Uint8Array)
 
 /**
- * The first places, at most `max`, where `a` and `b` differ, depth first, keys in sorted order: what to log of two
- * states whose hashes differ. None if and only if the hashes are equal (but for a collision). Where one side has no
- * such part, or of another kind, the other's is given whole.
- *
- * @throws RangeError on what is nested deeper than `depthMax`.
+ * Lists up to `max` differences between `a` and `b`, depth first with sorted keys, for logging when two hashes differ.
+ * Barring collisions, the list is empty exactly when the hashes are equal. A part that is missing or of another type on
+ * one side is reported whole.
+ * @throws RangeError if a value is nested deeper than `depthMax`.
  */
 export const firstDifferences = (a: unknown, b: unknown, max: number): ReadonlyArray<Difference> => {
   const found: Array<Difference> = []
@@ -174,7 +172,7 @@ const compare = (
   }
 }
 
-/** Indices in their order, or keys in sorted order. */
+/** The indices of the longer array, or the sorted union of both objects' keys. */
 const keysOfEither = (a: object, b: object): ReadonlyArray<string> => {
   if (Array.isArray(a)) return Object.keys(a.length >= (b as ReadonlyArray<unknown>).length ? a : b)
   const keys = new Set(Object.keys(a))
@@ -182,7 +180,7 @@ const keysOfEither = (a: object, b: object): ReadonlyArray<string> => {
   return [...keys].sort()
 }
 
-/** Inherited members (`toString`, …) are not data. */
+/** Reads an own property, ignoring inherited members such as `toString`. */
 export const own = (value: object, key: string): unknown =>
   Object.hasOwn(value, key) ? (value as { readonly [key: string]: unknown })[key] : undefined
 

@@ -1,33 +1,33 @@
 /**
- * Which way leads to a peer that a node cannot reach itself, or does not hear any more. Every node tells its neighbours whom
- * it hears and who carries those links, so a way is known from its first carrier on. It names everybody on it, as in BGP
- * (RFC 4271), and so never leads in a circle.
+ * Finds routes ("ways") to peers that a node cannot reach directly or no longer hears. Each node advertises to its
+ * neighbours which peers it hears and which nodes relay those links. A route lists every node on it, as in BGP (RFC
+ * 4271), so it never loops.
  *
- * A, B and C are linked in a row: B tells A that it hears C, and A links C by way of B. D behind C: B links D by way of C, tells
- * that, and A links D by way of B and C.
+ * For example, with nodes in a row A–B–C–D: B advertises C, so A links to C via B. B also links to D via C and
+ * advertises that, so A links to D via B and C.
  */
 import type { PeerId } from "../protocol/Ids.ts"
 import { membersMax } from "../protocol/Reign.ts"
 import { carriersMax, type WaysMessage } from "../protocol/Relay.ts"
 
-/** Those who carry a link between two others, in their order. */
+/** The nodes that relay a link, in order. */
 export type Carriers = ReadonlyArray<PeerId>
 
-/** Whoever is not linked may yet be directly, after so long; in milliseconds. */
+/** How long to wait for a direct link before relaying to an unlinked peer. */
 const missingMs = 100
-/** Whoever is not heard any more may only have stood still, and is heard first when it goes on; in milliseconds. */
+/** How long to wait before relaying to a silent peer, which may only have been paused. */
 const silentMs = 30
-/** The node with the higher id leaves the other one so much time to dial first, in milliseconds. */
+/** The extra delay for the node with the higher id, so that the other one dials first. */
 const courtesyMs = 100
-/** Changes are gathered for so long before neighbours are told, in milliseconds. */
+/** How long changes are batched before they are advertised. */
 const tellAfterMs = 50
-/** The first and the longest pause between two dials that come to nothing, in milliseconds. */
+/** The initial and maximum backoff between failed dials. */
 const againMsMin = 100
 const againMsMax = 3_200
 
-/** So many links between others a node offers to carry, about: beats alone are 40 frames a second for each. */
+/** Roughly how many links a node offers to relay. Each costs 40 frames a second in heartbeats alone. */
 const carriedMax = 256
-/** Of so many peers a node tells its neighbours in any case. */
+/** The minimum number of peers that a node advertises, despite `carriedMax`. */
 const toldMin = 4
 
 interface Linked {
@@ -39,25 +39,28 @@ interface Linked {
 interface Search {
   dueAt: number
   tries: number
-  /** The way that is being dialled. */
+  /** The route being dialled. */
   dialled: Carriers | null
 }
 
-/** What is to be done now. */
+/** The actions for the driver to take now. */
 export interface Steps {
-  /** To be given up before others begin. */
+  /** The dials to cancel before starting new ones. */
   readonly over: ReadonlyArray<PeerId>
   readonly dials: ReadonlyArray<{ readonly peerId: PeerId; readonly via: Carriers }>
-  /** What all neighbours are to be told, or null. */
+  /** The advertisement to send to all neighbours, or null. */
   readonly tell: { readonly to: ReadonlyArray<PeerId>; readonly message: WaysMessage } | null
-  /** When there is more to do, if nothing happens before; null: never. */
+  /** When to call `next` again if nothing else happens, or null if there is no need. */
   readonly dueAt: number | null
 }
 
 /** Times are monotonic, in milliseconds. */
 export class Ways {
   private readonly links = new Map<PeerId, Linked>()
-  /** What neighbours have told: whom each of them hears. Kept when one is gone, since its next word may be here before its link. */
+  /**
+   * Each neighbour's advertised routes. They outlive its link, because its next advertisement can arrive before the new
+   * link is reported.
+   */
   private readonly told = new Map<PeerId, ReadonlyMap<PeerId, Carriers>>()
   private readonly searches = new Map<PeerId, Search>()
   private tellAt: number | null = null
@@ -74,7 +77,7 @@ export class Ways {
     this.tellAt ??= now + tellAfterMs
   }
 
-  /** Whether a linked peer is heard has changed. */
+  /** Records whether a linked peer is currently heard. */
   hears(peerId: PeerId, heard: boolean, now: number): void {
     const link = this.links.get(peerId)
     if (link === undefined) return
@@ -82,7 +85,7 @@ export class Ways {
     this.tellAt ??= now + tellAfterMs
   }
 
-  /** A peer's word of its reign: whether it is the host there. */
+  /** Records whether a peer reports itself as the host. */
   reigns(peerId: PeerId, hosts: boolean, now: number): void {
     const link = this.links.get(peerId)
     if (link === undefined || link.hosts === hosts) return
@@ -97,7 +100,7 @@ export class Ways {
     this.told.set(from, new Map(heard.map(({ peerId, via }) => [peerId, via])))
   }
 
-  /** A dial has come to its end, whatever became of it. */
+  /** Records that a dial has finished, successfully or not. */
   settled(peerId: PeerId, now: number): void {
     const search = this.searches.get(peerId)
     if (search === undefined) return
@@ -133,7 +136,7 @@ export class Ways {
     return { over, dials, tell, dueAt: dueAt === Infinity ? null : dueAt }
   }
 
-  /** Peers to which a better way leads than there is, with all such ways, the shortest first. */
+  /** The peers for which a better route than the current one exists, each with those routes, shortest first. */
   private wanted(): ReadonlyMap<PeerId, ReadonlyArray<Carriers>> {
     const wanted = new Map<PeerId, Array<Carriers>>()
     for (const neighbour of this.neighbours()) {
@@ -141,7 +144,7 @@ export class Ways {
         const link = this.links.get(peerId)
         const most = link !== undefined && this.works(link) ? link.via.length : carriersMax + 1
         if (via.length + 1 >= most) continue
-        // One that leads back, or is none.
+        // Skip routes that visit a node twice.
         if (new Set([this.self, neighbour, ...via, peerId]).size < via.length + 3) continue
         const ways = wanted.get(peerId)
         if (ways === undefined) wanted.set(peerId, [[neighbour, ...via]])
@@ -152,7 +155,10 @@ export class Ways {
     return wanted
   }
 
-  /** A peer may be heard past those who carry its link, while they are not. */
+  /**
+   * Whether a link is usable. Its first relaying node must be heard too, since the peer's heartbeats may bypass that
+   * node.
+   */
   private works({ heard, via: [carrier] }: Linked): boolean {
     return heard && (carrier === undefined || this.links.get(carrier)?.heard === true)
   }
@@ -166,7 +172,7 @@ export class Ways {
     return search
   }
 
-  /** Peers that are linked directly, and heard. */
+  /** The peers that are directly linked and currently heard. */
   private neighbours(): ReadonlyArray<PeerId> {
     return [...this.links].filter(([, { heard, via }]) => heard && via.length === 0).map(([peerId]) => peerId).sort()
   }
@@ -175,7 +181,10 @@ export class Ways {
     return Math.max(toldMin, Math.floor(carriedMax / this.links.size))
   }
 
-  /** Where not all can be told of, it is hosts, and then whoever may be the next. */
+  /**
+   * Builds the advertisement. If not all peers fit, hosts come first, then their likeliest successors (the highest
+   * ids).
+   */
   private news(): NonNullable<Steps["tell"]> {
     const heard = [...this.links].filter(([, link]) => this.works(link))
       .sort(([a, one], [b, other]) => Number(other.hosts) - Number(one.hosts) || (a < b ? 1 : -1))

@@ -1,9 +1,9 @@
 /**
- * How near a room's numbers are to the end of what can be counted. Nobody plays for so long: a snapshot with such numbers is a
- * lie. Whoever takes it in could not go on for long, and whoever is sent one of its own could not take it.
+ * Measures how close a room's counters are to their maximum ("wear"). Real play never gets near it, so such a snapshot
+ * is forged. A node that adopted it would soon overflow and produce snapshots that no peer accepts.
  *
- * A snapshot that is worn by more than `wornMax` is refused. One by more than half of all is taken, since others have it,
- * but the next host ends that room, and opens a new one: no count of ticks gets a room from the half to `wornMax`.
+ * A snapshot with wear above `wornMax` is refused. One above a half is accepted, since other nodes hold it, but the
+ * next host ends that room and opens a new one. Ticks alone can never take a room from a half to `wornMax`.
  */
 import { countMax, seatIdMax } from "../protocol/Ids.ts"
 import type { RoomState } from "./Room.ts"
@@ -11,7 +11,7 @@ import type { RoomState } from "./Room.ts"
 export const wornMax = 0.75
 const wornOutAt = 0.5
 
-/** From 0 to 1. */
+/** The room's highest counter as a fraction of its maximum. */
 export const wear = ({ clock, match, nextSeat, seats, seq }: RoomState): number =>
   Math.max(
     nextSeat / seatIdMax,

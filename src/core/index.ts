@@ -1,4 +1,17 @@
-/** The elections, the log and the codec, without clock, network or disk. */
+/**
+ * The pure algorithms (elections, Raft, the codec, replays and smoothing), which use no clock, network or disk.
+ * @example
+ * ```ts
+ * import { Schema } from "effect"
+ * import { BitWriter, Codec, readAll } from "hostless/core"
+ *
+ * const codec = Codec.compile(Schema.Struct({ x: Schema.Int, y: Schema.Int }))
+ * const base = { x: 1, y: 2 }
+ * const out = new BitWriter()
+ * codec.write(out, { x: 1, y: 3 }, base)
+ * readAll(out.taken(), (from) => codec.read(from, base)) // { x: 1, y: 3 }
+ * ```
+ */
 export { invariants as bullyInvariants } from "./bully/Invariants.ts"
 export * as Bully from "./bully/State.ts"
 export { step as bullyStep } from "./bully/Step.ts"

@@ -18,7 +18,7 @@ describe("a node that is announced and does not answer", () => {
       assert.isEmpty(others)
       assert.match(
         ofUnanswered(one!),
-        /^node 2 is announced at [\d.]+ but does not answer: a firewall there\? .* with --peer [\d.]+:\d+\.$/
+        /^node 2 was discovered at [\d.]+ but does not answer\. Allow Node\.js through the firewall .* with --peer [\d.]+:\d+\.$/
       )
       // It has heard nobody.
       assert.isEmpty(yield* unanswered(2))

@@ -13,23 +13,23 @@ const refusals: ReadonlyArray<readonly [what: string, change: Partial<AnyGame>, 
   ["no seats", { seats: { min: 0, max: 4 } }, /seats are 0 to 4/],
   ["fewer seats than the least", { seats: { min: 4, max: 3 } }, /seats are 4 to 3/],
   ["seats without end", { seats: { min: 1, max: Infinity } }, /seats are 1 to Infinity/],
-  ["a first state that throws", { initial: () => assert.fail("no such map") }, /initial throws: .*no such map/],
+  ["a first state that throws", { initial: () => assert.fail("no such map") }, /initial threw .*no such map/],
   [
     "a first state that its schema refuses",
     { initial: () => ({}) },
-    /does not take what initial gives: \w+ is missing/
+    /the result of initial does not match the State schema: \w+ is missing/
   ],
   [
     "a first state with more than its schema keeps",
     { initial: (...given) => ({ ...(Pong as AnyGame).initial(...given), coins: 3 }) },
-    /does not take what initial gives: coins is unexpected/
+    /the result of initial does not match the State schema: coins is unexpected/
   ],
   [
     "views that its schema refuses",
     { View: Schema.Struct({ coins: Schema.Int }) },
-    /its View does not take what view gives: \w+ is unexpected/
+    /the result of view does not match the View schema: \w+ is unexpected/
   ],
-  ["more players than seats", { seats: { min: 1, max: 1 } }, /2 players by default, and a room 1 seats/]
+  ["more players than seats", { seats: { min: 1, max: 1 } }, /2 players by default, but a room has only 1 seats/]
 ]
 
 describe("define", () => {

@@ -1,15 +1,15 @@
 /**
- * Lets so many things a second pass, of each address and in all. It is for what is thrown at a port, before anybody looks at it: sources
- * may be forged there, so none is remembered. Addresses are counted in a table of fixed size; two that fall on the same place share it.
+ * A per-address and overall rate limit for datagrams, applied before they are parsed. Source addresses can be forged,
+ * so no state is allocated per address: they are hashed into a fixed table, and addresses that collide share a bucket.
  */
 import { TokenBucket } from "./TokenBucket.ts"
 
 export interface AddressRates {
-  /** Of one address, a second. */
+  /** The rate per address, per second. */
   readonly each: number
-  /** Of all strangers together, a second. */
+  /** The rate for all remote addresses together, per second. */
   readonly all: number
-  /** What passes at once, in seconds' worth. */
+  /** The burst size, in seconds of the rate. */
   readonly burst: number
 }
 
@@ -19,7 +19,7 @@ export class AddressRateLimiter {
   private readonly each: ReadonlyArray<TokenBucket>
   private readonly strangers: TokenBucket
 
-  /** `salt`: by chance, so that nobody can choose an address that shares another's place. */
+  /** `salt` must be random, so that an attacker cannot pick an address that shares a victim's bucket. */
   constructor({ all, burst, each }: AddressRates, private readonly salt: number, nowMs: number) {
     this.each = Array.from({ length: places }, () => new TokenBucket(each, each * burst, nowMs))
     this.strangers = new TokenBucket(all, all * burst, nowMs)

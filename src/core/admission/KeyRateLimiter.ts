@@ -1,6 +1,6 @@
 /**
- * Lets something be done so often for one key, whoever invents keys: a keyed hash puts each into one of a fixed number of
- * slots, so that nothing is kept for a key, and nobody can find out which others share its slot.
+ * A per-key rate limit that stays bounded when attackers invent keys. A keyed hash maps each key to one of a fixed
+ * number of slots, so nothing is stored per key and collisions cannot be predicted.
  */
 import type { Mac } from "../udp/AddressValidation.ts"
 
@@ -11,7 +11,7 @@ export class KeyRateLimiter {
   private readonly counts = new Uint16Array(slots)
   private window = -1
 
-  /** At most `most` times within each window of so many milliseconds. */
+  /** Allows `most` actions per key in each window of `windowMs`. */
   constructor(private readonly most: number, private readonly windowMs: number, private readonly mac: Mac) {}
 
   allows(key: string, nowMs: number): boolean {

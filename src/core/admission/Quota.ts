@@ -1,12 +1,12 @@
-/** Of what there are so many: how many of them each source may have, and how many are kept for this machine's own people. */
+/** A per-address quota on a shared resource, with a separate reserve for the local machine. */
 import type { Source } from "./Source.ts"
 
 export interface QuotaLimits {
-  /** The most of one source, but for this machine. */
+  /** The limit for each remote source. */
   readonly each: number
-  /** The most of all strangers together. */
+  /** The limit for all remote sources together. */
   readonly strangers: number
-  /** The most of this machine: no stranger ever has one of these. */
+  /** The limit for the local machine. Remote sources never use this reserve. */
   readonly here: number
 }
 
@@ -17,19 +17,19 @@ export class Quota {
 
   constructor(readonly limits: QuotaLimits) {}
 
-  /** How many there are. */
+  /** The total in use. */
   get size(): number {
     return this.strangers + this.here
   }
 
-  /** What is in the way of one more: the source's own limit, or that for all. */
+  /** Which limit prevents this source from taking another unit, or null if none does. */
   refusal({ isHere, name }: Source): "each" | "all" | null {
     const { each, here, strangers } = this.limits
     if (isHere) return this.here < here ? null : "all"
     return (this.counts.get(name) ?? 0) >= each ? "each" : this.strangers >= strangers ? "all" : null
   }
 
-  /** One more, if it may be. Whoever has it gives it back, once, with the same source. */
+  /** Takes one unit if the limits allow it. Return it exactly once with `giveBack` and the same source. */
   take(source: Source): boolean {
     if (this.refusal(source) !== null) return false
     if (source.isHere) this.here += 1

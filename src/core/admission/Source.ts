@@ -1,13 +1,13 @@
 /**
- * Who somebody is, for limits: an address, or the /64 that it is in, since whoever has one address of IPv6 has as many as he
- * likes. `here`: at this machine, whose own people no stranger may keep out.
+ * The origin of a request, for rate limits and quotas: an IPv4 address, or an IPv6 /64, since one user controls a whole
+ * /64. `isHere` marks the local machine, which remote clients must never be able to lock out.
  */
 export interface Source {
   readonly name: string
   readonly isHere: boolean
 }
 
-/** The eight groups of an IPv6 address; what is none gives whatever it gives. */
+/** The eight groups of an IPv6 address. The result is unspecified for invalid input. */
 const groupsOf = (address: string): ReadonlyArray<number> => {
   const written = address.replace(/%.*$/, "").replace(
     /(\d+)\.(\d+)\.(\d+)\.(\d+)$/,
@@ -22,7 +22,7 @@ const groupsOf = (address: string): ReadonlyArray<number> => {
   return [...head, ...Array.from({ length: Math.max(0, 8 - head.length - tail.length) }, () => 0), ...tail]
 }
 
-/** An address as sockets and proxies write it: `10.0.0.1`, `::ffff:10.0.0.1`, `fd00::1`. */
+/** Parses an address as sockets and proxies report it: `10.0.0.1`, `::ffff:10.0.0.1` or `fd00::1`. */
 export const sourceOf = (address: string): Source => {
   if (!address.includes(":")) return { name: address, isHere: address.startsWith("127.") }
   const groups = groupsOf(address)
@@ -34,5 +34,5 @@ export const sourceOf = (address: string): Source => {
   return { name: `${groups.slice(0, 4).map((group) => group.toString(16)).join(":")}::/64`, isHere: false }
 }
 
-/** The same without what this machine's own people may: for where everybody comes from there, by way of a proxy. */
+/** Like `sourceOf`, but never local. Use it behind a proxy, where every request appears to come from this machine. */
 export const strangerOf = (address: string): Source => ({ ...sourceOf(address), isHere: false })

@@ -1,4 +1,6 @@
-/** A token bucket for each address. Of too many the one that was made first goes, which has had the longest time to fill. */
+/**
+ * One token bucket per address. If there are too many, the oldest is evicted, since it has had the most time to refill.
+ */
 import { TokenBucket } from "./TokenBucket.ts"
 
 const addressesMax = 1_024

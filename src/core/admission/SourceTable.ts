@@ -1,22 +1,22 @@
 /**
- * Who was heard lately, by the address that it was heard from, so that no stranger fills the table and keeps others out.
+ * A bounded table of recently heard senders that an attacker cannot fill to keep others out.
  *
- * Anybody can write any sender on a datagram. So addresses that have not proved themselves have little room, one of them and
- * all together, and what has no room there is asked for a proof: to send back what only its receiver got. Whoever gives it
- * always gets in; if there is no room, in place of who was heard longest ago.
+ * A datagram's source can be forged, so unproven addresses get only a small quota, both individually and in total. A
+ * sender that does not fit is challenged to echo a cookie. A sender that proves its address is always admitted, if
+ * necessary by evicting the least recently heard entry.
  */
 
 export interface Room {
-  /** Of all addresses together. */
+  /** The limit for all addresses together. */
   readonly all: number
-  /** Of one address: a machine may run many nodes. */
+  /** The limit per address. One machine may run many nodes. */
   readonly each: number
 }
 
 export interface Limits {
   readonly proven: Room
   readonly unproven: Room
-  /** For how long who is silent is remembered, in milliseconds. */
+  /** How long a silent sender is remembered. */
   readonly keptMs: number
 }
 
@@ -28,14 +28,14 @@ interface Entry<Value> {
 }
 
 export class SourceTable<Value> {
-  /** Who was heard longest ago comes first. */
+  /** Ordered by when each was last heard, oldest first. */
   private readonly entries = new Map<string, Entry<Value>>()
 
   constructor(private readonly limits: Limits) {}
 
   /**
-   * What is remembered of who is heard by that name from that address, `fresh` at first. Null: there is room only for an
-   * address that proves itself.
+   * Records a message and returns the sender's value, created by `fresh` if it is new. Returns null if the sender must
+   * first prove its address.
    */
   hear(address: string, name: string, isProven: boolean, nowMs: number, fresh: () => Value): Value | null {
     const key = `${address} ${name}`
@@ -55,7 +55,7 @@ export class SourceTable<Value> {
     return this.entries.get(`${address} ${name}`)?.value
   }
 
-  /** Who was heard lately, the newest last. `isProven`: from addresses that have proved themselves, or have not. */
+  /** The values of recent senders, newest last. `isProven` selects only proven or only unproven ones. */
   values(nowMs: number, isProven?: boolean): ReadonlyArray<Value> {
     this.expire(nowMs)
     const found: Array<Value> = []
@@ -65,7 +65,9 @@ export class SourceTable<Value> {
     return found
   }
 
-  /** Takes the oldest of its kind out where there is no room; false: of a kind that takes nobody's. */
+  /**
+   * Makes room for a proven sender by evicting the oldest proven one. Returns false if an unproven sender does not fit.
+   */
   private makeRoom(address: string, isProven: boolean): boolean {
     const room = isProven ? this.limits.proven : this.limits.unproven
     const [all, own]: [Array<string>, Array<string>] = [[], []]

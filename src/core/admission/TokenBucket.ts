@@ -1,4 +1,4 @@
-/** A token bucket: fills at a steady rate up to its size, and what is taken must be in it (RFC 2697 has the idea). */
+/** A token bucket (see RFC 2697) that refills at `perSecond` up to a capacity of `most`. */
 export class TokenBucket {
   private tokens: number
   private atMs: number

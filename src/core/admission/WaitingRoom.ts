@@ -1,28 +1,28 @@
 /**
- * Those who came and have not said yet what for. Who comes always finds room, and somebody who has waited long goes for it:
- * of the same source, if that has its share, or else of the one that has most here. So whoever sends thousands crowds out
- * himself, and strangers never crowd out this machine's own people.
+ * Connections awaiting a handshake. A new connection is always admitted. If a limit is exceeded, the oldest connection
+ * is evicted: from the same source if that is over its quota, otherwise from the source with the most connections. A
+ * flood therefore evicts only itself, and remote connections never evict local ones.
  */
 import type { Source } from "./Source.ts"
 
 export interface WaitingRoomLimits {
-  /** The most of one source, but for this machine's. */
+  /** The limit for each remote source. */
   readonly each: number
-  /** The most of all strangers together. */
+  /** The limit for all remote sources together. */
   readonly strangers: number
-  /** The most of this machine. */
+  /** The limit for the local machine. */
   readonly here: number
 }
 
-interface Bench<Guest> {
-  /** By source, each in the order in which they came. */
-  readonly guests: Map<string, Set<Guest>>
+interface Pool<Connection> {
+  /** The connections of each source, in arrival order. */
+  readonly connections: Map<string, Set<Connection>>
   count: number
 }
 
-export class WaitingRoom<Guest> {
-  private readonly strangers: Bench<Guest> = { guests: new Map(), count: 0 }
-  private readonly here: Bench<Guest> = { guests: new Map(), count: 0 }
+export class WaitingRoom<Connection> {
+  private readonly strangers: Pool<Connection> = { connections: new Map(), count: 0 }
+  private readonly here: Pool<Connection> = { connections: new Map(), count: 0 }
 
   constructor(private readonly limits: WaitingRoomLimits) {}
 
@@ -30,33 +30,35 @@ export class WaitingRoom<Guest> {
     return this.strangers.count + this.here.count
   }
 
-  /** Somebody comes, who is not there. Gives who has to go for that, and is not there any more. */
-  enter(guest: Guest, source: Source): Guest | null {
+  /** Adds a new connection. Returns the connection that was evicted to make room, if any. */
+  enter(connection: Connection, source: Source): Connection | null {
     const { isHere, name } = source
-    const bench = isHere ? this.here : this.strangers
-    const own = (bench.guests.get(name) ?? new Set()).add(guest)
-    bench.guests.set(name, own)
-    bench.count += 1
+    const pool = isHere ? this.here : this.strangers
+    const own = (pool.connections.get(name) ?? new Set()).add(connection)
+    pool.connections.set(name, own)
+    pool.count += 1
     if (!isHere && own.size > this.limits.each) return this.oldest(name, own, isHere)
-    if (bench.count <= (isHere ? this.limits.here : this.limits.strangers)) return null
-    let [most, guests] = [name, new Set<Guest>()]
-    for (const [other, theirs] of bench.guests) if (theirs.size > guests.size) [most, guests] = [other, theirs]
-    return this.oldest(most, guests, isHere)
+    if (pool.count <= (isHere ? this.limits.here : this.limits.strangers)) return null
+    let [most, connections] = [name, new Set<Connection>()]
+    for (const [other, theirs] of pool.connections) {
+      if (theirs.size > connections.size) [most, connections] = [other, theirs]
+    }
+    return this.oldest(most, connections, isHere)
   }
 
-  /** Whether somebody was there, who is not any more. */
-  leave(guest: Guest, { isHere, name }: Source): boolean {
-    const bench = isHere ? this.here : this.strangers
-    const own = bench.guests.get(name)
-    if (own === undefined || !own.delete(guest)) return false
-    bench.count -= 1
-    if (own.size === 0) bench.guests.delete(name)
+  /** Removes a connection. Returns whether it was present. */
+  leave(connection: Connection, { isHere, name }: Source): boolean {
+    const pool = isHere ? this.here : this.strangers
+    const own = pool.connections.get(name)
+    if (own === undefined || !own.delete(connection)) return false
+    pool.count -= 1
+    if (own.size === 0) pool.connections.delete(name)
     return true
   }
 
-  private oldest(name: string, of: ReadonlySet<Guest>, isHere: boolean): Guest {
-    const guest = of.values().next().value!
-    this.leave(guest, { name, isHere })
-    return guest
+  private oldest(name: string, of: ReadonlySet<Connection>, isHere: boolean): Connection {
+    const connection = of.values().next().value!
+    this.leave(connection, { name, isHere })
+    return connection
   }
 }

@@ -1,10 +1,10 @@
 /**
- * Bits one behind the other, the lowest first, filled up to whole bytes once at a message's end. A writer's buffer serves all
- * messages in turn and grows with the longest; a reader takes nothing that is not there.
+ * Reads and writes bit streams, least significant bit first, padded to a whole byte at the end of a message. A writer
+ * reuses one growing buffer for all messages. A reader never reads past the end.
  */
 import { bodyBytesMax } from "../../protocol/Frame.ts"
 
-/** The last four steps by which numbers of a message changed: things that move do so by a few different ones. Begins with zeros. */
+/** The last four numeric deltas in a message, initially zeros. Moving objects tend to repeat a few step sizes. */
 class Steps {
   private a = 0
   private b = 0
@@ -15,7 +15,7 @@ class Steps {
     return index < 2 ? (index === 0 ? this.a : this.b) : index === 2 ? this.c : this.d
   }
 
-  /** −1 for none of them. */
+  /** Returns −1 if the size is not among them. */
   indexOf(size: number): number {
     return size === this.a ? 0 : size === this.b ? 1 : size === this.c ? 2 : size === this.d ? 3 : -1
   }
@@ -32,12 +32,12 @@ class Steps {
   }
 }
 
-/** Writes one message after the other: `clear`, whatever belongs into it, `taken`. */
+/** A reusable bit writer. For each message, call `clear`, write the contents and call `taken`. */
 export class BitWriter {
   private bytes = new Uint8Array(1024)
-  /** How many bits are written. Whoever sets it back takes back what was written since. */
+  /** The number of bits written. Setting it back discards the later bits. */
   at = 0
-  /** How deep in a schema that contains itself. */
+  /** The current depth in a recursive schema. */
   depth = 0
   readonly steps = new Steps()
 
@@ -47,14 +47,14 @@ export class BitWriter {
     this.steps.clear()
   }
 
-  /** The message so far, in bytes of its own. */
+  /** Returns a copy of the message so far. */
   taken(): Uint8Array {
     const rest = this.at & 7
     if (rest > 0) this.bytes[this.at >>> 3]! &= (1 << rest) - 1
     return this.bytes.slice(0, (this.at + 7) >>> 3)
   }
 
-  /** The lowest `width` bits of a whole number, 0 to 32 of them. */
+  /** Writes the lowest `width` bits (0 to 32) of an integer. */
   bits(value: number, width: number): void {
     const used = this.at & 7
     let byte = this.at >>> 3
@@ -65,14 +65,14 @@ export class BitWriter {
     for (let done = 8 - used; done < width; done += 8) bytes[++byte] = value >>> done
   }
 
-  /** The lowest `width` bits of a whole number from 0, 0 to 53 of them. */
+  /** Writes the lowest `width` bits (0 to 53) of a non-negative integer. */
   wide(value: number, width: number): void {
     if (width <= 32) return this.bits(value, width)
     this.bits(value % two32, 32)
     this.bits(Math.floor(value / two32), width - 32)
   }
 
-  /** Sets bits that were written as zeros, at a place further back. */
+  /** Patches bits at an earlier position that were written as zeros. */
   set(at: number, bits: number): void {
     const { bytes } = this
     let byte = at >>> 3
@@ -80,9 +80,9 @@ export class BitWriter {
     for (let rest = bits >>> (8 - (at & 7)); rest > 0; rest >>>= 8) bytes[++byte]! |= rest
   }
 
-  /** @throws RangeError on a message that is longer than any body may be: no reader would take it. */
+  /** @throws RangeError if the message exceeds the maximum body size, which no reader accepts. */
   private grow(): void {
-    if (this.at > bodyBytesMax * 8) throw new RangeError(`a message of more than ${bodyBytesMax} bytes`)
+    if (this.at > bodyBytesMax * 8) throw new RangeError(`message exceeds ${bodyBytesMax} bytes`)
     const grown = new Uint8Array(Math.max(this.bytes.length * 2, (this.at + 7) >>> 3))
     grown.set(this.bytes)
     this.bytes = grown
@@ -91,17 +91,17 @@ export class BitWriter {
 
 const two32 = 2 ** 32
 
-/** Bytes that no writer has written for this schema, or not for this base. */
+/** The bytes are not a valid message for this schema and base. */
 export class Unreadable {
   readonly _tag = "Unreadable"
   constructor(readonly reason: string) {}
 }
 
-/** Reads one message. What cannot be is thrown as an `Unreadable`, which `readAll` gives back as a value. */
+/** Reads one message. Invalid data throws an `Unreadable`, which `readAll` turns into a return value. */
 export class BitReader {
-  /** How many bits are read. */
+  /** The number of bits read. */
   at = 0
-  /** How deep in a schema that contains itself. */
+  /** The current depth in a recursive schema. */
   depth = 0
   readonly steps = new Steps()
 
@@ -112,9 +112,9 @@ export class BitReader {
     return this.bytes.length * 8 - this.at
   }
 
-  /** So many bits, 0 to 32, as a number from 0. */
+  /** Reads `width` bits (0 to 32) as an unsigned integer. */
   bits(width: number): number {
-    if (width > this.left) throw new Unreadable("cut short")
+    if (width > this.left) throw new Unreadable("truncated message")
     const { at, bytes } = this
     this.at += width
     let byte = at >>> 3
@@ -123,7 +123,7 @@ export class BitReader {
     return width === 32 ? value >>> 0 : value & ((1 << width) - 1)
   }
 
-  /** So many bits, 0 to 53, as a number from 0. */
+  /** Reads `width` bits (0 to 53) as an unsigned integer. */
   wide(width: number): number {
     if (width <= 32) return this.bits(width)
     const low = this.bits(32)
@@ -131,15 +131,12 @@ export class BitReader {
   }
 }
 
-/**
- * What `read` makes of a whole message; `Unreadable` where it cannot be read, or where there is more than what was read.
- * Never throws, whatever the bytes are.
- */
+/** Decodes a whole message with `read`. Returns `Unreadable` if it is invalid or has trailing data. Never throws. */
 export const readAll = <A>(bytes: Uint8Array, read: (from: BitReader) => A): A | Unreadable => {
   try {
     const from = new BitReader(bytes)
     const value = read(from)
-    return from.left < 8 && from.bits(from.left) === 0 ? value : new Unreadable("more than there should be")
+    return from.left < 8 && from.bits(from.left) === 0 ? value : new Unreadable("trailing data after the message")
   } catch (thrown) {
     return thrown instanceof Unreadable ? thrown : new Unreadable(String(thrown))
   }

@@ -1,9 +1,9 @@
 /**
- * Values of a schema as few bits: whole, or as what makes them of a base that both ends hold. A schema is looked through once;
- * what comes of that are plain functions.
+ * A compact bit codec for a schema's values, written either in full or as a delta against a base that both ends hold.
+ * Each schema is compiled once into plain functions.
  *
- * What is read is a value of the schema, whatever the bytes were: what bits alone do not keep within bounds, the schema's own
- * filters look at.
+ * A decoded value always satisfies the schema, whatever the input: the schema's own filters check any constraint that
+ * the encoding does not enforce.
  */
 import type { Schema, SchemaAST } from "effect"
 import { depthMax } from "../../protocol/Frame.ts"
@@ -20,27 +20,30 @@ import { literal, text } from "./Texts.ts"
 import { guardsOf, literalsOf, union } from "./Unions.ts"
 
 export interface Codec<A> {
-  /** The same where the bytes mean the same: 32 bits, to be compared before the first message. */
+  /** A 32-bit hash of the encoding. Compare it before the first message: codecs with equal hashes are compatible. */
   readonly hash: number
   /**
-   * Appends the value; given a base, what makes the value of it, which is one bit if they are the same. Says whether they are not.
-   *
-   * @throws TypeError on a value that the schema does not take, if it notices.
+   * Appends the value, as a delta if `base` is given. An unchanged value takes one bit. Returns whether the value
+   * differs from the base.
+   * @throws TypeError for values that do not match the schema, where that is detected.
    */
   readonly write: (out: BitWriter, value: A, base?: A) => boolean
   /**
-   * The value, given the base that it was written with. Parts that did not change are the base's own. Within `readAll`: what
-   * cannot be read is thrown.
+   * Reads a value, given the base it was written with. Unchanged parts are shared with the base. Throws on invalid
+   * data, so call it inside `readAll`.
    */
   readonly read: (from: BitReader, base?: A) => A
-  /** The value as its reader has it: itself, but for numbers in steps (see `Wire`). Whatever both ends are to compute goes by this. */
+  /**
+   * The value as the reader will decode it, with quantised numbers rounded (see `Wire`). Anything that both ends
+   * compute must start from this.
+   */
   readonly held: (value: A) => A
 }
 
-/** Raised with every change of what the bits mean. */
+/** Increase it whenever the encoding changes. */
 const layout = 1
 
-/** Once per schema: it takes as long as some hundred messages. */
+/** Compiles a codec. Do this once per schema, since it costs as much as a few hundred messages. */
 export const compile = <A, I>(schema: Schema.Schema<A, I>): Codec<A> => {
   const part: Part<A> = partOf(schema.ast, new Map())
   return {
@@ -52,7 +55,7 @@ export const compile = <A, I>(schema: Schema.Schema<A, I>): Codec<A> => {
   }
 }
 
-/** What stands for a schema within itself. */
+/** The placeholders for the recursive schemas being compiled. */
 type Suspended = Map<SchemaAST.AST, Part>
 
 const partOf = (ast: SchemaAST.AST, within: Suspended): Part => {
@@ -79,7 +82,7 @@ const partOf = (ast: SchemaAST.AST, within: Suspended): Part => {
   }
 }
 
-/** Whether values are what the schema's structure says, and not made of them, as dates and instances of classes are. */
+/** Whether the schema's values are plain data, as opposed to dates or class instances built from it. */
 const isPlain = (ast: SchemaAST.AST): boolean => {
   switch (ast._tag) {
     case "Declaration":
@@ -101,7 +104,7 @@ const isPlain = (ast: SchemaAST.AST): boolean => {
 
 // --- numbers and filters ---------------------------------------------------------------------------------------------
 
-/** `Schema.JSONSchemaAnnotationId`: where filters say their bounds. */
+/** `Schema.JSONSchemaAnnotationId`, the annotation in which filters declare their bounds. */
 const jsonSchema = Symbol.for("effect/annotation/JSONSchema")
 const noOptions: SchemaAST.ParseOptions = {}
 
@@ -115,7 +118,9 @@ const refined = (ast: SchemaAST.AST, within: Suspended): Part => {
     read: (from, base) => {
       const value: unknown = part.read(from, base)
       for (const filter of filters) {
-        if (filter.filter(value, noOptions, filter)._tag === "Some") throw new Unreadable("refused by a filter")
+        if (filter.filter(value, noOptions, filter)._tag === "Some") {
+          throw new Unreadable("value rejected by a schema filter")
+        }
       }
       return value
     }
@@ -145,9 +150,9 @@ const number = (layers: ReadonlyArray<SchemaAST.Annotated>): Part<number> => {
   return whole(Math.max(Math.ceil(min), Number.MIN_SAFE_INTEGER), Math.min(Math.floor(max), Number.MAX_SAFE_INTEGER))
 }
 
-// --- what holds others -----------------------------------------------------------------------------------------------
+// --- containers ------------------------------------------------------------------------------------------------------
 
-/** A field that may be missing says so itself. */
+/** Strips `undefined` from a union, because an optional field has its own presence bit. */
 const withoutUndefined = (ast: SchemaAST.AST): ReadonlyArray<SchemaAST.AST> =>
   ast._tag === "Union" ? ast.types.flatMap(withoutUndefined) : ast._tag === "UndefinedKeyword" ? [] : [ast]
 
@@ -177,7 +182,7 @@ const structOrRecord = (ast: SchemaAST.TypeLiteral, within: Suspended): Part => 
     const isKey = entries.parameter._tag === "StringKeyword" ? () => true : guardOf(entries.parameter)
     return record(isKey, partOf(entries.type, within))
   }
-  // What every object has, by a symbol or from its prototype, cannot be told from a field.
+  // Symbol keys and names inherited from `Object.prototype` cannot be handled as ordinary fields.
   const isOrdinary = fields.every(({ name }) => typeof name === "string" && !(name in {}))
   return fields.length > 0 && isOrdinary
     ? struct(fields.map((field) => fieldOf(String(field.name), field, within)), () => ({}))
@@ -195,7 +200,7 @@ const unionOf = (types: ReadonlyArray<SchemaAST.AST>, within: Suspended): Part =
     : union([{ is: (value) => values.includes(value), part: literal(values) }, ...members])
 }
 
-/** A schema that contains itself. */
+/** Compiles a recursive schema. */
 const suspended = (ast: SchemaAST.AST, within: Suspended): Part => {
   const known = within.get(ast)
   if (known !== undefined) return known
@@ -209,7 +214,7 @@ const suspended = (ast: SchemaAST.AST, within: Suspended): Part => {
       return changed
     },
     read: (from, base) => {
-      if (++from.depth > depthMax) throw new Unreadable("nested too deep")
+      if (++from.depth > depthMax) throw new Unreadable("nested too deeply")
       const value: unknown = inner!.read(from, base)
       from.depth--
       return value

@@ -1,20 +1,21 @@
 /**
- * Arrays and records. What the base lacks is told by its difference from the entry before: entries of one collection are often
- * alike. So each entry but the first takes a bit at least, and no length can promise more than what is there.
+ * Arrays and records. Entries of one collection are often alike, so an entry that the base lacks is encoded as a delta
+ * against the previous entry. Every entry but the first thus takes at least one bit, which lets the reader reject false
+ * lengths.
  */
 import { type BitReader, type BitWriter, Unreadable } from "./Bits.ts"
 import { readWhole, writeWhole } from "./Numbers.ts"
 import { heldEach, type Part, readChange, writeChange } from "./Part.ts"
 import { text } from "./Texts.ts"
 
-/** A number of entries, of which so many are known. */
+/** Reads a collection's length, given that `known` entries are in the base. */
 export const readLength = (from: BitReader, known: number): number => {
   const length = readWhole(from, known)
-  if (length < 0 || length > known + from.left + 1) throw new Unreadable("more entries than there are bits")
+  if (length < 0 || length > known + from.left + 1) throw new Unreadable("declared length exceeds the message")
   return length
 }
 
-/** How many objects have gone from the front of a list, as in one of the last so many events. */
+/** How many objects were dropped from the front of a list, as happens in a sliding window of events. */
 const goneOf = (base: ReadonlyArray<unknown>, value: ReadonlyArray<unknown>): number =>
   typeof value[0] === "object" ? Math.max(0, base.indexOf(value[0])) : 0
 
@@ -24,7 +25,7 @@ export const list = <A>(item: Part<A>): Part<ReadonlyArray<A>> => ({
   ...heldEach(item),
   shape: `[${item.shape}]`,
   write: (out, value, base) => {
-    if (!Array.isArray(value)) throw new TypeError(`${String(value)} is no array`)
+    if (!Array.isArray(value)) throw new TypeError(`${String(value)} is not an array`)
     const gone = base === undefined ? 0 : goneOf(base, value)
     const known = base === undefined ? none : gone === 0 ? base : base.slice(gone)
     let changed = base === undefined || gone > 0 || known.length !== value.length
@@ -62,7 +63,9 @@ interface Entries<A> {
 
 const isIndex = (key: string): boolean => String(Number(key) >>> 0) === key
 
-/** In an order that both ends find: ascending where all are numbers, as seats are, and else by their UTF-16 units. */
+/**
+ * The keys in a canonical order: numerically if all are integers, such as seats, and otherwise by UTF-16 code units.
+ */
 const keysOf = (value: object): ReadonlyArray<string> => {
   const keys = Object.keys(value)
   return keys.length === 0 || isIndex(keys[keys.length - 1]!) ? keys : keys.sort()
@@ -73,9 +76,9 @@ const sameKeys = (a: ReadonlyArray<string>, b: ReadonlyArray<string>): boolean =
   return a.length === b.length
 }
 
-/** Numbers are told by how far they are from the key before. */
+/** Writes a key. Integer keys are encoded as the difference from the previous key. */
 const writeKey = (out: BitWriter, key: string, before: string | undefined): void => {
-  if (key === "__proto__") throw new TypeError("__proto__ is no key of plain data")
+  if (key === "__proto__") throw new TypeError("__proto__ is not allowed as a key")
   const isNumber = isIndex(key)
   out.bits(isNumber ? 1 : 0, 1)
   if (isNumber) writeWhole(out, Number(key), numberOf(before))
@@ -87,9 +90,9 @@ const readKey = (from: BitReader, before: string | undefined): string =>
 
 const numberOf = (key: string | undefined): number => key !== undefined && isIndex(key) ? Number(key) : 0
 
-/** Entries under any string but `__proto__`; `isKey` says which ones the schema takes. */
+/** A record with any string keys except `__proto__`. `isKey` checks a key against the schema. */
 export const record = <A>(isKey: (key: string) => boolean, item: Part<A>): Part<Entries<A>> => {
-  /** `last` is the key of an entry that is told already, if there is one. */
+  /** Writes the entries that the base lacks. `last` is the key of the last entry already written, if any. */
   const writeNew = (out: BitWriter, value: Entries<A>, keys: ReadonlyArray<string>, last: string | undefined): void => {
     writeWhole(out, keys.length, 0)
     let before = last
@@ -104,7 +107,9 @@ export const record = <A>(isKey: (key: string) => boolean, item: Part<A>): Part<
     let before = last
     for (let left = readLength(from, 0); left > 0; left--) {
       const key = readKey(from, before)
-      if (key === "__proto__" || Object.hasOwn(value, key) || !isKey(key)) throw new Unreadable("a key that cannot be")
+      if (key === "__proto__" || Object.hasOwn(value, key) || !isKey(key)) {
+        throw new Unreadable("invalid or duplicate key")
+      }
       value[key] = before === undefined ? item.read(from, undefined) : readChange(item, from, value[before]!)
       before = key
     }
@@ -113,7 +118,7 @@ export const record = <A>(isKey: (key: string) => boolean, item: Part<A>): Part<
     ...heldEach(item),
     shape: `<${item.shape}>`,
     write: (out, value, base) => {
-      if (typeof value !== "object" || value === null) throw new TypeError(`${String(value)} is no record`)
+      if (typeof value !== "object" || value === null) throw new TypeError(`${String(value)} is not a record`)
       const keys = Object.keys(value)
       if (base === undefined) {
         writeNew(out, value, keys, undefined)

@@ -1,6 +1,6 @@
 /**
- * Events of a room's log, one behind the other. Whoever knows the first one's number can read them, whatever state it holds. Ticks
- * without inputs are run lengths.
+ * Encodes consecutive events of a room's log. Decoding needs only the first event's number, not the room's state. Ticks
+ * without inputs are run-length encoded.
  */
 import type { Schema } from "effect"
 import { type AppliedInput, Event, type EventOf, inputsPerTickMax } from "../../protocol/Event.ts"
@@ -14,15 +14,15 @@ import { readBody, writeBody } from "./Foreign.ts"
 import { readCount, writeCount } from "./Numbers.ts"
 
 export interface EventsCodec {
-  /** As of a `Codec`. */
+  /** See `Codec.hash`. */
   readonly hash: number
-  /** Appends 1 to `eventsPerFrameMax` events, each one's number the one after that of the event before. */
+  /** Appends 1 to `eventsPerFrameMax` consecutively numbered events. */
   readonly write: (out: BitWriter, events: ReadonlyArray<Event>) => void
-  /** The events, given the first one's number. Within `readAll`. */
+  /** Reads the events, given the first one's number. Call it inside `readAll`. */
   readonly read: (from: BitReader, first: Seq) => ReadonlyArray<Event>
 }
 
-/** Raised with every change of what the bits mean. */
+/** Increase it whenever the encoding changes. */
 const layout = 2
 
 const seats = compile(SeatId)
@@ -31,12 +31,12 @@ const isEvent = guardOf(Event.ast)
 
 type Applied = EventOf<"tick">["inputs"]
 type Inputs = Pick<Codec<unknown>, "hash" | "read" | "write">
-/** By seat, the number that the next input has if none is missing. */
+/** The expected number of each seat's next input. */
 type Turns = Map<SeatId, InputNumber>
 
 /**
- * All nodes must fold the very input that the host has folded. One that the schema's bits would change, since it has a field more or
- * a number between two steps, goes as MessagePack.
+ * A lossless input codec, because all nodes must apply exactly the input that the host applied. An input that the
+ * schema's codec would alter, by dropping a field or rounding a number, is sent as MessagePack.
  */
 const exactly = (schema: Schema.Schema<unknown>): Inputs => {
   const codec = compile(schema)
@@ -53,7 +53,7 @@ const exactly = (schema: Schema.Schema<unknown>): Inputs => {
     read: (from) => {
       if (from.bits(1) === 0) return codec.read(from)
       const input = readBody(from)
-      if (!fits(input)) throw new Unreadable("an input that the game's schema refuses")
+      if (!fits(input)) throw new Unreadable("input does not match the game's schema")
       return input
     }
   }
@@ -80,20 +80,25 @@ const readInputs = (from: BitReader, inputs: Inputs, turns: Turns): Applied => {
   return applied
 }
 
-/** Rare, and as MessagePack: so a replay can still be read when events have got another field. */
+/**
+ * Reads an event other than a tick. These are rare and use MessagePack, so old replays stay readable when events gain
+ * fields.
+ */
 const readOther = (from: BitReader, seq: Seq): Event => {
   const event = readBody(from) as Event
-  // As another event a tick could have any inputs.
-  if (!isEvent(event) || event.seq !== seq || event._tag === "tick") throw new Unreadable("an event out of its turn")
+  // Reject ticks here, because their inputs would bypass validation.
+  if (!isEvent(event) || event.seq !== seq || event._tag === "tick") {
+    throw new Unreadable("invalid or out-of-order event")
+  }
   return event
 }
 
-/** Whether it is a tick in which nobody does anything new. */
+/** Whether the event is a tick without inputs. */
 export const isIdle = (event: Event | undefined): boolean => event?._tag === "tick" && event.inputs.length === 0
 
 const noInputs: Applied = []
 
-/** Of a game with such inputs. */
+/** Compiles the event codec for a game's input schema. */
 export const compileEvents = <Input>(schema: Schema.Schema<Input>): EventsCodec => {
   const inputs = exactly(schema as Schema.Schema<unknown>)
   return {

@@ -1,4 +1,6 @@
-/** Whatever the codec has no bits of its own for, as MessagePack, as all messages were before; of what changed a patch of that. */
+/**
+ * The fallback for schemas that have no bit encoding: values are sent as MessagePack, and changes as `Delta` patches.
+ */
 import type { Schema, SchemaAST } from "effect"
 import { decodeBody, encodeBody } from "../../protocol/Frame.ts"
 import { plainForm } from "../../protocol/PlainForm.ts"
@@ -8,7 +10,7 @@ import { type BitReader, type BitWriter, Unreadable } from "./Bits.ts"
 import { readWhole, writeWhole } from "./Numbers.ts"
 import type { Part } from "./Part.ts"
 
-/** Any plain data. */
+/** Writes any plain data as length-prefixed MessagePack. */
 export const writeBody = (out: BitWriter, value: unknown): void => {
   const body = encodeBody(value, "msgpack")
   writeWhole(out, body.length, 0)
@@ -17,7 +19,7 @@ export const writeBody = (out: BitWriter, value: unknown): void => {
 
 export const readBody = (from: BitReader): unknown => {
   const length = readWhole(from, 0)
-  if (length < 0 || length * 8 > from.left) throw new Unreadable("more bytes than there are")
+  if (length < 0 || length * 8 > from.left) throw new Unreadable("declared length exceeds the message")
   const body = new Uint8Array(length)
   for (let at = 0; at < length; at++) body[at] = from.bits(8)
   return decodeBody(body)
@@ -40,7 +42,7 @@ export const foreign = (ast: SchemaAST.AST): Part => {
     read: (from, base) => {
       const body = readBody(from)
       if (base === undefined) return back(body)
-      if (!Delta.isPatch(body)) throw new Unreadable("no patch")
+      if (!Delta.isPatch(body)) throw new Unreadable("invalid patch")
       return back(Delta.apply(of(base), body))
     }
   }

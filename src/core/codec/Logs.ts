@@ -1,4 +1,4 @@
-/** What a tick has added to some rooms' logs, as bits: for followers, and for the journal. Each message can be read by itself. */
+/** Bit-packs the new events of several rooms, for followers and the journal. Each message can be decoded on its own. */
 import type { Schema } from "effect"
 import { type Cut, type Event, roomsMax } from "../../protocol/Event.ts"
 import { countMax, type Epoch, mainRoom, RoomId, type Seq } from "../../protocol/Ids.ts"
@@ -8,33 +8,33 @@ import { compile } from "./Codec.ts"
 import { compileEvents, type EventsCodec } from "./Events.ts"
 import { readCount, writeCount } from "./Numbers.ts"
 
-/** The next events of a room; at least one. */
+/** One or more consecutive events of a room. */
 export interface Run {
   readonly room: RoomId
   readonly events: ReadonlyArray<Event>
 }
 
-/** As the message `events`, of the host that sends it, where all logs go on from an event of the same reign. */
+/** The contents of an `events` message from the host, in which every log continues from an event of the same reign. */
 export interface Replicated {
   readonly epoch: Epoch
   readonly logs: ReadonlyArray<LogEvents>
 }
 
 export interface LogsCodec {
-  /** As of a `Codec`. */
+  /** See `Codec.hash`. */
   readonly hash: number
   readonly events: EventsCodec
   readonly pack: (replicated: Replicated) => Uint8Array
   readonly unpack: (bits: Uint8Array) => Replicated | Unreadable
   readonly writeRun: (out: BitWriter, run: Run) => void
-  /** Within `readAll`. */
+  /** Call it inside `readAll`. */
   readonly readRun: (from: BitReader) => Run
 }
 
-/** The most events of one message. A run length of some bits must not make its reader fold a million. */
+/** The maximum number of events per message, so that a few bits of run length cannot make the reader apply millions. */
 const eventsMax = 8 * roomsMax
 
-/** Whether `pack` can say them. */
+/** Whether `pack` can encode these logs. */
 export const isPackable = (logs: ReadonlyArray<LogEvents>): boolean =>
   logs.every(({ after }) => after === null) && logs.reduce((sum, { events }) => sum + events.length, 0) <= eventsMax
 
@@ -91,11 +91,11 @@ const compiled = (codec: EventsCodec): LogsCodec => {
 
 const known = new WeakMap<object, LogsCodec>()
 
-/** Of a game with such inputs; compiled once. */
+/** The cached codec for a game's input schema. */
 export const logsCodec = <Input>(schema: Schema.Schema<Input>): LogsCodec =>
   known.get(schema) ?? known.set(schema, compiled(compileEvents(schema))).get(schema)!
 
-/** As the message `held`, to the host of that epoch; of at least one room. */
+/** Bit-packs a `held` message for the host of `epoch`. `logs` must not be empty. */
 export const packHeld = (epoch: Epoch, logs: ReadonlyArray<Cut>): Uint8Array => {
   out.clear()
   writeCount(out, epoch)

@@ -1,22 +1,22 @@
 /**
- * Numbers. Those of a small range always take the same few bits; others are told by how far they are from the base, in as
- * many bits as that needs, or from 0 where there is no base. −0 is 0, here as in deltas and hashes of states.
+ * Number encodings. Small ranges use a fixed width. Other numbers use a variable-width difference from the base, or
+ * from 0 if there is no base. As in deltas and state hashes, −0 is treated as 0.
  */
 import type { Packing } from "../../protocol/Wire.ts"
 import { type BitReader, type BitWriter, Unreadable } from "./Bits.ts"
 import type { Part } from "./Part.ts"
 
-/** How many bits tell apart so many values. */
+/** The number of bits needed to distinguish `values` values. */
 export const widthOf = (values: number): number => {
   let width = 0
   while (2 ** width < values) width++
   return width
 }
 
-/** Bits that a difference takes; what is further off is told as itself. */
+/** The possible widths of a difference. For a larger one, the value itself is written. */
 const widths = [3, 12, 24] as const
 
-/** A whole number by its difference from another one, both from −2⁵³ to 2⁵³. */
+/** Writes an integer as its difference from `base`. Both must be between −2⁵³ and 2⁵³. */
 export const writeWhole = (out: BitWriter, value: number, base: number): void => {
   const difference = value - base
   const size = Math.abs(difference)
@@ -35,7 +35,7 @@ export const readWhole = (from: BitReader, base: number): number => {
 
 const lengthOf = (value: number): number => value < 2 ** 32 ? 32 - Math.clz32(value) : 64 - Math.clz32(value / 2 ** 32)
 
-/** A number from 0 to 2⁴⁸ in few bits where it is small: 0 in one, 1 in four, a million in 28 (Elias' delta code). */
+/** Writes a number from 0 to 2⁴⁸ in Elias delta code: 0 takes one bit, 1 takes four and a million takes 28. */
 export const writeCount = (out: BitWriter, count: number): void => {
   const length = lengthOf(count + 1)
   const zeros = lengthOf(length) - 1
@@ -46,19 +46,19 @@ export const writeCount = (out: BitWriter, count: number): void => {
 
 export const readCount = (from: BitReader, max: number): number => {
   let zeros = 0
-  while (from.bits(1) === 0) if (++zeros > 5) throw new Unreadable("no count")
+  while (from.bits(1) === 0) if (++zeros > 5) throw new Unreadable("invalid count")
   const rest = (1 << zeros | from.bits(zeros)) - 1
   const count = (rest < 31 ? 1 << rest : 2 ** rest) + from.wide(rest) - 1
-  if (count > max) throw new Unreadable(`${count} is more than ${max}`)
+  if (count > max) throw new Unreadable(`count ${count} exceeds ${max}`)
   return count
 }
 
-/** How many values a range may have whose numbers always take the same bits. */
+/** The largest range that uses a fixed width. */
 const smallMax = 256
-/** So many bits and more are worth one that says whether it is the next number or the one before, as of whatever counts. */
+/** From this width on, it pays to spend one bit on flagging a change of ±1, which is common for counters. */
 const countingWidth = 5
 
-/** Whole numbers within a range, both ends of which belong to it. */
+/** Integers in an inclusive range. */
 export const whole = (min: number, max: number): Part<number> => {
   const start = Math.min(Math.max(0, min), max)
   const width = max - min < smallMax ? widthOf(max - min + 1) : null
@@ -67,7 +67,7 @@ export const whole = (min: number, max: number): Part<number> => {
     shape: `whole(${min},${max})`,
     write: (out, value, base) => {
       if (!(value >= min && value <= max) || !Number.isInteger(value)) {
-        throw new TypeError(`${value} is no whole number from ${min} to ${max}`)
+        throw new TypeError(`${value} is not an integer from ${min} to ${max}`)
       }
       if (value === base) return false
       if (width === null) writeWhole(out, value, base ?? start)
@@ -82,22 +82,22 @@ export const whole = (min: number, max: number): Part<number> => {
         : counts && base !== undefined && from.bits(1) === 1
         ? base + 1 - 2 * from.bits(1)
         : min + from.bits(width)
-      if (value > max || value < min) throw new Unreadable(`${value} is not from ${min} to ${max}`)
+      if (value > max || value < min) throw new Unreadable(`${value} is outside the range ${min} to ${max}`)
       return value
     }
   }
 }
 
 /**
- * Steps that many games' numbers take: whole ones, and those of 1/1024, of which places on a screen are sums. Each is how many
- * there are in 1, how many bits their count takes, and the first count that takes more.
+ * Compact encodings for common deltas: integers, and multiples of 1/1024 such as screen positions. Each has its number
+ * of units in 1, the width of the count, and the first count that no longer fits.
  */
 const kinds = ([[1, 3], [1024, 12], [1, 12], [1024, 20], [1, 31]] as const)
   .map(([perOne, width]) => ({ perOne, width, end: 2 ** width }))
 const single = kinds.length
 const double = single + 1
 
-/** For a number's own bits; written and read within one call. */
+/** A scratch buffer for a number's bits, used only within one call. */
 const scratch = new DataView(new ArrayBuffer(8))
 
 const writeFloat = (out: BitWriter, value: number, base: number): void => {
@@ -139,18 +139,18 @@ const readFloat = (from: BitReader, base: number): number => {
     from.steps.add(size)
     return isLess ? base - size : base + size
   }
-  if (kind > double) throw new Unreadable("no kind of number")
+  if (kind > double) throw new Unreadable("unknown number encoding")
   scratch.setUint32(0, from.bits(32))
   if (kind === single) return scratch.getFloat32(0)
   scratch.setUint32(4, from.bits(32))
   return scratch.getFloat64(0)
 }
 
-/** Any number, to the last bit. */
+/** Any number, encoded losslessly. */
 export const float: Part<number> = {
   shape: "float",
   write: (out, value, base) => {
-    if (typeof value !== "number") throw new TypeError(`${String(value)} is no number`)
+    if (typeof value !== "number") throw new TypeError(`${String(value)} is not a number`)
     if (value === base || Object.is(value, base)) return false
     writeFloat(out, value, base ?? 0)
     return true
@@ -160,7 +160,7 @@ export const float: Part<number> = {
 
 const turn = 2 * Math.PI
 
-/** Numbers in steps: see `Wire.fixed` and `Wire.angle`. A base need not be on a step: the nearest one counts at both ends. */
+/** Quantised numbers; see `Wire.fixed` and `Wire.angle`. Both ends round the base to its nearest step. */
 export const stepped = (packing: Packing, isFromZero: boolean): Part<number> => {
   const isAngle = "angleBits" in packing
   const { max, min, step } = isAngle

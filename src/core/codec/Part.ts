@@ -1,26 +1,25 @@
 import type { BitReader, BitWriter } from "./Bits.ts"
 
-/** How values of one schema, or of a part of one, become bits and values again. */
-// oxlint-disable-next-line typescript/no-explicit-any -- what a part holds is the schema's matter, which put it there
+/** The encoder and decoder for one schema or sub-schema. */
+// oxlint-disable-next-line typescript/no-explicit-any -- the schema that built the part determines its type
 export interface Part<A = any> {
-  /** Whatever the bits depend on, as text: parts of the same shape understand one another. */
+  /** A textual description of the encoding. Parts with the same shape are compatible. */
   readonly shape: string
   /**
-   * Writes what makes `value` of `base`, which the reader holds too, or all of it where that is undefined. False if both are the
-   * same: what was written by then means nothing, and the caller takes it back.
-   *
-   * @throws TypeError on what the schema does not take, as far as the bits would not show it.
+   * Writes `value` as a delta against `base`, or in full if `base` is undefined. Returns false if the two are equal, in
+   * which case the caller must discard whatever was written.
+   * @throws TypeError for a value that does not match the schema and that the reader could not detect.
    */
   readonly write: (out: BitWriter, value: A, base: A | undefined) => boolean
-  /** The value, given the same base. What did not change is shared with it. Throws `Unreadable`. */
+  /** Reads a value, given the same base, and shares unchanged parts with it. Throws `Unreadable`. */
   readonly read: (from: BitReader, base: A | undefined) => A
-  /** The value as its reader has it; missing where that is always the value itself. */
+  /** The value as the reader will decode it. Absent if the encoding is lossless. */
   readonly held?: (value: A) => A
 }
 
 type Entries = { [key: string]: unknown }
 
-/** A struct, list or record with other entries; itself where all stay as they are. */
+/** Maps the given entries of a struct, list or record. Returns the same object if none of them changes. */
 export const withEntries = <A extends object>(
   value: A,
   keys: ReadonlyArray<string>,
@@ -37,11 +36,11 @@ export const withEntries = <A extends object>(
   return (next ?? value) as A
 }
 
-/** `held` of a list or record of such items. */
+/** Lifts an item's `held` to a list or record of such items. */
 export const heldEach = <A extends object>({ held }: Part): { readonly held?: (value: A) => A } =>
   held === undefined ? {} : { held: (value) => withEntries(value, Object.keys(value), held) }
 
-/** Writes a bit that says whether there is more to say, and only then that. */
+/** Writes a "changed" bit, followed by the delta if it is set. */
 export const writeChange = <A>(part: Part<A>, out: BitWriter, value: A, base: A): boolean => {
   const { at } = out
   out.bits(1, 1)

@@ -1,23 +1,23 @@
 /**
- * Structs and tuples. Of one that changed there is a bit for each field, then what makes the new values of the old ones. Fields
- * that are rare come last, and have one bit in common before theirs.
+ * Structs and tuples. A delta has one "changed" bit per field, followed by the deltas of the changed fields. Rare
+ * fields come last, behind one shared bit that says whether any of them changed.
  */
 import type { BitReader, BitWriter } from "./Bits.ts"
 import { type Part, withEntries } from "./Part.ts"
 import { quoted } from "./Texts.ts"
 
 export interface Field {
-  /** Of a tuple: its index. */
+  /** The field's name, or its index in a tuple. */
   readonly name: string
   readonly part: Part
-  /** May be missing. One that is undefined is, too. */
+  /** Whether the field may be missing. `undefined` counts as missing. */
   readonly isOptional: boolean
   readonly isRare: boolean
 }
 
 type Values = { [name: string]: unknown }
 
-/** Fields that have their bits in one number. */
+/** Fields whose "changed" bits share one mask. */
 interface Group {
   readonly fields: ReadonlyArray<Field>
   readonly isRare: boolean
@@ -31,7 +31,7 @@ const groupsOf = (fields: ReadonlyArray<Field>, isRare: boolean): ReadonlyArray<
     isRare
   }))
 
-/** Whether anything of them has changed. */
+/** Writes a group's delta. Returns whether any of its fields changed. */
 const writeGroup = ({ fields, isRare }: Group, out: BitWriter, value: Values, base: Values): boolean => {
   const { at } = out
   const before = isRare ? 1 : 0
@@ -48,7 +48,7 @@ const writeGroup = ({ fields, isRare }: Group, out: BitWriter, value: Values, ba
   return mask !== 0
 }
 
-/** One that was there and may be missing says first whether it is. */
+/** Writes a field's delta. An optional field that is in the base starts with a bit that says whether it was removed. */
 const writeField = ({ isOptional, name, part }: Field, out: BitWriter, value: Values, base: Values): boolean => {
   const before = base[name]
   const after = value[name]
@@ -90,7 +90,7 @@ const heldOf = (fields: ReadonlyArray<Field>): Pick<Part, "held"> => {
     : { held: (value) => withEntries(value, names, (entry, name) => parts.get(name)!(entry)) }
 }
 
-/** `empty` makes what the fields are put into. */
+/** `empty` creates the object or array that decoded fields are put into. */
 export const struct = (fields: ReadonlyArray<Field>, empty: () => object): Part => {
   const usual = fields.filter(({ isRare }) => !isRare)
   const rare = fields.filter(({ isRare }) => isRare)
@@ -101,7 +101,7 @@ export const struct = (fields: ReadonlyArray<Field>, empty: () => object): Part 
     ...heldOf(fields),
     shape: `{${usual.map(shapeOf).join()};${rare.map(shapeOf).join()}}`,
     write: (out, value, base) => {
-      if (typeof value !== "object" || value === null) throw new TypeError(`${String(value)} is no object`)
+      if (typeof value !== "object" || value === null) throw new TypeError(`${String(value)} is not an object`)
       let changed = base === undefined
       if (base === undefined) { for (const field of ordered) writeNew(field, out, value) }
       else for (const group of groups) changed = writeGroup(group, out, value, base) || changed

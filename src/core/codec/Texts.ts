@@ -1,19 +1,19 @@
-/** Strings, literals, and what only stands for itself. */
+/** Strings and literals. */
 import { Unreadable } from "./Bits.ts"
 import { readWhole, widthOf, writeWhole } from "./Numbers.ts"
 import type { Part } from "./Part.ts"
 
-/** For shapes, in which no name or literal may look like something else. */
+/** Quotes a name or literal in a shape, so that it cannot be confused with the shape's own syntax. */
 export const quoted = (value: string): string => JSON.stringify(value)
 
 /**
- * Any string, as its UTF-16 units in as many bits as its highest one needs: 7 for English, 8 for German, 16 for Chinese. So
- * halves of surrogate pairs arrive as they are.
+ * Any string, as UTF-16 code units at the width that its highest unit needs: 7 bits for English, 8 for German and 16
+ * for Chinese. Lone surrogates are preserved.
  */
 export const text: Part<string> = {
   shape: "text",
   write: (out, value, base) => {
-    if (typeof value !== "string") throw new TypeError(`${String(value)} is no string`)
+    if (typeof value !== "string") throw new TypeError(`${String(value)} is not a string`)
     if (value === base) return false
     let units = 1
     for (let at = 0; at < value.length; at++) units |= value.charCodeAt(at)
@@ -26,14 +26,14 @@ export const text: Part<string> = {
   read: (from) => {
     const length = readWhole(from, 0)
     const width = from.bits(4) + 1
-    if (length < 0 || length * width > from.left) throw new Unreadable("a string longer than what is there")
+    if (length < 0 || length * width > from.left) throw new Unreadable("string length exceeds the message")
     let value = ""
     for (let at = 0; at < length; at++) value += String.fromCharCode(from.bits(width))
     return value
   }
 }
 
-/** One of a few values that are known beforehand. Where it was another one, that one is out of the question: a boolean that changes takes no bit. */
+/** One of a fixed set of values. A delta excludes the base's value, so a boolean that changes needs no further bits. */
 export const literal = (values: ReadonlyArray<unknown>): Part<unknown> => {
   const width = widthOf(values.length)
   const widthOfOthers = widthOf(values.length - 1)
@@ -41,7 +41,7 @@ export const literal = (values: ReadonlyArray<unknown>): Part<unknown> => {
     shape: `literal(${values.map((value) => `${typeof value} ${String(value)}`).map(quoted).join()})`,
     write: (out, value, base) => {
       const at = values.indexOf(value)
-      if (at < 0) throw new TypeError(`${String(value)} is none of ${values.join(", ")}`)
+      if (at < 0) throw new TypeError(`${String(value)} is not one of ${values.join(", ")}`)
       const before = base === undefined ? -1 : values.indexOf(base)
       if (before === at) return false
       if (before < 0) out.bits(at, width)

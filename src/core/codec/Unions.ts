@@ -1,4 +1,4 @@
-/** One of several kinds of values: which one it is, then the value; and as a change, where the base is of that kind too. */
+/** Unions: the member's index, followed by the value. The value is a delta if the base is of the same member. */
 import type { SchemaAST } from "effect"
 import { exactGuardOf, guardOf } from "../../protocol/PlainForm.ts"
 import { Unreadable } from "./Bits.ts"
@@ -10,7 +10,7 @@ export interface Member {
   readonly part: Part
 }
 
-/** Members are tried in their order: the last one may take whatever is left. */
+/** Members are tried in order, so the last one may be a catch-all. */
 export const union = (members: ReadonlyArray<Member>): Part => {
   const width = widthOf(members.length)
   const memberOf = (value: unknown): number => {
@@ -24,7 +24,7 @@ export const union = (members: ReadonlyArray<Member>): Part => {
     shape: `(${members.map(({ part }) => part.shape).join("|")})`,
     write: (out, value, base) => {
       const at = memberOf(value)
-      if (at < 0) throw new TypeError(`${String(value)} is none of what the schema takes`)
+      if (at < 0) throw new TypeError(`${String(value)} matches no member of the union`)
       const before = base !== undefined && memberOf(base) === at ? base : undefined
       out.bits(at, width)
       return members[at]!.part.write(out, value, before)
@@ -32,7 +32,7 @@ export const union = (members: ReadonlyArray<Member>): Part => {
     read: (from, base) => {
       const at = from.bits(width)
       const member = members[at]
-      if (member === undefined) throw new Unreadable("no such kind of value")
+      if (member === undefined) throw new Unreadable("unknown union member")
       return member.part.read(from, base !== undefined && memberOf(base) === at ? base : undefined)
     }
   }
@@ -40,7 +40,7 @@ export const union = (members: ReadonlyArray<Member>): Part => {
 
 type Literals = ReadonlyArray<unknown>
 
-/** The values of a schema that has a few only, known beforehand; null of any other. */
+/** The values of a schema that has a fixed, finite set of them, otherwise null. */
 export const literalsOf = (ast: SchemaAST.AST): Literals | null => {
   switch (ast._tag) {
     case "Literal":
@@ -62,7 +62,9 @@ export const literalsOf = (ast: SchemaAST.AST): Literals | null => {
 
 const unfiltered = (ast: SchemaAST.AST): SchemaAST.AST => ast._tag === "Refinement" ? unfiltered(ast.from) : ast
 
-/** What each struct has under this name, if that tells them apart. */
+/**
+ * Each struct's literal values for the field `name`, or null if that field does not discriminate between the structs.
+ */
 const apartBy = (name: PropertyKey, types: ReadonlyArray<SchemaAST.AST>): ReadonlyArray<Literals> | null => {
   const all = types.map((type) => {
     const field = type._tag === "TypeLiteral" ? type.propertySignatures.find((field) => field.name === name) : undefined
@@ -73,7 +75,10 @@ const apartBy = (name: PropertyKey, types: ReadonlyArray<SchemaAST.AST>): Readon
   return new Set(values).size === values.length ? all as ReadonlyArray<Literals> : null
 }
 
-/** How each of these kinds is told from the others: the only one needs nothing, structs by a field with a name of their own. */
+/**
+ * Builds a guard for each member. A single member needs no check, and structs use a discriminating field if they have
+ * one.
+ */
 export const guardsOf = (types: ReadonlyArray<SchemaAST.AST>): ReadonlyArray<Member["is"]> => {
   if (types.length === 1) return [() => true]
   const structs = types.map(unfiltered)
@@ -86,7 +91,7 @@ export const guardsOf = (types: ReadonlyArray<SchemaAST.AST>): ReadonlyArray<Mem
       typeof value === "object" && value !== null && values.includes((value as { [name: PropertyKey]: unknown })[name])
     )
   }
-  // Of fields that no schema names the first one that fits would lose some: one that fits exactly goes first.
+  // Prefer an exact match, because the first loose match could drop fields that its schema does not name.
   const exact = types.map(exactGuardOf)
   return types.map(guardOf).map((fits, at) => (value) =>
     exact[at]!(value) || (fits(value) && !exact.some((is) => is(value)))

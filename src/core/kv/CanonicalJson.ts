@@ -1,7 +1,7 @@
-/** JSON as a text that is the same for values that are equal: names sorted, no white space (RFC 8785). */
+/** Canonical JSON (RFC 8785): sorted keys and no whitespace, so that equal values give equal text. */
 import type { Json } from "../../protocol/KeyValue.ts"
 
-/** As deep as the value is nested, which whoever parsed it has bounded. */
+/** Recurses to the value's depth, which the parser has already limited. */
 export const canonical = (value: Json): string => {
   if (typeof value !== "object" || value === null) return JSON.stringify(value)
   if (isList(value)) return `[${value.map(canonical).join(",")}]`

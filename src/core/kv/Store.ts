@@ -1,25 +1,28 @@
 /**
- * A store of values by key, both any JSON, as a plain state machine: what it holds depends on nothing but the operations
- * and their order. Values are equal when their JSON says the same, whatever the order of names.
+ * A deterministic key-value state machine with JSON keys and values. Values are compared as canonical JSON, so key
+ * order within an object does not matter.
  */
 import type { Json, Operation, Result } from "../../protocol/KeyValue.ts"
 import { canonical } from "./CanonicalJson.ts"
 
-/** The most characters of all keys and values, so that a snapshot keeps below its bound: three bytes each, at most. */
+/**
+ * The limit on the total characters of all keys and values. At three bytes each at most, a snapshot stays within its
+ * size limit.
+ */
 export const charactersMax = 16 * 1024 * 1024
 
-/** What stands around an entry in a snapshot. */
+/** The punctuation around each entry in a snapshot. */
 const entryCharacters = "[,],".length
 
 export class Store {
-  /** By the canonical text of the key, that of the value. */
+  /** Keys and values as canonical JSON. */
   private values = new Map<string, string>()
   private characters = 0
 
-  /** `max`: characters; see `charactersMax`. */
+  /** `max` is the capacity in characters; see `charactersMax`. */
   constructor(private readonly max: number = charactersMax) {}
 
-  /** Undefined: there is no such key. */
+  /** Returns undefined if the key does not exist. */
   read(key: Json): Json | undefined {
     const value = this.values.get(canonical(key))
     return value === undefined ? undefined : JSON.parse(value) as Json
@@ -35,12 +38,12 @@ export class Store {
     return this.set(key, canonical(operation.to))
   }
 
-  /** All that it holds, as JSON: a list of pairs. */
+  /** The store's contents as a JSON array of pairs. */
   snapshot(): string {
     return `[${Array.from(this.values, ([key, value]) => `[${key},${value}]`).join(",")}]`
   }
 
-  /** Holds what that one held, and nothing else. Throws on a text that is no snapshot, and holds what it held then. */
+  /** Replaces the contents with a snapshot. If the snapshot is invalid, it throws and leaves the store unchanged. */
   restore(snapshot: string): void {
     const values = new Map<string, string>()
     let characters = 0

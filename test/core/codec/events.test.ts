@@ -69,7 +69,7 @@ describe("events", () => {
     // One event, after no idle tick, of another kind than a tick: whoever says so must not get past the game's schema.
     out.bits(0b111, 3)
     writeBody(out, forged)
-    assert.deepEqual(read(out.taken()), new Unreadable("an event out of its turn"))
+    assert.deepEqual(read(out.taken()), new Unreadable("invalid or out-of-order event"))
   })
 })
 

@@ -35,7 +35,7 @@ it("a dial that fails while there is another link is no silence; one that goes o
   assert.isEmpty(fails(100, true))
   assert.isEmpty(fails(120, true))
   assert.deepStrictEqual(fails(131, true).map(ofUnanswered), [
-    "Ada takes connections at 127.0.0.2, but answers nothing: on the way there large packets may get lost, as with some VPNs, "
-    + "or its machine has far too much to do."
+    "Ada accepts connections at 127.0.0.2 but does not answer. The network may be dropping large packets, as some VPNs do, "
+    + "or that machine may be overloaded."
   ])
 })

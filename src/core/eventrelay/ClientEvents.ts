@@ -1,4 +1,4 @@
-/** What a client of the event relay is told, and what becomes of what it sends. */
+/** The events that a relay client reports, and the results of sending. */
 import type { ClientId, Event, FromRelay, Member, Reason, Text } from "../../protocol/EventRelay.ts"
 
 /** `at` is the relay's clock, in milliseconds since 1970. */
@@ -15,22 +15,25 @@ export type RelayEvent =
   | { readonly _tag: "gone"; readonly member: Member; readonly reason: Reason; readonly at: number }
   | Sent
   | { readonly _tag: "history"; readonly events: ReadonlyArray<Sent>; readonly at: number }
-  /** So many events of each kind a second are taken from now on. */
+  /** The rate limit per event kind has changed. */
   | { readonly _tag: "rate"; readonly perSecond: number }
   | { readonly _tag: "refused"; readonly reason: Reason; readonly detail: string }
-  /** `reason`: the relay's own word, or null. `retryInMs`: when it is tried anew; null: not any more. */
+  /**
+   * `reason` is the relay's, or null if it gave none. `retryInMs` is the delay before reconnecting, or null if there
+   * will be no retry.
+   */
   | {
     readonly _tag: "disconnected"
     readonly reason: Reason | null
     readonly detail: string
     readonly retryInMs: number | null
   }
-  /** So many were forgotten since nobody asked for them in time. */
+  /** `count` events were dropped because they were not read in time. */
   | { readonly _tag: "missed"; readonly count: number }
 
 export interface Sent {
   readonly _tag: "event"
-  /** Of a plain client's line that is no JSON: the line. */
+  /** The event, or the raw line if a plain client sent something other than JSON. */
   readonly event: unknown
   readonly from: ClientId
   readonly kind: string | null
@@ -39,8 +42,8 @@ export interface Sent {
 }
 
 /**
- * `sent`: written. `waits`: it is written soon, or not if a newer one of its kind comes first. The rest: it is not sent,
- * since it has too many bytes or is no JSON value, too much waits already, or the connection is closed for good.
+ * `sent`: the event was written. `waits`: it is queued, and may be replaced by a newer one of its kind. With any other
+ * result it was not sent, because it is too large, is not JSON, the queue is full or the connection is closed for good.
  */
 export type SendResult = "sent" | "waits" | "too long" | "no JSON" | "too much waits" | "closed"
 
@@ -53,7 +56,7 @@ const sentOf = (message: typeof Event.Type | typeof Text.Type): Sent => ({
   at: message.at
 })
 
-/** What a message of the relay tells; null: nothing to its user. */
+/** Converts a relay message to a client event, or returns null if it is internal. */
 export const toldBy = (message: FromRelay): RelayEvent | null => {
   if ("event" in message || "text" in message) return sentOf(message)
   if ("welcome" in message) {

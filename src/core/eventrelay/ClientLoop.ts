@@ -1,6 +1,6 @@
 /**
- * A member of an event relay's channel, whatever carries its lines: says hello, answers and asks for signs of life, sends no
- * more than relay and readers take, and makes a lost connection anew. Clock, timers, chance and sockets come from outside.
+ * A transport-independent client for the event relay. It handles the hello, keepalives, rate limiting, backpressure and
+ * reconnects. The clock, timers, randomness and sockets are injected.
  */
 import {
   type ClientId,
@@ -15,28 +15,29 @@ import { type RelayEvent, type SendResult, toldBy } from "./ClientEvents.ts"
 import { KindGate } from "./KindGate.ts"
 import { Outbox } from "./Outbox.ts"
 
-/** What a connection being made tells. */
+/** The callbacks through which a transport reports on a connection. */
 export interface DialEnd {
   readonly opened: () => void
   readonly line: (line: string) => void
   readonly drained: () => void
-  /** At most once. */
+  /** Called at most once. */
   readonly closed: (detail: string) => void
 }
 
 export interface Dialled {
-  /** A line, with its end. False: `drained` tells when more is taken. */
+  /** Writes a line, including its ending. If it returns false, wait for `drained` before writing more. */
   readonly write: (line: Uint8Array) => boolean
   readonly end: () => void
   readonly destroy: () => void
 }
 
+/** The platform functions that a `ClientLoop` needs. */
 export interface Surroundings {
-  /** Milliseconds of a clock that never goes back. */
+  /** A monotonic clock, in milliseconds. */
   readonly now: () => number
-  /** From 0 to 1. */
+  /** A random number from 0 to 1. */
   readonly random: () => number
-  /** Runs it after so many milliseconds, unless the answer is called before. */
+  /** Calls `run` after `ms`. Returns a function that cancels the timer. */
   readonly later: (ms: number, run: () => void) => () => void
   readonly dial: (end: DialEnd) => Dialled
 }
@@ -47,17 +48,20 @@ export interface ClientOptions {
   readonly perSecondMax?: number | undefined
 }
 
-/** Between two attempts, in milliseconds. */
+/** The initial and maximum reconnect backoff. */
 export const retryMsMin = 100
 export const retryMsMax = 5_000
-/** A relay that says nothing is asked after so long, and given up after so long; likewise one that is dialled. */
+/**
+ * A silent relay is pinged after `askAfterMs`. After `silentAfterMs` the connection, or the attempt to connect, is
+ * dropped.
+ */
 const askAfterMs = 5_000
 const silentAfterMs = 15_000
 const waitingBytesMax = 256 * 1024
-/** What is kept for who asks for events too rarely. */
+/** The maximum number of events buffered between calls to `events`. */
 export const eventsMax = 1_024
 
-/** With these, another attempt would end alike. */
+/** The reasons for which reconnecting would fail in the same way. */
 const final: ReadonlySet<Reason> = new Set(["not understood", "too many refused lines", "http"])
 
 const utf8 = new TextEncoder()
@@ -89,7 +93,7 @@ export class ClientLoop {
     return this.gate.perSecond
   }
 
-  /** Hears what happens from now on; null is the end. The answer ends it. */
+  /** Calls the listener with each event, and with null when the client closes. Returns a function that removes it. */
   listen(listener: (event: RelayEvent | null) => void): () => void {
     if (this.over) listener(null)
     else this.listeners.add(listener)
@@ -121,7 +125,7 @@ export class ClientLoop {
     this.put("/history", lineOf({ history: count })!)
   }
 
-  /** For good. */
+  /** Closes the connection without reconnecting. */
   close(): void {
     if (this.over) return
     if (this.id !== null) this.write({ bye: true })
@@ -186,7 +190,7 @@ export class ClientLoop {
     this.cancelWatch = this.around.later(1_000, () => {
       const silentMs = this.around.now() - this.heardAtMs
       if (this.dialled !== null && silentMs >= silentAfterMs) {
-        this.lost(`Nothing was heard for ${silentAfterMs / 1000} s.`)
+        this.lost(`The relay did not respond for ${silentAfterMs / 1000} s.`)
       } else if (this.id !== null && silentMs >= askAfterMs) this.write({ ping: Math.round(this.around.now()) })
       if (!this.over) this.watch()
     })
@@ -224,7 +228,7 @@ export class ClientLoop {
     this.heardAtMs = this.around.now()
     const value = parse(line)
     const message = value === undefined ? null : decodeFromRelay(value)
-    // What a later relay says beyond this is none of ours, and so is what came before the welcome.
+    // Ignore unknown messages, which may come from a newer relay, and anything that precedes the welcome.
     if (message === null || (this.id === null && !("welcome" in message) && !("bye" in message))) return
     this.take(message)
     const told = toldBy(message)
@@ -256,7 +260,7 @@ export class ClientLoop {
   }
 }
 
-/** A line with its end; null: it is no JSON. */
+/** Encodes a message as a line, or returns null if it cannot be serialised as JSON. */
 const lineOf = (message: object): Uint8Array | null => {
   try {
     return utf8.encode(`${JSON.stringify(message)}\n`)

@@ -1,7 +1,10 @@
-/** What is sent while the relay does not know yet what some connections are: each that listens gets it once that is known. */
+/**
+ * Buffers the lines sent while a new connection is still unclassified, so that a plain client or listener does not miss
+ * them.
+ */
 import type { Client } from "./Channel.ts"
 
-/** What waits for a reader has about as much: the oldest goes first. */
+/** About the size of a reader's queue. Beyond it, the oldest lines are dropped. */
 const charactersMax = 256 * 1024
 
 export interface Sent {
@@ -10,11 +13,11 @@ export interface Sent {
 }
 
 export class FirstMoment {
-  /** From which line on each of them has been there, in the order in which they came. */
+  /** The first line number that each unclassified client is owed, in arrival order. */
   private readonly unknown = new Map<Client, number>()
   private lines: Array<Sent> = []
   private characters = 0
-  /** How many lines went before the first that is kept. */
+  /** The number of lines dropped from the front of `lines`. */
   private passed = 0
 
   arrived(client: Client): void {
@@ -28,7 +31,7 @@ export class FirstMoment {
     while (this.characters > charactersMax) this.drop(1)
   }
 
-  /** It is known from now on what this one is. What was sent since it came. */
+  /** Marks a client as classified and returns the lines sent since it connected. */
   known(client: Client): ReadonlyArray<Sent> {
     const from = this.unknown.get(client)
     if (from === undefined) return []

@@ -1,6 +1,6 @@
 /**
- * Lets so many of each kind pass a second; of what comes faster the newest waits and passes when its time has come
- * (row E5). Used by senders for themselves, and by the relay for senders that do not.
+ * A rate limit per event kind. Of the events above the limit, only the newest is held and released when its turn comes.
+ * Clients apply it to themselves, and the relay applies it to clients that do not.
  */
 interface Turn<A> {
   nextAtMs: number
@@ -10,10 +10,13 @@ interface Turn<A> {
 export class KindGate<A> {
   private readonly turns = new Map<string, Turn<A>>()
 
-  /** `kindsMax`: kinds beyond are refused. `perSecond` may be changed at any time. */
+  /** Kinds beyond `kindsMax` are refused. `perSecond` can be changed at any time. */
   constructor(private readonly kindsMax: number, public perSecond: number) {}
 
-  /** True: it passes now. False: it waits, in the place of what waited. Null: there are too many kinds. */
+  /**
+   * Returns true if the value can be sent now, false if it is held (replacing any held value), and null if there are
+   * too many kinds.
+   */
   offer(kind: string, value: A, nowMs: number): boolean | null {
     let turn = this.turns.get(kind)
     if (turn === undefined) {
@@ -30,7 +33,7 @@ export class KindGate<A> {
     return false
   }
 
-  /** What waited and whose time has come. */
+  /** Releases the held values that are due. */
   due(nowMs: number): ReadonlyArray<{ readonly kind: string; readonly value: A }> {
     const due: Array<{ readonly kind: string; readonly value: A }> = []
     for (const [kind, turn] of this.turns) {
@@ -42,7 +45,7 @@ export class KindGate<A> {
     return due
   }
 
-  /** When something that waits has its time; null while nothing waits. */
+  /** When the next held value is due, or null if none is held. */
   get nextDueMs(): number | null {
     let earliest: number | null = null
     for (const { held, nextAtMs } of this.turns.values()) {
@@ -51,7 +54,7 @@ export class KindGate<A> {
     return earliest
   }
 
-  /** A turn that was missed by less than its length is not lost, so that timers that come late cost no rate. */
+  /** Schedules from the due time rather than from now, so that a slightly late timer does not lower the rate. */
   private next(dueMs: number, nowMs: number): number {
     const periodMs = 1000 / this.perSecond
     return Math.max(dueMs + periodMs, nowMs + periodMs / 2)

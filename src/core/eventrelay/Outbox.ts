@@ -1,20 +1,20 @@
 /**
- * What waits for a reader that does not take it at once. Of what has a key only the newest waits, in the place of the
- * newest: a reader that comes back sees the present, not all that was. Bounded in bytes.
+ * The send queue of a slow reader. Only the newest entry per key is kept, so a reader that catches up sees the current
+ * state rather than the backlog. The caller bounds it by `bytes`.
  */
 export class Outbox {
   private readonly waiting = new Map<string | number, Uint8Array>()
   private unkeyed = 0
-  /** That wait. */
+  /** The total size of the queued entries. */
   bytes = 0
-  /** How many were replaced by newer ones so far. */
+  /** The number of entries replaced by newer ones so far. */
   conflated = 0
 
   get isEmpty(): boolean {
     return this.waiting.size === 0
   }
 
-  /** Puts it last. With a key it takes the place of what waits with the same. */
+  /** Appends an entry and removes any queued entry with the same key. */
   put(key: string | null, body: Uint8Array): void {
     const name = key ?? this.unkeyed++
     const older = this.waiting.get(name)
@@ -27,7 +27,7 @@ export class Outbox {
     this.bytes += body.length
   }
 
-  /** Takes the first ones, at least one if there is any, and no more bytes in all than this beyond it. */
+  /** Removes entries from the front, up to `bytesMax` in total but always at least one if any is queued. */
   take(bytesMax: number): ReadonlyArray<Uint8Array> {
     const taken: Array<Uint8Array> = []
     let bytes = 0

@@ -1,11 +1,11 @@
-/** What the relay's fold wants done. Lines are without their ends. */
+/** The actions that the relay's state machine returns. Lines have no line ending. */
 import type { Reason } from "../../protocol/EventRelay.ts"
 import type { Channel, Client } from "./Channel.ts"
 
 export type Output =
-  /** One line for one client. A newer one with the same key may take its place. */
+  /** Send a line to one client. A newer line with the same key may replace it. */
   | { readonly _tag: "tell"; readonly to: Client; readonly line: string; readonly key: string | null }
-  /** A line for all clients of a channel but one: one for members, and one, if any, for plain clients and listeners. */
+  /** Broadcast to a channel: `toMembers` to members, and `toPlain`, if set, to plain clients and listeners. */
   | {
     readonly _tag: "cast"
     readonly channel: Channel
@@ -14,7 +14,7 @@ export type Output =
     readonly toPlain: string | null
     readonly key: string | null
   }
-  /** A line was not taken; the client has been told. */
+  /** A line was refused, and the client has been notified. */
   | { readonly _tag: "refused"; readonly client: Client; readonly reason: Reason; readonly detail: string }
-  /** The client's connection is to be ended. It has been told why, and so have others. */
+  /** Close the client's connection. It and the other clients have already been notified. */
   | { readonly _tag: "end"; readonly client: Client; readonly reason: Reason; readonly detail: string }

@@ -1,28 +1,28 @@
 /**
- * How often senders on a channel may send, by what the relay and their readers take (row E10): halved where it is too much,
- * raised step by step where it is not (additive increase, multiplicative decrease, as in TCP's congestion avoidance).
+ * Adapts a channel's rate limit to the load, by additive increase and multiplicative decrease as in TCP congestion
+ * avoidance.
  *
- * One slow reader among many slows nobody down: what it misses is passed over for it alone.
+ * One slow reader among many does not lower the rate. It just skips events.
  */
 export interface RateLimits {
   readonly perSecondMin: number
   readonly perSecondMax: number
 }
 
-/** What was seen since the last step. */
+/** The load since the last step. */
 export interface Load {
   readonly readers: number
-  /** Of these, for how many something had to wait. */
+  /** The number of readers whose events had to be queued. */
   readonly behind: number
-  /** How late the relay itself is, in milliseconds. */
+  /** The relay's own lag, in milliseconds. */
   readonly lagMs: number
 }
 
-/** From this share of readers on, it is the rate and not the reader. */
+/** If more than this fraction of the readers is behind, the rate is too high. */
 const behindShareMax = 0.25
-/** A relay that is later than this has too much to do. */
+/** A relay that lags by more than this is overloaded. */
 const lagMsMax = 100
-/** So many steps without trouble bring the lowest rate to the highest. */
+/** The number of steps without overload that raise the lowest rate to the highest. */
 const stepsToRecover = 20
 
 /** The rate for the next step. */

@@ -1,4 +1,4 @@
-/** The last texts of a channel, bounded in number and length. */
+/** A channel's most recent lines, bounded in number and total length. */
 export class Recent {
   private readonly texts: Array<string> = []
   private length = 0
@@ -13,7 +13,7 @@ export class Recent {
     }
   }
 
-  /** The last ones, the oldest first. */
+  /** The last `count` lines, oldest first. */
   last(count: number): ReadonlyArray<string> {
     return this.texts.slice(Math.max(0, this.texts.length - count))
   }

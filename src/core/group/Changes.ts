@@ -1,13 +1,16 @@
-/** How a group's leader changes its members: one at a time, by what nodes ask for and by who is missing. */
+/** Decides a group leader's membership changes, one at a time, from join requests and absences. */
 import type { Join } from "../../protocol/Group.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { membersMax } from "../../protocol/Reign.ts"
 import type { Change } from "../raft/ConfigurationChange.ts"
 
-/** Whoever has vanished stays a voter where there would be fewer than these: it may come back, and would be needed. */
+/** Missing voters are not removed below this number, because they may return and be needed. */
 export const votersKept = 3
 
-/** `left`: it has said goodbye; `leaving`: it is about to, and still there; `ended`: its process or machine closed the link; `silent`: it cannot be heard. */
+/**
+ * How a member is absent. `left`: it said goodbye. `leaving`: it is shutting down but still running. `ended`: its
+ * process or machine closed the link. `silent`: it is not responding.
+ */
 export interface Absence {
   readonly how: "left" | "leaving" | "ended" | "silent"
   readonly forMs: number
@@ -19,7 +22,7 @@ export interface Situation {
   readonly learners: ReadonlyArray<PeerId>
   readonly asks: ReadonlyMap<PeerId, Pick<Join, "stage">>
   readonly absences: ReadonlyMap<PeerId, Absence>
-  /** Whether a learner's log is nearly the leader's. */
+  /** Whether a learner has nearly caught up with the leader's log. */
   readonly hasCaughtUp: (peer: PeerId) => boolean
 }
 
@@ -29,17 +32,17 @@ export type Step =
 
 const remove = (node: PeerId): Step => ({ _tag: "change", change: { _tag: "remove", node } })
 
-/** What is to be done now, if no change is under way; null: nothing. */
+/** The next step to take when no change is in progress, or null. */
 export const next = (situation: Situation, removeAfterMs: number): Step | null =>
   gone(situation) ?? asked(situation) ?? vanished(situation, removeAfterMs)
 
-/** Those who are known to be no more; then those who soon are, and who still have a voice. */
+/** Removes members that have left, and then those that are leaving while they can still vote. */
 const gone = ({ absences, learners, self, voters }: Situation): Step | null => {
   const others = [...voters, ...learners].filter((member) => member !== self)
   const leaver = others.find((member) => absences.get(member)?.how === "left")
     ?? others.find((member) => absences.get(member)?.how === "leaving")
   if (leaver !== undefined) return remove(leaver)
-  // Of two, the one that leads may do so alone: the other cannot lead without its vote.
+  // With two voters, the leader can safely remove the other, which cannot become leader without its vote.
   const other = voters.find((voter) => voter !== self)
   return voters.length === 2 && other !== undefined && absences.get(other)?.how === "ended" ? remove(other) : null
 }
@@ -50,7 +53,7 @@ const asked = ({ absences, asks, hasCaughtUp, learners, self, voters }: Situatio
     const isVoter = voters.includes(peer)
     const isLearner = learners.includes(peer)
     if (stage === "fresh") {
-      // What it promised in another life is forgotten, so that life's vote must not count any more.
+      // The node has forgotten its earlier votes, so its old membership must be removed first.
       if (isVoter || isLearner) return remove(peer)
       if (voters.length + learners.length < membersMax) return { _tag: "welcome", peer }
     } else if (!isVoter && !isLearner) {

@@ -1,14 +1,14 @@
 /**
- * Who hosts, as one node of a group sees it: what it makes of its group's log, of whom it loses and of what it is asked.
- * What it accepts, notes and hands over is carried out elsewhere. No clock: times are monotonic milliseconds.
+ * One node's view of who hosts in a Raft group, derived from the group's log, lost peers and requests. The caller
+ * performs the resulting writes and handovers. Times are passed in as monotonic milliseconds.
  */
 import type { PeerId } from "../../protocol/Ids.ts"
 import { compare, equals, type Reign, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
 import * as Reigning from "./Reigning.ts"
 
-/** What was noted and is not committed after so long is noted again. */
+/** A reign that was written to the log but is not committed after this long is written again. */
 export const noteAgainMs = 1_000
-/** The most reigns that are given up for one at a time; the rest are for the next. */
+/** The maximum number of other reigns that one new reign absorbs. The rest wait for the next. */
 const givenMax = 8
 
 const nobody: Reigning.Place = {
@@ -20,19 +20,19 @@ const nobody: Reigning.Place = {
   followsAnother: false
 }
 
-/** As an `Election` tells it. */
+/** A node's role and reign, as `Election` reports them. */
 export interface Standing {
   readonly role: "host" | "peer" | "electing"
-  /** The accepted reign, or null before the first. Whatever belongs to an older one is to be ignored. */
+  /** The accepted reign, or null before the first. Messages from older reigns must be ignored. */
   readonly reign: Reign | null
   /**
-   * The reign that this node claims and that its peers have not all accepted yet. Questions may be asked under it, so
-   * that their answers are there when it begins; nothing may be ordered.
+   * The reign that this node claims but that not all peers have accepted yet. It may send queries under that reign, so
+   * that the answers are ready when it begins, but must not order events.
    */
   readonly claim: Reign | null
   /** Why the accepted reign began. */
   readonly cause: ReignCause
-  /** The reigns that it ended by their hosts' consent: their logs need not be asked for. */
+  /** The reigns that it ended with their hosts' consent. Their logs need not be requested. */
   readonly over: ReadonlyArray<ReignRef>
 }
 
@@ -41,17 +41,17 @@ export class Electing {
   private over: ReadonlyArray<ReignRef> = []
   private declared: Reigning.Declared | null = null
   private place = nobody
-  /** Another object whenever it wants something else. */
+  /** Replaced on every change, so callers can compare it by identity. */
   wants = Reigning.nothing
-  /** What this node has noted, and is not committed yet. */
+  /** The reign that this node has written to the log but that is not yet committed. */
   private noted: { readonly reign: Reign; readonly term: number; readonly atMs: number } | null = null
   private handing: { readonly to: PeerId; readonly untilMs: number } | null = null
-  /** Set while a leader that stood still does not know yet whether it leads. */
+  /** Set while a leader that was stalled has not yet confirmed that it still leads. */
   private doubt: object | null = null
 
   constructor(private readonly self: PeerId, public accepted: Reign | null) {}
 
-  // ------------------------------------------------------------------ where it stands
+  // ------------------------------------------------------------------ current standing
 
   private get isNewest(): boolean {
     return this.declared !== null && equals(this.accepted, this.declared.reign)
@@ -72,13 +72,16 @@ export class Electing {
   get standing(): Standing {
     const { accepted: reign, cause, doubt, handing, noted, over, role } = this
     const claim = role === "electing" && handing === null && doubt === null ? noted?.reign ?? null : null
-    // Nobody need be asked for logs that were handed over whole, or are given up.
+    // Logs that were handed over in full, or given up, need not be requested.
     return { role, reign, claim, cause, over: cause === "handover" || cause === "heal" ? over : [] }
   }
 
-  // ------------------------------------------------------------------ what the group's log says
+  // ------------------------------------------------------------------ the group's log
 
-  /** Where it is now, and what was declared there last. Gives what is to be kept, and then accepted, if that is newer. */
+  /**
+   * Updates the node's state in the group. Returns `declared` if it is newer than the accepted reign; persist it, then
+   * call `accept`.
+   */
   look(place: Reigning.Place | null, declared: Reigning.Declared | null): Reigning.Declared | null {
     this.place = place ?? nobody
     this.declared = declared
@@ -92,7 +95,7 @@ export class Electing {
     return declared === null || (accepted !== null && compare(declared.reign, accepted) <= 0) ? null : declared
   }
 
-  /** It is kept. */
+  /** Accepts a reign that has been persisted. */
   accept({ cause, over, reign }: Reigning.Declared): void {
     this.accepted = reign
     this.cause = cause
@@ -102,23 +105,24 @@ export class Electing {
     this.wants = { ...Reigning.nothing, offered: equals(offered, reign) ? offered : null }
   }
 
-  /** What a leader is to note now: its reign, or the next one of its own. */
+  /** The declaration that a leader must write to the log now, if any: its first reign, or a successor to it. */
   next(now: number): Reigning.Declaration | null {
     const { accepted, declared, doubt, handing, noted, place, self, wants } = this
     if (noted !== null && now - noted.atMs < noteAgainMs) return null
     return handing === null && doubt === null ? Reigning.next(self, place, declared, accepted, wants) : null
   }
 
-  /** That is in the leader's log. */
+  /** Records that the declaration has been written to the leader's log. */
   note({ reign }: Reigning.Declaration, now: number): void {
     this.noted = { reign, term: this.place.term, atMs: now }
   }
 
-  // ------------------------------------------------------------------ whom the group takes in
+  // ------------------------------------------------------------------ membership
 
   /**
-   * `holders`: of all that was shown before the accepted reign. Also while this node does not know whether it still leads:
-   * the answer may depend on somebody who has left, and what a deposed leader changes is never committed.
+   * Whether the voters may change to this set. `holders` returns the nodes that hold everything shown before the
+   * accepted reign. This is allowed even while leadership is unconfirmed: confirming it may depend on a node that has
+   * left, and a deposed leader's changes are never committed.
    */
   mayChange(voters: ReadonlyArray<PeerId>, holders: (reign: ReignRef) => ReadonlySet<PeerId>): boolean {
     const { accepted } = this
@@ -126,13 +130,13 @@ export class Electing {
   }
 
   /**
-   * Whether a node may join that has accepted this reign; `given`: by its host's consent. If not, then once this node
-   * reigns above it: it wants to from now on.
+   * Whether a node that has accepted `reign` may join. `given` is whether that reign's host has given it up. If the
+   * answer is no, this node asks for a higher reign, after which the node can join.
    */
   mayJoin(reign: ReignRef | null, given: boolean): boolean {
     const { accepted, declared, wants } = this
     if (reign === null || accepted === null || declared === null) return true
-    // Who learns this log accepts what it says of reigns, so perhaps this one.
+    // A joining node must be able to accept this log's reign, so its own must not be newer.
     const isAbove = reign.epoch >= accepted.epoch && !equals(reign, accepted)
     const isGiven = given && !declared.over.some((one) => equals(one, reign))
     if (!isAbove && !isGiven) return true
@@ -151,12 +155,12 @@ export class Electing {
     if (peer === this.handing?.to) this.takeBack()
   }
 
-  /** A leader that stood still may have been deposed meanwhile: it does not host until it is `assured`. */
+  /** Suspends hosting after a stall, during which the leader may have been deposed. Returns a token for `assured`. */
   distrust(): object | null {
     return this.place.leader === this.self ? this.doubt = {} : null
   }
 
-  /** Whether that doubt is the newest; if so, it is over. */
+  /** Resumes hosting if the token is the latest one from `distrust`. Returns whether it was. */
   assured(doubt: object): boolean {
     if (doubt !== this.doubt) return false
     this.doubt = null
@@ -165,7 +169,7 @@ export class Electing {
 
   // ------------------------------------------------------------------ handing over
 
-  /** The reign that may be offered to a voter now; null: none. */
+  /** The reign that can be offered to this voter now, or null. */
   offerable(to: PeerId): Reign | null {
     return this.role === "host" && this.place.voters.includes(to) ? this.accepted : null
   }
@@ -174,25 +178,27 @@ export class Electing {
     this.handing = { to, untilMs }
   }
 
-  /** Whether this offer, or answer, is of the accepted reign's host, or of whom that was offered to. */
+  /**
+   * Whether a handover message is valid: an offer from the current host, or an answer from the node that got the offer.
+   */
   heeds(from: PeerId, message: { readonly _tag: "offer" | "taken"; readonly reign: ReignRef }): boolean {
     if (!equals(message.reign, this.accepted)) return false
     return message._tag === "offer" ? this.role === "peer" && from === this.accepted!.host : this.handing?.to === from
   }
 
-  /** This node has all events of the reign that it was offered. False: it is over. */
+  /** Records that this node has all events of the offered reign. Returns false if that reign has already ended. */
   takeOver(over: ReignRef): boolean {
     if (!equals(over, this.accepted) || this.role !== "peer") return false
     this.wants = { ...this.wants, offered: over }
     return true
   }
 
-  /** What was offered and not taken in time is taken back. */
+  /** Withdraws an offer that was not taken in time. */
   expire(now: number): void {
     if (this.handing !== null && now >= this.handing.untilMs) this.takeBack()
   }
 
-  /** This node goes on, under a reign above. */
+  /** Withdraws the offer and continues under a higher reign. */
   private takeBack(): void {
     this.handing = null
     this.wants = { ...this.wants, again: true }

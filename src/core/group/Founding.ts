@@ -1,20 +1,22 @@
-/** What a node does that is in no group: it asks to be taken into one, waits for somebody to found one, or founds one. */
+/**
+ * Decides what a node without a group does: ask to join one, wait for another node to found one, or found one itself.
+ */
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"
 import { heavier, type Sights, weightOf } from "./Sights.ts"
 
 export interface Situation {
   readonly self: PeerId
-  /** Peers that a link is up with, and what they said last. */
+  /** The linked peers and their latest reports. */
   readonly sights: Sights
   readonly dissolved: ReadonlySet<GroupId>
-  /** How long this node has been in no group. */
+  /** How long this node has been without a group. */
   readonly forMs: number
 }
 
 export interface Patience {
   /** How long a node listens before it founds a group. */
   readonly listenMs: number
-  /** How long it waits for a higher node to found one, and for a group to find its leader. */
+  /** How long it waits for a higher node to found a group, or for a group to elect a leader. */
   readonly patienceMs: number
 }
 
@@ -28,7 +30,7 @@ const wait: Step = { _tag: "wait" }
 export const next = ({ dissolved, forMs, self, sights }: Situation, { listenMs, patienceMs }: Patience): Step => {
   let best: Extract<Step, { readonly _tag: "ask" }> | null = null
   let bestWeight: ReturnType<typeof weightOf> = null
-  /** It says so itself that it leads. */
+  /** Whether `best` comes from the leader's own report. */
   let isOwnWord = false
   let isElecting = false
   let higher = false
@@ -42,7 +44,7 @@ export const next = ({ dissolved, forMs, self, sights }: Situation, { listenMs, 
       continue
     }
     const weight = weightOf(sight)!
-    // Of one group its leader knows best.
+    // Among reports on the same group, prefer the leader's own.
     const better = bestWeight === null || best === null || (weight.group === bestWeight.group
       ? leader === peer && !isOwnWord
       : heavier(weight, bestWeight))
@@ -53,7 +55,7 @@ export const next = ({ dissolved, forMs, self, sights }: Situation, { listenMs, 
   }
   if (best !== null) return best
   if (forMs < listenMs) return wait
-  // Whoever has not said yet where it is may be in a group.
+  // A peer that has not reported yet may be in a group.
   const isUnknown = [...sights.values()].some((sight) => sight === null)
   return (isElecting || higher || isUnknown) && forMs < patienceMs ? wait : { _tag: "found" }
 }

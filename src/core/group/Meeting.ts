@@ -1,17 +1,17 @@
-/** What the leader of a group does that meets another group: one of the two is dissolved, and its nodes join the other. */
+/** Decides what a leader does when it meets another group. One of the two is dissolved and its nodes join the other. */
 import type { GroupWeight } from "../../protocol/Group.ts"
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"
 import { heavier, type Sights, weightOf } from "./Sights.ts"
 
 export type Step =
-  /** This group gives way. */
+  /** Dissolve this group. */
   | { readonly _tag: "dissolve"; readonly into: GroupId }
-  /** The other leader is to be told that its group gives way. */
+  /** Notify the other leader that its group must dissolve. */
   | { readonly _tag: "tell"; readonly to: PeerId; readonly lighter: GroupWeight; readonly heavier: GroupWeight }
 
 /**
- * The figures change while they travel, so one side alone compares them: the leader of the group with the higher id.
- * `mine`: of the group that this node leads.
+ * Weights change while messages are in flight, so only the leader of the group with the higher id compares them. `mine`
+ * is the weight of the group that this node leads.
  */
 export const next = (mine: GroupWeight, sights: Sights, dissolved: ReadonlySet<GroupId>): ReadonlyArray<Step> => {
   const steps: Array<Step> = []

@@ -1,6 +1,6 @@
 /**
- * Who goes on where a group has lost its majority for good and a person decides to go on without those who are gone: whoever
- * holds the newest log among those who wait. It begins a group of its own, which the others join.
+ * Chooses who continues after an operator forces recovery from a permanently lost majority: the waiting node with the
+ * newest log. It founds a new group, which the others join.
  */
 import type { Presence } from "../../protocol/Group.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
@@ -9,13 +9,16 @@ import type { Sights } from "./Sights.ts"
 
 export interface Waiting {
   readonly self: PeerId
-  /** What this node says of where it is. */
+  /** This node's own report. */
   readonly mine: Presence
-  /** What peers say that can be heard. */
+  /** The reports of the reachable peers. */
   readonly sights: Sights
 }
 
-/** Null: nobody need be gone on without, since there is a leader, or a majority that will have one. */
+/**
+ * The node that must found the new group. Null if no recovery is needed, because there is a leader or a majority to
+ * elect one.
+ */
 export const successor = ({ mine, self, sights }: Waiting): PeerId | null => {
   if (mine.group === null) return null
   const members = new Map([[self, mine]])

@@ -1,7 +1,7 @@
 /**
- * Who hosts, where a group's Raft log says so. A leader notes its reign in the log once it has applied all that leaders
- * before it committed; the reign begins, for each node, when that note is committed there. So the reigns of a group are one
- * sequence, the same for all, and only who leads under the newest of them hosts.
+ * Derives the host from a group's Raft log. A leader writes its reign to the log once it has applied everything that
+ * earlier leaders committed, and the reign begins on each node when that entry commits there. All nodes therefore see
+ * the same sequence of reigns, and only the leader under the latest one hosts.
  */
 import type { Epoch, PeerId } from "../../protocol/Ids.ts"
 import {
@@ -16,36 +16,36 @@ import { majority } from "../raft/Quorum.ts"
 
 export type { Declaration }
 
-/** The newest that is committed, and the term that it is of. */
+/** The latest committed declaration, with its term. */
 export interface Declared extends Declaration {
   readonly term: number
 }
 
-/** This node's place in its group. */
+/** This node's state in its group. */
 export interface Place {
   readonly term: number
-  /** Whom this node follows; itself, if it leads. */
+  /** The current leader, which may be this node. */
   readonly leader: PeerId | null
-  /** It leads, and has applied all that leaders before it have committed. */
+  /** Whether this node leads and has applied everything that earlier leaders committed. */
   readonly isEstablished: boolean
   readonly voters: ReadonlyArray<PeerId>
-  /** Whether it is committed that these are the members. */
+  /** Whether the current membership is committed. */
   readonly isSettled: boolean
-  /** This node was in another group before, which gave way. */
+  /** Whether this node came from another group that was dissolved. */
   readonly followsAnother: boolean
 }
 
-/** What a new reign is to do besides. */
+/** Pending requirements for the next reign. */
 export interface Wants {
   /** How the last host was lost. */
   readonly lossCause: ReignCause
-  /** The reign that was offered to this node, and that it holds all events of. */
+  /** The reign that was offered to this node, once it holds all its events. */
   readonly offered: ReignRef | null
-  /** Reigns of others that are given up for this one. */
+  /** Other hosts' reigns that are being given up in favour of this one. */
   readonly given: ReadonlyArray<ReignRef>
-  /** Epochs that somebody has accepted who is to follow. */
+  /** The highest epoch accepted by a node that wants to join. The next epoch must exceed it. */
   readonly above: number
-  /** The present reign was offered to another, who did not take it. */
+  /** Whether a handover of the current reign was offered but not taken. */
   readonly again: boolean
 }
 
@@ -56,11 +56,13 @@ const overMax = 16
 const sameMembers = (a: ReadonlyArray<PeerId>, b: ReadonlyArray<PeerId>): boolean =>
   a.length === b.length && a.every((id) => b.includes(id))
 
-/** Whether this node leads under the newest reign, which is its own. */
+/** Whether this node is the established leader and the latest reign is its own. */
 export const leads = (self: PeerId, place: Place, declared: Declared | null): declared is Declared =>
   place.isEstablished && declared !== null && declared.term === place.term && declared.reign.host === self
 
-/** What an established leader has to note now, if anything. `accepted`: the newest reign that this node has accepted. */
+/**
+ * The declaration that an established leader must write now, if any. `accepted` is this node's latest accepted reign.
+ */
 export const next = (
   self: PeerId,
   place: Place,
@@ -82,19 +84,19 @@ export const next = (
     const isOffered = equals(wants.offered, last)
     return { reign, cause: isOffered ? "handover" : wants.lossCause, over: isOffered ? [last] : [] }
   }
-  // Whoever it was offered to may have ordered something: all are asked.
+  // The node that got the offer may have ordered events, so all logs must be requested.
   if (wants.again) return { reign, cause: "silence", over: [] }
-  // Nodes of a group that gave way come one by one, and each is to find its reign among those that have ended.
+  // A dissolved group's nodes join one by one, and each must find its reign among the ended ones.
   const over = [last, ...wants.given, ...declared.over.filter(({ host }) => host !== self)].slice(0, overMax)
   if (wants.given.length > 0 || wants.above >= declared.reign.epoch) return { reign, cause: "heal", over }
   return sameMembers(declared.reign.members, place.voters) ? null : { reign, cause: "handover", over }
 }
 
 /**
- * Whether these may be the voters. What was shown under this reign a majority of its members holds, and majorities of two
- * sets that differ by one always meet (Ongaro's dissertation, 4.1). Of one or two voters the reign's host, which ordered it
- * all, is in every majority: so they may be what is left of any number. What was shown before must be held by one of any
- * majority of theirs.
+ * Whether this set of voters is safe. Events shown in this reign are held by a majority of its members, and majorities
+ * of two sets that differ by one member always overlap (Ongaro's dissertation, 4.1). With one or two voters, the host,
+ * which has every event, is in every majority, so any group may shrink to that. In addition, every majority of the new
+ * voters must include a holder of the events shown before this reign.
  */
 export const mayReignOver = (
   voters: ReadonlyArray<PeerId>,

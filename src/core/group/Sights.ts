@@ -1,16 +1,16 @@
-/** What nodes say of the groups that they are in, and what groups weigh. */
+/** Peers' reports about their groups ("sights"), and the comparison of group weights. */
 import type { GroupWeight, Presence } from "../../protocol/Group.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 
-/** By peer; null: it has not said anything yet. */
+/** Each peer's latest report, or null if it has not sent one. */
 export type Sights = ReadonlyMap<PeerId, Presence | null>
 
 export const weightOf = ({ group, recoveries, seq, voters }: Presence): GroupWeight | null =>
   group === null ? null : { group, recoveries, seq, voters: voters.length }
 
 /**
- * Whether `a` goes on: the one that a person has decided for, then more voters, then the newer event, then the higher id. Two
- * groups are never equal.
+ * Whether group `a` beats group `b`, by more forced recoveries, then more voters, then the later event, then the higher
+ * id. Two groups never tie.
  */
 export const heavier = (a: GroupWeight, b: GroupWeight): boolean =>
   a.recoveries !== b.recoveries

@@ -1,7 +1,7 @@
 /**
- * How far a node has come into its group. It votes, and says that it may be made a voter, only once its log says that
- * what it may have promised in an earlier life counts no more: its id was no member when it was welcomed, and was taken
- * in after that, by an entry that is committed.
+ * A node's progress in joining its group. It may have voted in an earlier run and forgotten that. So it votes, or asks
+ * to become a voter, only once its log shows that its id was not a member when it was welcomed and was then added by a
+ * committed entry.
  */
 import type { Presence } from "../../protocol/Group.ts"
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"
@@ -9,10 +9,10 @@ import { type Configuration, isVoter } from "../raft/Configuration.ts"
 
 export interface Place {
   readonly configuration: Configuration
-  /** Of the entry with that configuration. */
+  /** The index of the entry that holds the configuration. */
   readonly configurationIndex: number
   readonly commit: number
-  /** Up to here the log may know this node's id from an earlier life; -1: nowhere. */
+  /** Entries up to this index may refer to an earlier incarnation of this node's id. It is -1 if none do. */
   readonly welcomedAt: number
 }
 
@@ -20,14 +20,14 @@ export type Stage = "welcomed" | "learner" | "voter"
 
 export const stageOf = (self: PeerId, { commit, configuration, configurationIndex, welcomedAt }: Place): Stage => {
   if (configurationIndex <= welcomedAt) return "welcomed"
-  // Nobody is made a voter who has not said before that it is a learner.
+  // A node is promoted to voter only after it has reported being a learner.
   if (isVoter(configuration, self)) return "voter"
   return configuration.learners.includes(self) && commit >= configurationIndex ? "learner" : "welcomed"
 }
 
 /**
- * What a group's leader says counts more than this node's own log: that may be of a time when this node was a member.
- * `term`: of that log; `sight`: the leader's own word.
+ * Corrects the stage with the leader's own report (`sight`), which overrides this node's log because that may predate
+ * its removal. `term` is the term of this node's log.
  */
 export const heardStage = (
   self: PeerId,

@@ -1,27 +1,27 @@
 /**
- * How long a peer's silence is borne. On a calm machine that is `leastMs`. Whoever was taken for dead and is heard again soon
- * is borne twice as long from then on; once half of that would have done for a minute, half of it is enough again. What has
- * just begun to run is busy with that, and says little of later: there 5 s are enough.
+ * A peer's adaptive failure timeout, which starts at `leastMs`. It doubles after a false alarm, when a suspected peer
+ * is heard again soon. It halves once half the timeout would have been enough for a minute, or for 5 s if the alarm
+ * came during the peer's start-up, which says little about later.
  *
- * A silence more than twice as long as was borne is an outage, and no false alarm: nothing is learned from it, so that the
- * next one is noticed as fast. All times in milliseconds.
+ * A silence of at least twice the timeout is a real outage. It does not change the timeout, so the next outage is
+ * detected just as quickly. All times are in milliseconds.
  */
 export interface Patience {
   ms: number
-  /** When a silence last ended that half of the time would not have borne. */
+  /** When the last silence of at least half the timeout ended. */
   neededAt: number
-  /** Since when the peer is there. */
+  /** When the peer was first linked. */
   readonly bornAt: number
-  /** When its last outage ended: what it did not hear until then says nothing. */
+  /** When its last outage ended. Heartbeats that it missed before then are ignored. */
   backAt: number
-  /** How long all must be calm before less is enough. */
+  /** How long things must stay calm before the timeout is halved. */
   calmMs: number
 }
 
-/** Nobody makes others wait longer for what becomes of it, whatever it does. */
+/** The cap on the timeout, so that no peer can delay a failover for longer. */
 const suspectAfterMsMax = 2_000
 const calmMs = 60_000
-/** For so long a peer has just begun, and after so long a calm what was needed then is forgotten. */
+/** A peer counts as starting up for `youngMs`. An increase from that period is undone after `youngCalmMs`. */
 const youngMs = 10_000
 const youngCalmMs = 5_000
 
@@ -35,7 +35,9 @@ export const make = (leastMs: number, now: number): Patience => ({
 
 export const mostMs = (leastMs: number): number => Math.max(leastMs, suspectAfterMsMax)
 
-/** The peer is heard again after so long. `deafMs`: how long it has been deaf so far, and may be yet. */
+/**
+ * Updates the timeout when the peer is heard after `silentMs`. `deafMs` is how long it has not been hearing this node.
+ */
 export const learn = (patience: Patience, silentMs: number, deafMs: number, leastMs: number, now: number): void => {
   const { bornAt, ms, neededAt } = patience
   if (silentMs >= 2 * ms) {

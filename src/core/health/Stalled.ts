@@ -1,17 +1,19 @@
 /**
- * Events that do not come, though their host beats: on some ways large packets vanish, and a stream waits for one of them with all
- * that was said after it. Whoever is behind its host and has got nothing for `stalledAfterMs` is stalled, and its beats say so.
+ * Detects when events stop arriving although heartbeats still do. Some routes drop large packets, which blocks a stream
+ * behind the lost one. A node that is behind its host and has received nothing for `stalledAfterMs` is stalled, and
+ * reports that in its heartbeats.
  *
- * A link that brings nothing, though its peer is heard, is made anew, and given up where that takes too long: a new one would be up by
- * then if large packets passed (`protocol/Handshake`). So that there is something to come, all say every now and then that they are here.
+ * A link that delivers nothing while its peer is still heard is redialled, and closed if that takes too long: a new
+ * link would be up by then if large packets got through (`protocol/Handshake`). Nodes send keepalives, so a healthy
+ * link is never idle.
  */
 import { equals } from "../../protocol/Reign.ts"
 import { isAtRest, type Linked, type Output, type Sight, type State } from "./State.ts"
 
-/** After these shares of `stalledAfterMs` a link that brings nothing is made anew, and given up. */
+/** The multiples of `stalledAfterMs` after which an idle link is redialled and closed. */
 const renewShare = 0.5
 const abandonShare = 1.5
-/** Every so many beats a node says over its links that it is here. */
+/** A keepalive is sent over each link once per this many heartbeats. */
 const hereEvery = 5
 
 export const look = <P extends Linked>(state: State<P>, sight: Sight): ReadonlyArray<Output<P>> => [
@@ -19,7 +21,7 @@ export const look = <P extends Linked>(state: State<P>, sight: Sight): ReadonlyA
   ...lookAtLinks(state, sight)
 ]
 
-/** Whether this node gets its host's events. */
+/** Checks whether this node is receiving its host's events. */
 const lookAtOwn = <P extends Linked>(state: State<P>, { held, now }: Sight): ReadonlyArray<Output<P>> => {
   const { eventsBehind, options, peers, reign } = state
   const host = reign === null ? undefined : peers.get(reign.host)
@@ -37,7 +39,7 @@ const lookAtLinks = <P extends Linked>(state: State<P>, { now, streamed }: Sight
   for (const [peerId, entry] of peers) {
     if (sent % hereEvery === 0 && !isAtRest(entry)) outputs.push({ _tag: "here", peerId })
     const bytes = streamed(peerId)
-    // Where nothing is counted, nothing is known; nor of who is not heard at all.
+    // Draw no conclusion if the transport counts no bytes or the peer is not heard at all.
     const isHeard = bytes > 0 && now - entry.heardAt < suspectAfterMs
     if (bytes !== entry.streamed || !isHeard || entry.suspect) entry.streamedAt = now
     entry.streamed = bytes

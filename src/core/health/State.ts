@@ -1,13 +1,12 @@
 /**
- * Failure detection as data: what a node knows of the peers that it is linked with, what can happen to it, and what it
- * wants done.
+ * The failure detector's state, inputs and outputs.
  *
- * A peer is suspected when nothing came from it for `suspectAfterMs`, or when it tells for twice as long that it hears
- * nothing: then nothing else that this node sends gets there, and no stream either way. One that stays so for
- * `abandonAfterMs` loses its link. False alarms make that time longer (`Patience`).
+ * A peer is suspected when it has been silent for `suspectAfterMs`, or when its heartbeats show for twice as long that
+ * it does not hear this node ("deaf"), in which case no stream works in either direction. False alarms lengthen the
+ * timeout (`Patience`). A peer that stays suspected for `abandonAfterMs` is disconnected.
  *
- * All times are of this node's own running time, in milliseconds (`RunningTime`): nobody is suspected for what it missed
- * itself.
+ * All times are milliseconds of this node's running time (`RunningTime`), so its own pauses never make it suspect a
+ * peer.
  */
 import type { Beat } from "../../protocol/Beat.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
@@ -15,100 +14,115 @@ import type { ReignRef } from "../../protocol/Reign.ts"
 import { mostMs, type Patience } from "./Patience.ts"
 
 export interface Options {
-  /** How often linked nodes beat. */
+  /**
+   * The interval between heartbeats.
+   * @default 50
+   */
   readonly beatEveryMs: number
-  /** A peer that was not heard for so long is suspected to be dead, unless there were false alarms. */
+  /**
+   * How long a peer may be silent before it is suspected. False alarms lengthen this for that peer.
+   * @default 250
+   */
   readonly suspectAfterMs: number
-  /** A peer that was suspected for so long is disconnected. */
+  /**
+   * How long a peer may stay suspected before it is disconnected.
+   * @default 10000
+   */
   readonly abandonAfterMs: number
-  /** Whoever lacks events of its host, and has got none for so long, is stalled. */
+  /**
+   * A node that is behind its host and receives no events for this long is stalled.
+   * @default 2000
+   */
   readonly stalledAfterMs: number
 }
 
-/** The other side of a link, as far as it matters here. `via`: the peers that carry the link. */
+/** The parts of a peer that the detector needs. `via` lists the nodes that relay its link. */
 export interface Linked {
   readonly peerId: PeerId
   readonly via: ReadonlyArray<PeerId>
 }
 
-/** What is known of a peer whose link is up. */
+/** The detector's state for one linked peer. */
 export interface Watched<P extends Linked> {
   peer: P
   heardAt: number
   readonly patience: Patience
   suspect: boolean
-  /** Since when, while it is suspected. */
+  /** When the current suspicion began. */
   suspectAt: number
-  /** When each of the last beats was sent, by number modulo `rememberedBeats`. */
+  /** The send times of recent heartbeats, indexed by number modulo `rememberedBeats`. */
   readonly sentAt: Array<number>
   heardNumber: number
   heardNumberAt: number
-  /** The last number too far behind that to be of a late beat; 0: none since. */
+  /** The last heartbeat number that was too far below `heardNumber` to be merely late, or 0. */
   behind: number
-  /** The newest of this node's beats that the peer says it has heard. */
+  /** The latest of this node's heartbeats that the peer has echoed. */
   echoed: number
-  /** When that last rose. */
+  /** When `echoed` last increased. */
   echoedAt: number
-  /** The peer's newest beat that came as a datagram. */
+  /** The peer's latest heartbeat that arrived as a datagram. */
   direct: number
-  /** When it was last to be dialled, being linked by way of others. */
+  /** When a direct link was last requested to replace the relayed one. */
   dialledAt: number
-  /** The newest of this node's beats that the peer says has come as a datagram. */
+  /** The latest of this node's heartbeats that the peer received as a datagram. */
   passed: number
-  /** How many of the peer's beats in a row echoed nothing new. */
+  /** The number of consecutive heartbeats from the peer that echoed nothing new. */
   unechoing: number
-  /** Smoothed round trip, or null before the first measure. */
+  /** The smoothed round-trip time, or null before the first measurement. */
   rttMs: number | null
-  /** The reign that the peer last said it had accepted. */
+  /** The accepted reign that the peer last reported. */
   reign: ReignRef | null
   /** How many events the peer's logs hold. */
   held: number
-  /** How many events it lacks of its host's, where it says that it is stalled. */
+  /** How many events the peer is behind its host, if it reports being stalled. */
   eventsBehind: number | null
-  /** It has said that it is about to end. */
+  /** Whether the peer is shutting down. */
   leaving: boolean
-  /** Whether its last beat said that it rests; and since which of this node's beats those to it say so, if they do (`Resting`). */
+  /**
+   * Whether the peer's last heartbeat offered rest. `offeredSince` is this node's first heartbeat that did (see
+   * `Resting`).
+   */
   rests: boolean
   offeredSince: number | null
-  /** How many bytes have come by its link, and when the last of them, or since when that matters. */
+  /** The bytes received over its link. `streamedAt` is when that last grew, or when the idle timer was reset. */
   streamed: number
   streamedAt: number
 }
 
-/** Steps change it in place: beats are many, and peers may be. */
+/** Mutated in place, because heartbeats are frequent and there may be many peers. */
 export interface State<P extends Linked> {
   readonly options: Options
   readonly peers: Map<PeerId, Watched<P>>
-  /** What this node's beats say. */
+  /** The reign that this node's heartbeats report. */
   reign: ReignRef | null
   /** How many events this node's logs hold. */
   held: number
-  /** When it last got one, or lacked none. */
+  /** When this node last received an event or was up to date. */
   fedAt: number
-  /** How many it lacks of its host's, where it is stalled. */
+  /** How many events this node is behind its host, if it is stalled. */
   eventsBehind: number | null
-  /** It is about to end. */
+  /** Whether this node is shutting down. */
   leaving: boolean
-  /** The number of the last beat, to whomever: so a peer that kept count meanwhile takes none for an older one. */
+  /** The number of the last heartbeat. One counter serves all peers, so a reconnected peer never sees it go back. */
   sent: number
-  /** When it last looked at how long peers have been silent. */
+  /** When the peers were last checked for silence. */
   lookedAt: number
 }
 
-/** What is so at a look at all peers. */
+/** The measurements passed in with each tick. */
 export interface Sight {
   readonly now: number
   /** How many events this node's logs hold. */
   readonly held: number
-  /** How many bytes have come by the peer's link. */
+  /** The bytes received over a peer's link. */
   readonly streamed: (peer: PeerId) => number
 }
 
-/** `now`: never less than in the step before. */
+/** `now` must never decrease between steps. */
 export type Input<P extends Linked> =
-  /** A link is up, or another connection of it to the same process. */
+  /** A link came up, or was replaced by a new connection to the same process. */
   | { readonly _tag: "up"; readonly now: number; readonly peer: P }
-  /** `renewed`: the process is the same, and `up` follows at once. */
+  /** With `renewed`, the process is the same and `up` follows immediately. */
   | { readonly _tag: "down"; readonly peerId: PeerId; readonly renewed: boolean }
   | {
     readonly _tag: "heard"
@@ -117,20 +131,20 @@ export type Input<P extends Linked> =
     readonly beat: BeatContent
     readonly way: "datagram" | "link"
   }
-  /** It is time to beat, and to look at who has been silent. */
+  /** Time to send heartbeats and check for silent peers. */
   | ({ readonly _tag: "tick" } & Sight)
 
-/** What a beat says, but for whose it is. */
+/** A heartbeat without its addressing fields. */
 export type BeatContent = Pick<
   Beat,
   "number" | "echo" | "echoAgeMs" | "passed" | "reign" | "held" | "behind" | "leaving" | "rests"
 >
 
-/** To be carried out in order. */
+/** The actions that the driver must perform, in order. */
 export type Output<P extends Linked> =
   /**
-   * `way`: `both` where datagrams may not pass; the link then carries beats before the peer suspects anything. Where a peer
-   * takes no datagrams, the link is the way of `datagram` too.
+   * Send a heartbeat. `way` is `both` if datagrams may not get through, so that the link carries it before the peer
+   * suspects this node. If the peer accepts no datagrams, `datagram` also uses the link.
    */
   | {
     readonly _tag: "beat"
@@ -138,7 +152,7 @@ export type Output<P extends Linked> =
     readonly beat: BeatContent
     readonly way: "datagram" | "both"
   }
-  /** `deafMs`: how long it has told that it hears nothing, if it is suspected for that; else null. */
+  /** `deafMs` is how long the peer has not heard this node, if that is the reason for suspecting it, otherwise null. */
   | {
     readonly _tag: "suspected"
     readonly peerId: PeerId
@@ -146,25 +160,25 @@ export type Output<P extends Linked> =
     readonly deafMs: number | null
   }
   | { readonly _tag: "recovered"; readonly peerId: PeerId }
-  /** The peer's accepted reign is another than before, or is to be believed anew. */
+  /** The peer's accepted reign changed, or is being reported again after it recovered. */
   | { readonly _tag: "reported"; readonly peerId: PeerId; readonly reign: ReignRef | null }
-  /** A peer, or this node (null), is stalled, so many events behind; or is so no more (null). */
+  /** A peer, or this node if `peerId` is null, is stalled `behind` events behind. `behind` is null when it resumes. */
   | { readonly _tag: "stalled"; readonly peerId: PeerId | null; readonly behind: number | null }
-  /** The peer is about to end. */
+  /** The peer is shutting down. */
   | { readonly _tag: "leaving"; readonly peerId: PeerId }
-  /** The peer is to be told over its link that this node is here, so that there is something to come. */
+  /** Send a keepalive over the peer's link. */
   | { readonly _tag: "here"; readonly peerId: PeerId }
   /**
-   * There was a cut, or nothing comes by its link: the peer's stream may wait for its next retransmission for long. Or others
-   * carry its link, and there is a direct one to be had.
+   * Redial the peer. Either its stream may be stuck in retransmission backoff after an outage, or its link is relayed
+   * and a direct one is now possible.
    */
   | { readonly _tag: "renew"; readonly peerId: PeerId }
-  /** Suspected for too long, or heard while nothing comes by its link: that is to be closed. */
+  /** Close the link: the peer has been suspected for too long, or is heard while its link delivers nothing. */
   | { readonly _tag: "abandon"; readonly peerId: PeerId }
   /** When the next tick is due. */
   | { readonly _tag: "wake"; readonly afterMs: number }
 
-/** Beats of which the sending time is remembered, for the round trip. */
+/** The number of heartbeat send times kept for measuring round trips. */
 export const rememberedBeats = 64
 
 export const initial = <P extends Linked>(options: Options, reign: ReignRef | null): State<P> => ({
@@ -179,38 +193,40 @@ export const initial = <P extends Linked>(options: Options, reign: ReignRef | nu
   lookedAt: -Infinity
 })
 
-/** How much longer than its silence a peer's deafness is borne: its echo takes a beat there and one back. */
+/**
+ * The timeout for a deaf peer, as a multiple of that for a silent one. An echo needs one heartbeat in each direction.
+ */
 export const deafFactor = 2
 
-/** Both have said that they need few beats of each other: silence says nothing meanwhile. */
+/** Whether both sides have agreed to rest, so that silence means nothing. */
 export const isAtRest = <P extends Linked>({ offeredSince, rests }: Watched<P>): boolean =>
   rests && offeredSince !== null
 
 export const isSilent = <P extends Linked>({ heardAt, patience }: Watched<P>, now: number): boolean =>
   now - heardAt >= patience.ms
 
-/** Whether the peer has told for too long that it hears nothing. */
+/** Whether the peer has gone too long without echoing this node's heartbeats. */
 export const isDeaf = <P extends Linked>({ echoedAt, patience }: Watched<P>, now: number): boolean =>
   now - echoedAt >= patience.ms * deafFactor
 
-/** What does not hold that must hold after every step; empty where all is well. */
+/** Returns the invariants that the state violates. It must be empty after every step. */
 export const invariants = <P extends Linked>(state: State<P>): ReadonlyArray<string> => {
   const { eventsBehind, fedAt, lookedAt, options: { stalledAfterMs, suspectAfterMs }, peers } = state
   const broken: Array<string> = []
   if (eventsBehind !== null && (eventsBehind <= 0 || lookedAt - fedAt < stalledAfterMs)) {
-    broken.push("this node is stalled only where it lacks events, and has got none for long")
+    broken.push("this node is stalled only if it is behind and has received no events for stalledAfterMs")
   }
   for (const [id, entry] of peers) {
     const must = (holds: boolean, what: string): unknown => holds || broken.push(`${id} ${what}`)
     const { echoed, echoedAt, heardAt, heardNumber, patience, peer, rttMs, sentAt, suspect, suspectAt } = entry
-    must(peer.peerId === id, "is known by its id")
-    must(sentAt.length <= rememberedBeats, "has no more beats remembered than are of use")
-    must(heardNumber >= 0 && echoed >= 0, "counts beats up from 0, and so does this node")
-    must(echoedAt <= heardAt, "echoes only by what is heard of it")
-    must(rttMs === null || (rttMs >= 0 && rttMs < Infinity), "is as far away as a time says")
-    must(patience.ms >= suspectAfterMs && patience.ms <= mostMs(suspectAfterMs), "is borne with within bounds")
+    must(peer.peerId === id, "is stored under its own id")
+    must(sentAt.length <= rememberedBeats, "has at most rememberedBeats send times")
+    must(heardNumber >= 0 && echoed >= 0, "has non-negative heartbeat numbers")
+    must(echoedAt <= heardAt, "has no echo later than its last message")
+    must(rttMs === null || (rttMs >= 0 && rttMs < Infinity), "has a finite, non-negative round-trip time")
+    must(patience.ms >= suspectAfterMs && patience.ms <= mostMs(suspectAfterMs), "has a timeout within bounds")
     if (suspect) {
-      must(suspectAt <= lookedAt, "is suspected by a look")
+      must(suspectAt <= lookedAt, "is suspected only during a tick")
       must(suspectAt - echoedAt >= suspectAfterMs, "is suspected for its own silence")
     } else {must(
         !isSilent(entry, lookedAt) && !isDeaf(entry, lookedAt),

@@ -1,4 +1,4 @@
-/** The failure detector's step function: one input in, what it wants done out. No clock, no I/O. */
+/** The failure detector's step function, which takes an input and returns actions. It has no clock or I/O. */
 import type { PeerId } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
 import * as Patience from "./Patience.ts"
@@ -20,19 +20,20 @@ import {
 } from "./State.ts"
 
 /**
- * How old the newest beat is that is known to have passed as a datagram, in beats and beyond the round trip: it was sent up to
- * one before the peer's next, and that is heard up to one before this node's. One that is older says that they may not pass.
+ * The maximum age, in heartbeat intervals beyond the round trip, of the latest datagram known to have arrived. The
+ * peer's echo and this node's next check each add up to one interval. Anything older means that datagrams may be
+ * blocked.
  */
 const passingBeats = 2.5
-/** So many beats in a row lost, in either direction, are a cut: loss by chance hardly takes as many. */
+/** This many consecutive lost heartbeats in either direction indicate an outage. Random loss rarely drops as many. */
 const cutBeats = 10
-/** Of beats that overtook one another, none is so many behind. */
+/** Reordering never delays a heartbeat by more than this many numbers. */
 const lateBeats = 20
-/** How often a peer is dialled that is linked by way of others, though datagrams pass, in milliseconds. */
+/** How often to dial a relayed peer directly while datagrams reach it. */
 const dialEveryMs = 250
-/** Share of a new measure in the smoothed round trip (RFC 6298's alpha). */
+/** The weight of a new sample in the smoothed round-trip time (alpha in RFC 6298). */
 const rttGain = 1 / 8
-/** The most that a beat says of the age of what it echoes. */
+/** The maximum `echoAgeMs` in a heartbeat. */
 const echoAgeMsMax = 3_600_000
 
 const nothing: ReadonlyArray<never> = []
@@ -43,7 +44,7 @@ export const step = <P extends Linked>(state: State<P>, input: Input<P>): Readon
       onUp(state, input.peer, input.now)
       return nothing
     case "down":
-      // The same process counts its beats on.
+      // Keep the state if it is the same process, whose heartbeat numbers continue.
       if (!input.renewed) state.peers.delete(input.peerId)
       return nothing
     case "heard": {
@@ -98,7 +99,7 @@ const onUp = <P extends Linked>(state: State<P>, peer: P, now: number): void => 
   })
 }
 
-// -------------------------------------------------------------------- what peers' beats say
+// -------------------------------------------------------------------- incoming heartbeats
 
 const onHeard = <P extends Linked>(
   state: State<P>,
@@ -107,7 +108,7 @@ const onHeard = <P extends Linked>(
   said: BeatContent,
   now: number
 ): ReadonlyArray<Output<P>> => {
-  // What this node never sent nobody can have heard.
+  // Ignore an echo of a heartbeat that this node never sent.
   const beat = said.echo > state.sent ? { ...said, echo: 0 } : said
   let outputs: Array<Output<P>> | undefined
   const hears = beat.echo > entry.echoed
@@ -125,7 +126,7 @@ const onHeard = <P extends Linked>(
   if (beat.passed <= state.sent) entry.passed = Math.max(entry.passed, beat.passed)
   if (entry.suspect && !isDeaf(entry, now)) {
     entry.suspect = false
-    // First whom it follows now: what it had said before it fell silent does not count any more.
+    // Report its current reign first, since the one from before its silence is stale.
     if (beat.number > entry.heardNumber) entry.reign = beat.reign
     outputs = [
       { _tag: "reported", peerId: from, reign: entry.reign },
@@ -157,8 +158,8 @@ const onHeard = <P extends Linked>(
 }
 
 /**
- * Whether the higher number was none of the peer's: two beats one after the other are far behind it. A single datagram that
- * somebody sends in a peer's name must not make all that follow look old.
+ * Whether `heardNumber` was forged, which shows as two successive heartbeats far below it. One spoofed datagram must
+ * not make all later heartbeats look old.
  */
 const isTrueCount = <P extends Linked>(entry: Watched<P>, number: number): boolean => {
   if (entry.heardNumber - number <= lateBeats) return false
@@ -168,9 +169,9 @@ const isTrueCount = <P extends Linked>(entry: Watched<P>, number: number): boole
 }
 
 /**
- * Whether there was a cut just before this beat: many of the peer's were lost, or many of this node's, by what it
- * echoes. While a node is stopped it sends none, so the other's echo stands still, but then makes no leap; and what
- * waited for it, its next beat echoes all at once.
+ * Whether this heartbeat ends a network outage: many of the peer's heartbeats were lost, or its echo shows that many of
+ * this node's were. A paused process does not count. If this node was paused, the echo stalls but does not jump. If the
+ * peer was, it sent no stale echoes before the jump.
  */
 const endsCut = <P extends Linked>(entry: Watched<P>, beat: BeatContent): boolean => {
   const lost = entry.heardNumber > 0 && beat.number - entry.heardNumber > cutBeats
@@ -179,7 +180,7 @@ const endsCut = <P extends Linked>(entry: Watched<P>, beat: BeatContent): boolea
   return lost || unheard
 }
 
-/** The round trip of the beat that is echoed, if it is remembered when that was sent. */
+/** Updates the round-trip time from the echoed heartbeat, if its send time is still known. */
 const measure = <P extends Linked>({ sent }: State<P>, entry: Watched<P>, beat: BeatContent, now: number): void => {
   const sentAt = sent - beat.echo < rememberedBeats ? entry.sentAt[beat.echo % rememberedBeats] : undefined
   if (beat.echo === 0 || sentAt === undefined) return
@@ -224,8 +225,8 @@ const onTick = <P extends Linked>(state: State<P>, sight: Sight): ReadonlyArray<
 }
 
 /**
- * Others carry the link, since there was no direct one to be had. Beats try the direct way all the same: where they pass, there
- * and back, it is free again, long before whoever dials would find out by himself.
+ * Requests a direct link to replace a relayed one. Heartbeats keep trying the direct route, so they detect that it
+ * works again long before a redial would.
  */
 const dialDirectly = <P extends Linked>(
   state: State<P>,
@@ -239,8 +240,8 @@ const dialDirectly = <P extends Linked>(
 }
 
 /**
- * Whether datagrams are known to get to the peer. Where it could not be known before the peer suspects this node, since the way
- * there and back takes so long, they are not counted on.
+ * Whether datagrams are known to reach the peer. Returns false if the round trip is so long that their loss would not
+ * be noticed before the peer suspects this node.
  */
 const pass = <P extends Linked>({ options, sent }: State<P>, entry: Watched<P>, now: number): boolean => {
   const { beatEveryMs, suspectAfterMs } = options

@@ -1,6 +1,6 @@
 /**
- * How much nodes get of their machines, by the beats that each has sent: one that sends less than half of what it should have,
- * in each of 10 s on end, is too slow to host, until it has sent nearly all within 3 s. A node that stands still is none.
+ * Detects overloaded nodes from their heartbeat rate. A node that sends under half of its heartbeats for 10 consecutive
+ * seconds is too slow to host, until it sends nearly all of them over 3 s. A node that sends none is paused, not slow.
  */
 import type { PeerId } from "../../protocol/Ids.ts"
 
@@ -8,15 +8,15 @@ const spanMs = 1_000
 const slowShare = 0.5
 const slowSpansMin = 10
 const wellShare = 0.8
-/** A node that is slow itself hears of others' beats late: a second says little of them. */
+/** Recovery is judged over several seconds, because a slow observer receives heartbeats late. */
 const wellSpans = 3
 
 interface Pace {
-  /** At the last looks, the newest last. */
+  /** The node's heartbeat count at the recent checks, oldest first. */
   readonly sent: ReadonlyArray<number>
   readonly slowSpans: number
   readonly isTooSlow: boolean
-  /** By all of the last looks. */
+  /** Whether its rate was normal over the recent checks. */
   readonly isWell: boolean
 }
 
@@ -30,12 +30,14 @@ export class TooSlow {
     return Array.from(this.paces).filter(([, { isTooSlow }]) => isTooSlow).map(([id]) => id)
   }
 
-  /** Nodes that get what they need: not all that are not too slow. */
+  /** The nodes that run at the normal rate. A node can be neither well nor too slow. */
   get well(): ReadonlyArray<PeerId> {
     return Array.from(this.paces).filter(([, { isWell }]) => isWell).map(([id]) => id)
   }
 
-  /** `now`: monotonic, in milliseconds, whether this node runs or not. `sent`: how many beats nodes have sent by now. */
+  /**
+   * `now` is monotonic time in milliseconds, including this node's pauses. `sent` returns each node's heartbeat count.
+   */
   look(now: number, sent: () => ReadonlyMap<PeerId, number>): void {
     if (now - (this.looks.at(-1) ?? -Infinity) < spanMs) return
     this.looks = [...this.looks.slice(-wellSpans), now]

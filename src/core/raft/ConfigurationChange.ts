@@ -1,19 +1,18 @@
 /**
- * From one configuration to the next: one voter at a time (dissertation, 4.1), or any number by way of a joint
- * configuration (Raft paper, section 6; dissertation, 4.3). Plain arithmetic; when a change may be made is for the
- * leader to know.
+ * Computes the next configuration, changing either one voter (dissertation, 4.1) or any number through a joint
+ * configuration (Raft paper, section 6; dissertation, 4.3). The leader decides when a change is allowed.
  */
 import type { PeerId } from "../../protocol/Ids.ts"
 import { type Configuration, isJoint, membersMax } from "./Configuration.ts"
 
-/** What becomes of a node. What is so already, or cannot be since nobody knows the node, changes nothing. */
+/** A node's new role. A change that already holds, or that removes an unknown node, has no effect. */
 export interface Change {
   readonly _tag: "voter" | "learner" | "remove"
   readonly node: PeerId
 }
 
 export type ChangeRequest =
-  /** At most one voter more or less; any number of learners. */
+  /** Adds or removes at most one voter, and any number of learners. */
   | { readonly _tag: "simple"; readonly changes: ReadonlyArray<Change> }
   | { readonly _tag: "enter-joint"; readonly changes: ReadonlyArray<Change>; readonly autoLeave: boolean }
   | { readonly _tag: "leave-joint" }
@@ -21,9 +20,9 @@ export type ChangeRequest =
 export type ChangeRefusal =
   /** It would leave no voter. */
   | "no-voters"
-  /** Of two configurations that differ by more than one voter, two majorities need not overlap. */
+  /** Majorities of configurations that differ by more than one voter need not overlap. */
   | "more-than-one-voter"
-  /** In a joint configuration there is nothing to do but to leave it. */
+  /** The only change allowed in a joint configuration is to leave it. */
   | "joint"
   | "not-joint"
   | "too-many-members"
@@ -41,7 +40,7 @@ const changed = (configuration: Configuration): Changed =>
 
 const sorted = (nodes: Iterable<PeerId>): ReadonlyArray<PeerId> => [...nodes].sort()
 
-/** Makes the changes, in order, to all but the outgoing voters. */
+/** Applies the changes in order, leaving the outgoing voters untouched. */
 const make = (configuration: Configuration, changes: ReadonlyArray<Change>): Configuration => {
   const voters = new Set(configuration.voters)
   const learners = new Set(configuration.learners)
@@ -53,7 +52,7 @@ const make = (configuration: Configuration, changes: ReadonlyArray<Change>): Con
     learnersNext.delete(node)
     if (_tag === "voter") voters.add(node)
     if (_tag !== "learner") continue
-    // Until the joint configuration is left its vote among the outgoing ones counts: it cannot be a learner yet.
+    // An outgoing voter still votes until the joint configuration ends, so it cannot be a learner yet.
     if (configuration.outgoing.includes(node)) learnersNext.add(node)
     else learners.add(node)
   }
@@ -79,7 +78,7 @@ const leaveJoint = (before: Configuration): Changed =>
     })
     : refused("not-joint")
 
-/** The configuration after a change, or why there is none. */
+/** The configuration after a change, or the reason for refusing it. */
 export const apply = (before: Configuration, request: ChangeRequest): Changed => {
   if (request._tag === "leave-joint") return leaveJoint(before)
   if (isJoint(before)) return refused("joint")

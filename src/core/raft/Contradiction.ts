@@ -1,13 +1,13 @@
 /**
- * What no peer can say that goes by the rules. Whoever does is not to be believed in anything: its messages change nothing, and its
- * link is to end. (What a liar could say as well as an honest peer, Raft takes for true: it tolerates crashes, not lies.)
+ * Detects messages that no correct peer could send. They are ignored and the peer's link must be closed. Plausible lies
+ * go undetected, since Raft tolerates crashes but not Byzantine faults.
  */
 import type { Core } from "./Core.ts"
 import type { Entry } from "./Entry.ts"
 import { isFromLeader } from "./Follower.ts"
 import type { Message, MessageOf } from "./Message.ts"
 
-/** Why it cannot be, or null. */
+/** Describes why the message is impossible, or returns null. */
 export const contradiction = (core: Core, message: Message): string | null => {
   if (message._tag === "append" && !followsRules(message)) return "entries that no leader can have"
   if (message._tag === "snapshot" && (message.snapshot.term > message.term || isForNobody(message.snapshot))) {
@@ -20,7 +20,7 @@ export const contradiction = (core: Core, message: Message): string | null => {
   return isAhead ? "an answer to what was never sent" : null
 }
 
-/** Terms never fall along a log, and none is above that of the leader who sends it. */
+/** Terms never decrease along a log, and none exceeds the sending leader's term. */
 const followsRules = ({ entries, prevTerm, term }: MessageOf<"append">): boolean => {
   let before = prevTerm
   for (const entry of entries) {

@@ -1,4 +1,4 @@
-/** A node's state, and the moves that its roles share. */
+/** A node's state, and the transitions that all roles share. */
 import type { PeerId } from "../../protocol/Ids.ts"
 import { nextInt, type Random } from "../Random.ts"
 import type { Stored } from "./Entry.ts"
@@ -12,7 +12,7 @@ import { Writes } from "./Writes.ts"
 
 export type Role = "follower" | "pre-candidate" | "candidate" | "leader"
 
-/** What must be on disk before a message may go: nothing, the term that it tells, or all that the node knows. */
+/** What must be on disk before a message is sent: nothing, the term that it carries, or all of the node's state. */
 export type Needs = "nothing" | "term" | "all"
 
 export class Core {
@@ -22,32 +22,32 @@ export class Core {
   leader: PeerId | null = null
   /** All entries up to here are committed. */
   commit: number
-  /** All entries up to here were handed out to be applied. */
+  /** All entries up to here have been output for applying. */
   handed: number
-  /** Ticks since a leader was heard of, votes were asked for, or, as leader, a majority was last counted. */
+  /** Ticks since the node last heard from a leader, started an election or, as leader, checked its quorum. */
   electionElapsed = 0
   heartbeatElapsed = 0
-  /** When a follower asks for votes, in ticks of `electionElapsed`. */
+  /** The value of `electionElapsed` at which a follower starts an election. */
   electionTimeout = 0
-  /** As (pre-)candidate: who has answered what. */
+  /** On a candidate or pre-candidate, the votes received so far. */
   readonly votes = new Map<PeerId, boolean>()
-  /** Asks for votes by its leader's wish. */
+  /** Whether the current election was requested by the leader. */
   byTransfer = false
-  /** As leader: by member, itself included. */
+  /** On the leader, the progress of each member, including itself. */
   readonly progress = new Map<PeerId, Progress>()
-  /** As leader: who was taken out a moment ago, and is to learn of it. */
+  /** On the leader, recently removed members that still need to learn of their removal. */
   readonly leavers = new Map<PeerId, Progress>()
-  /** As leader: of the first entry of its term. */
+  /** On the leader, the index of the first entry of its term. */
   termStart = 0
   transferee: PeerId | null = null
   uncommittedBytes = 0
   readonly reads: Reads
   readonly log: Log
   readonly writes: Writes
-  /** To be sent at once. */
+  /** Messages that can be sent immediately. */
   messages: Array<Envelope> = []
   settledReads: Array<Read> = []
-  /** A state machine's state that is to be handed out. */
+  /** Whether a snapshot is waiting to be output to the state machine. */
   restoring = false
 
   constructor(readonly self: PeerId, readonly options: Options, stored: Stored, public random: Random) {
@@ -62,7 +62,7 @@ export class Core {
     this.resetTimers()
   }
 
-  /** As leader: all whom it sends its log to. */
+  /** On the leader, all nodes that it replicates to. */
   *others(): Generator<readonly [PeerId, Progress]> {
     for (const one of this.progress) if (one[0] !== this.self) yield one
     yield* this.leavers
@@ -84,7 +84,7 @@ export class Core {
     else this.writes.defer({ to, message })
   }
 
-  /** A follower, in this term or a later one. What it did as leader or candidate is over. */
+  /** Becomes a follower in this or a later term, and discards any leader or candidate state. */
   becomeFollower(term: number, leader: PeerId | null): void {
     if (term > this.term) this.enter(term, null)
     for (const { from, id } of this.reads.drop()) if (from === null) this.settledReads.push({ _tag: "lost", id })
@@ -97,7 +97,7 @@ export class Core {
     this.resetTimers()
   }
 
-  /** A term and the vote in it change together, and are on disk before anybody hears of it. */
+  /** Sets the term and the vote together. Both are persisted before any message reveals them. */
   enter(term: number, vote: PeerId | null): void {
     this.term = term
     this.voteFor(vote)
@@ -113,7 +113,8 @@ export class Core {
     if (index > this.log.lastIndex) {
       throw new Error(`commit index ${index} is beyond the log's end, ${this.log.lastIndex}`)
     }
-    // What a node tells of its place it must still know in its next life.
+    // Persist the commit of a configuration, because the node reports its membership and must still know it after a
+    // restart.
     if (this.commit < this.log.configurationIndex && this.log.configurationIndex <= index) {
       this.writes.hardStateChanged()
     }

@@ -1,6 +1,6 @@
 /**
- * Who leads: time-outs, votes (Raft paper, 5.2 and 5.4.1), and the round before in which a node asks whether it would
- * be voted for, so that one that cannot win disturbs nobody (dissertation, 9.6).
+ * Leader election: timeouts, votes (Raft paper, 5.2 and 5.4.1) and the pre-vote round, which stops a node that cannot
+ * win from disrupting the others (dissertation, 9.6).
  */
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Core } from "./Core.ts"
@@ -9,22 +9,22 @@ import type { Message, MessageOf } from "./Message.ts"
 import { verdict } from "./Quorum.ts"
 
 /**
- * For so many ticks after they begin, only one of two who ask at the same time goes on asking. Not longer: it may be
- * the one that cannot win since a link is missing.
+ * For this many ticks after two nodes start a pre-vote together, only one of them continues. The window is short
+ * because that one may be unable to win, for lack of a link.
  */
 const youngTicks = 2
 
-/** A node that does not lead waits for a leader, or for votes. */
+/** Advances the timers of a follower or candidate. */
 export const tick = (core: Core): void => {
   core.electionElapsed++
   if (core.electionElapsed >= core.electionTimeout) return preCampaign(core)
   if (core.role === "follower" || ++core.heartbeatElapsed < core.options.heartbeatTicks) return
-  // What was lost is asked again before all begins anew.
+  // Resend lost vote requests before the election times out.
   core.heartbeatElapsed = 0
   askForVotes(core)
 }
 
-/** Asks whether it would win, if it may. */
+/** Starts a pre-vote, if this node may campaign. */
 export const preCampaign = (core: Core): void => {
   core.resetTimers()
   core.leader = null
@@ -36,7 +36,7 @@ export const preCampaign = (core: Core): void => {
   count(core)
 }
 
-/** Enters the next term and asks for votes. Its own counts when it is on disk. */
+/** Enters the next term and requests votes. The node's own vote counts once it is on disk. */
 export const campaign = (core: Core, byTransfer: boolean): void => {
   core.resetTimers()
   core.role = "candidate"
@@ -55,7 +55,7 @@ const request = (core: Core): Message => {
 }
 
 const ask = (core: Core, voter: PeerId): void =>
-  // A candidate that forgot its term could ask for the same votes again, and lead twice in one term.
+  // Persist first: a candidate that forgot its term could collect the same votes again and lead twice in one term.
   core.send(voter, request(core), core.role === "pre-candidate" ? "nothing" : "all")
 
 const askForVotes = (core: Core): void => {
@@ -65,9 +65,9 @@ const askForVotes = (core: Core): void => {
   }
 }
 
-/** An answer to this node's request. */
+/** Handles a vote or pre-vote response. */
 export const onAnswer = (core: Core, from: PeerId, granted: boolean): void => {
-  // The first answer counts: nobody votes twice.
+  // Only a voter's first answer counts.
   if (!core.votes.has(from)) core.votes.set(from, granted)
   count(core)
 }
@@ -83,15 +83,15 @@ const count = (core: Core): void => {
   }
 }
 
-/** This node's own vote is on disk. */
+/** Counts this node's own vote once it is on disk. */
 export const onPersisted = (core: Core): void => {
   if (core.role !== "candidate" || core.votes.has(core.self)) return
   if (core.writes.term === core.term && core.writes.vote === core.self) onAnswer(core, core.self, true)
 }
 
 /**
- * Whether this node believes in a leader that is alive: then it helps to elect no other (dissertation, 4.2.3). A leader
- * believes in itself until it has missed a majority.
+ * Whether this node believes that a leader is alive, in which case it votes for no other (dissertation, 4.2.3). A
+ * leader counts itself until it fails a quorum check.
  */
 export const hasLeader = (core: Core): boolean =>
   core.leader !== null && core.electionElapsed < core.options.electionTicks
@@ -103,7 +103,7 @@ export const onPreVote = (core: Core, from: PeerId, message: MessageOf<"pre-vote
   const rivals = granted && core.role === "pre-candidate" && term === core.term + 1
     && core.electionElapsed < youngTicks
   if (rivals && isBehind(core, from, message)) {
-    // It can hear by now that this node asks, even if it believed in a leader before.
+    // Ask again: the rival may have ignored the first request while it still believed in a leader.
     if (!core.votes.has(from)) ask(core, from)
     return
   }
@@ -112,18 +112,18 @@ export const onPreVote = (core: Core, from: PeerId, message: MessageOf<"pre-vote
   else core.send(from, { _tag: "pre-vote-answer", term: core.term, granted }, "term")
 }
 
-/** Of two who ask at the same time: first counts the log, then the id. */
+/** Whether the rival loses a simultaneous pre-vote: its log is equal to this node's and its id is lower. */
 const isBehind = (core: Core, from: PeerId, { lastIndex, lastTerm }: MessageOf<"pre-vote">): boolean => {
   const { log } = core
   return lastTerm === log.lastTerm && lastIndex === log.lastIndex && from < core.self
 }
 
-/** The request is of this node's term. */
+/** Handles a vote request for this node's current term. */
 export const onVote = (core: Core, from: PeerId, { lastIndex, lastTerm }: MessageOf<"vote">): void => {
   const free = core.vote === null || core.vote === from
   const granted = free && core.log.isNotAheadOf(lastIndex, lastTerm)
   if (granted) {
-    // If it was about to ask for the next term's votes, that can wait for this term's leader.
+    // Abandon any pre-vote for the next term, to give this term's candidate a chance.
     core.becomeFollower(core.term, null)
     if (core.vote === null) core.voteFor(from)
   }

@@ -1,59 +1,59 @@
-/** What is kept: the log's entries, the snapshot in place of those before them, and what a node must not forget. */
+/** The persistent state: log entries, the snapshot that replaces older ones, and the term and vote. */
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Configuration } from "./Configuration.ts"
 
-/** Entries are numbered from 1 without gaps; terms count from 1, and 0 is before the first. */
+/** Indices start at 1 and have no gaps. Terms start at 1, and 0 means before the first. */
 interface Place {
   readonly index: number
   readonly term: number
 }
 
 export type Entry =
-  /** For the state machine. The bytes must not change any more. */
+  /** A command for the state machine. Its bytes must not be modified. */
   | Place & { readonly _tag: "command"; readonly data: Uint8Array }
-  /** A leader's first: once it is committed, so is all before it (Raft paper, 5.4.2 and section 8). */
+  /** A leader's first entry. Committing it commits everything before it (Raft paper, 5.4.2 and section 8). */
   | Place & { readonly _tag: "empty" }
   | Place & { readonly _tag: "configuration"; readonly configuration: Configuration }
 
-/** The state after all entries up to `index`, in place of them (Raft paper, section 7). */
+/** The state after all entries up to `index`, which it replaces (Raft paper, section 7). */
 export interface Snapshot extends Place {
-  /** The one in force at `index`. */
+  /** The configuration in force at `index`. */
   readonly configuration: Configuration
-  /** The state machine's, its table of sessions included. */
+  /** The state machine's state, including its session table. */
   readonly data: Uint8Array
 }
 
 /** What a node must remember across a restart, besides the log (Raft paper, figure 2). */
 export interface HardState {
   readonly term: number
-  /** Whom it voted for in this term. */
+  /** The node that it voted for in this term. */
   readonly vote: PeerId | null
-  /** As far as known when it was written, if not farther: only how soon entries are applied depends on it. */
+  /** A lower bound on the commit index. It only affects how soon entries are applied after a restart. */
   readonly commit: number
 }
 
-/** What a restart finds on disk. */
+/** The state that a node loads from disk. */
 export interface Stored {
   readonly hardState: HardState
   readonly snapshot: Snapshot
-  /** Without gaps; those up to the snapshot's index are passed over. */
+  /** Consecutive entries. Those up to the snapshot's index are ignored. */
   readonly entries: ReadonlyArray<Entry>
 }
 
 const nothing = new Uint8Array(0)
 
-/** What a node starts with that has never run. */
+/** The state of a node that has never run. */
 export const fresh = (configuration: Configuration): Stored => ({
   hardState: { term: 0, vote: null, commit: 0 },
   snapshot: { index: 0, term: 0, configuration, data: nothing },
   entries: []
 })
 
-/** About what an entry costs besides its command, and each member that a configuration names, in bytes. */
+/** The approximate overhead of an entry, and of each member in a configuration, in bytes. */
 const entryBytes = 16
 const memberBytes = 40
 
-/** What an entry is counted as by flow control, in bytes. */
+/** An entry's size for flow control, in bytes. */
 export const sizeOf = (entry: Entry): number => {
   switch (entry._tag) {
     case "command":

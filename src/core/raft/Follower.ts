@@ -1,4 +1,4 @@
-/** What a node does as its leader says (Raft paper, figure 2; section 7). */
+/** Handles messages from the leader (Raft paper, figure 2 and section 7). */
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Core } from "./Core.ts"
 import { campaign } from "./Election.ts"
@@ -11,7 +11,7 @@ export const isFromLeader = (message: Message): message is FromLeader =>
   message._tag === "append" || message._tag === "heartbeat" || message._tag === "snapshot"
   || message._tag === "time-out-now" || message._tag === "read-answer"
 
-/** Of this node's term. There is one leader in a term: whoever else asked for votes gives up. */
+/** Handles a leader's message for the current term. A term has only one leader, so a candidate steps down. */
 export const onLeader = (core: Core, from: PeerId, message: FromLeader): void => {
   if (core.role === "leader") throw new Error(`two leaders in term ${core.term}: ${core.self} and ${from}`)
   if (core.role !== "follower" || core.leader !== from) core.becomeFollower(core.term, from)
@@ -37,7 +37,7 @@ const accept = (core: Core, from: PeerId, match: number): void =>
 
 const onAppend = (core: Core, from: PeerId, { commit, entries, prevIndex, prevTerm }: MessageOf<"append">): void => {
   const { log } = core
-  // What is committed here is in every leader's log (leader completeness).
+  // Entries committed here are in every leader's log (leader completeness).
   if (prevIndex < core.commit) return accept(core, from, core.commit)
   if (!log.matches(prevIndex, prevTerm)) {
     const hintIndex = log.agreement(prevIndex, prevTerm)
@@ -45,16 +45,15 @@ const onAppend = (core: Core, from: PeerId, { commit, entries, prevIndex, prevTe
     return core.send(from, { _tag: "append-rejected", term: core.term, prevIndex, hintIndex, hintTerm }, "term")
   }
   const last = merge(core, prevIndex, entries)
-  // Without room for any it is as if the append were lost: an answer would only bring it again at once.
+  // If no entry fits, treat the append as lost. A reply would only trigger an immediate resend.
   if (last === null) return
   core.commitTo(Math.min(commit, last))
   accept(core, from, last)
 }
 
 /**
- * Adds what is not there yet, and drops what is otherwise: an entry that conflicts, and all after it. What is the same
- * stays, since an append may be late, and more may have come after it. Gives the index up to which the log is the
- * leader's, or null where there is no room for any.
+ * Appends the new entries, after truncating the log at the first conflict. Matching entries stay, because this append
+ * may be a delayed one. Returns the index up to which the log matches the leader's, or null if no entry fits.
  */
 const merge = (core: Core, prevIndex: number, entries: ReadonlyArray<Entry>): number | null => {
   const { log } = core
@@ -62,7 +61,7 @@ const merge = (core: Core, prevIndex: number, entries: ReadonlyArray<Entry>): nu
   while (same < entries.length && log.matches(prevIndex + 1 + same, entries[same]!.term)) same++
   if (same === entries.length) return prevIndex + same
   const keepTo = prevIndex + same
-  // A new leader's first entry must find room, however many are not committed.
+  // Allow twice the limit, so that a new leader's first entry fits however many entries are uncommitted.
   const room = 2 * core.options.logEntriesMax - (keepTo + 1 - log.firstIndex)
   if (room <= 0) return null
   if (keepTo < log.lastIndex) {
@@ -78,7 +77,7 @@ const onSnapshot = (core: Core, from: PeerId, { snapshot }: MessageOf<"snapshot"
   const { index, term } = snapshot
   if (index <= core.commit) return accept(core, from, core.commit)
   if (core.log.matches(index, term)) {
-    // It has those entries, and knows now that they are committed.
+    // The node already has these entries, and now knows that they are committed.
     core.commitTo(index)
     return accept(core, from, index)
   }

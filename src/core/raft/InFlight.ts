@@ -1,6 +1,6 @@
 /**
- * The appends that were sent to a follower and not answered yet: a window, bounded in messages and in bytes. All that follows on
- * a lost one is sent in vain, so the window is halved by a loss, and grows by one with each append that arrives.
+ * The window of unacknowledged appends to a follower, bounded in messages and bytes. Everything sent after a lost
+ * append is wasted, so a loss halves the window and each acknowledged append grows it by one.
  */
 export class InFlight {
   private appends: Array<{ readonly last: number; readonly bytes: number }> = []
@@ -11,18 +11,18 @@ export class InFlight {
     this.window = messagesMax
   }
 
-  /** Nothing more may be sent. The last append may have gone over the bytes. */
+  /** Whether the window is full. The last append may exceed the byte limit. */
   get isFull(): boolean {
     return this.appends.length >= this.window || this.bytes >= this.bytesMax
   }
 
-  /** `last`: the index of its last entry. */
+  /** `last` is the index of the append's last entry. */
   add(last: number, bytes: number): void {
     this.appends.push({ last, bytes })
     this.bytes += bytes
   }
 
-  /** The follower has all up to `index`. */
+  /** Frees the appends that the follower has acknowledged up to `index`. */
   freeTo(index: number): void {
     while (this.appends.length > 0 && this.appends[0]!.last <= index) {
       this.bytes -= this.appends.shift()!.bytes

@@ -1,5 +1,6 @@
 /**
- * What a leader does: it adds entries, sends them, and commits what a quorum has (Raft paper, 5.3, 5.4.2, section 6).
+ * The leader's role: it appends entries, replicates them and commits those that a quorum has (Raft paper, 5.3, 5.4.2,
+ * section 6).
  */
 import type { PeerId } from "../../protocol/Ids.ts"
 import { isJoint, isVoter } from "./Configuration.ts"
@@ -24,19 +25,21 @@ export const becomeLeader = (core: Core): void => {
     core.uncommittedBytes += sizeOf(core.log.entry(index)!)
   }
   core.termStart = core.log.lastIndex + 1
-  // Nothing of an older term may be committed but by what follows it, and nobody may propose for long (5.4.2, section
-  // 8).
+  // Entries of older terms are committed only by a later entry of this term, and the next proposal may be a long way
+  // off (5.4.2, section 8).
   append(core, { _tag: "empty", index: core.termStart, term: core.term })
   sendHeartbeats(core)
 }
 
-/** Adds an entry to its own log; `replicate` sends it. */
+/** Appends an entry to the leader's log. `replicate` sends it. */
 export const append = (core: Core, entry: Entry): void => {
   core.log.append([entry])
   core.uncommittedBytes += sizeOf(entry)
 }
 
-/** Whether an entry of its own term is committed: before that it does not know what else is (5.4.2, and 6.4). */
+/**
+ * Whether an entry of the leader's own term is committed. Until then it does not know the commit index (5.4.2 and 6.4).
+ */
 export const isEstablished = (core: Core): boolean => core.commit >= core.termStart
 
 export const tick = (core: Core): void => {
@@ -60,7 +63,7 @@ export const tick = (core: Core): void => {
   sendHeartbeats(core)
 }
 
-/** Whether a quorum was heard of since this was last asked (dissertation, 6.2). */
+/** Whether a quorum has responded since the last check (dissertation, 6.2). */
 const isHeard = (core: Core): boolean => {
   const heard = verdict(
     core.log.configuration,
@@ -72,20 +75,20 @@ const isHeard = (core: Core): boolean => {
 
 const sendHeartbeats = (core: Core): void => {
   for (const [to, progress] of core.others()) {
-    // Beyond what is known to match, the follower may have something else.
+    // Beyond `match`, the follower may have different entries.
     const commit = Math.min(core.commit, progress.match)
     core.send(to, { _tag: "heartbeat", term: core.term, commit, round: core.reads.newest }, "nothing")
   }
 }
 
-/** Begins a round of reads, if there are any and none is under way. */
+/** Starts a round of reads if some are waiting and no round is in progress. */
 export const beginReads = (core: Core): void => {
   if (!isEstablished(core) || !core.reads.begin(core.commit)) return
   sendHeartbeats(core)
   confirmReads(core)
 }
 
-/** Answers the reads for which a quorum has confirmed, since they were asked, that this node leads (6.4). */
+/** Answers the reads for which a quorum has since confirmed that this node still leads (6.4). */
 export const confirmReads = (core: Core): void => {
   const { reads } = core
   if (!reads.isUnderWay) return
@@ -100,14 +103,17 @@ export const confirmReads = (core: Core): void => {
   }
 }
 
-/** What it has on its own disk counts as much as what a follower has. */
+/** Counts the entries on the leader's own disk towards the quorum. */
 export const onPersisted = (core: Core): void => {
   const own = core.progress.get(core.self)
   if (own !== undefined) own.match = Math.max(own.match, core.writes.lastIndex)
   advance(core)
 }
 
-/** Commits what a quorum has, if it is of its own term: what is older may still be overwritten (5.4.2, figure 8). */
+/**
+ * Commits the last entry that a quorum has if it is from this term. An older one could still be overwritten (5.4.2,
+ * figure 8).
+ */
 export const advance = (core: Core): void => {
   const { log } = core
   const index = reached(log.configuration, (voter) => core.progress.get(voter)?.match ?? 0)
@@ -117,16 +123,14 @@ export const advance = (core: Core): void => {
   settleConfiguration(core)
 }
 
-/**
- * A committed configuration has consequences: a joint one is left, and a leader that is no voter in it leads no more.
- */
+/** Acts on a committed configuration: leaves a joint one, or steps down if the leader is no longer a voter. */
 const settleConfiguration = (core: Core): void => {
   const { configuration, configurationIndex } = core.log
   if (configurationIndex > core.commit || !isEstablished(core)) return
   if (isJoint(configuration)) {
     if (configuration.autoLeave) configure(core, { _tag: "leave-joint" })
   } else if (isOut(core) && core.transferee === null) {
-    // The others are to hear that it is committed, and the next leader need not wait for this one's silence (4.2.2).
+    // Announce the commit and transfer leadership, so that the successor need not wait for a timeout (4.2.2).
     replicate(core)
     const matchOf = (voter: PeerId): number => core.progress.get(voter)?.match ?? 0
     const successor = configuration.voters.reduce((best, voter) => matchOf(voter) > matchOf(best) ? voter : best)
@@ -136,11 +140,11 @@ const settleConfiguration = (core: Core): void => {
   }
 }
 
-/** Whether this leader has taken itself out, and a majority knows. */
+/** Whether this leader's own removal is committed. */
 const isOut = ({ commit, log, self }: Core): boolean =>
   log.configurationIndex <= commit && !isVoter(log.configuration, self)
 
-/** Puts the configuration after a change into its log, where it is in force at once. */
+/** Appends the changed configuration, which takes effect immediately. */
 export const configure = (
   core: Core,
   request: ConfigurationChange.ChangeRequest
@@ -154,12 +158,12 @@ export const configure = (
   follow(core.progress, configuration, index, core.options)
   for (const [id, progress] of before) if (id !== core.self && !core.progress.has(id)) core.leavers.set(id, progress)
   for (const id of core.progress.keys()) core.leavers.delete(id)
-  // Of fewer voters fewer may be enough for what is there already, or for a round of reads.
+  // With fewer voters, the confirmations already received may complete a round of reads.
   confirmReads(core)
   return null
 }
 
-/** Hands leadership over as soon as the other has the whole log (3.10). */
+/** Transfers leadership if the target has the whole log (3.10). */
 export const settleTransfer = (core: Core, to: PeerId): void => {
   if (core.progress.get(to)?.match !== core.log.lastIndex) return
   core.send(to, { _tag: "time-out-now", term: core.term }, "nothing")
@@ -167,8 +171,8 @@ export const settleTransfer = (core: Core, to: PeerId): void => {
 }
 
 /**
- * How many entries up to `index` stay when the state takes their place: those that a follower lacks which is there, so that it
- * needs no snapshot after the one that it is sent, as far as memory allows.
+ * How many entries up to `index` to keep when compacting. As far as memory allows, it keeps those that a live follower
+ * lacks, so that the follower does not need one snapshot after another.
  */
 export const kept = ({ log, options, progress, role }: Core, index: number): number => {
   let from = index - options.trailingEntries

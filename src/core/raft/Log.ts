@@ -1,6 +1,6 @@
 /**
- * A node's log in memory: a snapshot, and the entries that follow on it; some before its index may be kept for
- * followers that are a little behind (Raft paper, 5.3 and section 7). It knows which configurations stand in it.
+ * A node's in-memory log: a snapshot and the entries after it. Some earlier entries may be kept for followers that are
+ * slightly behind (Raft paper, 5.3 and section 7). It also tracks the configurations in the log.
  */
 import type { PeerId } from "../../protocol/Ids.ts"
 import { type Configuration, isVoter } from "./Configuration.ts"
@@ -13,11 +13,11 @@ interface ConfigurationAt {
 
 export class Log {
   snapshot: Snapshot
-  /** What is before the first entry. */
+  /** The index just before the first entry. */
   private base: number
   private baseTerm: number
   private entries: Array<Entry>
-  /** The one of the snapshot, and all that are in entries after it, oldest first. */
+  /** The snapshot's configuration and all later ones, oldest first. */
   private configurations: Array<ConfigurationAt>
 
   constructor({ entries, snapshot }: Pick<Stored, "snapshot" | "entries">) {
@@ -29,7 +29,7 @@ export class Log {
     this.append(entries.filter((entry) => entry.index > snapshot.index))
   }
 
-  /** Of the first entry that is kept, or would be. */
+  /** The index of the first kept entry, or of the next entry if none is kept. */
   get firstIndex(): number {
     return this.base + 1
   }
@@ -42,7 +42,7 @@ export class Log {
     return this.entries.length === 0 ? this.baseTerm : this.entries[this.entries.length - 1]!.term
   }
 
-  /** The newest one, in force whether it is committed or not. */
+  /** The latest configuration, which is in force whether or not it is committed. */
   get configuration(): Configuration {
     return this.configurations[this.configurations.length - 1]!.configuration
   }
@@ -52,9 +52,9 @@ export class Log {
   }
 
   /**
-   * Whether a node may be a candidate: as a voter of the newest configuration, or of the one before while the newest is
-   * not known to be committed. That one's voters may need its log to go on (dissertation, 4.2.2); its own vote does not
-   * count then.
+   * Whether a node may campaign: it must be a voter in the latest configuration, or in the previous one while the
+   * latest is not known to be committed. The new voters may need its log to make progress (dissertation, 4.2.2), but
+   * its own vote then does not count.
    */
   mayCampaign(node: PeerId, commit: number): boolean {
     if (isVoter(this.configuration, node)) return true
@@ -66,7 +66,7 @@ export class Log {
     return this.entries[index - this.base - 1]
   }
 
-  /** Undefined where the entry is not there yet, or no more. */
+  /** Undefined if the entry does not exist yet or has been compacted. */
   term(index: number): number | undefined {
     return index === this.base ? this.baseTerm : this.entries[index - this.base - 1]?.term
   }
@@ -75,14 +75,12 @@ export class Log {
     return this.term(index) === term
   }
 
-  /** Whether a log that ends so has all that this one may have committed (Raft paper, 5.4.1). */
+  /** Whether a log with this last index and term is at least as up to date as this one (Raft paper, 5.4.1). */
   isNotAheadOf(lastIndex: number, lastTerm: number): boolean {
     return lastTerm > this.lastTerm || (lastTerm === this.lastTerm && lastIndex >= this.lastIndex)
   }
 
-  /**
-   * From `from` on: as many as both bounds allow, but one at least if there is one. `to`: the last that may be taken.
-   */
+  /** The entries from `from` to at most `to`, within both limits, but always at least one if there is any. */
   slice(from: number, entriesMax: number, bytesMax: number, to = this.lastIndex): ReadonlyArray<Entry> {
     const start = from - this.base - 1
     const limit = Math.min(start + entriesMax, to - this.base)
@@ -94,12 +92,12 @@ export class Log {
     return this.entries.slice(start, end)
   }
 
-  /** All that follow on the snapshot. */
+  /** All entries after the snapshot. */
   get sinceSnapshot(): ReadonlyArray<Entry> {
     return this.entries.slice(this.snapshot.index - this.base)
   }
 
-  /** Without gaps after the last. */
+  /** The entries must directly follow the last one. */
   append(entries: ReadonlyArray<Entry>): void {
     for (const entry of entries) {
       if (entry.index !== this.lastIndex + 1) throw new Error(`entry ${entry.index} follows ${this.lastIndex}`)
@@ -110,15 +108,15 @@ export class Log {
     }
   }
 
-  /** Drops all entries after `index`, and what was configured by them. */
+  /** Drops all entries after `index`, and their configurations. */
   truncate(index: number): void {
     this.entries.length = index - this.base
     while (this.configurationIndex > index) this.configurations.pop()
   }
 
   /**
-   * The highest index, at most the given one, at which another log with an entry of `term` at `index` may have the same
-   * entry: terms do not fall along a log. Nothing is known of what is before the first entry.
+   * The highest index up to `index` at which this log can match another that has `term` at `index`, given that terms
+   * never decrease. The search stops at the start of the kept entries.
    */
   agreement(index: number, term: number): number {
     let at = Math.min(index, this.lastIndex)
@@ -126,14 +124,12 @@ export class Log {
     return at
   }
 
-  /** The configuration in force at an index from the snapshot's on. */
+  /** The configuration in force at `index`, which must not be before the snapshot. */
   configurationAt(index: number): Configuration {
     return this.configured(index).configuration
   }
 
-  /**
-   * Puts the state at `index` in place of the entries up to there, of which the last `keep` stay at hand for followers.
-   */
+  /** Replaces the entries up to `index` with a snapshot, but keeps the last `keep` of them for followers. */
   compact(index: number, data: Uint8Array, keep: number): Snapshot {
     const configuration = this.configurationAt(index)
     const snapshot: Snapshot = { index, term: this.term(index)!, configuration, data }
@@ -148,7 +144,7 @@ export class Log {
     return snapshot
   }
 
-  /** Takes a leader's snapshot in place of everything. */
+  /** Replaces the whole log with a leader's snapshot. */
   restore(snapshot: Snapshot): void {
     this.snapshot = snapshot
     this.base = snapshot.index

@@ -1,34 +1,87 @@
-/** How a node runs. */
+/** A Raft node's timeouts and limits. */
 export interface Options {
   /**
-   * A follower that hears of no leader for one to two times as many ticks, by chance, asks for votes; as long is a
-   * leader believed alive, and for so long it goes on without a majority (Raft paper, 5.2; dissertation, 6.2 and
-   * 4.2.3).
+   * The election timeout. A follower campaigns after a random one to two times this many ticks without a leader. It is
+   * also how long a leader is presumed alive, and how long it keeps leading without a quorum (Raft paper, 5.2;
+   * dissertation, 6.2 and 4.2.3).
+   * @default 10
    */
   readonly electionTicks: number
-  /** Between a leader's heartbeats; well below `electionTicks`. */
+  /**
+   * The ticks between a leader's heartbeats. Keep it well below `electionTicks`.
+   * @default 2
+   */
   readonly heartbeatTicks: number
-  /** Of one append: so many entries, and bytes but for one entry that alone is larger. */
+  /**
+   * The maximum number of entries in one append.
+   * @default 256
+   */
   readonly appendEntriesMax: number
+  /**
+   * The maximum size of one append, unless a single entry is larger.
+   * @default 64 KiB
+   */
   readonly appendBytesMax: number
-  /** Of the appends to one follower that are not answered. */
+  /**
+   * The maximum number of unacknowledged appends per follower.
+   * @default 64
+   */
   readonly inFlightMessagesMax: number
+  /**
+   * The maximum size of the unacknowledged appends per follower.
+   * @default 1 MiB
+   */
   readonly inFlightBytesMax: number
+  /**
+   * The maximum size of a command.
+   * @default 32 KiB
+   */
   readonly commandBytesMax: number
-  /** Of entries that are not committed: beyond that a leader takes no commands. */
+  /**
+   * The size of uncommitted entries beyond which a leader refuses commands.
+   * @default 4 MiB
+   */
   readonly uncommittedBytesMax: number
-  /** In memory: beyond it a leader takes no commands until compacted; a follower takes twice as much. */
+  /**
+   * The number of entries in memory at which a leader refuses commands until the log is compacted. A follower accepts
+   * twice as many.
+   * @default 262144
+   */
   readonly logEntriesMax: number
-  /** How many entries before a snapshot stay at hand for followers that are a little behind. */
+  /**
+   * The number of entries before a snapshot to keep for followers that are slightly behind.
+   * @default 256
+   */
   readonly trailingEntries: number
-  /** How many stay, and of how many bytes, for one that is there and lacks more, or is being sent a snapshot. */
+  /**
+   * The maximum number of entries to keep for a live follower that is further behind or is receiving a snapshot.
+   * @default 131072
+   */
   readonly catchUpEntriesMax: number
+  /**
+   * The maximum size of the entries kept for followers when compacting.
+   * @default 64 MiB
+   */
   readonly catchUpBytesMax: number
-  /** Of the entries in one output. */
+  /**
+   * The maximum number of committed entries in one output.
+   * @default 1024
+   */
   readonly committedEntriesMax: number
+  /**
+   * The maximum size of the committed entries in one output.
+   * @default 1 MiB
+   */
   readonly committedBytesMax: number
+  /**
+   * The maximum number of pending reads.
+   * @default 1024
+   */
   readonly readsMax: number
-  /** A follower that got no further with its snapshot for so long is asked whether it has it. */
+  /**
+   * The ticks without progress on a snapshot after which the leader probes the follower.
+   * @default 100
+   */
   readonly snapshotTicks: number
 }
 

@@ -1,4 +1,4 @@
-/** What a node wants done. */
+/** The actions that a Raft node asks its driver to perform. */
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Entry, HardState, Snapshot } from "./Entry.ts"
 import type { Message } from "./Message.ts"
@@ -9,17 +9,17 @@ export interface Envelope {
 }
 
 /**
- * To be put on disk as one, in the order of the numbers, and synced; then its messages may be sent, and the node is
- * told (`Raft.persisted`). Several may be synced at once. None of it may be sent or told before.
+ * An atomic write. Persist writes in numerical order and sync them (several can share a sync). Only then send their
+ * `messages` and call `Raft.persisted`.
  *
- * On disk: `snapshot` takes the place of the one before and of all entries up to its index; entries after `keepTo` are
- * dropped; `entries` are added. A crash may leave any number of the unsynced writes, from the first on, but no later
- * one without those before it.
+ * On disk, `snapshot` replaces the previous snapshot and all entries up to its index, entries after `keepTo` are
+ * dropped, and `entries` are appended. A crash may keep any prefix of the unsynced writes, but never a write without
+ * its predecessors.
  */
 export interface Write {
-  /** From 1, without gaps, since the node's start. */
+  /** Consecutive, starting at 1 on each start of the node. */
   readonly number: number
-  /** Null: nothing to write, the messages only wait for the writes before. */
+  /** Null if there is nothing to write and the messages are only waiting for earlier writes. */
   readonly hardState: HardState | null
   readonly snapshot: Snapshot | null
   readonly keepTo: number
@@ -28,21 +28,21 @@ export interface Write {
 }
 
 export type Read =
-  /** A state machine that has applied everything up to `index` may answer it. */
+  /** The read can be answered once the state machine has applied everything up to `index`. */
   | { readonly _tag: "ready"; readonly id: number; readonly index: number }
-  /** This node led and does no more: to be asked again. */
+  /** This node is no longer the leader, so the read must be retried. */
   | { readonly _tag: "lost"; readonly id: number }
 
 export interface Output {
   readonly write: Write | null
-  /** May be sent at once, beside the write. Any message may be lost, come twice, or late. */
+  /** Messages to send immediately, in parallel with the write. They may be lost, duplicated or delayed. */
   readonly messages: ReadonlyArray<Envelope>
-  /** The state machine's new state, before `committed`. It is on disk. */
+  /** A snapshot to load into the state machine before applying `committed`. It is already on disk. */
   readonly restore: Snapshot | null
-  /** To be applied, in order; each is given once, except to who starts again. They are on this node's disk too. */
+  /** Entries to apply in order, all already on this node's disk. Each is output once, but again after a restart. */
   readonly committed: ReadonlyArray<Entry>
-  /** On a follower, one may come twice. */
+  /** Settled reads. On a follower, a read may be reported twice. */
   readonly reads: ReadonlyArray<Read>
-  /** There is more to apply than one output may have: take again. */
+  /** Whether more entries are ready than fit in one output. If so, call `take` again. */
   readonly more: boolean
 }

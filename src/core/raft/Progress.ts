@@ -1,7 +1,7 @@
 /**
- * What a leader knows of a follower's log (Raft paper, figure 2: nextIndex and matchIndex), and how it sends the rest:
- * one append at a time while it looks for where the logs part (probe), many at a time after that (replicate:
- * dissertation, 10.2.1), and none while a snapshot is on its way.
+ * A leader's record of a follower's log (Raft paper, figure 2: nextIndex and matchIndex). In `probe` mode it sends one
+ * append at a time to find where the logs diverge. In `replicate` mode it pipelines appends (dissertation, 10.2.1). In
+ * `snapshot` mode it sends none.
  */
 import type { PeerId } from "../../protocol/Ids.ts"
 import { type Configuration, members } from "./Configuration.ts"
@@ -13,22 +13,22 @@ export type Mode = "probe" | "replicate" | "snapshot"
 export class Progress {
   mode: Mode = "probe"
   match = 0
-  /** Of the next entry to send: above `match`. */
+  /** The index of the next entry to send. Always above `match`. */
   next: number
-  /** Something was heard of it since the leader last counted, and since it counted before. */
+  /** Whether the follower has responded since the last quorum check. `wasActive` covers the period before. */
   active = true
   private wasActive = true
-  /** The probe is under way. */
+  /** Whether a probe is in flight. */
   paused = false
-  /** An append is due even if there is nothing to send: what was sent may be lost. */
+  /** Whether to send an append even without new entries, because earlier ones may have been lost. */
   due = false
-  /** The highest commit index that an append has told it. */
+  /** The highest commit index sent to it in an append. */
   toldCommit = 0
-  /** The newest round of reads that it has confirmed. */
+  /** The latest round of reads that it has confirmed. */
   round = 0
-  /** How long its snapshot got no further, in ticks. */
+  /** The ticks since its snapshot transfer last made progress. */
   snapshotTicks = 0
-  /** As one who is no member any more: for how long it could hear of that, in ticks. */
+  /** For a removed member, the ticks since its removal was committed. */
   outTicks = 0
   readonly inFlight: InFlight
 
@@ -46,12 +46,12 @@ export class Progress {
     this.active = false
   }
 
-  /** What it will have of the log, as far as that is known. */
+  /** The last index that it is expected to have, counting a snapshot in flight. */
   get reaches(): number {
     return this.mode === "snapshot" ? this.next - 1 : this.match
   }
 
-  /** Looks for where the logs part: after what is known to match, or after what it may have by now. */
+  /** Starts probing at `next`, which defaults to just after the last known match. */
   probe(next = this.match + 1): void {
     this.mode = "probe"
     this.next = next
@@ -60,7 +60,7 @@ export class Progress {
     this.inFlight.clear()
   }
 
-  /** `index`: the snapshot's. */
+  /** Records that the snapshot at `index` is being sent. */
   sendsSnapshot(index: number): void {
     this.mode = "snapshot"
     this.next = index + 1
@@ -68,7 +68,7 @@ export class Progress {
     this.inFlight.clear()
   }
 
-  /** Entries up to `last` are under way to it, or none but a commit index. */
+  /** Records an append that ends at `last`. It may carry only a commit index and no entries. */
   sent(last: number, entries: number, bytes: number): void {
     this.due = false
     if (this.mode === "probe") this.paused = true
@@ -79,7 +79,8 @@ export class Progress {
   }
 
   /**
-   * It has everything up to `match`. `firstIndex`: of the first entry that the leader can send. Whether that is news.
+   * Records that the follower has everything up to `match`, and returns whether that is new. `firstIndex` is the first
+   * entry that the leader can still send.
    */
   accepted(match: number, firstIndex: number): boolean {
     const news = match > this.match
@@ -93,7 +94,7 @@ export class Progress {
     return news
   }
 
-  /** It lacks `index`; the logs may agree up to `agreed`. An answer to what was not asked last tells nothing. */
+  /** Records that the follower lacks `index` and may match up to `agreed`. Stale rejections are ignored. */
   rejected(index: number, agreed: number): void {
     if (this.mode === "replicate" && index > this.match) {
       this.inFlight.lost()
@@ -106,7 +107,8 @@ export class Progress {
 }
 
 /**
- * The table that fits a configuration: who stays keeps what is known of it. `next`: where a newcomer is probed first.
+ * Updates the progress table to match a configuration. Existing members keep their state, and new ones are probed at
+ * `next`.
  */
 export const follow = (
   table: Map<PeerId, Progress>,

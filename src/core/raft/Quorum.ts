@@ -1,28 +1,26 @@
 /**
- * What a majority has, or says. In a joint configuration nothing is decided without a majority of the old voters and
- * one of the new (section 6 of the Raft paper).
+ * Majority calculations. In a joint configuration, every decision needs a majority of both the old and the new voters
+ * (section 6 of the Raft paper).
  */
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Configuration } from "./Configuration.ts"
 
 type Voters = ReadonlyArray<PeerId>
 
-/** Won or lost whatever those who have not answered will say; pending otherwise. */
+/** A vote is `won` or `lost` once the missing answers cannot change the result. */
 export type Verdict = "won" | "lost" | "pending"
 
-/** More than half of so many. */
+/** The size of a majority of `voters`. */
 export const majority = (voters: number): number => Math.floor(voters / 2) + 1
 
-/**
- * The highest number that a majority of these has reached; Infinity where there are none, so that they hinder nobody.
- */
+/** The highest number that a majority has reached. Infinity for an empty set, so that it never limits the result. */
 const reachedBy = (voters: Voters, numberOf: (voter: PeerId) => number): number => {
   if (voters.length === 0) return Infinity
   if (voters.length === 1) return numberOf(voters[0]!)
   const numbers: Array<number> = []
   for (const voter of voters) {
     const number = numberOf(voter)
-    // Insertion sort, greatest first: there are few.
+    // Insertion sort in descending order, since there are few voters.
     let at = numbers.length
     while (at > 0 && numbers[at - 1]! < number) at--
     numbers.splice(at, 0, number)
@@ -30,7 +28,9 @@ const reachedBy = (voters: Voters, numberOf: (voter: PeerId) => number): number 
   return numbers[majority(voters.length) - 1]!
 }
 
-/** The highest number that a quorum has reached: with the indexes up to which logs match, what may be committed. */
+/**
+ * The highest number that a quorum has reached. Given match indices, this is the highest index that may be committed.
+ */
 export const reached = (
   { outgoing, voters }: Pick<Configuration, "voters" | "outgoing">,
   numberOf: (voter: PeerId) => number
@@ -49,7 +49,7 @@ const voteAmong = (voters: Voters, voteOf: (voter: PeerId) => boolean | undefine
   return voters.length - refused < needed ? "lost" : "pending"
 }
 
-/** How a vote stands. `voteOf` gives undefined for who has not answered. */
+/** The state of a vote. `voteOf` returns undefined for a voter that has not answered. */
 export const verdict = (
   { outgoing, voters }: Pick<Configuration, "voters" | "outgoing">,
   voteOf: (voter: PeerId) => boolean | undefined

@@ -1,13 +1,12 @@
 /**
- * One node of a Raft cluster, sans I/O: ticks, messages, proposals and reads in, and what is to be written, sent,
- * applied and answered out. Deterministic: the same calls give the same outputs. The algorithm is that of Ongaro &
- * Ousterhout, "In Search of an Understandable Consensus Algorithm", and of Ongaro's dissertation, "Consensus: Bridging
+ * One node of a Raft cluster, without I/O. Ticks, messages, proposals and reads go in, and things to write, send, apply
+ * and answer come out. It is deterministic: the same calls give the same outputs. The algorithm follows Ongaro &
+ * Ousterhout, "In Search of an Understandable Consensus Algorithm", and Ongaro's dissertation, "Consensus: Bridging
  * Theory and Practice".
  *
- * The owner calls any of the methods, as often as it likes, and then `take`: the more inputs before it, the more one
- * write and one append carry. It puts `write` on disk, sends the messages of `write` after that and calls `persisted`;
- * all else of an output it does at once. What it forgets to do in a crash does no harm, as long as writes are kept or
- * lost in order.
+ * The driver calls any number of input methods and then `take`; more inputs per call give larger batches. It persists
+ * `write`, then sends that write's messages and calls `persisted`. It handles the rest of the output immediately. Work
+ * lost in a crash is harmless, as long as writes reach the disk in order.
  */
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Random } from "../Random.ts"
@@ -30,18 +29,20 @@ export type Refusal =
   /** Leadership is being handed over. */
   | { readonly reason: "transferring" }
   | { readonly reason: "too-large" }
-  /** Too much is not committed yet, or not compacted. */
+  /** Too many entries are uncommitted, or not yet compacted. */
   | { readonly reason: "uncommitted-full" | "log-full" }
   | { readonly reason: "too-many-reads" }
   /** A new leader changes no configuration before it has committed an entry of its term. */
   | { readonly reason: "not-established" }
-  /** The configuration before is not committed. */
+  /** The previous configuration change is not yet committed. */
   | { readonly reason: "change-pending" }
   | { readonly reason: ChangeRefusal }
   | { readonly reason: "not-voter" }
 
 export type Proposed =
-  /** In the leader's log. Committed when an entry with this index and term is; never, when one with another term is. */
+  /**
+   * Appended to the leader's log. It succeeds if the entry committed at this index has this term, and fails otherwise.
+   */
   | { readonly _tag: "accepted"; readonly index: number; readonly term: number }
   | Refusal & { readonly _tag: "refused" }
 
@@ -56,7 +57,10 @@ const none: ReadonlyArray<never> = []
 export class Raft {
   private readonly core: Core
 
-  /** `stored`: `fresh`, or what the last life left on disk. `random`: for time-outs, another for each node. */
+  /**
+   * `stored` is the state loaded from disk, or `fresh` for a new node. `random` randomises timeouts and must differ
+   * between nodes.
+   */
   constructor(self: PeerId, stored: Stored, random: Random, options: Options = defaults) {
     this.core = new Core(self, options, stored, random)
   }
@@ -73,7 +77,7 @@ export class Raft {
     return this.core.term
   }
 
-  /** Whom this node follows, itself if it leads. */
+  /** The current leader, which may be this node. */
   get leader(): PeerId | null {
     return this.core.leader
   }
@@ -82,7 +86,7 @@ export class Raft {
     return this.core.commit
   }
 
-  /** The same, as far as it is on disk. */
+  /** The commit index as stored on disk. */
   get keptCommit(): number {
     return this.core.writes.commit
   }
@@ -95,65 +99,71 @@ export class Raft {
     return this.core.log.lastIndex
   }
 
-  /** Of the state that stands in place of the first entries. */
+  /** The size of the current snapshot. */
   get snapshotBytes(): number {
     return this.core.log.snapshot.data.length
   }
 
-  /** The newest one in its log. */
+  /** The latest configuration in the log. */
   get configuration(): Configuration {
     return this.core.log.configuration
   }
 
-  /** Of the entry that it stands in; committed once `commit` is as far. */
+  /** The index of the latest configuration's entry. It is committed once `commit` reaches it. */
   get configurationIndex(): number {
     return this.core.log.configurationIndex
   }
 
-  /** As leader: an entry of its own term is committed, and with it all that any leader before it committed (5.4.2). */
+  /**
+   * Whether this node leads and has committed an entry of its own term, and with it all earlier committed entries
+   * (5.4.2).
+   */
   get isEstablished(): boolean {
     return this.core.role === "leader" && Leader.isEstablished(this.core)
   }
 
-  /** What its disk has, once all writes are done. */
+  /** The state that will be on disk once all writes complete. */
   get stored(): Stored {
     const { commit, log, term, vote } = this.core
     return { hardState: { term, vote, commit }, snapshot: log.snapshot, entries: log.sinceSnapshot }
   }
 
-  /** Undefined where the entry is not there yet, or no more. */
+  /** Undefined if the entry does not exist yet or has been compacted. */
   termAt(index: number): number | undefined {
     return this.core.log.term(index)
   }
 
-  /** As leader: what is known of each member, itself included. */
+  /** On the leader, the progress of each member, including itself. */
   get followers(): ReadonlyMap<PeerId, Follower> {
     return this.core.progress
   }
 
   // ------------------------------------------------------------------------------------------------------- inputs
 
-  /** Time passes: by how much is for the owner to say, the same on all nodes. */
+  /** Advances time by one tick. The driver chooses the tick's length, which must be the same on all nodes. */
   tick(): void {
     if (this.core.role === "leader") Leader.tick(this.core)
     else Election.tick(this.core)
   }
 
-  /** Null, or why this cannot be; then it changes nothing. */
+  /** Handles a message and returns null. If no correct peer could have sent it, ignores it and returns the reason. */
   receive(from: PeerId, message: Message): string | null {
     const wrong = contradiction(this.core, message)
     if (wrong === null) receive(this.core, from, message)
     return wrong
   }
 
-  /** The write with this number, and all before it, are on disk. */
+  /** Reports that this write and all earlier ones are on disk. */
   persisted(number: number): void {
     this.core.writes.done(number)
     Election.onPersisted(this.core)
     if (this.core.role === "leader") Leader.onPersisted(this.core)
   }
 
-  /** Nothing that was sent to this peer lately need have arrived. A follower of it asks for votes at once. */
+  /**
+   * Reports a broken link, so recent messages to the peer may be lost. If the peer was the leader, starts an election
+   * at once.
+   */
   linkEnded(peer: PeerId): void {
     const { core } = this
     if (core.leader === peer && peer !== core.self) Election.preCampaign(core)
@@ -164,12 +174,12 @@ export class Raft {
     progress.paused = true
   }
 
-  /** Asks for votes now, as if its time were out. */
+  /** Starts an election now, as if the election timeout had expired. */
   campaign(): void {
     if (this.core.role !== "leader") Election.preCampaign(this.core)
   }
 
-  /** A command for the state machine. The bytes must not change any more. */
+  /** Proposes a command for the state machine. Do not modify the bytes afterwards. */
   propose(data: Uint8Array): Proposed {
     const { core } = this
     const { log, options, role, term } = core
@@ -185,7 +195,10 @@ export class Raft {
     return { _tag: "accepted", index, term }
   }
 
-  /** Another configuration, by the rules of section 6 and of the dissertation's 4.1, as corrected later. */
+  /**
+   * Proposes a membership change, following section 6 of the paper and 4.1 of the dissertation, with its later
+   * correction.
+   */
   change(request: ChangeRequest): Proposed {
     const { core } = this
     if (core.role !== "leader") return refused({ reason: "not-leader", leader: core.leader })
@@ -200,8 +213,8 @@ export class Raft {
   }
 
   /**
-   * A linearizable read (6.4): `Output.reads` tells from which index on the state machine may answer it. On a follower
-   * question and answer may be lost. `id`: one that this node never uses again, across restarts too.
+   * Requests a linearizable read (6.4). `Output.reads` reports the index at which the state machine may answer it. On a
+   * follower the request or response may be lost. `id` must never be reused by this node, even after a restart.
    */
   read(id: number): Asked {
     const { core } = this
@@ -213,7 +226,9 @@ export class Raft {
     return accepted
   }
 
-  /** Hands leadership over to a voter (3.10). Until then, or an election time-out, nothing can be proposed. */
+  /**
+   * Transfers leadership to a voter (3.10). Proposals are refused until that completes or an election timeout passes.
+   */
   transfer(to: PeerId): Asked {
     const { core } = this
     if (core.role !== "leader") return refused({ reason: "not-leader", leader: core.leader })
@@ -225,21 +240,23 @@ export class Raft {
     return accepted
   }
 
-  /** The state machine's state, with everything up to `index` applied, takes those entries' place (section 7). */
+  /** Replaces the entries up to `index` with `data`, the state machine's state after applying them (section 7). */
   compact(index: number, data: Uint8Array): void {
     const { core } = this
     if (index <= core.log.snapshot.index) return
-    if (index > core.handed) throw new Error(`entry ${index} was not applied, but up to ${core.handed}`)
+    if (index > core.handed) {
+      throw new Error(`cannot compact to entry ${index}: only entries up to ${core.handed} have been applied`)
+    }
     core.writes.compacted(core.log.compact(index, data, Leader.kept(core, index)))
   }
 
-  /** The snapshot for this follower is getting there. */
+  /** Reports that the snapshot transfer to this follower is making progress. */
   snapshotGoesOn(to: PeerId): void {
     const progress = this.core.progress.get(to)
     if (progress !== undefined) progress.snapshotTicks = 0
   }
 
-  /** The snapshot for this follower could not be sent. */
+  /** Reports that the snapshot could not be sent to this follower. */
   snapshotFailed(to: PeerId): void {
     const progress = this.core.progress.get(to)
     if (progress?.mode !== "snapshot") return
@@ -249,7 +266,7 @@ export class Raft {
 
   // ------------------------------------------------------------------------------------------------------- output
 
-  /** What all inputs since the last time have brought. */
+  /** Returns the output produced by all inputs since the last call. */
   take(): Output {
     const { core } = this
     if (core.role === "leader") {

@@ -1,12 +1,11 @@
 /**
- * Reads that wait for a majority to confirm that their leader still leads (dissertation, 6.4). They are confirmed in
- * rounds: one is under way, and whatever is asked meanwhile goes into the next, so that any number costs one
- * heartbeat's answers.
+ * Reads waiting for a majority to confirm that the leader still leads (dissertation, 6.4). They are batched in rounds:
+ * reads that arrive during one round join the next, so any number of them costs one exchange of heartbeats.
  */
 import type { PeerId } from "../../protocol/Ids.ts"
 
 export interface Asked {
-  /** Null: this node's own. */
+  /** The follower that asked, or null for this node's own read. */
   readonly from: PeerId | null
   readonly id: number
 }
@@ -14,9 +13,9 @@ export interface Asked {
 export class Reads {
   private waiting: Array<Asked> = []
   private asked: ReadonlyArray<Asked> = []
-  /** What is committed when the round under way begins is all that its reads must see. */
+  /** The commit index when the current round began, which is all that its reads must see. */
   private index = 0
-  /** The newest round: under way, or the last that was. */
+  /** The number of the current or most recent round. */
   newest = 0
 
   constructor(private readonly max: number) {}
@@ -25,14 +24,14 @@ export class Reads {
     return this.asked.length > 0
   }
 
-  /** False: too many wait. */
+  /** Queues a read. Returns false if too many are pending. */
   ask(read: Asked): boolean {
     if (this.waiting.length + this.asked.length >= this.max) return false
     this.waiting.push(read)
     return true
   }
 
-  /** Begins a round, if there is one to begin. */
+  /** Starts a round if reads are waiting and none is in progress. */
   begin(commit: number): boolean {
     if (this.isUnderWay || this.waiting.length === 0) return false
     this.asked = this.waiting
@@ -42,9 +41,7 @@ export class Reads {
     return true
   }
 
-  /**
-   * A quorum has confirmed rounds up to this one. Gives the reads that are answered by that, and from which index on.
-   */
+  /** Records that a quorum has confirmed `round`. Returns the reads that this settles, and their read index. */
   confirmed(round: number): { readonly reads: ReadonlyArray<Asked>; readonly index: number } {
     if (round < this.newest) return { reads: [], index: 0 }
     const reads = this.asked
@@ -52,7 +49,7 @@ export class Reads {
     return { reads, index: this.index }
   }
 
-  /** Takes out all: their leader leads no more. */
+  /** Removes and returns all reads, when the leader steps down. */
   drop(): ReadonlyArray<Asked> {
     const all = [...this.asked, ...this.waiting]
     this.asked = []

@@ -1,4 +1,4 @@
-/** What a node makes of a message (Raft paper, figure 2: rules for all servers). */
+/** Dispatches incoming messages (Raft paper, figure 2: rules for all servers). */
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Core } from "./Core.ts"
 import * as Election from "./Election.ts"
@@ -8,17 +8,17 @@ import type { Message, MessageOf } from "./Message.ts"
 import { onHeartbeatAnswer } from "./Replication.ts"
 
 /**
- * No message takes a node further into later terms than this. Terms are counted, and have an end. Whoever was away for longer
- * gets there by one message after the other: a term may be passed over, if nothing is said in it.
+ * The most that one message can raise a node's term, so that a forged message cannot exhaust the counter. A node that
+ * is further behind catches up over several messages; skipping a term is safe if it sends nothing in that term.
  */
 export const termsAtOnceMax = 1024
 
 export const receive = (core: Core, from: PeerId, message: Message): void => {
   if (message._tag === "pre-vote") return Election.onPreVote(core, from, message)
   if (message.term > core.term) {
-    // Who hears of a leader helps to elect no other, and hears of no other's term (dissertation, 4.2.3).
+    // A node with a live leader ignores vote requests, including their terms (dissertation, 4.2.3).
     if (message._tag === "vote" && !message.transfer && Election.hasLeader(core)) return
-    // That term begins only if its candidate wins this round.
+    // A granted pre-vote carries a term that begins only if the pre-vote succeeds.
     const ahead = message._tag === "pre-vote-answer" && message.granted
     const furthest = core.term + termsAtOnceMax
     if (message.term > furthest) return core.becomeFollower(furthest, null)
@@ -49,7 +49,7 @@ export const receive = (core: Core, from: PeerId, message: Message): void => {
   }
 }
 
-/** Whoever does not know yet that its term is over is told: it may lead, or wait for votes that nobody gives. */
+/** Tells the sender that its term is over, since it may still be leading or waiting for votes. */
 const onOld = (core: Core, from: PeerId, message: Message): void => {
   if (message._tag === "vote") return core.send(from, { _tag: "vote-answer", term: core.term, granted: false }, "term")
   if (isFromLeader(message) && message._tag !== "read-answer") {

@@ -1,12 +1,12 @@
-/** A log that goes on although its majority is gone for good, because a person says so. */
+/** Forced recovery of a log whose majority is gone for good. */
 import type { PeerId } from "../../protocol/Ids.ts"
 import { initial } from "./Configuration.ts"
 import type { Stored } from "./Entry.ts"
 
 /**
- * The same log with one voter, who leads it at once. All its entries are committed by that: those who are gone may have
- * told somebody of any of them. `note`: a command that says so. To be used under another name than the log had, since
- * whoever comes back with that one must not take part.
+ * Returns the same log with a single voter, which becomes the leader at once. That commits all its entries, which is
+ * necessary because the lost members may have acknowledged any of them. `note` is a command that records the recovery.
+ * Use the result under a new group id, so that returning members of the old group cannot take part.
  */
 export const alone = ({ entries, hardState, snapshot }: Stored, voter: PeerId, note: Uint8Array): Stored => {
   const term = hardState.term + 1

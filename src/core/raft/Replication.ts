@@ -1,6 +1,4 @@
-/**
- * How a leader's log gets to its followers (Raft paper, 5.3; dissertation, 10.2.1).
- */
+/** Replicates the leader's log to its followers (Raft paper, 5.3; dissertation, 10.2.1). */
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Core } from "./Core.ts"
 import { sizeOf } from "./Entry.ts"
@@ -9,12 +7,12 @@ import type { Progress } from "./Progress.ts"
 /** Sends each follower what it lacks, as far as the windows allow. */
 export const replicate = (core: Core): void => {
   for (const [to, progress] of core.others()) {
-    // Bounded by the window, or by one probe.
+    // The loop ends when the window is full, or after one probe.
     while (sendAppend(core, to, progress));
   }
 }
 
-/** Whether more may follow. */
+/** Sends at most one append. Returns whether more may follow. */
 const sendAppend = (core: Core, to: PeerId, progress: Progress): boolean => {
   const { commit, log, options, term } = core
   if (progress.mode === "snapshot" || (progress.mode === "probe" && progress.paused)) return false
@@ -31,24 +29,24 @@ const sendAppend = (core: Core, to: PeerId, progress: Progress): boolean => {
   const entries = lacks ? log.slice(progress.next, options.appendEntriesMax, options.appendBytesMax) : []
   let bytes = 0
   for (const entry of entries) bytes += sizeOf(entry)
-  // Beside its own write: what is committed counts this node only when that is done.
+  // Sent in parallel with the leader's own write, which counts towards the quorum only once it completes.
   core.send(to, { _tag: "append", term, prevIndex, prevTerm, entries, commit }, "nothing")
   progress.sent(prevIndex + entries.length, entries.length, bytes)
   progress.toldCommit = Math.max(progress.toldCommit, Math.min(commit, prevIndex + entries.length))
   return progress.mode === "replicate" && entries.length > 0
 }
 
-/** To who is there to take it. */
+/** Sends the snapshot if the follower is responding. */
 const sendSnapshot = (core: Core, to: PeerId, progress: Progress): void => {
   const { snapshot } = core.log
   progress.due = false
-  // It must be on this node's disk: the entries that it stands for may be gone from there as soon as it is.
+  // Send only a snapshot that is already on this node's disk.
   if (!progress.active || core.writes.snapshotIndex < snapshot.index) return
   core.send(to, { _tag: "snapshot", term: core.term, snapshot }, "nothing")
   progress.sendsSnapshot(snapshot.index)
 }
 
-/** It is there: what it lacks, or was asked, may be on its way, or lost. */
+/** The follower is alive, so retry: earlier appends or probes may have been lost. */
 export const onHeartbeatAnswer = (core: Core, progress: Progress, round: number): void => {
   progress.round = Math.max(progress.round, round)
   progress.paused = false

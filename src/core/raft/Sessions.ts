@@ -1,13 +1,10 @@
 /**
- * Commands that take effect exactly once, however often they are proposed (dissertation, 6.3). Whoever proposes has a
- * session and numbers its commands from 1; the state machine asks this table before it applies one, and keeps the
- * results of those that the other end may ask for again. The table is part of the state: all nodes change it by the
- * same entries in the same order, and it goes into snapshots.
+ * Makes commands take effect exactly once, however often they are proposed (dissertation, 6.3). Each proposer has a
+ * session and numbers its commands from 1. The state machine consults this table before applying a command, and caches
+ * the results that may be requested again. The table is part of the replicated state and is included in snapshots.
  */
 
-/**
- * Before a command is applied. `number`: its own. `acknowledged`: all results up to there have arrived at its proposer.
- */
+/** A command's session header. `acknowledged` is the number up to which the proposer has received all results. */
 export interface Numbered {
   readonly session: string
   readonly number: number
@@ -15,18 +12,18 @@ export interface Numbered {
 }
 
 export type Admission<Result> =
-  /** To be applied now, and its result to be kept by `settle`. */
+  /** Apply the command now and store its result with `settle`. */
   | { readonly _tag: "new" }
   /** It was applied before, with this result. */
   | { readonly _tag: "repeated"; readonly result: Result }
   /** It was applied before, and its proposer has the result. */
   | { readonly _tag: "acknowledged" }
-  /** Never opened, or forgotten since many others were used later: whether it was applied is not known. */
+  /** The session was never opened or has been evicted, so it is unknown whether the command was applied. */
   | { readonly _tag: "unknown-session" }
-  /** More results are not acknowledged than are kept. */
+  /** The session has more unacknowledged results than can be stored. */
   | { readonly _tag: "too-far-ahead" }
 
-/** A table as plain data: sessions in order of last use, the oldest first. */
+/** The table as plain data, least recently used session first. */
 export type Plain<Result> = ReadonlyArray<
   readonly [session: string, acknowledged: number, results: ReadonlyArray<readonly [number: number, result: Result]>]
 >
@@ -37,18 +34,18 @@ interface Session<Result> {
 }
 
 export interface Bounds {
-  /** When there are more, the one not used for longest is forgotten. The same on all nodes. */
+  /** Beyond this, the least recently used session is evicted. Must be the same on all nodes. */
   readonly sessionsMax: number
-  /** Of one session. The same on all nodes. */
+  /** The maximum number of stored results per session. Must be the same on all nodes. */
   readonly resultsMax: number
 }
 
 export const defaults: Bounds = { sessionsMax: 1_024, resultsMax: 64 }
 
 export class Sessions<Result> {
-  /** In order of last use. */
+  /** Least recently used first. */
   private readonly sessions: Map<string, Session<Result>>
-  /** The last in that order: used again, it stays where it is. */
+  /** The most recently used session, which need not be moved when it is used again. */
   private lastUsed: string | null = null
 
   constructor(plain: Plain<Result> = [], private readonly bounds: Bounds = defaults) {
@@ -57,7 +54,7 @@ export class Sessions<Result> {
     )
   }
 
-  /** Opens a session, or keeps one that is open. */
+  /** Opens a session, or refreshes an existing one. */
   open(id: string): void {
     this.use(id, this.sessions.get(id) ?? { acknowledged: 0, results: new Map() })
     if (this.sessions.size > this.bounds.sessionsMax) this.sessions.delete(this.sessions.keys().next().value!)
@@ -68,7 +65,7 @@ export class Sessions<Result> {
     this.sessions.delete(id)
   }
 
-  /** What is to be done with a committed command. */
+  /** Decides what to do with a committed command. */
   admit({ acknowledged, number, session: id }: Numbered): Admission<Result> {
     const session = this.sessions.get(id)
     if (session === undefined) return { _tag: "unknown-session" }
@@ -80,7 +77,7 @@ export class Sessions<Result> {
     return { _tag: "new" }
   }
 
-  /** Keeps the result of a command that was admitted as new. */
+  /** Stores the result of a command that was admitted as new. */
   settle({ number, session }: Pick<Numbered, "session" | "number">, result: Result): void {
     this.sessions.get(session)?.results.set(number, result)
   }

@@ -1,27 +1,26 @@
 /**
- * What has to be on disk, in which order, and what waits for that. The owner may have several writes under way; they
- * are finished in order. Whatever a node tells that binds it waits for all that it knew when it said so (Raft paper,
- * 5.1 and figure 2: "updated on stable storage before responding"), while a leader's entries go out beside its own
- * write (dissertation, 10.2.1).
+ * Tracks pending disk writes and the messages that wait for them. Several writes may be in progress, and they complete
+ * in order. A message that makes a promise waits until the state behind it is on disk (Raft paper, 5.1 and figure 2),
+ * whereas a leader sends entries in parallel with its own write (dissertation, 10.2.1).
  */
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Entry, HardState, Snapshot } from "./Entry.ts"
 import type { Log } from "./Log.ts"
 import type { Envelope, Write } from "./Output.ts"
 
-/** So many writes may be under way; what comes then goes into the next, later. */
+/** The maximum number of writes in progress. Further changes are batched into a later write. */
 export const writesMax = 256
-/** So many messages may wait for a write; older ones are dropped, as a network may. */
+/** The maximum number of messages waiting for a write. Older ones are dropped, which Raft treats as network loss. */
 export const waitingMax = 4_096
 
 interface UnderWay {
   readonly number: number
-  /** Up to here the log will be on disk, as it is in memory now. */
+  /** The index up to which the disk will match the in-memory log after this write. */
   lastIndex: number
   readonly snapshotIndex: number
   readonly term: number
   readonly vote: PeerId | null
-  /** Null: not written. */
+  /** Null if this write has no hard state. */
   readonly commit: number | null
 }
 
@@ -31,16 +30,16 @@ export class Writes {
   private waiting: Array<Envelope> = []
   private hardChanged = false
   private snapshot: Snapshot | null = null
-  /** The log up to here is on disk or under way. */
+  /** The log up to here is on disk or being written. */
   private handed: number
-  /** The log is on disk up to here, as it is in memory. */
+  /** The index up to which the disk matches the in-memory log. */
   lastIndex: number
-  /** Of the newest snapshot on disk. */
+  /** The index of the latest snapshot on disk. */
   snapshotIndex: number
-  /** On disk, as is the vote in it. */
+  /** The term on disk. `vote` is the vote on disk. */
   term: number
   vote: PeerId | null
-  /** Up to here the next life of this node will know that entries are committed, at least. */
+  /** The commit index on disk. */
   commit: number
 
   constructor({ commit, term, vote }: HardState, log: Log) {
@@ -52,7 +51,7 @@ export class Writes {
     this.commit = commit
   }
 
-  /** Whether everything is on disk. `lastIndex`: the log's. */
+  /** Whether everything is on disk, given the log's last index. */
   isSettled(lastIndex: number): boolean {
     return this.underWay.length === 0 && !this.hasNews(lastIndex)
   }
@@ -61,32 +60,32 @@ export class Writes {
     this.hardChanged = true
   }
 
-  /** The log was cut off after `index`: what is written beyond does not count. */
+  /** Records that the log was truncated after `index`, so anything written beyond it no longer counts. */
   truncated(index: number): void {
     this.handed = Math.min(this.handed, index)
     this.lastIndex = Math.min(this.lastIndex, index)
     for (const write of this.underWay) write.lastIndex = Math.min(write.lastIndex, index)
   }
 
-  /** The state at an index stands in place of the entries up to there. */
+  /** Schedules a locally created snapshot for writing. */
   compacted(snapshot: Snapshot): void {
     this.snapshot = snapshot
   }
 
-  /** A leader's snapshot took everything's place. `commit`: of before. */
+  /** Schedules a leader's snapshot, which replaces the whole log. `commit` is the previous commit index. */
   restored(snapshot: Snapshot, commit: number): void {
     this.truncated(commit)
     this.handed = snapshot.index
     this.snapshot = snapshot
   }
 
-  /** To be sent when all that is known now is on disk. */
+  /** Holds a message until all current state is on disk. */
   defer(envelope: Envelope): void {
     if (this.waiting.length === waitingMax) this.waiting.shift()
     this.waiting.push(envelope)
   }
 
-  /** The next write, if there is something to write, or to wait for. */
+  /** The next write, or null if there are no changes or waiting messages, or too many writes are in progress. */
   take(hardState: HardState, log: Log): Write | null {
     const news = this.hasNews(log.lastIndex)
     if ((!news && this.waiting.length === 0) || this.underWay.length >= writesMax) return null
@@ -116,7 +115,7 @@ export class Writes {
     return write
   }
 
-  /** This write and all before it are on disk. */
+  /** Records that this write and all earlier ones are on disk. */
   done(number: number): void {
     while (this.underWay.length > 0 && this.underWay[0]!.number <= number) {
       const { commit, lastIndex, snapshotIndex, term, vote } = this.underWay.shift()!

@@ -1,4 +1,4 @@
-/** Distributions, tables and reports, as benches tell them. */
+/** Distributions, tables and progress output for benchmarks and reports. */
 import { Console, Effect } from "effect"
 import * as ExitCode from "./ExitCode.ts"
 
@@ -10,7 +10,7 @@ export interface Distribution {
   readonly max: number | null
 }
 
-/** Nearest-rank percentiles, rounded to so many digits after the point. */
+/** Nearest-rank percentiles, rounded to `digits` decimal places. */
 export const distribution = (values: ReadonlyArray<number>, digits = 1): Distribution => {
   const unit = 10 ** digits
   const sorted = [...values].sort((a, b) => a - b)
@@ -21,13 +21,13 @@ export const distribution = (values: ReadonlyArray<number>, digits = 1): Distrib
   return { samples: sorted.length, p50: at(0.5), p90: at(0.9), p99: at(0.99), max: at(1) }
 }
 
-/** The titles of a table of distributions. */
+/** The header row of a table of distributions. */
 export const titles = (what: string): ReadonlyArray<string> => [what, "p50", "p90", "p99", "max", "samples"]
 
 /** A dash where nothing was measured. */
 export const cell = (value: number | null): string => value === null ? "–" : `${value}`
 
-/** A distribution below `titles`. */
+/** A distribution as a row under `titles`. */
 export const row = (name: string, { max, p50, p90, p99, samples }: Distribution): ReadonlyArray<string> => [
   name,
   ...[p50, p90, p99, max].map(cell),
@@ -42,7 +42,7 @@ export const table = (rows: ReadonlyArray<ReadonlyArray<string>>): string => {
   return [line(rows[0]!), widths.map((width) => "─".repeat(width)).join("  "), ...rows.slice(1).map(line)].join("\n")
 }
 
-/** One line on standard error that is written over as the work goes on; plain lines where that is no terminal. */
+/** Shows progress on stderr: one updating line on a terminal, and plain lines otherwise. */
 export const progress = (done: number, total: number, note: string): void => {
   const width = 30
   const filled = Math.round(width * done / Math.max(1, total))
@@ -51,7 +51,7 @@ export const progress = (done: number, total: number, note: string): void => {
   else if (done === total || done % 10 === 0) process.stderr.write(`${bar}\n`)
 }
 
-/** Tells a report, for people or as JSON, and fails where it is not as it should be. */
+/** Prints a report as text or JSON, and fails unless it is sound. */
 export const tell = <Report>(
   { json }: { readonly json: boolean },
   describe: (report: Report) => string,

@@ -1,6 +1,4 @@
-/**
- * A cluster of real node processes with one bot each, on loopback addresses of its own, or elsewhere.
- */
+/** A cluster of real node processes with one bot each. By default it runs on loopback addresses of its own. */
 import { FileSystem } from "@effect/platform"
 import { Effect, ExecutionStrategy, Exit, Random, Scope } from "effect"
 import type { Status } from "../../protocol/Status.ts"
@@ -11,20 +9,20 @@ export interface BenchCluster {
   readonly discoveryPort: number
   readonly ground: NodeProcess.Ground
   readonly nodes: () => ReadonlyArray<NodeProcess.NodeProcess>
-  /** All nodes' statuses, in their order; null for those that do not answer. */
+  /** The status of each node, or null for a node that does not answer. */
   readonly look: Effect.Effect<ReadonlyArray<Status | null>>
-  /** Waits until everybody sees everybody, follows the highest node, and all bots play. */
+  /** Waits until all nodes are linked and follow the highest node, and all bots are playing. */
   readonly settle: Effect.Effect<ReadonlyArray<Status>, NodeProcess.BenchError>
-  /** Ends a node, if it is still there, and starts a fresh one in its place. */
+  /** Stops a node if it is still running, and starts a fresh one in its place. */
   readonly replace: (node: NodeProcess.NodeProcess) => Effect.Effect<void, NodeProcess.BenchError>
 }
 
-/** Two at a time: the start of a node is heavy, and the machine small. */
+/** Starting a node takes a lot of CPU, so only two start at a time. */
 const startsAtOnce = 2
 const settleTimeoutMs = 60_000
 const settleEveryMs = 150
 
-/** On this machine's loopback, at addresses that no other bench has. */
+/** Loopback addresses in a random subnet, so that concurrent benchmarks are unlikely to collide. */
 export const loopback: Effect.Effect<NodeProcess.Ground> = Effect.map(Random.nextIntBetween(1, 250), (subnet) => ({
   address: (index) => `127.${subnet}.0.${index + 1}`,
   runner: () => [],
@@ -32,22 +30,24 @@ export const loopback: Effect.Effect<NodeProcess.Ground> = Effect.map(Random.nex
 }))
 
 export interface ClusterOptions {
-  /** What its nodes are for. Default: they play Gather, with a bot each. */
+  /** The command that the nodes run. By default they play Gather, with one bot each. */
   readonly command?: ReadonlyArray<string>
-  /** Whether all is at rest. Default: the highest hosts, and all bots play. */
+  /** An extra condition for a settled cluster. By default, all bots must be playing. */
   readonly isSettled?: (all: ReadonlyArray<Status>) => boolean
-  /** Whether any node may host when all is at rest. Default: no, the highest. */
+  /** Whether a settled cluster may have any host. By default the highest node must host. */
   readonly anyHost?: boolean
-  /** A node younger than this still has to do with its start, and rehearses a change of host, in milliseconds. Default: 5,000. */
+  /**
+   * The minimum uptime of a settled node, which lets its start-up and failover rehearsal finish. The default is 5,000.
+   */
   readonly startedMs?: number
   readonly ground?: NodeProcess.Ground
-  /** More environment for all of them. */
+  /** Extra environment variables for every node. */
   readonly env?: Readonly<Record<string, string>>
-  /** More arguments for the node with this index, and for whoever takes its place. */
+  /** Extra arguments for the node with this index, and for its replacements. */
   readonly more?: (index: number, directory: string) => ReadonlyArray<string>
 }
 
-/** `count` nodes, there as long as the scope is open. */
+/** Starts `count` nodes, which run until the scope closes. */
 export const make = Effect.fnUntraced(function*(count: number, options: ClusterOptions = {}) {
   const files = yield* FileSystem.FileSystem
   const directory = yield* Effect.orDie(files.makeTempDirectoryScoped({ prefix: "hostless-bench-" }))
@@ -102,7 +102,7 @@ export const make = Effect.fnUntraced(function*(count: number, options: ClusterO
   } satisfies BenchCluster as BenchCluster
 })
 
-/** All statuses, if the cluster is at rest: one host, the highest unless any will do, followed by all, none just started. */
+/** The statuses if the cluster has settled, or null: all nodes follow the expected host, and none has just started. */
 const settledAs = ({ anyHost = false, isSettled = everyBotPlays, startedMs = 5_000 }: ClusterOptions) =>
 (
   all: ReadonlyArray<Status | null>

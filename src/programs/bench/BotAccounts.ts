@@ -1,5 +1,5 @@
 /**
- * Reads bots' logs, and compares what they sent and were acknowledged with what a room's state says was applied.
+ * Reads bot logs, and compares the inputs that were sent and acknowledged with those that a room's state has applied.
  */
 import { readFileSync } from "node:fs"
 import { chainInput } from "../../core/InputLedger.ts"
@@ -9,13 +9,13 @@ type Player = Status["players"][number]
 
 export interface Account {
   readonly seat: number
-  /** The last acknowledged number. */
+  /** The number of the last acknowledged input. */
   readonly acknowledged: number
   /** How many acknowledgements the bot found wrong. */
   readonly disputed: number
-  /** How many acknowledged inputs were undone when a split healed; in earlier seats, too. */
+  /** How many acknowledged inputs were undone when a partition healed, including those of earlier seats. */
   readonly undone: number
-  /** The running hash after each number, 0 first. */
+  /** The running hash after each input, starting with input 0. */
   readonly chain: ReadonlyArray<number>
 }
 
@@ -29,9 +29,9 @@ interface Line {
 }
 
 /**
- * The account of a bot's present seat, or null when it never had one. A bot that is seated anew (its node had played
- * alone before it met the others, and that room gave way) begins a new account. One that keeps its seat, but in another
- * lineage, goes on from what that one has of it. A torn last line is passed over.
+ * The account of a bot's current seat, or null if it never had one. A new seat starts a new account, which happens when
+ * the bot's node played alone and its room was then replaced. A bot that keeps its seat in another lineage continues
+ * from that lineage's record. A torn last line is ignored.
  */
 export const read = (file: string): Account | null => {
   let undone = 0
@@ -66,11 +66,11 @@ export interface Verdict {
   readonly checked: number
   /** Acknowledged, but not in the surviving state. */
   readonly lost: number
-  /** Applied other than sent: twice, out of order, or changed. */
+  /** Applied differently from how they were sent: twice, out of order or altered. */
   readonly doubled: number
 }
 
-/** One bot's account against the state of its seat. */
+/** Compares one bot's account with the state of its seat. */
 export const compare = (account: Account, player: Player): Verdict => ({
   checked: account.acknowledged,
   lost: Math.max(0, account.acknowledged - player.lastInput),
@@ -78,8 +78,8 @@ export const compare = (account: Account, player: Player): Verdict => ({
 })
 
 /**
- * The account to compare a state with that was looked at between two readings of the log: what was acknowledged before it,
- * and what was sent by then. Null where the bot was seated anew, or lost something, meanwhile.
+ * The account for a state that was read between two reads of the log: the inputs acknowledged before it and those sent
+ * after it. Null if the bot got a new seat or lost inputs in between.
  */
 export const around = (before: Account | null, after: Account | null): Account | null =>
   before === null || after === null || before.seat !== after.seat || before.undone !== after.undone

@@ -1,4 +1,4 @@
-/** `hostless bench cluster`: what rooms cost on runners and gateways, and what becomes of them when runners go. */
+/** `hostless bench cluster`: the cost of rooms on runners and gateways, and what happens to them when runners fail. */
 import { Command, Options } from "@effect/cli"
 import { Effect, Option, Struct } from "effect"
 import { Gather } from "../../games/Gather.ts"
@@ -13,33 +13,39 @@ import * as Others from "./hosted/Others.ts"
 import { BenchError, type NodeProcess } from "./NodeProcess.ts"
 
 const options = {
-  runners: OptionChecks.count("runners", 1, 16, 3, "how many runners"),
-  gateways: OptionChecks.count("gateways", 1, 16, 2, "how many gateways"),
-  rooms: OptionChecks.count("rooms", 1, 900, 100, "rooms of Gather, at 60 Hz"),
-  players: OptionChecks.count("players", 1, 8, 8, "players in each room, who turn twice a second"),
+  runners: OptionChecks.count("runners", 1, 16, 3, "number of runners"),
+  gateways: OptionChecks.count("gateways", 1, 16, 2, "number of gateways"),
+  rooms: OptionChecks.count("rooms", 1, 900, 100, "number of Gather rooms, at 60 Hz"),
+  players: OptionChecks.count("players", 1, 8, 8, "players per room; each turns twice a second"),
   seconds: OptionChecks.count(
     "seconds",
     1,
     600,
     10,
-    "for how long it warms up, and for how long costs are measured then"
+    "length of the warm-up, and of the cost measurement after it"
   ),
-  kill: OptionChecks.count("kill", 0, 1_000, 0, "how often a runner goes after that, each in its turn"),
+  kill: OptionChecks.count(
+    "kill",
+    0,
+    1_000,
+    0,
+    "number of runner failures after the measurement, on each runner in turn"
+  ),
   mode: Options.choice("mode", Struct.keys(Rounds.signals)).pipe(
     Options.withDescription(
-      "how: kill (by default), silent (stopped), drain (asked to end), both (two are killed at once; takes a database)"
+      "how a runner fails: kill, silent (suspended), drain (shut down), both (two killed at once; needs --storage) (default: kill)"
     ),
     Options.withDefault("kill" as const)
   ),
   storage: OptionChecks.optional(
     Options.text("storage"),
     "URL",
-    "a PostgreSQL database, as postgres://…; by default the runners' own Raft"
+    "a PostgreSQL database, as postgres://… (default: the runners' own Raft log)"
   ),
   beside: OptionChecks.optional(
     Options.choice("beside", ["colyseus"]),
     "NAME",
-    "the same load and kills on colyseus; takes a clone and redis-server"
+    "also runs the same load and kills on colyseus; needs a clone and redis-server"
   ),
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
 }
@@ -47,7 +53,7 @@ type Given = Command.Command.ParseConfig<typeof options>
 
 const measure = Effect.fnUntraced(
   function*({ gateways, kill, mode, players, rooms, runners, seconds, storage }: Given) {
-    Figures.progress(0, kill + 1, "starting, and warming up")
+    Figures.progress(0, kill + 1, "starting and warming up")
     const machines = yield* Machines.make({ runners, gateways, storage: Option.getOrNull(storage) })
     const crowd = yield* Crowd.make(machines.gateways.map(({ page }) => page), rooms, players)
     const received = Rounds.metric(machines.gateways, "hostless_gateway_received_bytes_total")
@@ -97,7 +103,7 @@ const run = Effect.fnUntraced(function*(given: Given) {
   if (given.kill > 0 && (given.runners < (hasDatabase && !isBoth ? 2 : 3) || (isBoth && !hasDatabase))) {
     return yield* new BenchError({
       detail:
-        "Nobody would be left to go on: Raft needs two of three runners, a database one. See --runners and --storage."
+        "Too few runners would survive: Raft needs two of three, and a database needs one. See --runners and --storage."
     })
   }
   if (Option.isSome(given.beside)) yield* Others.find("colyseus")
@@ -109,22 +115,22 @@ export type Report = Effect.Effect.Success<ReturnType<typeof run>>
 const describe = ({ colyseus, cpuCores, plannedMoves: moves, ...report }: Report): string =>
   [
     `${report.rooms} rooms of ${report.players} on ${report.runners} runners over ${report.storage}, and ${report.gateways} gateways`,
-    `cores: runners ${cpuCores.runners}, gateways ${cpuCores.gateways}; ${report.bytesPerRoomAndGatewayPerSecond} bytes a second for each room and gateway`,
+    `cores: runners ${cpuCores.runners}, gateways ${cpuCores.gateways}; ${report.bytesPerRoomAndGatewayPerSecond} bytes per second per room and gateway`,
     ...(report.kills === 0 ? [] : [
       Figures.table([
         Figures.titles(`${report.kills} times ${report.mode}`),
-        Figures.row("its rooms: from tick to tick, ms", report.interregnumMs),
+        Figures.row("rooms of that runner: failover time, ms", report.interregnumMs),
         Figures.row("other rooms: longest pause, ms", report.othersLongestPauseMs),
-        Figures.row("all rooms before it: longest pause, ms", report.calmLongestPauseMs),
-        Figures.row("ticks that were lost", report.ticksLost)
+        Figures.row("all rooms before the failure: longest pause, ms", report.calmLongestPauseMs),
+        Figures.row("ticks lost", report.ticksLost)
       ]),
       `${moves.withoutMissedTick} of ${moves.count} planned moves missed no tick, and none more than ${moves.missedTicksMax}`
     ]),
-    `${report.acknowledged} inputs acknowledged: ${report.undone} taken back, ${report.disputed} lost or doubled; ${report.disconnected} players disconnected`,
+    `${report.acknowledged} inputs acknowledged: ${report.undone} undone, ${report.disputed} lost or duplicated; ${report.disconnected} players disconnected`,
     ...(colyseus === null
       ? []
       : [
-        `Colyseus: ${colyseus.cpuCores} cores; killed servers had ${colyseus.roomsOfKilled} rooms, and ${colyseus.roomsGone} are gone`
+        `Colyseus: ${colyseus.cpuCores} cores; the killed servers had ${colyseus.roomsOfKilled} rooms, and ${colyseus.roomsGone} were lost`
       ])
   ].join("\n")
 

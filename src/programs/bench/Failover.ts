@@ -1,6 +1,6 @@
 /**
- * `hostless bench failover`: how long play stands still when the host goes, and whether anything is lost by it. Real
- * processes, one per node, with bots; the host is killed, stopped or asked to end in each round, and started again.
+ * `hostless bench failover`: how long the game pauses when the host fails, and whether anything is lost. Each node is a
+ * real process with a bot. In each round the host is killed, suspended or shut down, and then brought back.
  */
 import { Command, Options } from "@effect/cli"
 import { Console, Duration, Effect, Option, Random } from "effect"
@@ -18,17 +18,17 @@ import * as Transport from "./Transport.ts"
 
 const signals = { kill: "SIGKILL", silent: "SIGSTOP", handover: "SIGTERM" } as const
 
-/** Longer than a change of host takes. */
+/** Longer than a failover takes. */
 const quietMs = 500
-/** Who is back sooner was a false alarm: the others bear with the next silence for longer. */
+/** A host that returns sooner counts as a false alarm, and the other nodes then lengthen their timeout. */
 const outageMs = 1_000
 
-/** What is asked of any run. */
+/** The options that every run takes. */
 export const rounds = {
   nodes: OptionChecks.nodes(2),
-  kills: OptionChecks.count("kills", 1, 100_000, 100, "how many hosts go"),
+  kills: OptionChecks.count("kills", 1, 100_000, 100, "number of host failures"),
   mode: Options.choice("mode", ["kill", "silent", "handover"]).pipe(
-    Options.withDescription("how the host goes: SIGKILL, SIGSTOP (then SIGCONT), or SIGTERM"),
+    Options.withDescription("how the host fails: SIGKILL, SIGSTOP (then SIGCONT) or SIGTERM (default: kill)"),
     Options.withDefault("kill" as const)
   ),
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
@@ -39,17 +39,17 @@ const options = {
   ...rounds,
   shape: Options.choice("shape", ["mesh", "cluster"]).pipe(
     Options.withDescription(
-      "mesh: every player is a node; cluster: servers, and players who are none; by default mesh"
+      "mesh: every player is a node; cluster: servers with thin clients (default: mesh)"
     ),
     Options.withDefault("mesh" as const)
   ),
   game: Options.choice("game", ["gather", "pong"]).pipe(
-    Options.withDescription("what is played: gather in a mesh, pong on a cluster, and by default what the shape plays"),
+    Options.withDescription("the game; a mesh always plays gather, and a cluster pong"),
     Options.optional
   ),
   loss: OptionChecks.integer("loss", 0, 50).pipe(
     Options.withPseudoName("PERCENT"),
-    Options.withDescription("on a cluster: so many packets in a hundred get lost (Linux, as root); by default none"),
+    Options.withDescription("packet loss on a cluster; needs Linux and root (default: 0)"),
     Options.withDefault(0)
   ),
   transport: Transport.option,
@@ -73,16 +73,16 @@ export const command = Command.make("failover", options, (given) => {
     )
     : inMesh(given, linked("tcp"))
   return Effect.scoped(measured).pipe(Effect.catchTag("BenchError", ExitCode.complain))
-}).pipe(Command.withDescription("Measures how long play stands still when the host goes, and what is lost by it."))
+}).pipe(Command.withDescription("Measures how long the game pauses when the host fails, and whether anything is lost."))
 
-/** Where every player is a node: measured and told. */
+/** Measures and reports failover in a mesh, where every player is a node. */
 export const inMesh = (given: InMesh, linked: Transport.Linked) =>
   Effect.flatMap(run(given, linked), Figures.tell(given, describe, isSound))
 
-/** The same where packets get lost. */
+/** Runs the cluster benchmark with packet loss. */
 const withLoss = Effect.fnUntraced(function*({ json, kills, loss, nodes }: Given) {
   const missing = yield* LanNetwork.missing
-  if (missing !== null) return yield* new NodeProcess.BenchError({ detail: `${missing} Or leave --loss out.` })
+  if (missing !== null) return yield* new NodeProcess.BenchError({ detail: `${missing} Or omit --loss.` })
   const args = ["bench", "failover", "--shape", "cluster", "--nodes", `${nodes}`, "--kills", `${kills}`]
   const { code, output } = yield* LossyLoopback.run(loss / 100, json ? [...args, "--json"] : args)
   yield* Console.log(output.trimEnd())
@@ -90,17 +90,17 @@ const withLoss = Effect.fnUntraced(function*({ json, kills, loss, nodes }: Given
   if (code !== 0) yield* ExitCode.failed
 })
 
-/** What does not go together, or null. */
+/** An error message if the options conflict, or null. */
 const problemOf = ({ game, journal, loss, mode, shape, transport }: Given): string | null => {
   if (mode === "silent" && process.platform === "win32") {
-    return "Windows cannot stop a process for a while: leave --mode silent out."
+    return "Windows cannot suspend a process. Omit --mode silent."
   }
-  if (loss > 0 && Option.isSome(transport)) return "Losses are measured over UDP: leave --transport out."
-  if (journal && shape === "cluster") return "Journals are measured in a mesh: leave --journal out."
+  if (loss > 0 && Option.isSome(transport)) return "Packet loss is only measured over UDP. Omit --transport."
+  if (journal && shape === "cluster") return "Journals are only measured in a mesh. Omit --journal."
   const played = shape === "cluster" ? "pong" : "gather"
-  if (Option.isSome(game) && game.value !== played) return `A ${shape} plays ${played} here: leave --game out.`
-  if (shape === "mesh" && loss > 0) return "Losses in a mesh are measured by \"bench lan\": leave --loss out."
-  return shape === "cluster" && mode !== "kill" ? "On a cluster leaders are killed: leave --mode out." : null
+  if (Option.isSome(game) && game.value !== played) return `This benchmark plays ${played} on a ${shape}. Omit --game.`
+  if (shape === "mesh" && loss > 0) return "Use \"bench lan\" to measure packet loss in a mesh, or omit --loss."
+  return shape === "cluster" && mode !== "kill" ? "On a cluster the leader is always killed. Omit --mode." : null
 }
 
 const run = Effect.fnUntraced(function*({ journal, kills, mode, nodes }: InMesh, { env, name }: Transport.Linked) {
@@ -108,7 +108,7 @@ const run = Effect.fnUntraced(function*({ journal, kills, mode, nodes }: InMesh,
   const more = (_: number, directory: string) => journal === true ? ["--data-dir", `${directory}/data-${starts++}`] : []
   const cluster = yield* BenchCluster.make(nodes, { env, more })
   const tally = Audit.tally()
-  const interregna: Array<number> = []
+  const failoverTimes: Array<number> = []
   const reignsByCause: Record<string, number> = {}
   const regressions: Array<string> = []
   let badExits = 0
@@ -122,7 +122,7 @@ const run = Effect.fnUntraced(function*({ journal, kills, mode, nodes }: InMesh,
     victim.child.kill(signals[mode])
 
     const survivors = slots.filter((slot) => slot !== victim)
-    // Nobody is asked anything while the change of host is under way: answering would hold it up.
+    // Do not query the nodes during the failover: answering would delay it.
     yield* Effect.sleep(Duration.millis(quietMs))
     const after = yield* NodeProcess.until(
       Effect.map(NodeProcess.statuses(survivors), (all) => Lineage.takenOver(all, hostStatus.epoch ?? 0)),
@@ -131,7 +131,7 @@ const run = Effect.fnUntraced(function*({ journal, kills, mode, nodes }: InMesh,
     )
     for (const [i, status] of after.entries()) {
       const reign = status.reigns.find((one) => one.epoch === status.epoch)!
-      if (reign.host !== status.peerId && reign.interregnumMs !== null) interregna.push(reign.interregnumMs)
+      if (reign.host !== status.peerId && reign.interregnumMs !== null) failoverTimes.push(reign.interregnumMs)
       reignsByCause[reign.cause] = (reignsByCause[reign.cause] ?? 0) + 1
       regressions.push(...Lineage.regressions(now[slots.indexOf(survivors[i]!)]!, status))
     }
@@ -140,12 +140,12 @@ const run = Effect.fnUntraced(function*({ journal, kills, mode, nodes }: InMesh,
       yield* Effect.sleep(Duration.millis(outageMs))
       victim.child.kill("SIGCONT")
     } else {
-      yield* NodeProcess.ended(victim, "the old host to end")
+      yield* NodeProcess.ended(victim, "the old host to exit")
       if (mode === "handover" && victim.child.exitCode !== 0) badExits++
       Audit.gone(tally, hostStatus.name, victim.botLog, after[0]!)
       yield* cluster.replace(victim)
     }
-    Figures.progress(round + 1, kills, `interregnum p50 ${Figures.distribution(interregna).p50} ms`)
+    Figures.progress(round + 1, kills, `failover time p50 ${Figures.distribution(failoverTimes).p50} ms`)
   }
 
   const end = yield* cluster.settle
@@ -162,8 +162,8 @@ const run = Effect.fnUntraced(function*({ journal, kills, mode, nodes }: InMesh,
     transport: name,
     nodes,
     kills,
-    interregnumMs: Figures.distribution(interregna),
-    ticksMissed: interregna.filter((ms) => ms >= 2 * periodMs).length,
+    interregnumMs: Figures.distribution(failoverTimes),
+    ticksMissed: failoverTimes.filter((ms) => ms >= 2 * periodMs).length,
     preemptionMs: Figures.distribution(preemptions),
     reignsByCause,
     inputs: { checked, lost, doubled },
@@ -174,23 +174,23 @@ const run = Effect.fnUntraced(function*({ journal, kills, mode, nodes }: InMesh,
 
 type Report = Effect.Effect.Success<ReturnType<typeof run>>
 
-/** Whether nothing was lost, whatever the figures are. */
+/** Whether nothing was lost, regardless of the timings. */
 const isSound = ({ badExits, broken }: Report): boolean => broken.length + badExits === 0
 
 const describe = (report: Report): string =>
   [
-    `${report.nodes} nodes, ${report.kills} hosts gone by ${report.mode}, linked by ${report.transport}`,
+    `${report.nodes} nodes, ${report.kills} host failures (${report.mode}), linked by ${report.transport}`,
     "",
     Figures.table([
-      Figures.titles("interregnum (ms)"),
+      Figures.titles("failover time (ms)"),
       Figures.row(report.mode, report.interregnumMs),
       ...(report.preemptionMs.samples > 0 ? [Figures.row("preemption", report.preemptionMs)] : [])
     ]),
     "",
-    `inputs: ${report.inputs.checked} acknowledged ones checked, ${report.inputs.lost} lost, ${report.inputs.doubled} doubled`,
-    `promises not kept: ${report.broken.length}`,
+    `inputs: ${report.inputs.checked} acknowledged and checked, ${report.inputs.lost} lost, ${report.inputs.doubled} duplicated`,
+    `guarantees violated: ${report.broken.length}`,
     ...report.broken.map((what) => `  ${what}`),
     ...(report.mode === "handover"
-      ? [`interregna of two ticks or more: ${report.ticksMissed}; exit codes other than 0: ${report.badExits}`]
+      ? [`failovers of two ticks or more: ${report.ticksMissed}; non-zero exit codes: ${report.badExits}`]
       : [])
   ].join("\n")

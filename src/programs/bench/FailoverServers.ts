@@ -1,6 +1,6 @@
 /**
- * `hostless bench failover --shape cluster`: how long players who are no nodes have no view when the leader of their servers
- * is killed, apart for those whom it served itself.
+ * `hostless bench failover --shape cluster`: how long thin clients go without a view when the leading server is killed.
+ * Clients of the killed server are reported separately.
  */
 import { Duration, Effect, Random } from "effect"
 import type { PongView } from "../../games/pong/Schemas.ts"
@@ -12,14 +12,14 @@ import * as NodeProcess from "./NodeProcess.ts"
 import * as ThinPlayer from "./ThinPlayer.ts"
 import type * as Transport from "./Transport.ts"
 
-/** Two players each. */
+/** Each room has two players. */
 const roomsPerServer = 2
-/** Longer than anybody is without a view. */
+/** Longer than any client goes without a view. */
 const lookMs = 2_500
 
 const scoresOf = (view: RoomView): PongView["scores"] => (view.game as PongView).scores
 
-/** Points that were there and are gone, within one match. */
+/** The points that disappeared between two views of the same match. */
 const lostPoints = (before: RoomView, after: RoomView): number => {
   if (before.match?.round !== after.match?.round) return 0
   const now = scoresOf(after)
@@ -50,7 +50,7 @@ export const run = Effect.fnUntraced(function*(servers: number, kills: number, {
         ? true
         : null
     ),
-    "all matches to be played",
+    "all matches to start",
     { timeoutMs: 60_000 }
   )
 
@@ -75,7 +75,7 @@ export const run = Effect.fnUntraced(function*(servers: number, kills: number, {
     Figures.progress(
       round + 1,
       kills,
-      `without a view p50: ${Figures.distribution(others).p50 ?? "–"} ms, of the dead server ${
+      `without a view p50: ${Figures.distribution(others).p50 ?? "–"} ms, on the killed server ${
         Figures.distribution(served).p50 ?? "–"
       } ms`
     )
@@ -99,21 +99,21 @@ export const run = Effect.fnUntraced(function*(servers: number, kills: number, {
 
 export type Report = Effect.Effect.Success<ReturnType<typeof run>>
 
-/** Whether nothing was lost, whatever the figures are. */
+/** Whether nothing was lost, regardless of the timings. */
 export const isSound = ({ inputsDisputed, pointsLost, regressions, setbacks }: Report): boolean =>
   inputsDisputed + pointsLost + regressions + setbacks === 0
 
 export const describe = (report: Report): string => {
   const { others, served } = report.withoutViewMs
   return [
-    `${report.servers} servers, ${report.players} players who are no nodes, ${report.kills} leaders killed, linked by ${report.transport}`,
+    `${report.servers} servers, ${report.players} thin clients, ${report.kills} leaders killed, linked by ${report.transport}`,
     "",
     Figures.table([
       Figures.titles("without a view (ms)"),
       Figures.row("players of other servers", others),
-      Figures.row("players of the dead server", served)
+      Figures.row("players of the killed server", served)
     ]),
     "",
-    `views whose clock went back: ${report.setbacks}; points lost: ${report.pointsLost}; inputs missing or doubled: ${report.inputsDisputed}`
+    `views whose clock went backwards: ${report.setbacks}; points lost: ${report.pointsLost}; inputs missing or duplicated: ${report.inputsDisputed}`
   ].join("\n")
 }

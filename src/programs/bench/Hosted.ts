@@ -1,6 +1,6 @@
 /**
- * `hostless bench hosted`: what a server costs that hosts rooms for browsers: a real server process, and real WebSocket screens in
- * this one.
+ * `hostless bench hosted`: the cost of a server that hosts rooms for browsers. The server is a real process, and the
+ * WebSocket clients run in this one.
  */
 import { Command, Options } from "@effect/cli"
 import { Effect, Option } from "effect"
@@ -18,25 +18,25 @@ import { BenchError } from "./NodeProcess.ts"
 
 const options = {
   game: Options.choice("game", ["gather", "pong"] as const).pipe(
-    Options.withDescription("what is played; by default gather"),
+    Options.withDescription("the game (default: gather)"),
     Options.withDefault("gather" as const)
   ),
-  rooms: OptionChecks.count("rooms", 1, 1_000, 28, "how many rooms are played in"),
+  rooms: OptionChecks.count("rooms", 1, 1_000, 28, "number of rooms"),
   players: OptionChecks.optional(
     OptionChecks.integer("players", 1, 16),
     "N",
-    "how many play in each; by default 8, and 4 of pong"
+    "players per room (default: 8, or 4 for pong)"
   ),
-  hz: OptionChecks.count("hz", 1, 240, 60, "ticks a second"),
-  inputsPerSecond: OptionChecks.count("inputs-per-second", 1, 60, 2, "how often a player runs in another direction"),
-  seconds: OptionChecks.count("seconds", 1, 3_600, 15, "how long is measured"),
+  hz: OptionChecks.count("hz", 1, 240, 60, "ticks per second"),
+  inputsPerSecond: OptionChecks.count("inputs-per-second", 1, 60, 2, "direction changes per player and second"),
+  seconds: OptionChecks.count("seconds", 1, 3_600, 15, "length of the measurement"),
   beside: OptionChecks.optional(
     Options.text("beside"),
     "LIST",
-    `other servers that get the same load in turns, in a clone: ${Others.names.join(",")}`
+    `other servers to run under the same load; needs a clone: ${Others.names.join(",")}`
   ),
-  rounds: OptionChecks.count("rounds", 1, 100, 1, "how often each server has its turn"),
-  chart: OptionChecks.optional(Options.text("chart"), "FILE", "draws the report as SVG"),
+  rounds: OptionChecks.count("rounds", 1, 100, 1, "number of runs per server"),
+  chart: OptionChecks.optional(Options.text("chart"), "FILE", "writes the report as an SVG chart"),
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
 }
 type Given = Command.Command.ParseConfig<typeof options>
@@ -46,28 +46,28 @@ export const command = Command.make("hosted", options, (given) =>
     Effect.tap(Figures.tell(given, describe, () => true)),
     Effect.flatMap((report) => Option.isNone(given.chart) ? Effect.void : draw(given.chart.value, report)),
     Effect.catchTag("BenchError", ExitCode.complain)
-  )).pipe(Command.withDescription("Measures what a server costs that hosts many rooms for browsers."))
+  )).pipe(Command.withDescription("Measures the cost of a server that hosts many rooms for browsers."))
 
 const checked = Effect.fnUntraced(function*({ beside, game, hz, inputsPerSecond, rooms, seconds, ...given }: Given) {
   const { seatsMax, seatsMin } = pongRules
   const players = Option.getOrElse(given.players, () => game === "pong" ? seatsMax : 8)
   if (game === "pong" && (players < seatsMin || players > seatsMax)) {
-    return yield* new BenchError({ detail: `Pong is played by ${seatsMin} to ${seatsMax}, not by ${players}.` })
+    return yield* new BenchError({ detail: `Pong needs ${seatsMin} to ${seatsMax} players, not ${players}.` })
   }
   const asked = Option.getOrUndefined(beside)?.split(",") ?? []
   const others = Others.names.filter((name) => asked.includes(name))
   if (others.length < asked.length) {
-    return yield* new BenchError({ detail: `--beside takes ${Others.names.join(", ")} or both, with a comma between.` })
+    return yield* new BenchError({ detail: `--beside takes ${Others.names.join(", ")} or both, separated by a comma.` })
   }
   yield* Effect.forEach(others, Others.find)
   return { load: { game, rooms, players, hz, inputsPerSecond, seconds } satisfies Load, others }
 })
 
-/** The round in which the server took the median of processor time. */
+/** The round with the median CPU time. */
 const typical = (rounds: ReadonlyArray<Measured>): Measured =>
   rounds.toSorted((a, b) => (a.cpuCores ?? 0) - (b.cpuCores ?? 0))[rounds.length >> 1]!
 
-/** hostless over the other one, round by round. */
+/** The ratio of hostless to the other server in each round. */
 const ratios = (
   ours: ReadonlyArray<Measured>,
   theirs: ReadonlyArray<Measured>,
@@ -103,7 +103,7 @@ const run = Effect.fnUntraced(function*(given: Given) {
 type Report = Effect.Effect.Success<ReturnType<typeof run>>
 
 const titleOf = ({ game, hz, inputsPerSecond, players, rooms }: Report): string =>
-  `${rooms} rooms of ${game} at ${hz} Hz with ${players} players each, ${inputsPerSecond} inputs a second from each player`
+  `${rooms} rooms of ${game} at ${hz} Hz with ${players} players each, ${inputsPerSecond} inputs per second per player`
 
 const draw = (file: string, report: Report) =>
   Effect.try({
@@ -122,16 +122,16 @@ const describe = (report: Report): string => {
     titleOf(report),
     Figures.table([
       ["", "hostless", ...beside.map(({ name }) => name)],
-      row("processor (cores)", ({ cpuCores }) => Figures.cell(cpuCores)),
+      row("CPU (cores)", ({ cpuCores }) => Figures.cell(cpuCores)),
       row("memory (MB)", ({ rssMb }) => rssMb),
-      row("to each player, bytes a second", (server) => server.bytesPerClientPerSecond),
-      row("to each player, messages a second", (server) => server.messagesPerClientPerSecond),
-      row("ticks late, p50 / p99 (ms)", ({ lateMs }) => pair(lateMs)),
-      row("a process that only waits (ms)", ({ waitingLateMs }) => pair(waitingLateMs)),
+      row("bytes per second per player", (server) => server.bytesPerClientPerSecond),
+      row("messages per second per player", (server) => server.messagesPerClientPerSecond),
+      row("tick lateness, p50 / p99 (ms)", ({ lateMs }) => pair(lateMs)),
+      row("lateness of an idle process (ms)", ({ waitingLateMs }) => pair(waitingLateMs)),
       row("input to view, p50 / p99 (ms)", ({ latencyMs }) => pair(latencyMs))
     ]),
     ...beside.map(({ bytesRatios, cpuRatios, name }) =>
-      `hostless over ${name}, round by round: processor ${cpuRatios.join(", ")}; bytes ${bytesRatios.join(", ")}`
+      `ratio of hostless to ${name} in each round: CPU ${cpuRatios.join(", ")}; bytes ${bytesRatios.join(", ")}`
     )
   ].join("\n\n")
 }

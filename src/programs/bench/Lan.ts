@@ -1,7 +1,7 @@
 /**
- * `hostless bench lan`: a LAN of network namespaces on this machine, a real node in each, and what goes wrong on LANs:
- * hosts that die, fall silent or lose their cable, splits, packets that get lost, loose cables, stalls, VPNs, new addresses, machines
- * that have far too much to do.
+ * `hostless bench lan`: builds a LAN of network namespaces with a real node in each, and injects faults: hosts that
+ * crash, hang or are unplugged, partitions, packet loss, flapping links, stalls, VPNs, address changes and CPU
+ * starvation.
  */
 import { Command, Options } from "@effect/cli"
 import { Effect } from "effect"
@@ -22,7 +22,7 @@ import * as Starved from "./lan/Starved.ts"
 import * as Watch from "./lan/Watch.ts"
 import { BenchError } from "./NodeProcess.ts"
 
-/** Every scenario, in the order in which they are played. */
+/** Every scenario, in the order in which they run. */
 const scenarios = [
   "kill",
   "silent",
@@ -42,7 +42,7 @@ const scenarios = [
 ] as const
 type Scenario = (typeof scenarios)[number]
 
-/** Shares of packets that get lost. */
+/** Packet loss rates. */
 const losses = [0.01, 0.05, 0.2] as const
 const stallsLoss = 0.05
 
@@ -50,23 +50,23 @@ const options = {
   nodes: OptionChecks.nodes(3),
   scenario: Options.choice("scenario", ["all", ...scenarios]).pipe(
     Options.repeated,
-    Options.withDescription("what goes wrong, by default all, one after the other; may be repeated")
+    Options.withDescription("the fault to inject; repeatable (default: all)")
   ),
   rounds: OptionChecks.count(
     "rounds",
     1,
     100_000,
     10,
-    "how often a host goes, the network is cut or changes, a cable comes loose, large packets vanish"
+    "repetitions of each host failure, partition, network change, link flap and MTU black hole"
   ),
   minutes: OptionChecks.count(
     "minutes",
     1,
     7 * 24 * 60,
     1,
-    "how long loss, stalls, blocked datagrams and starved nodes are watched for false takeovers"
+    "how long to watch for false takeovers under loss, stalls, blocked datagrams and CPU starvation"
   ),
-  quorum: Options.boolean("quorum").pipe(Options.withDescription("plays with --quorum")),
+  quorum: Options.boolean("quorum").pipe(Options.withDescription("runs the nodes with --quorum")),
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
 }
 
@@ -80,7 +80,7 @@ export const command = Command.make(
       ),
       Effect.catchTag("BenchError", ExitCode.complain)
     )
-).pipe(Command.withDescription("Breaks a LAN of network namespaces in many ways (Linux, as root) and measures."))
+).pipe(Command.withDescription("Measures recovery from faults on a LAN of network namespaces. Needs Linux and root."))
 
 type Given = Command.Command.ParseConfig<typeof options>
 

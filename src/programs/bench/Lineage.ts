@@ -1,10 +1,10 @@
 /**
- * What nodes' statuses say of a change of host: whether all have gone through it, and whether anything went back.
+ * Reads a host change from node statuses: whether every node has completed it, and whether anything was rolled back.
  */
 import { gatherRules } from "../../games/gather/Field.ts"
 import type { Status } from "../../protocol/Status.ts"
 
-/** All statuses, once every survivor plays under a newer reign. */
+/** The statuses once every survivor is playing in a newer epoch, or null. */
 export const takenOver = (all: ReadonlyArray<Status | null>, epoch: number): ReadonlyArray<Status> | null => {
   const known = all.filter((status) => status !== null)
   return known.length === all.length && known.every((status) => (status.epoch ?? 0) > epoch && hasGoneOn(status))
@@ -12,15 +12,15 @@ export const takenOver = (all: ReadonlyArray<Status | null>, epoch: number): Rea
     : null
 }
 
-/** Whether the node hosts, or has lived through the change to the reign that it follows. */
+/** Whether the node is the host, or has completed the change to the host that it follows. */
 const hasGoneOn = (status: Status): boolean => {
   const reign = status.reigns.find((one) => one.epoch === status.epoch)
   return reign !== undefined && (reign.host === status.peerId ? status.role === "host" : reign.interregnumMs !== null)
 }
 
 /**
- * Whether play goes on at a node under the reign that it follows, asked of each status as it comes. A node that has known
- * no other reign has lived through no change: there, the clock tells, from the second status on.
+ * Returns a test, to be called with successive statuses, of whether a node is playing under its current host. A node
+ * that has only known one host has seen no change, so its clock must advance between two statuses.
  */
 export const goingOn = (): (status: Status) => boolean => {
   const clocks = new Map<string, number>()
@@ -33,7 +33,7 @@ export const goingOn = (): (status: Status) => boolean => {
   }
 }
 
-/** Clocks or scores that went back; a score may fall only when a new round begins. */
+/** Describes the clocks and scores that went backwards. A score may only drop when a new round starts. */
 export const regressions = (before: Status, after: Status): ReadonlyArray<string> => {
   const found: Array<string> = []
   const told = (what: string, was: number, is: number) => found.push(`${after.name}: ${what} from ${was} to ${is}`)
@@ -52,10 +52,10 @@ export const regressions = (before: Status, after: Status): ReadonlyArray<string
   return found
 }
 
-/** Faster than that no player scores. */
+/** No player can score faster than this. */
 const ticksPerPoint = 10
 
-/** Whether a player has won a round since; of one who has left nothing is known but that it takes some time. */
+/** Whether a player may have won a round in between. For one who has left, the only evidence is the elapsed time. */
 const mayHaveWon = (player: Status["players"][number], before: Status, after: Status): boolean => {
   const now = after.players.find((one) => one.room === player.room && one.seat === player.seat)
   const missing = gatherRules.pointsToWin - player.score
@@ -65,7 +65,7 @@ const mayHaveWon = (player: Status["players"][number], before: Status, after: St
     : now.gamesWon > player.gamesWon
 }
 
-/** All seats, each with its score and the rounds that it has won. */
+/** Every seat with its score and rounds won. */
 const standings = ({ clock, players }: Status): string =>
   `at ${clock} ${
     players.map((one) => `${one.name} (${one.seat}) ${one.score}/${one.gamesWon}${one.away ? " away" : ""}`).join(", ")

@@ -1,6 +1,4 @@
-/**
- * Real node processes for benches: started, watched through their status, killed by signals.
- */
+/** Real node processes for benchmarks: starts them, polls their status and signals them. */
 import { Duration, Effect, Schedule, Schema, type Scope } from "effect"
 import { type ChildProcess, spawn } from "node:child_process"
 import { Status } from "../../protocol/Status.ts"
@@ -13,34 +11,34 @@ export interface NodeProcess {
   readonly index: number
   readonly child: ChildProcess
   readonly botLog: string
-  /** The page's address, and the same without path and key. */
+  /** The page's URL. `url` is its origin. */
   readonly page: string
   readonly url: string
   readonly exited: () => boolean
   readonly read: Read
 }
 
-/** The text of a page of a node's, or null when there is no answer within `timeoutMs`. */
+/** Fetches a URL of a node as text, or returns null after `timeoutMs`. */
 export type Read = (url: string, timeoutMs: number) => Effect.Effect<string | null>
 
-/** From the network that this process is in. */
+/** Fetches from this process's own network namespace. */
 const readHere: Read = (url, timeoutMs) =>
   Effect.tryPromise((signal) => fetch(url, { signal }).then((response) => response.text())).pipe(
     Effect.timeout(Duration.millis(timeoutMs)),
     Effect.orElseSucceed(() => null)
   )
 
-/** Where nodes run, by their indices. */
+/** Where the nodes run, by index. */
 export interface Ground {
   readonly address: (index: number) => string
-  /** A command that runs the node in its own place, as the process that it was itself; or nothing. */
+  /** A command prefix that execs the node in its namespace, keeping the process id. Empty to run it directly. */
   readonly runner: (index: number) => ReadonlyArray<string>
-  /** How the node's page is read from outside that place; undefined: like any. */
+  /** How to fetch the node's pages from outside its namespace, or undefined for a plain fetch. */
   readonly read: (index: number) => Read | undefined
 }
 
 export interface StartOptions {
-  /** What the node is for. Default: it plays Gather, with one bot, whose log is `botLog`. */
+  /** The node's command. By default it plays Gather with one bot, which logs to `botLog`. */
   readonly command?: ReadonlyArray<string> | undefined
   readonly index: number
   readonly ground: Ground
@@ -49,7 +47,7 @@ export interface StartOptions {
   readonly discoveryPort: number | null
   readonly botLog: string
   readonly more: ReadonlyArray<string>
-  /** More environment than this process's own. */
+  /** Environment variables to add to this process's. */
   readonly env?: Readonly<Record<string, string>> | undefined
 }
 
@@ -73,7 +71,7 @@ const commandOf = ({ botLog, cluster, command, discoveryPort, ground, index, mor
   ]
 }
 
-/** Starts a node and waits for its page's address; ends it with the scope, if it is still there. */
+/** Starts a node and waits for it to print its URL. Kills it when the scope closes. */
 export const start = Effect.fnUntraced(
   function*(options: StartOptions): Effect.fn.Return<NodeProcess, BenchError, Scope.Scope> {
     const { botLog, env, ground, index } = options
@@ -84,7 +82,7 @@ export const start = Effect.fnUntraced(
       }),
       (child) =>
         Effect.sync(() => {
-          // Windows stops no process for a while, and knows no such signal.
+          // Windows cannot suspend processes and has no SIGCONT.
           if (process.platform !== "win32") child.kill("SIGCONT")
           child.kill("SIGKILL")
         })
@@ -97,11 +95,11 @@ export const start = Effect.fnUntraced(
         const line = /^(http\S+)\s/.exec(text)
         if (line !== null) resume(Effect.succeed(line[1]!))
       })
-      child.once("exit", (code) => fail(`A node ended at its start, with code ${code}.`))
+      child.once("exit", (code) => fail(`A node exited during start-up with code ${code}.`))
       child.once("error", (error) => fail(`A node could not be started: ${error.message}`))
     }).pipe(Effect.timeoutFail({
       duration: startTimeout,
-      onTimeout: () => new BenchError({ detail: "A node did not come up in 20 s." })
+      onTimeout: () => new BenchError({ detail: "A node did not start within 20 s." })
     }))
     const exited = () => child.exitCode !== null || child.signalCode !== null
     return { index, child, botLog, page, url: new URL(page).origin, exited, read: ground.read(index) ?? readHere }
@@ -117,11 +115,11 @@ export const status = (node: NodeProcess, timeoutMs = 1_000): Effect.Effect<Stat
     (text) => text === null ? Effect.succeed(null) : Effect.orElseSucceed(decode(text), () => null)
   )
 
-/** The statuses of many, in their order. */
+/** The status of each node, in order. */
 export const statuses = (nodes: ReadonlyArray<NodeProcess>): Effect.Effect<ReadonlyArray<Status | null>> =>
   Effect.forEach(nodes, (node) => status(node), { concurrency: "unbounded" })
 
-/** Waits until what is asked for is there, looking every `everyMs`. */
+/** Polls `look` every `everyMs` until it returns a value. */
 export const until = <A>(
   look: Effect.Effect<A | null>,
   what: string,
@@ -132,11 +130,11 @@ export const until = <A>(
     Effect.retry(Schedule.spaced(Duration.millis(options.everyMs ?? 100))),
     Effect.timeoutFail({
       duration: Duration.millis(options.timeoutMs ?? 30_000),
-      onTimeout: () => new BenchError({ detail: `Waited in vain for ${what}.` })
+      onTimeout: () => new BenchError({ detail: `Timed out waiting for ${what}.` })
     }),
     Effect.mapError((error) => error instanceof BenchError ? error : new BenchError({ detail: what }))
   )
 
-/** Waits until the node has ended. */
+/** Waits for the node to exit. */
 export const ended = (node: NodeProcess, what: string): Effect.Effect<void, BenchError> =>
   until(Effect.sync(() => node.exited() ? true : null), what, { everyMs: 10 })

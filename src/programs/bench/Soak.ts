@@ -1,6 +1,6 @@
 /**
- * `hostless bench soak`: whether nodes that live long use more and more. The host goes every minute, killed and asked to
- * end in turns, and a new node comes in its place; the others are asked what memory and handles they use.
+ * `hostless bench soak`: checks long-running nodes for leaks. Every minute the host is killed or shut down,
+ * alternately, and replaced. The memory and handles of the remaining nodes are sampled.
  */
 import { Command, Options } from "@effect/cli"
 import { Console, Duration, Effect } from "effect"
@@ -13,17 +13,17 @@ import * as BenchCluster from "./BenchCluster.ts"
 import * as NodeProcess from "./NodeProcess.ts"
 import * as Trend from "./Trend.ts"
 
-/** How many of the nodes come and go: one hosts, the other takes over. */
+/** The nodes that get replaced: the host and its successor. */
 const comingAndGoing = 2
 const sampleEveryMs = 10_000
 const settleMs = 10_000
-/** Logs of recent events fill up, and the compiler is done, before anything is compared. */
+/** Samples are ignored until the event buffers have filled and the JIT compiler has finished. */
 const warmUpShare = 0.15
 const warmUpMsMax = 3 * 60_000
 
 const mebi = 1024 * 1024
 
-/** What may grow by how much over the whole time: noise, not a leak. */
+/** The measured values, each with the total growth that still counts as noise. */
 const measures: ReadonlyArray<Trend.Measure> = [
   { name: "heap after collection", metric: "hostless_heap_bytes", unit: "MiB", per: mebi, growthMax: 2 },
   { name: "buffers", metric: "hostless_external_bytes", unit: "MiB", per: mebi, growthMax: 2 },
@@ -35,10 +35,10 @@ const measures: ReadonlyArray<Trend.Measure> = [
 
 const options = {
   nodes: OptionChecks.nodes(3),
-  minutes: OptionChecks.count("minutes", 1, 7 * 24 * 60, 30, "for how long"),
+  minutes: OptionChecks.count("minutes", 1, 7 * 24 * 60, 30, "length of the run"),
   hostSeconds: OptionChecks.integer("host-seconds", 5, 3_600).pipe(
     Options.withPseudoName("N"),
-    Options.withDescription("how long a host lives; by default 60 s"),
+    Options.withDescription("seconds between host changes (default: 60)"),
     Options.withDefault(60)
   ),
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
@@ -53,11 +53,10 @@ export const command = Command.make(
       Effect.flatMap((report) => report.flat && report.regressions === 0 ? Effect.void : ExitCode.failed),
       Effect.catchTag("BenchError", ExitCode.complain)
     )
-).pipe(Command.withDescription("Watches memory and handles of nodes that live long, while hosts come and go."))
+).pipe(Command.withDescription("Checks long-running nodes for memory and handle leaks while the host keeps changing."))
 
 /**
- * A directory for a node that stays, with an id that is lower than any that is made by chance, so that these nodes host only
- * while there is nobody else.
+ * A data directory for a long-running node. Its id is lower than any random one, so it hosts only if no other node can.
  */
 const lowDirectory = (index: number, directory: string): string => {
   const own = `${directory}/node-${index}`
@@ -68,7 +67,7 @@ const lowDirectory = (index: number, directory: string): string => {
 }
 
 const run = Effect.fnUntraced(function*(count: number, minutes: number, hostSeconds: number) {
-  // Nodes collect their heaps before they tell its size; they inherit this.
+  // The nodes inherit this, and collect garbage before they report their heap size.
   process.env.NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ""} --expose-gc`.trim()
   const staying = count - comingAndGoing
   const cluster = yield* BenchCluster.make(count, {
@@ -84,41 +83,43 @@ const run = Effect.fnUntraced(function*(count: number, minutes: number, hostSeco
   const passedMs = () => performance.now() - began
   const totalMs = minutes * 60_000
   const trends = cluster.nodes().slice(0, staying).map((node) => ({ node, series: Trend.series(measures) }))
-  const interregna: Array<number> = []
+  const failoverTimes: Array<number> = []
   let changes = 0
 
   const changeHost = Effect.gen(function*() {
     const before = yield* cluster.settle
     const host = cluster.nodes()[before.findIndex((status) => status.role === "host")]!
-    // A node that stays hosts only when those above it are not there; then it is left in peace.
+    // A long-running node hosts only while the higher ones are absent, and is never stopped.
     if (host.index < staying) return
     host.child.kill(changes % 2 === 0 ? "SIGKILL" : "SIGTERM")
     changes++
-    yield* NodeProcess.ended(host, "the host to end")
+    yield* NodeProcess.ended(host, "the host to exit")
     yield* cluster.replace(host)
     const after = yield* cluster.settle
     for (const status of after) {
       const reign = status.reigns.find(({ epoch }) => epoch > before[0]!.epoch!)
-      if (reign?.interregnumMs != null) interregna.push(reign.interregnumMs)
+      if (reign?.interregnumMs != null) failoverTimes.push(reign.interregnumMs)
     }
   })
   const sample = Effect.gen(function*() {
     for (const { node, series } of trends) {
-      if (node.exited()) return yield* new NodeProcess.BenchError({ detail: `Node ${node.index + 1} ended by itself.` })
+      if (node.exited()) {
+        return yield* new NodeProcess.BenchError({ detail: `Node ${node.index + 1} exited unexpectedly.` })
+      }
       const metrics = yield* metricsOf(node)
       if (metrics !== null) series.add(passedMs() / 60_000, metrics)
     }
     const newest = trends[0]!.series.newest("hostless_heap_bytes")
-    // In steps of the sampling, so that each is shown where progress is told in plain lines, too.
+    // Rounded to the sampling interval, so that every step is also printed when stderr is not a terminal.
     const seconds = Math.round(passedMs() / sampleEveryMs) * sampleEveryMs / 1000
     Figures.progress(
       seconds,
       minutes * 60,
-      `s; ${changes} hosts gone, heap of the first node ${(newest / mebi).toFixed(1)} MiB`
+      `s; ${changes} host changes, heap of the first node ${(newest / mebi).toFixed(1)} MiB`
     )
   })
   const untilMs = (ms: number) => Effect.suspend(() => Effect.sleep(Duration.millis(Math.max(0, ms - passedMs()))))
-  /** The last one in time for the cluster to be whole again at the end. */
+  /** The last change leaves the cluster time to settle before the end. */
   const hosts = Effect.gen(function*() {
     for (let at = hostSeconds * 1000; at <= totalMs - settleMs; at += hostSeconds * 1000) {
       yield* untilMs(at)
@@ -143,7 +144,7 @@ const run = Effect.fnUntraced(function*(count: number, minutes: number, hostSeco
     minutes,
     hostSeconds,
     hostsGone: changes,
-    interregnumMs: Figures.distribution(interregna),
+    interregnumMs: Figures.distribution(failoverTimes),
     regressions: end.reduce((sum, { counters }) => sum + counters.regressions, 0),
     inputsDisputed: end.reduce((sum, { counters }) => sum + counters.inputsDisputed, 0),
     fromMinutes,
@@ -168,17 +169,17 @@ const metricsOf = (node: NodeProcess.NodeProcess): Effect.Effect<ReadonlyMap<str
 
 const describe = (report: Report): string =>
   [
-    `${report.nodes} nodes, ${report.minutes} minutes, ${report.hostsGone} hosts gone (killed and asked to end in turns)`,
+    `${report.nodes} nodes, ${report.minutes} minutes, ${report.hostsGone} host changes (alternately killed and shut down)`,
     "",
     Figures.table([
       [
-        `what, from minute ${report.fromMinutes.toFixed(1)} on`,
+        `measure, from minute ${report.fromMinutes.toFixed(1)} on`,
         "node",
         "first",
         "last",
         "most",
         "per minute",
-        "in all",
+        "total",
         "verdict"
       ],
       ...report.verdicts.map((verdict) => [
@@ -193,8 +194,8 @@ const describe = (report: Report): string =>
       ])
     ]),
     "",
-    `interregnum (ms): p50 ${report.interregnumMs.p50 ?? "–"}, p99 ${report.interregnumMs.p99 ?? "–"}, `
+    `failover time (ms): p50 ${report.interregnumMs.p50 ?? "–"}, p99 ${report.interregnumMs.p99 ?? "–"}, `
     + `max ${report.interregnumMs.max ?? "–"} of ${report.interregnumMs.samples}`,
-    `clock or score went back: ${report.regressions}; inputs disputed: ${report.inputsDisputed}`,
-    report.flat ? "Memory and handles are flat." : "Something grows: see above."
+    `clock or score went backwards: ${report.regressions}; inputs disputed: ${report.inputsDisputed}`,
+    report.flat ? "Memory and handles are flat." : "Memory or handles are growing: see the table."
   ].join("\n")

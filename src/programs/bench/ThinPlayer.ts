@@ -1,4 +1,4 @@
-/** A player of a bench who is no node: a bot at a thin client in this process, and when its views came. */
+/** A bot on a thin client in this process. It records when its views arrive. */
 import { Effect, Layer, type Scope, Stream } from "effect"
 import { games } from "../../games/index.ts"
 import * as BotsPlaying from "../../layers/clients/BotsPlaying.ts"
@@ -12,13 +12,13 @@ export interface ThinPlayer {
   readonly name: string
   readonly newest: () => RoomView | null
   readonly viewedAtMs: () => number
-  /** The node that serves it, as the newest view says, or null. */
+  /** The node that serves it according to the newest view, or null. */
   readonly node: () => PeerId | null
-  /** From now on the longest time without a view is kept. */
+  /** Starts measuring the longest gap between views. */
   readonly measure: () => void
-  /** That time, in milliseconds. */
+  /** The longest gap since `measure`, in milliseconds. */
   readonly longestGapMs: () => number
-  /** Views whose clock was older than one before. */
+  /** The number of views whose clock went backwards. */
   readonly setbacks: () => number
   readonly disputed: Effect.Effect<number>
 }
@@ -31,7 +31,7 @@ export interface Options {
   readonly discoveryPort: number
 }
 
-/** Plays as long as the scope is open. */
+/** Plays until the scope closes. */
 export const start = Effect.fnUntraced(function*(options: Options): Effect.fn.Return<ThinPlayer, never, Scope.Scope> {
   const { address, cluster, discoveryPort, name, room } = options
   const context = yield* Layer.build(

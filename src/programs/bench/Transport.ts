@@ -1,4 +1,4 @@
-/** What a bench's nodes are linked by: directly, or by a broker that runs already. */
+/** The transport of a benchmark's nodes: direct links, or a broker that is already running. */
 import { Options } from "@effect/cli"
 import type { Option } from "effect"
 import { parse } from "../../layers/broker/BrokerUrl.ts"
@@ -7,16 +7,16 @@ import * as OptionChecks from "../OptionChecks.ts"
 export const option: Options.Options<Option.Option<string>> = OptionChecks.understood(
   Options.text("transport").pipe(
     Options.withPseudoName("NAME|URL"),
-    Options.withDescription("what nodes are linked by: tcp, udp, or a broker's address")
+    Options.withDescription("the transport between nodes: tcp, udp or a broker URL")
   ),
   (text) => text === "tcp" || text === "udp" || parse(text) !== null ? text : null,
   () => "--transport takes tcp, udp, or a broker as amqp://USER:PASSWORD@HOST or nats://HOST."
 ).pipe(Options.optional)
 
 export interface Linked {
-  /** For people, without credentials. */
+  /** A display name without credentials. */
   readonly name: string
-  /** What nodes are told, by their environment: an address may hold a password. */
+  /** Passed to the nodes in the environment, because a broker URL may contain a password. */
   readonly env: Readonly<Record<string, string>>
 }
 

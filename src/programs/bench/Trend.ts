@@ -1,12 +1,12 @@
-/** Whether a figure that is looked at again and again grows. */
+/** Detects growth in a value that is sampled repeatedly. */
 
 export interface Measure {
   readonly name: string
-  /** The metric that it is read from, and how much of that is one unit. */
+  /** The metric to read. `per` is the number of the metric's units in one `unit`. */
   readonly metric: string
   readonly unit: string
   readonly per: number
-  /** More than this, in units over the whole time, is growth. */
+  /** The most growth over the whole run, in `unit`, that still counts as flat. */
   readonly growthMax: number
 }
 
@@ -18,9 +18,9 @@ export interface Verdict {
   readonly first: number
   readonly last: number
   readonly most: number
-  /** The slope of the straight line that fits best (least squares). */
+  /** The slope of the least-squares line. */
   readonly perMinute: number
-  /** What that makes over the time that was looked at. */
+  /** The growth that this slope gives over the sampled period. */
   readonly growth: number
   readonly flat: boolean
 }
@@ -32,7 +32,7 @@ interface Point {
 
 const mean = (values: ReadonlyArray<number>): number => values.reduce((sum, value) => sum + value, 0) / values.length
 
-/** Least squares. 0 where there are fewer than two points. */
+/** The least-squares slope, or 0 for fewer than two points. */
 const slope = (points: ReadonlyArray<Point>): number => {
   if (points.length < 2) return 0
   const x = mean(points.map((point) => point.minutes))
@@ -56,7 +56,7 @@ export const series = (measures: ReadonlyArray<Measure>) => {
         if (value !== undefined) points.get(metric)!.push({ minutes, value: value / per })
       }
     },
-    /** As the metric has it. 0 before the first. */
+    /** The latest sample in the metric's own unit, or 0 if there is none. */
     newest: (metric: string): number =>
       (points.get(metric)?.at(-1)?.value ?? 0) * (measures.find((measure) => measure.metric === metric)?.per ?? 1),
     /** All samples by metric, as `[minute, value]` in the metric's own unit. */
@@ -67,7 +67,7 @@ export const series = (measures: ReadonlyArray<Measure>) => {
           [Math.round(minutes * 100) / 100, Math.round(value * per)] as const
         )
       ])),
-    /** Of what was sampled from a minute on. */
+    /** Judges the samples taken from `fromMinutes` on. */
     verdicts: (fromMinutes: number): ReadonlyArray<Verdict> =>
       measures.flatMap(({ growthMax, metric, name, unit }) => {
         const counted = points.get(metric)!.filter((point) => point.minutes >= fromMinutes)

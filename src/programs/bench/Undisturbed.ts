@@ -1,7 +1,4 @@
-/**
- * `hostless bench undisturbed`: nobody touches the cluster, and nothing should happen: every change of host is a false
- * takeover.
- */
+/** `hostless bench undisturbed`: runs a cluster without faults, so that any host change is a false takeover. */
 import { Command, Options } from "@effect/cli"
 import { Duration, Effect } from "effect"
 import * as ExitCode from "../ExitCode.ts"
@@ -12,7 +9,7 @@ import { BenchError } from "./NodeProcess.ts"
 
 const options = {
   nodes: OptionChecks.nodes(2),
-  minutes: OptionChecks.count("minutes", 1, 7 * 24 * 60, 10, "for how long"),
+  minutes: OptionChecks.count("minutes", 1, 7 * 24 * 60, 10, "length of the run"),
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
 }
 
@@ -26,7 +23,7 @@ export const command = Command.make(
       Effect.flatMap(Figures.tell(given, describe, isSound)),
       Effect.catchTag("BenchError", ExitCode.complain)
     )
-).pipe(Command.withDescription("Counts the changes of host when nothing happens: there should be none."))
+).pipe(Command.withDescription("Counts host changes in a cluster without faults. There should be none."))
 
 const run = Effect.fnUntraced(function*(nodes: number, minutes: number) {
   const cluster = yield* BenchCluster.make(nodes)
@@ -35,7 +32,7 @@ const run = Effect.fnUntraced(function*(nodes: number, minutes: number) {
   for (let i = 0; i < looks; i++) {
     yield* Effect.sleep(Duration.millis(lookEveryMs))
     if (cluster.nodes().some((node) => node.exited())) {
-      return yield* new BenchError({ detail: "A node ended by itself." })
+      return yield* new BenchError({ detail: "A node exited unexpectedly." })
     }
     Figures.progress(i + 1, looks, "seconds")
   }

@@ -1,4 +1,4 @@
-/** The same load and the same kills on Colyseus, with its Redis presence and driver. */
+/** Runs the same load and kills against Colyseus, with its Redis presence and driver. */
 import { Effect, Exit, Random, Scope } from "effect"
 import { spawn } from "node:child_process"
 import { fileURLToPath } from "node:url"
@@ -9,7 +9,7 @@ import { BenchError } from "../NodeProcess.ts"
 import { seat } from "./Crowd.ts"
 import { cores } from "./Rounds.ts"
 
-/** A room that has sent nothing for so long after a kill is gone. */
+/** A room that has been silent for this long after a kill counts as lost. */
 const goneAfterMs = 3_000
 
 const redis = Effect.gen(function*() {
@@ -20,7 +20,7 @@ const redis = Effect.gen(function*() {
   )
   yield* Effect.async<void, BenchError>((resume) => {
     const fail = () =>
-      resume(new BenchError({ detail: "--beside colyseus takes Redis, which does not start: install redis-server." }))
+      resume(new BenchError({ detail: "--beside colyseus needs Redis, which did not start. Install redis-server." }))
     child.once("error", fail).once("exit", fail).stdout.on(
       "data",
       (said) => /Ready to accept/.test(said) && resume(Effect.void)
@@ -36,7 +36,7 @@ export const measure = Effect.fnUntraced(
     const { playersAt } = yield* Others.find("colyseus")
     const { pid, url } = yield* redis
     const start = Effect.flatMap(
-      AskedProcess.start<{ port: number; rooms: number }>("a server of Colyseus", [
+      AskedProcess.start<{ port: number; rooms: number }>("a Colyseus server", [
         fileURLToPath(Others.fileOf("/colyseusServer.mjs")),
         "gather",
         `${players}`,
@@ -48,8 +48,11 @@ export const measure = Effect.fnUntraced(
     const servers = yield* Effect.replicateEffect(start, runners)
     const open = Effect.fnUntraced(function*(port: number) {
       const room = { heardAtMs: 0, scope: yield* Scope.fork(yield* Effect.scope, { _tag: "Sequential" }) }
-      const [connect, ears] = [playersAt(port), { took: () => room.heardAtMs = performance.now(), applied: () => {} }]
-      yield* Scope.extend(Effect.replicateEffect(seat(() => connect(0, 0, ears)), players), room.scope)
+      const [connect, listener] = [playersAt(port), {
+        took: () => room.heardAtMs = performance.now(),
+        applied: () => {}
+      }]
+      yield* Scope.extend(Effect.replicateEffect(seat(() => connect(0, 0, listener)), players), room.scope)
       return room
     })
     const all = yield* Effect.replicateEffect(open(servers[0]!.port), rooms)

@@ -1,4 +1,7 @@
-/** Players of Gather at gateways, by WebSocket as pages are. Each checks what becomes of its inputs; one in each room times every tick. */
+/**
+ * Gather players connected to gateways by WebSocket, like browsers. Each checks its inputs, and one per room times
+ * every tick.
+ */
 import { Effect } from "effect"
 import { WebSocket } from "ws"
 import * as InputLedger from "../../../core/InputLedger.ts"
@@ -17,7 +20,7 @@ const turning = { game: "gather", inputsPerSecond: 2 } as const
 
 /** A room as its first player sees it. */
 export class Witness {
-  /** Since the last `forget`: the longest time between two ticks, and that time at each change of reign. */
+  /** Since the last `forget`: the longest gap between two ticks, and the gap at each host change. */
   longestMs = 0
   interregnaMs: Array<number> = []
   atMs = NaN
@@ -39,7 +42,10 @@ export class Witness {
   }
 }
 
-/** `undone`: acknowledged inputs that were taken back. `disputed`: times that one was lost or doubled. `ticksLost`: as each loss was told. */
+/**
+ * `undone` counts acknowledged inputs that were rolled back, `disputed` lost or duplicated ones, and `ticksLost` lists
+ * each reported loss.
+ */
 const noAccount = () => ({ acknowledged: 0, undone: 0, disputed: 0, disconnected: 0, ticksLost: [] as Array<number> })
 
 const connect = (
@@ -54,13 +60,13 @@ const connect = (
     const socket = new WebSocket(`ws://${page.host}/session`, {
       headers: { "hostless-key": page.hash.slice("#key=".length) }
     })
-    const say = (message: typeof ScreenMessage.Encoded): void => socket.send(encodeBody(message, "msgpack"))
+    const post = (message: typeof ScreenMessage.Encoded): void => socket.send(encodeBody(message, "msgpack"))
     let [ledger, epoch] = [InputLedger.make(inputsPerMessageMax), 0]
     const sendDue = (): void => {
       const inputs = InputLedger.due(ledger, performance.now())
       if (inputs === null) return
       ledger = InputLedger.sent(ledger, performance.now())
-      say({ _tag: "inputs", epoch, inputs })
+      post({ _tag: "inputs", epoch, inputs })
     }
     const acknowledge = (to: InputLedger.Acknowledged): void => {
       const more = to[0] - ledger.acknowledged[0]
@@ -78,7 +84,7 @@ const connect = (
         token: number.toString(16).padStart(32, "0"),
         profile: { name: `Ada ${number}`, color: "#3355aa" }
       }
-      say({
+      post({
         _tag: "join",
         version: protocolVersion,
         subscription: 1,
@@ -88,7 +94,7 @@ const connect = (
         ...(witness === null && { foresees: true })
       })
     }).on("message", (data: Buffer) => {
-      // Lists of rooms are long, and of no use here.
+      // Room lists are long and not needed here.
       const message = data.length > 2_048 ? null : readFromNode(data)
       if (message?._tag === "refused") reject(new Error(message.detail))
       if (message?._tag === "seated") resolve({ send, close: () => socket.terminate() })
@@ -102,11 +108,13 @@ const connect = (
     })
   })
 
-/** Seats a player, who turns twice a second until the scope closes. */
+/** Seats a player, who changes direction twice a second until the scope closes. */
 export const seat = (join: () => Promise<Player>) =>
   Effect.tryPromise(join).pipe(
     Effect.timeout("1 minute"),
-    Effect.mapError((error) => new BenchError({ detail: `A player gets no seat: ${String(error.cause ?? error)}` })),
+    Effect.mapError((error) =>
+      new BenchError({ detail: `A player could not get a seat: ${String(error.cause ?? error)}` })
+    ),
     Effect.flatMap((player) =>
       Effect.acquireRelease(Effect.sync(() => keepTurning(player, turning)), (end) =>
         Effect.sync(() => [end(), player.close()]))
@@ -115,7 +123,7 @@ export const seat = (join: () => Promise<Player>) =>
 
 export type Crowd = Effect.Effect.Success<ReturnType<typeof make>>
 
-/** A room's players are spread over all gateways, which is the dearest way. */
+/** Spreads each room's players over all gateways, which is the most expensive layout. */
 export const make = Effect.fnUntraced(function*(pages: ReadonlyArray<string>, rooms: number, players: number) {
   const [account, { hash }] = [noAccount(), viewCodec(Gather)]
   const witnesses = Array.from({ length: rooms }, (_, at) => new Witness(`room-${at}`))

@@ -1,4 +1,4 @@
-/** Runners and gateways as real processes, each at a loopback address of its own. */
+/** Runners and gateways as real processes, each on its own loopback address. */
 import { FileSystem } from "@effect/platform"
 import { Effect, Random, Scope } from "effect"
 import { loopback } from "../BenchCluster.ts"
@@ -7,9 +7,9 @@ import * as NodeProcess from "../NodeProcess.ts"
 export interface Options {
   readonly runners: number
   readonly gateways: number
-  /** A database's address; null: Raft, whose voters are the first three runners. */
+  /** A database URL, or null for Raft with the first three runners as voters. */
   readonly storage: string | null
-  /** More arguments for each runner. */
+  /** Extra arguments for each runner. */
   readonly more?: ReadonlyArray<string>
 }
 
@@ -17,7 +17,7 @@ const votersMax = 3
 
 export type Machines = Effect.Effect.Success<ReturnType<typeof make>>
 
-/** There as long as the scope is open, and ready. */
+/** Starts the processes and waits until they are ready. They run until the scope closes. */
 export const make = Effect.fnUntraced(
   function*({ gateways: gatewayCount, more = [], runners: count, storage }: Options) {
     const directory = yield* Effect.orDie(
@@ -41,9 +41,9 @@ export const make = Effect.fnUntraced(
     const runners = yield* Effect.forEach(Array(count + gatewayCount).keys(), start, { concurrency: 2 })
     const gateways = runners.splice(count)
 
-    /** Every runner has its share, and every shard its standby. */
+    /** The statuses once every runner has its shards and every shard has a standby, or null. */
     const look = Effect.gen(function*() {
-      // A status takes a runner's time, just while its rooms move.
+      // Poll /ready first: a full status costs a runner time just when its rooms are moving.
       for (const { url } of runners) {
         if (!(yield* Effect.promise(() => fetch(`${url}/ready`).then(({ ok }) => ok, () => false)))) return null
       }
@@ -59,9 +59,9 @@ export const make = Effect.fnUntraced(
       runners,
       gateways,
       settle,
-      /** Starts it anew, once it has ended. */
+      /** Waits for a runner to exit, then restarts it. */
       restart: Effect.fnUntraced(function*({ index }: NodeProcess.NodeProcess) {
-        yield* NodeProcess.ended(runners[index]!, "a runner's end")
+        yield* NodeProcess.ended(runners[index]!, "a runner to exit")
         runners[index] = yield* start(index)
       })
     }

@@ -1,4 +1,4 @@
-/** What is done to a cluster under load, and what its players see of it. */
+/** Injects faults into a cluster under load, and measures what its players see. */
 import { Effect } from "effect"
 import { processorSeconds, rounded } from "../hosted/Measuring.ts"
 import * as NodeProcess from "../NodeProcess.ts"
@@ -8,10 +8,10 @@ import type { Machines } from "./Machines.ts"
 export const signals = { kill: "SIGKILL", silent: "SIGSTOP", drain: "SIGTERM", both: "SIGKILL" } as const
 export type Mode = keyof typeof signals
 
-/** Pauses are looked at for at least so long, before a fault and after it. */
+/** The minimum time for which pauses are observed before and after a fault. */
 const windowMs = 500
 
-/** The share of a core that these processes take together in the next seconds. */
+/** The CPU cores that these processes use together over the next `seconds`. */
 export const cores = Effect.fnUntraced(function*(pids: ReadonlyArray<number>, seconds: number) {
   const spent = () => pids.reduce((sum, pid) => sum + (processorSeconds(pid) ?? NaN), 0)
   const [before, beganMs] = [spent(), performance.now()]
@@ -30,7 +30,7 @@ export const metric = (nodes: ReadonlyArray<NodeProcess.NodeProcess>, name: stri
       )
   )
 
-/** One runner goes, or with `both` two; then they come back. Times in milliseconds, one for each room. */
+/** Takes one runner down (two with `both`) and brings it back. Returns times in milliseconds, one per room. */
 export const round = Effect.fnUntraced(
   function*({ restart, runners, settle }: Machines, { forget, witnesses }: Crowd, mode: Mode, turn: number) {
     const statuses = yield* settle
@@ -46,7 +46,7 @@ export const round = Effect.fnUntraced(
     for (const { child } of victims) child.kill(signals[mode])
     yield* Effect.sleep(windowMs)
     const haveMoved = Effect.sync(() => theirs.every(({ interregnaMs }) => interregnaMs.length > 0) || null)
-    yield* NodeProcess.until(haveMoved, "the rooms of a runner to go on")
+    yield* NodeProcess.until(haveMoved, "the runner's rooms to resume")
     const own = theirs.map(({ interregnaMs }) => interregnaMs[0]!)
     const others = witnesses.filter((one) => !theirs.includes(one)).map(({ atMs, longestMs }) =>
       Math.max(longestMs, performance.now() - atMs)

@@ -1,16 +1,16 @@
-/** Servers side by side as bars, for a page of the docs. */
+/** A bar chart that compares servers, for the docs. */
 import type { Measured } from "./Measuring.ts"
 
 const panels = [
-  ["bytesPerClientPerSecond", "bytes a second to a player"],
-  ["messagesPerClientPerSecond", "messages a second to a player"],
-  ["cpuCores", "processor, cores"]
+  ["bytesPerClientPerSecond", "bytes per second per player"],
+  ["messagesPerClientPerSecond", "messages per second per player"],
+  ["cpuCores", "CPU, cores"]
 ] as const
 
 /** In pixels. */
 const [left, top, panelWidth, barWidth, rowHeight] = [90, 64, 230, 170, 28]
 
-/** SVG. The first server stands out. */
+/** Returns SVG, with the first server highlighted. */
 export const chart = (title: string, servers: ReadonlyArray<Measured & { readonly name: string }>): string => {
   const text = (x: number, y: number, words: string | number) => `<text x="${x}" y="${y}">${words}</text>`
   const bars = panels.flatMap(([figure, name], panel) => {

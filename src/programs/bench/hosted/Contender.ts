@@ -1,23 +1,23 @@
-/** A server that is measured, hostless or another one, and the load that each of them gets. */
+/** The interface of a server under test, and the load that every server gets. */
 import type { Effect } from "effect"
 import type { BenchError } from "../NodeProcess.ts"
 
 export interface Load {
   readonly game: "gather" | "pong"
   readonly rooms: number
-  /** In each room. */
+  /** Players per room. */
   readonly players: number
-  /** Ticks a second. */
+  /** Ticks per second. */
   readonly hz: number
   readonly inputsPerSecond: number
   readonly seconds: number
 }
 
-/** What a player's connection tells. */
-export interface Ears {
-  /** A message of so many bytes has come. */
+/** Callbacks for a player's connection. */
+export interface Listener {
+  /** A message of this size has arrived. */
   readonly took: (bytes: number) => void
-  /** It shows that the input with this number was applied. */
+  /** A message shows that the input with this number was applied. */
   readonly applied: (number: number) => void
 }
 
@@ -28,15 +28,15 @@ export interface Player {
 }
 
 export interface Health {
-  /** By how much the time between two ticks was off their period. */
+  /** How far the interval between ticks deviated from the tick period. */
   readonly lateMs: { readonly p50: number | null; readonly p99: number | null }
   readonly rssMb: number
 }
 
 export interface Contender {
   readonly pid: number
-  /** Settles when the player has a seat. Rooms and players count from 0. */
-  readonly connect: (room: number, player: number, ears: Ears) => Promise<Player>
-  /** Since it was asked last. */
+  /** Resolves when the player has a seat. Rooms and players are numbered from 0. */
+  readonly connect: (room: number, player: number, listener: Listener) => Promise<Player>
+  /** Covers the time since the previous call. */
   readonly health: Effect.Effect<Health, BenchError>
 }

@@ -1,4 +1,4 @@
-/** `hostless serve`, and screens without a picture that play there by WebSocket as pages do. */
+/** `hostless serve`, with headless WebSocket clients that behave like browsers. */
 import { Effect } from "effect"
 import { WebSocket } from "ws"
 import * as Match from "../../../core/Match.ts"
@@ -16,17 +16,17 @@ import * as BenchCluster from "../BenchCluster.ts"
 import type { Contender, Load } from "./Contender.ts"
 import * as Lateness from "./Lateness.ts"
 
-/** How often a page pings, in milliseconds: more often in a match, where everybody waits for who is not heard. */
+/** The page's ping interval in milliseconds. It is shorter in a match, where a silent player holds up the others. */
 const pingEveryMs = { gather: 1_000, pong: 200 }
 
-/** Once play has begun they read only what stands before a view's bits: thousands of them share this process. */
-const screensOf = (page: URL, codec: ViewCodec, { game, players }: Load): Contender["connect"] => {
+/** Once play has started, clients decode only the header of a view, because thousands of them share this process. */
+const clientsOf = (page: URL, codec: ViewCodec, { game, players }: Load): Contender["connect"] => {
   const reader = { codec, isView: guard(RoomView) }
   const headers = { "hostless-key": page.hash.slice("#key=".length) }
-  return (roomNumber, player, ears) =>
+  return (roomNumber, player, listener) =>
     new Promise((resolve, reject) => {
       const socket = new WebSocket(`ws://${page.host}/session`, { headers })
-      const say = (message: typeof ScreenMessage.Encoded): void => socket.send(encodeBody(message, "msgpack"))
+      const post = (message: typeof ScreenMessage.Encoded): void => socket.send(encodeBody(message, "msgpack"))
       let epoch = 0
       let seat: SeatId | null = null
       let views: Views.Views | null = Views.none
@@ -36,7 +36,7 @@ const screensOf = (page: URL, codec: ViewCodec, { game, players }: Load): Conten
         const match = after.shown?.view.match ?? null
         if (match === null || match.stage === "playing") return null
         const due = seat === null ? null : Match.due(match, seat, true)
-        if (due !== null) say({ _tag: "act", ...due })
+        if (due !== null) post({ _tag: "act", ...due })
         return after
       }
 
@@ -46,31 +46,31 @@ const screensOf = (page: URL, codec: ViewCodec, { game, players }: Load): Conten
           token: player.toString(16).padStart(32, "0"),
           profile: { name: `Ada ${player}`, color: "#3355aa" }
         }
-        say({ _tag: "open", room, options: game === "pong" ? { seats: players, points: 99, absence: "bot" } : {} })
-        say({ _tag: "join", version: protocolVersion, subscription: 1, room, seat, views: codec.hash, foresees: true })
-        const pings = setInterval(() => say({ _tag: "ping", at: performance.now() }), pingEveryMs[game])
+        post({ _tag: "open", room, options: game === "pong" ? { seats: players, points: 99, absence: "bot" } : {} })
+        post({ _tag: "join", version: protocolVersion, subscription: 1, room, seat, views: codec.hash, foresees: true })
+        const pings = setInterval(() => post({ _tag: "ping", at: performance.now() }), pingEveryMs[game])
         socket.on("close", () => clearInterval(pings))
       }).on("message", (data: Buffer) => {
-        ears.took(data.length)
-        // Lists of rooms are long, and of no use here.
+        listener.took(data.length)
+        // Room lists are long and not needed here.
         const message = views === null && data.length > 1_024 ? null : readFromNode(data)
         if (message?._tag === "refused") reject(new Error(message.detail))
         else if (message?._tag === "seated") {
           seat = message.seat
           resolve({
-            send: (number, input) => say({ _tag: "inputs", epoch, inputs: [[number, input]] }),
+            send: (number, input) => post({ _tag: "inputs", epoch, inputs: [[number, input]] }),
             close: () => socket.terminate()
           })
         } else if (message?._tag === "view") {
           epoch = message.epoch
           views &&= untilPlay(views, message)
-          if (message.ack !== "same" && message.ack !== null) ears.applied(message.ack.at[0])
+          if (message.ack !== "same" && message.ack !== null) listener.applied(message.ack.at[0])
         }
       })
     })
 }
 
-/** There as long as the scope is open. */
+/** The server runs until the scope closes. */
 export const start = Effect.fnUntraced(function*(load: Load) {
   const cluster = yield* BenchCluster.make(1, {
     command: ["serve", "--game", load.game, "--hz", `${load.hz}`],
@@ -82,7 +82,7 @@ export const start = Effect.fnUntraced(function*(load: Load) {
   let last = yield* Lateness.look(server)
   return {
     pid: server.child.pid!,
-    connect: screensOf(new URL(server.page), viewCodec(games[load.game]!), load),
+    connect: clientsOf(new URL(server.page), viewCodec(games[load.game]!), load),
     health: Effect.map(Lateness.look(server), (now) => {
       const lateMs = { p50: Lateness.percentile(0.5, last, now), p99: Lateness.percentile(0.99, last, now) }
       last = now

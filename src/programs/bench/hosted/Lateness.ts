@@ -1,10 +1,10 @@
-/** How late things are: a node's ticks by its metrics, and a process that does nothing but wait for its turn. */
+/** Measures timer lateness: of a node's ticks, from its metrics, and of an idle process as a baseline. */
 import { Effect, Schedule } from "effect"
 import * as NodeProcess from "../NodeProcess.ts"
 import * as AskedProcess from "./AskedProcess.ts"
 
 export interface Look {
-  /** Up to how many seconds, and how many ticks were no later than that. */
+  /** Cumulative histogram buckets: an upper bound, and the number of ticks no later than that. */
   readonly ticks: ReadonlyArray<readonly [seconds: number, count: number]>
   readonly residentMB: number
 }
@@ -25,7 +25,7 @@ export const look = (node: NodeProcess.NodeProcess): Effect.Effect<Look, NodePro
     }))
   )
 
-/** A percentile of how late ticks were between two looks, in milliseconds: within its step of the histogram, a straight line. */
+/** A percentile of tick lateness between two readings, in milliseconds, interpolated linearly within its bucket. */
 export const percentile = (share: number, before: Look, after: Look): number => {
   const counts = after.ticks.map(([bound, count], i) => [bound, count - (before.ticks[i]?.[1] ?? 0)] as const)
   const wanted = share * (counts.at(-1)?.[1] ?? 0)
@@ -36,7 +36,7 @@ export const percentile = (share: number, before: Look, after: Look): number => 
   return Math.round(10_000 * (low + (high - low) * (wanted - below) / Math.max(1, upTo - below))) / 10
 }
 
-/** Wakes as often as a game ticks, and tells by how much the times between were off, as a host's metrics do. */
+/** A script that wakes at the tick rate and reports how far the intervals deviated, like a host's metrics. */
 const waiting = `
   const [everyMs, all] = [1000 / 60, []]
   let due = performance.now()
@@ -52,8 +52,11 @@ const waiting = `
   process.stdin.on("data", () => console.log(JSON.stringify(all.splice(0)))).on("end", () => process.exit())
 `
 
-/** What a process that does nothing else was late by since it was last asked: what the machine allows. There as long as the scope is open. */
+/**
+ * The lateness of an idle process since the last call, which is the best this machine can do. It runs until the scope
+ * closes.
+ */
 export const waiter = Effect.map(
-  AskedProcess.start<ReadonlyArray<number>>("the process that waits", ["-e", waiting]),
+  AskedProcess.start<ReadonlyArray<number>>("the idle process", ["-e", waiting]),
   ({ ask }) => ask
 )

@@ -1,4 +1,4 @@
-/** One server under the load: players come, turn, and count what they are sent. */
+/** Puts one server under load: players join, change direction and count what they receive. */
 import { Effect } from "effect"
 import { readFileSync } from "node:fs"
 import * as Figures from "../../Figures.ts"
@@ -6,12 +6,12 @@ import { BenchError } from "../NodeProcess.ts"
 import type { Contender, Load, Player } from "./Contender.ts"
 import * as Lateness from "./Lateness.ts"
 
-/** After so long matches have begun, and hot code is compiled, in milliseconds. */
+/** Enough time for the matches to start and the hot code to be compiled. */
 const warmUpMs = 25_000
-/** So many seats are asked for at a time. */
+/** The number of players that join concurrently. */
 const seatsAtOnce = 32
 
-/** Linux counts processor time in hundredths of a second; null where there is no such count. */
+/** A process's CPU time from /proc, which counts hundredths of a second. Null without /proc. */
 export const processorSeconds = (pid: number): number | null => {
   try {
     const [user, system] = readFileSync(`/proc/${pid}/stat`, "latin1").split(") ")[1]!.split(" ").slice(11, 13)
@@ -21,19 +21,19 @@ export const processorSeconds = (pid: number): number | null => {
   }
 }
 
-/** What a WebSocket says before so many bytes. */
+/** The size of the WebSocket frame header for a payload. */
 const headerBytes = (bytes: number): number => bytes < 126 ? 2 : bytes < 65_536 ? 4 : 10
 
-/** Each another direction than the one before. */
+/** Each input differs in direction from the previous one. */
 const turns = {
   gather: [{ dx: 1, dy: 0 }, { dx: 0, dy: 1 }, { dx: -1, dy: 0 }, { dx: 0, dy: -1 }],
   pong: [{ move: 1 }, { move: -1 }]
 }
 
-/** What all players were sent. `latencyMs`: from an input to the view that tells its player that it was applied. */
+/** What all players received. `latencyMs` is the time from sending an input to the view that acknowledges it. */
 const nothingSent = () => ({ bytes: 0, messages: 0, latencyMs: [] as Array<number> })
 
-/** So often a second in the mean, at moments by chance, as people do. Returns what ends it. */
+/** Sends inputs at random intervals, `inputsPerSecond` on average. Returns a function that stops it. */
 export const keepTurning = (
   player: Player,
   { game, inputsPerSecond }: Pick<Load, "game" | "inputsPerSecond">,
@@ -70,7 +70,9 @@ export const measure = Effect.fnUntraced(function*({ connect, health, pid }: Con
     const player = yield* Effect.tryPromise(() => connect(Math.floor(number / load.players), number, { took, applied }))
       .pipe(
         Effect.timeout("1 minute"),
-        Effect.mapError((error) => new BenchError({ detail: `A player gets no seat: ${String(error.cause ?? error)}` }))
+        Effect.mapError((error) =>
+          new BenchError({ detail: `A player could not get a seat: ${String(error.cause ?? error)}` })
+        )
       )
     yield* Effect.addFinalizer(() => Effect.sync(player.close))
     return { player, sentAtMs }
@@ -81,7 +83,7 @@ export const measure = Effect.fnUntraced(function*({ connect, health, pid }: Con
   yield* Effect.addFinalizer(() => Effect.sync(() => ends.forEach((end) => end())))
   yield* Effect.sleep(warmUpMs)
 
-  // The first answer takes long, and would be measured.
+  // The first answer is slow, and would distort the measurement.
   yield* Effect.all([health, Effect.sleep(200), health, waited])
   sent = nothingSent()
   const [beganMs, spentBefore] = [performance.now(), processorSeconds(pid)]

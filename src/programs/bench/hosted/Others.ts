@@ -1,4 +1,4 @@
-/** Servers to compare with. They and their packages are in a clone's `bench/hosted`, and no part of the program. */
+/** The servers to compare with. They and their dependencies are in a clone's `bench/hosted`, not in the package. */
 import { Effect } from "effect"
 import { fileURLToPath } from "node:url"
 import * as Figures from "../../Figures.ts"
@@ -9,7 +9,7 @@ import type { Contender, Load } from "./Contender.ts"
 export const names = ["colyseus", "ws"] as const
 export type Name = typeof names[number]
 
-/** Seen from where the program is built to. */
+/** Relative to the built program. */
 const directory = "../../bench/hosted"
 export const fileOf = (name: string): URL => new URL(directory + name, import.meta.url)
 
@@ -23,22 +23,22 @@ interface Answer {
   readonly rssMb: number
 }
 
-/** Fails where that server cannot be had. */
+/** Loads a server's client code. Fails if it is not installed. */
 export const find = (name: Name): Effect.Effect<Players, BenchError> =>
   Effect.tryPromise({
     try: () => import(/* @vite-ignore */ fileOf(`/${name}Players.mjs`).href) as Promise<Players>,
     catch: () =>
       new BenchError({
         detail:
-          `--beside ${name} takes a clone of hostless, and there "npm run build" and "npm ci --prefix bench/hosted".`
+          `--beside ${name} needs a clone of hostless. Run "npm run build" and "npm ci --prefix bench/hosted" there.`
       })
   })
 
-/** There as long as the scope is open. */
+/** The server runs until the scope closes. */
 export const start = Effect.fnUntraced(function*(name: Name, { game, hz, players }: Load) {
   const { playersAt } = yield* find(name)
   const script = fileURLToPath(fileOf(`/${name}Server.mjs`))
-  const { ask, pid } = yield* AskedProcess.start<Answer>(`the server of ${name}`, [script, game, `${players}`, `${hz}`])
+  const { ask, pid } = yield* AskedProcess.start<Answer>(`the ${name} server`, [script, game, `${players}`, `${hz}`])
   return {
     pid,
     connect: playersAt((yield* ask).port),

@@ -1,6 +1,6 @@
 /**
- * Two sides that only one node reaches both of: how long until everybody plays on by way of that one. Whose ids are high and
- * whose are low is another matter each time, as is who hosts: each place in the order of ids is the middle in turn.
+ * Two sides of a partition are connected only through one node. Measures how long it takes until everyone plays again
+ * through it. Each rank in the order of ids is the bridge in turn, and the sides are random.
  */
 import { Duration, Effect, Random } from "effect"
 import type { Status } from "../../../protocol/Status.ts"
@@ -13,12 +13,12 @@ import * as Finding from "./Finding.ts"
 import { type LanCluster, untilOneHost } from "./LanCluster.ts"
 import * as Undone from "./Undone.ts"
 
-/** Promised, where the machine has time. */
+/** The guarantee on a machine that is not overloaded. */
 const playsWithinMs = 2_000
-/** At least and at most so long the bridge lasts after all play again. */
+/** The range of time for which the partition stays after everyone plays again. */
 const lastsMs = [500, 3_000] as const
 
-/** The middle, and the two sides of it. */
+/** Chooses the bridge node and the two sides. */
 const shapeOf = Effect.fnUntraced(function*(whole: ReadonlyArray<Status>, round: number) {
   const byId = whole.map((_, place) => place).sort((a, b) => whole[a]!.peerId < whole[b]!.peerId ? -1 : 1)
   const rank = round % byId.length
@@ -26,7 +26,7 @@ const shapeOf = Effect.fnUntraced(function*(whole: ReadonlyArray<Status>, round:
   return { rank, middle: byId[rank]!, one: sides.splice(0, Math.ceil(sides.length / 2)), other: sides }
 })
 
-/** Milliseconds until every node has gone further than anybody had when the cut began. */
+/** Milliseconds until every node's clock has passed the highest clock at the start of the partition. */
 const untilAllPlay = Effect.fnUntraced(function*(cluster: LanCluster) {
   const began = performance.now()
   const look = Effect.map(cluster.look, (all) => all.filter((status) => status !== null))
@@ -36,7 +36,7 @@ const untilAllPlay = Effect.fnUntraced(function*(cluster: LanCluster) {
       const playing = all.filter(({ clock }) => clock > furthest)
       return playing.length === cluster.nodes().length ? all : null
     }),
-    "all to play by way of the one in the middle",
+    "all nodes to play through the bridge node",
     { everyMs: 20 }
   )
   return performance.now() - began
@@ -55,21 +55,23 @@ export const run = Effect.fnUntraced(function*(cluster: LanCluster, rounds: numb
     standstill.push(ms)
     const names = (places: ReadonlyArray<number>) => places.map((place) => before[place]!.name).join(" and ")
     notes.push(
-      `${names(one)} | ${names([middle])} (${rank + 1}. by id) | ${names(other)}: all play after ${Math.round(ms)} ms`
+      `${names(one)} | ${names([middle])} (rank ${rank + 1} by id) | ${names(other)}: all play after ${
+        Math.round(ms)
+      } ms`
     )
     yield* Effect.sleep(Duration.millis(yield* Random.nextIntBetween(...lastsMs)))
     yield* cluster.network.apply(Faults.none)
-    const { statuses } = yield* untilOneHost(cluster, before.map((_, place) => place), "all to follow one host")
+    const { statuses } = yield* untilOneHost(cluster, before.map((_, place) => place), "all nodes to follow one host")
     for (const [place, status] of statuses.entries()) {
       tally.broken.push(...Lineage.regressions(before[place]!, status))
     }
     Undone.count(tally, cluster, undone, yield* cluster.settle, [])
     yield* Audit.living(tally, cluster)
-    Figures.progress(round + 1, rounds, `bridge: without a tick p50 ${Figures.distribution(standstill).p50} ms`)
+    Figures.progress(round + 1, rounds, `bridge: pause p50 ${Figures.distribution(standstill).p50} ms`)
   }
   return Finding.make("bridge", rounds, tally, {
     distributions: { standstillMs: standstill },
-    goals: ({ standstillMs }) => [Finding.goal("without a tick, the longest (ms)", standstillMs!.max, playsWithinMs)],
+    goals: ({ standstillMs }) => [Finding.goal("longest pause (ms)", standstillMs!.max, playsWithinMs)],
     notes
   })
 })

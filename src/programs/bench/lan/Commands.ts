@@ -1,23 +1,23 @@
-/** Commands of the system, such as `ip`, run to their end. */
+/** Runs system commands, such as `ip`, to completion. */
 import { Effect } from "effect"
 import { execFile } from "node:child_process"
 import { BenchError } from "../NodeProcess.ts"
 
-/** What went wrong is told in the command's own words; `input` is what it reads. */
+/** Passes `input` on stdin. A failure includes the command's error output. */
 export const run = (line: ReadonlyArray<string>, input = ""): Effect.Effect<void, BenchError> =>
   Effect.async((resume) => {
     const [command, ...args] = line
-    const child = execFile(command!, args, (error, _said, complaint) => {
+    const child = execFile(command!, args, (error, _stdout, stderr) => {
       if (error === null) return resume(Effect.void)
       const why = error.code === "ENOENT"
-        ? `there is no command ${command}`
-        : complaint || (typeof error.code === "string" ? error.message : `${error.signal ?? `code ${error.code}`}`)
+        ? `${command} is not installed`
+        : stderr || (typeof error.code === "string" ? error.message : `${error.signal ?? `code ${error.code}`}`)
       resume(new BenchError({ detail: `"${line.join(" ")}" failed: ${why.trim()}` }))
     })
-    // It may be gone before it has read.
+    // The command may exit before it reads its input.
     child.stdin!.on("error", () => {}).end(input)
   })
 
-/** One after the other; the first that fails ends it. */
+/** Runs the commands in order and stops at the first failure. */
 export const runAll = (lines: ReadonlyArray<string>): Effect.Effect<void, BenchError> =>
   Effect.forEach(lines, (line) => run(line.split(" ")), { discard: true })

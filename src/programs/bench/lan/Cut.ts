@@ -1,6 +1,6 @@
 /**
- * The network is cut between two groups, both ways or one way, and healed again: how long until there is one host, whose
- * play goes on, and whether those whose play does not were told.
+ * Partitions the network, in both directions or in one, and heals it. Measures the time until there is one host again,
+ * and checks which side's game survives and that the other side is notified.
  */
 import { Duration, Effect, Random } from "effect"
 import type { Status } from "../../../protocol/Status.ts"
@@ -15,22 +15,22 @@ import * as Undone from "./Undone.ts"
 
 export type Kind = "split" | "one-way"
 
-/** At least and at most so long a cut lasts after both sides have settled. */
+/** The range of time for which a partition stays after both sides have settled. */
 const cutMs = [500, 6_000] as const
 const healingMsMax = 2_000
 
-/** The smaller side: two of five. The host is among them every other time, the rest is chance. */
+/** Picks a random minority, such as two of five. It includes the host in every other round. */
 const minority = Effect.fnUntraced(function*(cluster: LanCluster, host: number, round: number) {
   const size = Math.floor((cluster.nodes().length - 1) / 2)
   const followers = Array.from(yield* Random.shuffle(others(cluster, [host])))
   return round % 2 === 0 ? followers.slice(0, size) : [host, ...followers.slice(0, size - 1)]
 })
 
-/** One way, in turns: the few do not hear the many, the many do not hear the few. Two rounds each. */
+/** A one-way partition changes direction every two rounds. */
 const faultsOf = (kind: Kind, round: number, few: ReadonlyArray<number>, many: ReadonlyArray<number>): Faults.Faults =>
   kind === "split" ? Faults.split(few, many) : round % 4 < 2 ? Faults.oneWay(few, many) : Faults.oneWay(many, few)
 
-/** Waits until each side has what it has a right to: a host, or none where a quorum forbids it. */
+/** Waits until each side has a host, except a minority under a quorum, which must wait. */
 const settleApart = Effect.fnUntraced(function*(
   cluster: LanCluster,
   few: ReadonlyArray<number>,
@@ -38,7 +38,7 @@ const settleApart = Effect.fnUntraced(function*(
 ) {
   yield* untilOneHost(cluster, many, "the larger side to have a host")
   if (!cluster.quorum) return yield* untilOneHost(cluster, few, "the smaller side to have a host")
-  // A host that has no majority any more, and who is cut off with it, wait as host and peer.
+  // A host that has lost its majority waits as the host, and the nodes cut off with it as its peers.
   yield* NodeProcess.until(
     Effect.map(Effect.forEach(few, cluster.lookAt, { concurrency: "unbounded" }), (all) => {
       const here = new Set(all.map((status) => status?.peerId))
@@ -55,20 +55,23 @@ const known = Effect.fnUntraced(function*(cluster: LanCluster) {
   const answered = statuses.filter((status) => status !== null)
   return answered.length === statuses.length
     ? answered
-    : yield* new NodeProcess.BenchError({ detail: "A node does not tell its status." })
+    : yield* new NodeProcess.BenchError({ detail: "A node did not report its status." })
 })
 
-/** As people count nodes. */
+/** Node numbers for display, counted from 1. */
 const numbers = (places: ReadonlyArray<number>): string => places.map((place) => place + 1).join(" and ")
 
-const told = (before: Status, after: Status): boolean => after.counters.lossesTold > before.counters.lossesTold
+const wasNotified = (before: Status, after: Status): boolean => after.counters.lossesTold > before.counters.lossesTold
 
 export const run = Effect.fnUntraced(function*(cluster: LanCluster, kind: Kind, rounds: number) {
   const tally = Audit.tally()
   const healing: Array<number> = []
   const notes: Array<string> = []
   let losersTold = 0
-  /** Where a machine has no time, a host may take some of its own for dead just when the two sides meet, or are parted. */
+  /**
+   * Rounds that the minority won. On an overloaded machine, a host may suspect its own peers just as the sides part or
+   * meet.
+   */
   let upsets = 0
   let lostByCuts = 0
   for (let round = 0; round < rounds; round++) {
@@ -87,54 +90,54 @@ export const run = Effect.fnUntraced(function*(cluster: LanCluster, kind: Kind, 
     const still = all(cluster).filter((place) => before[place]!.clock === apart[place]!.clock)
     const began = performance.now()
     yield* cluster.network.apply(Faults.none)
-    yield* untilOneHost(cluster, all(cluster), "all to follow one host again")
+    yield* untilOneHost(cluster, all(cluster), "all nodes to follow one host again")
     const healedMs = performance.now() - began
     healing.push(healedMs)
     notes.push([
-      `round ${round + 1}: ${numbers(few)} apart${
-        few.includes(host) ? ", the host among them," : ""
+      `round ${round + 1}: ${numbers(few)} cut off${
+        few.includes(host) ? ", including the host," : ""
       } for ${lastedMs} ms more`,
-      ...(still.length === 0 ? [] : [`play stood still at ${numbers(still)}`]),
+      ...(still.length === 0 ? [] : [`the game paused on ${numbers(still)}`]),
       `healed in ${Math.round(healedMs)} ms`
     ].join("; "))
     const after = yield* known(cluster)
-    const whoWasTold = all(cluster).filter((place) => told(before[place]!, after[place]!))
-    const isUpset = !cluster.quorum && String(whoWasTold) === String(many)
+    const notified = all(cluster).filter((place) => wasNotified(before[place]!, after[place]!))
+    const isUpset = !cluster.quorum && String(notified) === String(many)
     if (isUpset) upsets++
-    // Cut one way, it is not said beforehand whose play goes on.
-    const losers = kind === "one-way" ? whoWasTold : isUpset ? many : few
-    losersTold += losers.filter((place) => whoWasTold.includes(place)).length
+    // After a one-way partition, either side's game may survive.
+    const losers = kind === "one-way" ? notified : isUpset ? many : few
+    losersTold += losers.filter((place) => notified.includes(place)).length
     tally.broken.push(...judge(cluster, kind, before, after, losers))
     for (const place of kind === "split" ? many : []) {
-      if (!told(whole[place]!, before[place]!)) continue
+      if (!wasNotified(whole[place]!, before[place]!)) continue
       lostByCuts++
-      if (cluster.quorum) tally.broken.push(`${before[place]!.name} lost something by the cut itself`)
+      if (cluster.quorum) tally.broken.push(`${before[place]!.name} lost data in the partition itself`)
     }
     Undone.count(tally, cluster, undone, yield* cluster.settle, losers)
     yield* Audit.living(tally, cluster)
-    blame(tally, round)
+    labelRound(tally, round)
     Figures.progress(round + 1, rounds, `${kind}: healing p50 ${Figures.distribution(healing).p50} ms`)
   }
   return Finding.make(kind, rounds, tally, {
     distributions: { healingMs: healing },
     counts: { losersTold, upsets, lostByCuts },
     goals: ({ healingMs }) => [
-      Finding.goal("healing, the longest (ms)", healingMs!.max, healingMsMax),
-      ...(kind === "split" ? [Finding.goal("splits whose smaller side went on", upsets, 0)] : []),
-      Finding.goal("nodes that lost something by the cut itself", lostByCuts, 0)
+      Finding.goal("longest healing time (ms)", healingMs!.max, healingMsMax),
+      ...(kind === "split" ? [Finding.goal("partitions won by the smaller side", upsets, 0)] : []),
+      Finding.goal("nodes that lost data in the partition itself", lostByCuts, 0)
     ],
     notes
   })
 })
 
-/** Says of what was just found in which round that was. */
-const blame = ({ broken }: Audit.Tally, round: number): void => {
+/** Prefixes the latest violations with their round. */
+const labelRound = ({ broken }: Audit.Tally, round: number): void => {
   for (let i = broken.length - 1; i >= 0 && !broken[i]!.startsWith("round "); i--) {
     broken[i] = `round ${round + 1}: ${broken[i]}`
   }
 }
 
-/** What healing must not do, or must. */
+/** Describes the guarantees that healing violated. */
 const judge = (
   cluster: LanCluster,
   kind: Kind,
@@ -147,10 +150,10 @@ const judge = (
     const loses = losers.includes(place) && !cluster.quorum
     if (!loses) {
       return [
-        // Cut one way, a host may have ordered what was shown to nobody, and is nobody's loss.
+        // In a one-way partition, a host may have ordered events that nobody saw. Dropping those is not a loss.
         ...(kind === "split" ? Lineage.regressions(was, status) : []),
-        ...(told(was, status) ? [`${status.name} was told of a loss, though its play goes on`] : [])
+        ...(wasNotified(was, status) ? [`${status.name} was notified of a loss although its game survived`] : [])
       ]
     }
-    return kind === "split" && !told(was, status) ? [`${status.name} was not told what it lost`] : []
+    return kind === "split" && !wasNotified(was, status) ? [`${status.name} was not notified of its loss`] : []
   })

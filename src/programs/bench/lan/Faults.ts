@@ -1,19 +1,16 @@
-/**
- * What is wrong with a network, as a value: who does not hear whom, and how much gets lost. Pure; `LanNetwork` makes it
- * so.
- */
+/** Network faults as plain data: which nodes cannot hear which, and the loss rate. `LanNetwork` applies them. */
 
-/** Pairs of places. */
-type Ways = ReadonlyArray<readonly [listener: number, speaker: number]>
+/** Pairs of node indexes. */
+type Pairs = ReadonlyArray<readonly [listener: number, speaker: number]>
 
 export interface Faults {
-  /** The first does not hear the second. */
-  readonly deaf: Ways
-  /** No datagram of the second gets to the first, while their connections carry all else: a firewall. */
-  readonly blocked: Ways
-  /** What the second sends to the first in packets of more than 576 bytes, headers and all, vanishes. */
-  readonly narrow: Ways
-  /** The share of packets, from 0 to 1, that each place loses of what comes to it. */
+  /** The listener receives nothing from the speaker. */
+  readonly deaf: Pairs
+  /** A firewall drops the speaker's UDP datagrams, but lets TCP through. */
+  readonly blocked: Pairs
+  /** The speaker's packets are dropped if they exceed 576 bytes, including headers. */
+  readonly narrow: Pairs
+  /** The fraction of incoming packets that each node loses, from 0 to 1. */
   readonly lossShare: number
 }
 
@@ -21,43 +18,43 @@ export const none: Faults = { deaf: [], blocked: [], narrow: [], lossShare: 0 }
 
 export const loss = (share: number): Faults => ({ ...none, lossShare: share })
 
-const ways = (listeners: ReadonlyArray<number>, speakers: ReadonlyArray<number>): Ways =>
+const pairs = (listeners: ReadonlyArray<number>, speakers: ReadonlyArray<number>): Pairs =>
   listeners.flatMap((listener) => speakers.map((speaker) => [listener, speaker] as const))
 
-/** No listener hears any speaker; the other way all is well. */
+/** No listener hears any speaker. The other direction works. */
 export const oneWay = (listeners: ReadonlyArray<number>, speakers: ReadonlyArray<number>): Faults => ({
   ...none,
-  deaf: ways(listeners, speakers)
+  deaf: pairs(listeners, speakers)
 })
 
-/** Of every two places one does not get the other's datagrams. */
+/** Blocks datagrams in one direction between every pair of nodes. */
 export const blocked = (places: ReadonlyArray<number>): Faults => ({
   ...none,
-  blocked: ways(places, places).filter(([listener, speaker]) => listener < speaker)
+  blocked: pairs(places, places).filter(([listener, speaker]) => listener < speaker)
 })
 
-/** As `oneWay`, for large packets alone. */
+/** Like `oneWay`, but only for large packets. */
 export const narrow = (listeners: ReadonlyArray<number>, speakers: ReadonlyArray<number>): Faults => ({
   ...none,
-  narrow: ways(listeners, speakers)
+  narrow: pairs(listeners, speakers)
 })
 
 export const split = (ones: ReadonlyArray<number>, others: ReadonlyArray<number>): Faults => ({
   ...none,
-  deaf: [...ways(ones, others), ...ways(others, ones)]
+  deaf: [...pairs(ones, others), ...pairs(others, ones)]
 })
 
 const lost = (interfaces: string, share: number): ReadonlyArray<string> =>
   share > 0 ? [`-A INPUT ${interfaces} -m statistic --mode random --probability ${share} -j DROP`] : []
 
-/** So much of what a place says to itself is lost, as `iptables-restore` reads it. */
+/** Input for `iptables-restore` that drops a fraction of loopback packets. */
 export const loopbackTable = (share: number): string =>
   ["*filter", ":INPUT ACCEPT", ...lost("-i lo", share), "COMMIT", ""].join("\n")
 
-/** What a place lets in, as `iptables-restore` reads it. What it says to itself is never touched. */
+/** Input for `iptables-restore` that applies the faults to one node. Its loopback is not affected. */
 export const table = (faults: Faults, place: number, addressOf: (place: number) => string): string => {
-  const dropped = (ways: Ways, which: string): ReadonlyArray<string> =>
-    ways.filter(([listener]) => listener === place)
+  const dropped = (pairs: Pairs, which: string): ReadonlyArray<string> =>
+    pairs.filter(([listener]) => listener === place)
       .map(([, speaker]) => `-A INPUT -s ${addressOf(speaker)} ${which}-j DROP`)
   return [
     "*filter",

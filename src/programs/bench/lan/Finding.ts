@@ -1,4 +1,4 @@
-/** What a scenario found: figures, what was to be reached, and what was promised and not kept. */
+/** The result of a scenario: measurements, goals and violated guarantees. */
 import { type Distribution, distribution } from "../../Figures.ts"
 import type { Tally } from "../Audit.ts"
 
@@ -12,18 +12,18 @@ export interface Goal {
 export interface Finding {
   readonly scenario: string
   readonly rounds: number
-  /** Milliseconds, by what was measured. */
+  /** Times in milliseconds, by name. */
   readonly distributions: { readonly [name: string]: Distribution }
   readonly counts: { readonly [name: string]: number }
   readonly inputs: Readonly<Tally["inputs"]>
   readonly goals: ReadonlyArray<Goal>
-  /** Empty unless a promise is broken. */
+  /** The violated guarantees, if any. */
   readonly broken: ReadonlyArray<string>
-  /** What a reader of an unexpected figure wants to know. */
+  /** Details that help to explain an unexpected result. */
   readonly notes: ReadonlyArray<string>
 }
 
-/** Nothing measured is a goal missed. */
+/** A goal without a measurement counts as missed. */
 export const goal = (name: string, measured: number | null, atMost: number): Goal => ({
   name,
   measured,
@@ -53,7 +53,9 @@ export const make = (
     inputs: tally.inputs,
     goals: [
       ...(found.goals?.(distributions) ?? []),
-      ...(tally.inputs.missed > 0 ? [goal("inputs undone at nodes that nobody had heard", tally.inputs.missed, 0)] : [])
+      ...(tally.inputs.missed > 0
+        ? [goal("inputs undone on nodes that were presumed dead", tally.inputs.missed, 0)]
+        : [])
     ],
     broken: tally.broken,
     notes: found.notes ?? []

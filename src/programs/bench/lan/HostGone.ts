@@ -1,6 +1,6 @@
 /**
- * The host goes: its process is killed, stopped, or its cable is pulled out. How long play stands still for the others,
- * and how long it takes until who was stopped or cut off plays with them again.
+ * The host is killed, suspended or unplugged. Measures how long the game pauses for the others, and how long a
+ * suspended or unplugged host takes to rejoin.
  */
 import { Duration, Effect, Random } from "effect"
 import * as Figures from "../../Figures.ts"
@@ -13,12 +13,12 @@ import * as Undone from "./Undone.ts"
 
 export type Way = "kill" | "silent" | "power"
 
-/** Longer than a change of host takes: nobody is asked anything meanwhile, since answering would hold it up. */
+/** Longer than a failover takes. The nodes are not queried during it, because answering would delay it. */
 const quietMs = 700
-/** At least and at most so long the host is gone, beyond that. */
+/** The range of time for which the host stays away after that. */
 const goneMs = [200, 4_000] as const
 
-/** Interregna as in design.md's table, in milliseconds. */
+/** The goals for the failover time, in milliseconds. */
 const goals = { kill: { p50: 20, p99: 60 }, silent: { p50: 350, p99: 700 }, power: { p50: 350, p99: 700 } } as const
 
 const take = (cluster: LanCluster, way: Way, place: number) => {
@@ -28,11 +28,13 @@ const take = (cluster: LanCluster, way: Way, place: number) => {
     : Effect.sync(() => void child.kill(way === "kill" ? "SIGKILL" : "SIGSTOP"))
 }
 
-/** Milliseconds until all play together again; a killed node gives its place to a fresh one, which is not measured. */
+/**
+ * Restores the host and returns the milliseconds until all play together. A killed host is replaced, and not measured.
+ */
 const giveBack = Effect.fnUntraced(function*(cluster: LanCluster, way: Way, place: number, tally: Audit.Tally) {
   const victim = cluster.nodes()[place]!
   if (way === "kill") {
-    yield* NodeProcess.ended(victim, "the old host to end")
+    yield* NodeProcess.ended(victim, "the old host to exit")
     const status = yield* cluster.lookAt(others(cluster, [place])[0]!)
     if (status !== null) Audit.gone(tally, `node ${place + 1}, killed`, victim.botLog, status)
     yield* cluster.replace(victim)
@@ -40,12 +42,12 @@ const giveBack = Effect.fnUntraced(function*(cluster: LanCluster, way: Way, plac
   }
   if (way === "silent") victim.child.kill("SIGCONT")
   else yield* cluster.network.plug(place)
-  return (yield* untilOneHost(cluster, cluster.nodes().map((_, i) => i), "all to follow one host again")).ms
+  return (yield* untilOneHost(cluster, cluster.nodes().map((_, i) => i), "all nodes to follow one host again")).ms
 })
 
 export const run = Effect.fnUntraced(function*(cluster: LanCluster, way: Way, rounds: number) {
   const tally = Audit.tally()
-  const interregna: Array<number> = []
+  const failoverTimes: Array<number> = []
   const healing: Array<number> = []
   for (let round = 0; round < rounds; round++) {
     const before = yield* cluster.settle
@@ -58,7 +60,7 @@ export const run = Effect.fnUntraced(function*(cluster: LanCluster, way: Way, ro
     const after = yield* untilOneHost(cluster, left, "another host", before[host]!.epoch ?? 0)
     for (const [i, status] of after.statuses.entries()) {
       const reign = status.reigns.find((one) => one.epoch > before[host]!.epoch!)!
-      if (reign.interregnumMs !== null) interregna.push(reign.interregnumMs)
+      if (reign.interregnumMs !== null) failoverTimes.push(reign.interregnumMs)
       tally.broken.push(...Lineage.regressions(before[left[i]!]!, status))
     }
     if (way !== "kill") yield* Effect.sleep(Duration.millis(yield* Random.nextIntBetween(...goneMs)))
@@ -67,13 +69,13 @@ export const run = Effect.fnUntraced(function*(cluster: LanCluster, way: Way, ro
     const settled = yield* cluster.settle
     yield* Audit.living(tally, cluster)
     Undone.count(tally, cluster, undone, settled, [host])
-    Figures.progress(round + 1, rounds, `${way}: interregnum p50 ${Figures.distribution(interregna).p50} ms`)
+    Figures.progress(round + 1, rounds, `${way}: failover time p50 ${Figures.distribution(failoverTimes).p50} ms`)
   }
   return Finding.make(way, rounds, tally, {
-    distributions: { interregnumMs: interregna, ...(way === "kill" ? {} : { healingMs: healing }) },
+    distributions: { interregnumMs: failoverTimes, ...(way === "kill" ? {} : { healingMs: healing }) },
     goals: ({ interregnumMs }) => [
-      Finding.goal("interregnum p50 (ms)", interregnumMs!.p50, goals[way].p50),
-      Finding.goal("interregnum p99 (ms)", interregnumMs!.p99, goals[way].p99)
+      Finding.goal("failover time p50 (ms)", interregnumMs!.p50, goals[way].p50),
+      Finding.goal("failover time p99 (ms)", interregnumMs!.p99, goals[way].p99)
     ]
   })
 })

@@ -1,6 +1,4 @@
-/**
- * The cluster that every scenario is played on: real nodes in namespaces, one network, and what is waited for.
- */
+/** The cluster that all scenarios run on: real nodes in network namespaces, with functions that wait for it. */
 import { Effect } from "effect"
 import type { Status } from "../../../protocol/Status.ts"
 import * as BenchCluster from "../BenchCluster.ts"
@@ -15,7 +13,7 @@ export interface LanCluster extends BenchCluster.BenchCluster {
   readonly lookAt: (place: number) => Effect.Effect<Status | null>
 }
 
-/** With a quorum every node keeps a data directory: who is killed comes back as the member that it was. */
+/** With a quorum every node has a data directory, so that a killed node returns as the same member. */
 export const make = Effect.fnUntraced(function*(count: number, quorum: boolean) {
   const network = yield* LanNetwork.make(count)
   const cluster = yield* BenchCluster.make(count, {
@@ -31,8 +29,8 @@ export const make = Effect.fnUntraced(function*(count: number, quorum: boolean) 
 })
 
 /**
- * Milliseconds until all of these nodes follow one host, under a reign above `epoch` if that is given, and play goes on at
- * each of them; and how they are then.
+ * Waits until these nodes follow one host, in an epoch above `epoch`, and are all playing. Returns the elapsed
+ * milliseconds and their statuses.
  */
 export const untilOneHost = Effect.fnUntraced(function*(
   cluster: LanCluster,
@@ -60,6 +58,6 @@ const isOneHost = (all: ReadonlyArray<Status>): boolean =>
 
 export const hostOf = (statuses: ReadonlyArray<Status>): number => statuses.findIndex(({ role }) => role === "host")
 
-/** All places but these. */
+/** The indexes of all other nodes. */
 export const others = (cluster: LanCluster, places: ReadonlyArray<number>): ReadonlyArray<number> =>
   cluster.nodes().map((_, place) => place).filter((place) => !places.includes(place))

@@ -1,33 +1,33 @@
 /**
- * A LAN of network namespaces on one bridge. The bridge has a namespace of its own too, so nothing of it touches this
- * machine's own network. Everything is removed with the scope.
+ * A LAN of network namespaces on one bridge. The bridge has its own namespace too, so the machine's real network is not
+ * touched. Everything is removed when the scope closes.
  */
 import { Effect, Exit, Random, type Scope } from "effect"
 import { everywhere } from "../../../layers/sockets/Networks.ts"
 import type { BenchError, Ground, Read } from "../NodeProcess.ts"
 import * as Commands from "./Commands.ts"
 import * as Faults from "./Faults.ts"
-import * as Window from "./Window.ts"
+import * as NamespaceProxy from "./NamespaceProxy.ts"
 
 export interface LanNetwork {
   readonly ground: Ground
-  /** From its return on these faults are there, and no others. A fault in several places comes within some 20 ms. */
+  /** Replaces the current faults with these. A fault that affects several nodes reaches them all within about 20 ms. */
   readonly apply: (faults: Faults.Faults) => Effect.Effect<void, BenchError>
-  /** A place loses this share of the packets that it sends to itself, and hears nobody else's loss. */
+  /** Drops this fraction of one node's loopback packets, in place of its other faults. */
   readonly lossOnLoopback: (place: number, share: number) => Effect.Effect<void, BenchError>
-  /** A place's cable is pulled out. */
+  /** Disconnects a node's cable. */
   readonly unplug: (place: number) => Effect.Effect<void, BenchError>
   readonly plug: (place: number) => Effect.Effect<void, BenchError>
-  /** A place has no address any more. */
+  /** Removes a node's IP address. */
   readonly withdraw: (place: number) => Effect.Effect<void, BenchError>
-  /** A place gets an address that nobody has had, in place of its own if it has one. */
+  /** Gives a node an unused IP address, replacing any that it has. */
   readonly readdress: (place: number) => Effect.Effect<void, BenchError>
-  /** A place's default route leads into a VPN that leads nowhere. */
+  /** Points a node's default route into a VPN that leads nowhere. */
   readonly tunnel: (place: number) => Effect.Effect<void, BenchError>
   readonly closeTunnel: (place: number) => Effect.Effect<void, BenchError>
 }
 
-/** A name that nobody else's namespaces begin with: the process's id tells whose they were, if this one is killed. */
+/** A unique prefix for namespaces. It includes the process id, so leftovers can be traced if this process is killed. */
 const freshName: Effect.Effect<string> = Effect.map(
   Random.nextIntBetween(0x1000, 0x10000),
   (chance) => `hl${process.pid.toString(16)}${chance.toString(16)}`
@@ -44,7 +44,7 @@ const enter = (name: string): ReadonlyArray<string> => ["ip", "netns", "exec", n
 const restore = (name: string, table: string): Effect.Effect<void, BenchError> =>
   Commands.run([...enter(name), "iptables-restore"], table)
 
-/** `places` namespaces, from 0 on, each with one cable into the bridge, its own address and a window. */
+/** Creates `places` namespaces, each with a link to the bridge, an address and an HTTP proxy process. */
 export const make = Effect.fnUntraced(function*(places: number) {
   const name = yield* freshName
   const net = `10.77.${yield* Random.nextIntBetween(0, 256)}`
@@ -60,7 +60,7 @@ export const make = Effect.fnUntraced(function*(places: number) {
 
   yield* namespace(hub)
   yield* Commands.runAll([`ip -n ${hub} link add bridge type bridge`, `ip -n ${hub} link set bridge up`])
-  const windows: Array<Read> = []
+  const proxies: Array<Read> = []
   for (let place = 0; place < places; place++) {
     yield* namespace(placeOf(place))
     yield* Commands.runAll([
@@ -70,17 +70,17 @@ export const make = Effect.fnUntraced(function*(places: number) {
       addressed(place),
       `ip -n ${placeOf(place)} link set eth0 up`
     ])
-    windows.push(yield* Window.open(enter(placeOf(place))))
+    proxies.push(yield* NamespaceProxy.open(enter(placeOf(place))))
   }
 
   const tables = Array.from({ length: places }, (_, place) => Faults.table(Faults.none, place, addressOf))
   const turn = (place: number, way: "up" | "down") => Commands.run(["ip", "-n", hub, "link", "set", cable(place), way])
   return {
     ground: {
-      // As nodes are started that are told none.
+      // The default of a node started without --ip.
       address: () => everywhere,
       runner: (place) => enter(placeOf(place)),
-      read: (place) => windows[place]
+      read: (place) => proxies[place]
     },
     apply: (faults) =>
       Effect.forEach(tables, (before, place) => {
@@ -110,10 +110,10 @@ export const make = Effect.fnUntraced(function*(places: number) {
   } satisfies LanNetwork as LanNetwork
 })
 
-/** Why there can be no such network here, and what to do about it; null: there can. */
+/** Explains why namespaces cannot be used here and what to do, or returns null if they can. */
 export const missing: Effect.Effect<string | null> = Effect.scoped(Effect.gen(function*() {
-  if (process.platform !== "linux") return "Network namespaces are Linux's: run it there."
-  if (process.getuid?.() !== 0) return "It makes network namespaces, which takes root: run it as root, e.g. with sudo."
+  if (process.platform !== "linux") return "Network namespaces need Linux."
+  if (process.getuid?.() !== 0) return "Creating network namespaces needs root. Run the command with sudo."
   const name = yield* freshName
   const tried = yield* Effect.exit(Effect.zipRight(
     namespace(name),
@@ -121,6 +121,6 @@ export const missing: Effect.Effect<string | null> = Effect.scoped(Effect.gen(fu
   ))
   if (Exit.isSuccess(tried)) return null
   const why = tried.cause._tag === "Fail" ? tried.cause.error.detail : "it was interrupted"
-  return `No network namespace with packet loss can be made here: ${why}. `
-    + "It takes iproute2 (ip), iptables with its statistic match, and the right to administer the network."
+  return `Cannot create a network namespace with packet loss: ${why}. `
+    + "This needs iproute2 (ip), iptables with the statistic match, and permission to administer the network."
 }))

@@ -1,4 +1,4 @@
-/** This program run again in a place of its own, where a share of all packets on the loopback gets lost. */
+/** Runs this program again in a namespace whose loopback drops a fraction of all packets. */
 import { Effect, type Scope } from "effect"
 import { spawn } from "node:child_process"
 import * as ChildNode from "../../ChildNode.ts"
@@ -6,12 +6,12 @@ import { BenchError } from "../NodeProcess.ts"
 import * as LanNetwork from "./LanNetwork.ts"
 
 export interface Ended {
-  /** Its exit code; null where it was killed. */
+  /** The exit code, or null if it was killed. */
   readonly code: number | null
   readonly output: string
 }
 
-/** With these arguments, to its end. BenchError where no such place can be made here. */
+/** Runs it to completion with these arguments. Fails if the namespace cannot be created. */
 export const run = Effect.fnUntraced(function*(
   loss: number,
   args: ReadonlyArray<string>
@@ -29,7 +29,7 @@ export const run = Effect.fnUntraced(function*(
     child.stdout.setEncoding("utf8").on("data", (chunk: string) => output += chunk)
     child.once("error", (error) => resume(new BenchError({ detail: error.message })))
     child.once("close", (code) => resume(Effect.succeed({ code, output })))
-    // It ends its own nodes.
+    // The child stops its own nodes.
     return Effect.sync(() => child.kill("SIGTERM"))
   })
 })

@@ -1,6 +1,7 @@
 /**
- * The network itself changes: a VPN takes the default route, an address changes in the middle of play, a cable comes only after the
- * start. How long until the node that it happens to plays with the others, and whether these noticed anything.
+ * The network configuration changes: a VPN takes the default route, an address changes during play, or the cable is
+ * connected after start-up. Measures how long the affected node takes to join, and checks that the others are
+ * undisturbed.
  */
 import { Duration, Effect } from "effect"
 import type { Status } from "../../../protocol/Status.ts"
@@ -14,23 +15,23 @@ import { newReigns } from "./Watch.ts"
 
 export type Kind = "vpn" | "readdress" | "late-cable"
 
-/** Found and played with within that, in milliseconds. */
+/** The goal for being discovered and playing, in milliseconds. */
 const playedMsMax = 3_000
-/** So long a node is without a network at its start. */
+/** How long a node has no network after it starts. */
 const lateMs = 5_000
-/** An address changes twice, so long one after the other. */
+/** How many times the address changes, with `betweenMs` before each change. */
 const addressChanges = 2
 const betweenMs = 2_000
 
-/** A host is missed for its end; but its address may change as any other's. */
+/** Only `readdress` may hit the host: the other scenarios restart the node, which would cause a failover. */
 const victimOf = (cluster: LanCluster, kind: Kind, host: number, round: number): number =>
   kind === "readdress" && round % 2 === 1 ? host : others(cluster, [host])[round % (cluster.nodes().length - 1)]!
 
-/** Waits until all play together, and tells how long that took. */
+/** Waits until all nodes play together, and returns the elapsed milliseconds. */
 const played = (cluster: LanCluster) =>
-  Effect.map(untilOneHost(cluster, cluster.nodes().map((_, i) => i), "all to follow one host"), ({ ms }) => ms)
+  Effect.map(untilOneHost(cluster, cluster.nodes().map((_, i) => i), "all nodes to follow one host"), ({ ms }) => ms)
 
-/** Milliseconds, from each change on. */
+/** Applies the scenario and returns the recovery time of each change, in milliseconds. */
 const change = Effect.fnUntraced(function*(cluster: LanCluster, kind: Kind, place: number) {
   const { network } = cluster
   const replace = Effect.suspend(() => cluster.replace(cluster.nodes()[place]!))
@@ -55,7 +56,7 @@ const change = Effect.fnUntraced(function*(cluster: LanCluster, kind: Kind, plac
   }
 })
 
-/** Who follows another host than before, although nobody handed over. */
+/** The epochs in which a different node became the host without a handover. */
 const takeovers = (before: ReadonlyArray<Status>, after: ReadonlyArray<Status>, untouched: ReadonlyArray<number>) => {
   const { peerId } = before[hostOf(before)]!
   return newReigns(before, after, untouched).filter(({ cause, host }) => cause !== "handover" && host !== peerId)
@@ -74,18 +75,20 @@ export const run = Effect.fnUntraced(function*(cluster: LanCluster, kind: Kind, 
     const after = yield* cluster.settle
     const taken = takeovers(before, after, untouched)
     falseTakeovers += taken.length
-    for (const { cause, epoch } of taken) tally.broken.push(`round ${round + 1}: reign ${epoch} began by ${cause}`)
+    for (const { cause, epoch } of taken) {
+      tally.broken.push(`round ${round + 1}: epoch ${epoch} started, cause: ${cause}`)
+    }
     for (const one of untouched) tally.broken.push(...Lineage.regressions(before[one]!, after[one]!))
     yield* Audit.living(tally, cluster)
     Undone.count(tally, cluster, undone, after, [place])
     if (kind === "vpn") yield* cluster.network.closeTunnel(place)
-    Figures.progress(round + 1, rounds, `${kind}: played with after ${Figures.distribution(playedMs).p50} ms`)
+    Figures.progress(round + 1, rounds, `${kind}: joined after ${Figures.distribution(playedMs).p50} ms`)
   }
   return Finding.make(kind, rounds, tally, {
     distributions: { playedMs },
     counts: { falseTakeovers },
     goals: (found) => [
-      Finding.goal("found and played with, the longest (ms)", found["playedMs"]!.max, playedMsMax),
+      Finding.goal("longest time to join (ms)", found["playedMs"]!.max, playedMsMax),
       Finding.goal("false takeovers", falseTakeovers, 0)
     ]
   })

@@ -1,14 +1,14 @@
-/** How much of this machine's processors some processes take, and a control group in which they get no more than they are given. */
+/** Measures the CPU use of processes, and limits it with a cgroup. */
 import { Duration, Effect, type Scope } from "effect"
 import { existsSync, mkdirSync, readFileSync, rmdirSync, writeFileSync } from "node:fs"
 import { BenchError } from "../NodeProcess.ts"
 
-/** As /proc counts time. */
+/** The unit of time in /proc. */
 const clockTicksPerSecond = 100
 const periodUs = 100_000
 
 const root = "/sys/fs/cgroup"
-/** Version 2 has one tree for everything, version 1 one for each controller. */
+/** cgroup v2 has a single hierarchy, and v1 has one per controller. */
 const isUnified = existsSync(`${root}/cgroup.controllers`)
 const parent = isUnified ? root : `${root}/cpu`
 
@@ -17,7 +17,7 @@ const secondsOf = (pid: number): number => {
   return (Number(user) + Number(system)) / clockTicksPerSecond
 }
 
-/** How many processors they keep busy, on average over so many seconds. */
+/** The average number of cores that the processes use over the next `overSeconds`. */
 export const taken = (pids: ReadonlyArray<number>, overSeconds: number): Effect.Effect<number> => {
   const sum = Effect.sync(() => pids.reduce((all, pid) => all + secondsOf(pid), 0))
   return Effect.flatMap(
@@ -26,7 +26,7 @@ export const taken = (pids: ReadonlyArray<number>, overSeconds: number): Effect.
   )
 }
 
-/** All of them together get so many processors and no more, until the scope closes. */
+/** Limits the processes to this many cores in total, until the scope closes. */
 export const limit = (
   pids: ReadonlyArray<number>,
   processors: number
@@ -47,7 +47,7 @@ export const limit = (
       }
       enter(group)
     },
-    catch: (error) => new BenchError({ detail: `There can be no control group here: ${(error as Error).message}` })
+    catch: (error) => new BenchError({ detail: `Cannot create a cgroup: ${(error as Error).message}` })
   })
   return Effect.acquireRelease(acquire, () =>
     Effect.ignore(Effect.try(() => {

@@ -1,4 +1,4 @@
-/** The report of `hostless bench lan`, for people. */
+/** Formats the report of `hostless bench lan` as text. */
 import * as Figures from "../../Figures.ts"
 import type { Finding } from "./Finding.ts"
 
@@ -31,17 +31,17 @@ const counts = (findings: ReadonlyArray<Finding>): ReadonlyArray<string> =>
       `${scenario}, ${rounds} ${
         rounds === 1 ? "round" : "rounds"
       }: inputs checked ${inputs.checked}, lost ${inputs.lost}, `
-      + `doubled ${inputs.doubled}, undone on a losing side ${inputs.undone}`,
+      + `duplicated ${inputs.doubled}, undone on a losing side ${inputs.undone}`,
       ...Object.entries(counts).map(([name, value]) => `${words(name)} ${value}`)
     ].join("; ")
   )
 
-/** `falseTakeovers` as one writes it. */
+/** Turns `falseTakeovers` into "false takeovers". */
 const words = (name: string): string => name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
 
 const lines = (title: string, findings: ReadonlyArray<Finding>, of: (finding: Finding) => ReadonlyArray<string>) => {
-  const told = findings.flatMap((finding) => of(finding).map((text) => `  ${finding.scenario}: ${text}`))
-  return told.length === 0 ? [] : ["", title, ...told]
+  const texts = findings.flatMap((finding) => of(finding).map((text) => `  ${finding.scenario}: ${text}`))
+  return texts.length === 0 ? [] : ["", title, ...texts]
 }
 
 const table = (title: ReadonlyArray<string>, rows: ReadonlyArray<ReadonlyArray<string>>): ReadonlyArray<string> =>
@@ -54,6 +54,6 @@ export const describe = ({ findings, nodes, quorum }: Report): string =>
     ...table(["goal", "at most", "measured", ""], goals(findings)),
     "",
     ...counts(findings),
-    ...lines("In detail", findings, ({ notes }) => notes),
-    ...lines("Promises that were broken", findings, ({ broken }) => broken)
+    ...lines("Details", findings, ({ notes }) => notes),
+    ...lines("Violated guarantees", findings, ({ broken }) => broken)
   ].join("\n")

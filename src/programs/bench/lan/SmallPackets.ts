@@ -1,6 +1,7 @@
 /**
- * Small packets pass, large ones vanish, as behind some VPNs and on broken radios: on the way from the host to one follower, and
- * to all of them, in turns. How long until whoever gets no events says so, until all others play, and until all do afterwards.
+ * An MTU black hole, as behind some VPNs: large packets from the host are dropped, alternately to one follower and to
+ * all. Measures the time until a follower reports the stall, until the followers play again, and until all do after
+ * healing.
  */
 import { Duration, Effect, Random } from "effect"
 import type { Status } from "../../../protocol/Status.ts"
@@ -13,16 +14,19 @@ import * as Finding from "./Finding.ts"
 import { hostOf, type LanCluster, others, untilOneHost } from "./LanCluster.ts"
 import * as Undone from "./Undone.ts"
 
-/** Ticks of a few players are small. What was lost meanwhile, TCP sends again in packets that are as large as they may be. */
+/**
+ * Ticks with few players are small, so everything is dropped for this long first. TCP then retransmits full-size
+ * packets.
+ */
 const lostMs = 300
-/** At least and at most so long the hole stays once all others play. */
+/** The range of time for which the black hole stays after the followers play again. */
 const holeMs = [5_000, 25_000] as const
 
 const toldMsMax = 3_000
 const playsMsMax = 5_000
 const healingMsMax = 3_000
 
-/** Milliseconds until the first of these says that it is stalled, and until all of them play; null where nobody had to say it. */
+/** Milliseconds until the first of these nodes reports a stall (null if none does), and until all of them play. */
 const untilTheyPlay = Effect.fnUntraced(function*(cluster: LanCluster, places: ReadonlyArray<number>) {
   const began = performance.now()
   let toldMs: number | null = null
@@ -35,10 +39,10 @@ const untilTheyPlay = Effect.fnUntraced(function*(cluster: LanCluster, places: R
       const plays = all.every((status, i) => status !== null && before[i] != null && status.clock > before[i].clock)
       before = all
       if (!plays) stoodMs = nowMs
-      // For longer than it takes to find that nothing comes any more.
+      // They must keep playing for longer than it takes to detect a stall.
       return nowMs - stoodMs >= playsForMs ? true : null
     }),
-    "play to go on where large packets vanish",
+    "the game to resume while large packets are dropped",
     { everyMs: lookEveryMs }
   )
   yield* playing
@@ -67,23 +71,25 @@ export const run = Effect.fnUntraced(function*(cluster: LanCluster, rounds: numb
     standstill.push(playsMs)
     yield* Effect.sleep(Duration.millis(yield* Random.nextIntBetween(...holeMs)))
     yield* cluster.network.apply(Faults.none)
-    healing.push((yield* untilOneHost(cluster, before.map((_, place) => place), "all to follow one host again")).ms)
+    healing.push(
+      (yield* untilOneHost(cluster, before.map((_, place) => place), "all nodes to follow one host again")).ms
+    )
     const after = yield* cluster.settle
-    // Whoever reached nobody played alone, and is told what is gone of that.
+    // A host that reached nobody played alone, and is notified of what it lost.
     const losers = deaf.length === followers.length && !cluster.quorum ? [host] : []
     for (const place of others(cluster, losers)) {
       tally.broken.push(...Lineage.regressions(before[place]!, after[place]!))
     }
     Undone.count(tally, cluster, undone, after, losers)
     yield* Audit.living(tally, cluster)
-    Figures.progress(round + 1, rounds, `small packets: without play p50 ${Figures.distribution(standstill).p50} ms`)
+    Figures.progress(round + 1, rounds, `small packets: pause p50 ${Figures.distribution(standstill).p50} ms`)
   }
   return Finding.make("small-packets", rounds, tally, {
     distributions: { toldMs: told, standstillMs: standstill, healingMs: healing },
     goals: ({ healingMs, standstillMs, toldMs }) => [
-      Finding.goal("until it is told that no events come (ms)", toldMs!.max, toldMsMax),
-      Finding.goal("without play, the longest (ms)", standstillMs!.max, playsMsMax),
-      Finding.goal("healing, the longest (ms)", healingMs!.max, healingMsMax)
+      Finding.goal("time until the stall is reported (ms)", toldMs!.max, toldMsMax),
+      Finding.goal("longest pause (ms)", standstillMs!.max, playsMsMax),
+      Finding.goal("longest healing time (ms)", healingMs!.max, healingMsMax)
     ]
   })
 })

@@ -1,6 +1,6 @@
 /**
- * All nodes together get a tenth of the processor time that they take when they are left alone: whoever takes a host for
- * dead that has just not had its turn is mistaken.
+ * Limits all nodes together to a tenth of the CPU time that they normally use. The host is slow but alive, so every
+ * takeover is false.
  */
 import { Duration, Effect } from "effect"
 import * as Figures from "../../Figures.ts"
@@ -11,12 +11,12 @@ import type { LanCluster } from "./LanCluster.ts"
 import * as ProcessorShare from "./ProcessorShare.ts"
 import * as Undone from "./Undone.ts"
 
-/** How many times more they would take than they get. */
+/** The ratio of the CPU time that the nodes need to what they get. */
 const load = 10
 const measuredSeconds = 10
-/** In which they learn how slow they all are. */
+/** Time for the nodes to adapt their timeouts. */
 const settlingSeconds = 60
-/** A node that hardly runs takes its time to answer. */
+/** A starved node is slow to answer. */
 const answerMs = 30_000
 
 const lookAt = (cluster: LanCluster) =>
@@ -44,7 +44,7 @@ export const run = Effect.fnUntraced(function*(cluster: LanCluster, minutes: num
   }))
   const free = yield* cluster.settle
   yield* Audit.living(tally, cluster)
-  // Whoever takes a live host for dead has a reign of its own for a moment.
+  // A node that wrongly suspects the host briefly hosts an epoch of its own.
   Undone.count(tally, cluster, undone, free, pids.map((_, place) => place))
   const reigns = after.epoch! - settled.epoch!
   return Finding.make("starved", 1, tally, {
@@ -54,6 +54,6 @@ export const run = Effect.fnUntraced(function*(cluster: LanCluster, minutes: num
       reignsAfterwards: reigns,
       ticksPerSecond: Math.round(1_000 * (after.clock - settled.clock) / (after.uptimeMs - settled.uptimeMs))
     },
-    goals: () => [Finding.goal("reigns after the first minute", reigns, minutes)]
+    goals: () => [Finding.goal("host changes after the first minute", reigns, minutes)]
   })
 })

@@ -1,13 +1,13 @@
 /**
- * What bots were told was done with their inputs, and was undone: by healing, or by a new host that could not wait for a node
- * which nobody heard.
+ * Counts acknowledged inputs that were undone, either by healing a partition or by a new host that could not wait for
+ * an unreachable node.
  */
 import type { Status } from "../../../protocol/Status.ts"
 import type { Tally } from "../Audit.ts"
 import * as BotAccounts from "../BotAccounts.ts"
 import type { LanCluster } from "./LanCluster.ts"
 
-/** How much had been undone, and was told, so far; by place. */
+/** The undone inputs and reported losses so far, by node index. */
 export interface Mark {
   readonly inputs: ReadonlyArray<number>
   readonly told: ReadonlyArray<number>
@@ -19,8 +19,8 @@ export const mark = (cluster: LanCluster, statuses: ReadonlyArray<Status>): Mark
 })
 
 /**
- * Counts what was undone since. `losers` lose by what was done to them. Anybody else may lose something only without a quorum,
- * by being so overloaded that it was taken for dead, and is told: a machine that has time has none of that.
+ * Counts what was undone since `before`. `losers` are expected to lose inputs. Any other node may only do so without a
+ * quorum, when it was so overloaded that it was presumed dead, and it must then be notified.
  */
 export const count = (
   tally: Tally,
@@ -37,7 +37,7 @@ export const count = (
     else if (!cluster.quorum && now.told[place]! > (before.told[place] ?? 0)) tally.inputs.missed += more
     else {
       tally.inputs.lost += more
-      tally.broken.push(`node ${place + 1}: ${more} acknowledged inputs were undone, and it was not told`)
+      tally.broken.push(`node ${place + 1}: ${more} acknowledged inputs were undone without notice`)
     }
   }
 }

@@ -1,7 +1,4 @@
-/**
- * Things go wrong, but nobody is gone: packets get lost, nodes stall, a follower's cable is loose. Whoever takes the host
- * for dead is mistaken.
- */
+/** Faults that leave every node alive: packet loss, stalls and a follower's flapping link. Every takeover is false. */
 import { Duration, Effect, Random } from "effect"
 import type { Status } from "../../../protocol/Status.ts"
 import * as Figures from "../../Figures.ts"
@@ -13,20 +10,20 @@ import * as Finding from "./Finding.ts"
 import { hostOf, type LanCluster, others, untilOneHost } from "./LanCluster.ts"
 import * as Undone from "./Undone.ts"
 
-/** How long a stalled node is stopped, and how long until the next one is. */
+/** How long a node is suspended. `stallEveryMs` is the range of time until the next one. */
 const stallMs = 100
 const stallEveryMs = [200, 800] as const
-/** How long a loose cable is out, and how long in. */
+/** The range of time for which a flapping link is down. `firmMs` is the range for which it is up. */
 const looseMs = [30, 1_000] as const
 const firmMs = [100, 2_000] as const
 
-/** Loss up to this share is everyday; beyond it takeovers are counted, and nothing is promised. */
+/** The highest loss rate that is considered normal. Above it, takeovers are counted but are not violations. */
 const everydayShare = 0.05
 
 const between = (span: readonly [min: number, max: number]) =>
   Effect.flatMap(Random.nextIntBetween(...span), (ms) => Effect.sleep(Duration.millis(ms)))
 
-/** Any node is stopped for a moment, again and again; never left stopped. */
+/** Repeatedly suspends a random node for a moment, and always resumes it. */
 const stalling = (cluster: LanCluster) =>
   Effect.forever(Effect.gen(function*() {
     yield* between(stallEveryMs)
@@ -39,7 +36,7 @@ const stalling = (cluster: LanCluster) =>
     )
   }))
 
-/** A cable comes loose once; never left out. */
+/** Takes a link down once, and always restores it. */
 const comeLoose = (cluster: LanCluster, place: number) =>
   Effect.zipRight(
     between(firmMs),
@@ -50,17 +47,17 @@ const comeLoose = (cluster: LanCluster, place: number) =>
     )
   )
 
-/** Watches for so long; a node that ends by itself is an error. */
+/** Waits for `seconds`. Fails if a node exits. */
 const watching = Effect.fnUntraced(function*(cluster: LanCluster, seconds: number, what: string) {
   for (let i = 0; i < seconds; i++) {
     yield* Effect.sleep(Duration.seconds(1))
     const ended = cluster.nodes().find((node) => node.exited())
-    if (ended !== undefined) return yield* new BenchError({ detail: `Node ${ended.index + 1} ended by itself.` })
+    if (ended !== undefined) return yield* new BenchError({ detail: `Node ${ended.index + 1} exited unexpectedly.` })
     Figures.progress(i + 1, seconds, `seconds: ${what}`)
   }
 })
 
-/** The reigns that came after, on whichever of the places. */
+/** The epochs that started between the two readings, on any of these nodes. */
 export const newReigns = (
   before: ReadonlyArray<Status>,
   after: ReadonlyArray<Status>,
@@ -76,9 +73,9 @@ export const newReigns = (
 }
 
 const describe = (reigns: ReturnType<typeof newReigns>): ReadonlyArray<string> =>
-  reigns.map(({ cause, epoch, host }) => `reign ${epoch} of ${host}, by ${cause}`)
+  reigns.map(({ cause, epoch, host }) => `epoch ${epoch}, host ${host}, cause: ${cause}`)
 
-/** The network is bad, and nodes stall too if that is asked for: every new reign is a false takeover. */
+/** Applies network faults, and optionally stalls. Every new epoch is a false takeover. */
 export const run = Effect.fnUntraced(function*(
   cluster: LanCluster,
   name: string,
@@ -108,7 +105,7 @@ export const run = Effect.fnUntraced(function*(
   })
 })
 
-/** A follower's cable is loose: nobody else may follow another host for it. */
+/** Flaps a follower's link. The other nodes must keep their host. */
 export const flap = Effect.fnUntraced(function*(cluster: LanCluster, rounds: number) {
   const tally = Audit.tally()
   const before = yield* cluster.settle
@@ -119,9 +116,9 @@ export const flap = Effect.fnUntraced(function*(cluster: LanCluster, rounds: num
   const rest = others(cluster, [loose])
   for (let round = 0; round < rounds; round++) {
     yield* comeLoose(cluster, loose)
-    Figures.progress(round + 1, rounds, "flapping: times that a cable came loose")
+    Figures.progress(round + 1, rounds, "flapping: link failures")
   }
-  const { ms } = yield* untilOneHost(cluster, before.map((_, place) => place), "all to follow one host again")
+  const { ms } = yield* untilOneHost(cluster, before.map((_, place) => place), "all nodes to follow one host again")
   const after = yield* cluster.settle
   const reigns = newReigns(before, after, rest)
   const taken = reigns.filter((reign) => reign.host !== before[host]!.peerId)

@@ -1,20 +1,20 @@
 /**
- * A window into a network namespace: pages on its loopback, read from outside. A small process is kept open in there,
- * since only who is inside can connect; so the bench sees nodes whatever becomes of the network between them.
+ * Fetches URLs inside a network namespace through a small proxy process that runs there. This lets the benchmark read
+ * node statuses whatever faults the network has.
  */
 import { Duration, Effect, type Scope } from "effect"
 import { spawn } from "node:child_process"
 import * as ChildNode from "../../ChildNode.ts"
 import type { Read } from "../NodeProcess.ts"
 
-/** What runs inside. It ends with the channel to this process. */
+/** The proxy's script. It exits when its channel to this process closes. */
 const reader = `process.on("message", ({ id, url, timeoutMs }) =>
   fetch(url, { signal: AbortSignal.timeout(timeoutMs) })
     .then((response) => response.text())
     .catch(() => null)
     .then((text) => process.connected && process.send({ id, text })))`
 
-/** The answer's own way, beyond the page's. */
+/** Extra time for the proxy to pass the answer on. */
 const marginMs = 500
 
 interface Answer {
@@ -22,7 +22,7 @@ interface Answer {
   readonly text: string | null
 }
 
-/** `enter`: the command that runs another one in the namespace. */
+/** `enter` is the command prefix that runs a program in the namespace. */
 export const open = (enter: ReadonlyArray<string>): Effect.Effect<Read, never, Scope.Scope> =>
   Effect.gen(function*() {
     const child = yield* Effect.acquireRelease(

@@ -37,6 +37,7 @@ const seconds = {
   "test/process/forks.long.test.ts": 50,
   "test/process/garbage.long.test.ts": 150,
   "test/process/gathering.test.ts": 45,
+  "test/process/install.long.test.ts": 90,
   "test/process/journal.long.test.ts": 40,
   "test/process/manyScreens.long.test.ts": 30,
   "test/process/nginx.long.test.ts": 10,

@@ -1,7 +1,7 @@
 /** Other programs that tests run to their end. */
 import { strict as assert } from "node:assert"
 import { execFile, spawnSync } from "node:child_process"
-import { mkdtempSync, rmSync } from "node:fs"
+import { cpSync, existsSync, mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
@@ -41,13 +41,23 @@ export const sharedDirectory = (): string => {
   return directory
 }
 
-/** The packages as they would be published, in that directory. */
-export const packAll = (directory: string) => {
-  const pack = (which: string) =>
-    join(directory, succeed(root, "npm", ["pack", which, "--silent", "--pack-destination", directory]).trim())
-  return {
-    library: pack("--ignore-scripts"),
-    program: pack("--workspace=program"),
-    create: pack("--workspace=create-hostless")
+/** Packs the package that the `npm pack` option selects, and returns the path of its tarball. */
+export const pack = (directory: string, option: string): string =>
+  join(directory, succeed(root, "npm", ["pack", option, "--silent", "--pack-destination", directory]).trim())
+
+/** Copies the working tree without its ignored files. */
+export const copyCheckout = async (directory: string): Promise<void> => {
+  const files = await complete(root, "git", "ls-files", "--cached", "--others", "--exclude-standard")
+  for (const path of files.trim().split("\n").filter((path) => existsSync(join(root, path)))) {
+    cpSync(join(root, path), join(directory, path), { recursive: true })
+  }
+}
+
+/** Makes a directory a git repository with one commit. */
+export const commitAll = async (directory: string): Promise<void> => {
+  for (
+    const line of ["init", "config user.name test", "config user.email test@example.org", "add .", "commit -qm All"]
+  ) {
+    await complete(directory, "git", ...line.split(" "))
   }
 }

@@ -6,7 +6,7 @@ import { beforeAll, describe, onTestFinished, test } from "vitest"
 import { browsing, comes, join as take, known, until } from "../browser/browsing.ts"
 import { findChromium } from "../browser/chromium.ts"
 import { sliceOf } from "../setup/slice.ts"
-import { complete, packAll, quietly, root, sharedDirectory } from "./commands.ts"
+import { complete, pack, quietly, root, sharedDirectory } from "./commands.ts"
 import { figure, Lan, now } from "./nodes.ts"
 
 const templates = [
@@ -18,17 +18,16 @@ const templates = [
 describe.skipIf(findChromium() === null)("a new game (skipped without Chromium)", () => {
   const { open } = browsing()
   const directory = sharedDirectory()
-  let packed: ReturnType<typeof packAll>
   beforeAll(async () => {
-    packed = packAll(directory)
-    await complete(directory, "npm", ...quietly, "--prefix=.", packed.create, packed.program)
+    const packed = ["create-hostless", "program"].map((name) => pack(directory, `--workspace=${name}`))
+    await complete(directory, "npm", ...quietly, "--prefix=.", ...packed)
   })
 
   test.each(sliceOf(templates, 3))("$template", async ({ changed, key, rule, template }) => {
     const [began, game] = [now(), join(directory, template)]
     await complete(directory, "npm", "create", "--offline", "hostless", template, "--", "--template", template)
     assert.ok(existsSync(join(game, ".gitignore")))
-    await complete(game, "npm", ...quietly, packed.library, packed.program)
+    await complete(game, "npm", ...quietly)
     const launcher = ["setsid", "npm", "start", "--silent", "--prefix", game, "--"] as const
     const node = new Lan().launch({ launcher, command: ["--headless", "--bots", "1"] })
     onTestFinished(() => void process.kill(-node.child.pid!, "SIGKILL"))

@@ -3,7 +3,7 @@ import { strict as assert } from "node:assert"
 import { chmodSync, copyFileSync, existsSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { beforeAll, describe, test } from "vitest"
-import { complete, isRootWith, packAll, quietly, root, sharedDirectory } from "./commands.ts"
+import { complete, isRootWith, quietly, root, sharedDirectory } from "./commands.ts"
 import { agreed, figure, Lan, type Launcher, settled, split, untilAll } from "./nodes.ts"
 
 describe.skipIf(!isRootWith("debootstrap", "unshare"))("the one file (skipped without root and debootstrap)", () => {
@@ -75,8 +75,8 @@ describe.skipIf(!isRootWith("debootstrap", "unshare"))("the one file (skipped wi
 
   test("begins a game, plays it by the project's own Effect, and tells the line of a mistake", async () => {
     await hostless("new coins")
-    const [game, { library, program }] = [join(debian, "tmp/coins"), packAll(directory)]
-    await complete(game, "npm", ...quietly, library, program)
+    const game = join(debian, "tmp/coins")
+    await complete(game, "npm", ...quietly)
     const node = await new Lan().start({
       ...play("coins/game.js"),
       launcher: ["unshare", ...launcher.slice(1, -1), "NODE_DEBUG=esm", "/hostless"]

@@ -32,7 +32,9 @@ const installLine = (page: string): ReadonlyArray<string> => {
 
 /** Does as a page of the docs says, with the packed package in place of the published one. */
 const install = (project: string, page: string): void => {
-  const packages = installLine(page).map((name) => name === "hostless" ? "../hostless.tgz" : name)
+  const packages = installLine(page).map((name) =>
+    /^(?:hostless$|git\+|.*hostless.*\.tgz$)/.test(name) ? "../hostless.tgz" : name
+  )
   succeed(project, "npm", [...quietly, ...packages])
 }
 
@@ -183,7 +185,8 @@ describe("a project that installs the package", { timeout: 300_000 }, () => {
   test("has one Effect, and nothing that it has no use for", () => {
     assert.deepEqual([...installed(project, ["effect", "@effect/platform"])].sort(), ["@effect/platform", "effect"])
     assert.deepEqual(installed(project, ["@effect/cli", "amqplib", "@nats-io/transport-node", "qrcode"]), [])
-    assert.deepEqual(mapped(join(project, "node_modules", "hostless", "dist")), [])
+    const modules = mapped(join(project, "node_modules", "hostless", "dist"))
+    assert.deepEqual(modules.filter((path) => !path.startsWith("program/")), [])
   })
 
   test("plays its own game on two virtual nodes, kills the host, and sees the state go on; then in a simulation, and on a real node", async () => {
@@ -218,6 +221,18 @@ describe("a project that installs the package", { timeout: 300_000 }, () => {
     node.signal("SIGTERM")
     assert.deepEqual(await node.end(), { code: 0, signal: null })
     assert.equal(node.stderr, "")
+  })
+
+  test("imports the broker layers without their drivers, and is told which one to install", () => {
+    const program = `
+import { Effect, Layer } from "effect"
+import { BrokerAmqp, BrokerNats, BrokerSession } from "hostless/layers"
+const url = { name: "broker", host: "127.0.0.1", port: 1, user: null, password: null }
+for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession.layer(BrokerNats.driver(url))]) {
+  console.log((await Effect.runPromise(Effect.flip(Effect.scoped(Layer.build(layer))))).detail)
+}`
+    const output = succeed(project, process.execPath, ["--input-type=module", "--eval", program])
+    assert.deepEqual(output.match(/(?<=npm install )[^"]+/g), ["amqplib", ...Array(2).fill("@nats-io/transport-node")])
   })
 
   test("is tested as the docs say", () => {
@@ -321,10 +336,6 @@ describe("a project that installs the package", { timeout: 300_000 }, () => {
   })
 
   test("counts on a Raft log: nodes are killed and come back, and no number is left out or counted twice", async () => {
-    const early = new Run([join(project, "counter.js"), "1"], {}, [process.execPath])
-    await early.end()
-    assert.match(early.stdout + early.stderr, /"npm install node-sqlite3-wasm" brings it/)
-    install(project, "raft-log.md")
     const lan = new Lan()
     const places = [1, 2, 3].map(() => `${lan.nextAddress()}:7101`).join(" ")
     const start = (n: number) => new Run([join(project, "counter.js"), `${n}`], { PLACES: places }, [process.execPath])
@@ -358,7 +369,7 @@ describe("a project that installs the package", { timeout: 300_000 }, () => {
       succeed(root, "npm", ["pack", "--ignore-scripts", "--dry-run", "--json"])
     )
     figure("the library's package, unpacked", unpackedSize / 1e6, "MB")
-    assert.ok(unpackedSize <= 6e6, `${unpackedSize}`)
+    assert.ok(unpackedSize <= 13e6, `${unpackedSize}`)
     const names: ReadonlyArray<string> = files.map((file: { path: string }) => file.path)
     for (const needed of ["package.json", "README.md", "LICENSE"]) expect(names).toContain(needed)
     for (const path of Object.values<string>(manifest.exports).filter((path) => !path.includes("*"))) {
@@ -366,7 +377,8 @@ describe("a project that installs the package", { timeout: 300_000 }, () => {
       expect(names).toContain(path.slice(2).replace(/\.js$/, ".d.ts"))
     }
     const strangers = names.filter((name) =>
-      !/^(?:package\.json|README\.md|LICENSE|dist\/.*\.d\.ts|dist\/.*\.js|dist\/web\/.*)$/.test(name)
+      !/^(?:package\.json|README\.md|LICENSE|dist\/.*\.d\.ts|dist\/.*\.js|dist\/(?:web|lab)\/.*|dist\/program\/licences\.md|bin\/(?:hostless|prepare)\.js|program\/.*)$/
+        .test(name)
     )
     assert.deepEqual(strangers, [])
   })

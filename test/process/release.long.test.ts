@@ -1,26 +1,20 @@
 /** `npm run release`, in a scratch repository with a copy of this one's files. */
 import { strict as assert } from "node:assert"
-import { cpSync, existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs"
+import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { test } from "vitest"
-import { complete, root } from "./commands.ts"
+import { commitAll, complete, copyCheckout, root } from "./commands.ts"
 import { temporaryDirectory } from "./nodes.ts"
 
 test("a dry run finds a missing entry and an unexpected file; once they are fixed, the version is set and tagged", async () => {
   const clone = temporaryDirectory()
   const run = (line: string) => complete(clone, ...line.split(" "))
   const write = (path: string, text: string) => writeFileSync(join(clone, path), text)
-  const files = (await complete(root, "git", "ls-files", "--cached", "--others", "--exclude-standard")).trim().split(
-    "\n"
-  )
-  for (const path of [...files, "dist"].filter((path) => existsSync(join(root, path)))) {
-    cpSync(join(root, path), join(clone, path), { recursive: true })
-  }
+  await copyCheckout(clone)
+  cpSync(join(root, "dist"), join(clone, "dist"), { recursive: true })
   symlinkSync(join(root, "node_modules"), join(clone, "node_modules"))
   write("CHANGELOG.md", "## [Unreleased]\n\n## [0.0.1]\n\n- Old.\n")
-  for (const line of ["init", "config user.name Ada", "config user.email ada@example.org", "add .", "commit -qm All"]) {
-    await run(`git ${line}`)
-  }
+  await commitAll(clone)
 
   write("dist/web/secrets.env", "")
   await assert.rejects(

@@ -1,5 +1,6 @@
-/** Every study tells what it can be asked for; the product's own benches are no studies. */
+/** The help of the studies in bench/, and how the hostless command reaches them. */
 import { strict as assert } from "node:assert"
+import { existsSync, readFileSync } from "node:fs"
 import { describe, test } from "vitest"
 import { often } from "../setup/often.ts"
 import { run } from "./nodes.ts"
@@ -61,9 +62,30 @@ describe("npm run bench", () => {
   })
 })
 
-test("hostless bench has none of them", async () => {
-  assert.deepEqual(
-    listed((await run(["bench", "--help"])).stdout, "hostless bench"),
-    ["cluster", "failover", "hosted", "lan", "soak", "undisturbed"]
-  )
+describe("the hostless command", () => {
+  const own = ["cluster", "failover", "hosted", "lan", "soak", "undisturbed"]
+  const forwarded = ["broker", "computing", "election", "raft", "raft-frames", "rooms", "smoothing", "udp"]
+
+  test("lists its own benchmarks and the studies that it forwards", async () => {
+    const { stdout } = await run(["bench", "--help"])
+    assert.deepEqual(listed(stdout, "hostless bench"), [...own, ...forwarded].sort())
+  })
+
+  for (const line of often(["maelstrom", "bench raft"], ["maelstrom", ...forwarded.map((name) => `bench ${name}`)])) {
+    test(`runs ${line} in a clone`, async () => {
+      const { code, stdout } = await run(["--log-level", "error", ...line.split(" "), "--help"])
+      assert.equal(code, 0)
+      assert.ok(stdout.startsWith(`npm run bench -- ${line.replace("bench ", "")} [options]\n`), stdout)
+    })
+  }
+
+  test("loads benchmark code for bench only", async () => {
+    const loadsBenchmarks = async (command: string): Promise<boolean> => {
+      const { stderr } = await run([command, "--help"], { NODE_DEBUG: "esm" })
+      return [...new Set(stderr.match(/file:\S*\/dist\/program\/[\w-]+\.js/g))].some((url) =>
+        existsSync(new URL(`${url}.map`)) && readFileSync(new URL(`${url}.map`), "utf8").includes("programs/bench/")
+      )
+    }
+    assert.deepEqual([await loadsBenchmarks("play"), await loadsBenchmarks("bench")], [false, true])
+  })
 })

@@ -107,9 +107,7 @@ export const record = <A>(isKey: (key: string) => boolean, item: Part<A>): Part<
     let before = last
     for (let left = readLength(from, 0); left > 0; left--) {
       const key = readKey(from, before)
-      if (key === "__proto__" || Object.hasOwn(value, key) || !isKey(key)) {
-        throw new Unreadable("invalid or duplicate key")
-      }
+      if (key === "__proto__" || Object.hasOwn(value, key) || !isKey(key)) throw new Unreadable("invalid key")
       value[key] = before === undefined ? item.read(from, undefined) : readChange(item, from, value[before]!)
       before = key
     }

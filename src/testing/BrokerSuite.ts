@@ -1,4 +1,4 @@
-/** The suites of links and discovery through a broker, for whoever writes a driver for one. */
+/** The link and discovery conformance suites, for testing a broker driver. */
 import { Effect, Layer, Logger, LogLevel } from "effect"
 import * as BrokerDatagrams from "../layers/broker/BrokerDatagrams.ts"
 import * as DiscoveryBroker from "../layers/broker/DiscoveryBroker.ts"
@@ -11,23 +11,23 @@ import type { Describe } from "./LinkMessages.ts"
 import type { Wiring } from "./LinkNodes.ts"
 import { type Runner, suite as peerLinksSuite } from "./PeerLinksSuite.ts"
 
-/** What the suites need of a test runner: vitest's, Jest's and Mocha's fit. */
+/** The test runner's functions. Those of Vitest, Jest and Mocha all fit. */
 export interface Harness {
   readonly describe: Describe
   readonly test: (name: string, body: () => Promise<void>, timeoutMs: number) => unknown
 }
 
 const address = "127.0.0.1"
-/** Each connection of a peer that speaks bytes of its own is one to the broker, too. */
+/** The timeout is generous because every raw peer opens its own connection to the broker. */
 const slowestMs = 120_000
 
 const runnerOf = ({ test }: Harness): Runner => (name, body, timeoutMs = 0) => {
-  // Refusals are told aloud, once; not here. A test in real time needs none of the test services.
+  // Silence the warnings about refused peers. These tests run in real time and need no test services.
   const quiet = () => Logger.withMinimumLogLevel(Effect.scoped(body()), LogLevel.None) as Effect.Effect<void>
   test(name, () => Effect.runPromise(quiet()), Math.max(timeoutMs, slowestMs))
 }
 
-/** Nodes through a broker, and peers that speak bytes of their own, each with a connection of its own. */
+/** Connects nodes and raw peers through the broker, each with its own connection. */
 const wiringOf = (layer: Layer.Layer<Broker, BrokerError>): Wiring => {
   const broker = Layer.fresh(Layer.orDie(layer))
   const mortal = Effect.gen(function*() {
@@ -44,8 +44,8 @@ const wiringOf = (layer: Layer.Layer<Broker, BrokerError>): Wiring => {
 }
 
 /**
- * Defines the tests of everything that `PeerLinks` and `Discovery` promise. `broker` is asked for within each test, when
- * the broker runs; its layer makes a connection with each build.
+ * Defines the tests for all guarantees of `PeerLinks` and `Discovery` over a broker. `broker` is called inside each
+ * test, when the broker is running. Each build of its layer must open a new connection.
  */
 export const brokerSuite = (name: string, broker: () => Layer.Layer<Broker, BrokerError>, harness: Harness): void => {
   const runner = runnerOf(harness)

@@ -1,4 +1,4 @@
-/** Peers that speak bytes of their own over UDP, and may stop reading or die. */
+/** Raw UDP peers for tests. They send arbitrary bytes and can stop reading or crash. */
 import { Effect, type Scope } from "effect"
 import type { Datagrams, DatagramSocket } from "../layers/udp/Datagrams.ts"
 import type { UdpConnection } from "../layers/udp/UdpConnection.ts"
@@ -6,14 +6,14 @@ import * as UdpEndpoint from "../layers/udp/UdpEndpoint.ts"
 import type { Place } from "../services/Discovery.ts"
 import { RawConnection } from "./LinkNodes.ts"
 
-/** A process's sockets. */
+/** The sockets of a simulated process. */
 export interface Mortal {
   readonly datagrams: Datagrams
-  /** It takes nothing that comes any more. */
+  /** Stops receiving. */
   readonly pause: () => void
-  /** It takes and says nothing any more, and its ports stay open. */
+  /** Stops receiving and sending, but keeps the ports open. */
   readonly freeze: () => void
-  /** It is gone without a word. */
+  /** Crashes without notifying its peers. */
   readonly die: () => void
 }
 
@@ -85,7 +85,7 @@ export interface Dialled {
   readonly connection: UdpConnection
 }
 
-/** Dials a node from a process of its own. */
+/** Dials a node from a separate simulated process. */
 export const dialled = (
   { datagrams, die, pause }: Mortal,
   address: string,
@@ -108,7 +108,7 @@ export const dialled = (
 export const dial = (...args: Parameters<typeof dialled>): Effect.Effect<RawConnection, never, Scope.Scope> =>
   Effect.map(dialled(...args), ({ raw }) => raw)
 
-/** Takes connections. */
+/** Accepts connections. */
 export const listen = (
   { datagrams, pause }: Mortal,
   address: string,

@@ -1,4 +1,4 @@
-/** What `Discovery` promises, as one suite that runs over every carrier. */
+/** The conformance suite for `Discovery`, which every implementation must pass. */
 import { Context, Effect, ExecutionStrategy, Exit, Layer, Scope, Stream } from "effect"
 import { strict as assert } from "node:assert"
 import type * as DiscoveryCore from "../layers/discovery/DiscoveryCore.ts"
@@ -12,7 +12,7 @@ import type { Describe } from "./LinkMessages.ts"
 import { idOf } from "./LinkNodes.ts"
 import type { Runner } from "./PeerLinksSuite.ts"
 
-/** Discovery of a new node. */
+/** Creates the discovery layer for a new node. */
 export type DiscoveryLayer<E> = () => Layer.Layer<Discovery, E, DiscoveryCore.Needs>
 
 interface Heard {
@@ -51,7 +51,7 @@ const hears = ({ service }: Heard, peerId: PeerId, bye = false): Effect.Effect<A
 
 export const discoverySuite = <E>(name: string, layer: DiscoveryLayer<E>, it: Runner, describe: Describe): void => {
   describe(`discovery over ${name}`, () => {
-    it("hears of nodes that were there before, and that come later, with their places", () =>
+    it("finds the addresses of earlier and later nodes", () =>
       Effect.gen(function*() {
         const first = yield* node(layer, 1)
         const second = yield* node(layer, 2)
@@ -61,7 +61,7 @@ export const discoverySuite = <E>(name: string, layer: DiscoveryLayer<E>, it: Ru
         assert.strictEqual(yield* first.service.rejected, 0)
       }))
 
-    it("hears who leaves", () =>
+    it("reports nodes that leave", () =>
       Effect.gen(function*() {
         const [first, second] = [yield* node(layer, 1), yield* node(layer, 2)]
         yield* hears(first, idOf(2))
@@ -71,7 +71,7 @@ export const discoverySuite = <E>(name: string, layer: DiscoveryLayer<E>, it: Ru
         assert.strictEqual((yield* bye.await)._tag, "Success")
       }))
 
-    it("hears neither itself nor other clusters, and counts those", () =>
+    it("ignores itself and other clusters, but counts the other clusters", () =>
       Effect.gen(function*() {
         const first = yield* node(layer, 1)
         yield* node(layer, 2, "another")

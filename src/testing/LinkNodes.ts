@@ -1,4 +1,4 @@
-/** What the tests of links are made of: nodes over any transport, and peers that speak bytes of their own. */
+/** Fixtures for the link suites: nodes over any transport, and raw peers that send arbitrary bytes. */
 import { Context, Deferred, Effect, ExecutionStrategy, Exit, FiberId, Layer, Scope, Stream } from "effect"
 import * as NodeIdentityFixed from "../layers/identity/NodeIdentityFixed.ts"
 import type { LinkNeeds } from "../layers/links/LinkPlace.ts"
@@ -18,7 +18,7 @@ import { Discovery, type DiscoveryService, type Place } from "../services/Discov
 import { MessageQueues, type Queues } from "../services/MessageQueues.ts"
 import { type DownReason, type LinkChange, type LinkError, type Links, PeerLinks } from "../services/PeerLinks.ts"
 
-/** The nth id in order. */
+/** The nth peer id in sort order. */
 export const idOf = (n: number): PeerId => PeerId.make(`${n.toString(16).padStart(8, "0")}-0000-4000-8000-000000000000`)
 
 export interface NodeOptions {
@@ -28,9 +28,12 @@ export interface NodeOptions {
   readonly game?: string
   readonly gameVersion?: number
   readonly format?: "msgpack" | "json"
-  /** Places that it dials without knowing who is there. */
+  /** Static addresses to dial. */
   readonly places?: ReadonlyArray<Place>
-  /** Whether others hear of it, and it of them. Default: yes. */
+  /**
+   * Whether the node takes part in discovery.
+   * @default true
+   */
   readonly heard?: boolean
 }
 
@@ -38,27 +41,27 @@ export interface TestNode {
   readonly peerId: PeerId
   readonly links: Links
   readonly queues: Queues
-  /** Everything that its links ever told. */
+  /** All link changes that the node has reported. */
   readonly told: Array<LinkChange>
-  /** Waits until something holds of what was told. */
+  /** Waits until `look` returns a value other than undefined or false for the reported changes. */
   readonly until: <A>(look: (told: ReadonlyArray<LinkChange>) => A | undefined | false) => Effect.Effect<A>
   readonly stop: Effect.Effect<void>
 }
 
-/** The wire below the nodes. */
+/** The transport under test. */
 export interface Wiring {
   readonly links: (
     options: NodeOptions
   ) => Layer.Layer<PeerLinks | BeatChannel, LinkError, Exclude<LinkNeeds, BeatChannel>>
-  /** Dials a node, and speaks bytes. */
+  /** Opens a raw connection to a node. */
   readonly dial: (place: Place) => Effect.Effect<RawConnection, never, Scope.Scope>
-  /** Takes connections of nodes at a place of its own. */
+  /** Listens on a new address and passes each incoming connection to `take`. */
   readonly listen: (n: number, take: (raw: RawConnection) => void) => Effect.Effect<Place, never, Scope.Scope>
-  /** Waits for an effect, and makes time pass where nobody else does. */
+  /** Runs an effect, advancing the clock if time is virtual. */
   readonly drive: <A, E>(effect: Effect.Effect<A, E>) => Effect.Effect<A, E>
 }
 
-/** Something to wait for that callbacks change. */
+/** A condition variable for state that callbacks change. */
 export class Latched {
   private readonly waiting = new Set<Deferred.Deferred<void>>()
 
@@ -78,7 +81,7 @@ export class Latched {
   }
 }
 
-/** One end of a connection that speaks bytes, and reads messages. */
+/** One end of a raw connection, which writes arbitrary bytes and decodes the messages it receives. */
 export class RawConnection {
   readonly received: Array<LinkProtocol.Incoming> = []
   ended: "closed" | "reset" | null = null
@@ -109,12 +112,12 @@ export class RawConnection {
     this.write(encodeMessage(conversation, message, "msgpack"))
   }
 
-  /** Waits until something holds of this connection. */
+  /** Waits until `look` returns a value for this connection. */
   until<A>(look: (raw: this) => A | null | undefined | false): Effect.Effect<A> {
     return this.news.until(() => look(this))
   }
 
-  /** The next handshake message of a kind. */
+  /** Waits for a handshake message with this tag. */
   awaits<T extends HandshakeMessage["_tag"]>(tag: T): Effect.Effect<Extract<HandshakeMessage, { _tag: T }>> {
     return this.until((raw) => {
       const found = raw.received.find(({ conversation, message }) =>
@@ -153,7 +156,7 @@ export const introductionOf = (n: number, other: Partial<Introduction> = {}): In
   ...other
 })
 
-/** A raw peer's handshake as a dialer; it is up for itself when this returns. */
+/** Performs the dialler's handshake for a raw peer. On return the link is up from that peer's side. */
 export const shake = Effect.fnUntraced(function*(raw: RawConnection, me: Introduction) {
   raw.say("handshake", { _tag: "hello", me })
   const welcome = yield* raw.awaits("welcome")
@@ -161,14 +164,14 @@ export const shake = Effect.fnUntraced(function*(raw: RawConnection, me: Introdu
   return welcome.me
 })
 
-/** Nodes that find each other at once, over a wiring. */
+/** A set of nodes on one transport, with instant discovery. */
 export class World {
   private readonly subscribers = new Subscribers<Announcement>("announcements", 1024, "sliding")
   private readonly announced = new Map<PeerId, Announcement>()
 
   constructor(readonly wiring: Wiring) {}
 
-  /** Makes a node known to all others. */
+  /** Announces a node to all others. */
   announce(peerId: PeerId, place: Place, kind: Announcement["kind"] = "announce"): void {
     const announcement: Announcement = {
       hostless: protocolVersion,
@@ -203,7 +206,7 @@ export class World {
     }
   }
 
-  /** Starts a node; it stops with the scope, or before. */
+  /** Starts a node. It stops when the scope closes, or earlier with `stop`. */
   readonly node = (options: NodeOptions): Effect.Effect<TestNode, LinkError, Scope.Scope> =>
     Effect.gen(this, function*() {
       const { cluster = "test", game = "none", gameVersion = 1, incarnation = 0, n } = options
@@ -238,7 +241,7 @@ export class World {
     })
 }
 
-/** Waits until the node's links are to just these. */
+/** Waits until the node is linked to exactly these peers. */
 export const linkedTo = (node: TestNode, ...peers: ReadonlyArray<number>): Effect.Effect<void> =>
   node.until((told) => {
     const linked = new Set<PeerId>()
@@ -249,13 +252,13 @@ export const linkedTo = (node: TestNode, ...peers: ReadonlyArray<number>): Effec
     return linked.size === peers.length && peers.every((n) => linked.has(idOf(n)))
   })
 
-/** Why the link to a peer went down, the first time. */
+/** Waits for the link to a peer to go down for the first time, and returns the reason. */
 export const downOf = (node: TestNode, n: number): Effect.Effect<DownReason> =>
   node.until((told) =>
     told.flatMap((change) => change._tag === "down" && change.peerId === idOf(n) ? [change.reason] : [])[0]
   )
 
-/** The next messages of a conversation, as many as asked for, in order. */
+/** Waits for the next `count` messages of a conversation. */
 export const receive = <C extends Conversation>(node: TestNode, conversation: C, count: number) =>
   Effect.gen(function*() {
     const all: Array<{ readonly from: PeerId; readonly message: MessageOf<C> }> = []

@@ -1,4 +1,4 @@
-/** Why links go down, over every transport. */
+/** Conformance tests for the reasons that a link goes down. */
 import { Effect } from "effect"
 import { strict as assert } from "node:assert"
 import { invalidMax } from "../layers/links/LinkProtocol.ts"
@@ -43,7 +43,7 @@ export const ends = (test: Test, describe: Describe): void => {
       assert.strictEqual(yield* downOf(node, 1), "reset")
     })
 
-    test("abandoned: given up here, and closed there", function*(world) {
+    test("abandoned: given up on this side, and closed on the other", function*(world) {
       const { node, raw } = yield* linked(world)
       yield* node.links.disconnect(idOf(1), "abandoned")
       assert.strictEqual(yield* downOf(node, 1), "abandoned")
@@ -51,7 +51,7 @@ export const ends = (test: Test, describe: Describe): void => {
       assert.strictEqual(yield* raw.over, "closed")
     })
 
-    test("slow: it takes nothing, which hurts nobody else", function*(world) {
+    test("slow: the peer stops reading, which affects no other peer", function*(world) {
       const { node, raw } = yield* linked(world)
       const other = yield* world.node({ n: 10 })
       yield* linkedTo(node, 1, 10)
@@ -75,10 +75,10 @@ export const ends = (test: Test, describe: Describe): void => {
   })
 }
 
-/** What one side says that it may not, or too much of it. */
+/** Conformance tests for peers that send invalid messages, or too many. */
 export const misuse = (test: Test, describe: Describe): void => {
   describe("a link goes down", () => {
-    test("invalid: it kept sending what no schema takes", function*(world) {
+    test("invalid: the peer keeps sending messages that fail validation", function*(world) {
       const { node, raw } = yield* linked(world)
       const wrong = { _tag: "probe", nonce: -1 } as const
       for (let i = 0; i < invalidMax; i++) raw.say("bully", wrong)
@@ -90,21 +90,21 @@ export const misuse = (test: Test, describe: Describe): void => {
       assert.strictEqual((yield* raw.awaits("goodbye")).reason, "invalid")
     })
 
-    test("invalid: it once tells of more than anybody can have counted", function*(world) {
+    test("invalid: the peer sends one impossibly large counter", function*(world) {
       const { node, raw } = yield* linked(world)
       raw.say("bully", { _tag: "probe", nonce: Number.MAX_SAFE_INTEGER })
       assert.strictEqual(yield* downOf(node, 1), "invalid")
       assert.strictEqual(yield* rejected(node), 1)
     })
 
-    test("invalid: whoever handles its messages refuses them", function*(world) {
+    test("invalid: the handler keeps rejecting the peer's messages", function*(world) {
       const { node } = yield* linked(world)
       for (let i = 0; i <= invalidMax; i++) yield* node.links.reject(idOf(1), "no such room")
       assert.strictEqual(yield* downOf(node, 1), "invalid")
       assert.strictEqual(yield* rejected(node), invalidMax + 1)
     })
 
-    test("abandoned: it sends more than is handled", function*(world) {
+    test("abandoned: the peer sends faster than its messages are handled", function*(world) {
       const { node, raw } = yield* linked(world)
       const { messagesPerPeer } = MessageQueuesBounded.defaults.inward.control
       raw.write(frames(messagesPerPeer, "bully", probe(1)))
@@ -116,7 +116,7 @@ export const misuse = (test: Test, describe: Describe): void => {
       assert.strictEqual(yield* downOf(node, 1), "abandoned")
     })
 
-    test("not for inputs and hints that are more than is handled: those are dropped", function*(world) {
+    test("not for excess inputs and hints, which are dropped instead", function*(world) {
       const { node, raw } = yield* linked(world)
       const { hint, input } = MessageQueuesBounded.defaults.inward
       const reign = { epoch: Epoch.make(1), host: idOf(1) }
@@ -157,7 +157,7 @@ export const misuse = (test: Test, describe: Describe): void => {
     }
 
     test(
-      "renewed: its process dials anew, while the old link seems to be up",
+      "renewed: the same process redials while the old link seems to be up",
       function*(world, { dial }) {
         const { node, raw } = yield* linked(world)
         const again = yield* dial(node.links.place)
@@ -170,7 +170,7 @@ export const misuse = (test: Test, describe: Describe): void => {
       }
     )
 
-    test("replaced: a later start of the node dials", function*(world, { dial }) {
+    test("replaced: a restarted instance of the node dials", function*(world, { dial }) {
       const { node } = yield* linked(world, { incarnation: 3 })
       yield* shake(yield* dial(node.links.place), introductionOf(1, { incarnation: 4, address: "127.0.0.7" }))
       assert.strictEqual(yield* downOf(node, 1), "replaced")

@@ -1,4 +1,4 @@
-/** What becomes of messages, over every transport. */
+/** Conformance tests for message delivery. */
 import { Effect } from "effect"
 import { strict as assert } from "node:assert"
 import { protocolVersion } from "../protocol/Discovery.ts"
@@ -46,7 +46,7 @@ export const messages = (test: Test, describe: Describe): void => {
       assert.strictEqual(a.told.length, 1)
     })
 
-    test("about a host of one room alone reach nobody who knows only hosts of clusters", function*(world) {
+    test("scoped to one room are not delivered to cluster-wide handlers", function*(world) {
       const [a, b] = yield* pair(world)
       const election = { _tag: "election", epoch: Epoch.make(1), proof: new Uint8Array(64) } as const
       yield* a.links.send(b.peerId, "bully", { ...election, scope: mainRoom })
@@ -69,7 +69,7 @@ export const messages = (test: Test, describe: Describe): void => {
 
 export const hintsAndCounters = (test: Test, describe: Describe): void => {
   describe("messages", () => {
-    test("that are hints come in order, some maybe not, but the last", function*(world) {
+    test("that are hints arrive in order and may be dropped, except the last", function*(world) {
       const [a, b] = yield* pair(world)
       const beat = { hostless: protocolVersion, cluster: "test", from: a.peerId, to: b.peerId } as const
       const count = 100

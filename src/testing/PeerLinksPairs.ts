@@ -1,4 +1,4 @@
-/** That there is one link per pair, which comes again, and what is told of it, over every transport. */
+/** Conformance tests for having one link per pair, reconnecting and reporting link changes. */
 import { Effect, Fiber, Stream } from "effect"
 import { strict as assert } from "node:assert"
 import type { Place } from "../services/Discovery.ts"
@@ -14,7 +14,7 @@ export const pairs = (test: Test, describe: Describe): void => {
         for (const [i, node] of nodes.entries()) {
           yield* linkedTo(node, ...order.filter((_, other) => other !== i))
         }
-        // A message each way over each link, so that a second link had the time to come up.
+        // Send a message each way over each link, to give a duplicate link time to come up.
         for (const node of nodes) {
           yield* node.links.broadcast(nodes.map(({ peerId }) => peerId), "bully", probe(1))
         }
@@ -30,14 +30,14 @@ export const pairs = (test: Test, describe: Describe): void => {
       for (const node of nodes) assert.strictEqual(node.told.length, 4)
     })
 
-    test("where the higher dials an address it was given", function*(world) {
+    test("when the node with the higher id dials a static address", function*(world) {
       const low = yield* world.node({ n: 1, heard: false })
       const high = yield* world.node({ n: 2, heard: false, places: [low.links.place] })
       yield* linkedTo(low, 2)
       yield* linkedTo(high, 1)
     })
 
-    test("where both know the other's address and hear of each other too", function*(world) {
+    test("when both have the other's static address and also discover each other", function*(world) {
       const first = yield* world.node({ n: 1 })
       const nodes = [first]
       for (const n of [2, 3]) {
@@ -48,7 +48,7 @@ export const pairs = (test: Test, describe: Describe): void => {
       yield* linkedTo(nodes[2]!, 1, 2)
     })
 
-    test("not to itself, at an address it was given", function*(world) {
+    test("but none to itself through a static address", function*(world) {
       const node = yield* world.node({ n: 1, heard: false })
       const other = yield* world.node({ n: 2, places: [node.links.place], heard: false })
       const place: Place = other.links.place
@@ -60,7 +60,7 @@ export const pairs = (test: Test, describe: Describe): void => {
 
 export const changes = (test: Test, describe: Describe): void => {
   describe("changes", () => {
-    test("begin with who is up, then tell all, in order", function*(world) {
+    test("start with the linked peers, then report every change in order", function*(world) {
       const a = yield* world.node({ n: 1 })
       const b = yield* world.node({ n: 2 })
       yield* linkedTo(a, 2)
@@ -78,7 +78,7 @@ export const changes = (test: Test, describe: Describe): void => {
       assert.deepStrictEqual(told, ["up 2", "up 3", "down 2", "up 2"])
     })
 
-    test("tell of a peer what it said of itself, and where its link leads to", function*(world, { dial }) {
+    test("report a peer's introduction and the address that its link leads to", function*(world, { dial }) {
       const a = yield* world.node({ n: 9 })
       const other = {
         incarnation: 4,
@@ -94,7 +94,7 @@ export const changes = (test: Test, describe: Describe): void => {
       const [peer] = yield* a.links.peers
       const { address } = peer!
       assert.notStrictEqual(address, said.address)
-      // Through a broker nobody sees where anybody is.
+      // A broker hides the peers' addresses.
       const reached = address === "" ? { beatPort: null, page: null } : { page: pageAt(address) }
       const expected = { ...other, ...reached, peerId: idOf(1), address, via: [] }
       assert.deepStrictEqual(peer, expected)
@@ -103,7 +103,7 @@ export const changes = (test: Test, describe: Describe): void => {
 }
 
 export const again = (test: Test, describe: Describe): void => {
-  describe("links come again", () => {
+  describe("links reconnect", () => {
     test("after they were given up", function*(world) {
       const [a, b] = [yield* world.node({ n: 1 }), yield* world.node({ n: 2 })]
       for (const [from, to] of [[a, b], [b, a]] as const) {
@@ -115,7 +115,7 @@ export const again = (test: Test, describe: Describe): void => {
       yield* linkedTo(b, 1)
     })
 
-    test("in place of one that is renewed, by whoever dialled it", function*(world) {
+    test("when renewed by the side that dialled", function*(world) {
       const [a, b] = yield* pair(world)
       yield* b.links.renew(a.peerId)
       yield* a.links.renew(b.peerId)
@@ -128,7 +128,7 @@ export const again = (test: Test, describe: Describe): void => {
       for (const node of [a, b]) assert.deepStrictEqual(node.told.map(({ _tag }) => _tag), ["up", "down", "up"])
     })
 
-    test("after the other side started anew, with its id or another", function*(world) {
+    test("after the other side restarts, with the same id or a new one", function*(world) {
       const a = yield* world.node({ n: 5 })
       for (const [n, incarnation] of [[6, 0], [6, 1], [4, 0], [4, 1], [7, 0]] as const) {
         const b = yield* world.node({ n, incarnation })

@@ -1,4 +1,4 @@
-/** The part of the `PeerLinks` conformance suite about links by way of a third node. */
+/** Conformance tests for relayed links. */
 import { Effect } from "effect"
 import { strict as assert } from "node:assert"
 import { decodeMessage } from "../layers/links/LinkProtocol.ts"
@@ -19,7 +19,7 @@ import {
   type World
 } from "./LinkNodes.ts"
 
-/** Two that know nothing of each other, and one that knows both. */
+/** Two nodes that are not linked to each other, and a third that is linked to both. */
 const trio = (world: World) =>
   Effect.gen(function*() {
     const c = yield* world.node({ n: 3, heard: false })
@@ -44,7 +44,7 @@ const whereIs = (node: TestNode, n: number) =>
     return { address, page }
   })
 
-/** A raw peer's handshake by way of others, who are told lies about where it is. */
+/** Performs a raw peer's handshake through relaying nodes, while lying about its address. */
 const shakeBy = Effect.fnUntraced(function*(raw: RawConnection, me: Introduction, others: ReadonlyArray<PeerId>) {
   const ends = { way: [me.peerId, ...others], dialled: true, channel: 1, seen: me.address }
   const say = (message: HandshakeMessage): void =>
@@ -63,7 +63,7 @@ const shakeBy = Effect.fnUntraced(function*(raw: RawConnection, me: Introduction
 })
 
 export const relayed = (test: Test, describe: Describe): void => {
-  describe("by way of a third node", () => {
+  describe("relayed through a third node", () => {
     test("carry messages both ways, in order", function*(world) {
       const { a, b, c } = yield* trio(world)
       yield* a.links.reach(b.peerId, [c.peerId])
@@ -82,7 +82,7 @@ export const relayed = (test: Test, describe: Describe): void => {
       }
     })
 
-    test("lead to where the node between sees the other, whatever that one says of itself", function*(world, { dial }) {
+    test("use the address that the relay sees, not the one that the peer claims", function*(world, { dial }) {
       const { a, c } = yield* trio(world)
       const raw = yield* dial(c.links.place)
       yield* shake(raw, introductionOf(4))
@@ -94,7 +94,7 @@ export const relayed = (test: Test, describe: Describe): void => {
       assert.deepStrictEqual(yield* whereIs(a, 4), { address, page: address === "" ? null : pageAt(address) })
     })
 
-    test("go by as many as it takes, and make room for one that fewer carry", function*(world) {
+    test("use as many hops as needed, and are replaced by a shorter route", function*(world) {
       const { a, b, c } = yield* trio(world)
       const d = yield* world.node({ n: 4, heard: false, places: [b.links.place] })
       yield* linkedTo(d, 2)
@@ -112,7 +112,7 @@ export const relayed = (test: Test, describe: Describe): void => {
       assert.deepStrictEqual([yield* viaOf(d, 1), yield* viaOf(a, 4)], [[e.peerId], [e.peerId]])
     })
 
-    test("go down with the node between", function*(world) {
+    test("go down with the relaying node", function*(world) {
       const { a, b, c } = yield* trio(world)
       yield* a.links.reach(b.peerId, [c.peerId])
       yield* linkedTo(a, 2, 3)
@@ -132,7 +132,7 @@ export const relayed = (test: Test, describe: Describe): void => {
       yield* linkedTo(a, 3)
     })
 
-    test("do not come about where the node between is not linked with the other", function*(world) {
+    test("are not established if the relay is not linked to the target", function*(world) {
       const { a, b, c } = yield* trio(world)
       yield* a.links.reach(idOf(9), [c.peerId])
       yield* a.links.reach(b.peerId, [idOf(9)])
@@ -141,7 +141,7 @@ export const relayed = (test: Test, describe: Describe): void => {
       assert.strictEqual(yield* viaOf(a, 9), undefined)
     })
 
-    test("are not forged: a node speaks for nobody else", function*(world, { dial }) {
+    test("cannot be forged on behalf of another node", function*(world, { dial }) {
       const { a, b, c } = yield* trio(world)
       const raw = yield* dial(c.links.place)
       yield* shake(raw, introductionOf(4))
@@ -151,7 +151,7 @@ export const relayed = (test: Test, describe: Describe): void => {
       const helloOf = (n: number) => encodeBody(["handshake", { _tag: "hello", me: introductionOf(n) }], "msgpack")
       say([a.peerId, c.peerId, b.peerId], 1)
       say([idOf(4), c.peerId, b.peerId], 4)
-      // Its own was carried: b's welcome comes back, and what was forged before that was not.
+      // The peer's own hello was relayed, since b's welcome comes back. The forged one before it was not.
       yield* raw.until((raw) => raw.received.find(({ conversation }) => conversation === "relay"))
       const answers = raw.received.filter(({ conversation }) => conversation === "relay")
       assert.deepStrictEqual(answers.map(({ message }) => (message as { way: ReadonlyArray<string> }).way[0]), [
@@ -161,7 +161,7 @@ export const relayed = (test: Test, describe: Describe): void => {
     })
 
     test(
-      "are ended, not the link of a slow reader, when more is sent to that than it takes",
+      "are closed when they overflow a slow reader, whose own link stays up",
       function*(world, { dial }) {
         const c = yield* world.node({ n: 3, heard: false })
         const [sender, reader] = [yield* dial(c.links.place), yield* dial(c.links.place)]

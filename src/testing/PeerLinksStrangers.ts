@@ -1,4 +1,4 @@
-/** Whom nodes take as a peer, over every transport. */
+/** Conformance tests for which peers a node accepts. */
 import { Effect } from "effect"
 import { strict as assert } from "node:assert"
 import { protocolVersion } from "../protocol/Discovery.ts"
@@ -15,8 +15,8 @@ export const strangers = (test: Test, describe: Describe): void => {
       ["cluster", "another cluster", { cluster: "other" }],
       ["game", "another game", { game: "chess" }],
       ["game", "another version of the game", { gameVersion: 2 }],
-      ["game", "a game whose data are others", { gameShape: 7 }],
-      ["settings", "a host that is elected otherwise", { election: "raft" }],
+      ["game", "a game with different schemas", { gameShape: 7 }],
+      ["settings", "a different election algorithm", { election: "raft" }],
       ["settings", "a host that needs a majority", { quorum: true }],
       ["self", "the node's own id", { peerId: idOf(9) }],
       ["duplicate", "an earlier start of a node that is linked", { peerId: idOf(3), incarnation: 4 }],
@@ -39,7 +39,7 @@ export const strangers = (test: Test, describe: Describe): void => {
       })
     }
 
-    test("full: as many nodes as there may be", function*(world, { dial }) {
+    test("full: the cluster has reached its member limit", function*(world, { dial }) {
       const node = yield* world.node({ n: 900 })
       for (let n = 1; n < membersMax; n++) yield* shake(yield* dial(node.links.place), introductionOf(n))
       const raw = yield* dial(node.links.place)
@@ -47,7 +47,7 @@ export const strangers = (test: Test, describe: Describe): void => {
       assert.strictEqual((yield* raw.awaits("refused")).reason, "full")
     })
 
-    test("later: given up a moment ago, and taken when that is over", function*(world, { dial }) {
+    test("later: its link was just dropped, and it is accepted after the delay", function*(world, { dial }) {
       const node = yield* world.node({ n: 9 })
       yield* shake(yield* dial(node.links.place), introductionOf(1))
       yield* linkedTo(node, 1)
@@ -60,7 +60,7 @@ export const strangers = (test: Test, describe: Describe): void => {
       yield* linkedTo(node, 1)
     })
 
-    test("direction: the node dials it just now", function*(world, { dial, listen }) {
+    test("direction: the node is already dialling it", function*(world, { dial, listen }) {
       const node = yield* world.node({ n: 1 })
       const dialled: Array<RawConnection> = []
       const place = yield* listen(2, (raw) => dialled.push(raw))
@@ -75,7 +75,7 @@ export const strangers = (test: Test, describe: Describe): void => {
     const nonsense: ReadonlyArray<readonly [string, (raw: RawConnection) => void]> = [
       ["speaks before the handshake", (raw) => raw.say("bully", probe(1))],
       ["confirms what nobody welcomed", (raw) => raw.say("handshake", { _tag: "confirm", nonce, proof: null })],
-      ["says hello that is none", (raw) => raw.say("handshake", { _tag: "hello", me: {} as never })]
+      ["sends a malformed hello", (raw) => raw.say("handshake", { _tag: "hello", me: {} as never })]
     ]
     for (const [name, act] of nonsense) {
       test(`invalid: it ${name}`, function*(world, { dial }) {
@@ -97,7 +97,7 @@ export const strangers = (test: Test, describe: Describe): void => {
       assert.strictEqual((yield* raw.awaits("refused")).reason, "invalid")
     })
 
-    test("without a word: it sends a frame too large for a stranger", function*(world, { dial }) {
+    test("silently: it sends a frame too large for the handshake", function*(world, { dial }) {
       const node = yield* world.node({ n: 9 })
       const raw = yield* dial(node.links.place)
       raw.write(bytes(0, 0, (strangerBodyBytesMax + 1) >> 8, (strangerBodyBytesMax + 1) & 255))
@@ -105,7 +105,7 @@ export const strangers = (test: Test, describe: Describe): void => {
       assert.strictEqual(yield* rejected(node), 1)
     })
 
-    test("without a word: it says nothing for two seconds", function*(world, { dial }) {
+    test("silently: it sends nothing for two seconds", function*(world, { dial }) {
       const node = yield* world.node({ n: 9 })
       const raw = yield* dial(node.links.place)
       yield* raw.over
@@ -124,7 +124,7 @@ export const dialled = (test: Test, describe: Describe): void => {
       assert.strictEqual((yield* raw.awaits("hello")).me.peerId, idOf(2))
     })
 
-    test("is not believed when the welcome is for another hello", function*(world, { listen }) {
+    test("is rejected if its welcome answers a different hello", function*(world, { listen }) {
       const node = yield* world.node({ n: 1 })
       const dialled: Array<RawConnection> = []
       world.announce(idOf(2), yield* listen(2, (raw) => dialled.push(raw)))
@@ -135,7 +135,7 @@ export const dialled = (test: Test, describe: Describe): void => {
       assert.strictEqual(node.told.length, 0)
     })
 
-    test("may send large frames right behind its confirm", function*(world, { dial }) {
+    test("may send large frames immediately after its confirm", function*(world, { dial }) {
       const node = yield* world.node({ n: 9 })
       const raw = yield* dial(node.links.place)
       raw.say("handshake", { _tag: "hello", me: introductionOf(1) })
@@ -145,7 +145,7 @@ export const dialled = (test: Test, describe: Describe): void => {
       yield* receive(node, "replication", 1)
     })
 
-    test("is dialled again and again until it answers", function*(world, { listen }) {
+    test("is redialled until it answers", function*(world, { listen }) {
       yield* world.node({ n: 1 })
       const dialled: Array<RawConnection> = []
       world.announce(

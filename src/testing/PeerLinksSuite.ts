@@ -1,6 +1,4 @@
-/**
- * What `PeerLinks` promises, as one suite that runs over every transport.
- */
+/** The conformance suite for `PeerLinks`, which every transport must pass. */
 import { Effect, Scope, type TestServices } from "effect"
 import type { Describe, Test } from "./LinkMessages.ts"
 import { type Wiring, World } from "./LinkNodes.ts"
@@ -10,14 +8,14 @@ import { again, changes, pairs } from "./PeerLinksPairs.ts"
 import { relayed } from "./PeerLinksRelayed.ts"
 import { dialled, strangers } from "./PeerLinksStrangers.ts"
 
-/** `it.effect` or `it.live`, in scope. */
+/** Runs a scoped test effect, like `it.scoped` or `it.scopedLive` from `@effect/vitest`. */
 export type Runner = <E>(
   name: string,
   body: () => Effect.Effect<void, E, Scope.Scope | TestServices.TestServices>,
   timeout?: number
 ) => void
 
-/** `make`: a network for one test, and how to wait on it. */
+/** Defines the suite. `make` creates a fresh network for each test. */
 export const suite = (
   name: string,
   make: Effect.Effect<Wiring, never, Scope.Scope>,

@@ -1,4 +1,14 @@
-/** The conformance suites that every transport passes, to run on your own. */
+/**
+ * The conformance suites that the built-in transports pass, for testing your own.
+ * @example
+ * ```ts
+ * import { brokerSuite } from "hostless/testing"
+ * import { describe, test } from "vitest"
+ * import * as MyBroker from "./MyBroker.ts"
+ *
+ * brokerSuite("my broker", () => MyBroker.layer, { describe, test })
+ * ```
+ */
 export * from "./BrokerSuite.ts"
 export { type DiscoveryLayer, discoverySuite } from "./DiscoverySuite.ts"
 export { type Describe } from "./LinkMessages.ts"

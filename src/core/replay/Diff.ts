@@ -1,4 +1,7 @@
-/** Where two replays of one room part, or a node and its host did. Only the seconds around that place are folded. */
+/**
+ * Finds where two replays of one room diverge, or where a node diverged from its host. Only the events near that point
+ * are applied.
+ */
 import type { Event } from "../../protocol/Event.ts"
 import type { Desync } from "../../protocol/Journal.ts"
 import { hashOf, printOf, type RecordedGame } from "../journal/Recorded.ts"
@@ -12,12 +15,18 @@ type Both<A> = readonly [a: A, b: A]
 export interface Parting {
   /** The first tick at which they differ. */
   readonly tick: number
-  /** What each has folded there: of a tick, its inputs. */
+  /** The event that each side applied there, including a tick's inputs. */
   readonly events: Both<Event>
-  /** The first fields that differ, and the tick that they are of: a later one where only a snapshot has the other state. */
+  /**
+   * The first differing fields, as of tick `fieldsAt`. That is later than `tick` if only a later snapshot has the
+   * diverged state.
+   */
   readonly fields: ReadonlyArray<Difference>
   readonly fieldsAt: number
-  /** The game's `random` before that event, and on each side at `fieldsAt`; undefined where its state has none. */
+  /**
+   * The game's `random` field before the event, and on each side at `fieldsAt`. Undefined if the state has no such
+   * field.
+   */
   readonly generator: { readonly before: unknown; readonly after: Both<unknown> }
 }
 
@@ -33,7 +42,7 @@ const partingOf = (before: RoomState, events: Both<Event>, [a, b]: Both<RoomStat
   generator: { before: generatorOf(before), after: [generatorOf(a), generatorOf(b)] }
 })
 
-/** Of the file that a node has written when its state differed: `a` is that node, `b` its host. */
+/** The divergence in a node's desync report. Side `a` is the node and side `b` is its host. */
 export const ofDesync = ({ before, event, ours, theirs }: Desync): Parting =>
   partingOf(before, [event, event], [ours, theirs])
 
@@ -47,8 +56,8 @@ const isSame = (a: Event | undefined, b: Event | undefined): boolean =>
     : firstDifferences(a, b, 1).length === 0
 
 /**
- * All in turn, and not by bisection: states that have differed may be the same again, as in Pong after the next serve. -1: they have
- * no event in common. Null: none differs.
+ * The number of the first differing event, null if none differs, or -1 if the replays share no event. It scans linearly
+ * because diverged states can converge again, as in Pong after a serve, which would mislead a bisection.
  */
 const firstOther = (game: RecordedGame, a: Replay, b: Replay): number | null => {
   let none: -1 | null = -1
@@ -74,19 +83,22 @@ const foldedAt = (game: RecordedGame, { segments }: Replay, seq: number) => {
   return undefined
 }
 
-/** Whether the rules here come to what the replay has recorded. */
+/** Whether the locally computed state matches what the replay recorded. */
 const agrees = ({ segments }: Replay, state: RoomState): boolean => {
   const segment = segments.find(({ last }) => last >= state.seq)!
   return !differ(printAt(segment, state.seq), printOf(state)) && !differ(hashAt(segment, state.seq), hashOf(state))
 }
 
-/** `same`: as far as both go. `unrelated`: they have no readable event in common. */
+/**
+ * Compares two replays. Returns `same` if they agree wherever they overlap, and `unrelated` if they share no readable
+ * event.
+ */
 export const diff = (game: RecordedGame, a: Replay, b: Replay): Parting | "same" | "unrelated" => {
   const seq = a.segments[0]!.from!.seed === b.segments[0]!.from!.seed ? firstOther(game, a, b) : -1
   if (seq === null) return "same"
   const [x, y] = seq < 0 ? [] : [foldedAt(game, a, seq), foldedAt(game, b, seq)]
   if (x === undefined || y === undefined) return "unrelated"
-  // Where one machine has computed otherwise, this one cannot tell what: that shows in the next snapshot from there.
+  // A result that another machine computed differently cannot be reproduced here, so use that replay's next snapshot.
   const odd = !agrees(a, x.state) ? a : !agrees(b, y.state) ? b : null
   const next = odd?.segments.find(({ first, from }) => from !== null && first > seq)?.first
   const [p, q] = next === undefined ? [] : [foldedAt(game, a, next)?.before, foldedAt(game, b, next)?.before]

@@ -1,17 +1,17 @@
-/** The moments of a replay that a time line shows, and `hostless replay show` lists. */
+/** Finds the notable moments of a replay, for the timeline and `hostless replay show`. */
 import type { Mark } from "../../protocol/Showing.ts"
 import type { RecordedGame } from "../journal/Recorded.ts"
 import { type RoomState, standingsOf } from "../Room.ts"
 import type { Replay } from "./Replay.ts"
 import { ReplayCursor } from "./ReplayCursor.ts"
 
-/** Scores are looked at once in so many ticks. */
+/** The interval between score checks, in ticks. */
 const scoresEvery = 10
 
 const nameIn = ({ seats }: RoomState, seat: number): string =>
   seats.find((one) => one.seat === seat)?.profile.name ?? ""
 
-/** Who has more than before. */
+/** A mark for each player who scored or won between two states. */
 export const gains = (game: RecordedGame, before: RoomState, state: RoomState): ReadonlyArray<Mark> => {
   const known = before.game === state.game ? [] : standingsOf(game, before)
   return (known.length === 0 ? [] : standingsOf(game, state)).flatMap(({ gamesWon, score, seat }) => {
@@ -21,7 +21,7 @@ export const gains = (game: RecordedGame, before: RoomState, state: RoomState): 
   })
 }
 
-/** In their order. Null now and then, for whoever has other things to do in between. */
+/** Yields the marks in order. It also yields null regularly, so that the caller can spread the work over time. */
 export function* marksOf(game: RecordedGame, replay: Pick<Replay, "segments">): Generator<Mark | null> {
   const cursor = new ReplayCursor(game, replay)
   let [before, scored] = [cursor.state, cursor.state]

@@ -1,4 +1,4 @@
-/** A replay as it is watched: where it is, how fast it goes, and what screens are to see. Synchronous; time is passed in. */
+/** The playback state of a replay: position, speed and the view for clients. Synchronous; time is passed in. */
 import type { Epoch, RoomId } from "../../protocol/Ids.ts"
 import type { Mark, Showing, Steering } from "../../protocol/Showing.ts"
 import * as Room from "../Room.ts"
@@ -8,20 +8,20 @@ import type { Replay } from "./Replay.ts"
 import { ReplayCursor } from "./ReplayCursor.ts"
 import { type PlayableGame, Sequel } from "./Sequel.ts"
 
-/** Of one kind a time line has room for about so many marks. */
+/** Roughly how many marks of one kind fit on a timeline. */
 const marksOfKindMax = 200
-/** So many steps of the search for marks are done at a time: some milliseconds. */
+/** The steps of the mark search per call, which take a few milliseconds. */
 const searchSteps = 60
 
 export class Playback {
-  /** While somebody plays on. */
+  /** Set while a player has branched off the recording. */
   sequel: Sequel | null = null
   private readonly cursor: ReplayCursor
   private speed: Showing["speed"] = 1
   private isPlaying = true
-  /** The part of a tick that has passed. */
+  /** The fraction of a tick carried over to the next call. */
   private owed = 0
-  /** Raised by every jump: within one epoch a screen's clock never goes back. */
+  /** Increased on every seek, because a client's clock must not go back within an epoch. */
   private epoch = 1
   private readonly marks: Array<Mark> = []
   private readonly search: ReturnType<typeof marksOf>
@@ -35,7 +35,7 @@ export class Playback {
     return (this.sequel ?? this.cursor).state
   }
 
-  /** Throws what the game's view throws. */
+  /** The current view. Throws if the game's `view` does. */
   get shown(): ReceivedView {
     return { epoch: this.epoch as Epoch, view: { ...Room.view(this.game, this.state), room: this.room, ended: false } }
   }
@@ -61,7 +61,7 @@ export class Playback {
     this.epoch++
   }
 
-  /** So many milliseconds have passed. Throws what the game's bot throws. */
+  /** Advances playback by `ms`. Throws if the game's bot does. */
   pass(ms: number): void {
     const { cursor, sequel } = this
     this.findMarks()

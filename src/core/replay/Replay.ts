@@ -1,4 +1,7 @@
-/** A `.hostless-replay`: one room's history, with all that it takes to prove it by the game's rules. `docs/journal.md` has its layout. */
+/**
+ * A `.hostless-replay` file: one room's history, with everything needed to verify it against the game's rules.
+ * `docs/journal.md` describes the layout.
+ */
 import type { About, Desync, Trailer } from "../../protocol/Journal.ts"
 import { FrameWriter } from "../journal/Frames.ts"
 import { after, hashOf, printOf, type RecordedGame, withoutSecret, withoutSecrets } from "../journal/Recorded.ts"
@@ -11,20 +14,20 @@ import type { RoomState } from "../Room.ts"
 export const extension = ".hostless-replay"
 
 export interface Replay {
-  /** At least one, in their order; the first has a snapshot. */
+  /** One or more segments, in order. The first starts with a snapshot. */
   readonly segments: ReadonlyArray<Segment.Segment>
-  /** Null where the file is damaged or cut short: then the segments are those before that place. */
+  /** Null if the file is damaged or truncated, in which case `segments` holds the part before the damage. */
   readonly trailer: Trailer | null
   readonly desync: Desync | null
 }
 
-/** Nothing of a file can be used. `detail` ends a sentence that begins with the file's name. */
+/** The file is unusable. `detail` completes a sentence that begins with the file's name. */
 export class NoReplay {
   readonly _tag = "NoReplay"
   constructor(readonly detail: string) {}
 }
 
-/** Every event in turn, folded on from the last snapshot before it. */
+/** Applies and yields every event in order, restarting from each snapshot. */
 export function* folded(game: RecordedGame, segments: ReadonlyArray<Segment.Segment>): Generator<Folded> {
   let state = segments[0]!.from!
   for (const segment of segments) {
@@ -36,7 +39,7 @@ export function* folded(game: RecordedGame, segments: ReadonlyArray<Segment.Segm
   }
 }
 
-/** What a trailer says of a replay that ends so. Where the rules throw, nobody has won. */
+/** The trailer of a replay that ends in this state. If the rules throw, there is no winner. */
 export const trailerOf = (game: RecordedGame, state: RoomState): Trailer => {
   const end = { _tag: "trailer", seq: state.seq, hash: hashOf(state) } as const
   try {
@@ -50,7 +53,10 @@ export const trailerOf = (game: RecordedGame, state: RoomState): Trailer => {
   }
 }
 
-/** Of at least one segment, as a journal has them. Folds everything, for the outcome and for a print of each state: some seconds an hour. */
+/**
+ * Builds a replay from one or more journal segments. It applies all events to compute the outcome and a fingerprint of
+ * each state, which takes a few seconds per hour of play.
+ */
 export const seal = (game: RecordedGame, segments: ReadonlyArray<Segment.Segment>): Replay => {
   let state = segments[0]!.from!
   const printed = segments.map((segment) => {
@@ -64,7 +70,7 @@ export const seal = (game: RecordedGame, segments: ReadonlyArray<Segment.Segment
   return { segments: printed, trailer: trailerOf(game, state), desync: null }
 }
 
-/** Of at least one event that follow one another, with the states that somebody has folded them to. */
+/** Builds a replay from one or more consecutive events and the states that they produced. */
 export const of = (game: RecordedGame, history: Iterable<Folded>): Replay => {
   const segments: Array<Segment.Segment> = []
   let stretch: Stretch | undefined
@@ -80,14 +86,14 @@ export const of = (game: RecordedGame, history: Iterable<Folded>): Replay => {
   return { segments, trailer: trailerOf(game, stretch!.to), desync: null }
 }
 
-/** Of a node's history up to the event that its host has folded to `theirs`. */
+/** Builds a desync report from a node's history, up to the event at which its host's state was `theirs`. */
 export const ofDesync = (game: RecordedGame, history: ReadonlyArray<Folded>, theirs: RoomState): Replay => {
   const { before, event, state } = history.at(-1)!
   const states = { before: withoutSecrets(before), ours: withoutSecrets(state), theirs: withoutSecrets(theirs) }
   return { ...of(game, history), desync: { _tag: "desync", event: withoutSecret(event), ...states } }
 }
 
-/** By its snapshots. */
+/** Collects a replay's metadata from its snapshots. */
 export const aboutOf = ({ Input, State, tickRate }: RecordedGame, { segments }: Pick<Replay, "segments">): About => {
   const states = segments.flatMap(({ from }) => from ?? [])
   const { options, room, seed } = states[0]!
@@ -106,7 +112,7 @@ export const aboutOf = ({ Input, State, tickRate }: RecordedGame, { segments }: 
   }
 }
 
-/** The bytes of its file. */
+/** Encodes a replay as a file. */
 export const encode = (game: RecordedGame, replay: Replay): Uint8Array => {
   const { desync, segments, trailer } = replay
   const records = [
@@ -121,10 +127,10 @@ export const encode = (game: RecordedGame, replay: Replay): Uint8Array => {
   )
 }
 
-/** What a file says that it is of; null where it is no replay. */
+/** The name of the game in a replay file, or null if the bytes are not a replay. */
 export const gameIn = (bytes: Uint8Array): string | null => Records.headerIn(bytes)?.game ?? null
 
-/** As much of a file as is sound. Never throws, whatever the bytes. */
+/** Decodes as much of a file as is intact. Never throws. */
 export const decode = (game: RecordedGame, bytes: Uint8Array): Replay | NoReplay => {
   const header = Records.headerIn(bytes)
   const misfit = header === null ? "is no replay, or is damaged at its beginning" : Records.misfitOf(game, header)

@@ -1,4 +1,7 @@
-/** A place in a replay, and the room's state there. Synchronous; a jump folds from the snapshot before it, some hundred ticks. */
+/**
+ * A position in a replay, with the room's state there. Synchronous; a seek applies a few hundred ticks from the
+ * previous snapshot.
+ */
 import type { Event } from "../../protocol/Event.ts"
 import type { Clock } from "../../protocol/Ids.ts"
 import { after, type RecordedGame } from "../journal/Recorded.ts"
@@ -7,14 +10,14 @@ import type { RoomState } from "../Room.ts"
 import type { Replay } from "./Replay.ts"
 
 export class ReplayCursor {
-  /** The room at this place; `state.game` is the game's own. */
+  /** The room's state at this position. `state.game` is the game's own state. */
   state: RoomState
-  /** The first and the last tick that there is a state of. */
+  /** The first and last ticks of the replay. */
   readonly first: Clock
   readonly last: Clock
 
   private readonly segments: ReadonlyArray<Segment>
-  /** The state before each segment: its snapshot, or what was folded on the way through it. */
+  /** The state before each segment: its snapshot, or a state cached when the cursor last entered it. */
   private readonly starts: Array<RoomState | null>
   private index = 0
   private events: ReadonlyArray<Event> = []
@@ -29,7 +32,7 @@ export class ReplayCursor {
     this.enter(0)
   }
 
-  /** Folds the next event, and gives it; null at the end. */
+  /** Applies and returns the next event, or returns null at the end. */
   step(): Event | null {
     while (this.at === this.events.length) {
       if (this.index + 1 === this.segments.length) return null
@@ -40,7 +43,10 @@ export class ReplayCursor {
     return event
   }
 
-  /** Goes to that tick, forwards or backwards; to the nearer end where it is beyond them, and in a gap to what follows that. */
+  /**
+   * Moves forwards or backwards to a tick, clamped to the replay. A tick in a gap resolves to the first state after the
+   * gap.
+   */
   seek(clock: number): RoomState {
     const found = this.segments.findIndex((segment) => segment.clock >= clock)
     const goal = found < 0 ? this.segments.length - 1 : found

@@ -1,4 +1,7 @@
-/** "Play on from here": a room that goes on from a replay's state, at one node alone. A person plays one seat, the game's bot the others. */
+/**
+ * "Play on from here": a local room that continues from a replay's state. A person plays one seat and the game's bot
+ * plays the others.
+ */
 import type { InputNumber, SeatId } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
 import { InputBuffer } from "../InputBuffer.ts"
@@ -7,11 +10,11 @@ import * as Match from "../Match.ts"
 import { source } from "../Random.ts"
 import * as Room from "../Room.ts"
 
-/** Every `Game` is one. */
+/** The parts of a `Game` that a sequel needs. */
 export interface PlayableGame extends RecordedGame {
   readonly bot?: {
     readonly start: unknown
-    // oxlint-disable-next-line typescript/no-explicit-any -- a game's views and its bot's memory are their own
+    // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own view and bot memory types
     readonly think: (view: any, seat: SeatId, memory: any, random: () => number) => { input: unknown; memory: unknown }
   }
 }
@@ -32,12 +35,12 @@ export class Sequel {
     this.state = after(this.game, this.state, Room.numbered(draft, this.state))
   }
 
-  /** The person's. */
+  /** Queues the person's inputs. */
   offer(inputs: ReadonlyArray<NumberedInput>): void {
     this.inputs.offer(this.seat, this.state.seats.find(({ seat }) => seat === this.seat)!.lastInput, inputs)
   }
 
-  /** Throws what the game's view or its bot throws. */
+  /** Runs one tick. Throws if the game's `view` or bot does. */
   tick(): void {
     const { bot } = this.game
     const { game, match, seats } = this.state

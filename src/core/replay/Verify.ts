@@ -1,6 +1,6 @@
 /**
- * Whether a replay is what the rules make of its inputs: every event is folded, and every hash, snapshot and the outcome compared. That
- * proves a match to be possible. That it was played so only a signature could prove.
+ * Verifies a replay by applying all its events and comparing every hash, snapshot and the outcome. That proves that the
+ * match was possible under the rules. Only a signature could prove that it was really played.
  */
 import { decodeBody, encodeBody } from "../../protocol/Frame.ts"
 import { after, hashOf, printOf, type RecordedGame } from "../journal/Recorded.ts"
@@ -9,7 +9,7 @@ import type { RoomState } from "../Room.ts"
 import { firstDifferences, hash } from "../StateHash.ts"
 import { decode, folded, NoReplay, type Replay, trailerOf } from "./Replay.ts"
 
-/** The first thing that is wrong. `detail` is a sentence. */
+/** The first problem in a replay. `detail` is a complete sentence. */
 export interface Flaw {
   readonly kind: "unreadable" | "damaged" | "rules" | "gap" | "outcome" | "saving"
   readonly tick: number
@@ -17,29 +17,38 @@ export interface Flaw {
 }
 
 export interface Options {
-  /** Folds everything a second time from states that were saved and loaded, as a node that joins does. Default: no. */
+  /**
+   * Also applies every segment to a serialised and restored state, as a joining node would.
+   * @default false
+   */
   readonly twice?: boolean
-  /** Goes on with the next snapshot where events are missing, though nothing proves that snapshot. Default: no. */
+  /**
+   * Continues from the next snapshot if events are missing, although that snapshot cannot be verified.
+   * @default false
+   */
   readonly allowGaps?: boolean
 }
 
 const flaw = (kind: Flaw["kind"], tick: number, detail: string): Flaw => ({ kind, tick, detail })
 
-/** A hash has differed at `bad`, and was right at `good`: prints tell the event in between. */
+/**
+ * Uses the fingerprints to find the diverging event between the last matching hash (`good`) and the first mismatch
+ * (`bad`).
+ */
 const parted = (game: RecordedGame, segment: Segment, good: RoomState, bad: RoomState): Flaw => {
   for (const { state } of segment.prints.length === 0 ? [] : folded(game, [segment])) {
     if (state.seq <= bad.seq && printOf(state) !== segment.prints[state.seq - segment.first]) {
       return flaw(
         "rules",
         state.clock,
-        `At tick ${state.clock} these rules come to another state than the recorded one.`
+        `At tick ${state.clock} these rules produce a different state from the recorded one.`
       )
     }
   }
   return flaw(
     "rules",
     bad.clock,
-    `Between ticks ${good.clock} and ${bad.clock} these rules come to another state than the recorded one.`
+    `Between ticks ${good.clock} and ${bad.clock} these rules produce a different state from the recorded one.`
   )
 }
 
@@ -57,7 +66,10 @@ const through = (game: RecordedGame, segment: Segment, from: RoomState): RoomSta
   return state
 }
 
-/** Whether it is the state of a room that has just been opened. A node that joined later begins with a snapshot that nothing proves. */
+/**
+ * Whether this is the state of a newly opened room. A node that joined later starts from a snapshot that cannot be
+ * verified.
+ */
 export const isOpening = ({ clock, lineage, seq }: RoomState): boolean => clock === 0 && lineage[0]!.seq === seq
 
 const beginsRight = (game: RecordedGame, state: RoomState): boolean => {
@@ -74,7 +86,7 @@ const atEnd = (game: RecordedGame, { trailer }: Replay, state: RoomState): Flaw 
     return flaw(
       "damaged",
       clock + 1,
-      `The file is damaged or cut short from tick ${clock + 1} on; all before that is sound.`
+      `The file is damaged or cut short from tick ${clock + 1} on; everything before that is valid.`
     )
   }
   const [other] = firstDifferences(trailer, trailerOf(game, state), 1)
@@ -83,22 +95,29 @@ const atEnd = (game: RecordedGame, { trailer }: Replay, state: RoomState): Flaw 
   return flaw(
     "outcome",
     clock,
-    `At tick ${clock}, its end, it claims ${said} for ${other.path}; the rules come to ${found}.`
+    `At tick ${clock}, its end, it claims ${said} for ${other.path}, but the rules give ${found}.`
   )
 }
 
 /**
- * The first flaw of a replay or of its file; null where there is none. Some seconds for an hour of play.
- *
+ * Verifies a replay or a replay file. Returns the first problem, or null if there is none. It takes a few seconds per
+ * hour of play.
  * @example
- * assert.strictEqual(verify(game, readFileSync("final.hostless-replay")), null)
+ * ```ts
+ * import { verifyReplay } from "hostless/core"
+ * import { Pong } from "hostless/games"
+ * import { readFileSync } from "node:fs"
+ *
+ * const flaw = verifyReplay(Pong, readFileSync("final.hostless-replay"))
+ * console.log(flaw?.detail ?? "OK")
+ * ```
  */
 export const verify = (game: RecordedGame, given: Replay | Uint8Array, options: Options = {}): Flaw | null => {
   const replay = given instanceof Uint8Array ? decode(game, given) : given
   if (replay instanceof NoReplay) return flaw("unreadable", 0, `The file ${replay.detail}.`)
   let state = replay.segments[0]!.from!
   if (!beginsRight(game, state)) {
-    return flaw("rules", 0, "At tick 0 these rules begin with another state than the recorded one.")
+    return flaw("rules", 0, "At tick 0 these rules begin with a different state from the recorded one.")
   }
   for (const [at, segment] of replay.segments.entries()) {
     if (at > 0 && !goesOn(replay.segments[at - 1]!, segment)) {
@@ -113,7 +132,7 @@ export const verify = (game: RecordedGame, given: Replay | Uint8Array, options: 
     if ("kind" in end) return end
     const again = saved === null ? end : through(game, segment, saved)
     if ("kind" in again) {
-      return flaw("saving", again.tick, `At tick ${again.tick} a state that was saved and loaded goes on otherwise.`)
+      return flaw("saving", again.tick, `At tick ${again.tick} a saved and restored state diverges from the original.`)
     }
     state = end
   }

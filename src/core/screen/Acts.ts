@@ -1,9 +1,9 @@
-/** What a player's seat does besides playing (`Match.due`), said again until the view shows it. */
+/** A seat's match actions (see `Match.due`), which are resent until the view shows them. */
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { RoomView } from "../../protocol/View.ts"
 import * as Match from "../Match.ts"
 
-/** How often is said again what the view does not show yet, in milliseconds. */
+/** The resend interval for an action that the view does not show yet. */
 export const actEveryMs = 150
 
 export interface Acts {
@@ -15,14 +15,14 @@ export interface Acts {
 
 export const initial: Acts = { wants: false, round: 0, actedAtMs: -Infinity }
 
-/** The player has made up their mind: that is said at once. */
+/** Sets whether the player is ready, and makes the action due immediately. */
 export const want = (acts: Acts, wants: boolean): Acts => ({ ...acts, wants, actedAtMs: -Infinity })
 
-/** As of a newer view: a wish holds for the round in which it was made. */
+/** Processes a newer view. Readiness is reset when a new round begins. */
 export const viewed = (acts: Acts, { match }: RoomView): Acts =>
   match === null || match.round === acts.round ? acts : { ...acts, round: match.round, wants: false }
 
-/** What is to be said now, or null. */
+/** The action to send now, or null. */
 export const due = (
   acts: Acts,
   { match }: RoomView,

@@ -1,26 +1,24 @@
 /**
- * A seat that a token holds, as whoever plays it sees it: asked for until it is there, asked for again when it is gone, given
- * up when the player cannot be heard. The node that serves the screen looks at the room's log, a screen at its views.
+ * The state machine of a seat that a token holds. The seat is requested until it appears, requested again if it
+ * disappears, and marked away while the player is unreachable. A node drives it from the room's log, and a client from
+ * its views.
  */
 import type { SeatId } from "../../protocol/Ids.ts"
 
-/**
- * How the token stands in the room: its seat is `here`, kept for it (`away`), played by way of another node (`elsewhere`), or
- * there is none.
- */
+/** The token's seat is active `here`, kept for it (`away`), active on another node (`elsewhere`) or `missing`. */
 export type Standing =
   | { readonly _tag: "here" | "away" | "elsewhere"; readonly seat: SeatId }
   | { readonly _tag: "missing" }
 
 export interface HeldSeat {
-  /** The seat that was told last; null before the first. */
+  /** The last reported seat, or null before the first. */
   readonly seat: SeatId | null
-  /** Whether the player can be heard. */
+  /** Whether the player is reachable. */
   readonly isPresent: boolean
   readonly missingSinceMs: number | null
-  /** When it was last asked for because its player spoke here. */
+  /** When the seat was last reclaimed from another node because the player was active here. */
   readonly calledBackAtMs: number
-  /** `left`: given up for good. `gone`: there is none for this player any more. */
+  /** `left`: the player gave up the seat. `gone`: no seat is available for this player any more. */
   readonly end: "left" | "gone" | null
 }
 
@@ -32,17 +30,20 @@ export const asked: HeldSeat = {
   end: null
 }
 
-/** `ask`: for the seat. `quit`: say that its player is away. `tell`: `seat` is another one than before. */
+/**
+ * The action to take. `ask`: request the seat. `quit`: report the player as away. `tell`: report that `seat` has
+ * changed.
+ */
 export type Wanted = "ask" | "quit" | "tell" | null
 
 type Looked = readonly [held: HeldSeat, wanted: Wanted]
 
-/** Whoever has authority tells which seat it is. */
+/** Records the seat that the token was given. */
 export const told = (held: HeldSeat, seat: SeatId): HeldSeat => ({ ...held, seat, missingSinceMs: null })
 
 /**
- * Looks at how the token stands; to be called again and again. A seat that is not here is asked for when that has been so
- * for `patienceMs`. One that is played elsewhere, once it was here, is left there until its player speaks here.
+ * Checks the token's standing; call it regularly. A seat that has not been here for `patienceMs` is requested. One that
+ * moved to another node stays there until the player is active here again.
  */
 export const look = (held: HeldSeat, standing: Standing, nowMs: number, patienceMs: number): Looked => {
   if (held.end !== null) return [held, null]
@@ -58,26 +59,25 @@ export const look = (held: HeldSeat, standing: Standing, nowMs: number, patience
 }
 
 /**
- * The player speaks here. A seat that is played elsewhere is asked for then, at most every `patienceMs`: whoever moves while
- * a split goes on is at the old place for the other side, and nobody speaks at two places for long.
+ * The player sent something here, so reclaim a seat that is active elsewhere, at most once per `patienceMs`. This
+ * handles a player who changed nodes during a partition and whom the other side still places at the old node.
  */
 export const spoke = (held: HeldSeat, standing: Standing, nowMs: number, patienceMs: number): Looked =>
   held.end !== null || standing._tag !== "elsewhere" || nowMs - held.calledBackAtMs < patienceMs
     ? [held, null]
     : [{ ...held, calledBackAtMs: nowMs }, "ask"]
 
-/** Whether the player can be heard, from now on. */
+/** Sets whether the player is reachable. */
 export const present = (held: HeldSeat, isPresent: boolean): Looked =>
   held.end !== null || held.isPresent === isPresent
     ? [held, null]
     : [{ ...held, isPresent }, isPresent ? "ask" : "quit"]
 
 /**
- * There was no seat for the token when it was asked for. That ends it, unless the room has one by now: then the answer is to
- * a question of before.
+ * A seat request was refused. That is final, unless the room has a seat for the token by now and the refusal is stale.
  */
 export const refused = (held: HeldSeat, standing: Standing): HeldSeat =>
   held.end === null && standing._tag === "missing" ? { ...held, end: "gone" } : held
 
-/** Given up for good. */
+/** Gives up the seat permanently. */
 export const left = (held: HeldSeat): HeldSeat => ({ ...held, end: held.end ?? "left" })

@@ -1,29 +1,29 @@
 /**
- * Whether a screen's connection to a node is still of use: it must open in time, and something must be heard of it. Looked at
- * from time to time; who looks much too late was stopped itself, and gives the node another chance.
+ * Checks that a client's connection opens in time and does not fall silent. If a periodic check runs far too late, the
+ * client itself was paused, so the node gets another chance.
  */
 
 /** In milliseconds. */
 export interface Times {
-  /** An attempt that takes longer has failed. */
+  /** The connection timeout. */
   readonly openMsMax: number
-  /** A node that has said nothing for longer is gone. */
+  /** How long the node may be silent before the connection counts as dead. */
   readonly silentMsMax: number
-  /** How often a node is asked that would say nothing otherwise; null: never. */
+  /** The interval between pings, or null for none. */
   readonly pingEveryMs: number | null
   readonly lookEveryMs: number
-  /** Who looks later than `lookEveryMs` by more than this was stopped itself. */
+  /** A check that is this much later than `lookEveryMs` means that the client was paused. */
   readonly stalledMs: number
 }
 
 export interface KeepAlive {
   readonly isOpen: boolean
   readonly lookedAtMs: number
-  /** The node has nothing to answer for before. */
+  /** Silence before this time is not held against the node. */
   readonly grantedAtMs: number
   readonly heardAtMs: number
   readonly pingedAtMs: number
-  /** Does not ask, so that the node thinks that nobody is there. */
+  /** Suppresses pings, so that the node treats the client as absent. */
   readonly isQuiet: boolean
 }
 
@@ -38,10 +38,10 @@ export const dialing = (nowMs: number): KeepAlive => ({
 
 export const opened = (alive: KeepAlive, nowMs: number): KeepAlive => ({ ...alive, isOpen: true, grantedAtMs: nowMs })
 
-/** Something came. */
+/** Records that a message arrived. */
 export const heard = (alive: KeepAlive, nowMs: number): KeepAlive => ({ ...alive, heardAtMs: nowMs })
 
-/** What is to be done now: `no answer` and `silent` are why the connection is of no use any more. */
+/** The result of a check: send a `ping`, or drop the connection because of `no answer` or because it is `silent`. */
 export type Finding = "ping" | "no answer" | "silent" | null
 
 export const look = (
@@ -57,7 +57,7 @@ export const look = (
   return asks ? [{ ...alive, pingedAtMs: nowMs }, "ping"] : [alive, null]
 }
 
-/** The wait before the next attempt, after so many in a row that failed. */
+/** The reconnect backoff after `failures` consecutive failures. */
 export const againAfterMs = (
   failures: number,
   { first, max }: { readonly first: number; readonly max: number }

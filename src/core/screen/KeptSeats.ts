@@ -1,4 +1,6 @@
-/** The seats that players had on pages of one browser: whoever closed a page may go on as long as the room keeps the seat. */
+/**
+ * The seats used in one browser, so that a player who closed the page can resume while the room still keeps the seat.
+ */
 import type { RoomId, SeatId } from "../../protocol/Ids.ts"
 import type { RoomView } from "../../protocol/View.ts"
 import type { Player } from "./State.ts"
@@ -8,17 +10,20 @@ export interface KeptSeat extends Player {
   readonly seat: SeatId
 }
 
-/** More have not played at one machine in a while. */
+/** The number of seats remembered, which is enough for the recent players on one machine. */
 export const keptMax = 8
 
 export const without = (kept: ReadonlyArray<KeptSeat>, token: string): ReadonlyArray<KeptSeat> =>
   kept.filter((one) => one.token !== token)
 
-/** The newest first; a token has one seat. */
+/** Adds a seat at the front, replacing any other with the same token. */
 export const including = (kept: ReadonlyArray<KeptSeat>, seat: KeptSeat): ReadonlyArray<KeptSeat> =>
   [seat, ...without(kept, seat.token)].slice(0, keptMax)
 
-/** Those that this room keeps for players who are away. A number may be another player's by now, so the name counts too. */
+/**
+ * The remembered seats that this room shows as away. The name must match too, since the number may now be someone
+ * else's.
+ */
 export const offered = (kept: ReadonlyArray<KeptSeat>, { room, seats }: RoomView): ReadonlyArray<KeptSeat> =>
   kept.filter((one) => {
     const record = one.room === room ? seats[one.seat] : undefined

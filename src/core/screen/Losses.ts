@@ -1,34 +1,34 @@
 /**
- * Sees to it that whatever is taken back on a screen is told: by the node that has lost it, or else by the screen itself,
- * since a node that was on the other side of a split has nothing to tell of.
+ * Makes sure that every rollback is reported to the player. Normally the node reports it, but a node from the other
+ * side of a partition lost nothing, so then the client must report it itself.
  */
 
-/** How long a node's word is waited for, and how much sooner than the view it may come, in milliseconds. */
+/** How long before or after the rolled-back view a node's report may arrive. */
 export const lossToldWithinMs = 500
 
 export interface Losses {
-  /** What was shown before, and is taken back without a word so far; when the screen tells it itself. */
+  /** A rollback that has not been reported: the clock shown before it, and when the client will report it itself. */
   readonly owed: { readonly clock: number; readonly atMs: number } | null
-  /** When something was told that no view has taken back yet. Each word stands for one setback that follows. */
+  /** When a report arrived ahead of its rollback. Each report covers one later rollback. */
   readonly aheadAtMs: number
 }
 
-/** Of a room that is shown from now on. */
+/** The initial state for a room. */
 export const none: Losses = { owed: null, aheadAtMs: -Infinity }
 
-/** A node has told of a loss. */
+/** Records that a node reported a loss. */
 export const told = ({ aheadAtMs, owed }: Losses, nowMs: number): Losses => ({
   owed: null,
   aheadAtMs: owed === null ? nowMs : aheadAtMs
 })
 
-/** A view takes back what another with this clock has shown. */
+/** Records that a view rolled back one with this clock. */
 export const setBack = ({ aheadAtMs, owed }: Losses, clock: number, nowMs: number): Losses => ({
   owed: owed ?? (aheadAtMs >= nowMs - lossToldWithinMs ? null : { clock, atMs: nowMs + lossToldWithinMs }),
   aheadAtMs: -Infinity
 })
 
-/** What the screen has to tell now: the clock that was shown before; null for nothing. */
+/** The clock before a rollback that the client must report now, or null. */
 export const due = (losses: Losses, nowMs: number): readonly [losses: Losses, clock: number | null] =>
   losses.owed === null || nowMs < losses.owed.atMs
     ? [losses, null]

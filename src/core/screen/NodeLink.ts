@@ -1,62 +1,62 @@
 /**
- * What becomes of a page's link to its node: a state machine with an end. A connection that breaks is opened again; when the
- * node stays away, another node's page is looked for; where none answers, the page says why nothing comes any more. Also then
- * it is tried again: a cable may be back after an hour.
+ * The state machine of a page's connection to its node. A broken connection is reopened. If the node stays away, the
+ * page looks for another node, and if none answers it shows why. Even then it keeps retrying, since the network may
+ * return much later.
  */
 
-/** After so many failed attempts in a row the page looks for another node. */
+/** The number of consecutive failures after which the page looks for another node. */
 const attemptsMax = 2
-/** A node that has not answered for so long is gone, as far as a player is concerned. */
+/** A node that has not answered for this long is shown as gone. */
 export const goneAfterMs = 6_000
 
-/** Why nothing is to be expected of the node any more. */
+/** Why the node is no longer expected to answer. */
 export type End =
-  /** It said that it ends. */
+  /** The node announced its shutdown. */
   | "left"
   /** Nothing has answered at its address for `goneAfterMs`. */
   | "gone"
-  /** It was started anew, and no longer takes the key that this page has. */
+  /** The node was restarted and no longer accepts this page's key. */
   | "renewed"
-  /** It has never taken this page's key. */
+  /** The node has never accepted this page's key. */
   | "key"
-  /** It has as many screens as it takes. */
+  /** The node has reached its client limit. */
   | "full"
-  /** It answers over HTTP, but WebSockets do not get there. */
+  /** The node answers over HTTP, but WebSockets are blocked. */
   | "walled"
 
 export type Standing =
-  /** The first connection is on its way. */
+  /** The first connection is being opened. */
   | { readonly _tag: "connecting" }
   | { readonly _tag: "open" }
-  /** It broke, and is opened again. */
+  /** The connection broke and is being reopened. */
   | { readonly _tag: "lost" }
-  /** Another node's page takes over. */
+  /** The page is moving to another node. */
   | { readonly _tag: "moving"; readonly to: string }
   | { readonly _tag: "ended"; readonly why: End }
 
 export interface NodeLink {
   readonly standing: Standing
-  /** Whether the node has ever let this page in. */
+  /** Whether the node has ever accepted this page. */
   readonly wasIn: boolean
-  /** Since when the node has not been heard, in milliseconds; null while it is. */
+  /** When the node fell silent, or null while it is connected. */
   readonly silentSinceMs: number | null
   readonly hasLeft: boolean
-  /** Attempts in a row that failed. */
+  /** The number of consecutive failed attempts. */
   readonly failures: number
 }
 
-/** What the node's own page answers over HTTP to whoever may not open a WebSocket: browsers do not say why that failed. */
+/** The node's answer to an HTTP probe. Browsers do not reveal why a WebSocket failed, so the page asks separately. */
 export type Door = "open" | "key" | "full"
 
 export type Input =
   | { readonly _tag: "opened" }
-  /** The connection has ended; `left`: the node said that it ends itself. */
+  /** The connection closed. `left` is whether the node announced its shutdown. */
   | { readonly _tag: "broke"; readonly left: boolean }
-  /** An attempt came to nothing. */
+  /** A connection attempt failed. */
   | { readonly _tag: "failed" }
   /** Another node's page answers. */
   | { readonly _tag: "refuge"; readonly name: string }
-  /** None does. `door`: what the own node's says, or null where it does not answer either. */
+  /** No other node answers. `door` is this node's answer to the probe, or null if it does not answer either. */
   | { readonly _tag: "alone"; readonly door: Door | null }
 
 export const initial = (nowMs: number): NodeLink => ({
@@ -67,7 +67,7 @@ export const initial = (nowMs: number): NodeLink => ({
   failures: 0
 })
 
-/** Whether it is time to ask elsewhere, and what is in the way here. */
+/** Whether it is time to look for other nodes and to probe this one. */
 export const seeks = ({ failures, hasLeft }: NodeLink): boolean => hasLeft || failures >= attemptsMax
 
 const ended = (why: End): Standing => ({ _tag: "ended", why })
@@ -78,7 +78,7 @@ const endOf = (link: NodeLink, door: Door | null, nowMs: number): End | null => 
       return link.wasIn ? "renewed" : "key"
     case "full":
       return "full"
-    // One attempt more than for a node that is still starting.
+    // Allow one extra attempt, in case the node was still starting.
     case "open":
       return link.failures > attemptsMax + 1 ? "walled" : null
     case null:
@@ -106,7 +106,7 @@ export const step = (link: NodeLink, input: Input, nowMs: number): NodeLink => {
     case "alone": {
       const why = endOf(link, input.door, nowMs)
       if (why !== null) return { ...link, standing: ended(why) }
-      // What was wrong there is not any more, or nobody knows yet.
+      // Either the earlier problem is gone, or the cause is still unknown.
       const isKnown = link.standing._tag === "ended" && input.door === null
       return isKnown ? link : { ...link, standing: { _tag: link.wasIn ? "lost" : "connecting" } }
     }

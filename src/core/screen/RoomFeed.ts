@@ -1,6 +1,6 @@
 /**
- * The views of one room on their way to all screens that watch it. A view is encoded once for each base that screens hold, and
- * nearly always they all hold the same one.
+ * Distributes one room's views to all its clients. A view is encoded once per base that clients hold, and they nearly
+ * always hold the same one.
  */
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { RoomView } from "../../protocol/View.ts"
@@ -10,19 +10,21 @@ import { diff } from "../Delta.ts"
 import type { ViewCodec } from "./ViewCodec.ts"
 import type { ReceivedView } from "./Views.ts"
 
-/** Whoever wants each new view. */
+/** A subscriber that is notified of each new view. */
 export interface Watcher {
   readonly viewed: () => void
 }
 
-/** The messages that lead from one base to the view with this number, each once it was wanted. Null: it cannot be said so. */
+/**
+ * The cached messages from one base to view `number`. Undefined until first needed, and null if the encoding failed.
+ */
 interface Encoded {
   readonly number: number
   asBits: Uint8Array | null | undefined
   asMsgpack: Uint8Array | null | undefined
 }
 
-/** A view that screens may hold. */
+/** A view that clients may hold as the base of deltas. */
 export interface Base {
   readonly number: number
   readonly shown: ReceivedView
@@ -43,12 +45,12 @@ export class RoomFeed {
   private readonly heartbeatTicks: number
   private readonly nothing: Pick<Base, "encoded"> = { encoded: null }
   private news: Base | null = null
-  /** The number of the last view of which it is known whether it is news. */
+  /** The number of the last view that `newsNumber` has examined. */
   private judged = 0
 
   /**
-   * `counts`: raised with each message that is made. `number`: the newest view's; 0 before the first of all. A feed that is opened
-   * again goes on from where it ended.
+   * `counts.encoded` is increased for each message encoded. `number` is the latest view's number, or 0, so that a
+   * reopened feed can continue its numbering.
    */
   constructor(
     readonly codec: ViewCodec,
@@ -63,13 +65,13 @@ export class RoomFeed {
     return this.head?.shown ?? null
   }
 
-  /** A newer view is there: tells all watchers. */
+  /** Publishes a new view and notifies all watchers. */
   show(shown: ReceivedView): void {
     this.head = { number: ++this.number, shown, writer: null, encoded: null }
     for (const watcher of this.watchers) watcher.viewed()
   }
 
-  /** The number of the newest view that a screen needs which foresees: all since went as the game's `ahead` has it. */
+  /** The number of the latest view that an extrapolating client needs. All later ones match the game's `ahead`. */
   get newsNumber(): number {
     const { head, news, number } = this
     if (head !== null && this.judged < number && (news === null || this.isNews(head.shown, news))) this.news = head
@@ -78,8 +80,8 @@ export class RoomFeed {
   }
 
   /**
-   * The message that brings a screen from its base (null: from nothing) to the newest view, or null before the first; but for
-   * the subscription that it belongs to. `asBits`: for who reads them.
+   * The message that takes a client from `base` (null for none) to the latest view, without the subscription number.
+   * `asBits` selects the packed format. Returns null before the first view.
    */
   message(base: Base | null, asBits: boolean): Uint8Array | null {
     if (this.head === null) return null
@@ -93,7 +95,7 @@ export class RoomFeed {
     if (this.codec.next === null || view.clock - before.view.clock >= this.heartbeatTicks) return true
     try {
       if (!this.write(view, since)) return false
-      // Nearly all screens hold that base, and ask for these very bits next.
+      // Cache the bits, because nearly all clients hold this base and will need them next.
       const { number } = this
       this.counts.encoded++
       since.encoded = {
@@ -117,7 +119,7 @@ export class RoomFeed {
     return known === undefined ? encoded[form] = this.encode(base, asBits) : known
   }
 
-  /** Into `out`. False: the view is as was to be expected. */
+  /** Writes the view to `out`. Returns false if it matches the extrapolation. */
   private write(view: RoomView, base: Base | null): boolean {
     out.clear()
     if (base === null) return this.codec.write(out, view)
@@ -125,7 +127,10 @@ export class RoomFeed {
     return base.writer(out, view)
   }
 
-  /** Null where it cannot be said so: a patch does not describe every view, nor does every view fit what its game says of them. */
+  /**
+   * Returns null if the view cannot be encoded this way: no patch can express it, or it does not match the game's
+   * schema.
+   */
   private encode(from: Base | null, asBits: boolean): Uint8Array | null {
     const { number, shown: { epoch, view } } = this.head!
     const base = from?.number ?? null

@@ -1,6 +1,6 @@
 /**
- * The inputs of a seat that a screen plays, from what its views say of them: they are numbered from where the room has the
- * seat, said again to every new host, and follow whichever lineage goes on.
+ * Keeps a client's input ledger in step with its views. Inputs are numbered from the seat's ack, resent to each new
+ * host and rebased when another lineage wins.
  */
 import type { SeatId } from "../../protocol/Ids.ts"
 import { inputsPerMessageMax } from "../../protocol/Input.ts"
@@ -9,21 +9,21 @@ import { goesOn, type ReceivedView } from "./Views.ts"
 
 export interface SeatInputs {
   readonly seat: SeatId
-  /** The newest view that it has heard of, or null. */
+  /** The latest view received, or null. */
   readonly newest: ReceivedView | null
-  /** Null until a view has the seat. */
+  /** Null until a view contains the seat. */
   readonly ledger: InputLedger.Ledger | null
 }
 
 /**
- * `none`: the view does not have the seat. `adopted`: the first view that has it. `rebased`: another lineage goes on, and the
- * inputs on what the seat has said there. `disputed`: some input was lost, doubled, changed or not ours.
+ * `none`: the view lacks the seat. `adopted`: it is the first view with the seat. `rebased`: another lineage won, and
+ * numbering restarts from its ack. For the others, see `InputLedger.Verdict`.
  */
 export type Hearing = "none" | "adopted" | "rebased" | InputLedger.Verdict
 
 export const of = (seat: SeatId): SeatInputs => ({ seat, newest: null, ledger: null })
 
-/** Hears what a newer view says of the seat. */
+/** Processes the seat's ack in a newer view. */
 export const viewed = (inputs: SeatInputs, shown: ReceivedView): readonly [inputs: SeatInputs, hearing: Hearing] => {
   const [ledger, hearing] = heard(inputs, shown)
   return [{ ...inputs, newest: shown, ledger }, hearing]

@@ -1,6 +1,6 @@
 /**
- * A screen's session as data: what it knows of the room that it shows and of the seat that it has, what can happen to it, and
- * what it wants done. It goes on from node to node, whatever carries its messages.
+ * The state, inputs and outputs of a client's session: the room it shows and the seat it holds. A session is
+ * independent of the transport and continues from one node to the next.
  */
 import type { Profile, RoomId, SeatId, SeatToken } from "../../protocol/Ids.ts"
 import type { Cluster, NodeMessage, ScreenMessage, Welcome } from "../../protocol/Session.ts"
@@ -11,30 +11,39 @@ import type * as HeldSeat from "./HeldSeat.ts"
 import * as Losses from "./Losses.ts"
 import * as Views from "./Views.ts"
 
-/** A seat that the room's view has not for so long is asked for again, in milliseconds. */
+/** A seat that is missing from the views for this long is requested again. */
 export const missingMs = 1_500
 
 export interface Options {
-  /** The version of the protocol that the screen speaks. */
+  /** The client's protocol version. */
   readonly version: number
-  /** Checks what a patch has made of a view. */
+  /** Validates the result of applying a patch. */
   readonly isView: (value: unknown) => value is RoomView
-  /** Whether it goes on by the game's `ahead`, and needs no view of a tick that went so. Default: no. */
+  /**
+   * Whether the client extrapolates with the game's `ahead` and so does not need predictable views.
+   * @default false
+   */
   readonly foresees?: boolean | undefined
 }
 
-/** Who wants a seat. */
+/** A player's seat token and profile. */
 export interface Player {
   readonly token: SeatToken
   readonly profile: Profile
 }
 
-/** The seat that the screen has or asks for. */
+/** The seat that the client holds or has requested. */
 export interface Seat extends Player {
   readonly held: HeldSeat.HeldSeat
-  /** How its holder looks in views. The colour is another than was wished for, if somebody had that; null until it is seen. */
+  /**
+   * The player's name and colour in views. The colour may differ from the requested one, and is null until a view shows
+   * it.
+   */
   readonly looks: { readonly name: string; readonly color: string | null }
-  /** The node has told again that it is this seat, though the views show it under another name: then that is its own. */
+  /**
+   * Whether the node has confirmed this seat a second time although views show another name, so the name must be
+   * accepted.
+   */
   readonly isRetold: boolean
 }
 
@@ -46,16 +55,18 @@ export interface Counters {
 
 export interface State {
   readonly options: Options
-  /** Whether a node has welcomed it on the present connection. */
+  /** Whether a node has sent its welcome on the current connection. */
   readonly isWelcome: boolean
-  /** By which it reads views, once it is known. */
+  /** The codec for packed views, once it is known. */
   readonly codec: Codec<SharedView> | null
-  /** The node that welcomed it last; another game than the first one's is none of its own. */
+  /** The latest node's welcome. Nodes that run a different game from the first are rejected. */
   readonly node: typeof Welcome.Type | null
-  /** As it was told last. */
+  /** The latest cluster report. */
   readonly cluster: Cluster | null
   readonly room: RoomId | null
-  /** The newest subscription, and the first one of this room on this connection: what names an older one is too late. */
+  /**
+   * The latest subscription. `since` is this room's first one on this connection; messages for older ones are stale.
+   */
   readonly subscription: number
   readonly since: number
   readonly seat: Seat | null
@@ -65,19 +76,19 @@ export interface State {
 }
 
 export type Input =
-  /** A connection is there; nothing of the one before comes any more. */
+  /** A new connection is open. Nothing more arrives from the previous one. */
   | { readonly _tag: "connected" }
   | { readonly _tag: "received"; readonly message: FromNode }
-  /** From now on views may come as bits, which this codec reads. */
+  /** Enables packed views, read with this codec. */
   | { readonly _tag: "reads"; readonly codec: Codec<SharedView> }
   /** Show this room, and play in it unless `player` is null. */
   | { readonly _tag: "enter"; readonly room: RoomId; readonly player: Player | null }
-  /** Give the seat up for good, and go on watching. */
+  /** Give up the seat permanently and continue as a spectator. */
   | { readonly _tag: "leave" }
   /** Time has passed. */
   | { readonly _tag: "wake" }
 
-/** What the node says to whoever shows it, and is no matter of this session's. */
+/** The node's messages that the session passes on to the user interface. */
 export type Passed = Exclude<
   NodeMessage,
   { readonly _tag: "snapshot" | "delta" | "seated" | "refused" | "lost" | "welcome" | "round-trips" }
@@ -86,13 +97,13 @@ export type Passed = Exclude<
 export type Output =
   | { readonly _tag: "send"; readonly message: ScreenMessage }
   | { readonly _tag: "welcomed"; readonly node: typeof Welcome.Type }
-  /** The node plays another game. The session is of no use there. */
+  /** The node runs a different game, so the session cannot continue there. */
   | { readonly _tag: "stranger"; readonly game: string }
   | { readonly _tag: "viewed"; readonly shown: Views.ReceivedView }
   | { readonly _tag: "seated"; readonly seat: SeatId }
   | Omit<Extract<NodeMessage, { readonly _tag: "refused" }>, "subscription">
   | { readonly _tag: "lost"; readonly lost: Extract<NodeMessage, { readonly _tag: "lost" }> }
-  /** The newest view has taken back that the clock was here, and no node has told of it in time. */
+  /** The latest view rolled back from `clock`, and no node reported the loss in time. */
   | { readonly _tag: "set-back"; readonly clock: number; readonly shown: Views.ReceivedView }
   | { readonly _tag: "passed"; readonly message: Passed }
 
@@ -111,12 +122,12 @@ export const initial = (options: Options): State => ({
   counters: { views: 0, resyncs: 0, dropped: 0 }
 })
 
-/** When `wake` has something to do, or null: a clock as in `step`. */
+/** When to send the next `wake`, on the same clock as `step`, or null. */
 export const wakeAtMs = ({ losses }: State): number | null => losses.owed?.atMs ?? null
 
 /**
- * The own seat in a view, or null where it has none. A node of another side of a split may have given the number to somebody
- * else: then it is another player's, until the node has told which seat is the own.
+ * The client's own seat in a view, or null. A node from the other side of a partition may have given the same number to
+ * another player, so the profile must match too, until the node confirms the seat.
  */
 export const seatIn = ({ seat }: Pick<State, "seat">, { acks, seats }: RoomView): SeatId | null => {
   const number = seat?.held.seat ?? null
@@ -129,7 +140,7 @@ export const seatIn = ({ seat }: Pick<State, "seat">, { acks, seats }: RoomView)
   return holder.name === seat.looks.name || seat.isRetold ? number : null
 }
 
-/** What must be true of every session; what is not so, in words. */
+/** Returns the invariants that the session violates. */
 export const invariants = (state: State): ReadonlyArray<string> => {
   const { losses, room, seat, since, subscription, views } = state
   const broken: Array<string> = []

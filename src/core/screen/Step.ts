@@ -1,4 +1,7 @@
-/** The step function of a screen's session: one input in, the next state and what it wants done out. No clock, no I/O. */
+/**
+ * The step function of a client's session: it takes an input and returns the next state and actions. It has no clock or
+ * I/O.
+ */
 import type { RoomId, SeatId } from "../../protocol/Ids.ts"
 import type { Cluster, NodeMessage, Welcome } from "../../protocol/Session.ts"
 import type { FromNode, ViewBits } from "../../protocol/ViewBits.ts"
@@ -11,7 +14,7 @@ type Message<Tag extends NodeMessage["_tag"]> = Extract<NodeMessage, { readonly 
 
 const told = (codec: State["codec"]): { readonly views?: number } => codec === null ? {} : { views: codec.hash }
 
-/** The state so far, and what is wanted so far. */
+/** Accumulates the state and outputs of one step. */
 class Draft {
   readonly outputs: Array<Output> = []
 
@@ -29,7 +32,7 @@ class Draft {
     this.set({ counters: { ...this.state.counters, [name]: this.state.counters[name] + 1 } })
   }
 
-  /** Begins a subscription, if there is somebody to begin it with. */
+  /** Starts a subscription, if a node is connected and a room is chosen. */
   join(): void {
     const { codec, isWelcome, options: { foresees, version }, room, seat } = this.state
     if (!isWelcome || room === null) return
@@ -128,7 +131,7 @@ const receive = (draft: Draft, message: FromNode): void => {
   }
 }
 
-/** Where each room has a host of its own, the host is that of the screen's room. */
+/** If each room has its own host, presents the host of the client's room as the cluster's. */
 const seenFrom = (own: string | null, cluster: Cluster): Cluster => {
   const { host } = cluster.rooms.find(({ room }) => room === own) ?? {}
   const node = cluster.nodes.find(({ peerId }) => peerId === host)
@@ -144,7 +147,7 @@ const seenFrom = (own: string | null, cluster: Cluster): Cluster => {
 const welcomed = (draft: Draft, node: typeof Welcome.Type): void => {
   const { node: before, subscription } = draft.state
   if (before !== null && before.game !== node.game) return draft.out({ _tag: "stranger", game: node.game })
-  // What was said on the connection before is over, too.
+  // Subscriptions from the previous connection are now stale.
   draft.set({ node, isWelcome: true, since: subscription + 1 })
   draft.out({ _tag: "welcomed", node })
   draft.join()
@@ -153,7 +156,7 @@ const welcomed = (draft: Draft, node: typeof Welcome.Type): void => {
 const viewed = (draft: Draft, message: Message<"snapshot" | "delta"> | ViewBits): void => {
   const { codec, options: { isView }, room, views: before } = draft.state
   const [views, reception] = Views.receive(before, message, draft.nowMs, { codec, isView })
-  // Of a room that nobody asked for: the node is not as it should be.
+  // A view of a room that was not requested means that the node is misbehaving.
   if (views.base !== null && views.base.view.room !== room) return draft.count("dropped")
   draft.set({ views })
   if (reception === "resync") {

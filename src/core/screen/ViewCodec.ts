@@ -1,6 +1,6 @@
 /**
- * Rooms' views as bits: by what was to be expected so many ticks after a base, which both ends compute. So a view that is as the rules
- * let one expect takes one byte, or need not be sent at all.
+ * Encodes a view as a delta against its base extrapolated to the same tick, which both ends compute. A view that
+ * matches the extrapolation takes one byte, or need not be sent at all.
  */
 import type { SeatId } from "../../protocol/Ids.ts"
 import { gameViewOf, type SharedView, sharedViewOf } from "../../protocol/View.ts"
@@ -8,36 +8,36 @@ import { BitWriter, readAll, Unreadable } from "../codec/Bits.ts"
 import { type Codec, compile } from "../codec/Codec.ts"
 import { hash } from "../StateHash.ts"
 
-/** What of a game counts here. */
+/** The parts of a game that the view codec needs. */
 export interface Viewed extends NonNullable<Parameters<typeof sharedViewOf>[0]> {
-  // oxlint-disable-next-line typescript/no-explicit-any -- a game's views are its own
+  // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own view type
   readonly ahead?: (view: any) => unknown
-  // oxlint-disable-next-line typescript/no-explicit-any -- a game's views are its own
+  // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own view type
   readonly predict?: (view: any, seat: SeatId, inputs: ReadonlyArray<never>) => unknown
 }
 
 export interface ViewCodec extends Codec<SharedView> {
-  /** Whether the bits tell of all players' inputs. Otherwise each screen is told of its own player's apart. */
+  /** Whether the encoded view includes all seats' acks. Otherwise each client gets its own separately. */
   readonly tellsAcks: boolean
-  /** The view one tick later if nobody does anything new; null where the game does not say. It throws what the game throws. */
+  /** Extrapolates a view by one tick, assuming no new inputs. Null if the game cannot. Throws if the game does. */
   readonly next: ((view: SharedView) => SharedView) | null
   /**
-   * Writes one view after the other by the same base, as `write` does, and foresees no tick twice. False: the view is as was to be
-   * expected.
+   * Returns a `write` for successive views against one base that extrapolates each tick only once. The writer returns
+   * false if the view matches the extrapolation.
    */
   readonly writerFrom: (base: SharedView) => (out: BitWriter, view: SharedView) => boolean
 }
 
-/** A change says in so many bits how many ticks after its base it is. */
+/** The width of the field that gives a delta's distance from its base, in ticks. */
 const ticksBits = 6
-/** Once in so many ticks a change ends with a checksum of the game's view. */
+/** Once per this many ticks, a delta ends with a checksum of the game's view. */
 const checkEveryTicks = 64
 const checkBits = 16
 
 type Ahead = (before: SharedView) => unknown
 
 const aheadOf = ({ ahead, ordering, predict }: Viewed): Ahead | null => {
-  // There each view is somebody's act.
+  // In a committed game every view results from an input, so none is predictable.
   if (ordering === "committed") return null
   if (ahead !== undefined) return ({ game }) => ahead(game)
   return predict === undefined ?
@@ -46,7 +46,7 @@ const aheadOf = ({ ahead, ordering, predict }: Viewed): Ahead | null => {
       Object.keys(seats).reduce((view: unknown, seat) => predict(view, Number(seat) as SeatId, []), game)
 }
 
-/** 0 where the view is too far from its base to be foreseen, or before it. */
+/** The ticks to extrapolate, or 0 if the view is too far from its base or precedes it. */
 const ticksBetween = (base: SharedView, view: SharedView): number => {
   const ticks = view.clock - base.clock
   return ticks > 0 && ticks < 1 << ticksBits ? ticks : 0
@@ -56,8 +56,8 @@ const isChecked = (base: SharedView, view: SharedView): boolean =>
   Math.floor(base.clock / checkEveryTicks) !== Math.floor(view.clock / checkEveryTicks)
 
 /**
- * Of a game's view as its schema has it. Where `ahead` gives A's browser other numbers than B's node, by a sine for one, the browser
- * finds that by this, and asks for the whole view.
+ * A checksum of the game's view after encoding. If `ahead` gives different results in a browser and on its node, for
+ * example because it uses `Math.sin`, the browser detects that and requests a full view.
  */
 const checksumOf = (game: Viewed): (view: SharedView) => number => {
   const codec = compile(gameViewOf(game))
@@ -101,13 +101,16 @@ const foreseeing = (game: Viewed, codec: Codec<SharedView>, ahead: Ahead): ViewC
     read: (from, base) => {
       if (base === undefined) return codec.read(from)
       const view = codec.read(from, after(codec.held(base), from.bits(ticksBits)))
-      if (isChecked(base, view) && from.bits(checkBits) !== checksum(view)) throw new Unreadable("foreseen otherwise")
+      if (isChecked(base, view) && from.bits(checkBits) !== checksum(view)) throw new Unreadable("checksum mismatch")
       return view
     }
   }
 }
 
-/** Where a game has no `View`, what changed of its own view is MessagePack in between. Once per game: it takes a while. */
+/**
+ * Compiles a game's view codec; this is slow, so do it once. Without a `View` schema, the game's part is sent as
+ * MessagePack patches.
+ */
 export const viewCodec = (game: Viewed): ViewCodec => {
   const codec = compile(sharedViewOf(game))
   const ahead = aheadOf(game)
@@ -119,7 +122,7 @@ export const viewCodec = (game: Viewed): ViewCodec => {
   }
 }
 
-/** The views of the next so many ticks, if nobody does anything new. None where the game does not say, or throws. */
+/** Extrapolates the next `ticks` views, assuming no new inputs. Empty if the game cannot extrapolate or throws. */
 export const foresee = ({ next }: ViewCodec, view: SharedView, ticks: number): ReadonlyArray<SharedView> => {
   if (next === null) return []
   try {

@@ -1,46 +1,46 @@
-/** What one screen has been sent of a room's feed, and so what it is to be sent next. */
+/** Tracks which of a room's views one client has been sent, and produces its next message. */
 import type { SeatId } from "../../protocol/Ids.ts"
 import { type Ack, basesMax, forSubscription } from "../../protocol/ViewBits.ts"
 import type { Base, RoomFeed } from "./RoomFeed.ts"
 
 export class ViewSender {
-  /** Whether the screen takes views as bits. */
+  /** Whether the client accepts packed views. */
   readsBits = false
-  /** Whether it goes on by the game's `ahead` where it is told nothing. */
+  /** Whether the client extrapolates with the game's `ahead` between views. */
   foresees = false
 
-  /** The view that the screen is sure to hold when the next one comes. */
+  /** The view that the client is certain to hold when the next one arrives. */
   private base: Base | null = null
-  /** What was sent since, and may have been lost; oldest first. */
+  /** The views sent since then, which may have been lost. Oldest first. */
   private unconfirmed: Array<Base> = []
-  /** Of the last view that was sent: its number, for which seat, and what it said of that seat's inputs. */
+  /** The number, seat and ack of the last view sent. */
   private number = 0
   private seat: SeatId | null = null
   private ack: Exclude<Ack, "same"> = null
 
-  /** `isLossy`: views may get lost on their way. */
+  /** `isLossy` is whether the transport can lose views. */
   constructor(private readonly isLossy: boolean) {}
 
-  /** The screen holds nothing: the next view is whole. */
+  /** Forgets the client's base, so that the next view is sent in full. */
   reset(): void {
     this.base = null
     this.unconfirmed = []
     this.number = 0
   }
 
-  /** The screen says that this view has come. */
+  /** Records that the client has received this view. */
   confirm(number: number): void {
     const at = this.unconfirmed.findIndex((sent) => sent.number === number)
     if (at >= 0) this.base = this.unconfirmed.splice(0, at + 1)[at]!
   }
 
-  /** Whether the feed has anything that the screen of this seat needs. */
+  /** Whether the feed has a view that this client needs. */
   isDue(feed: RoomFeed, seat: SeatId | null): boolean {
     if (feed.head === null) return false
     return this.number < (this.foresees && this.readsBits && seat === this.seat ? feed.newsNumber : feed.number)
   }
 
-  /** The message with the feed's newest view, which counts as sent from now on; null where there is none. */
+  /** Returns the message for the feed's latest view and records it as sent. Null if there is no view. */
   take(feed: RoomFeed, subscription: number, seat: SeatId | null): Uint8Array | null {
     const { head } = feed
     const message = feed.message(this.base, this.readsBits)

@@ -1,12 +1,12 @@
 /**
- * Which of the views that reach a screen it shows.
+ * Decides which received views a client shows.
  *
- * Views come as snapshots and as deltas that name their base; some are missing, since a slow screen is spared some; and
- * after a move to another node they are numbered anew and may be a little older than what was already shown. Three rules:
- * - a delta whose base is not held is not applied: the screen asks for a snapshot (`resync`), once until it comes;
- * - what belongs to an older epoch than what is shown is never shown, nor what is older within the same epoch. There
- *   events are numbered on even if the room ends and another one takes its place, whose clock begins anew;
- * - a new epoch is the truth, whatever its clock: where that takes something back, `regressions` counts it.
+ * Views arrive as snapshots or as deltas against a named base, and a slow client skips some. After a move to another
+ * node their numbering restarts, and they may be slightly older than what is shown. There are three rules:
+ * - A delta whose base is missing is not applied. The client requests a snapshot (`resync`) and waits for it.
+ * - A view from an older epoch, or an older one from the same epoch, is never shown. Age is judged by event number,
+ *   which keeps increasing even when a new room replaces an ended one and the clock restarts.
+ * - A newer epoch always wins, whatever its clock. `regressions` counts the rollbacks that this causes.
  */
 import type { Epoch } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
@@ -16,7 +16,7 @@ import { readAll, Unreadable } from "../codec/Bits.ts"
 import type { Codec } from "../codec/Codec.ts"
 import { apply, isPatch } from "../Delta.ts"
 
-/** A message that carries a view, as far as it matters here. */
+/** The relevant fields of a message that carries a view. */
 export type ViewMessage =
   | { readonly _tag: "snapshot"; readonly epoch: number; readonly number: number; readonly view: RoomView }
   | {
@@ -30,13 +30,16 @@ export type ViewMessage =
 
 /** How views are read. */
 export interface Reader {
-  /** Checks what a patch has made of a base. */
+  /** Validates the result of applying a patch. */
   readonly isView: (value: unknown) => value is RoomView
-  /** Null while the screen does not know what the game's views look like: then no bits come. */
+  /** Null until the client knows the game's view schema. No packed views arrive before then. */
   readonly codec: Codec<SharedView> | null
 }
 
-/** `shown`: there is a newer view. `kept`: taken as a base, but older than what is shown. `dropped`: of no use. */
+/**
+ * `shown`: the view is the newest. `kept`: it is usable as a base but older than the shown one. `dropped`: it is
+ * unusable.
+ */
 export type Reception = "shown" | "kept" | "dropped" | "resync"
 
 export interface ReceivedView {
@@ -44,18 +47,15 @@ export interface ReceivedView {
   readonly view: RoomView
 }
 
-/**
- * After a reconnection: how long views older than the one shown are kept back, before they are taken for those of a
- * cluster that was started anew.
- */
+/** How long after a reconnect older views are held back. After that, the cluster is assumed to have restarted. */
 export const startedAnewAfterMs = 1500
 
-/** A resync is asked for again after so long without a snapshot. */
+/** A resync request is repeated after this long without a snapshot. */
 export const resyncAgainAfterMs = 500
 
 /**
- * Whether the log that led to a view holds all events that had led to an earlier one. False too where more reigns have passed
- * than views tell of.
+ * Whether a view's log contains all events behind an earlier view. Also false if the lineage does not reach back that
+ * far.
  */
 export const goesOn = (before: RoomView, { lineage, seq }: RoomView): boolean => {
   const { reign } = before.lineage.at(-1)!
@@ -64,11 +64,11 @@ export const goesOn = (before: RoomView, { lineage, seq }: RoomView): boolean =>
     before.seq < (lineage[at + 1]?.seq ?? Infinity)
 }
 
-/** Whether a later event of the same reign has led to it. */
+/** Whether the view results from a later event in the same epoch. */
 const follows = (before: ReceivedView, { epoch, view }: ReceivedView): boolean =>
   epoch === before.epoch && view.seq > before.view.seq
 
-/** Whether a view takes back what the one before has shown: the clock, or what was acknowledged to a player. */
+/** Whether a view rolls back the clock or a player's ack, compared with the previous view. */
 export const isSetBack = (before: RoomView, view: RoomView): boolean => {
   if (view.clock < before.clock) return true
   for (const seat in view.acks) {
@@ -87,16 +87,19 @@ interface Base {
 export interface Views {
   /** The newest view, or null before the first. */
   readonly shown: ReceivedView | null
-  /** How often a new epoch took something back (`isSetBack`). */
+  /** The number of rollbacks caused by a new epoch (see `isSetBack`). */
   readonly regressions: number
-  /** The newest view that has come by this connection. */
+  /** The latest view received on this connection. */
   readonly base: Base | null
-  /** Those before it that the node may still name: where views get lost, it goes by the newest that it knows to be here. */
+  /**
+   * Earlier views that may still serve as bases. On a lossy transport the node uses the latest one that it knows has
+   * arrived.
+   */
   readonly earlier: ReadonlyArray<Base>
   readonly resyncAskedAtMs: number | null
   readonly reconnected: boolean
   readonly olderSinceMs: number | null
-  /** The last view of the room before, which has ended: what is late of that one is not shown. */
+  /** The last view of the previous, ended room. Late views of that room are not shown. */
   readonly over: ReceivedView | null
 }
 
@@ -112,10 +115,10 @@ export const none: Views = {
   over: null
 }
 
-/** The room has ended, and what comes is another one, whose clock begins anew. */
+/** Resets the state when the room ends. Later views belong to a new room whose clock restarts. */
 export const ended = ({ shown }: Views): Views => ({ ...none, over: shown })
 
-/** Another connection: its numbers mean nothing here yet, and begin with a snapshot. What is shown stays. */
+/** Resets the numbering for a new connection, which starts with a snapshot. The shown view stays. */
 export const reconnect = (views: Views): Views => ({
   ...views,
   base: null,
@@ -144,11 +147,13 @@ export const receive = (
   return take({ ...views, earlier, ...(named === null && { resyncAskedAtMs: null }) }, message, view, nowMs)
 }
 
-/** What is known of seats' inputs: what the bits say, or the view before where they say nothing; or what stands before them. */
+/**
+ * The acks for a packed view. For `same` they come from the view itself or the previous one, otherwise from the header.
+ */
 const acksOf = (ack: Ack, { acks }: SharedView, before: RoomView | null): RoomView["acks"] =>
   ack === "same" ? acks ?? before?.acks ?? {} : ack === null ? {} : { [ack.seat]: ack.at }
 
-/** What the message makes of the view `before`. */
+/** Decodes the message's view, using `before` as its base. Returns null if it is invalid. */
 const viewOf = (message: ViewMessage, before: RoomView | null, { codec, isView }: Reader): RoomView | null => {
   switch (message._tag) {
     case "snapshot":
@@ -177,7 +182,7 @@ const take = (before: Views, { epoch, number }: ViewMessage, view: RoomView, now
   const received: ReceivedView = { epoch: epoch as Epoch, view }
   if (over !== null && epoch === over.epoch && goesOn(over.view, view)) return [views, "kept"]
   if (shown !== null && epoch <= shown.epoch && !follows(shown, received)) {
-    // A node that lags, as its disk does, has not started anew: what it shows has led to what was seen.
+    // If the view is a prefix of what is shown, the node is only lagging (a slow disk, say) and has not restarted.
     if (!before.reconnected || goesOn(view, shown.view)) return [views, "kept"]
     const olderSinceMs = before.olderSinceMs ?? nowMs
     if (nowMs - olderSinceMs < startedAnewAfterMs) return [{ ...views, olderSinceMs }, "kept"]

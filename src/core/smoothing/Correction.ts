@@ -1,18 +1,28 @@
 /**
- * Leads over from where an object was shown to where it turns out to be: half of the way in each half-life, but never
- * faster than a bound, so that nothing jumps. What is too far away was moved by the rules and is put there at once.
+ * Fades out the error between an object's drawn and true positions, halving it every half-life at a limited speed so
+ * that nothing jumps. An error above `snapBeyond` counts as a teleport and is not faded.
  */
 import type { Point } from "./Smoothing.ts"
 
 export interface CorrectionSettings {
-  /** The fastest that an error is corrected, in units per second, beyond the object's own speed. */
+  /**
+   * The maximum correction speed, in units per second, on top of the object's own speed.
+   * @default 150
+   */
   readonly perSecondMax: number
+  /**
+   * The time in which an error is halved.
+   * @default 45
+   */
   readonly halfLifeMs: number
-  /** An error that is larger is not led over. */
+  /**
+   * Larger errors are corrected immediately.
+   * @default Infinity
+   */
   readonly snapBeyond: number
 }
 
-/** 150 units a second are 2.5 in each of 60 frames. */
+/** 150 units per second is 2.5 units per frame at 60 frames per second. */
 export const defaultCorrection: CorrectionSettings = { perSecondMax: 150, halfLifeMs: 45, snapBeyond: Infinity }
 
 export class Correction {
@@ -21,14 +31,14 @@ export class Correction {
 
   constructor(private readonly settings: CorrectionSettings = defaultCorrection) {}
 
-  /** It was shown at `before`, and turns out to be at `after`. */
+  /** Records that the object was drawn at `before` but is really at `after`. */
   moved(before: Point, after: Point, nowMs: number): void {
     const error = before.map((value, axis) => value - after[axis]!)
     this.error = length(error) > this.settings.snapBeyond ? null : error
     this.atMs = nowMs
   }
 
-  /** Where to show it. */
+  /** The position to draw: `point` plus the remaining error. */
   shown(point: Point, nowMs: number): Point {
     this.fade(nowMs)
     const { error } = this

@@ -1,12 +1,14 @@
 /**
- * Remote objects beside the truth: a moving object, news of it that come late, unevenly and not always, and how far from
- * the truth each way of showing it is. Deterministic: the same course gives the same figures.
+ * A deterministic test course for smoothing methods. It moves an object, delivers updates with latency, jitter and
+ * loss, and measures how far the drawn position is from the true one.
  */
 import { source } from "../Random.ts"
 import { type Method, RemoteObject } from "./RemoteObject.ts"
 import type { Point } from "./Smoothing.ts"
 
-/** `ball`: at a steady speed, bounces off four walls. `walker`: now and then turns wherever it likes. `circle`: turns evenly. */
+/**
+ * `ball` bounces between four walls at a constant speed. `walker` turns at random. `circle` turns at a constant rate.
+ */
 export const motions = ["ball", "walker", "circle"] as const
 export type Motion = (typeof motions)[number]
 
@@ -16,25 +18,25 @@ export interface CourseSettings {
   readonly seconds: number
   readonly seed: number
   readonly updatesPerSecond: number
-  /** What each update takes at least, and what comes on top of that at most, evenly spread. */
+  /** The minimum latency of an update. A uniformly random delay of up to `jitterMs` is added. */
   readonly lagMs: number
   readonly jitterMs: number
-  /** The share of updates that never come. */
+  /** The fraction of updates that are lost. */
   readonly loss: number
-  /** Left out of the figures: so long an object is watched before. */
+  /** The initial period that is left out of the results. */
   readonly warmUpSeconds: number
 }
 
 export interface CourseFigures {
-  /** The distance from where it really is at that moment, in pixels, over all frames. */
+  /** The mean distance from the true position over all frames, in pixels. */
   readonly meanError: number
   readonly maxError: number
-  /** By how much it moved farther from one frame to the next than the real one can, at most. */
+  /** The most by which the drawn movement in one frame exceeded the object's real speed, in pixels. */
   readonly maxJump: number
 }
 
 export const frameMs = 1000 / 60
-/** The field that the ball bounces in, less its own size, and how fast it and the others are, in pixels and seconds. */
+/** The area in which the object moves, in pixels. `speed` is in pixels per second. */
 export const field = { width: 800, height: 400 }
 export const speed = 300
 
@@ -45,7 +47,7 @@ interface Moving {
   vy: number
 }
 
-/** The object in steps of one millisecond: the answer takes it one further. */
+/** Creates a moving object. Each call of `step` advances it by one millisecond. */
 export const move = (motion: Motion, random: () => number): { readonly object: Moving; readonly step: () => void } => {
   const turn = (angle: number): void => {
     object.vx = speed * Math.cos(angle)
@@ -121,7 +123,7 @@ export const run = (settings: CourseSettings): CourseFigures => {
     sum += error
     frames++
     maxError = Math.max(maxError, error)
-    // Frames are 16 or 17 of this course's milliseconds apart.
+    // In whole milliseconds, frames are 16 or 17 apart.
     maxJump = Math.max(maxJump, distance(point, last) - (speed * Math.ceil(frameMs)) / 1000)
   }
   return { meanError: sum / frames, maxError, maxJump }

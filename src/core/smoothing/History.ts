@@ -1,25 +1,25 @@
-/** The last samples of one object, and where it was, is and will be by them. */
+/** An object's recent samples, for interpolating and extrapolating its position. */
 import { length } from "./Correction.ts"
 import type { Point } from "./Smoothing.ts"
 import { Walls } from "./Walls.ts"
 
 export interface Sample {
-  /** The sender's clock. */
+  /** When the sample was taken, on the sender's clock. */
   readonly stampMs: number
   readonly point: Point
-  /** Units per second, if the sender tells; otherwise it is taken from the samples. */
+  /** In units per second. If omitted, it is estimated from the positions. */
   readonly velocity?: Point | undefined
 }
 
 const kept = 32
-/** Turning is foreseen for so long; then the object goes straight on. */
+/** How long a turn is extrapolated before the object is assumed to go straight. */
 const turningMsMax = 200
 
 export class History {
   private samples: Array<Sample> = []
   private readonly walls: Array<Walls>
 
-  /** `walls`: where it bounces along each axis, where that is known. */
+  /** `walls` gives the known bounce limits on each axis. */
   constructor(walls: ReadonlyArray<readonly [low: number, high: number]> = []) {
     this.walls = walls.map((told) => new Walls(told))
   }
@@ -28,7 +28,7 @@ export class History {
     return this.samples.at(-1)
   }
 
-  /** False: there is a newer one already. */
+  /** Adds a sample. Returns false, and ignores it, if it is not the newest. */
   add(sample: Sample): boolean {
     const before = this.newest
     if (before !== undefined && sample.stampMs <= before.stampMs) return false
@@ -38,12 +38,12 @@ export class History {
     return true
   }
 
-  /** Of another clock: what was is not led over to what is. Walls stay. */
+  /** Discards the samples after the sender's clock has changed. The walls are kept. */
   restart(): void {
     this.samples = []
   }
 
-  /** Between the samples before and after a moment, or where the first or last one is. */
+  /** Interpolates between the surrounding samples. Outside their range, returns the first or last position. */
   interpolated(stampMs: number): Point | null {
     const last = this.newest
     if (last === undefined || stampMs >= last.stampMs) return last?.point ?? null
@@ -56,7 +56,7 @@ export class History {
     return to.point.map((value, axis) => from.point[axis]! + (value - from.point[axis]!) * share)
   }
 
-  /** The newest position, plus its speed times its age. */
+  /** Extrapolates linearly from the latest sample. */
   extrapolated(stampMs: number): Point | null {
     const last = this.newest
     if (last === undefined) return null
@@ -64,7 +64,7 @@ export class History {
     return last.point.map((value, axis) => value + speed[axis]! * (stampMs - last.stampMs))
   }
 
-  /** As `extrapolated`, but turning as it has turned lately, and bouncing where it has bounced before. */
+  /** Like `extrapolated`, but continues a recent turn and bounces off known walls. */
   predicted(stampMs: number): Point | null {
     const last = this.newest
     if (last === undefined) return null
@@ -89,7 +89,7 @@ export class History {
     return sample.point.map((value, axis) => (value - before.point[axis]!) / passed)
   }
 
-  /** By how much the speed changes a millisecond, where it changes steadily: twice in nearly the same way. */
+  /** The acceleration per millisecond if the last two estimates roughly agree, otherwise null. */
   private bend(): Point | null {
     const last = this.samples.length - 1
     if (last < 3) return null
@@ -105,7 +105,7 @@ export class History {
 
   private learn(from: Sample, to: Sample): void {
     const passed = to.stampMs - from.stampMs
-    // Walls are learned from what the sender tells of its speed; a speed from positions is none around a bounce.
+    // Learn walls only from reported velocities, because one estimated from positions is wrong around a bounce.
     if (from.velocity === undefined || to.velocity === undefined) return
     for (let axis = 0; axis < to.point.length; axis++) {
       const walls = this.walls[axis] ??= new Walls()

@@ -1,7 +1,7 @@
 /**
- * A remote object that moves smoothly although it is heard of ten times a second, late, unevenly and not always (row E7).
+ * Draws a remote object smoothly from infrequent updates that arrive with latency, jitter and loss.
  *
- * Times are milliseconds: `nowMs` of the receiver's clock, which never goes back, `stampMs` of the sender's or relay's.
+ * Times are in milliseconds: `nowMs` on the receiver's monotonic clock, and `stampMs` on the sender's or relay's clock.
  */
 import { Correction, type CorrectionSettings, defaultCorrection } from "./Correction.ts"
 import { History, type Sample } from "./History.ts"
@@ -9,28 +9,42 @@ import { SharedClock } from "./SharedClock.ts"
 import type { Point } from "./Smoothing.ts"
 
 /**
- * `latest`: where it was last heard of. `extrapolation`: plus its speed times the age. `interpolation`: a little in the past,
- * between what was heard, as far back as the jitter asks for. `history`: extrapolation that turns and bounces as it did
- * before. `combined`: that, and what turns out wrong is led over without a jump.
+ * The smoothing methods.
+ * - `latest`: the last known position.
+ * - `extrapolation`: the last position plus velocity times age.
+ * - `interpolation`: between two samples, delayed by as much as the jitter requires.
+ * - `history`: extrapolation that continues turns and bounces off walls.
+ * - `combined`: `history`, with errors faded out instead of jumping.
  */
 export const methods = ["latest", "extrapolation", "interpolation", "history", "combined"] as const
 export type Method = (typeof methods)[number]
 
 export interface RemoteObjectSettings {
   readonly method: Method
-  /** Where it bounces along each axis, if that is known. Otherwise it is learned from bounces. */
+  /** The bounce limits on each axis. By default they are learned from observed bounces. */
   readonly walls?: ReadonlyArray<readonly [low: number, high: number]> | undefined
   readonly correction?: Partial<CorrectionSettings> | undefined
 }
 
-/** Longer than this without news, an object stays where it is. */
+/** The extrapolation limit. After this long without updates, an object stops. */
 export const foreseenMsMax = 1_000
 
-/** Who is behind is shown this much faster. */
+/** The playback speed while interpolation catches up. */
 const catchUp = 4 / 3
 
+/**
+ * Smooths one remote object. Call `push` with each update and `sample` for each frame.
+ * @example
+ * ```ts
+ * const ball = new RemoteObject({ method: "combined" })
+ * ball.push({ stampMs: 1_000, point: [10, 20], velocity: [300, 0] }, performance.now())
+ * const position = ball.sample(performance.now())
+ * ```
+ */
 export class RemoteObject {
-  /** How old the fastest news is when it comes: half of a round trip, say. Objects are shown where they are now by that. */
+  /**
+   * The minimum one-way latency, such as half the round trip. Extrapolation adds it to estimate the present position.
+   */
   lagMs = 0
   private readonly clock = new SharedClock()
   private readonly history: History
@@ -43,7 +57,7 @@ export class RemoteObject {
     this.correction = new Correction({ ...defaultCorrection, ...settings.correction })
   }
 
-  /** How far in the past `interpolation` shows it, and how much later than the fastest news comes, in milliseconds. */
+  /** How far in the past `interpolation` draws the object, in milliseconds. */
   get delayMs(): number {
     return this.clock.delayMs
   }
@@ -52,7 +66,7 @@ export class RemoteObject {
     return this.clock.jitterMs
   }
 
-  /** It was heard of. What is older than what is known already is passed over. */
+  /** Adds an update. One that is older than the latest is ignored. */
   push(sample: Sample, nowMs: number): void {
     const before = this.sample(nowMs)
     if (this.clock.heard(sample.stampMs, nowMs)) {
@@ -64,7 +78,7 @@ export class RemoteObject {
     if (before !== null && after !== null) this.correction.moved(before, after, nowMs)
   }
 
-  /** Where to show it now; null before it was heard of. */
+  /** The position to draw now, or null before the first update. */
   sample(nowMs: number): Point | null {
     const point = this.at(nowMs)
     if (point === null || this.settings.method !== "combined") return point
@@ -88,7 +102,10 @@ export class RemoteObject {
     }
   }
 
-  /** The moment that is shown: waits where nothing newer is known, never goes back, and catches up by a third at most. */
+  /**
+   * Advances the drawn time. It never goes back, waits at the latest sample, and runs at most a third faster to catch
+   * up.
+   */
   private advanced(wantedMs: number, knownMs: number, nowMs: number): number {
     const passedMs = Math.max(0, nowMs - this.shownAtMs)
     const catchesUp = this.shownStampMs + passedMs * catchUp

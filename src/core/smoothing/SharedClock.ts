@@ -1,20 +1,20 @@
 /**
- * The sender's clock as the receiver sees it: what comes through fastest tells by how much the two clocks differ, and how
- * much later the rest comes is the jitter. A sender or relay whose clock is another one from some moment on, since a new
- * host has taken over or the clock was set, is followed at once.
+ * Estimates the sender's clock at the receiver. The fastest message gives the clock offset, and the extra delay of the
+ * others gives the jitter. If the sender's clock jumps, because the host changed or the clock was set, the estimate
+ * follows at once.
  */
 
-/** What comes this much earlier or later than expected is of another clock. */
+/** An offset that changes by more than this means that the clock has changed. */
 const otherClockMs = 1_000
-/** Clocks drift apart: what came fastest long ago counts less and less, by this share of the time that passes. */
+/** To allow for clock drift, the offset may rise by this fraction of the elapsed time. */
 const driftShare = 0.001
-/** Interpolation waits for so many times the jitter. */
+/** The interpolation delay includes this multiple of the jitter. */
 const delayPerJitter = 1.5
 
 export class SharedClock {
   private offsetMs: number | null = null
   private heardAtMs = 0
-  /** How much later than the fastest stamps come, in milliseconds: rises soon, falls slowly. */
+  /** The delay of messages relative to the fastest. It rises quickly and falls slowly. */
   jitterMs = 0
   private stampMs = -Infinity
   private period = 0
@@ -22,7 +22,7 @@ export class SharedClock {
   /** `delayMsMin` and `delayMsMax` bound how far in the past interpolation shows objects. */
   constructor(private readonly delayMsMin = 20, private readonly delayMsMax = 500) {}
 
-  /** A stamp has come. True: of another clock than those before. */
+  /** Records a timestamp. Returns true if the sender's clock has changed. */
   heard(stampMs: number, nowMs: number): boolean {
     const offset = nowMs - stampMs
     const before = this.offsetMs
@@ -44,12 +44,12 @@ export class SharedClock {
     return isOther
   }
 
-  /** What a stamp would say that is made now and comes as fast as the fastest; null before the first. */
+  /** The timestamp that a message arriving now with minimum delay would carry. Null before the first message. */
   at(nowMs: number): number | null {
     return this.offsetMs === null ? null : nowMs - this.offsetMs
   }
 
-  /** How far in the past interpolation shows objects, so that there is nearly always something after it. */
+  /** The interpolation delay, chosen so that a later sample is nearly always available. */
   get delayMs(): number {
     return Math.min(this.delayMsMax, Math.max(this.delayMsMin, this.period + delayPerJitter * this.jitterMs))
   }

@@ -1,46 +1,43 @@
 /**
- * Smooth motion of remote objects out of views that come with jitter, are skipped now and then, and pause while a new
- * host is found (rows E7 and F4).
+ * Smooths remote objects when views arrive with jitter, are skipped, or pause during a failover.
  *
- * Objects are shown a little in the past, between two views that are there (interpolation). How far in the past follows
- * the jitter that is measured: never less than `delayTicksMin`. When views stay away an object goes on as it moved, ever
- * slower, for a bounded time, and waits there (extrapolation). What turns out to be elsewhere glides there, it does not jump, unless it is
- * farther away than anything moves.
+ * Objects are drawn slightly in the past, interpolated between two views. The delay follows the measured jitter and is
+ * at least `delayTicksMin`. If views stop, objects are extrapolated for a bounded time while slowing to a halt. Errors
+ * fade out, unless they are large enough to be a teleport. If the game can extrapolate views, those stand in until a
+ * real one arrives.
  *
- * Where the rules let one foresee the ticks after a view, those stand in for views until a newer one says how it went.
- *
- * Times are passed in, in milliseconds of a clock that never goes back. The shown time never goes back either.
+ * Times are passed in as monotonic milliseconds. The drawn time never goes back.
  */
 
-/** Where something is, in as many dimensions as its game has. */
+/** A position, with as many dimensions as the game has. */
 export type Point = ReadonlyArray<number>
 
-/** Objects by name; a seat's own object is named by its number. */
+/** Positions by object name. A player's own object is named by its seat number. */
 export type Points = { readonly [name: string]: Point }
 
 export interface SmoothingSettings {
   readonly tickRate: number
-  /** What is farther from where it was shown is put there at once: it was moved by the rules, not by running. */
+  /** A change of position larger than this is a teleport and is not smoothed. */
   readonly snapBeyond: number
 }
 
-/** The least and the most that objects are shown in the past. */
+/** The bounds of the interpolation delay. */
 export const delayTicksMin = 1.5
 const delayTicksMax = 10
 
-/** For how long, at most, objects go on without views; they cover half of what they would at full speed. */
+/** The maximum extrapolation time. Objects slow down during it and cover half the full-speed distance. */
 export const extrapolationMsMax = 120
 
-/** For how long after a view objects go on as the rules foresee, before that: 250 ms with both. */
+/** How long the game's extrapolated views are used before linear extrapolation begins. The two add up to 250 ms. */
 export const foreseenMsMax = 130
 
-/** An error is halved in so long. */
+/** The time in which an error is halved. */
 const halfLifeMs = 45
 
-/** Views that are later than this after the one before tell of a pause, not of jitter. */
+/** A gap between views longer than this is a pause rather than jitter. */
 const pauseTicks = 6
 
-/** Farther than this from where it should be, the shown time is set instead of hurried or slowed. */
+/** If the drawn time lags by more than this, it jumps instead of catching up gradually. */
 const adriftTicks = 30
 
 const samplesMax = 64
@@ -50,7 +47,7 @@ interface Sample {
   readonly points: Points
 }
 
-/** How far apart two points are along the axis on which they are farthest apart. */
+/** The largest difference between two points on any axis. */
 export const distance = (a: Point, b: Point): number => {
   let most = 0
   for (let axis = 0; axis < Math.max(a.length, b.length); axis++) {
@@ -62,14 +59,14 @@ export const distance = (a: Point, b: Point): number => {
 const mix = (a: Point, b: Point, share: number): Point =>
   a.map((value, axis) => value + ((b[axis] ?? value) - value) * share)
 
-/** Errors that fade: what is shown stays where it is when the truth turns out to be elsewhere, and glides there. */
+/** Per-object errors that fade out, so that a corrected object glides to its true position instead of jumping. */
 export class FadingErrors {
   private errors: Record<string, Point> = {}
   private atMs = -Infinity
 
   constructor(private readonly snapBeyond: number) {}
 
-  /** The truth about an object changed from `before` to `after` (both without errors). */
+  /** Records that an object's true position was corrected from `before` to `after`. */
   moved(name: string, before: Point, after: Point, nowMs: number): void {
     this.fade(nowMs)
     const standing = this.errors[name]
@@ -78,7 +75,7 @@ export class FadingErrors {
     else delete this.errors[name]
   }
 
-  /** Where to show an object that is at `point`. */
+  /** The position to draw for an object whose true position is `point`. */
   shown(name: string, point: Point, nowMs: number): Point {
     this.fade(nowMs)
     const error = this.errors[name]
@@ -102,17 +99,26 @@ export class FadingErrors {
   }
 }
 
+/**
+ * Smooths the objects in a room's views. Call `push` with each view and `sample` for each frame.
+ * @example
+ * ```ts
+ * const smoothing = new Smoothing({ tickRate: 60, snapBeyond: 100 })
+ * smoothing.push(1, { ball: [10, 20] }, performance.now())
+ * const { ball } = smoothing.sample(performance.now())
+ * ```
+ */
 export class Smoothing {
   private readonly tickMs: number
   private readonly errors: FadingErrors
   private samples: Array<Sample> = []
-  /** So many of the last samples are foreseen only. */
+  /** How many of the last samples are extrapolated rather than received. */
   private foreseen = 0
-  /** By how much the fastest view since the last pause came after its clock, in milliseconds. */
+  /** The smallest offset between a view's arrival time and its clock since the last pause. */
   private offsetMs = Infinity
   private arrivedAtMs = -Infinity
   private jitterMs = 0
-  /** The clock whose state is shown, between two ticks; null before the first view. Never goes back within a lineage. */
+  /** The fractional tick being drawn, or null before the first view. It never goes back within a lineage. */
   clock: number | null = null
   private shownAtMs = 0
 
@@ -121,12 +127,14 @@ export class Smoothing {
     this.errors = new FadingErrors(settings.snapBeyond)
   }
 
-  /** How far in the past objects are shown, in ticks, when views come. */
+  /** The current interpolation delay, in ticks. */
   get delayTicks(): number {
     return Math.min(delayTicksMax, Math.max(delayTicksMin, 0.5 + (1.5 * this.jitterMs) / this.tickMs))
   }
 
-  /** A view's objects, and where they are expected in the ticks after it. Views that are not newer than one that was there are passed over. */
+  /**
+   * Adds a view's positions, and optionally those extrapolated for the following ticks. Out-of-date views are ignored.
+   */
   push(clock: number, points: Points, nowMs: number, foreseen: ReadonlyArray<Points> = []): void {
     const newest = this.samples.at(-1 - this.foreseen)
     if (newest !== undefined && clock <= newest.clock) return
@@ -145,7 +153,7 @@ export class Smoothing {
     }
   }
 
-  /** Another lineage goes on: what was is not led over to what is. */
+  /** Discards all samples, so that nothing is smoothed across a change of lineage. */
   restart(): void {
     this.samples = []
     this.offsetMs = Infinity
@@ -167,7 +175,7 @@ export class Smoothing {
     const passedMs = nowMs - this.arrivedAtMs
     if (passedMs > Math.max(pauseTicks, this.foreseen + 2) * this.tickMs) this.offsetMs = offset
     this.arrivedAtMs = nowMs
-    // Clocks drift apart: the fastest view of long ago counts less and less.
+    // Let the offset rise slowly, to allow for clock drift.
     this.offsetMs = Math.min(offset, this.offsetMs + 0.01 * Math.max(this.tickMs, passedMs))
     const late = offset - this.offsetMs
     this.jitterMs += (late > this.jitterMs ? 0.3 : 0.01) * (late - this.jitterMs)
@@ -183,14 +191,14 @@ export class Smoothing {
     if (this.clock === null) this.clock = Math.min(wanted, newest.clock)
     else if (wanted - this.clock > adriftTicks) this.clock = wanted
     else {
-      // Hurried or slowed by at most a third.
+      // Speed up or slow down by at most a third.
       const behind = wanted - this.clock - passed
       this.clock += passed * (1 + Math.max(-0.33, Math.min(0.33, behind * 0.1)))
     }
     this.clock = Math.min(this.clock, farthest)
   }
 
-  /** Where objects are at a clock, as far as the views tell. What the newest view does not hold is gone. */
+  /** The positions at a tick. Objects that are missing from the latest view are omitted. */
   private at(clock: number): Points {
     const newest = this.samples.at(-1)!
     if (clock >= newest.clock) return this.extrapolated(clock, newest)
@@ -200,7 +208,7 @@ export class Smoothing {
     const from = this.samples[after - 1]
     const points: Record<string, Point> = {}
     for (const name of Object.keys(newest.points)) {
-      // What appeared later than this clock is shown where it appeared.
+      // An object that appeared after this tick is drawn at its first position.
       const b = to.points[name] ?? this.firstOf(name, after)
       const a = from?.points[name] ?? b
       const share = from === undefined ? 1 : (clock - from.clock) / (to.clock - from.clock)
@@ -217,7 +225,7 @@ export class Smoothing {
     const before = this.samples.at(-2)
     const most = extrapolationMsMax / this.tickMs
     const ahead = Math.min(most, clock - newest.clock)
-    // Speed falls evenly to nothing at `most`.
+    // The speed falls linearly to zero at `most`.
     const covered = ahead - (ahead * ahead) / (2 * most)
     if (before === undefined || covered === 0) return newest.points
     const points: Record<string, Point> = {}

@@ -1,12 +1,12 @@
 /**
- * Where an object bounces, learned from where it has bounced: between two samples with opposite speeds along an axis lies a
- * turning point, which the way and the time in between tell exactly. Where two of the last three agree, there is a wall.
- * What turns wherever it likes, such as a player, has no walls, and none are learned.
+ * Learns where an object bounces. Two samples with opposite velocities on an axis determine the turning point between
+ * them. If two of the last three turning points agree, there is a wall. An object that turns anywhere, such as a
+ * player, gets no walls.
  */
 const agreeWithin = 4
 const kept = 3
 
-/** Along one axis, in one direction. */
+/** The wall at one end of an axis. */
 class Side {
   private turns: Array<number> = []
   wall: number | null = null
@@ -23,7 +23,7 @@ class Side {
     }
   }
 
-  /** It was seen beyond: there is no wall. */
+  /** Forgets the wall, because the object was seen beyond it. */
   passed(): void {
     this.turns = []
     this.wall = null
@@ -34,7 +34,7 @@ export class Walls {
   private readonly low = new Side()
   private readonly high = new Side()
 
-  /** Walls that are known from the beginning, if any; they stay, whatever is seen. */
+  /** `told` gives walls that are known in advance. They are never relearned. */
   constructor(private readonly told: readonly [low: number, high: number] | null = null) {}
 
   /** Speeds in units per millisecond. */
@@ -42,7 +42,7 @@ export class Walls {
     if (this.told !== null) return
     if (this.low.wall !== null && b < this.low.wall - agreeWithin) this.low.passed()
     if (this.high.wall !== null && b > this.high.wall + agreeWithin) this.high.passed()
-    // One turn, and as fast after it as before it.
+    // A bounce reverses the velocity and keeps the speed.
     if (speedA * speedB >= 0 || Math.abs(speedA + speedB) > 0.1 * Math.abs(speedA)) return
     const way = Math.abs(speedA) * passedMs
     if (Math.abs(a - b) > way) return
@@ -50,13 +50,13 @@ export class Walls {
     else this.low.turned((a + b - way) / 2)
   }
 
-  /** Where something is that would be at `value` if there were no walls, coming from `from`. */
+  /** Reflects `value`, a position extrapolated from `from`, off the walls. */
   folded(from: number, value: number): number {
     const low = Math.min(this.told?.[0] ?? this.low.wall ?? -Infinity, from)
     const high = Math.max(this.told?.[1] ?? this.high.wall ?? Infinity, from)
     let at = value
     if (high - low >= agreeWithin) {
-      // Each fold takes off a way through the room; what is farther than this has long been lost.
+      // Each reflection accounts for one crossing. Beyond 16 the estimate is useless anyway.
       for (let folds = 0; folds < 16 && (at < low || at > high); folds++) at = at > high ? 2 * high - at : 2 * low - at
     }
     return Math.min(high, Math.max(low, at))

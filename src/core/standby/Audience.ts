@@ -1,14 +1,14 @@
-/** The gateways that watch a room, and what each has been sent of what screens may see. */
+/** The gateways that watch a room, and how much of its visible log each has been sent. */
 import type { Event, Head } from "../../protocol/Event.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { contains, type RoomState } from "../Room.ts"
 import type { Step } from "./OwnedShard.ts"
 
-/** A gateway that lacks more events gets a snapshot. */
+/** A gateway that is more events behind than this gets a snapshot. */
 const recentMax = 24
 
 export class Audience {
-  /** How far the log of each goes. */
+  /** The end of each gateway's log. */
   readonly watchers = new Map<PeerId, Pick<Head, "reign" | "seed" | "seq"> | null>()
   shown: RoomState | null = null
   private readonly recent: Array<Event> = []
@@ -19,7 +19,7 @@ export class Audience {
     while (this.recent.length > recentMax) this.recent.shift()
   }
 
-  /** Tells what each gateway lacks: the events up to that state, or null where it needs the state itself. */
+  /** Calls `to` for each gateway that is behind, with the events it lacks, or null if it needs a snapshot. */
   send(to: (gateway: PeerId, state: RoomState, events: ReadonlyArray<Event> | null) => void): void {
     const { recent, shown, watchers } = this
     if (shown === null) return

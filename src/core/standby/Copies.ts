@@ -1,4 +1,6 @@
-/** The shards that a runner stands by for: folded step by step, so that it can go on from them at once. */
+/**
+ * A runner's copies of the shards for which it is the standby. It applies every step, so it can take over immediately.
+ */
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Lock } from "../../protocol/Registry.ts"
 import type { LogEvents } from "../../protocol/Replication.ts"
@@ -7,7 +9,7 @@ import * as Room from "../Room.ts"
 
 export interface Copy {
   readonly epoch: number
-  /** The lock's turn at which it was made. */
+  /** The lock's turn when the copy was made. */
   readonly turn: number
   step: number
   readonly rooms: Map<RoomId, Room.RoomState>
@@ -18,7 +20,7 @@ export class Copies {
 
   constructor(private readonly rules: Room.AnyRules) {}
 
-  /** Unless it was overtaken on the way. */
+  /** Stores a copy, unless a newer one has already arrived. */
   keep(shard: number, copy: Copy): void {
     const before = this.byShard.get(shard)
     if (before?.epoch !== copy.epoch || (before.step <= copy.step && before.turn <= copy.turn)) {
@@ -26,7 +28,10 @@ export class Copies {
     }
   }
 
-  /** Nothing is folded after a gap, or to another state than the owner's: the owner sends a copy when confirmations stay away. */
+  /**
+   * Applies a step, unless it follows a gap or produces a different state. The owner then gets no acknowledgement and
+   * sends a new copy.
+   */
   follow(shard: number, epoch: number, step: number, { digest, events, room }: LogEvents): "held" | "gap" | "differs" {
     const copy = this.byShard.get(shard)
     let state = copy?.rooms.get(room)
@@ -38,7 +43,7 @@ export class Copies {
     return "held"
   }
 
-  /** Forgets the shards whose standby this runner neither is nor can become by what their owners have asked for. */
+  /** Drops the copies of shards for which this runner is not the standby and can no longer become it. */
   tidy(locks: ReadonlyArray<Lock | null>, self: number): void {
     for (const [shard, { turn }] of this.byShard) {
       const lock = locks[shard]

@@ -1,9 +1,11 @@
 /**
- * Whether this runner may play, and what it asks of the registry about who is a member. Times are monotonic milliseconds.
+ * Decides whether this runner may host rooms, and which membership commands it submits. Times are monotonic
+ * milliseconds.
  *
- * A runner goes in one of two ways. It is *removed* at once when most of the others miss it and all its shards have a standby: those
- * fence it. Otherwise it is *challenged* in the storage, and *expelled* when it has not answered for longer than its lease lasts (Gray
- * and Cheriton, 1989). A lease is renewed by reading the storage; while a database is away, by the echoes of all other members.
+ * A failed runner leaves in one of two ways. It is *removed* at once if most others miss it and all its shards have a
+ * standby, which fences it off. Otherwise it is *challenged* in the storage and *expelled* if it does not answer within
+ * its lease (Gray and Cheriton, 1989). A lease is renewed by reading the storage or, during a database outage, by
+ * echoes from all other members.
  */
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Applicant, Command, Member, Registry } from "../../protocol/Registry.ts"
@@ -11,7 +13,7 @@ import type { Pulse } from "../../protocol/Shards.ts"
 import { empty, isCovered } from "./Registry.ts"
 
 export const leaseMs = 1_200
-/** By so much two machines' clocks may differ in speed. */
+/** The allowed ratio between the speeds of two machines' clocks. */
 const drift = 1.1
 
 export type Health = ReadonlyMap<PeerId, "up" | "suspect">
@@ -22,15 +24,15 @@ export class Membership {
   private registry = empty
   private others: ReadonlyArray<Member> = []
   private readAtMs = -Infinity
-  /** The last pulse of each member, by its number. */
+  /** Each member's latest heartbeat, by member number. */
   private readonly pulses = new Map<number, Pulse>()
-  /** Since when each open challenge is known here. */
+  /** When this runner first saw each open challenge. */
   private challenges = new Map<number, number>()
 
-  /** `outageMs`: for how long echoes stand in for the storage. */
+  /** `outageMs` is how long echoes can renew the lease in place of the storage. */
   constructor(private readonly self: Applicant, private readonly outageMs: number, private readonly health: Health) {}
 
-  /** The newest registry, wherever it comes from. */
+  /** Adopts the latest registry, from any source. */
   learn(registry: Registry, nowMs: number): void {
     const { members } = this.registry = registry
     const me = members.find(({ process }) => process === this.self.process)
@@ -41,7 +43,10 @@ export class Membership {
     for (const by of this.pulses.keys()) if (!members.some(({ number }) => number === by)) this.pulses.delete(by)
   }
 
-  /** The storage itself has answered so, to a question that was asked at `askedMs`. After `learn`. */
+  /**
+   * Renews the lease with a registry read directly from the storage by a request sent at `askedMs`. Call it after
+   * `learn`.
+   */
   read({ members }: Registry, askedMs: number): void {
     const isUnchallenged = members.some(({ challenged, number }) => number === this.me?.number && challenged === 0)
     if (isUnchallenged) this.readAtMs = Math.max(this.readAtMs, askedMs)
@@ -59,7 +64,7 @@ export class Membership {
     }
   }
 
-  /** How many gateways that member was linked with when it was heard last. */
+  /** The number of gateways that a member last reported. */
   gatewaysOf(number: number): number {
     return this.pulses.get(number)?.gateways ?? 0
   }
@@ -80,7 +85,7 @@ export class Membership {
     })
   }
 
-  /** What is to be committed now, if anything. */
+  /** The command to commit now, if any. */
   next(nowMs: number, wallMs: number): Command | null {
     const { me, others, registry, self } = this
     if (me !== undefined && me.challenged !== 0) return { _tag: "say", by: me.number, what: "alive" }
@@ -117,7 +122,8 @@ export class Membership {
       return { _tag: "remove", by: me.number, whom, cause: health.has(member.peerId) ? "silence" : "crash" }
     }
     if (challenged === 0) return { _tag: "challenge", whom }
-    // A and B may play on by each other's echoes. They miss that of C only if they know of C.
+    // Other runners can keep their leases through echoes alone. That stops only if they know of this runner and miss
+    // its echo; otherwise wait out the whole outage allowance.
     const isMissed = registry.members.some(({ isKnown, peerId }) => isKnown && peerId === this.self.peerId)
     const waitMs = drift * Math.max(leaseMs, isMissed ? 0 : this.outageMs)
     return nowMs - this.challenges.get(challenged)! >= waitMs ? { _tag: "expel", whom, challenged } : null

@@ -1,13 +1,16 @@
 /**
- * A shard at its owner, for one epoch: its rooms' newest states, and the steps that wait until every follower holds them. Followers are
- * the standby, and the one runner that may be about to become it.
+ * A shard on its owner, for one epoch: its rooms' latest states, and the steps that wait until all followers hold them.
+ * The followers are the standby and at most one candidate to replace it.
  */
 import type { Event } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Lock, LockChange } from "../../protocol/Registry.ts"
 import type { RoomState } from "../Room.ts"
 
-/** A follower that confirms nothing for so long is sent a copy; and an owner whose steps wait so long orders no more. */
+/**
+ * A follower that acknowledges nothing for this long gets a new copy. An owner whose steps wait this long stops
+ * ordering events.
+ */
 const patienceMs = 500
 
 export interface Step {
@@ -19,12 +22,12 @@ export interface Step {
 
 interface Follower {
   readonly number: number
-  /** The last step that it has confirmed, and the last that it was sent; −1 before a copy. */
+  /** The last step it has acknowledged and the last it was sent. Both are −1 before its first copy. */
   held: number
   sent: number
-  /** Since when it owes a confirmation. */
+  /** Since when an acknowledgement has been outstanding. */
   sinceMs: number
-  /** The registry was asked to make it the standby, which may come true at any time until the lock's next turn. */
+  /** Whether it was proposed as the standby. The proposal can take effect at any time until the lock's next turn. */
   isProposed: boolean
 }
 
@@ -39,14 +42,14 @@ export class OwnedShard {
     this.followers = lock.standby === 0 ? [] : [follower(lock.standby)]
   }
 
-  /** The registry has changed, and the epoch has not. */
+  /** Applies a change to the lock within the same epoch. */
   locked(lock: Lock, isMember: (number: number) => boolean): void {
     const isSameTurn = lock.turn === this.lock.turn
     this.followers = this.followers.filter(({ number }) => number === lock.standby || (isSameTurn && isMember(number)))
     this.lock = lock
   }
 
-  /** These events have led to that state. */
+  /** Adds a step: some events and the resulting state. */
   push(events: ReadonlyArray<Event>, state: RoomState, atMs: number): void {
     if (this.rooms.get(state.room)?.ended !== false || events.length === 0) this.copyAgain()
     this.rooms.set(state.room, state)
@@ -59,12 +62,12 @@ export class OwnedShard {
     this.copyAgain()
   }
 
-  /** For that follower, or for all. */
+  /** Schedules a new copy for one follower, or for all. */
   copyAgain(number?: number): void {
     for (const one of this.followers) if (one.number === (number ?? one.number)) one.sent = -1
   }
 
-  /** Tells what each follower has not been sent: steps, or null for a copy of `rooms` at `step`. */
+  /** Calls `to` with each step that a follower has not been sent, or with null if it needs a copy of `rooms`. */
   send(nowMs: number, to: (number: number, step: Step | null) => void): void {
     for (const one of this.followers) {
       const needsCopy = one.sent < 0 || (one.held < one.sent && nowMs - one.sinceMs > patienceMs)
@@ -75,7 +78,10 @@ export class OwnedShard {
     }
   }
 
-  /** `turn`: of its copy. Only the standby keeps one beyond its turn: what others say of an older one may be true no more. */
+  /**
+   * Records an acknowledgement. `turn` identifies the follower's copy. Only the standby keeps a copy beyond its turn,
+   * so stale acknowledgements from others are ignored.
+   */
   confirm(number: number, step: number, turn: number, nowMs: number): void {
     if (number !== this.lock.standby && turn !== this.lock.turn) return
     const one = this.followers.find((each) => each.number === number)
@@ -84,19 +90,19 @@ export class OwnedShard {
     one.sinceMs = nowMs
   }
 
-  /** Takes the oldest step out, if screens may see it. */
+  /** Removes and returns the oldest step if clients may see it. */
   release(isKept: (state: RoomState) => boolean): Step | undefined {
     const [first] = this.pending
     const isHeld = first !== undefined && this.followers.every(({ held }) => held >= first.step)
     return isHeld && isKept(first.state) ? this.pending.shift() : undefined
   }
 
-  /** Whether no step waits. */
+  /** Whether no steps are waiting. */
   get isReleased(): boolean {
     return this.pending.length === 0
   }
 
-  /** For how long the oldest step has waited. */
+  /** How long the oldest step has been waiting. */
   lagMs(nowMs: number): number {
     return nowMs - (this.pending[0]?.atMs ?? nowMs)
   }
@@ -106,8 +112,8 @@ export class OwnedShard {
   }
 
   /**
-   * The next thing on the way to `wanted` standing by, or taking over where it is the `heir`: what to ask of the registry, or `copy`
-   * where that runner has just become a follower. `wanted` 0: nobody else can.
+   * The next action towards making `wanted` the standby, or the owner if `isHeir`. Returns a lock change to propose, or
+   * `copy` if that runner has just become a follower. `wanted` is 0 if no other runner is available.
    */
   towards(wanted: number, isHeir: boolean): LockChange | "copy" | null {
     const { lock: { standby, turn }, shard } = this

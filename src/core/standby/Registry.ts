@@ -1,6 +1,7 @@
 /**
- * What commands make of the registry: the configuration master of Vertical Paxos (Lamport, Malkhi and Zhou, 2009). A lock goes only to
- * its standby, which holds all that screens have seen; or, where there is none, to nobody.
+ * Applies commands to the registry, which is the configuration master of Vertical Paxos (Lamport, Malkhi and Zhou,
+ * 2009). A lock passes only to its standby, which holds everything that clients have seen. Without a standby it is
+ * released.
  */
 import type { Epoch } from "../../protocol/Ids.ts"
 import { type Command, type Lock, type Member, type Registry, shardCount } from "../../protocol/Registry.ts"
@@ -18,11 +19,14 @@ export const locksOf = ({ locks }: Registry, group: string): Locks => locks[grou
 export const memberOf = ({ members }: Registry, number: number): Member | undefined =>
   members.find((one) => one.number === number)
 
-/** Whether each of its shards has a standby. */
+/** Whether every shard that the member owns has a standby. */
 export const isCovered = (registry: Registry, { group, number }: Member): boolean =>
   locksOf(registry, group).every((lock) => lock?.owner !== number || lock.standby !== 0)
 
-/** Whether all runners of that version are draining, or gone, while others are not: its rooms finish, and no new ones open. */
+/**
+ * Whether all runners of a version are draining or gone while others remain. Its rooms then finish and no new ones
+ * open.
+ */
 export const isRetiring = ({ members }: Registry, group: string): boolean => {
   const staying = members.filter(({ isDraining }) => !isDraining)
   return staying.length > 0 && staying.every((one) => one.group !== group)
@@ -58,7 +62,7 @@ const without = (registry: Registry, { group, number }: Member, cause: ReignCaus
   }
 }
 
-/** A member at the applicant's own address and port is a process that has ended. */
+/** Admits a runner. An existing member with the same address and port must be a dead process, and is removed. */
 const join = (registry: Registry, { applicant, atMs, joined }: CommandOf<"join">): Registry => {
   const before = registry.members.find(({ peerId }) => peerId === applicant.peerId)
   const rest = before === undefined ? registry : without(registry, before, "crash")
@@ -95,7 +99,7 @@ const changed = (registry: Registry, command: Command): Registry => {
       return command.what === "leaving"
         ? without(registry, member, "handover")
         : withMember(registry, member, said[command.what])
-    // On suspicion alone, which may be wrong: so only where nothing is lost by it.
+    // A suspicion can be wrong, so this is allowed only if nothing would be lost.
     case "remove":
       return memberOf(registry, command.by) && isCovered(registry, member)
         ? without(registry, member, command.cause)
@@ -118,13 +122,13 @@ const changed = (registry: Registry, command: Command): Registry => {
   }
 }
 
-/** The next version; the very same registry where the command is void. */
+/** Applies a command and increases the version. Returns the same object if the command has no effect. */
 export const apply = (registry: Registry, command: Command): Registry => {
   const next = changed(registry, command)
   return next === registry ? registry : { ...next, version: registry.version + 1 }
 }
 
-/** Whether every lock is held by members of its group, as `apply` leaves them. */
+/** Whether every lock is held by members of its group. `apply` preserves this invariant. */
 export const isSound = (registry: Registry): boolean =>
   Object.entries(registry.locks).every(([group, locks]) => {
     const numbers = new Set(registry.members.filter((one) => one.group === group).map(({ number }) => number))

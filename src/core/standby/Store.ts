@@ -1,9 +1,9 @@
-/** Registry and journal in memory: the state of a storage over Raft. */
+/** The in-memory registry and journals that form the state of the Raft-backed storage. */
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Command, JournalRow } from "../../protocol/Registry.ts"
 import { apply, empty, locksOf } from "./Registry.ts"
 
-/** Beyond it the rooms go that were not written for longest. Half of what a snapshot of Raft may have. */
+/** Beyond this size, the least recently written rooms are evicted. It is half the maximum size of a Raft snapshot. */
 const bytesMax = 32 * 1024 * 1024
 const rowOverheadBytes = 128
 
@@ -11,7 +11,7 @@ const bytesOf = (rows: ReadonlyArray<JournalRow>): number =>
   rows.reduce((sum, { bytes }) => sum + bytes.length + rowOverheadBytes, 0)
 
 export class Store {
-  /** By group and room; the one that was written last comes last. */
+  /** Keyed by group and room, least recently written first. */
   readonly journals: Map<string, Array<JournalRow>>
   private bytes: number
 
@@ -24,7 +24,7 @@ export class Store {
     this.registry = apply(this.registry, command)
   }
 
-  /** Keeps the rows whose epoch is their lock's. False: there were others. */
+  /** Stores the rows whose epoch matches their lock's. Returns false if any were rejected. */
   append(group: string, rows: ReadonlyArray<JournalRow>): boolean {
     const locks = locksOf(this.registry, group)
     const current = rows.filter(({ epoch, shard }) => locks[shard]?.epoch === epoch)
@@ -44,7 +44,7 @@ export class Store {
   private keep(key: string, row: JournalRow): void {
     const rows = this.journals.get(key) ?? []
     const last = rows.at(-1)
-    // A write that was given up may come after the snapshot that took its place.
+    // An abandoned write can arrive after the snapshot that replaced it.
     if (last?.epoch === row.epoch && last.seq > row.seq) return
     if (row.isSnapshot) this.bytes -= bytesOf(rows.splice(0))
     rows.push({ ...row, bytes: new Uint8Array(row.bytes) })

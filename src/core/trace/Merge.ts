@@ -1,6 +1,7 @@
 /**
- * One trace of what several real nodes have recorded, on the clock of the first. The other clocks are set by the quickest message in each
- * direction, as NTP does (RFC 5905, section 8). A node that died has no record: its lane shows what the others had of it.
+ * Merges the records of several real nodes into one trace on the first node's clock. Clock offsets are estimated from
+ * the fastest message in each direction, as in NTP (RFC 5905, section 8). A dead node has no record, so its lane shows
+ * what the others saw of it.
  */
 import type { PeerId } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
@@ -10,7 +11,7 @@ import { nameOf } from "./Words.ts"
 
 const [readAll, readOne] = [bodyReader(NodeRecords), bodyReader(NodeRecord)]
 
-/** Of an answer to `GET /api/trace`. */
+/** Decodes the response to `GET /api/trace`. */
 export const recordsIn = (body: Uint8Array): ReadonlyArray<NodeRecord> =>
   (readAll(body) ?? []).flatMap((one) => readOne(one) ?? [])
 
@@ -21,7 +22,7 @@ interface Pair {
   received?: Seen
 }
 
-/** Records may overlap. */
+/** Matches sent and received messages. Overlapping records are deduplicated. */
 const pairsOf = (records: ReadonlyArray<NodeRecord>): ReadonlyArray<Pair> => {
   const pairs = new Map<string, Pair>()
   for (const record of records) {
@@ -36,7 +37,7 @@ const pairsOf = (records: ReadonlyArray<NodeRecord>): ReadonlyArray<Pair> => {
   return [...pairs.values()]
 }
 
-/** By how much that node's clock is ahead of the first one's. */
+/** How far the other node's clock is ahead of the first's. */
 const offsetOf = (pairs: ReadonlyArray<Pair>, first: PeerId, other: PeerId): number => {
   const quickest = (a: PeerId, b: PeerId) =>
     pairs.reduce(
@@ -50,7 +51,10 @@ const offsetOf = (pairs: ReadonlyArray<Pair>, first: PeerId, other: PeerId): num
 
 const readLateMsMax = 2_000
 
-/** B stood still, and reads A's last words when C's link to A has long ended: they were said before that. */
+/**
+ * When a node sent its last message. A paused peer may read that message long after others saw the node's link close,
+ * so use the earlier time.
+ */
 const spokeUntilMs = (about: NodeRecord["notes"], heardMs: number): number => {
   const ends = about.filter(({ atMs, label }) => label.endsWith("is gone") && atMs > heardMs - readLateMsMax).map((
     { atMs }
@@ -60,7 +64,10 @@ const spokeUntilMs = (about: NodeRecord["notes"], heardMs: number): number => {
 
 const byTime = (a: Entry, b: Entry): number => a.atMs - b.atMs
 
-/** What others tell of a node: how it began, if it has left no record, and that it ended, if they miss it. */
+/**
+ * Infers entries for a node from the others' records: its initial role if it left no record, and its end if they lost
+ * it.
+ */
 const hearsay = (told: ReadonlyArray<Entry>, lane: number, name: string, heardMs: number): ReadonlyArray<Entry> => {
   const found: Array<Entry> = []
   const atMs = told.find((one) => one.lane === lane || one.to === lane)?.atMs ?? 0
@@ -74,7 +81,7 @@ const hearsay = (told: ReadonlyArray<Entry>, lane: number, name: string, heardMs
       kind: "state",
       ...part,
       label: "no record",
-      detail: `${name} has left no record: this is what others had of it.`
+      detail: `${name} left no record. This lane shows what the other nodes saw of it.`
     })
   }
   if (told.some((one) => one.about === lane && one.atMs >= heardMs)) {
@@ -84,13 +91,13 @@ const hearsay = (told: ReadonlyArray<Entry>, lane: number, name: string, heardMs
       kind: "fault",
       role: "dead",
       label: "last heard",
-      detail: `${name} is heard for the last time.`
+      detail: `The last message from ${name}.`
     })
   }
   return found
 }
 
-/** Of at least one record. Times count from `zeroMs` of the first one's clock. */
+/** Merges one or more records. Times are relative to `zeroMs` on the first record's clock. */
 export const merge = (records: ReadonlyArray<NodeRecord>, zeroMs = records[0]!.fromMs): Trace => {
   const pairs = pairsOf(records)
   const names = new Map(records.flatMap(({ peers }) => peers))
@@ -120,7 +127,8 @@ export const merge = (records: ReadonlyArray<NodeRecord>, zeroMs = records[0]!.f
     const { detail, tag } = sent ?? received!
     const entry = { atMs, lane: ids.indexOf(from), to: ids.indexOf(to), ...nameOf(...tag), detail }
     if (received) return { ...entry, endMs: Math.max(atMs, time(to, received.atMs)) }
-    // Where the receiver has no record of that time, a message counts as arrived while the receiver is still heard.
+    // If the receiver has no record of that time, assume that the message arrived as long as the receiver was still
+    // alive.
     return atMs > endOf.get(to)! && atMs < heardMs.get(to)! ? { ...entry, endMs: atMs } : entry
   })
   const notes = new Map(

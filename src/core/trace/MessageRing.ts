@@ -1,17 +1,17 @@
 /**
- * The last messages of a node. Each is three numbers in one array: its time; its number, which is the same at both ends; and its peer, tag
- * and direction. So nothing is allocated for it, or kept alive.
+ * A ring buffer of a node's recent messages. Each takes three numbers in one array: its time, its number (the same at
+ * both ends), and its peer, tag and direction combined. Recording one therefore allocates and retains nothing.
  */
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { NodeRecord } from "../../protocol/Trace.ts"
 import { detailOf, tagOf } from "./Words.ts"
 
-/** 30 s of a host with eight followers. */
+/** Enough for 30 s on a host with eight followers. */
 const capacity = 40_000
 const width = 3
 const [tagsMax, peersMax, detailsMax] = [256, 256, 1_024]
 
-/** Only what is said of who hosts is kept whole: other messages are many, or have secrets of seats. */
+/** Only election messages are kept in full. The others are too numerous or contain seat secrets. */
 const isKeptWhole = (conversation: string, tag: string): boolean =>
   conversation === "bully" || tag === "sync-request" || tag.includes("vote")
 
@@ -64,7 +64,7 @@ export class MessageRing {
     return known
   }
 
-  /** When very many have come and gone, it begins anew. */
+  /** Assigns an index to a new peer. When the indices run out, the ring is cleared. */
   private meet(peer: PeerId): number {
     if (this.peers.size === peersMax) {
       this.peers.clear()
@@ -84,7 +84,7 @@ export interface Seen {
   readonly detail: string
 }
 
-/** Leaves out what makes no sense. */
+/** Yields a record's messages, skipping invalid ones. */
 export function* messagesOf({ details, messages, peers, tags }: NodeRecord): Generator<Seen> {
   const [view, detailAt] = [new DataView(messages.buffer, messages.byteOffset, messages.length), new Map(details)]
   for (let at = 0; (at + 1) * width * 8 <= messages.length; at++) {

@@ -1,11 +1,11 @@
-/** A trace while it grows, and what is looked up in it. */
+/** A growing trace, with indexes for the diagram. */
 import type { Entry, Trace } from "../../protocol/Trace.ts"
 import { isRoutine, timeOf } from "./Words.ts"
 
-/** A message that takes longer is late. */
+/** A message that takes longer than this counts as late. */
 export const lateMs = 150
 
-/** How many of them, which are in the order of their times, are no later than that. */
+/** The number of entries at or before `atMs`, in a list sorted by time. */
 export const countUpTo = (all: ReadonlyArray<{ readonly atMs: number }>, atMs: number): number => {
   let [low, high] = [0, all.length]
   while (low < high) {
@@ -18,7 +18,7 @@ export const countUpTo = (all: ReadonlyArray<{ readonly atMs: number }>, atMs: n
 
 export class Recording {
   entries: Array<Entry> = []
-  /** Those that are no routine. */
+  /** The entries that are not routine. */
   story: Array<Entry> = []
   late: Array<Entry> = []
   /** For each lane, the notes that change its role. */
@@ -37,7 +37,7 @@ export class Recording {
     if (entry.endMs! - entry.atMs > lateMs) this.late.push(entry)
   }
 
-  /** What became of the n-th entry that was added. */
+  /** Records the arrival or loss of the entry with this sequence number. */
   end(number: number, endMs: number, isLost: boolean): void {
     const entry = this.entries[number - this.forgotten]
     if (entry === undefined) return
@@ -51,7 +51,7 @@ export class Recording {
     this.late = this.late.filter(({ atMs }) => atMs > beforeMs)
   }
 
-  /** Forgets all that became known after that moment. */
+  /** Forgets everything that happened after `toMs`. */
   rewind(toMs: number): void {
     for (const list of [this.entries, this.story, ...this.roles]) list.length = countUpTo(list, toMs)
     this.late = this.late.filter(({ endMs }) => endMs! <= toMs)
@@ -64,18 +64,18 @@ export class Recording {
     return this.roles[lane]![countUpTo(this.roles[lane]!, atMs) - 1]
   }
 
-  /** A moment at which the last change of host has just ended. */
+  /** A time just after the last failover completed. */
   get afterLastChangeMs(): number | undefined {
     const tick = this.story.findLast(({ label }) => label === "first tick")
     return tick && tick.atMs + lateMs
   }
 
-  /** The lanes that have begun by then. */
+  /** The lanes that have started by `atMs`. */
   lanesAt(atMs: number): ReadonlyArray<number> {
     return [...this.lanes.keys()].filter((lane) => this.roles[lane]![0]?.atMs <= atMs)
   }
 
-  /** All that was known then: the same however far the run has come since. */
+  /** The trace as it was at `atMs`, however far the run has advanced since. */
   traceAt(atMs: number): Trace {
     const entries = this.entries.slice(0, countUpTo(this.entries, atMs))
       .map(({ endMs = Infinity, isLost = false, ...rest }) => endMs <= atMs ? { ...rest, endMs, isLost } : rest)
@@ -83,7 +83,7 @@ export class Recording {
   }
 }
 
-/** These entries as a sequence diagram of Mermaid. */
+/** Renders the entries as a Mermaid sequence diagram. */
 export const mermaidOf = (lanes: ReadonlyArray<string>, entries: ReadonlyArray<Entry>): string => {
   const plain = (text: string) => text.replace(/[#;<>\n]/g, " ")
   const used = [...lanes.keys()].filter((at) => entries.some(({ lane, to }) => lane === at || to === at))

@@ -1,14 +1,17 @@
-/** What led to an entry: back along Lamport's "happened before", each time to the last thing that its node had learned. */
+/**
+ * Traces an entry's causes back along Lamport's "happened before" relation, each time to the last thing that its node
+ * learned.
+ */
 import type { Entry } from "../../protocol/Trace.ts"
 import { countUpTo, type Recording } from "./Recording.ts"
 import { isRoutine } from "./Words.ts"
 
 const stepsMax = 16
-/** So many entries are looked back over for one step. */
+/** The maximum number of entries searched for one cause. */
 const reach = 4_000
 
 const causeOf = (recording: Recording, entry: Entry): Entry | undefined => {
-  // An answer to routine follows from routine; all else would drown in it.
+  // Only an ack is traced through routine entries, which would otherwise hide every real cause.
   const all = entry.label === "held" ? recording.entries : recording.story
   const end = isRoutine(entry) && all === recording.story ? countUpTo(all, entry.atMs) : all.lastIndexOf(entry)
   const before = all.slice(Math.max(0, end - reach), end)
@@ -20,7 +23,7 @@ const causeOf = (recording: Recording, entry: Entry): Entry | undefined => {
   return before.filter((one) => learnedMs(one) <= entry.atMs).sort((a, b) => learnedMs(a) - learnedMs(b)).at(-1)
 }
 
-/** The entry, its cause, that one's cause, and so on up to a fault. */
+/** The entry followed by its chain of causes, back to a fault. */
 export const why = (recording: Recording, entry: Entry): ReadonlyArray<Entry> => {
   const chain = [entry]
   while (chain.length < stepsMax && chain.at(-1)!.kind !== "fault") {

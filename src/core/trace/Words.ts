@@ -1,4 +1,4 @@
-/** What messages are called in a diagram, and what they say. */
+/** The labels and explanations of messages in a diagram. */
 import type { Entry, Kind } from "../../protocol/Trace.ts"
 
 type Meaning = readonly [kind: Kind, label: string, says: string]
@@ -6,46 +6,46 @@ type Meaning = readonly [kind: Kind, label: string, says: string]
 const events: Meaning = ["log", "events", "here are the next events of the log."]
 const held: Meaning = ["log", "held", "I hold the log up to here."]
 
-/** By conversation and tag. */
+/** Keyed by conversation and tag. */
 const meanings = new Map(Object.entries<Meaning>({
   "discovery announce": ["discovery", "announce", "I am here. Who else is?"],
   "discovery answer": ["discovery", "answer", "I am here too."],
-  "handshake hello": ["discovery", "hello", "let us link. This is who I am, and what I play."],
-  "handshake welcome": ["discovery", "welcome", "I hear you, and play the same."],
+  "handshake hello": ["discovery", "hello", "let's connect. This is my identity and my game."],
+  "handshake welcome": ["discovery", "welcome", "I hear you, and I run the same game."],
   "handshake confirm": ["discovery", "confirm", "I hear you too: the link is up."],
-  "handshake here": ["beat", "here", "this link still carries something."],
-  "ways beat": ["discovery", "ways", "these are the nodes that I hear."],
+  "handshake here": ["beat", "here", "this link is still working."],
+  "ways beat": ["discovery", "ways", "these are the nodes I can reach."],
   "beat beat": ["beat", "beat", "I am still here."],
   "bully election": ["election", "ELECTION", "you are higher than I am. Are you there?"],
   "bully ok": ["election", "OK", "I am here. Leave it to me."],
   "bully coordinator": ["election", "COORDINATOR", "I host from now on, under this epoch."],
-  "bully accepted": ["election", "accepted", "I follow you, and take nothing of older epochs any more."],
-  "bully refused": ["election", "refused", "no. This is the reign that I follow."],
-  "bully probe": ["election", "probe", "somebody says that you are gone. Are you?"],
+  "bully accepted": ["election", "accepted", "I follow you, and will ignore older epochs."],
+  "bully refused": ["election", "refused", "no. This is the host I follow."],
+  "bully probe": ["election", "probe", "another node thinks you are down. Are you?"],
   "bully probe-answer": ["election", "alive", "I am still here."],
   "bully hosted": ["election", "hosted", "no election is needed: my host has just answered me."],
-  "bully withdrawn": ["election", "withdrawn", "I take my claim back: it has come to nothing."],
-  "bully reign-query": ["election", "which reign?", "I may have missed something. Who hosts?"],
-  "bully reign-answer": ["election", "this reign", "this is the reign that I follow."],
-  "bully heal-offer": ["election", "heal", "we both host. This is what my side weighs."],
-  "bully heal-yield": ["election", "yield", "your side weighs more: you go on."],
-  "bully hand-over": ["election", "hand over", "I stop after this event. Go on from there."],
+  "bully withdrawn": ["election", "withdrawn", "my claim has failed, so I withdraw it."],
+  "bully reign-query": ["election", "which host?", "I may have missed something. Who is the host?"],
+  "bully reign-answer": ["election", "this host", "this is the host I follow."],
+  "bully heal-offer": ["election", "heal", "we are both hosts. This is my side's weight."],
+  "bully heal-yield": ["election", "yield", "your side outweighs mine, so you stay the host."],
+  "bully hand-over": ["election", "hand over", "I am stopping after this event. Continue from there."],
   "sync sync-request": ["sync", "how far?", "how far does your log go?"],
   "progress sync-answer": ["sync", "this far", "my log ends here."],
   "sync sync-fetch": ["sync", "fetch", "your log goes furthest. Send me your state."],
   "progress sync-state": ["sync", "state", "this is my state."],
-  "progress missing": ["sync", "missing", "these events do not follow on my log."],
-  "replication snapshot": ["sync", "snapshot", "take this state in place of yours."],
+  "progress missing": ["sync", "missing", "these events do not continue my log."],
+  "replication snapshot": ["sync", "snapshot", "replace your state with this one."],
   "replication events": events,
   "replication packed": events,
-  "replication shown": ["log", "shown", "a majority holds the log up to here: screens may see it."],
+  "replication shown": ["log", "shown", "a majority holds the log up to here, so clients may see it."],
   "progress held": held,
   "progress holds": held,
   "input inputs": ["input", "inputs", "these are all my inputs that no view has acknowledged."],
   "raft pre-vote": ["election", "pre-vote", "would you vote for me?"],
   "raft pre-vote-answer": ["election", "would", "this is how I would vote."],
   "raft vote": ["election", "vote?", "vote for me in this term."],
-  "raft vote-answer": ["election", "vote", "this is my one vote of this term."],
+  "raft vote-answer": ["election", "vote", "this is my only vote in this term."],
   "raft append": ["election", "append", "add these entries to your Raft log."],
   "raft append-accepted": ["election", "appended", "I have them."],
   "raft heartbeat": ["beat", "heartbeat", "I still lead."],
@@ -69,7 +69,7 @@ export const nameOf = (conversation: string, tag: string): Pick<Entry, "kind" | 
   return { kind, label }
 }
 
-/** Raft's messages come wrapped, and beats and ways have no tag. */
+/** A message's tag. Raft messages are wrapped, and heartbeats and route advertisements have no tag. */
 export const tagOf = (message: object): string => {
   const { _tag, message: inner } = message as { readonly _tag?: string; readonly message?: { readonly _tag: string } }
   return _tag ?? inner?._tag ?? "beat"
@@ -77,7 +77,7 @@ export const tagOf = (message: object): string => {
 
 const sayings = new Map(Array.from(meanings.values(), ([kind, label, says]) => [`${kind} ${label}`, says]))
 
-/** What is said many times a second: drawn thin, and not told. */
+/** Whether an entry is of a kind sent many times a second. These are drawn thin and left out of the narrative. */
 export const isRoutine = ({ kind }: Entry): boolean => kind === "log" || kind === "beat" || kind === "input"
 
 export const sentenceOf = ({ detail, kind, label, lane, to }: Entry, lanes: ReadonlyArray<string>): string =>
@@ -98,13 +98,13 @@ const written = (value: unknown, names: ReadonlyMap<string, string>): string => 
   return `{${fields.join(", ")}}`
 }
 
-/** For people: nodes by their names, and no more than a screen holds. */
+/** Formats a message for display, with node names in place of ids, truncated to fit on a screen. */
 export const detailOf = (message: unknown, names: ReadonlyMap<string, string>): string =>
   written(message, names).slice(0, detailMax)
 
 export const timeOf = (ms: number): string => `${(ms / 1_000).toFixed(3)} s`
 
-/** When it happened, and what has become of a message by `nowMs`. */
+/** Describes when an entry happened and, for a message, whether it had arrived by `nowMs`. */
 export const fateOf = ({ atMs, endMs = Infinity, isLost, to }: Entry, nowMs: number): string =>
   to === undefined
     ? `At ${timeOf(atMs)}.`

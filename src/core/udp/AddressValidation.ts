@@ -1,35 +1,34 @@
 /**
- * Whether a dialer can be reached at the address it dials from, without keeping anything for it (as the cookies of DTLS,
- * RFC 9147 section 5.1, or QUIC's Retry): a listener answers a hello with a cookie that only it can make, and begins a
- * connection when that comes back.
+ * Stateless address validation, like DTLS cookies (RFC 9147, section 5.1) or QUIC's Retry. A listener answers a hello
+ * with a cookie that only it can create, and opens a connection when the dialler echoes it.
  */
 import { cookieBytes } from "./Packet.ts"
 
-/** How long a cookie counts, in milliseconds. */
+/** How long a cookie is valid. */
 export const cookieLifetimeMs = 4_000
 
 const tagBytes = cookieBytes - 4
 const utf8 = new TextEncoder()
 
-/** A keyed hash (as HMAC-SHA-256) of at least 12 bytes, whose key nobody else has. */
+/** A MAC with a secret key, such as HMAC-SHA-256. Its output must have at least 12 bytes. */
 export type Mac = (bytes: Uint8Array) => Uint8Array
 
 export class AddressValidation {
   constructor(private readonly mac: Mac) {}
 
-  /** A cookie for who dials from there (address and port) as this half of a connection id. */
+  /** Creates a cookie for a source (address and port) and the dialler's half of the connection id. */
   issue(source: string, dialer: number, nowMs: number): Uint8Array {
     return this.make(source, dialer, Math.floor(nowMs) >>> 0)
   }
 
-  /** Whether the cookie was issued for just that, and not too long ago. */
+  /** Whether the cookie was issued for this source and dialler and has not expired. */
   check(source: string, dialer: number, cookie: Uint8Array, nowMs: number): boolean {
     if (cookie.length !== cookieBytes) return false
     const issuedMs = new DataView(cookie.buffer, cookie.byteOffset).getUint32(0)
     const ageMs = (Math.floor(nowMs) - issuedMs) >>> 0
     if (ageMs > cookieLifetimeMs) return false
     const expected = this.make(source, dialer, issuedMs)
-    // All bytes are looked at, so that the time it takes says nothing.
+    // Compare in constant time.
     return expected.reduce((difference, byte, i) => difference | (byte ^ cookie[i]!), 0) === 0
   }
 

@@ -1,18 +1,17 @@
 /**
- * What data packets carry, one behind the other. Each begins with its type.
- *
- *   1 ack      largest 6 | delay 2, in 1/16 ms | next 6 | span 2 | ranges 1 | each: received 2, missing 2
- *   2 segment  seq 6 | length 2 | bytes
- *   3 the same, and the stream ends with it
- *   4 fragment key 1 | version 6 | index 1 | count 1 | length 2 | bytes
- *
- * An ack tells which data packets came, counted down from the largest: so many that were received, then so many that are
- * missing (the selective NACK), and so on to `largest - span`; and `next`, the seq up to which the stream is complete, by
- * which its sender trims.
+ * The chunks in a data packet. Each starts with a type byte; the numbers below are field sizes in bytes.
+ * ```text
+ * 1 ack      largest 6 | delay 2, in 1/16 ms | next 6 | span 2 | ranges 1 | each: received 2, missing 2
+ * 2 segment  seq 6 | length 2 | bytes
+ * 3 final segment of the stream, laid out like 2
+ * 4 fragment key 1 | version 6 | index 1 | count 1 | length 2 | bytes
+ * ```
+ * An ack lists alternating runs of received and missing packets (a selective NACK), from `largest` down to `largest -
+ * span`. `next` is the first segment that the receiver lacks, so the sender can discard all earlier ones.
  */
 import { readUint48, writeUint48 } from "./Packet.ts"
 
-/** How many packets back an ack may tell of. */
+/** The maximum number of packets that one ack covers. */
 export const ackSpanMax = 512
 const ackRangesMax = 64
 const ackBytes = 18
@@ -26,29 +25,29 @@ const delayUnitsPerMs = 16
 export interface Ack {
   readonly _tag: "ack"
   readonly largest: number
-  /** How long the largest has been there when the ack was written, in milliseconds; at most 4 s. */
+  /** The time between receiving the largest packet and writing the ack, at most 4 s. */
   readonly delayMs: number
   readonly next: number
-  /** Nothing is told of what is lower. */
+  /** The lowest packet number that the ack covers. */
   readonly lowest: number
-  /** From and to, both included, from high to low. All others from `lowest` to `largest` were received. */
+  /** Inclusive ranges, highest first. All other packets from `lowest` to `largest` were received. */
   readonly missing: ReadonlyArray<readonly [from: number, to: number]>
 }
 
-/** A piece of the reliable stream. Its bytes are a view. */
+/** A piece of the reliable stream. `bytes` shares the memory of its source. */
 export interface Segment {
   readonly _tag: "segment"
-  /** Counts segments from 0. */
+  /** The segment's number, from 0. */
   readonly seq: number
   readonly last: boolean
   readonly bytes: Uint8Array
 }
 
-/** A piece of a newest-wins message. Its bytes are a view. */
+/** A piece of a newest-wins message. `bytes` shares the memory of its source. */
 export interface Fragment {
   readonly _tag: "fragment"
   readonly key: number
-  /** Grows with each message, whatever its key. */
+  /** Increases with each message, across all keys. */
   readonly version: number
   readonly index: number
   readonly count: number
@@ -60,10 +59,10 @@ export type Chunk = Ack | Content
 
 export const contentOverheadBytes = { segment: segmentBytes, fragment: fragmentBytes } as const
 
-/** Always room for an ack with so many ranges besides the largest segment or fragment. */
+/** The space reserved for an ack with eight ranges next to the largest segment or fragment. */
 export const ackReserveBytes = ackBytes + 8 * ackRangeBytes
 
-/** How many ranges an ack may have that is to take so many bytes; negative: it does not fit at all. */
+/** The number of ranges in an ack that fits in `room` bytes, or -1 if no ack fits. */
 export const ackRangesIn = (room: number): number =>
   room < ackBytes ? -1 : Math.min(ackRangesMax, Math.floor((room - ackBytes) / ackRangeBytes))
 
@@ -82,7 +81,7 @@ export class ChunkWriter {
     return this.bytes.length - this.at
   }
 
-  /** What was written since the last call; valid until the next write. */
+  /** Returns the bytes written since the last call. They are valid until the next write. */
   take(): Uint8Array {
     const all = this.bytes.subarray(0, this.at)
     this.at = 0
@@ -127,7 +126,7 @@ export class ChunkWriter {
   }
 }
 
-/** All chunks, or null where any of them is malformed. Never throws; contents are views. */
+/** Parses all chunks, or returns null if any is malformed. Never throws. The contents share the body's memory. */
 export const parse = (body: Uint8Array): ReadonlyArray<Chunk> | null => {
   const view = new DataView(body.buffer, body.byteOffset, body.byteLength)
   const chunks: Array<Chunk> = []

@@ -1,20 +1,20 @@
 /**
- * How many packets with contents may be under way: slow start, then one more per round trip, and a third less after a
- * round in which more than a share of them was lost (AIMD; RFC 5681, in packets). A little loss is rather chance than
- * congestion on a LAN, and so is any below a floor.
+ * The congestion window, in packets (AIMD, RFC 5681): slow start, then one more per round trip, and 30% less after a
+ * round with heavy loss. On a LAN, light loss is usually random rather than congestion, so it is tolerated and the
+ * window has a floor.
  */
 
 export const windowMin = 32
 export const windowMax = 256
-/** The share of a round that may be lost by chance. */
+/** The fraction of a round's packets that may be lost without shrinking the window. */
 const lossShare = 1 / 10
-/** What is left of the window after a round with more. */
+/** The factor by which heavier loss shrinks the window. */
 const decrease = 0.7
 
 export class CongestionWindow {
   private window = windowMin
   private threshold = windowMax
-  /** The round is over with the first packet from this number on. */
+  /** The round ends when a packet with at least this number is settled. */
   private roundEnds = 0
   private received = 0
   private lost = 0
@@ -24,8 +24,8 @@ export class CongestionWindow {
   }
 
   /**
-   * What became of some packets, the newest of which has this number; `next` is the number of the next one to be sent.
-   * `limited`: more would have been sent, had it been allowed.
+   * Records acknowledged and lost packets. `newest` is the highest number among them, `next` is the next number to be
+   * sent, and `limited` is whether the window was holding data back.
    */
   settled(
     { limited, lost, newest, next, received }: {

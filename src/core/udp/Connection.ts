@@ -1,14 +1,14 @@
 /**
- * One end of a connection, sans I/O: datagrams and messages in, datagrams and deliveries out, the time passed in, in
- * milliseconds of a monotonic clock. It carries two channels:
- * - the stream: bytes, reliable and in order (sequence numbers, selective NACK, retransmission by measured round trip);
- * - newest-wins: of each key the newest message, which may skip those before.
+ * One end of a connection over UDP, without I/O. Times are passed in as monotonic milliseconds. It has two channels:
+ * - the stream: reliable, ordered bytes, using sequence numbers, selective NACKs and an adaptive retransmission
+ *   timeout;
+ * - newest-wins: the latest message per key, which may supersede earlier ones.
  *
- * It makes itself heard at least every `probeMs`, so that a port where nobody is any more answers, and what was lost last
- * is missed soon.
+ * It sends at least one packet every `probeMs`, so that a closed port and a lost final packet are both detected
+ * quickly.
  *
- * After each call of `receive`, `tick`, `write`, `post` or `finish`, take datagrams from `transmit` until there is none,
- * and call `tick` at `timeoutAtMs`.
+ * After each call of `receive`, `tick`, `write`, `post` or `finish`, call `transmit` until it returns null. Call `tick`
+ * at `timeoutAtMs`.
  */
 import { ackRangesIn, ChunkWriter, type Content, parse } from "./Chunks.ts"
 import { CongestionWindow } from "./CongestionWindow.ts"
@@ -24,28 +24,34 @@ import { StreamSender } from "./StreamSender.ts"
 export interface Options {
   readonly id: ConnectionId
   readonly role: "dialer" | "acceptor"
-  /** The longest that it sends nothing. Default: 10. */
+  /**
+   * The maximum interval between packets.
+   * @default 10
+   */
   readonly probeMs?: number
 }
 
-/** What a datagram, or time, brought. Bytes may be views of the datagram. */
+/** The result of a datagram or timer. `bytes` may share the datagram's memory. */
 export type Delivery =
   | { readonly _tag: "bytes"; readonly bytes: Uint8Array }
   | { readonly _tag: "message"; readonly key: number; readonly bytes: Uint8Array }
-  /** The last. `closed`: the other end finished its stream; `reset`: it is gone; `silent`: nothing came for `idleMs`. */
+  /**
+   * The last delivery. `closed`: the peer finished its stream. `reset`: the peer is gone. `silent`: nothing arrived for
+   * `idleMs`.
+   */
   | { readonly _tag: "ended"; readonly how: "closed" | "reset" | "silent" }
 
-/** How long nothing may come before a connection is given up, and before its first datagram, in milliseconds. */
+/** The idle timeout. `firstMs` applies instead until the first datagram arrives. */
 export const idleMs = 12_000
 export const firstMs = 3_000
-/** To who is silent for longer than this less is sent, but so much: both in milliseconds. */
+/** After `quietMs` of silence from the peer, probes slow down to one per `quietProbeMs`. */
 const quietMs = 1_000
 const quietProbeMs = 100
-/** An end whose timers come so much late was stopped; then it waits as long for what has piled up meanwhile. */
+/** A timer this late means that this end was paused. It then waits this long for the datagrams that have piled up. */
 const stalledMs = 1_000
-/** The least time after which what was sent last is followed by a packet that shows whether it arrived, in milliseconds. */
+/** The minimum delay of the tail loss probe, which reveals whether the last packet arrived. */
 const tailMs = 2
-/** How many packets are sent again when the retransmission timer is out. */
+/** The number of packets resent on a retransmission timeout. */
 const probePackets = 2
 
 export class Connection {
@@ -59,24 +65,24 @@ export class Connection {
   private readonly roundTrip = new RoundTrip()
   private readonly window = new CongestionWindow()
   private readonly writer = new ChunkWriter(chunksBytesMax)
-  /** The longest that it sends nothing. */
+  /** The maximum interval between packets. */
   probeMs: number
   isOver = false
   private heard = false
-  /** Whether it may send: an acceptor says nothing before it is spoken to. */
+  /** Whether this end may send. An acceptor waits for the dialler's first data packet. */
   speaks: boolean
-  /** When the last datagram came, or this end began. */
+  /** When the last datagram arrived, or this end was created. */
   heardAtMs: number
-  /** When nothing has been sent for long enough. */
+  /** When the next keepalive probe is due. */
   private probeAtMs: number
-  /** The same, unless what was sent last arrives before. */
+  /** When the tail loss probe is due, unless the last packet is acknowledged first. */
   private tailAtMs = Infinity
-  /** Time-outs in a row. */
+  /** The number of consecutive timeouts. */
   private backoff = 0
-  /** Packets that may be sent over the window, since the timer was out. */
+  /** The number of packets that may exceed the window after a timeout. */
   private spare = 0
   private limited = false
-  /** Something came that the other end awaits word of, or anything at all since the last ack. */
+  /** `ackDue`: the peer is waiting for an ack. `ackNews`: any packet has arrived since the last ack. */
   private ackDue = false
   private ackNews = false
 
@@ -88,7 +94,7 @@ export class Connection {
     this.probeAtMs = nowMs
   }
 
-  /** Whether the stream was finished here, and the other end has all of it. */
+  /** Whether the stream has been finished here and the peer has acknowledged all of it. */
   get isSettled(): boolean {
     return this.stream.isSettled
   }
@@ -98,7 +104,7 @@ export class Connection {
     return this.ackDue || this.stream.ready || this.newest.ready
   }
 
-  /** Bytes of the stream that wait to be sent for the first time. */
+  /** The stream bytes that have not been sent yet. */
   get queuedBytes(): number {
     return this.stream.queuedBytes
   }
@@ -108,19 +114,19 @@ export class Connection {
     return this.roundTrip.smoothedMs
   }
 
-  // ------------------------------------------------------------------------------------------------- for its owner
+  // ------------------------------------------------------------------------------------------------------- sending
 
-  /** Appends to the stream. The bytes must not change any more; how many wait (`queuedBytes`) is for the caller to bound. */
+  /** Appends to the stream. Do not modify the bytes afterwards. The caller must limit `queuedBytes`. */
   write(bytes: Uint8Array): void {
     this.stream.write(bytes)
   }
 
-  /** Sends a message by the newest-wins channel, in place of the key's last; false where it is too large for that. */
+  /** Sends a newest-wins message, superseding the key's previous one. Returns false if it is too large. */
   post(key: number, message: Uint8Array): boolean {
     return this.newest.post(key, message)
   }
 
-  /** Makes `transmit` give a datagram, whatever there is to say. */
+  /** Forces the next `transmit` to return a datagram, even with nothing to send. */
   speak(): void {
     this.probeAtMs = -Infinity
   }
@@ -129,7 +135,7 @@ export class Connection {
     this.stream.finish()
   }
 
-  /** Ends the connection at once. Gives the datagram that tells the other end. */
+  /** Closes the connection immediately. Returns the reset datagram to send to the peer. */
   abort(): Uint8Array {
     this.isOver = true
     return encode({ _tag: "reset", id: this.id })
@@ -137,14 +143,14 @@ export class Connection {
 
   // -------------------------------------------------------------------------------------------------- from the wire
 
-  /** A data packet with this connection's id; null where its chunks are malformed, which changes nothing. */
+  /** Handles a data packet for this connection. Returns null, and changes nothing, if its chunks are malformed. */
   receive(packet: DataPacket, nowMs: number): ReadonlyArray<Delivery> | null {
     const chunks = parse(packet.body)
     if (chunks === null) return null
     if (this.isOver || !this.receipts.note(packet.number, packet.awaited, nowMs)) return []
     this.heard = this.speaks = true
     this.heardAtMs = nowMs
-    // Whatever was in the way is so no more: what has long been lost is sent at once, not when its turn comes.
+    // The route works again, so reset the backoff and retransmit without delay.
     this.backoff = 0
     this.ackNews = true
     if (this.receipts.gapped) this.ackDue = true
@@ -172,7 +178,7 @@ export class Connection {
     return deliveries
   }
 
-  /** A reset with this connection's id came, or its port is closed. */
+  /** Handles a reset for this connection, or the peer's port being closed. */
   reset(): ReadonlyArray<Delivery> {
     return this.end("reset")
   }
@@ -226,7 +232,7 @@ export class Connection {
     return this.heard ? idleMs : firstMs
   }
 
-  /** When something must be sent, whatever it is. */
+  /** When a packet must be sent even if there is no data. */
   private get speakAtMs(): number {
     return this.flight.size === 0 ? this.probeAtMs : Math.min(this.probeAtMs, this.tailAtMs)
   }
@@ -235,7 +241,9 @@ export class Connection {
     return this.flight.size === 0 ? Infinity : this.flight.lastAtMs + this.roundTrip.timeoutMs(this.backoff)
   }
 
-  /** Writes what the window lets go: what was lost, then newest-wins messages, then what is new of the stream. */
+  /**
+   * Fills a packet as far as the window allows: first retransmissions, then newest-wins messages, then new stream data.
+   */
   private contents(): ReadonlyArray<Content> {
     const contents: Array<Content> = []
     const ready = this.stream.ready || this.newest.ready
@@ -267,7 +275,7 @@ export class Connection {
     })
   }
 
-  /** The other end has what a packet carried, or it did not arrive. */
+  /** Reports a packet's contents to their channels as acknowledged or lost. */
   private tell(what: "settle" | "lose", { contents }: Sent): void {
     for (const content of contents) {
       if (content._tag === "segment") this.stream[what](content)

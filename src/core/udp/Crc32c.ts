@@ -1,9 +1,9 @@
-/** CRC-32C (Castagnoli's polynomial; RFC 3720, appendix B.4), eight bytes a step. */
+/** CRC-32C (Castagnoli's polynomial; RFC 3720, appendix B.4), computed with slicing-by-8. */
 import type { Types } from "effect"
 
 const polynomial = 0x82f63b78
 
-/** `tables[k][b]`: what byte `b` makes of the sum when `k` more bytes follow it in the same step. */
+/** `tables[k][b]` is the contribution of byte `b` when `k` more bytes follow it in the same step. */
 const tables: ReadonlyArray<Uint32Array> = (() => {
   const first = Uint32Array.from({ length: 256 }, (_, byte) => {
     let crc = byte
@@ -18,7 +18,7 @@ const tables: ReadonlyArray<Uint32Array> = (() => {
 })()
 const [t0, t1, t2, t3, t4, t5, t6, t7] = tables as Types.TupleOf<8, Uint32Array>
 
-/** The sum of the first `length` bytes: 0 ≤ n < 2^32. `before`: the sum of what came before them. */
+/** The unsigned 32-bit checksum of the first `length` bytes. Pass `before` to continue an earlier checksum. */
 export const crc32c = (bytes: Uint8Array, length: number, before = 0): number => {
   let crc = ~before
   let at = 0

@@ -1,12 +1,12 @@
-/** The dialer's side of the handshake, from its first datagram to the connection. Sans I/O. */
+/** The dialler's side of the handshake, without I/O. */
 import { type ConnectionId, encode, type Packet } from "./Packet.ts"
 
-/** When the first hello without an answer is sent again, and how much later each time, in milliseconds. */
+/** The initial and maximum delay before an unanswered hello is resent, and the backoff factor. */
 const againMsFirst = 40
 const againMsMax = 250
 const againFactor = 1.5
 
-/** What the listener made of it: the connection goes on at this port of its. */
+/** The listener's acceptance. The connection continues on `port`. */
 export interface Accepted {
   readonly id: ConnectionId
   readonly port: number
@@ -18,12 +18,12 @@ export class Dial {
   /** When `transmit` has something to send next. */
   timeoutAtMs: number
 
-  /** `dialer`: this end's half of the connection id, random. */
+  /** `dialer` is this end's random half of the connection id. */
   constructor(private readonly dialer: number, nowMs: number) {
     this.timeoutAtMs = nowMs
   }
 
-  /** What came from where it dials to. Null: not yet. */
+  /** Handles a packet from the listener. Returns null until the connection is accepted. */
   receive(packet: Packet, nowMs: number): Accepted | null {
     if (packet._tag === "retry" && packet.dialer === this.dialer && this.cookie === null) {
       this.cookie = packet.cookie
@@ -36,7 +36,7 @@ export class Dial {
   /** The datagram to be sent now, or null. */
   transmit(nowMs: number): Uint8Array | null {
     if (nowMs < this.timeoutAtMs) return null
-    // A cookie that brought nothing for long may have expired.
+    // A cookie that has gone unanswered for this long may have expired.
     if (this.againMs >= againMsMax) this.cookie = null
     this.timeoutAtMs = nowMs + this.againMs
     this.againMs = Math.min(againMsMax, this.againMs * againFactor)

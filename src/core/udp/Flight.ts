@@ -1,47 +1,47 @@
-/** The data packets that are under way, and what the other end's acks tell of them. */
+/** Tracks the data packets in flight and matches them against the peer's acks. */
 import type { Ack, Content } from "./Chunks.ts"
 
-/** A packet with contents, of which nothing is known yet. */
+/** A packet with contents that is neither acknowledged nor declared lost. */
 export interface Sent {
   readonly number: number
   readonly atMs: number
   readonly contents: ReadonlyArray<Content>
 }
 
-/** What the acks of one packet told. */
+/** The result of processing an ack. */
 export interface News {
   readonly received: ReadonlyArray<Sent>
-  /** The round trip in milliseconds, or null where it is no sample. */
+  /** A round-trip sample in milliseconds, or null if the ack gives none. */
   readonly sampleMs: number | null
-  /** Whether one of those had been given up since later ones were there before it. */
+  /** Whether an acknowledged packet had been declared lost but was only reordered. */
   readonly overtaken: boolean
 }
 
-/** Of so many packets is remembered when they were sent. */
+/** The number of packets whose send times are kept. */
 const remembered = 1_024
-/** So many packets that were given up are remembered, since they may only be late. */
+/** The number of lost packets that are kept, since they may only be late. */
 const givenUpMax = 256
 
 export class Flight {
-  /** By number, in order of sending. */
+  /** Keyed by packet number, in sending order. */
   private readonly sent = new Map<number, Sent>()
-  /** By number modulo its length, of packets without contents too. */
+  /** The send times of all packets, including empty ones, indexed by number modulo the length. */
   private readonly times = new Float64Array(remembered)
   private readonly givenUp = new Map<number, Sent>()
-  /** Up to here packets were given up since later ones were received. */
+  /** Packets below this number were declared lost because later ones were acknowledged. */
   private overtakenBelow = 0
   private largestAcked = -1
   /** The number of the next packet. */
   next = 0
-  /** When the last one with contents was sent, or the retransmission timer was out. */
+  /** When the last packet with contents was sent, or the retransmission timer last fired. */
   lastAtMs = 0
 
-  /** How many packets with contents are under way. */
+  /** The number of packets with contents in flight. */
   get size(): number {
     return this.sent.size
   }
 
-  /** How far back acks are of use. */
+  /** The distance back to the oldest packet that still needs an ack. */
   get awaited(): number {
     const [oldest] = this.sent.keys()
     return oldest === undefined ? 0 : this.next - oldest
@@ -55,10 +55,10 @@ export class Flight {
     this.sent.set(number, { number, atMs: nowMs, contents })
   }
 
-  /** Takes out what the other end has. */
+  /** Removes the packets that an ack covers. */
   acked(ack: Ack, nowMs: number): News {
     const received: Array<Sent> = []
-    // Nobody can have received what was not sent.
+    // Ignore an ack for a packet that was never sent.
     if (ack.largest >= this.next) return { received, sampleMs: null, overtaken: false }
     take(this.sent, ack, (packet) => received.push(packet))
     let overtaken = false
@@ -73,7 +73,10 @@ export class Flight {
     return { received, sampleMs: known ? Math.max(0, sampleMs) : null, overtaken }
   }
 
-  /** Takes out what is lost: not received, though a later one was, for longer than reordering explains. */
+  /**
+   * Removes and returns the lost packets: those older than `reorderingMs` for which a later packet has been
+   * acknowledged.
+   */
   lost(reorderingMs: number, nowMs: number): ReadonlyArray<Sent> {
     const lost: Array<Sent> = []
     for (const [number, packet] of this.sent) {
@@ -85,13 +88,13 @@ export class Flight {
     return lost
   }
 
-  /** When `lost` will have something to tell, as far as is known; Infinity: nothing. */
+  /** When `lost` will next return a packet, or Infinity if none is expected. */
   lostAt(reorderingMs: number): number {
     const [oldest] = this.sent.values()
     return oldest === undefined || oldest.number >= this.largestAcked ? Infinity : oldest.atMs + reorderingMs
   }
 
-  /** Takes out the oldest, at most so many. */
+  /** Declares up to `count` of the oldest packets lost and returns them. */
   oldest(count: number): ReadonlyArray<Sent> {
     const oldest: Array<Sent> = []
     for (const [number, packet] of this.sent) {
@@ -111,7 +114,7 @@ export class Flight {
   }
 }
 
-/** Takes out what an ack says was received. */
+/** Removes the packets that an ack reports as received, and calls `each` for them. */
 const take = (packets: Map<number, Sent>, { largest, lowest, missing }: Ack, each: (packet: Sent) => void): void => {
   let range = missing.length - 1
   for (const [number, packet] of packets) {

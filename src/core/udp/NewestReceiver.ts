@@ -1,4 +1,7 @@
-/** The receiving side of the newest-wins channel: whole messages, never one older than the last of its key. */
+/**
+ * The receiver of the newest-wins channel. It reassembles messages and never delivers one older than the last for its
+ * key.
+ */
 import { joined } from "../../protocol/Bytes.ts"
 import type { Fragment } from "./Chunks.ts"
 import { fragmentsMax, newestKeys, newestWindow } from "./NewestSender.ts"
@@ -10,16 +13,16 @@ interface Partial {
 }
 
 interface Incoming {
-  /** The version of the last that was complete. */
+  /** The version of the last complete message. */
   delivered: number
-  /** What came of later ones, at most `newestWindow`. */
+  /** Incomplete later messages, at most `newestWindow`. */
   partials: ReadonlyArray<Partial>
 }
 
 export class NewestReceiver {
   private readonly incoming = Array.from({ length: newestKeys }, (): Incoming => ({ delivered: -1, partials: [] }))
 
-  /** The message that this fragment completes, or null. It may be a view of the fragment's bytes. */
+  /** Returns the message that this fragment completes, or null. It may share the fragment's memory. */
   receive({ bytes, count, index, key, version }: Fragment): Uint8Array | null {
     const incoming = this.incoming[key]
     if (incoming === undefined || count > fragmentsMax || version <= incoming.delivered) return null
@@ -32,7 +35,7 @@ export class NewestReceiver {
   }
 }
 
-/** Where the fragments of a version are kept, or null where there is only room for newer ones. */
+/** The reassembly buffer for a version, or null if the window is full of newer ones. */
 const partialOf = (incoming: Incoming, version: number, count: number): Partial | null => {
   const known = incoming.partials.find((partial) => partial.version === version)
   if (known !== undefined) return known

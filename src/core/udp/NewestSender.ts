@@ -1,19 +1,18 @@
 /**
- * The sending side of the newest-wins channel: of each key the newest message alone matters. It is sent until the other
- * end has it, or a newer one.
+ * The sender of the newest-wins channel. A key's latest message is retransmitted until the peer has it or a newer one.
  *
- * A message of one datagram ends all care for those before it. Of larger ones a few are under way at a time, each until
- * it is complete, and the newest of the others waits: otherwise, where messages come faster than lost fragments can be sent
- * again, none would ever be complete.
+ * A message that fits in one datagram cancels all earlier ones. For larger messages, a few stay in flight until they
+ * complete and only the newest of the rest waits. Otherwise none would ever complete when messages arrive faster than
+ * lost fragments can be resent.
  */
 import { ackReserveBytes, contentOverheadBytes, type Fragment } from "./Chunks.ts"
 import { chunksBytesMax } from "./Packet.ts"
 
-/** Keys are 0 ≤ n < this. */
+/** The number of keys. They are numbered from 0. */
 export const newestKeys = 4
-/** The longest message. */
+/** The maximum message size. */
 export const newestBytesMax = 32 * 1024
-/** How many messages of a key may be under way. */
+/** The maximum number of messages in flight per key. */
 export const newestWindow = 4
 
 const fragmentBytesMax = chunksBytesMax - ackReserveBytes - contentOverheadBytes.fragment
@@ -22,17 +21,17 @@ export const fragmentsMax = Math.ceil(newestBytesMax / fragmentBytesMax)
 interface Outgoing {
   readonly key: number
   readonly version: number
-  /** To be sent (again). */
+  /** The fragments that need sending or resending. */
   readonly unsent: Array<Fragment>
   readonly arrived: Set<number>
-  /** Whether anything of it was sent. */
+  /** Whether any fragment has been sent. */
   begun: boolean
 }
 
 export class NewestSender {
-  /** What is under way, oldest first. */
+  /** The messages in flight, oldest first. */
   private outgoing: ReadonlyArray<Outgoing> = []
-  /** By key, what comes after that. */
+  /** The next message for each key whose window is full. */
   private readonly waiting = new Map<number, Uint8Array>()
   private version = 0
 
@@ -41,18 +40,18 @@ export class NewestSender {
     return this.outgoing.some(({ unsent }) => unsent.length > 0)
   }
 
-  /** Takes a message, which must not change any more. False: it is too large. */
+  /** Queues a message, which must not be modified afterwards. Returns false if it is too large. */
   post(key: number, message: Uint8Array): boolean {
     if (message.length > newestBytesMax || key >= newestKeys) return false
     this.waiting.delete(key)
-    // What nobody has seen anything of is replaced.
+    // Drop the key's unsent messages, and those in flight too if the new one fits in a single fragment.
     this.outgoing = this.outgoing.filter((out) => out.key !== key || (out.begun && message.length > fragmentBytesMax))
     if (this.outgoing.filter((out) => out.key === key).length < newestWindow) this.begin(key, message)
     else this.waiting.set(key, message)
     return true
   }
 
-  /** Takes the next fragment that fits into so much room, its overhead included. */
+  /** Takes the next fragment that fits in `room` bytes, including its header. */
   take(room: number): Fragment | null {
     for (const out of this.outgoing) {
       const next = out.unsent[0]
@@ -63,7 +62,7 @@ export class NewestSender {
     return null
   }
 
-  /** The other end has it. */
+  /** Records that a fragment was acknowledged. */
   settle({ count, index, key, version }: Fragment): void {
     const out = this.current(version)
     if (out === undefined) return
@@ -75,7 +74,7 @@ export class NewestSender {
     if (next !== undefined) this.begin(key, next)
   }
 
-  /** It did not arrive, unless it has since. */
+  /** Queues a lost fragment for resending, unless it has arrived since. */
   lose(fragment: Fragment): void {
     const out = this.current(fragment.version)
     if (out === undefined || out.arrived.has(fragment.index) || out.unsent.includes(fragment)) return

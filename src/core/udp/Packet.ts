@@ -1,19 +1,19 @@
 /**
- * Datagrams, as bytes: at most `datagramBytesMax`, numbers big-endian.
+ * The datagram format. A datagram has at most `datagramBytesMax` bytes and is big-endian; the numbers after field names
+ * are sizes in bytes.
+ * ```text
+ * version 1 | kind 1 | connection id: dialler's half 4, acceptor's half 4 | body | CRC-32C of the rest 4
  *
- *   version 1 | kind 1 | connection id: the dialer's half 4, the acceptor's half 4 | body | CRC-32C of all before 4
- *
- * | kind | from | body |
- * |---|---|---|
- * | 1 hello | dialer, no cookie yet | as many zeros as a cookie has |
- * | 2 retry | listener | the cookie that proves the dialer's address |
- * | 3 hello | dialer | the cookie |
- * | 4 accept | listener | port 2: where the connection goes on |
- * | 5 data | both | number 6, awaited 2, chunks |
- * | 6 reset | both | none: this connection is over, or unknown here |
- *
- * No answer is longer than what it answers. The upper half of the kind is 0 while datagrams are guarded by the checksum;
- * other values are kept for a MAC in its place.
+ * kind      from      body
+ * 1 hello   dialler   zeros, as long as a cookie
+ * 2 retry   listener  the cookie that proves the dialler's address
+ * 3 hello   dialler   the cookie
+ * 4 accept  listener  port 2, on which the connection continues
+ * 5 data    both      number 6, awaited 2, chunks
+ * 6 reset   both      empty: the connection is closed or unknown
+ * ```
+ * No handshake reply is longer than its request, which prevents amplification. The upper four bits of `kind` are 0 for
+ * datagrams with a checksum; other values are reserved for a MAC.
  */
 import { crc32c } from "./Crc32c.ts"
 
@@ -28,23 +28,25 @@ const sumBytes = 4
 const handshakeBytes = headerBytes + cookieBytes + sumBytes
 const acceptBytes = headerBytes + 2 + sumBytes
 const resetBytes = headerBytes + sumBytes
-/** Where a data packet's chunks begin, and what is around them. */
+/** The offset of a data packet's chunks. */
 const dataHeaderBytes = headerBytes + 8
 export const chunksBytesMax = datagramBytesMax - dataHeaderBytes - sumBytes
 
-/** Both halves are random, 0 ≤ n < 2^32: who has not seen the handshake cannot speak for either end. */
+/**
+ * Both halves are random unsigned 32-bit integers, so an attacker who has not seen the handshake cannot forge packets.
+ */
 export interface ConnectionId {
   readonly dialer: number
   readonly acceptor: number
 }
 
-/** A data packet. `body` is a view of the datagram: its chunks. */
+/** A data packet. `body` holds its chunks and shares the datagram's memory. */
 export interface DataPacket {
   readonly _tag: "data"
   readonly id: ConnectionId
-  /** Grows by one with each datagram of the connection, sent again or not. 0 ≤ n < 2^48. */
+  /** A 48-bit number that increases by one with every datagram, including retransmissions. */
   readonly number: number
-  /** The sender wants to hear nothing of numbers that are lower by more than this. */
+  /** The sender needs no acks for packets more than this far below `number`. */
   readonly awaited: number
   readonly body: Uint8Array
 }
@@ -67,7 +69,8 @@ export const writeUint48 = (view: DataView, at: number, value: number): void => 
   view.setUint32(at + 2, value >>> 0)
 }
 
-// A `DataView` of a small array moves the array out of V8's heap, which takes longer than all the rest of a packet.
+// Avoid `DataView` here: it moves a small array off the V8 heap, which costs more than the rest of the packet's
+// handling.
 const put = (bytes: Uint8Array, at: number, length: 2 | 4, value: number): void => {
   for (let byte = 0; byte < length; byte++) bytes[at + byte] = value >>> 8 * (length - 1 - byte)
 }
@@ -78,7 +81,7 @@ const get = (bytes: Uint8Array, at: number, length: number): number => {
   return value
 }
 
-/** So many bytes, of which the header is written. */
+/** Allocates a datagram and writes its header. */
 const begun = (length: number, kind: number, dialer: number, acceptor: number): Uint8Array => {
   const bytes = new Uint8Array(length)
   bytes[0] = version
@@ -94,7 +97,7 @@ const sealed = (bytes: Uint8Array): Uint8Array => {
   return bytes
 }
 
-/** The datagram of a packet that carries no data. */
+/** Encodes a handshake or reset packet. */
 export const encode = (packet: Exclude<Packet, DataPacket>): Uint8Array => {
   switch (packet._tag) {
     case "hello":
@@ -114,7 +117,7 @@ export const encode = (packet: Exclude<Packet, DataPacket>): Uint8Array => {
   }
 }
 
-/** The datagram of a data packet with these chunks, at most `chunksBytesMax` of them. */
+/** Encodes a data packet. `chunks` must have at most `chunksBytesMax` bytes. */
 export const encodeData = (id: ConnectionId, number: number, awaited: number, chunks: Uint8Array): Uint8Array => {
   const bytes = begun(dataHeaderBytes + chunks.length + sumBytes, kinds.data, id.dialer, id.acceptor)
   put(bytes, headerBytes, 2, Math.floor(number / 2 ** 32))
@@ -124,10 +127,10 @@ export const encodeData = (id: ConnectionId, number: number, awaited: number, ch
   return sealed(bytes)
 }
 
-/** The acceptor's half of the connection id that a datagram seems to have, unchecked: to know before all else whose it may be. */
+/** Reads the acceptor's half of the connection id without validation, to route a datagram before parsing it. */
 export const acceptorOf = (bytes: Uint8Array): number => get(bytes, 6, 4)
 
-/** The packet of a datagram, or null where it is none. Never throws; keeps nothing but a view. */
+/** Parses a datagram, or returns null if it is invalid. Never throws. A data packet shares the datagram's memory. */
 export const parse = (bytes: Uint8Array): Packet | null => {
   const { length } = bytes
   if (length < resetBytes || length > datagramBytesMax || bytes[0] !== version) return null

@@ -1,21 +1,21 @@
-/** Which of the other end's data packets came, as far back as an ack tells. */
+/** Records which of the peer's data packets have arrived, as far back as an ack can cover. */
 import { type Ack, ackSpanMax } from "./Chunks.ts"
 
 export class Receipts {
-  /** 1 where the packet came, by number modulo its length. */
+  /** 1 for each received packet, indexed by number modulo the length. */
   private readonly came = new Uint8Array(ackSpanMax)
   private largest = -1
   private largestAt = 0
-  /** The other end wants to hear of nothing lower. */
+  /** The lowest packet number for which the peer still needs an ack. */
   private awaited = 0
-  /** Whether the last packet showed that one before it is missing, which is awaited. */
+  /** Whether the last packet revealed a gap that the peer needs to hear about. */
   gapped = false
 
   get any(): boolean {
     return this.largest >= 0
   }
 
-  /** Notes a packet. False: it came before, or so long after others that nobody can tell. */
+  /** Records a packet. Returns false if it is a duplicate or too old to check. */
   note(number: number, awaited: number, nowMs: number): boolean {
     const { came, largest } = this
     this.gapped = false
@@ -32,7 +32,7 @@ export class Receipts {
     return true
   }
 
-  /** What to tell, with at most so many ranges. There must be `any`. */
+  /** Builds an ack with at most `rangesMax` ranges. Requires `any` to be true. */
   ack(next: number, rangesMax: number, nowMs: number): Omit<Ack, "_tag"> {
     const { came, largest } = this
     const missing: Array<readonly [number, number]> = []

@@ -1,9 +1,9 @@
 /**
- * The measured round trip, and the retransmission timer that follows from it (RFC 6298), with bounds for a LAN. Every
- * data packet has a number of its own, so no sample is ambiguous.
+ * Estimates the round-trip time and the retransmission timeout (RFC 6298), with bounds suited to a LAN. Every data
+ * packet has a unique number, so no sample is ambiguous.
  */
 
-/** The timer's bounds, and where it begins, in milliseconds. RFC 6298 has 1 s for the first and the last. */
+/** The minimum, maximum and initial timeout. RFC 6298 uses 1 s for the minimum and the initial value. */
 export const timeoutMsMin = 20
 export const timeoutMsMax = 500
 export const timeoutMsFirst = 100
@@ -11,16 +11,16 @@ export const timeoutMsFirst = 100
 const gain = 1 / 8
 const varianceGain = 1 / 4
 const reorderingMax = 8
-/** How fast more reordering than usual is forgotten, a sample. */
+/** The rate, per sample, at which the reordering allowance decays. */
 const reorderingDecay = 1 / 512
-/** How exactly time-outs are kept. */
+/** The timer granularity. */
 const granularityMs = 1
 
 export class RoundTrip {
   /** Null before the first sample. */
   smoothedMs: number | null = null
   private varianceMs = 0
-  /** How many times more reordering than usual there is. */
+  /** The multiplier for the reordering allowance. */
   private reordering = 1
 
   sample(ms: number): void {
@@ -34,12 +34,12 @@ export class RoundTrip {
     this.smoothedMs += gain * (ms - this.smoothedMs)
   }
 
-  /** A packet that counted as lost had only been overtaken. */
+  /** Records that a packet declared lost had only been reordered. */
   overtaken(): void {
     this.reordering = Math.min(reorderingMax, this.reordering + 1)
   }
 
-  /** The retransmission timer after so many time-outs in a row. */
+  /** The retransmission timeout after `backoff` consecutive timeouts. */
   timeoutMs(backoff: number): number {
     const ms = this.smoothedMs === null
       ? timeoutMsFirst
@@ -48,8 +48,8 @@ export class RoundTrip {
   }
 
   /**
-   * How long after its sending a packet counts as lost when a later one was received (RFC 8985's and RFC 9002's time
-   * threshold, which grows where that was wrong): packets that overtake one another are no loss.
+   * How long after sending a packet counts as lost once a later one is acknowledged. This is the time threshold of RFC
+   * 8985 and RFC 9002, and it grows when reordering is mistaken for loss.
    */
   get reorderingMs(): number {
     const { smoothedMs, varianceMs } = this

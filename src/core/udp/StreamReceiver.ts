@@ -1,21 +1,21 @@
-/** The receiving side of the reliable stream: segments to bytes, each once and in order. */
+/** The receiver of the reliable stream. It delivers each segment's bytes exactly once, in order. */
 import type { Segment } from "./Chunks.ts"
 import { streamWindow } from "./StreamSender.ts"
 
 export class StreamReceiver {
-  /** Came before others that are missing; at most `streamWindow`. */
+  /** Segments that arrived out of order, at most `streamWindow`. */
   private readonly early = new Map<number, Segment>()
   /** The seq of the first segment that is missing. */
   next = 0
   /** Whether all of the stream was received. */
   isEnded = false
 
-  /** What can be handed over now, in order. The first may be a view of the segment's bytes. */
+  /** Returns the bytes that can now be delivered, in order. The first array may share the segment's memory. */
   receive(segment: Segment): ReadonlyArray<Uint8Array> {
     const { seq } = segment
     if (this.isEnded || seq < this.next || seq >= this.next + streamWindow) return []
     if (seq > this.next) {
-      // A copy: a view would keep the whole datagram.
+      // Copy the bytes, because a view would retain the whole datagram.
       if (!this.early.has(seq)) this.early.set(seq, { ...segment, bytes: segment.bytes.slice() })
       return []
     }

@@ -1,29 +1,31 @@
-/** The sending side of the reliable stream: bytes to numbered segments, each kept until the other end has it. */
+/**
+ * The sender of the reliable stream. It splits bytes into numbered segments and keeps each until it is acknowledged.
+ */
 import { ackReserveBytes, contentOverheadBytes, type Segment } from "./Chunks.ts"
 import { chunksBytesMax } from "./Packet.ts"
 
-/** How many segments may be under way from the first that the receiver lacks: as many as it keeps out of order. */
+/** The maximum number of segments in flight from the first missing one, which is also the receiver's reorder buffer. */
 export const streamWindow = 256
 
 export const segmentBytesMax = chunksBytesMax - ackReserveBytes - contentOverheadBytes.segment
-/** No new segment smaller than this is squeezed into what is left of a packet. */
+/** The smallest new segment worth fitting into the rest of a packet. */
 const segmentBytesLeast = 64
 
 const nothing = new Uint8Array(0)
 
 export class StreamSender {
-  /** Not yet in segments: `head` bytes of the first are. */
+  /** The data not yet put into segments. It starts at byte `head` of entry `first`. */
   private readonly queue: Array<Uint8Array> = []
   private first = 0
   private head = 0
-  /** Bytes that wait to be sent for the first time. */
+  /** The number of bytes that have not been sent yet. */
   queuedBytes = 0
-  /** Sent, and not known to be received, by seq. */
+  /** The sent but unacknowledged segments, by seq. */
   private readonly kept = new Map<number, Segment>()
-  /** Of those, what has to be sent again, lowest first. */
+  /** The segments that need resending, lowest first. */
   private readonly lost: Array<Segment> = []
   private nextSeq = 0
-  /** Up to here the receiver has all. */
+  /** The receiver has all segments below this number. */
   private trimmed = 0
   private state: "open" | "finishing" | "finished" = "open"
 
@@ -37,7 +39,7 @@ export class StreamSender {
     return this.lost.length > 0
   }
 
-  /** Whether the receiver has all, and knows that there is no more. */
+  /** Whether the receiver has acknowledged the whole stream, including its end. */
   get isSettled(): boolean {
     return this.state === "finished" && this.kept.size === 0
   }
@@ -46,19 +48,19 @@ export class StreamSender {
     return this.nextSeq - this.trimmed < streamWindow && (this.queuedBytes > 0 || this.state === "finishing")
   }
 
-  /** The bytes must not change any more. How many wait is for the caller to bound. */
+  /** Queues bytes, which must not be modified afterwards. The caller must limit `queuedBytes`. */
   write(bytes: Uint8Array): void {
     if (this.state !== "open" || bytes.length === 0) return
     this.queue.push(bytes)
     this.queuedBytes += bytes.length
   }
 
-  /** Ends the stream behind all that was written. */
+  /** Ends the stream after the data already written. */
   finish(): void {
     if (this.state === "open") this.state = "finishing"
   }
 
-  /** Takes the next segment that fits into so much room, its overhead included: what was lost first. */
+  /** Takes the next segment that fits in `room` bytes, including its header. Retransmissions come first. */
   take(room: number): Segment | null {
     const space = Math.min(room - contentOverheadBytes.segment, segmentBytesMax)
     const lost = this.lost[0]
@@ -72,14 +74,14 @@ export class StreamSender {
     return segment
   }
 
-  /** The receiver has it. */
+  /** Records that a segment was acknowledged. */
   settle(segment: Segment): void {
     this.kept.delete(segment.seq)
     const at = this.lost.indexOf(segment)
     if (at >= 0) this.lost.splice(at, 1)
   }
 
-  /** It did not arrive, unless it has since. */
+  /** Queues a lost segment for resending, unless it has arrived since. */
   lose(segment: Segment): void {
     if (!this.kept.has(segment.seq)) return
     const { lost } = this
@@ -88,7 +90,7 @@ export class StreamSender {
     if (lost[i - 1] !== segment) lost.splice(i, 0, segment)
   }
 
-  /** The receiver has all before `next`. Nothing else is believed than that some of what was sent was received. */
+  /** Discards all segments before `next`, which the receiver has. Ignored if that includes segments never sent. */
   trim(next: number): void {
     if (next <= this.trimmed || next > this.nextSeq) return
     for (let seq = this.trimmed; seq < next; seq++) this.kept.delete(seq)
@@ -120,7 +122,7 @@ export class StreamSender {
     if (this.head < of.length) return
     this.head = 0
     this.queue[this.first++] = nothing
-    // Not one by one: a shift of a long array costs its length.
+    // Remove consumed entries in batches, because `shift` is linear in the array's length.
     if (this.first < 64 && this.first < this.queue.length) return
     this.queue.splice(0, this.first)
     this.first = 0

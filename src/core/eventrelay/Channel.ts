@@ -19,8 +19,10 @@ export interface Client {
   heardAtMs: number
   askedAtMs: number
   refusedLines: number
+  /** Whether it has sent a line that is not blank. Until then it can still send a hello. */
+  hasSpoken: boolean
   /** Null before it sent something of a kind. */
-  gate: KindGate<unknown> | null
+  gate: KindGate<string> | null
 }
 
 export class Channel {

@@ -7,10 +7,8 @@
 import {
   type ClientId,
   decodeFromMember,
-  decodeHello,
   defaultChannel,
   type FromMember,
-  isHello,
   kindsMax,
   parse,
   type Reason
@@ -19,6 +17,7 @@ import type { Source } from "../admission/Source.ts"
 import { WaitingRoom } from "../admission/WaitingRoom.ts"
 import { Channel, type Client } from "./Channel.ts"
 import { FirstMoment } from "./FirstMoment.ts"
+import { helloIn, sourceOf, trimmed } from "./Incoming.ts"
 import { KindGate } from "./KindGate.ts"
 import * as Lines from "./Lines.ts"
 import type { Output } from "./Output.ts"
@@ -98,6 +97,7 @@ export class Hub {
       heardAtMs: nowMs,
       askedAtMs: nowMs,
       refusedLines: 0,
+      hasSpoken: false,
       gate: null
     }
     const outputs = this.at(nowMs, () => {
@@ -117,9 +117,9 @@ export class Hub {
     return this.at(nowMs, () => {
       if (client.stage === "over") return
       client.heardAtMs = nowMs
-      if (client.stage === "member") return this.fromMember(client, line)
-      if (client.stage !== "plain" && !this.begin(client, line)) return
-      if (client.stage === "plain" && line.trim() !== "") this.castPlain(client, line)
+      if (client.stage === "member") return this.fromMember(client, trimmed(line))
+      if (!client.hasSpoken && !this.begin(client, line)) return
+      if (trimmed(line) !== "") this.castPlain(client, line)
     })
   }
 
@@ -183,12 +183,18 @@ export class Hub {
 
   /** The first line decides what a client is. Whether the line is still to be passed on. */
   private begin(client: Client, line: string): boolean {
-    const value = line.trimStart().startsWith("{") ? parse(line) : undefined
-    if (!isHello(value)) return this.enter(client, defaultChannel, "plain", null)
-    const hello = decodeHello(value)?.hello
-    if (hello === undefined) {
+    client.hasSpoken = trimmed(line) !== ""
+    const hello = helloIn(line)
+    if (hello === null) return client.stage === "plain" || this.enter(client, defaultChannel, "plain", null)
+    if (hello === "malformed") {
       this.end(client, "not understood", Lines.helloAdvice)
       return false
+    }
+    if (client.stage === "plain") {
+      // Its blank lines had announced it on the default channel.
+      this.cast(client.channel!, client, Lines.left(client, this.nowMs), null, null)
+      this.leaveChannel(client)
+      client.stage = "new"
     }
     client.heartbeat = hello.heartbeat ?? false
     this.enter(client, hello.channel ?? defaultChannel, "member", hello.name)
@@ -287,25 +293,27 @@ export class Hub {
   // ---------------------------------------------------------------- what they say
 
   private fromMember(client: Client, line: string): void {
-    if (line.trim() === "") return
+    if (line === "") return
     const value = parse(line)
     const message = value === undefined ? null : decodeFromMember(value)
     if (message === null) {
       const what = value === undefined ? "It is no JSON." : "No message of a member is like that."
       return this.refused(client, "not understood", what)
     }
-    this.handle(client, message)
+    this.handle(client, message, line)
   }
 
-  private handle(client: Client, message: FromMember): void {
-    if ("send" in message) this.send(client, message.send, message.kind ?? null)
+  private handle(client: Client, message: FromMember, line: string): void {
+    const source = "send" in message ? sourceOf(line, "send") : "ping" in message ? sourceOf(line, "ping") : ""
+    if (source === null) this.refused(client, "not understood", "The message is nested too deeply.")
+    else if ("send" in message) this.send(client, source, message.kind ?? null)
     else if ("history" in message) {
       this.tell(client, Lines.history(client.channel!.recent.last(message.history), this.nowMs), "history")
     } else if ("bye" in message) this.end(client, "closed", "said bye", "leave")
-    else if ("ping" in message) this.tell(client, Lines.pong(message.ping, this.nowMs), "pong")
+    else if ("ping" in message) this.tell(client, Lines.pong(source, this.nowMs), "pong")
   }
 
-  private send(client: Client, event: unknown, kind: string | null): void {
+  private send(client: Client, event: string, kind: string | null): void {
     if (kind === null) return this.castEvent(client, event, null)
     client.gate ??= new KindGate(kindsMax, client.channel!.perSecond)
     const passes = client.gate.offer(kind, event, this.nowMs)
@@ -326,12 +334,11 @@ export class Hub {
 
   // ---------------------------------------------------------------- what others get
 
-  private castEvent(from: Client, event: unknown, kind: string | null): void {
+  private castEvent(from: Client, event: string, kind: string | null): void {
     const channel = from.channel!
-    const texts = Lines.event(from, event, kind, ++channel.seq, this.nowMs)
-    if (texts === null) return this.refused(from, "not understood", "It is nested too deeply.")
-    channel.recent.add(texts.toMembers)
-    this.cast(channel, from, texts.toMembers, texts.toPlain, kind === null ? null : `${from.id} ${kind}`)
+    const toMembers = Lines.event(from, event, kind, ++channel.seq, this.nowMs)
+    channel.recent.add(toMembers)
+    this.cast(channel, from, toMembers, event, kind === null ? null : `${from.id} ${kind}`)
   }
 
   private castPlain(from: Client, line: string): void {

@@ -1,6 +1,7 @@
 /** The relay's lines, written. */
 import { type Member, parse, type Reason } from "../../protocol/EventRelay.ts"
 import type { Channel, Client } from "./Channel.ts"
+import { trimmed } from "./Incoming.ts"
 
 export const helloAdvice =
   "A hello is like {\"hello\":{\"name\":\"Ada\",\"channel\":\"pong\"}}: names of 1 to 48 printable characters."
@@ -28,7 +29,8 @@ export const rate = (perSecond: number, at: number): string => JSON.stringify({ 
 
 export const ping = (number: number): string => JSON.stringify({ ping: number })
 
-export const pong = (number: number, at: number): string => JSON.stringify({ pong: number, at })
+/** `number` is the ping's number as it was written. */
+export const pong = (number: string, at: number): string => `{"pong":${number},"at":${at}}`
 
 export const bye = (reason: Reason, detail: string): string => JSON.stringify({ bye: { reason, detail } })
 
@@ -38,29 +40,16 @@ export const refused = (reason: Reason, detail: string): string => JSON.stringif
 export const history = (events: ReadonlyArray<string>, at: number): string =>
   `{"history":[${events.join(",")}],"at":${at}}`
 
-/** A member's event as members and as plain clients get it; null where it cannot be written. */
-export const event = (
-  from: Client,
-  value: unknown,
-  kind: string | null,
-  seq: number,
-  at: number
-): { readonly toMembers: string; readonly toPlain: string } | null => {
-  let toPlain: string
-  try {
-    toPlain = JSON.stringify(value)
-  } catch {
-    // A value that was read may still be nested too deeply to be written.
-    return null
-  }
+/** A member's event as other members receive it. `source` is its JSON text. */
+export const event = (from: Client, source: string, kind: string | null, seq: number, at: number): string => {
   const ofKind = kind === null ? "" : `,"kind":${JSON.stringify(kind)}`
-  return { toMembers: `{"event":${toPlain},"from":"${from.id}","seq":${seq},"at":${at}${ofKind}}`, toPlain }
+  return `{"event":${source},"from":"${from.id}","seq":${seq},"at":${at}${ofKind}}`
 }
 
 /** A plain client's line as members get it. What is JSON goes on as it is written: numbers keep all their digits. */
 export const plainEvent = (from: Client, line: string, seq: number, at: number): string => {
   const whose = `"from":"${from.id}","seq":${seq},"at":${at}}`
-  return parse(line) === undefined
+  return parse(trimmed(line)) === undefined
     ? `{"text":${JSON.stringify(line)},${whose}`
-    : `{"event":${line.trim()},${whose}`
+    : `{"event":${trimmed(line)},${whose}`
 }

@@ -18,6 +18,11 @@ export interface ConnectionLimits {
   readonly waitingBytesMax: number
   /** A client that reads nothing for this long is disconnected. */
   readonly stuckAfterMs: number
+  /**
+   * A WebSocket that has been sent nothing for this long is pinged, because proxies close idle connections.
+   * @default 20000
+   */
+  readonly keepaliveMs: number
 }
 
 export const defaultLimits: ConnectionLimits = {
@@ -25,7 +30,8 @@ export const defaultLimits: ConnectionLimits = {
   linesAtOnce: 240,
   bytesPerSecond: 256 * 1024,
   waitingBytesMax: 256 * 1024,
-  stuckAfterMs: 10_000
+  stuckAfterMs: 10_000,
+  keepaliveMs: 20_000
 }
 
 /** A reader counts as behind once its socket has been blocked for this long. Shorter blocks are normal. */
@@ -67,6 +73,7 @@ export class Connection {
   private unhandled: Array<Uint8Array | typeof tooLong> = []
   private resuming: NodeJS.Timeout | null = null
   private blockedSinceMs: number | null = null
+  private writtenAtMs: number
   private scheduled = false
   private ending = false
 
@@ -76,6 +83,7 @@ export class Connection {
     private readonly owner: ConnectionOwner,
     private readonly limits: ConnectionLimits
   ) {
+    this.writtenAtMs = owner.now()
     this.lines = new TokenBucket(limits.linesPerSecond, limits.linesAtOnce, owner.now())
     this.bytes = new TokenBucket(limits.bytesPerSecond, limits.bytesPerSecond, owner.now())
   }
@@ -100,6 +108,7 @@ export class Connection {
   flush(): void {
     this.scheduled = false
     while (this.blockedSinceMs === null && !this.outbox.isEmpty) {
+      this.writtenAtMs = this.owner.now()
       if (!this.wire.write(this.outbox.take(writeBytesMax))) this.blockedSinceMs = this.owner.now()
     }
   }
@@ -109,8 +118,12 @@ export class Connection {
     this.flush()
   }
 
-  /** Disconnects the client if it has read nothing for too long. */
+  /** Pings an idle WebSocket, and disconnects a reader that has been stuck for too long. */
   check(nowMs: number): void {
+    if (nowMs - this.writtenAtMs >= this.limits.keepaliveMs) {
+      this.writtenAtMs = nowMs
+      this.wire.ask?.()
+    }
     if (this.blockedSinceMs === null || nowMs - this.blockedSinceMs < this.limits.stuckAfterMs) return
     this.owner.over(this, "slow", `Nothing was read for ${this.limits.stuckAfterMs / 1000} s.`)
   }

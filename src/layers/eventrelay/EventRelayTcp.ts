@@ -4,6 +4,7 @@
  */
 import { Effect, Layer, Runtime } from "effect"
 import * as Hub from "../../core/eventrelay/Hub.ts"
+import { originOf } from "../../core/eventrelay/Origins.ts"
 import { usualPorts } from "../../protocol/Ports.ts"
 import { EventRelay, EventRelayError } from "../../services/EventRelay.ts"
 import { listen } from "../links/LinkPlace.ts"
@@ -85,10 +86,14 @@ const make = (options: EventRelayOptions) =>
       wallClock: () => clock.unsafeCurrentTimeMillis(),
       log
     })
+    const { origins = [] } = options
+    for (const origin of origins) {
+      if (originOf(origin) === null) log("Warning", "origin ignored: write it like https://game.example", { origin })
+    }
     const intake = new Intake({
       connectionsMax: options.connectionsMax ?? 4_096,
       perAddressMax: options.perAddressMax ?? 64,
-      origins: options.origins ?? [],
+      origins: origins.flatMap((origin) => originOf(origin) ?? []),
       opened: board.opened,
       refused: board.turnedAway
     })

@@ -6,7 +6,7 @@ import type { IncomingMessage } from "node:http"
 import type { Socket } from "node:net"
 import { type RawData, type WebSocket, WebSocketServer } from "ws"
 import { type Source, sourceOf } from "../../core/admission/Source.ts"
-import { lineBytesMax } from "../../protocol/EventRelay.ts"
+import { lineBytesMax, parse } from "../../protocol/EventRelay.ts"
 import { refuseUpgrade } from "../screens/RequestChecks.ts"
 import * as Guarded from "../sockets/Guarded.ts"
 import type { Wire, WireEnd } from "./RelayWire.ts"
@@ -83,6 +83,12 @@ export const make = ({ opened, origins, refused }: DoorOptions): Door => {
   }
 }
 
+/** A message that is one pretty-printed JSON text is one line. Other messages are split at their line feeds. */
+const oneLine = (message: Buffer): Uint8Array =>
+  message.subarray(0, -1).includes(lineFeed) && parse(message.toString().trim()) !== undefined
+    ? message.map((byte) => byte === 0x0a || byte === 0x0d ? 0x20 : byte)
+    : message
+
 const wireOf = (ws: WebSocket, socket: Socket, end: WireEnd): Wire => {
   let behind = false
   const sent = (): void => {
@@ -92,7 +98,7 @@ const wireOf = (ws: WebSocket, socket: Socket, end: WireEnd): Wire => {
   }
   ws.on("message", (data: RawData, isBinary) => {
     if (isBinary) return end.binary()
-    end.received(data as Buffer)
+    end.received(oneLine(data as Buffer))
     end.received(lineFeed)
   })
   ws.on("pong", end.heard)

@@ -333,3 +333,60 @@ describe("rates", () => {
     assert.strictEqual(channel.perSecond, 1)
   })
 })
+
+describe("lines as ordinary clients write them", () => {
+  it.each([
+    "81234567890123457",
+    "{\"a\":[1.0,-0,1e400,0.10000000000000000001],\"send\":\"}, \\\" ]\"}",
+    "{\"2\":1,\"1\":2}"
+  ])("delivers %s unchanged", (source) => {
+    const scene = new Scene()
+    const [ada, bo, plain] = [scene.member("Ada"), scene.member("Bo"), scene.arrive()]
+    scene.says(plain, "")
+    for (const kind of ["", "\"kind\": \"send\", "]) {
+      scene.heard(bo)
+      scene.says(ada, `{ ${kind}"send" : ${source} }\r`)
+      assert.include(scene.heard(bo)[0], `{"event":${source},"from"`)
+      assert.deepStrictEqual(scene.heard(plain), [source])
+    }
+    scene.says(bo, { history: 1 })
+    assert.include(scene.heard(bo)[0], source)
+  })
+
+  it("answers a ping with the same digits", () => {
+    const scene = new Scene()
+    const ada = scene.member("Ada")
+    scene.says(ada, "{\"ping\":638123456789012345}")
+    assert.include(scene.heard(ada).at(-1), "{\"pong\":638123456789012345,")
+  })
+
+  it.each([
+    ["after a byte order mark", ["\ufeff{\"hello\":{\"name\":\"Ada\",\"channel\":\"café\"}}\r"]],
+    ["after blank lines", ["\r", "", "{\"hello\":{\"name\":\"Ada\",\"channel\":\"café\"}}"]],
+    ["with a trailing NUL", ["{\"hello\":{\"name\":\"Ada\",\"channel\":\"café\"}}\0"]],
+    ["with capitals and nulls", ["{\"Hello\":{\"Name\":\"Ada\",\"Channel\":\"café\",\"Heartbeat\":null}}"]],
+    ["with a decomposed accent", ["{\"hello\":{\"name\":\"Ada\",\"channel\":\"cafe\u0301 \"}}"]]
+  ])("accepts a hello %s", (_, lines) => {
+    const scene = new Scene()
+    const [bo, stranger, ada] = [scene.member("Bo", "café"), scene.member("Cy"), scene.arrive()]
+    for (const line of lines) scene.says(ada, line)
+    scene.says(ada, "\ufeff{\"send\":1}")
+    assert.include(scene.heard(bo).at(-1), "{\"event\":1,")
+    assert.notInclude(scene.heard(stranger).join(), "Ada")
+    assert.strictEqual(scene.hub.channels.get("default")!.speaking, 1)
+  })
+
+  it.each([
+    "{'hello': {'name': 'Ada'}}",
+    "{hello:{name:\"Ada\"}}",
+    "{\"hello\":{\"name\":\"Ada\"}}{\"send\":1}",
+    [..."{\"hello\":{\"name\":\"Ada\"}}"].join("\0")
+  ])("explains the malformed hello %j instead of broadcasting it", (line) => {
+    const scene = new Scene()
+    const [stranger, ada] = [scene.member("Cy"), scene.arrive()]
+    scene.heard(stranger)
+    scene.says(ada, line)
+    assert.strictEqual(scene.ended.get(ada), "not understood")
+    assert.isEmpty(scene.heard(stranger))
+  })
+})

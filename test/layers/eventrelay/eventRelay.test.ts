@@ -413,3 +413,41 @@ describe("the end", () => {
     assert.include(failed.detail, "is taken by another program")
   })
 })
+
+describe("WebSocket clients", () => {
+  const connect = (port: number, origin?: string) =>
+    new Promise<WebSocket>((resolve, reject) => {
+      const socket = new WebSocket(`ws://${host}:${port}`, { localAddress: host, ...(origin && { origin }) })
+      onTestFinished(() => socket.terminate())
+      socket.on("open", () => resolve(socket)).on("error", reject)
+    })
+
+  it("are let in however their origin was written, and others are not", async () => {
+    const { port } = await start({
+      origins: ["HTTPS://Game.Example:443/pong/", " capacitor://app\r", "https://игра.example"]
+    })
+    for (const origin of ["https://game.example", "capacitor://app", "https://xn--80afg8d.example"]) {
+      await connect(port, origin)
+    }
+    for (const origin of ["http://game.example", "null"]) {
+      assert.match(await connect(port, origin).then(() => "connected", String), /403/)
+    }
+  })
+
+  it("are pinged while idle", async () => {
+    const { port } = await start({ connections: { keepaliveMs: 1 } })
+    const socket = await connect(port)
+    let pings = 0
+    socket.on("ping", () => pings++)
+    assert.isTrue(await eventually("two pings", () => pings >= 2 || null))
+  })
+
+  it("may send pretty-printed JSON", async () => {
+    const { port } = await start()
+    const [bo, ada] = [await member(port, "Bo", "duel"), await connect(port)]
+    for (const message of [{ hello: { name: "Ada", channel: "duel" } }, { send: { x: 1 } }]) {
+      ada.send(JSON.stringify(message, null, 2))
+    }
+    assert.include(await bo.line("\"event\""), "{\"event\":{\"x\":1},")
+  })
+})

@@ -30,7 +30,7 @@ describe.skipIf(nats.missing !== null)(nats.missing === null ? "NATS" : `NATS: $
     const { url } = await natsWith({ user: "ada", password: "right" })
     const { code, stderr } = await play(url.replace("right", "s3cret"), "127.42.9.2")
     assert.equal(code, 1)
-    assert.match(stderr, /refuses the user name or password.*GAME_TRANSPORT/)
+    assert.match(stderr, /refuses the user name, password or token.*GAME_TRANSPORT/)
     assert.ok(!stderr.includes("s3cret"))
   })
 
@@ -62,7 +62,7 @@ describe.skipIf(rabbit.missing !== null)(rabbit.missing === null ? "RabbitMQ" : 
     url.password = "wrong-one"
     const { code, stderr } = await play(url.href, "127.42.9.4")
     assert.equal(code, 1)
-    assert.match(stderr, /refuses the user name or password/)
+    assert.match(stderr, /refuses the user name, password or token/)
     assert.ok(!stderr.includes("wrong-one"))
   })
 

@@ -14,6 +14,7 @@ import {
   refused
 } from "./BrokerDriver.ts"
 import type { BrokerUrl } from "./BrokerUrl.ts"
+import { tlsErrorOf } from "./Certificates.ts"
 
 /** How long a connection may take to be made, in milliseconds, and how often it is probed, in seconds. */
 const patienceMs = 3_000
@@ -42,7 +43,13 @@ const errorOf = (name: string, user: string, error: unknown): BrokerError => {
       detail: `The broker ${name} has another exchange named ${exchange}. Use another virtual host, or delete it.`
     })
   }
-  return new BrokerError({ reason: "unreachable", detail: `No AMQP broker answers at ${name}.` })
+  return tlsErrorOf(name, error) ??
+    new BrokerError({
+      reason: "unreachable",
+      detail: `No AMQP broker answers at ${name}.${
+        name.startsWith("amqp:") ? " If it requires TLS, use amqps://." : ""
+      }`
+    })
 }
 
 class AmqpDriverConnection implements DriverConnection {
@@ -149,7 +156,7 @@ export const driver = (url: BrokerUrl): BrokerDriver => ({
         Effect.tryPromise({
           try: () =>
             connect({
-              protocol: "amqp",
+              protocol: url.tls === true ? "amqps" : "amqp",
               hostname: url.host,
               port: url.port,
               username: url.user ?? "guest",

@@ -8,7 +8,7 @@ export const amqpExchange = "hostless"
 export const refused = (name: string): BrokerError =>
   new BrokerError({
     reason: "refused",
-    detail: `The broker ${name} refuses the user name or password. Check them in --transport or GAME_TRANSPORT.`
+    detail: `The broker ${name} refuses the user name, password or token. Check them in --transport or GAME_TRANSPORT.`
   })
 
 export const lost = (detail: string): BrokerError => new BrokerError({ reason: "lost", detail })

@@ -5,6 +5,7 @@ import { datagramBytesMax } from "../../core/udp/Packet.ts"
 import { BrokerError } from "../../services/Broker.ts"
 import { type BrokerDriver, type DriverConnection, type DriverEvents, lost, refused } from "./BrokerDriver.ts"
 import type { BrokerUrl } from "./BrokerUrl.ts"
+import { tlsErrorOf } from "./Certificates.ts"
 
 /** How long a connection, or an answer of the server, may take, in milliseconds. */
 const patienceMs = 2_000
@@ -24,7 +25,14 @@ const errorOf = (name: string, error: unknown): BrokerError => {
         + "Allow it to publish and subscribe to hostless.>."
     })
   }
-  return new BrokerError({ reason: "unreachable", detail: `No NATS server answers at ${name}.` })
+  if (error instanceof errors.ConnectionError && error.message.includes("does not support 'tls'")) {
+    return new BrokerError({
+      reason: "refused",
+      detail: `The broker ${name} does not offer TLS. Enable it, or use nats://.`
+    })
+  }
+  return tlsErrorOf(name, error) ??
+    new BrokerError({ reason: "unreachable", detail: `No NATS server answers at ${name}.` })
 }
 
 const isNobody = ({ data, headers }: Msg): boolean => data.length === 0 && headers?.code === 503
@@ -105,6 +113,9 @@ export const driver = (url: BrokerUrl): BrokerDriver => ({
               reconnect: false,
               timeout: patienceMs,
               ...(url.user === null ? {} : { user: url.user }),
+              // A single word before the @ is a token, or the name of a user who has no password.
+              ...(url.token && { token: Redacted.value(url.token), user: Redacted.value(url.token) }),
+              ...(url.tls === true && { tls: {} }),
               ...(url.password === null ? {} : { pass: Redacted.value(url.password) })
             }),
           catch: (error) => errorOf(url.name, error)

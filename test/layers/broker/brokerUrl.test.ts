@@ -33,4 +33,12 @@ describe("a broker's address", () => {
     ]
     for (const text of wrong) assert.isNull(parse(text), text)
   })
+
+  it("takes a NATS token, TLS and any letter case", () => {
+    const url = parse("NATS://s3cret%2F@host\r")!
+    assert.strictEqual(Redacted.value(url.token!), "s3cret/")
+    assert.notInclude(JSON.stringify(url), "s3cret")
+    assert.deepInclude(parse("amqps://ada@host"), { protocol: "amqp", port: 5_671, tls: true, user: "ada" })
+    assert.deepInclude(parse("tls://host"), { protocol: "nats", tls: true, name: "tls://host:4222" })
+  })
 })

@@ -1,0 +1,33 @@
+/** Explains why a TLS connection to a broker failed. */
+import { BrokerError } from "../../services/Broker.ts"
+
+const problems: ReadonlyArray<readonly [codes: RegExp, problem: string]> = [
+  [
+    /^(?:CERT_HAS_EXPIRED|CERT_NOT_YET_VALID)$/,
+    "has a certificate that has expired or is not valid yet. Renew it, or check this machine's clock."
+  ],
+  [
+    /^(?:ERR_TLS_CERT_ALTNAME_INVALID|HOSTNAME_MISMATCH)$/,
+    "has a certificate for another name. Use a host name that the certificate lists."
+  ],
+  [
+    /SELF_SIGNED_CERT|^UNABLE_TO_(?:GET_ISSUER|VERIFY_LEAF)|^CERT_|^INVALID_(?:CA|PURPOSE)$/,
+    "has a certificate that this machine does not trust. Set NODE_EXTRA_CA_CERTS to the certificate file of the "
+    + "authority that issued it."
+  ],
+  [
+    /^ERR_SSL_.*ALERT_(?:CERTIFICATE_REQUIRED|BAD_CERTIFICATE)$/,
+    "requires a client certificate, which hostless does not support. Use a password or a token instead."
+  ],
+  [/^ERR_SSL_(?:WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG)$/, "does not use TLS on this port. Check the URL."]
+]
+
+/** The TLS failure behind a client library's error, or null if it has another cause. */
+export const tlsErrorOf = (name: string, error: unknown): BrokerError | null => {
+  if (!(error instanceof Error)) return null
+  const { code = "" } = error as NodeJS.ErrnoException
+  const [, problem] = problems.find(([codes]) => codes.test(code)) ?? []
+  return problem === undefined
+    ? tlsErrorOf(name, error.cause)
+    : new BrokerError({ reason: "refused", detail: `The broker ${name} ${problem} (${code})` })
+}

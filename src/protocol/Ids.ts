@@ -8,8 +8,25 @@ export const PeerId = Schema.String.pipe(
 )
 export type PeerId = typeof PeerId.Type
 
-/** A room's name within its cluster: 1 to 32 of `a-z 0-9 -`. */
-export const RoomId = Schema.String.pipe(Schema.pattern(/^[a-z0-9-]{1,32}$/), Schema.brand("hostless/RoomId"))
+/**
+ * What a room id cannot contain: controls, spaces, capitals of ASCII, characters that file names exclude, and marks that
+ * change the direction of text. The ranges are spelt out so that every engine agrees, whatever its Unicode version.
+ */
+const notInRoomId = "\\0-\\x20\\x7f-\\xa0A-Z\"*/:<>?\\\\|\\u061c\\u1680\\u2000-\\u200b\\u200e\\u200f\\u2028-\\u202f"
+  + "\\u205f-\\u206f\\u3000\\ud800-\\udfff\\ufeff\\ufff9-\\uffff"
+
+/** Text of the characters of a room id, in Unicode normalisation form C. */
+export const roomText = (lengthMax: number): Schema.Schema<string> => {
+  const pattern = new RegExp(`^[^${notInRoomId}]{1,${lengthMax}}$`, "u")
+  return Schema.String.pipe(Schema.filter((text) => pattern.test(text) && text === text.normalize("NFC"), {
+    description: `1 to ${lengthMax} characters without spaces, capitals or any of "*/:<>?\\|`,
+    jsonSchema: { pattern: pattern.source },
+    arbitrary: () => (fc) => fc.stringMatching(new RegExp(`^[a-z0-9а-я-]{1,${lengthMax}}$`))
+  }))
+}
+
+/** A room's name within its cluster: 1 to 32 characters in any script. `roomIdOf` makes one from what a person typed. */
+export const RoomId = roomText(32).pipe(Schema.brand("hostless/RoomId"))
 export type RoomId = typeof RoomId.Type
 
 /** The default room, which exists from the start. */

@@ -1,7 +1,7 @@
 /** The records, other than events, in journals and replays. `docs/journal.md` describes the file layout. */
 import { Schema } from "effect"
 import { Event, Head, LineageEntry, RoomSnapshot } from "./Event.ts"
-import { Count, Name, Profile, RoomId, SeatId, Seq } from "./Ids.ts"
+import { Count, Name, Profile, RoomId, roomText, SeatId, Seq } from "./Ids.ts"
 import { RoomOptions } from "./Match.ts"
 
 /** Increased with every change that older releases cannot read. */
@@ -68,7 +68,7 @@ export type PlainRecord = typeof PlainRecord.Type
 
 /** One room's history in a journal. `id` is the room's name and seed, such as `main-3fa1c2d0`. */
 export const Recording = Schema.Struct({
-  id: Schema.String.pipe(Schema.pattern(/^[a-z0-9-]{1,48}$/)),
+  id: roomText(48),
   bytes: Count,
   /** When it was last written to, in milliseconds since 1970. */
   atMs: Schema.Number

@@ -2,6 +2,8 @@
 import type { Effect } from "effect"
 import type { RoomState } from "../../core/Room.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
+import { Recording } from "../../protocol/Journal.ts"
+import { guard } from "../../protocol/Validation.ts"
 import type { JournalError } from "../../services/Journal.ts"
 
 export interface FileInfo {
@@ -40,6 +42,8 @@ export const archiveName = (number: number, id: string): string => `${number}.${
 export const idOf = ({ room, seed }: RoomState): string => `${room}-${(seed >>> 0).toString(16).padStart(8, "0")}`
 export const roomOf = (id: string): RoomId => id.slice(0, id.lastIndexOf("-")) as RoomId
 
+const isRecordingId = guard(Recording.fields.id)
+
 export interface Numbered extends FileInfo {
   readonly number: number
   /** The recording's id, or null for a file of the write-ahead log. */
@@ -49,6 +53,6 @@ export interface Numbered extends FileInfo {
 /** The journal's own files, oldest first. */
 export const numbered = (files: ReadonlyArray<FileInfo>): ReadonlyArray<Numbered> =>
   files.flatMap((file) => {
-    const [, number, id = null] = /^(\d{1,15})\.(?:log|([a-z0-9-]{1,48})\.room)$/.exec(file.name) ?? []
-    return number === undefined ? [] : [{ ...file, number: Number(number), id }]
+    const [, number, id = null] = /^(\d{1,15})\.(?:log|(.+)\.room)$/.exec(file.name.normalize("NFC")) ?? []
+    return number === undefined || (id !== null && !isRecordingId(id)) ? [] : [{ ...file, number: Number(number), id }]
   }).sort((a, b) => a.number - b.number)

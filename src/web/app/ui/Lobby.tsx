@@ -3,6 +3,7 @@ import { useAtomValue } from "@effect-atom/atom-react"
 import { type CSSProperties, type FormEvent, type JSX, type ReactNode, useEffect, useId, useState } from "react"
 import { nameOf, type RoomId } from "../../../protocol/Ids.ts"
 import type { Stage } from "../../../protocol/Match.ts"
+import { roomIdOf } from "../../../protocol/RoomName.ts"
 import type { RoomSummary } from "../../../protocol/Session.ts"
 import type { RoomOptions } from "../../Scene.ts"
 import * as Place from "../net/Place.ts"
@@ -15,10 +16,6 @@ import { Face } from "./marks.tsx"
 import { ReplayList } from "./ReplayList.tsx"
 
 const nameMax = 16
-
-/** Converts typed text to a valid room name. */
-const roomName = (typed: string): string =>
-  typed.toLowerCase().replace(/[^a-z0-9]+/g, "-").replace(/^-+|-+$/g, "").slice(0, 32)
 
 /** The preferred colour if it is free, or else the first free one. */
 const firstFree = (wanted: string | null, taken: ReadonlySet<string>): string =>
@@ -98,6 +95,7 @@ const Rooms = ({ choose, chosen, children, opened, rooms, setOpened }: {
   readonly setOpened: (name: string) => void
 }): JSX.Element => {
   const id = useId()
+  const isInvalid = opened.trim() !== "" && roomIdOf(opened) === null
   return (
     <fieldset className="rooms">
       <legend>{words.lobby.room}</legend>
@@ -123,13 +121,14 @@ const Rooms = ({ choose, chosen, children, opened, rooms, setOpened }: {
           <input
             id={id}
             value={opened}
-            maxLength={32}
+            aria-invalid={isInvalid}
             placeholder={words.lobby.newRoomPlaceholder}
             autoComplete="off"
             autoFocus
             required
             onChange={(event) => setOpened(event.currentTarget.value)}
           />
+          {isInvalid && <p className="refusal" role="alert">{words.lobby.newRoomInvalid}</p>}
           {children}
         </div>
       )}
@@ -179,8 +178,8 @@ const JoinForm = (): JSX.Element => {
   const room = chosen === undefined ? presence.room ?? rooms[0]?.room ?? "main" : chosen
   const taken = new Set(players.map(({ color }) => color))
   const color = firstFree(wanted, taken)
-  const target = room ?? roomName(opened)
-  const ready = node !== null && target !== ""
+  const target = room ?? roomIdOf(opened)
+  const ready = node !== null && target !== null
 
   // Until the player picks a room, the controller previews one as soon as it has the list.
   useEffect(() => {

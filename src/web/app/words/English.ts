@@ -82,6 +82,7 @@ export const english = {
     } as { readonly [color: string]: string },
     room: "Room",
     newRoom: "New room",
+    newRoomInvalid: "Use up to 32 visible characters. The name cannot start with “replay--”.",
     newRoomName: "Name of the new room",
     newRoomPlaceholder: "Room name",
     seats: (players: number, seatsMax: number) => `${players} of ${seatsMax}`,

@@ -81,6 +81,7 @@ export const german: Words = {
     },
     room: "Raum",
     newRoom: "Neuer Raum",
+    newRoomInvalid: "Verwende höchstens 32 sichtbare Zeichen. Der Name darf nicht mit „replay--“ beginnen.",
     newRoomName: "Name des neuen Raums",
     newRoomPlaceholder: "Raumname",
     seats: (players, seatsMax) => `${players} von ${seatsMax}`,

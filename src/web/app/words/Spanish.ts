@@ -80,6 +80,7 @@ export const spanish: Words = {
     },
     room: "Sala",
     newRoom: "Sala nueva",
+    newRoomInvalid: "Usa como máximo 32 caracteres visibles. El nombre no puede empezar por «replay--».",
     newRoomName: "Nombre de la sala nueva",
     newRoomPlaceholder: "Nombre de la sala",
     seats: (players, seatsMax) => `${players} de ${seatsMax}`,

@@ -10,7 +10,7 @@ import { fileURLToPath } from "node:url"
 import { startOptions } from "./startOptions.js"
 
 const unknown = process.argv.slice(2).find((arg) =>
-  arg.startsWith("--") && !startOptions.includes(arg.split("=")[0] ?? "")
+  arg.startsWith("--") && !startOptions.includes(arg.trim().toLowerCase().split("=")[0] ?? "")
 )
 if (unknown !== undefined) {
   console.error(`hostless: unknown option ${unknown}. "npm start -- --help" lists the options.`)

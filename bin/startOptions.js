@@ -31,6 +31,7 @@ export const startOptions = [
   "--max-screens",
   "--max-rooms",
   "--proxy-ip",
+  "--quiet",
   "--quorum",
   "--scene",
   "--share",

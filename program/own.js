@@ -2,9 +2,10 @@
  * A user's game brings its own copies of Effect and hostless. The program that runs it (`dist/program/own.js`) is built
  * without them, and this module makes Node resolve them from the game's project, so the process has one copy of each.
  */
-import { readFileSync, statSync } from "node:fs"
+import { existsSync, readFileSync, statSync } from "node:fs"
 // The default export, because on an old Node a missing named export fails before the version check can run.
 import module from "node:module"
+import { homedir } from "node:os"
 import { dirname, join, resolve } from "node:path"
 import { fileURLToPath, pathToFileURL } from "node:url"
 import * as hooks from "./resolve.js"
@@ -16,7 +17,9 @@ const version = (/** @type {string} */ directory) =>
  * The game file on a command line, or null: the first argument of `play`, or the value of `--game`, if it is a path.
  * @param {ReadonlyArray<string>} args
  */
-export const gameFile = ([command, ...rest]) => {
+export const gameFile = (args) => {
+  const [first = "", ...rest] = args.map((arg) => arg.trim())
+  const command = first.toLowerCase()
   const words = rest.flatMap((word) => word.startsWith("--game=") ? ["--game", word.slice("--game=".length)] : word)
   const name = (command === "play"
     ? words[0]
@@ -24,7 +27,9 @@ export const gameFile = ([command, ...rest]) => {
     ? words.find((_, at) => words[at - 1] === "--game")
     : "") ??
     ""
-  return !name.startsWith("-") && /[./\\]/.test(name) ? resolve(name) : null
+  // The same clean-up as in src/programs/Arguments.ts, which is not loaded yet.
+  const path = name.replace(/^(["'])(.*)\1$/, "$2").replace(/^~(?=[/\\])/, () => existsSync("~") ? "~" : homedir())
+  return !path.startsWith("-") && /[./\\]/.test(path) ? resolve(path) : null
 }
 
 /**

@@ -1,4 +1,5 @@
 /** What is to happen in a lab, as text: docs/lab.md. The same text gives the same run. */
+import { plainSpelling } from "../core/text/Typed.ts"
 import type { Kind } from "../protocol/Trace.ts"
 
 /** A node with a later letter has a higher id. P is a player who is no node. */
@@ -50,8 +51,13 @@ export interface Scenario {
   readonly openMs: number | null
 }
 
+/** The longest scenario, in characters. */
+export const lengthMax = 2 ** 20
+
 export const timeMaxMs = 3_600_000
 export const zooms = [30, 100, 300, 1_000, 3_000, 10_000]
+
+const lineBreak = /\r\n?|\n/
 
 const usual: Scenario = {
   seed: 1,
@@ -63,11 +69,24 @@ const usual: Scenario = {
   openMs: null
 }
 
+const microsecondsPer = (unit = ""): number =>
+  /^(?:ms|millisec(?:ond)?s?)$/.test(unit)
+    ? 1e3
+    : /^(?:s|sec(?:ond)?s?)$/.test(unit)
+    ? 1e6
+    : /^min(?:ute)?s?$/.test(unit)
+    ? 6e7
+    : NaN
+
 const msOf = (word = ""): number => {
-  const [, number, unit] = /^(\d+(?:\.\d+)?)(m?s)$/.exec(word) ?? []
-  const ms = Math.round(Number(number) * (unit === "s" ? 1e6 : 1e3)) / 1e3
+  const [, number, unit] = /^(\d+(?:\.\d+)?|\.\d+)([a-z]+)$/.exec(word) ?? []
+  const ms = Math.round(Number(number) * microsecondsPer(unit)) / 1e3
   return ms <= timeMaxMs ? ms : NaN
 }
+
+/** A line's words in lower case, each number joined to its unit. A comma separates words unless it is inside a number. */
+const wordsOf = (line: string): ReadonlyArray<string> =>
+  plainSpelling(line.split("#", 1)[0]!).split(/ |(?<!\d),|,(?!\d)/).filter((word) => word !== "")
 
 const actionOf = (atMs: number, [verb = "", ...words]: ReadonlyArray<string>): Action | string => {
   if (!Object.hasOwn(examples, verb)) return `after a time comes one of ${Object.keys(examples).join(", ")}`
@@ -84,7 +103,7 @@ const actionOf = (atMs: number, [verb = "", ...words]: ReadonlyArray<string>): A
     : `write it like "2s ${`${verb} ${example}`.trim()}"`
 }
 
-const lineOf = ({ actions }: Scenario, [first, ...words]: ReadonlyArray<string>): Partial<Scenario> | string => {
+const lineOf = ([first, ...words]: ReadonlyArray<string>): Partial<Scenario> | Action | string => {
   const count = (name: "nodes" | "seed" | "zoom", min: number, max: number) => {
     const value = Number(words.join(" ") || NaN)
     return Number.isInteger(value) && value >= min && value <= max
@@ -107,27 +126,29 @@ const lineOf = ({ actions }: Scenario, [first, ...words]: ReadonlyArray<string>)
     case "show":
       return some(first, messageKinds)
     case "open":
-      return msOf(words[0]) >= 0 ? { openMs: msOf(words[0]) } : `write it like "open 2.5s"`
+      return words.length === 1 && msOf(words[0]) >= 0 ? { openMs: msOf(words[0]) } : `write it like "open 2.5s"`
   }
   if (Number.isNaN(msOf(first))) {
     return "a line begins with seed, nodes, election, show, zoom, open, or a time such as 2.5s"
   }
-  const action = actionOf(msOf(first), words)
-  return typeof action === "string" ? action : { actions: [...actions, action] }
+  return actionOf(msOf(first), words)
 }
 
 /** Or a sentence about its first mistake. */
 export const parse = (text: string): Scenario | string => {
-  const scenario = { ...usual }
-  for (const [at, line] of text.split("\n").entries()) {
-    const words = line.replace(/#.*/, "").match(/\S+/g)
-    const change = words === null ? {} : lineOf(scenario, words)
+  if (text.length > lengthMax) return "The scenario is larger than 1 MB, the limit for a scenario."
+  const actions: Array<Action> = []
+  const scenario = { ...usual, actions }
+  for (const [at, line] of text.split(lineBreak).entries()) {
+    const words = wordsOf(line)
+    const change = words.length === 0 ? {} : lineOf(words)
     if (typeof change === "string") return `Line ${at + 1}: ${change}.`
-    Object.assign(scenario, change)
+    if ("verb" in change) actions.push(change)
+    else Object.assign(scenario, change)
   }
   return scenario
 }
 
 /** The text with that line in place of those that begin alike. */
 export const withLine = (text: string, first: string, rest: string): string =>
-  [`${first} ${rest}`, ...text.split("\n").filter((line) => !line.trimStart().startsWith(first))].join("\n")
+  [`${first} ${rest}`, ...text.split(lineBreak).filter((line) => wordsOf(line)[0] !== first)].join("\n")

@@ -1,11 +1,14 @@
 /** Runs a tree of commands as a program: prints help, reports usage errors and sets the exit code. */
 import { Command, ValidationError } from "@effect/cli"
 import { NodeContext, NodeRuntime } from "@effect/platform-node"
-import { Cause, Console, Effect, Layer, type Scope } from "effect"
+import { Cause, ConfigProvider, Console, Effect, Layer, type Scope } from "effect"
+import { lenientProvider } from "../services/LayerConfig.ts"
+import * as Arguments from "./Arguments.ts"
 import { failed } from "./ExitCode.ts"
 import * as Help from "./Help.ts"
 import * as Ink from "./Ink.ts"
 import * as Logging from "./Logging.ts"
+import * as Signals from "./Signals.ts"
 import { version } from "./Version.ts"
 
 /**
@@ -28,7 +31,8 @@ export const run = <Name extends string, E, A>(
   program: string,
   groups: Help.Groups = {}
 ): void => {
-  const [level, args] = splitLogLevel(process.argv.slice(2))
+  const cleaned = Arguments.clean(root.descriptor, process.argv.slice(2))
+  const [level, args] = splitLogLevel(cleaned.args)
   const logging = Logging.layerOf(level)
 
   /** @effect/cli has already printed usage errors by now. Any other failure is a bug. */
@@ -44,7 +48,7 @@ export const run = <Name extends string, E, A>(
 
   const columns = Math.min(process.stdout.columns ?? 100, 120)
   const help = Help.asked(root.descriptor, program, args, Ink.ofOutput(), columns, groups)
-  const usageError = help === null ? Help.usageError(root.descriptor, program, args) : null
+  const usageError = help === null ? Help.usageError(root.descriptor, program, args) ?? cleaned.errors[0] ?? null : null
   const refuse = (why: string) => Effect.zipRight(Console.error(why), failed)
   const asked = logging === null
     ? refuse(`hostless: --log-level takes ${Logging.levels}, not ${JSON.stringify(level)}.`)
@@ -54,14 +58,14 @@ export const run = <Name extends string, E, A>(
     ? Command.run(root, { name: program, version })([...process.argv.slice(0, 2), ...args])
     : Console.log(help)
 
-  // Treat a closed terminal as a normal shutdown, so that a host hands over and temporary files are removed.
-  process.on("SIGHUP", () => process.emit("SIGTERM", "SIGTERM"))
-
-  asked.pipe(
+  Signals.install()
+  Effect.forEach(cleaned.warnings, (warning) => Console.error(`hostless: ${warning}`)).pipe(
+    Effect.zipRight(asked),
     Effect.scoped,
     Effect.tapErrorCause(explain),
     Effect.provide(NodeContext.layer),
     Effect.provide(logging ?? Layer.empty),
+    Effect.withConfigProvider(lenientProvider(ConfigProvider.fromEnv())),
     NodeRuntime.runMain({ disableErrorReporting: true, disablePrettyLogger: true })
   )
 }

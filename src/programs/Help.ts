@@ -6,7 +6,7 @@ import { CliConfig, CommandDescriptor, type HelpDoc, type Span } from "@effect/c
 import { meant } from "./Guess.ts"
 import type { Ink } from "./Ink.ts"
 
-type Descriptor = CommandDescriptor.Command<unknown>
+export type Descriptor = CommandDescriptor.Command<unknown>
 
 /** Boilerplate that @effect/cli adds to every option of a type. */
 const boilerplate = new Set([
@@ -17,6 +17,8 @@ const boilerplate = new Set([
   "This option can be set from environment variables.",
   "This option may be repeated zero or more times."
 ])
+
+const choicesPrefix = "One of the following: "
 
 const textOf = (span: Span.Span): string => {
   switch (span._tag) {
@@ -41,6 +43,8 @@ const paragraphsOf = (doc: HelpDoc.HelpDoc): ReadonlyArray<string> =>
 interface Entry {
   readonly name: string
   readonly text: string
+  /** The values of an option that takes one of a fixed set. */
+  readonly choices?: ReadonlyArray<string>
 }
 
 /** The most columns that an option's name and choices may take. */
@@ -51,7 +55,7 @@ const readable = ({ name, text }: Entry): Entry => {
   const [, option, choices, more] = /^(--\S+) (.+ \| .+?)(\.{3})?$/.exec(name) ?? []
   return option === undefined || choices === undefined || name.length <= nameColumnsMax
     ? { name, text }
-    : { name: `${option} NAME${more ?? ""}`, text: `${text}: ${choices.split(" | ").join(", ")}` }
+    : { name: `${option} NAME${more ?? ""}`, text: `${text}; one of ${choices.split(" | ").join(", ")}` }
 }
 
 /** The paragraphs and definitions below each header. */
@@ -65,10 +69,10 @@ const sectionsOf = (doc: HelpDoc.HelpDoc) => {
     } else if (block._tag === "Paragraph") current.paragraphs.push(textOf(block.value))
     else if (block._tag === "DescriptionList") {
       for (const [name, text] of block.definitions) {
-        const texts = paragraphsOf(text).filter((one) =>
-          !boilerplate.has(one) && !(one.startsWith("One of the following:") && textOf(name).includes(" | "))
-        )
-        current.entries.push(readable({ name: textOf(name), text: texts.join("; ") }))
+        const paragraphs = paragraphsOf(text)
+        const choices = paragraphs.find((one) => one.startsWith(choicesPrefix))?.slice(choicesPrefix.length).split(", ")
+        const texts = paragraphs.filter((one) => !boilerplate.has(one) && !one.startsWith(choicesPrefix))
+        current.entries.push({ ...readable({ name: textOf(name), text: texts.join("; ") }), choices: choices ?? [] })
       }
     }
   }
@@ -87,7 +91,7 @@ interface Instruction {
   readonly children?: ReadonlyArray<Descriptor>
 }
 
-const subcommandsOf = (command: Descriptor): ReadonlyArray<readonly [name: string, command: Descriptor]> => {
+export const subcommandsOf = (command: Descriptor): ReadonlyArray<readonly [name: string, command: Descriptor]> => {
   const { _tag, children = [], command: inner } = command as Instruction
   if (_tag === "Map" && inner !== undefined) return subcommandsOf(inner)
   return (_tag === "Subcommands" ? children : [])
@@ -191,19 +195,25 @@ export const asked = (
   ].join("\n")
 }
 
-/** A command's options, each with the placeholder for its value (empty for a flag). */
-export const optionsOf = (command: Descriptor): ReadonlyMap<string, string> =>
+export interface OptionForm {
+  /** Stands for the value in the help, such as `FILE`. Empty for a flag. */
+  readonly placeholder: string
+  readonly choices: ReadonlyArray<string>
+}
+
+/** A command's options by name. */
+export const optionsOf = (command: Descriptor): ReadonlyMap<string, OptionForm> =>
   new Map(
     [...sectionsOf(CommandDescriptor.getHelp(command, config)).get("OPTIONS")?.entries ?? [], ...globalOptions].flatMap(
-      ({ name }) => {
+      ({ choices = [], name }) => {
         const words = name.split(/,? /)
-        const value = words.filter((word) => !word.startsWith("-")).join(" ")
-        return words.filter((word) => word.startsWith("-")).map((option) => [option, value] as const)
+        const placeholder = words.filter((word) => !word.startsWith("-")).join(" ")
+        return words.filter((word) => word.startsWith("-")).map((option) => [option, { placeholder, choices }] as const)
       }
     )
   )
 
-/** Describes an unknown command, an unknown option or a missing value. Returns null if there is none. */
+/** Describes an unknown command, an unknown option, or a missing or unknown value. Returns null if there is none. */
 export const usageError = (root: Descriptor, program: string, args: ReadonlyArray<string>): string | null => {
   const { command, name, rest } = find(root, program, args)
   const names = subcommandsOf(command).map(([sub]) => sub)
@@ -218,12 +228,18 @@ const optionError = (command: Descriptor, args: ReadonlyArray<string>): string |
   for (let at = 0; at < args.length && args[at] !== "--"; at++) {
     const [word = "", own] = args[at]!.split("=", 2)
     if (!/^--[a-z]/.test(word)) continue
-    const value = options.get(word)
+    const { choices = [], placeholder: value } = options.get(word) ?? {}
     if (value === undefined) {
       return `Unknown option ${word.slice(0, 60)}.${meant(word, [...options.keys()])}`
     }
-    if (value === "" || own !== undefined) continue
-    if (args[++at]?.startsWith("--") ?? true) return `${word} needs a value: ${word} ${value}`
+    if (value === "") continue
+    const given = own ?? args[++at]
+    if (given === undefined || (own === undefined && given.startsWith("--"))) {
+      return `${word} needs a value: ${word} ${value}`
+    }
+    if (choices.length > 0 && !choices.includes(given)) {
+      return `${word} takes one of ${choices.join(", ")}, not ${JSON.stringify(given.slice(0, 60))}.`
+    }
   }
   return null
 }

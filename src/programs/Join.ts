@@ -1,6 +1,6 @@
 /** `hostless join`: a thin client of a cluster of servers, played in a terminal, by a bot or with no UI. */
 import { Command, Options } from "@effect/cli"
-import { Console, Effect, Layer, Option, Schema, Stream } from "effect"
+import { Console, Effect, Layer, Option, Stream } from "effect"
 import { hostname } from "node:os"
 import * as BotProfiles from "../core/BotProfiles.ts"
 import * as Match from "../core/Match.ts"
@@ -8,7 +8,7 @@ import type { Player } from "../core/screen/State.ts"
 import * as BotsPlaying from "../layers/clients/BotsPlaying.ts"
 import * as Latecomer from "../layers/clients/Latecomer.ts"
 import * as SeatFile from "../layers/clients/SeatFile.ts"
-import { mainRoom, RoomId } from "../protocol/Ids.ts"
+import { mainRoom, type RoomId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
 import { CurrentGame } from "../services/CurrentGame.ts"
 import { GameClient } from "../services/GameClient.ts"
@@ -27,8 +27,6 @@ import { sceneOf } from "./terminal/TerminalScene.ts"
 /** How long to look for a server before printing advice. */
 const adviseAfterMs = 5_000
 
-const isRoom = Schema.is(RoomId)
-
 const options = {
   name: OptionChecks.optional(
     OptionChecks.playerName("name"),
@@ -41,11 +39,7 @@ const options = {
     "your colour (default: one that is not taken)"
   ),
   cluster: AtServers.options.cluster,
-  room: OptionChecks.parsed(
-    "room",
-    "1 to 32 small letters, digits and -",
-    (text) => isRoom(text) ? text : null
-  ).pipe(
+  room: OptionChecks.room.pipe(
     Options.withPseudoName("ROOM"),
     Options.withDescription("the room to play in, created if it does not exist (default: main)"),
     Options.withDefault(mainRoom)

@@ -88,7 +88,8 @@ export const command = Command.make("list", options, (given) =>
   )
 
 /** Quotes text for a POSIX shell. */
-export const quoted = (text: string): string => /^[\w.-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`
+export const quoted = (text: string): string =>
+  /^[\p{L}\p{M}\p{N}_.:/-]+$/u.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`
 
 const describe = (games: ReadonlyArray<ListedGame>, ink: Ink.Ink): string => {
   if (games.length === 0) return "No games found. Start one with \"hostless play gather\"."

@@ -13,7 +13,7 @@ const secretBytes = 32
 const secretIn = async (directory: string): Promise<string> => {
   const fresh = randomBytes(secretBytes).toString("hex")
   try {
-    const kept = (await WholeFile.read(directory, fileName, 2 * fresh.length))?.trim()
+    const kept = (await WholeFile.read(directory, fileName, 1_024))?.trim().toLowerCase()
     if (kept !== undefined && /^[0-9a-f]{64}$/.test(kept)) return kept
     await mkdir(directory, { recursive: true, mode: 0o700 })
     await WholeFile.replace(directory, fileName, `${fresh}\n`)

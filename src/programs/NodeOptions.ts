@@ -22,7 +22,9 @@ export const game = (command: string) =>
     Args.withDescription(`the game to play: ${Object.keys(games).join(", ")}, or a file such as ./game.js`),
     Args.optional,
     Args.mapEffect((name): Effect.Effect<AnyGame, HelpDoc.HelpDoc> => {
-      const found = Option.isSome(name) && Object.hasOwn(games, name.value) ? games[name.value] : undefined
+      const found = Option.isSome(name)
+        ? Object.values(games).find((one) => one.name === name.value.toLowerCase())
+        : undefined
       if (found !== undefined) return Effect.succeed(found)
       if (Option.isSome(name) && /[./\\]/.test(name.value)) {
         return Effect.fail(
@@ -74,8 +76,10 @@ export const transport = (usual: "tcp" | "udp") =>
       Options.withFallbackConfig(Config.string("GAME_TRANSPORT")),
       Options.withDefault(usual as string)
     ),
-    (text) => text === "tcp" || text === "udp" ? text : parseBroker(text),
-    () => "--transport takes tcp, udp, amqp://USER:PASSWORD@HOST:PORT/VHOST or nats://USER:PASSWORD@HOST:PORT."
+    (text) => (["tcp", "udp"] as const).find((name) => name === text.toLowerCase()) ?? parseBroker(text),
+    () =>
+      "--transport takes tcp, udp, amqp://USER:PASSWORD@HOST:PORT/VHOST, nats://USER:PASSWORD@HOST:PORT or "
+      + "nats://TOKEN@HOST:PORT, and so does GAME_TRANSPORT. Use amqps:// or tls:// to require TLS."
   )
 
 export const all = {

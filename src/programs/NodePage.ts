@@ -37,7 +37,7 @@ const urlOf = (
     try: () => {
       const page = new URL(/^[a-z]+:\/\//i.test(given) ? given : `http://${given}`)
       if (page.protocol !== "http:") throw new Error("not HTTP")
-      return { url: new URL(path, page), key: /^#key=([0-9a-f]+)$/.exec(page.hash)?.[1] ?? null }
+      return { url: new URL(path, page), key: /^#key=([0-9a-f]+)$/.exec(page.hash.toLowerCase())?.[1] ?? null }
     },
     catch: () =>
       new NodePageError({

@@ -4,6 +4,7 @@ import { Cause, Console, Effect, FiberSet, Option } from "effect"
 import { spawn } from "node:child_process"
 import { isIPv6 } from "node:net"
 import type { AnyGame } from "../games/Game.ts"
+import * as PageFiles from "../layers/screens/PageFiles.ts"
 import * as Networks from "../layers/sockets/Networks.ts"
 import { GameServer } from "../services/GameServer.ts"
 import { NodeIdentity } from "../services/NodeIdentity.ts"
@@ -26,6 +27,10 @@ export const checkScene = Effect.fnUntraced(function*(scene: Given["scene"]) {
       return yield* new StartError({
         detail: `Cannot find the scene module ${scene.value}. Check the path given with --scene.`
       })
+    }
+    if (info.value.size > PageFiles.megabytesMax * 2 ** 20) {
+      const detail = `${scene.value} is larger than ${PageFiles.megabytesMax} MB, the limit for a scene module.`
+      return yield* new StartError({ detail })
     }
   }
 })
@@ -123,15 +128,23 @@ export const untilInterrupted = <E, R>(begin: Effect.Effect<void, E, R>) =>
     Effect.onInterrupt(() => announceHandover)
   )
 
-/** Opens the page in the default browser, if there is one. */
-export const openBrowser = (page: string) =>
-  Effect.sync(() => {
-    const [command, ...args] = process.platform === "darwin"
-      ? ["open", page]
-      : process.platform === "win32"
-      ? ["cmd", "/c", "start", "", page]
-      : ["xdg-open", page]
-    const child = spawn(command!, args, { stdio: "ignore", detached: true })
-    child.on("error", () => {})
-    child.unref()
+/** Opens the page in the default browser. If that fails, asks the user to open the address that was printed. */
+export const openBrowser = (page: string) => {
+  const [command, ...args] = process.platform === "darwin"
+    ? ["open", page]
+    : process.platform === "win32"
+    ? ["cmd", "/c", "start", "", page]
+    : ["xdg-open", page]
+  const failure = Effect.async<string>((resume) => {
+    spawn(command!, args, { stdio: "ignore", detached: true })
+      .once("error", () => resume(Effect.succeed(`cannot run ${command}`)))
+      .once("exit", (code) => {
+        if (code !== 0 && code !== null) resume(Effect.succeed(`${command} exited with code ${code}`))
+      })
+      .unref()
   })
+  return Effect.forkScoped(Effect.flatMap(
+    failure,
+    (why) => Console.error(`Could not open a browser (${why}). Open the address on the first line yourself.`)
+  ))
+}

@@ -1,8 +1,10 @@
 /** Validates option values before anything starts. Each error names the option, what it accepts and what was given. */
 import { HelpDoc, Options, ValidationError } from "@effect/cli"
 import { Config, Effect, Schema } from "effect"
+import { plainSpelling, tidy } from "../core/text/Typed.ts"
 import * as StaticPlaces from "../layers/discovery/StaticPlaces.ts"
 import { Name, Profile } from "../protocol/Ids.ts"
+import { roomIdOf } from "../protocol/RoomName.ts"
 
 /** Parses an option's value. If `parse` returns null, the value is rejected with the message from `problem`. */
 export const understood = <A, B>(
@@ -20,7 +22,7 @@ export const understood = <A, B>(
 const printable = (isName: (value: string) => boolean, most: number) => (option: string): Options.Options<string> =>
   understood(
     Options.text(option),
-    (value) => isName(value) ? value : null,
+    (value) => isName(value.normalize("NFC")) ? value.normalize("NFC") : null,
     (value) =>
       `--${option} takes 1 to ${most} printable characters, not ${
         value.length > 60 ? `${value.length} characters` : JSON.stringify(value)
@@ -64,33 +66,40 @@ export const nodes = (min: number): Options.Options<number> => count("nodes", mi
 export const optional = <A>(option: Options.Options<A>, placeholder: string, description: string) =>
   option.pipe(Options.withPseudoName(placeholder), Options.withDescription(description), Options.optional)
 
-/** A text option parsed by `parse`, which returns null to reject it. `what` describes the accepted values. */
+/** A text option parsed by `parse`, which returns null to reject it. It is then tried on the plain spelling (`2 S` as `2s`). `what` describes the accepted values. */
 export const parsed = <A>(option: string, what: string, parse: (text: string) => A | null): Options.Options<A> =>
   understood(
     Options.text(option),
-    parse,
+    (text) => parse(text) ?? parse(plainSpelling(text)),
     (text) => `--${option} takes ${what}, not ${JSON.stringify(text.slice(0, 60))}.`
   )
 
-const isPlace = (value: string): boolean => StaticPlaces.parse(value) !== null
+/** A room's name in any script, as its id. */
+export const room = parsed("room", "a name of 1 to 32 visible characters", roomIdOf)
 
-const placesOfEnvironment = Config.string("GAME_PEERS").pipe(
-  Config.withDefault(""),
-  Config.map((text): ReadonlyArray<string> => text.split(/[\s,]+/).filter(Boolean)),
-  Effect.orDie
-)
+/** An environment variable that supplies an option. An invalid value is rejected with `problem`. */
+export const variable = <A>(
+  config: Config.Config<A>,
+  problem: string
+): Effect.Effect<A, ValidationError.ValidationError> =>
+  Effect.mapError(config, () => ValidationError.invalidValue(HelpDoc.p(problem)))
 
-/** Addresses to dial, each `HOST:PORT` or `HOST`. Falls back to the comma-separated list in GAME_PEERS. */
+const placesIn = (source: string, places: ReadonlyArray<string>) => {
+  const wrong = places.find((place) => StaticPlaces.parse(place) === null)
+  if (wrong === undefined && places.length <= StaticPlaces.placesMax) return Effect.succeed(places)
+  return Effect.fail(ValidationError.invalidValue(HelpDoc.p(
+    wrong === undefined
+      ? `${source} takes at most ${StaticPlaces.placesMax} addresses, not ${places.length}.`
+      : `${source} takes HOST:PORT, such as 192.168.1.20:43234, not ${JSON.stringify(wrong.slice(0, 80))}.`
+  )))
+}
+
+/** Addresses to dial, each `HOST:PORT` or `HOST`, repeated or comma-separated. Falls back to the list in GAME_PEERS. */
 export const places = (option: string): Options.Options<ReadonlyArray<string>> =>
-  understood(
-    Options.mapEffect(Options.repeated(Options.text(option)), (given) =>
-      given.length > 0 ? Effect.succeed(given) : placesOfEnvironment),
-    (values) =>
-      values.every(isPlace) && values.length <= StaticPlaces.placesMax ? values : null,
-    (values) => {
-      const wrong = values.find((value) => !isPlace(value))
-      return wrong === undefined
-        ? `--${option} can be given at most ${StaticPlaces.placesMax} times, not ${values.length}.`
-        : `--${option} takes HOST:PORT, such as 192.168.1.20:43234, not ${JSON.stringify(wrong.slice(0, 80))}.`
-    }
-  )
+  Options.mapEffect(Options.repeated(Options.text(option)), (given) =>
+    given.length > 0
+      ? placesIn(`--${option}`, given.flatMap((list) => list.split(",").map(tidy)))
+      : Effect.flatMap(
+        Effect.orDie(Config.withDefault(Config.string("GAME_PEERS"), "")),
+        (list) => placesIn("GAME_PEERS", list.split(/[\s,;]+/).map(tidy).filter(Boolean))
+      ))

@@ -7,11 +7,13 @@ import { Told } from "../services/Told.ts"
 /** The requested address does not belong to this machine. */
 export class AddressError extends Told<AddressError>()("AddressError", {}) {}
 
-/** `asked` is `--ip` or `GAME_IP`. */
-export const find = (asked: string | undefined): Effect.Effect<string, AddressError> => {
+/** `given` is `--ip` or `GAME_IP`. */
+export const find = (given: string | undefined): Effect.Effect<string, AddressError> => {
+  // The system reports IPv6 addresses in lower case and without brackets.
+  const asked = given?.toLowerCase().replace(/^\[(.*)\]$/, "$1")
   if (asked === undefined || asked === "::") return Effect.succeed(everywhere)
   if (isIP(asked) === 0) {
-    const detail = `"${asked}" is not an IP address. Set --ip (or GAME_IP) to one such as 192.168.1.9.`
+    const detail = `"${given}" is not an IP address. Set --ip (or GAME_IP) to one such as 192.168.1.9.`
     return Effect.fail(new AddressError({ detail }))
   }
   if (asked === everywhere || isLoopback(asked) || ownAddresses().includes(asked)) return Effect.succeed(asked)

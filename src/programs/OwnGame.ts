@@ -2,6 +2,7 @@
 import { Args, HelpDoc } from "@effect/cli"
 import { Effect, Predicate } from "effect"
 import { spawnSync } from "node:child_process"
+import { statSync } from "node:fs"
 import { basename, resolve } from "node:path"
 import { pathToFileURL } from "node:url"
 import { type AnyGame, define } from "../games/Game.ts"
@@ -50,7 +51,14 @@ const loadFailure = (file: string, error: unknown): string => {
     : `Cannot load ${file}. ${describe(resolve(file), error)}`
 }
 
-const read = (file: string) => async (address: string): Promise<AnyGame> => gameOf(file, await import(address))
+const megabytesMax = 64
+
+const read = (file: string) => async (address: string): Promise<AnyGame> => {
+  if ((statSync(file, { throwIfNoEntry: false })?.size ?? 0) > megabytesMax * 2 ** 20) {
+    throw new Error(`${file} is larger than ${megabytesMax} MB, the limit for a game's module.`)
+  }
+  return gameOf(file, await import(address))
+}
 
 /** Loads the game once. Fails with a message for the user. */
 export const load = (file: string): Effect.Effect<AnyGame, string> =>
@@ -67,12 +75,10 @@ export const argument = Args.text({ name: "file" }).pipe(
       try: async () => {
         const path = resolve(file)
         const game = await read(file)(pathToFileURL(path).href)
-        return Reloading.follow(path, game, read(file), (error) =>
-          describe(path, error), (what) =>
-          console.error(`hostless: ${what}`))
+        const report = (message: string) => console.error(`hostless: ${message}`)
+        return { file, game: Reloading.follow(path, game, read(file), (error) => describe(path, error), report) }
       },
-      catch: (error) =>
-        HelpDoc.p(loadFailure(file, error))
+      catch: (error) => HelpDoc.p(loadFailure(file, error))
     })
   )
 )

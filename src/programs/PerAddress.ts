@@ -1,5 +1,6 @@
 /** `--per-address WHAT=N`: a node's quotas for each remote address. */
 import { Options } from "@effect/cli"
+import { plainSpelling } from "../core/text/Typed.ts"
 import { type PerAddress, usual } from "../services/AddressLimits.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 
@@ -7,7 +8,7 @@ const most = 10_000
 const names = Object.keys(usual) as ReadonlyArray<keyof PerAddress>
 
 const limit = (text: string): readonly [keyof PerAddress, number] | null => {
-  const [, name, digits] = /^([a-z]+)=(\d{1,5})$/.exec(text) ?? []
+  const [, name, digits] = /^([a-z]+)=(\d{1,5})$/.exec(plainSpelling(text)) ?? []
   const known = names.find((one) => one === name)
   const count = Number(digits)
   return known === undefined || count < 1 || count > most ? null : [known, count]

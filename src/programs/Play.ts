@@ -1,7 +1,7 @@
 /**
  * `hostless play`: one node of a cluster, its page and its bots.
  */
-import { type Args, Command, Options } from "@effect/cli"
+import { Args, Command, Options } from "@effect/cli"
 import { Console, Effect, Layer, Option, Schedule, Stream } from "effect"
 import { createHash } from "node:crypto"
 import { closeSync, openSync, writeSync } from "node:fs"
@@ -16,6 +16,7 @@ import { Moderator } from "../services/Moderator.ts"
 import { NodeIdentity } from "../services/NodeIdentity.ts"
 import { ProgramTimes } from "../services/ProgramTimes.ts"
 import { Replica } from "../services/Replica.ts"
+import * as Commentary from "./Commentary.ts"
 import * as ExitCode from "./ExitCode.ts"
 import * as JournalOptions from "./JournalOptions.ts"
 import * as LogFile from "./LogFile.ts"
@@ -49,6 +50,7 @@ const options = {
   headless: Options.boolean("headless").pipe(
     Options.withDescription("does not open a browser; you can still open the page yourself")
   ),
+  quiet: Commentary.quiet,
   botLog: OptionChecks.optional(
     Options.text("bot-log"),
     "FILE",
@@ -56,7 +58,13 @@ const options = {
   )
 }
 
-const play = (given: Command.Command.ParseConfig<typeof options> & { readonly game: AnyGame }) =>
+/** A game, and its file if it is the user's own. */
+interface Chosen {
+  readonly game: AnyGame
+  readonly file?: string
+}
+
+const play = (given: Command.Command.ParseConfig<typeof options> & Chosen) =>
   Effect.gen(function*() {
     const loadMs = performance.now()
     if (given.bots > 0 && given.game.bot === undefined) {
@@ -72,7 +80,7 @@ const play = (given: Command.Command.ParseConfig<typeof options> & { readonly ga
       linkPort: Option.getOrUndefined(given.linkPort),
       beatPort: Option.getOrUndefined(given.beatPort)
     })
-    yield* run(given).pipe(
+    yield* run({ ...given, command: "play", gameArgument: given.file ?? given.game.name, address }).pipe(
       // The bots leave and their log is closed before the node ends.
       Effect.scoped,
       Effect.provide(Layer.merge(node, ProcessMetrics.layer)),
@@ -85,17 +93,20 @@ const play = (given: Command.Command.ParseConfig<typeof options> & { readonly ga
   }).pipe(Effect.catchAll(ExitCode.complain))
 
 /** Builds the command around the argument that supplies its game. */
-export const commandOf = (game: Args.Args<AnyGame>) =>
-  Command.make("play", { ...options, game }, play).pipe(
+export const commandOf = (game: Args.Args<Chosen>) =>
+  Command.make("play", { ...options, game }, (given) => play({ ...given, ...given.game })).pipe(
     Command.withDescription("Plays a game with everyone else who starts it on this network.")
   )
 
-export const command = commandOf(NodeOptions.game("play"))
+export const command = commandOf(Args.map(NodeOptions.game("play"), (game) => ({ game })))
 
 const run = Effect.fnUntraced(
-  function*(given: Pick<Command.Command.ParseConfig<typeof options>, "bots" | "headless" | "botLog">) {
+  function*(
+    given: Pick<Command.Command.ParseConfig<typeof options>, "bots" | "headless" | "botLog"> & Commentary.Setup
+  ) {
     const record = Option.isSome(given.botLog) ? yield* openBotLog(given.botLog.value) : undefined
     yield* NodeProgram.showPage
+    yield* Commentary.start(given)
     if (!given.headless) yield* NodeProgram.openBrowser(yield* NodeProgram.pageToOpen)
     yield* NodeProgram.untilInterrupted(startBots(given.bots, record))
   }

@@ -1,6 +1,7 @@
 /** `hostless relay`: forwards each client's events to the other clients on its channel. */
 import { Command, Options } from "@effect/cli"
 import { Config, Console, Effect } from "effect"
+import { originOf } from "../core/eventrelay/Origins.ts"
 import * as EventRelayTcp from "../layers/eventrelay/EventRelayTcp.ts"
 import { usualPorts } from "../protocol/Ports.ts"
 import { EventRelay } from "../services/EventRelay.ts"
@@ -34,7 +35,14 @@ const options = {
   ),
   perAddress: OptionChecks.count("per-address", 1, 100_000, 64, "the maximum number of clients per remote address"),
   rate: OptionChecks.count("rate", 1, 1_000, 30, "the rate limit per sender and kind of event, in events per second"),
-  origin: Options.repeated(Options.text("origin")).pipe(
+  origin: OptionChecks.understood(
+    Options.map(Options.repeated(Options.text("origin")), (lists) => lists.flatMap((list) => list.split(","))),
+    (all) => all.every((one) => originOf(one) !== null) ? all : null,
+    (all) =>
+      `--origin takes * or the address of a page with its scheme, such as https://game.example, not ${
+        JSON.stringify(all.find((one) => originOf(one) === null)!.slice(0, 60))
+      }.`
+  ).pipe(
     Options.withPseudoName("ORIGIN"),
     Options.withDescription(
       "also accepts pages from this origin, such as https://game.example; * accepts all; repeatable"

@@ -1,6 +1,7 @@
 /** `--set NAME=VALUE`: the options of a new room. */
 import { Options } from "@effect/cli"
 import { Effect, Schema } from "effect"
+import { tidy } from "../core/text/Typed.ts"
 import type { AnyGame } from "../games/Game.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
 import { StartError } from "./NodeProgram.ts"
@@ -8,10 +9,10 @@ import * as OptionChecks from "./OptionChecks.ts"
 
 /** Parses an option such as `points=7`. */
 const option = (text: string): readonly [name: string, value: RoomOptions[string]] | null => {
-  const match = /^([a-z][A-Za-z0-9]{0,31})=(.{1,64})$/.exec(text)
+  const match = /^([A-Za-z][A-Za-z0-9]{0,31})\s*=\s*(.{1,64})$/.exec(text)
   if (match === null) return null
-  const value = match[2]!
-  if (value === "true" || value === "false") return [match[1]!, value === "true"]
+  const value = tidy(match[2]!)
+  if (/^(?:true|false)$/i.test(value)) return [match[1]!, value.toLowerCase() === "true"]
   return [match[1]!, /^-?\d+(?:\.\d+)?$/.test(value) ? Number(value) : value]
 }
 
@@ -37,8 +38,17 @@ export const written = (options: RoomOptions): string =>
  */
 export const check = ({ match, name }: AnyGame, given: RoomOptions): Effect.Effect<RoomOptions | null, StartError> => {
   if (Object.keys(given).length === 0) return Effect.succeed(null)
-  const all = { ...match?.defaults, ...given }
-  if (match !== undefined && Schema.is(match.Options)(all)) return Effect.succeed(all)
+  const known = Object.keys(match?.defaults ?? {})
+  const spelt = (option: string) =>
+    known.includes(option) ? option : known.find((one) => one.toLowerCase() === option.toLowerCase()) ?? option
+  // Values are tried as given, then in lower case.
+  for (const fold of [(text: string) => text, (text: string) => text.toLowerCase()]) {
+    const entries = Object.entries(given).map((
+      [key, value]
+    ) => [spelt(key), typeof value === "string" ? fold(value) : value])
+    const all: RoomOptions = { ...match?.defaults, ...Object.fromEntries(entries) }
+    if (match !== undefined && Schema.is(match.Options)(all)) return Effect.succeed(all)
+  }
   const takes = match === undefined
     ? "It has no room options"
     : `Its options and their defaults are ${written(match.defaults)}`

@@ -52,7 +52,7 @@ const describe = (game: string, cluster: string, rooms: ReadonlyArray<RoomSummar
       { title: "players", cell: ({ players, seatsMax }) => `${players} of ${seatsMax}`, align: "right" },
       { title: "state", cell: stateOf, ink: (room) => stateOf(room) === "open" ? ink.good : ink.quiet },
       { title: "options", cell: ({ options }) => RoomSet.written(options ?? {}) },
-      { title: "to join", cell: ({ room }) => `${join} --room ${room}` }
+      { title: "to join", cell: ({ room }) => `${join} --room ${List.quoted(room)}` }
     ],
     rooms,
     ink

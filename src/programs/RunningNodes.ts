@@ -33,6 +33,8 @@ export const register = ({ page, peerId, playersPage }: Running): Effect.Effect<
     )
   })
 
+const fileBytesMax = 4_096
+
 const isAlive = (pid: number): boolean => {
   try {
     process.kill(pid, 0)
@@ -48,7 +50,8 @@ const running: Effect.Effect<ReadonlyArray<Running>> = Effect.map(directory, (no
   try {
     for (const name of readdirSync(nodes)) {
       const file = join(nodes, name)
-      if (isAlive(Number(name))) found.push({ text: readFileSync(file, "utf8"), atMs: statSync(file).mtimeMs })
+      const { mtimeMs, size } = statSync(file)
+      if (isAlive(Number(name)) && size <= fileBytesMax) found.push({ text: readFileSync(file, "utf8"), atMs: mtimeMs })
       else rmSync(file, { force: true })
     }
   } catch { /* No node has run here yet, or one is just exiting. */ }

@@ -13,6 +13,7 @@ import { Moderator } from "../services/Moderator.ts"
 import { PeerLinks } from "../services/PeerLinks.ts"
 import { ProgramTimes } from "../services/ProgramTimes.ts"
 import * as ClusterOptions from "./cluster/ClusterOptions.ts"
+import * as Commentary from "./Commentary.ts"
 import * as ExitCode from "./ExitCode.ts"
 import * as JournalOptions from "./JournalOptions.ts"
 import * as LogFile from "./LogFile.ts"
@@ -25,6 +26,7 @@ import * as Timeouts from "./Timeouts.ts"
 
 const options = {
   ...NodeOptions.all,
+  quiet: Commentary.quiet,
   game: Options.choice("game", Object.keys(games)).pipe(
     Options.withDescription("the game to run (default: pong)"),
     Options.withDefault("pong")
@@ -50,8 +52,18 @@ const options = {
   )
 }
 
+type Given = Command.Command.ParseConfig<typeof options>
+
+const setupOf = (given: Given, address: string): Commentary.Setup => ({
+  ...given,
+  command: "serve",
+  gameArgument: given.game,
+  address,
+  isSharded: Option.isSome(given.storage)
+})
+
 /** Runs a runner and a gateway in one process. */
-const sharded = Effect.fnUntraced(function*(given: Command.Command.ParseConfig<typeof options>, node: LanNode.Options) {
+const sharded = Effect.fnUntraced(function*(given: Given, node: LanNode.Options) {
   if (
     typeof given.transport === "object" || given.quorum || Option.isSome(given.election) ||
     Option.contains(given.controlPort, 0)
@@ -77,7 +89,7 @@ const sharded = Effect.fnUntraced(function*(given: Command.Command.ParseConfig<t
     key: yield* ClusterOptions.key,
     clientPort: Option.getOrUndefined(given.clientPort)
   }
-  yield* Effect.provide(server(runner, gateway), yield* LogFile.layerOf(given.logFile))
+  yield* Effect.provide(server(runner, gateway, setupOf(given, node.address)), yield* LogFile.layerOf(given.logFile))
 })
 
 export const command = Command.make("serve", options, (given) =>
@@ -95,7 +107,7 @@ export const command = Command.make("serve", options, (given) =>
       linkPort: Option.getOrUndefined(given.controlPort),
       clientPort: Option.getOrUndefined(given.clientPort)
     })
-    yield* NodeProgram.untilInterrupted(announce).pipe(
+    yield* NodeProgram.untilInterrupted(Effect.zipRight(announce, Commentary.start(setupOf(given, address)))).pipe(
       Effect.provide(Layer.merge(server, ProcessMetrics.layer)),
       Effect.provideService(ProgramTimes, { loadMs }),
       Effect.provideService(Moderator, yield* ModeratorKey.own),

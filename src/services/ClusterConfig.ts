@@ -1,7 +1,8 @@
 /** A node's cluster settings and timeouts. All times are in milliseconds. */
-import { Config, type ConfigError, Context, Effect, Layer } from "effect"
+import { Config, ConfigError, Context, Effect, Either, Layer } from "effect"
 import type * as Bully from "../core/bully/State.ts"
 import type * as Health from "../core/health/State.ts"
+import { tidy } from "../core/text/Typed.ts"
 
 /** The options of the election and the failure detector, plus the settings below. */
 export interface ClusterSettings extends Bully.Options, Health.Options {
@@ -62,18 +63,39 @@ export type Timeouts = Pick<ClusterSettings, Extract<keyof ClusterSettings, `${s
 
 const capitals = (name: string): string => name.replace(/[A-Z]/g, "_$&").toUpperCase()
 
-/** Builds the `Config` for one setting. The type of its default value decides how it is parsed. */
-const settingOf = (name: string, usual: string | number | boolean): Config.Config<string | number | boolean> => {
-  const key = capitals(name)
-  const config: Config.Config<string | number | boolean> = name === "election"
-    ? Config.literal("bully", "raft")(key)
-    : typeof usual === "number"
-    ? Config.number(key)
-    : typeof usual === "boolean"
-    ? Config.boolean(key)
-    : Config.nonEmptyString(key)
-  return Config.withDefault(config, usual)
+type Setting = string | number | boolean
+
+/** Parses a value of the same type as the setting's default. Returns what is expected instead if it is invalid. */
+const parse = (name: string, usual: Setting, text: string): Either.Either<Setting, string> => {
+  const word = text.toLowerCase()
+  if (name === "election") {
+    return word === "bully" || word === "raft"
+      ? Either.right(word)
+      : Either.left("bully or raft")
+  }
+  if (typeof usual === "string") return Either.right(text.normalize("NFC"))
+  if (typeof usual === "number") {
+    return Number.isNaN(Number(text))
+      ? Either.left("a number")
+      : Either.right(Number(text))
+  }
+  const isTrue = ["true", "yes", "on", "1"].includes(word)
+  return isTrue || ["false", "no", "off", "0"].includes(word) ? Either.right(isTrue) : Either.left("true or false")
 }
+
+/** An empty value counts as not set. */
+const settingOf = (name: string, usual: Setting): Config.Config<Setting> =>
+  Config.string().pipe(
+    Config.mapOrFail((given) => {
+      const text = tidy(given)
+      return text === "" ? Either.right(usual) : Either.mapLeft(
+        parse(name, usual, text),
+        (expected) => ConfigError.InvalidData([], `Expected ${expected}, not ${JSON.stringify(text)}`)
+      )
+    }),
+    Config.nested(capitals(name)),
+    Config.withDefault(usual)
+  )
 
 /** Provides this node's `ClusterSettings`. */
 export class ClusterConfig extends Context.Tag("hostless/ClusterConfig")<ClusterConfig, ClusterSettings>() {

@@ -185,7 +185,7 @@ describe("a host", () => {
       // A successor that has just been stopped is not suspected yet, and cannot take over.
       others[0]!.signal("SIGSTOP")
       host.signal("SIGINT")
-      await sleep(50)
+      await sleep(100)
       assert.ok(host.running, "it waits for its successor")
       const began = now()
       host.signal("SIGINT")

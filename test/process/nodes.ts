@@ -97,7 +97,16 @@ export class Run {
   ) {
     this.child = spawn(command, [...first, ...args], {
       stdio: [input, "pipe", "pipe"],
-      env: { ...process.env, GAME_IP: undefined, NODE_OPTIONS: undefined, NO_COLOR: "1", XDG_STATE_HOME: state, ...env }
+      env: {
+        ...process.env,
+        GAME_IP: undefined,
+        GAME_QUIET: "1",
+        npm_execpath: undefined,
+        NODE_OPTIONS: undefined,
+        NO_COLOR: "1",
+        XDG_STATE_HOME: state,
+        ...env
+      }
     })
     alive.add(this.child)
     this.child.stdout!.setEncoding("utf8").on("data", (text: string) => this.stdout += text)

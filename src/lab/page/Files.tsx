@@ -1,5 +1,6 @@
 /** What leaves the lab, and what comes in. */
 import { type JSX, useRef } from "react"
+import { decodeText } from "../../core/text/Typed.ts"
 import { mermaidOf } from "../../core/trace/Recording.ts"
 import { isRoutine } from "../../core/trace/Words.ts"
 import { Diagram } from "../../web/diagram/Diagram.ts"
@@ -13,6 +14,7 @@ import type { Player, WithPlayer } from "./Player.ts"
 const sheet = { width: 800, height: 900, palette: palettes.light }
 /** Mermaid refuses much more. */
 const mermaidMax = 400
+const traceMegabytesMax = 64
 
 const exports: Record<string, (player: Player) => void> = {
   "Diagram (SVG)": ({ outlook, tape }) =>
@@ -32,8 +34,13 @@ const exports: Record<string, (player: Player) => void> = {
 /** A trace, or a scenario. */
 export const openFile = async (player: Player, file: File | undefined): Promise<unknown> => {
   if (file === undefined) return
-  const text = await file.text()
-  if (!text.startsWith("{")) return player.open(text)
+  if (file.size > traceMegabytesMax * 2 ** 20) {
+    return player.set({
+      notice: `${file.name} is too large. The limit is ${traceMegabytesMax} MB for a trace and 1 MB for a scenario.`
+    })
+  }
+  const text = decodeText(new Uint8Array(await file.arrayBuffer()))
+  if (!text.trimStart().startsWith("{")) return player.open(text)
   const trace = (await import("../../protocol/Trace.ts")).readTrace(text)
   return trace === null
     ? player.set({ notice: `${file.name} is no trace: "hostless trace" makes one.` })

@@ -8,6 +8,7 @@ import { type Identity, IdentityError, NodeIdentity } from "../../services/NodeI
 import * as DirectoryLock from "./DirectoryLock.ts"
 import { defaultName } from "./NodeIdentityFresh.ts"
 import * as OwnDirectory from "./OwnDirectory.ts"
+import { expandHome } from "./UserPath.ts"
 import * as WholeFile from "./WholeFile.ts"
 
 export const fileName = "identity.json"
@@ -124,4 +125,4 @@ const sameMembers = (a: Reign, b: Reign): boolean =>
  * another process uses the directory, or if the file cannot be read, written or parsed.
  */
 export const layer = (options: Options): Layer.Layer<NodeIdentity, IdentityError> =>
-  Layer.scoped(NodeIdentity, make(options))
+  Layer.scoped(NodeIdentity, make({ ...options, directory: expandHome(options.directory) }))

@@ -2,6 +2,7 @@
 import { randomBytes } from "node:crypto"
 import * as Fs from "node:fs/promises"
 import { join } from "node:path"
+import { decodeText } from "../../core/text/Typed.ts"
 
 /** Replaces the file atomically and durably. If it throws, no temporary file is left behind. */
 export const replace = async (directory: string, name: string, text: string): Promise<void> => {
@@ -48,7 +49,7 @@ export const read = async (directory: string, name: string, bytesMax: number): P
   const path = join(directory, name)
   try {
     const { size } = await Fs.stat(path)
-    return size > bytesMax ? "" : await Fs.readFile(path, "utf8")
+    return size > bytesMax ? "" : decodeText(await Fs.readFile(path))
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "ENOENT") return null
     throw error

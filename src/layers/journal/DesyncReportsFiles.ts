@@ -3,6 +3,7 @@ import { Clock, Effect, Layer } from "effect"
 import { join } from "node:path"
 import { extension } from "../../core/replay/Replay.ts"
 import { DesyncReports } from "../../services/DesyncReports.ts"
+import { expandHome } from "../identity/UserPath.ts"
 import { diskAt } from "./JournalFiles.ts"
 
 const filesMax = 8
@@ -11,7 +12,7 @@ export const layer = (directory: string): Layer.Layer<DesyncReports> =>
   Layer.succeed(DesyncReports, {
     keep: (replay) =>
       Effect.gen(function*() {
-        const disk = yield* diskAt(directory)
+        const disk = yield* diskAt(expandHome(directory))
         const name = `${yield* Clock.currentTimeMillis}-${process.pid}${extension}`
         yield* disk.append(name, replay)
         const all = (yield* disk.list).map((file) => file.name).filter((one) => one.endsWith(extension)).sort()

@@ -5,6 +5,7 @@ import * as Fs from "node:fs/promises"
 import { join } from "node:path"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Journal, JournalError } from "../../services/Journal.ts"
+import { expandHome } from "../identity/UserPath.ts"
 import { syncDirectory } from "../identity/WholeFile.ts"
 import type { Disk } from "./Disk.ts"
 import * as JournalOver from "./JournalOver.ts"
@@ -19,6 +20,14 @@ export interface Options extends JournalOver.Options {
 
 /** The journal directory inside a data directory. */
 export const within = (dataDir: string): string => join(dataDir, "journal")
+
+/** Far more than the journal ever writes to one file. */
+const megabytesMax = 1_024
+
+const readBounded = async (path: string): Promise<Uint8Array> => {
+  if ((await Fs.stat(path)).size <= megabytesMax * 2 ** 20) return Fs.readFile(path)
+  throw new Error(`${path} is larger than ${megabytesMax} MB, the limit for a journal file; move it elsewhere`)
+}
 
 const unlessMissing = <A>(instead: A) => (error: NodeJS.ErrnoException): A => {
   if (error.code !== "ENOENT") throw error
@@ -66,7 +75,7 @@ export const diskAt = Effect.fnUntraced(function*(place: string) {
     list: attempt(async () =>
       (await Promise.all((await Fs.readdir(place).catch(unlessMissing([]))).map(infoOf))).flat()
     ),
-    read: (name) => attempt(() => Fs.readFile(join(place, name)).catch(unlessMissing(new Uint8Array(0)))),
+    read: (name) => attempt(() => readBounded(join(place, name)).catch(unlessMissing(new Uint8Array(0)))),
     append,
     sync: (name) =>
       attempt(async () => {
@@ -91,7 +100,7 @@ export const layer = (options: Options) =>
   Layer.scoped(
     Journal,
     Effect.gen(function*() {
-      const disk = yield* diskAt(join(options.directory, (yield* CurrentGame).name))
+      const disk = yield* diskAt(join(expandHome(options.directory), (yield* CurrentGame).name))
       return yield* JournalOver.make(disk, options)
     })
   )

@@ -6,6 +6,7 @@ import { apart, organ } from "../../services/Organs.ts"
 import { RaftStorage, RaftStorageError, type RaftStorageService } from "../../services/RaftStorage.ts"
 import * as DirectoryLock from "../identity/DirectoryLock.ts"
 import * as OwnDirectory from "../identity/OwnDirectory.ts"
+import { expandHome } from "../identity/UserPath.ts"
 import { isMissing } from "../sockets/Missing.ts"
 import { messageOf } from "./StorageRefusal.ts"
 import { type Answer, packed, type Request } from "./StorageThread.ts"
@@ -119,4 +120,4 @@ const make = Effect.fnUntraced(function*(
  * reads and verifies all data. A write that is inconsistent with earlier ones is a defect.
  */
 export const layer = (options: Options): Layer.Layer<RaftStorage, RaftStorageError> =>
-  Layer.scoped(RaftStorage, make(options))
+  Layer.scoped(RaftStorage, make({ ...options, directory: expandHome(options.directory) }))

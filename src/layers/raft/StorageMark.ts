@@ -30,8 +30,8 @@ const encode = ({ sum, writes }: Mark): Buffer => {
 /** Returns null if the file is missing and `damaged` if it is invalid. Throws file system errors. */
 export const read = (path: string): Mark | "damaged" | null => {
   if (!Fs.existsSync(path)) return null
+  if (Fs.statSync(path).size !== bytes) return "damaged"
   const buffer = Fs.readFileSync(path)
-  if (buffer.length !== bytes) return "damaged"
   const mark: Mark = { writes: buffer.readDoubleBE(8), sum: buffer.readUInt32BE(16) }
   return Number.isSafeInteger(mark.writes) && encode(mark).equals(buffer) ? mark : "damaged"
 }

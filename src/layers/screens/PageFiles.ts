@@ -67,6 +67,9 @@ const ofScene = async (scene: string, path: string): Promise<string | null> => {
   }
 }
 
+/** A file is held in memory while it is served. */
+export const megabytesMax = 256
+
 export const notFound = HttpServerResponse.text("Not found.\n", { status: 404 })
 
 interface Kept {
@@ -100,9 +103,11 @@ export const built = (page: string): string | null =>
 export const make = (webRoot: string | null, scene: string | null): PageFiles => {
   const kept = new Map<string, Kept>()
 
-  const read = async (file: string): Promise<Kept | null> => {
+  const read = async (file: string): Promise<Kept | "too large" | null> => {
     const known = kept.get(file)
     if (known !== undefined) return known
+    const { size = 0 } = await stat(file).catch(() => null) ?? {}
+    if (size > megabytesMax * 2 ** 20) return "too large"
     const plain = await readFile(file).catch(() => null)
     if (plain === null) return null
     const packed = compressible.has(extname(file)) ? await compress(plain) : plain
@@ -118,6 +123,11 @@ export const make = (webRoot: string | null, scene: string | null): PageFiles =>
       if (file === null || type === undefined) return notFound
       const content = await read(file)
       if (content === null) return notFound
+      if (content === "too large") {
+        return HttpServerResponse.text(`This file is larger than ${megabytesMax} MB, the limit for a page's files.\n`, {
+          status: 500
+        })
+      }
       const pack = gzip && compressible.has(extname(file))
       return HttpServerResponse.uint8Array(pack ? content.packed : content.plain, {
         contentType: type,

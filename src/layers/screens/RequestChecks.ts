@@ -125,10 +125,13 @@ export const isSecret = (given: string, secret: string): boolean => {
   return theirs.length === ours.length && timingSafeEqual(theirs, ours)
 }
 
+/** Hexadecimal digits mean the same in either case. */
+const foldHex = (key: string): string => /^[0-9a-f]+$/i.test(key) ? key.toLowerCase() : key
+
 /** Whether a request carries one of the keys. */
 export const hasKey = (headers: Headers, ...keys: ReadonlyArray<string>): boolean => {
   const given = keyIn(headers)
-  return given !== null && keys.some((key) => isSecret(given, key))
+  return given !== null && keys.some((key) => isSecret(foldHex(given), foldHex(key)))
 }
 
 /**

@@ -16,9 +16,9 @@ import { stateDirectory } from "../StateDirectory.ts"
 export type Storage = { readonly url: string } | { readonly voters: ReadonlyArray<string> }
 
 const parse = (text: string): Storage | null => {
-  if (/^postgres(?:ql)?:\/\//.test(text)) return { url: text }
-  if (text === "raft") return { voters: [] }
-  const voters = /^raft:(.+)/.exec(text)?.[1]!.split(",")
+  if (/^postgres(?:ql)?:\/\//i.test(text)) return { url: text.replace(/^\w+/, (scheme) => scheme.toLowerCase()) }
+  if (text.toLowerCase() === "raft") return { voters: [] }
+  const voters = /^raft:(?:\/\/)?(.+)/i.exec(text)?.[1]!.split(",").map((one) => one.trim())
   return voters?.every((one) => StaticPlaces.parse(one) !== null) ? { voters } : null
 }
 
@@ -28,7 +28,8 @@ export const storage = (description: string) =>
     OptionChecks.understood(
       Options.withFallbackConfig(Options.text("storage"), Config.string("GAME_STORAGE")),
       parse,
-      () => "--storage takes raft:HOST:PORT,HOST:PORT,… or postgres://USER:PASSWORD@HOST:PORT/DATABASE."
+      () =>
+        "--storage takes raft:HOST:PORT,HOST:PORT,… or postgres://USER:PASSWORD@HOST:PORT/DATABASE, and so does GAME_STORAGE."
     ),
     "URL",
     description
@@ -36,6 +37,7 @@ export const storage = (description: string) =>
 
 /** A fixed key for pages and metrics, shared by all processes and kept across restarts. */
 export const key = Config.string("GAME_KEY").pipe(
+  Config.map((text) => text.toLowerCase()),
   Config.withDefault(undefined),
   Effect.orDie,
   Effect.filterOrFail(

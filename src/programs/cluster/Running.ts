@@ -8,22 +8,29 @@ import { withPort } from "../../layers/sockets/Networks.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { Organs } from "../../services/Organs.ts"
 import { PageServer } from "../../services/PageServer.ts"
+import * as Commentary from "../Commentary.ts"
 import * as NodeProgram from "../NodeProgram.ts"
 import * as RunningNodes from "../RunningNodes.ts"
 import { version } from "../Version.ts"
 
 /** Exports metrics, spans and logs by OTLP over HTTP, as configured by the standard OpenTelemetry variables. */
 const telemetry = (serviceName: string) =>
-  Layer.unwrapEffect(Effect.orDie(Effect.gen(function*() {
-    const baseUrl = yield* Config.withDefault(Config.string("OTEL_EXPORTER_OTLP_ENDPOINT"), "")
-    const metricsExportInterval = yield* Config.withDefault(Config.integer("OTEL_METRIC_EXPORT_INTERVAL"), 10_000)
-    return baseUrl === "" ?
-      Layer.empty
-      : Layer.provide(
-        Otlp.layerJson({ baseUrl, metricsExportInterval, resource: { serviceName, serviceVersion: version } }),
-        FetchHttpClient.layer
+  Layer.unwrapEffect(
+    Effect.gen(function*() {
+      const baseUrl = yield* Config.withDefault(Config.string("OTEL_EXPORTER_OTLP_ENDPOINT"), "")
+      const metricsExportInterval = yield* Config.withDefault(Config.integer("OTEL_METRIC_EXPORT_INTERVAL"), 10_000)
+      return baseUrl === "" ?
+        Layer.empty
+        : Layer.provide(
+          Otlp.layerJson({ baseUrl, metricsExportInterval, resource: { serviceName, serviceVersion: version } }),
+          FetchHttpClient.layer
+        )
+    }).pipe(
+      Effect.mapError(() =>
+        new NodeProgram.StartError({ detail: "OTEL_METRIC_EXPORT_INTERVAL takes a whole number of milliseconds." })
       )
-  })))
+    )
+  )
 
 const around = (role: string) => Effect.provide(Layer.merge(telemetry(`hostless-${role}`), ProcessMetrics.layer))
 
@@ -52,12 +59,18 @@ export const gateway = (options: ClusterNode.GatewayOptions) =>
 /** Runs a runner and a gateway in one process, which stops if either fails. */
 export const server = (
   ofRunner: ClusterNode.RunnerOptions,
-  ofGateway: Parameters<typeof ClusterNode.serverGatewayLayer>[0]
+  ofGateway: Parameters<typeof ClusterNode.serverGatewayLayer>[0],
+  setup: Commentary.Setup
 ) =>
   Effect.flatMap(
     Layer.build(ClusterNode.runnerLayer(ofRunner)),
     (services) =>
-      NodeProgram.untilInterrupted(Effect.zipRight(NodeProgram.showPage, Context.get(services, Organs).failure)).pipe(
+      NodeProgram.untilInterrupted(
+        NodeProgram.showPage.pipe(
+          Effect.zipRight(Commentary.start(setup)),
+          Effect.zipRight(Context.get(services, Organs).failure)
+        )
+      ).pipe(
         Effect.provide(
           ClusterNode.serverGatewayLayer({ ...ofGateway, peers: [withPort(ofRunner.address, ofRunner.linkPort!)] })
         )

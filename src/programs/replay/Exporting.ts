@@ -5,6 +5,7 @@ import { join } from "node:path"
 import { roomOf } from "../../layers/journal/Disk.ts"
 import * as JournalFiles from "../../layers/journal/JournalFiles.ts"
 import * as Reading from "../../layers/journal/Reading.ts"
+import { roomIdOf } from "../../protocol/RoomName.ts"
 import * as ExitCode from "../ExitCode.ts"
 import * as Ink from "../Ink.ts"
 import * as Table from "../Table.ts"
@@ -66,7 +67,7 @@ export const exportOne = Command.make(
     Effect.gen(function*() {
       const wanted = Option.getOrNull(given.match)
       const found = (yield* kept(given.dataDir)).find(({ id }) =>
-        wanted === null || wanted === id || wanted === roomOf(id)
+        wanted === null || wanted.normalize("NFC").toLowerCase() === id || roomIdOf(wanted) === roomOf(id)
       )
       if (found === undefined) {
         return yield* new Files.ReplayError({

@@ -1,7 +1,7 @@
 /** Reads and writes replay files, and finds the game that each belongs to. */
 import { Args, Options } from "@effect/cli"
-import { Console, Effect, Option } from "effect"
-import { readFile, writeFile } from "node:fs/promises"
+import { Config, Console, Effect, Option } from "effect"
+import { writeFile } from "node:fs/promises"
 import type { Segment } from "../../core/journal/Segment.ts"
 import * as Replay from "../../core/replay/Replay.ts"
 import type { AnyGame } from "../../games/Game.ts"
@@ -9,6 +9,7 @@ import { games } from "../../games/index.ts"
 import { timeOf } from "../../protocol/Showing.ts"
 import { Told } from "../../services/Told.ts"
 import * as ExitCode from "../ExitCode.ts"
+import * as InputFile from "../InputFile.ts"
 import * as OptionChecks from "../OptionChecks.ts"
 import * as OwnGame from "../OwnGame.ts"
 
@@ -32,19 +33,27 @@ export const gameOf = (name: string): Effect.Effect<AnyGame, ReplayError> =>
   /[./\\]/.test(name) ? Effect.mapError(OwnGame.load(name), (detail) => new ReplayError({ detail })) : builtIn(name)
 
 const builtIn = (name: string): Effect.Effect<AnyGame, ReplayError> =>
-  Object.hasOwn(games, name)
-    ? Effect.succeed(games[name]!)
+  Object.hasOwn(games, name.toLowerCase())
+    ? Effect.succeed(games[name.toLowerCase()]!)
     : new ReplayError({ detail: `${name} is not a built-in game. Give its file, as in --game ./game.js.` })
 
 /** The game that the user named, or else a built-in one. A name read from a replay never causes code to be loaded. */
 export const gameFor = (given: Option.Option<string>, name: string) =>
   Option.isSome(given) ? gameOf(given.value) : builtIn(name)
 
+/** The default holds everything that a journal keeps by default. */
+const megabytesMax = Config.integer("GAME_REPLAY_MAX_MB").pipe(
+  Config.withDefault(256),
+  Effect.mapError(() => new ReplayError({ detail: "GAME_REPLAY_MAX_MB takes a whole number of megabytes." }))
+)
+
 export const read = Effect.fnUntraced(function*(path: string, given: Option.Option<string>) {
-  const bytes = yield* Effect.tryPromise({
-    try: () => readFile(path),
-    catch: (error) => new ReplayError({ detail: `Cannot read ${path} (${(error as Error).message}).` })
-  })
+  const bytes = yield* InputFile.read(path, {
+    kind: "a replay",
+    megabytesMax: yield* megabytesMax,
+    advice: " Set GAME_REPLAY_MAX_MB to raise it.",
+    canStartWith: (start) => Replay.gameIn(start) !== null
+  }).pipe(Effect.mapError((detail) => new ReplayError({ detail })))
   const game = yield* gameFor(given, Replay.gameIn(bytes) ?? "gather")
   const replay = Replay.decode(game, bytes)
   return replay instanceof Replay.NoReplay

@@ -1,11 +1,11 @@
 /** `hostless replay record` and `watch`. Each runs its own node. */
 import { Command, Options } from "@effect/cli"
 import { FileSystem } from "@effect/platform"
-import { Console, Effect, Option, Schema, Stream, Struct } from "effect"
+import { Console, Effect, Option, Stream, Struct } from "effect"
 import { randomUUID } from "node:crypto"
 import { idOf } from "../../layers/journal/Disk.ts"
 import * as LanNode from "../../layers/node/LanNode.ts"
-import { mainRoom, RoomId } from "../../protocol/Ids.ts"
+import { mainRoom } from "../../protocol/Ids.ts"
 import { Journal } from "../../services/Journal.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { Replays } from "../../services/Replays.ts"
@@ -23,7 +23,7 @@ const recordOptions = {
     Options.withDefault("gather")
   ),
   room: OptionChecks.optional(
-    OptionChecks.parsed("room", "a room name", (text) => Schema.is(RoomId)(text) ? text : null),
+    OptionChecks.room,
     "NAME",
     "the room to record (default: main)"
   ),

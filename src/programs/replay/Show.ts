@@ -50,6 +50,15 @@ function* actionsOf(game: AnyGame, { segments }: Replay.Replay, player: string):
   }
 }
 
+/** The player with exactly this name, or else the only one whose name differs in letter case or normalisation alone. */
+const playerNamed = (game: AnyGame, { segments }: Replay.Replay, typed: string): string => {
+  const fold = (name: string) => name.normalize("NFC").toLowerCase()
+  const names = new Set<string>()
+  for (const { state } of Replay.folded(game, segments)) for (const { profile } of state.seats) names.add(profile.name)
+  const alike = [...names].filter((name) => fold(name) === fold(typed))
+  return alike.length === 1 ? alike[0]! : typed
+}
+
 const player = OptionChecks.optional(
   Options.text("player"),
   "NAME",
@@ -63,7 +72,7 @@ export const show = Command.make(
     Effect.gen(function*() {
       const { game, replay } = yield* Files.readAnyway(given.file, given.game)
       const lines = Option.isSome(given.player)
-        ? [...actionsOf(game, replay, given.player.value)]
+        ? [...actionsOf(game, replay, playerNamed(game, replay, given.player.value))]
         : summary(game, replay)
       if (lines.length === 0) {
         return yield* new Files.ReplayError({

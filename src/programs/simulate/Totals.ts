@@ -1,8 +1,10 @@
 /** The combined results of many runs, in seed order. They can be saved to a file, so that a long job can be resumed. */
 import { Effect, Schema } from "effect"
-import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs"
+import { existsSync, renameSync, writeFileSync } from "node:fs"
+import { decodeText } from "../../core/text/Typed.ts"
 import { Told } from "../../services/Told.ts"
 import * as ExitCode from "../ExitCode.ts"
+import * as InputFile from "../InputFile.ts"
 import type { Ran, Setup } from "./Protocol.ts"
 
 export class TotalsError extends Told<TotalsError>()("TotalsError", {}) {}
@@ -55,7 +57,10 @@ export const add = (totals: Totals, ran: Ran): Totals => {
 export const load = (path: string, fresh: Totals): Effect.Effect<Totals, TotalsError> =>
   Effect.gen(function*() {
     if (!existsSync(path)) return fresh
-    const kept = yield* Schema.decodeUnknown(Schema.parseJson(Kept))(readFileSync(path, "utf8")).pipe(
+    const bytes = yield* InputFile.read(path, { kind: "a --resume file", megabytesMax: 64 }).pipe(
+      Effect.mapError((detail) => new TotalsError({ detail }))
+    )
+    const kept = yield* Schema.decodeUnknown(Schema.parseJson(Kept))(decodeText(bytes)).pipe(
       Effect.mapError(() => new TotalsError({ detail: `${path} keeps no runs. Name another file with --resume.` }))
     )
     if (kept.setup !== fresh.setup || kept.firstSeed !== fresh.firstSeed) {

@@ -1,0 +1,70 @@
+/**
+ * Cleans up a command line before it is parsed, so that every option of every command accepts the same ordinary
+ * spellings: any letter case in commands, options and choices, stray spaces or quotes, and `~` in paths.
+ */
+import { existsSync } from "node:fs"
+import { tidy } from "../core/text/Typed.ts"
+import { expandHome } from "../layers/identity/UserPath.ts"
+import * as Help from "./Help.ts"
+
+export interface Cleaned {
+  readonly args: ReadonlyArray<string>
+  /** Values that are ambiguous, each with its option and the cause. The command must not run if there are any. */
+  readonly errors: ReadonlyArray<string>
+  readonly warnings: ReadonlyArray<string>
+}
+
+/** `~user`, `$HOME`, `${HOME}` or `%USERPROFILE%` at the start of a path. */
+const unexpanded = /^(?:~[^/\\]+|\$\{?\w+\}?|%\w+%)(?=$|[/\\])/
+
+export const clean = (root: Help.Descriptor, typed: ReadonlyArray<string>): Cleaned => {
+  const args: Array<string> = []
+  const errors: Array<string> = []
+  const warnings: Array<string> = []
+
+  const pathOf = (text: string, label: string): string => {
+    const path = existsSync(text) ? text : expandHome(tidy(text))
+    const [prefix] = unexpanded.exec(path) ?? []
+    if (path === "") errors.push(`${label} is empty. Give it a path.`)
+    else if (prefix !== undefined && !existsSync(path)) {
+      errors.push(`${label} starts with ${prefix}, which the shell did not expand. Write the full path.`)
+    } else if (/^~(?:$|[/\\])/.test(path)) {
+      warnings.push(
+        `${label}: using ./${path}, because a directory named ~ exists here. Rename it to use your home directory.`
+      )
+    }
+    return path
+  }
+
+  const valueOf = (text: string, name: string, { choices, placeholder }: Help.OptionForm): string => {
+    if (/FILE|DIR/.test(placeholder)) return pathOf(text, name)
+    const value = tidy(text)
+    return choices.find((choice) => choice.toLowerCase() === value.toLowerCase()) ?? value
+  }
+
+  let command = root
+  let options = Help.optionsOf(root)
+  for (let at = 0; at < typed.length; at++) {
+    const word = typed[at]!.trim()
+    if (word === "--") return { args: [...args, ...typed.slice(at)], errors, warnings }
+    // A script with Windows line endings passes a lone carriage return.
+    if (word === "" && typed[at] !== "") continue
+    const [written = "", ...rest] = word.split("=")
+    // Word processors turn two hyphens into a dash.
+    const name = written.toLowerCase().replace(/^[–—]/, "--")
+    const [, subcommand] = Help.subcommandsOf(command).find(([one]) => one === word.toLowerCase()) ?? []
+    const option = options.get(name)
+    if (subcommand !== undefined) {
+      command = subcommand
+      options = Help.optionsOf(command)
+      args.push(name)
+    } else if (option === undefined) args.push(word === "" ? word : pathOf(typed[at]!, JSON.stringify(word)))
+    else if (option.placeholder === "") args.push(word.toLowerCase().replace(/^[–—]/, "--"))
+    else if (rest.length > 0) {
+      const value = valueOf(rest.join("="), name, option)
+      args.push(...value.startsWith("--") ? [`${name}=${value}`] : [name, value])
+    } else if (typed[at + 1]?.startsWith("--") ?? true) args.push(name)
+    else args.push(name, valueOf(typed[++at]!, name, option))
+  }
+  return { args, errors, warnings }
+}

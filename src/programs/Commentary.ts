@@ -1,0 +1,79 @@
+/** What `play` and `serve` print on standard error for the person at the terminal. */
+import { Options } from "@effect/cli"
+import { Clock, Config, Console, Effect, FiberRef, LogLevel, Schedule, Stream } from "effect"
+import type { PeerId } from "../protocol/Ids.ts"
+import { CurrentGame } from "../services/CurrentGame.ts"
+import { GameClient } from "../services/GameClient.ts"
+import { NodeIdentity } from "../services/NodeIdentity.ts"
+import { NodeStatus } from "../services/NodeStatus.ts"
+import { WebGateway } from "../services/WebGateway.ts"
+import * as ClusterEvents from "./ClusterEvents.ts"
+import * as Introduction from "./Introduction.ts"
+import * as OptionChecks from "./OptionChecks.ts"
+
+export interface Setup extends Introduction.Setup {
+  readonly quiet: boolean
+}
+
+export const quiet = Options.boolean("quiet").pipe(
+  Options.withDescription(
+    "does not print the introduction, or lines about nodes that join, leave or become the host (or GAME_QUIET=1)"
+  ),
+  Options.mapEffect((isGiven) =>
+    Effect.gen(function*() {
+      const level = yield* FiberRef.get(FiberRef.currentMinimumLogLevel)
+      if (isGiven || LogLevel.greaterThan(level, LogLevel.Warning)) return true
+      return yield* OptionChecks.variable(
+        Config.withDefault(Config.boolean("GAME_QUIET"), false),
+        "GAME_QUIET takes 1 or 0."
+      )
+    })
+  )
+)
+
+/** Polling, unlike an observer, adds no work to a failover. */
+const pollEveryMs = 500
+
+const print = (line: string): Effect.Effect<void> =>
+  Effect.flatMap(
+    Clock.currentTimeMillis,
+    (nowMs) => Console.error(`${new Date(nowMs).toTimeString().slice(0, 8)} ${line}`)
+  )
+
+const follow = Effect.gen(function*() {
+  const { status } = yield* NodeStatus
+  const { notices } = yield* GameClient
+  let before: ClusterEvents.Snapshot | null = null
+  let announced: PeerId | null = null
+
+  const poll = Effect.gen(function*() {
+    const now = ClusterEvents.snapshotOf(yield* status)
+    const lines = [...ClusterEvents.membership(before, now)]
+    // Wait for a second poll, by which time a failover has been announced with its duration.
+    if (now.host !== null && now.host !== announced && now.host === before?.host) {
+      announced = now.host
+      lines.push(ClusterEvents.host(now))
+    }
+    before = now
+    yield* Effect.forEach(lines, print, { discard: true })
+  })
+
+  const failovers = Stream.runForEach(notices, (notice) => {
+    if (!("_tag" in notice)) return Effect.void
+    announced = notice.to.peerId
+    // Let the new host's first ticks go out, then report who left before who took over.
+    return Effect.delay(Effect.zipRight(poll, print(ClusterEvents.failover(notice))), 50)
+  })
+
+  yield* Effect.all([failovers, Effect.repeat(poll, Schedule.spaced(pollEveryMs))], { concurrency: 2 })
+})
+
+/** Prints the introduction, then reports changes in the cluster until the scope closes. */
+export const start = Effect.fnUntraced(function*(setup: Setup) {
+  if (setup.quiet) return
+  const { page, sharedPages } = yield* WebGateway
+  const { name } = yield* NodeIdentity
+  const { name: game } = yield* CurrentGame
+  yield* Console.error(Introduction.lines(setup, { game, name, page, isShared: sharedPages.length > 0 }).join("\n"))
+  yield* Effect.forkScoped(follow)
+})

@@ -1,0 +1,76 @@
+/** The lines that a node prints when it starts: what is running, which address is for whom, and how to stop. */
+import * as Networks from "../layers/sockets/Networks.ts"
+import { quoted } from "./List.ts"
+import type * as NodeOptions from "./NodeOptions.ts"
+
+/** What other nodes need to know about this one in order to join it. */
+export interface Setup extends Pick<NodeOptions.Given, "cluster" | "discoveryPort" | "election" | "quorum"> {
+  readonly command: "play" | "serve"
+  /** The name of a built-in game, or the file of the user's own. */
+  readonly gameArgument: string
+  readonly transport: "tcp" | "udp" | { readonly name: string }
+  /** The address that the node listens on. */
+  readonly address: string
+  /** Whether the server was started with `--storage`. */
+  readonly isSharded?: boolean
+}
+
+export interface Running {
+  readonly game: string
+  readonly name: string
+  readonly page: string
+  readonly isShared: boolean
+}
+
+/** The options by which `play`, `serve` and `join` find each other. */
+const discoveryOptions = ({ address, cluster, discoveryPort }: Setup): ReadonlyArray<string> => [
+  ...cluster === "lan" ? [] : ["--cluster", quoted(cluster)],
+  ...discoveryPort === 50_000 ? [] : ["--discovery-port", String(discoveryPort)],
+  ...Networks.isLoopback(address) ? ["--ip", address] : []
+]
+
+/** A broker's URL is given without its credentials. */
+const nodeCommand = (setup: Setup): string => {
+  const { command, election, gameArgument, quorum, transport } = setup
+  const link = typeof transport === "string" ? transport : quoted(transport.name)
+  return [
+    "hostless",
+    command,
+    ...command === "play" ? [] : ["--game"],
+    quoted(gameArgument),
+    ...discoveryOptions(setup),
+    ...link === (command === "play" ? "tcp" : "udp") ? [] : ["--transport", link],
+    ...quorum ? ["--quorum"] : [],
+    ...election._tag === "Some" ? ["--election", election.value] : []
+  ].join(" ")
+}
+
+export const lines = (setup: Setup, { game, isShared, name, page }: Running): ReadonlyArray<string> => {
+  const isLocal = Networks.isLoopback(setup.address)
+  const where = isLocal ? "in another terminal on this machine" : "on another machine in this network"
+  const browsers = isLocal
+    ? `cannot connect, because this node listens on ${setup.address} only.`
+    : isShared
+    ? "scan the QR code above, or open the address below it."
+    : "choose Invite on the page, or restart with --share."
+  const others: ReadonlyArray<readonly [string, string]> = setup.command === "play"
+    ? [["Other players", `run this ${where}: ${nodeCommand(setup)}`]]
+    : [
+      ["Players", `run this ${where}: ${["hostless join", ...discoveryOptions(setup)].join(" ")}`],
+      [
+        "More servers",
+        setup.isSharded === true ? "start them with the same --game, --cluster and --storage." : nodeCommand(setup)
+      ]
+    ]
+  const rows = [
+    ["You", `open the full ${new URL(page).host} address above. Keep it private: it contains your key.`],
+    ...others,
+    ["Phones", browsers],
+    ["To stop", `press Ctrl-C. The game continues on any other ${setup.command === "play" ? "nodes" : "servers"}.`]
+  ]
+  const role = setup.command === "play" ? `Running ${game} on node` : `Serving ${game} as server`
+  return [
+    `${role} "${name}" in cluster "${setup.cluster}".`,
+    ...rows.map(([who, what]) => `  ${`${who}:`.padEnd(15)}${what}`)
+  ]
+}

@@ -1,4 +1,20 @@
-/** What provides the services: over sockets, brokers and disks, or in memory; and whole nodes made of those. */
+/**
+ * Implementations of the services, over sockets, brokers and disks or in memory, and complete nodes composed from them.
+ * @example
+ * ```ts
+ * import { Layer } from "effect"
+ * import { Gather } from "hostless/games"
+ * import { Engine, NodeIdentityFresh, NodeTransport } from "hostless/layers"
+ * import { ClusterConfig, CurrentGame } from "hostless/services"
+ *
+ * const Node = Engine.layer.pipe(
+ *   Layer.provideMerge(NodeTransport.layer({ address: "0.0.0.0" })),
+ *   Layer.provideMerge(NodeIdentityFresh.layer({ name: "Ada" })),
+ *   Layer.provideMerge(ClusterConfig.layer({ cluster: "office" })),
+ *   Layer.provideMerge(CurrentGame.layer(Gather))
+ * )
+ * ```
+ */
 export * as BrokerAmqp from "./broker/BrokerAmqp.ts"
 export * as BrokerNats from "./broker/BrokerNats.ts"
 export * as BrokerSession from "./broker/BrokerSession.ts"

@@ -1,6 +1,14 @@
 /**
  * Virtual time for any Effect program (`VirtualTime`), and simulation of whole hostless clusters on a faulty network
  * (`Simulation`).
+ * @example
+ * ```ts
+ * import { Effect } from "effect"
+ * import { VirtualTime } from "hostless/simulation"
+ *
+ * // Returns immediately: the minute passes in virtual time.
+ * VirtualTime.runSync(Effect.as(Effect.sleep("1 minute"), "done"), { seed: 1 })
+ * ```
  */
 export * as BotMatch from "./BotMatch.ts"
 export * as Fault from "./faults/Fault.ts"

@@ -32,7 +32,10 @@ syncBuiltinESMExports()`)
     node.signal("SIGUSR2")
     assert.equal((await node.end()).code, 1)
     watching.within("until it has ended", now() - began, 1_000)
-    assert.match(node.stderr, /^hostless: storage thread has ended, .*The storage thread for .* has exited\.$/m)
+    assert.match(
+      node.stderr,
+      /^hostless: Node stopped: storage thread failed: .*The storage thread for .* has exited\.$/m
+    )
   })
 
   test("in which something throws that nobody catches, hands over first, and ends with exit code 1", async () => {
@@ -51,7 +54,7 @@ syncBuiltinESMExports()`)
     await sleep(300)
     host.signal("SIGUSR2")
     assert.equal((await host.end(20_000)).code, 1)
-    assert.match(host.stderr, /^hostless: the program has ended, so this node has: a test has broken it$/m)
+    assert.match(host.stderr, /^hostless: Node stopped: the program failed: a test has broken it$/m)
     const [after] = await untilAll("another host", others, (status) => status.host === status.peerId)
     const { cause } = after!.reigns.find(({ epoch }) => epoch > hostStatus.epoch!)!
     assert.equal(cause, "handover")

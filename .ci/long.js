@@ -22,9 +22,7 @@ const seconds = {
   "test/browser/raftianNodes.long.test.ts": 100,
   "test/browser/site.long.test.ts": 60,
   "test/cluster/bridges.long.test.ts": 70,
-  "test/core/raft/mutants.long.test.ts": 40,
   "test/fuzz/fuzz.long.test.ts": 80,
-  "test/lab/mutants.long.test.ts": 40,
   "test/lan/lan.long.test.ts": 220,
   "test/process/brokenDisks.long.test.ts": 15,
   "test/process/commandLine.test.ts": 60,
@@ -48,11 +46,9 @@ const seconds = {
   "test/process/runACluster.long.test.ts": 50,
   "test/process/sharded.long.test.ts": 90,
   "test/process/shardedPostgres.long.test.ts": 130,
-  "test/sharded/mutants.long.test.ts": 50,
   "test/process/simulate.test.ts": 30,
   "test/process/studies.test.ts": 30,
   "test/process/strangers.test.ts": 15,
-  "test/simulation/mutants.long.test.ts": 90,
   "test/simulation/regressions.long.test.ts": 100,
   often: 60
 }

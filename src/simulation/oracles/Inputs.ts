@@ -20,10 +20,8 @@ const triesMax = 50_000
 
 /** The inputs that one player sent from one seat. */
 class Account {
-  /** The last input number sent, and when. */
-  private last = { number: 0, atMs: 0 }
-  /** The last number acknowledged to the player. It decreases when another lineage wins. */
-  told = 0
+  /** The unacknowledged inputs and when they were sent, oldest first. */
+  private pending: ReadonlyArray<{ readonly number: number; readonly atMs: number }> = []
   /** The inputs sent under each number. There can be several only after a partition. */
   private readonly sent = new Map<number, Array<unknown>>()
   /** The verified running hashes at each number, one per lineage. */
@@ -60,18 +58,18 @@ class Account {
     return this.room === room
   }
 
-  rebase(number: number): void {
-    this.told = number
-    this.last = { number, atMs: 0 }
+  /** The player no longer waits for the inputs up to this number. */
+  settle(upTo: number): void {
+    this.pending = this.pending.filter(({ number }) => number > upTo)
   }
 
   /** Whether an input sent before this time is still unacknowledged. */
   waitsSince(ms: number): boolean {
-    return this.last.number > this.told && this.last.atMs < ms
+    return (this.pending[0]?.atMs ?? Infinity) < ms
   }
 
   send(number: number, input: unknown, atMs: number): void {
-    this.last = { number, atMs }
+    this.pending = [...this.pending.filter((earlier) => earlier.number < number), { number, atMs }]
     this.sent.set(number, [...this.sent.get(number) ?? [], input])
     this.highest = Math.max(this.highest, number)
     this.sent.delete(number - rememberedNumbers)
@@ -126,7 +124,7 @@ export class InputOracle {
     const account = this.account(player, record.seat)
     this.seats.set(player, record.seat)
     if (record._tag === "input") account.send(record.number, record.input, this.world.nowMs())
-    else if (record._tag === "rebased") account.rebase(record.number)
+    else if (record._tag === "rebased") account.settle(Infinity)
     else if (record._tag === "acknowledged") this.acknowledged(account, known, record)
   }
 
@@ -141,7 +139,7 @@ export class InputOracle {
     if (verdict === "disputed") {
       world.fail("3", `input ${number} of ${account.player} was acknowledged with the wrong hash`)
     }
-    account.told = number
+    account.settle(number)
     if (number <= account.acknowledged) return
     account.acknowledged = number
     account.acknowledgedAtMs = world.nowMs()

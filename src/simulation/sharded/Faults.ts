@@ -16,6 +16,7 @@ export interface World {
   readonly storage: { slowMs: number }
   /** The id with which a machine restarts: its old one, or a new one as if its address had changed. */
   readonly nextId: (machine: Machine) => PeerId
+  readonly newId: () => PeerId
   readonly log: (what: string) => void
 }
 
@@ -36,10 +37,23 @@ export type Kind = keyof typeof weights
 /** Short faults only raise suspicion. Long ones outlast leases and links. */
 const lengthsMs = [50, 400, 1_000, 2_000, 2_000, 5_000, 5_000, 14_000]
 
-export const inflict = (
-  { chance, database, gateways, lan: { network, setConditions }, nextId, runners, log, storage }: World,
-  kind: Kind
-): Effect.Effect<unknown> => {
+/** Cuts these directions between machines, and these runners from the database. Returns a function that undoes it. */
+export const isolate = (
+  { database, lan: { network } }: World,
+  directions: ReadonlyArray<ReadonlyArray<PeerId>>,
+  fromDatabase: ReadonlyArray<PeerId>
+): () => void => {
+  for (const [from, to] of directions) network.cut(from!, to!)
+  database.cuts.add(fromDatabase)
+  return () => {
+    for (const [from, to] of directions) network.heal(from!, to!)
+    database.cuts.delete(fromDatabase)
+  }
+}
+
+/** Injects a fault of this kind, with a random target and duration. */
+export const inflict = (world: World, kind: Kind): Effect.Effect<unknown> => {
+  const { chance, gateways, lan: { setConditions }, log, nextId, runners, storage } = world
   const ms = Math.round(chance.pick(lengthsMs) * (0.5 + chance.float()))
   const all = chance.shuffled([...runners, ...gateways])
   const lasting = (whom: ReadonlyArray<Machine>, begin: () => unknown, end: () => unknown) =>
@@ -63,15 +77,12 @@ export const inflict = (
   const idsOf = (machines: ReadonlyArray<Machine>) => machines.map(({ peerId }) => peerId)
   const apart = (
     whom: ReadonlyArray<Machine>,
-    ways: ReadonlyArray<ReadonlyArray<PeerId>>,
+    directions: ReadonlyArray<ReadonlyArray<PeerId>>,
     fromDatabase: ReadonlyArray<PeerId>
-  ) =>
-    lasting(
-      whom,
-      () => [ways.forEach(([from, to]) => network.cut(from!, to!)), database.cuts.add(fromDatabase)],
-      () => [ways.forEach(([from, to]) => network.heal(from!, to!)), database.cuts.delete(fromDatabase)]
-    )
-
+  ) => {
+    let reconnect = (): void => {}
+    return lasting(whom, () => reconnect = isolate(world, directions, fromDatabase), () => reconnect())
+  }
   switch (kind) {
     case "kill":
       return some(runners, 1, kill)
@@ -89,8 +100,8 @@ export const inflict = (
         ))
     case "split": {
       const side = all.splice(0, 1 + chance.below(all.length - 1))
-      const ways = idsOf(side).flatMap((one) => idsOf(all).flatMap((other) => [[one, other], [other, one]]))
-      return apart(side, ways, chance.happens(0.75) ? idsOf(side) : [])
+      const directions = idsOf(side).flatMap((one) => idsOf(all).flatMap((other) => [[one, other], [other, one]]))
+      return apart(side, directions, chance.happens(0.75) ? idsOf(side) : [])
     }
     case "cut":
       return apart(all.slice(0, 2), [idsOf(all)], [])

@@ -23,6 +23,7 @@ import * as VirtualTime from "../time/VirtualTime.ts"
 import * as Faults from "./Faults.ts"
 import { Machine, type Program } from "./Machine.ts"
 import { Owners } from "./Owners.ts"
+import { inject, type Script } from "./Script.ts"
 import { sumsOf } from "./Sums.ts"
 import { VirtualDatabase } from "./VirtualDatabase.ts"
 
@@ -37,13 +38,13 @@ export interface Outcome {
   readonly counts: Readonly<Record<string, number>>
 }
 
-const rooms = ["main", "north", "south"].map((name) => RoomId.make(name))
-const settlesWithinMs = 60_000
+const usualRooms = ["main", "north", "south"].map((name) => RoomId.make(name))
+const usualSettlesWithinMs = 60_000
 /** Heartbeats dominate the cost of a run, so they are sent less often than usual. */
 const settings = { beatEveryMs: 150, suspectAfterMs: 450, stallMs: 600, repeatMs: 400 }
 
 /** Plays a bot in each room. Occasionally a room is closed. */
-const play = (owners: Owners, played: Set<RoomId>) =>
+const play = ({ closesRooms, rooms }: Setup, owners: Owners, played: Set<RoomId>) =>
   Effect.forEach(
     rooms,
     Effect.fnUntraced(function*(room) {
@@ -54,14 +55,38 @@ const play = (owners: Owners, played: Set<RoomId>) =>
       const record = ({ _tag }: BotsPlaying.BotRecord) => _tag === "acknowledged" && played.add(room)
       const bot = BotsPlaying.play({ room, profile: { name: "Ada", color: "#3f9bdc" }, record })
       yield* Effect.forkScoped(Effect.retry(bot, Schedule.spaced(500)))
+      if (!closesRooms) return
       yield* Effect.forkScoped(
         Effect.delay(Effect.ignore((yield* RoomPlacement).close(room)), yield* Random.nextIntBetween(0, 600_000))
       )
     })
   )
 
+interface Setup {
+  readonly isRaft: boolean
+  readonly size: number
+  readonly ordering: "tick" | "committed"
+  readonly journalSync: "ack" | number
+  readonly gatewayCount: number
+  readonly rooms: ReadonlyArray<RoomId>
+  readonly closesRooms: boolean
+}
+
+const randomSetup = (chance: Chance): Setup => {
+  const isRaft = chance.happens(0.4)
+  return {
+    isRaft,
+    size: chance.pick(isRaft ? [3, 3, 3, 4] : [2, 2, 3, 3, 3, 4]),
+    ordering: chance.happens(0.15) ? "committed" : "tick",
+    journalSync: chance.happens(0.15) ? "ack" : 500,
+    gatewayCount: chance.pick([1, 1, 2]),
+    rooms: usualRooms,
+    closesRooms: true
+  }
+}
+
 const worldOf = Effect.fnUntraced(
-  function*(chance: Chance, fail: (what: string) => void, trace: ((line: string) => void) | undefined) {
+  function*(setup: Setup, chance: Chance, fail: (what: string) => void, trace: ((line: string) => void) | undefined) {
     const time = yield* VirtualTime.clock
     const scheduler = (yield* FiberRef.get(FiberRef.currentScheduler)) as VirtualScheduler
     const lan = yield* VirtualLan.make({
@@ -70,11 +95,9 @@ const worldOf = Effect.fnUntraced(
       timer: (nanos, fire) => time.at(time.elapsedNanos + nanos, fire)
     })
     const log = (what: string) => trace?.(`${time.elapsedMs.toFixed(0).padStart(7)} ${what}`)
-    const isRaft = chance.happens(0.4)
-    const size = chance.pick(isRaft ? [3, 3, 3, 4] : [2, 2, 3, 3, 3, 4])
+    const { isRaft, journalSync, ordering, size } = setup
     const voters = isRaft ? [0, 1, 2].map(peerIdOf) : []
-    const game = sumsOf(chance.happens(0.15) ? "committed" : "tick")
-    const journalSync = chance.happens(0.15) ? "ack" : 500
+    const game = sumsOf(ordering)
     const owners = new Owners(groupOf(game), journalSync === "ack" || game.ordering === "committed", fail)
     const storage = { slowMs: 0 }
     const latencyMs = () => 1 + storage.slowMs * chance.float()
@@ -113,11 +136,11 @@ const worldOf = Effect.fnUntraced(
         })
       ))
     /** For each gateway, the rooms in which an input was acknowledged. */
-    const played = Array.from({ length: chance.pick([1, 1, 2]) }, () => new Set<RoomId>())
+    const played = Array.from({ length: setup.gatewayCount }, () => new Set<RoomId>())
     const gateway = (own: Set<RoomId>): Program => (machine) =>
       Effect.tap(
         Layer.build(VirtualCluster.gatewayLayer(lan, identityOf(machine))),
-        (services) => Effect.provide(play(owners, own), services)
+        (services) => Effect.provide(play(setup, owners, own), services)
       )
 
     let ranks = 0
@@ -145,17 +168,20 @@ const worldOf = Effect.fnUntraced(
     }
     const runners = Array.from({ length: size }, () => machineOf("runner", runner))
     const gateways = played.map((own) => machineOf("gateway", gateway(own)))
+    const newId = () => peerIdOf(ranks++)
     const nextId = (machine: Machine) =>
       voters.includes(machine.peerId) || (runners.includes(machine) && chance.happens(0.7))
         ? machine.peerId
-        : peerIdOf(ranks++)
-    return { lan, chance, runners, gateways, database, storage, nextId, log, isRaft, owners, played, time }
+        : newId()
+    return { lan, chance, runners, gateways, database, storage, newId, nextId, log, setup, owners, played, time }
   }
 )
 
+type World = Effect.Effect.Success<ReturnType<typeof worldOf>>
+
 /** Lists the reasons why the cluster has not settled. */
 const unsettled = Effect.fnUntraced(
-  function*({ gateways, played, runners }: Effect.Effect.Success<ReturnType<typeof worldOf>>) {
+  function*({ gateways, played, runners, setup: { rooms } }: World) {
     const found = played.flatMap((own) =>
       rooms.filter((room) => !own.has(room)).map((room) => `no input is acknowledged in ${room}`)
     )
@@ -172,6 +198,53 @@ const unsettled = Effect.fnUntraced(
   }
 )
 
+interface Plan {
+  readonly setup: (chance: Chance) => Setup
+  /** Starts the machines and injects the faults, counting them by kind. Completes when the last fault has ended. */
+  readonly disturb: (world: World, count: (kind: string) => void) => Effect.Effect<unknown>
+  readonly durationMs: number
+  readonly settlesWithinMs: number
+}
+
+const simulate = (seed: number, plan: Plan, trace: ((line: string) => void) | undefined): Outcome => {
+  const { durationMs, settlesWithinMs } = plan
+  const body = Effect.gen(function*() {
+    const chance = new Chance(BigInt(seed)).stream("cluster")
+    const broken = yield* Deferred.make<string | null>()
+    const fail = (what: string) => Deferred.unsafeDone(broken, Effect.succeed(what))
+    const world = yield* worldOf(plan.setup(chance), chance, fail, trace)
+    const counts: Record<string, number> = {}
+    const life = Effect.gen(function*() {
+      yield* plan.disturb(world, (kind) => counts[kind] = (counts[kind] ?? 0) + 1)
+      yield* Effect.sleep(1_000)
+      for (const own of world.played) own.clear()
+      const left = yield* Effect.repeat(Effect.delay(unsettled(world), 1_000), {
+        until: (found) => found.length === 0,
+        times: Math.ceil(settlesWithinMs / 1_000)
+      })
+      return left.length === 0 ? null : `settles: ${left.join("; ")}`
+    })
+    const finding = yield* Effect.raceFirst(
+      broken,
+      Effect.catchTag(
+        Effect.timeout(life, durationMs + settlesWithinMs + 120_000),
+        "TimeoutException",
+        () => Effect.succeed("settles: a runner did not shut down")
+      )
+    )
+    const { owners, runners, setup, time } = world
+    return {
+      seed,
+      storage: setup.isRaft ? "raft" : "database",
+      runners: runners.length,
+      finding,
+      simulatedMs: Math.round(time.elapsedMs),
+      counts: { ...counts, ...owners.counts }
+    } as const
+  })
+  return VirtualTime.runSync(body, { seed, timeLimit: durationMs + settlesWithinMs + 180_000 })
+}
+
 /**
  * Runs one simulation. Faults start during the first `durationMs`. `trace` receives a line for each event.
  *
@@ -180,49 +253,37 @@ const unsettled = Effect.fnUntraced(
  * const { finding } = ShardedSimulation.run(1, 60_000, console.log)
  * ```
  */
-export const run = (seed: number, durationMs: number, trace?: (line: string) => void): Outcome =>
-  VirtualTime.runSync(
-    Effect.gen(function*() {
-      const chance = new Chance(BigInt(seed)).stream("cluster")
-      const broken = yield* Deferred.make<string | null>()
-      const world = yield* worldOf(chance, (what) => Deferred.unsafeDone(broken, Effect.succeed(what)), trace)
-      const counts: Record<string, number> = {}
-      const life = Effect.gen(function*() {
-        for (const machine of [...world.runners, ...world.gateways]) machine.start()
-        const faults: Array<Fiber.Fiber<unknown>> = []
-        const pauseMsMax = chance.pick([3_000, 6_000, 12_000])
-        while (world.time.elapsedMs < durationMs) {
-          yield* Effect.sleep(1 + chance.below(chance.happens(0.25) ? 300 : pauseMsMax))
-          const kind = chance.weighted({ ...Faults.weights, ...(world.isRaft && { "no-storage": 0 }) })
-          counts[kind] = (counts[kind] ?? 0) + 1
-          faults.push(yield* Effect.fork(Faults.inflict(world, kind)))
-        }
-        yield* Effect.forEach(faults, Fiber.join)
-        yield* Effect.sleep(1_000)
-        for (const own of world.played) own.clear()
-        const left = yield* Effect.repeat(Effect.delay(unsettled(world), 1_000), {
-          until: (found) => found.length === 0,
-          times: settlesWithinMs / 1_000
-        })
-        return left.length === 0 ? null : `settles: ${left.join("; ")}`
-      })
-      const finding = yield* Effect.raceFirst(
-        broken,
-        Effect.catchTag(
-          Effect.timeout(life, durationMs + 3 * settlesWithinMs),
-          "TimeoutException",
-          () => Effect.succeed("settles: a runner did not shut down")
-        )
-      )
-      const { isRaft, owners, runners, time } = world
-      return {
-        seed,
-        storage: isRaft ? "raft" : "database",
-        runners: runners.length,
-        finding,
-        simulatedMs: Math.round(time.elapsedMs),
-        counts: { ...counts, ...owners.counts }
-      } as const
-    }),
-    { seed, timeLimit: durationMs + 4 * settlesWithinMs }
-  )
+export const run = (seed: number, durationMs: number, trace?: (line: string) => void): Outcome => {
+  const disturb: Plan["disturb"] = Effect.fnUntraced(function*(world, count) {
+    const { chance, gateways, runners, setup, time } = world
+    for (const machine of [...runners, ...gateways]) machine.start()
+    const faults: Array<Fiber.Fiber<unknown>> = []
+    const pauseMsMax = chance.pick([3_000, 6_000, 12_000])
+    while (time.elapsedMs < durationMs) {
+      yield* Effect.sleep(1 + chance.below(chance.happens(0.25) ? 300 : pauseMsMax))
+      const kind = chance.weighted({ ...Faults.weights, ...(setup.isRaft && { "no-storage": 0 }) })
+      count(kind)
+      faults.push(yield* Effect.fork(Faults.inflict(world, kind)))
+    }
+    yield* Effect.forEach(faults, Fiber.join)
+  })
+  return simulate(seed, { setup: randomSetup, disturb, durationMs, settlesWithinMs: usualSettlesWithinMs }, trace)
+}
+
+/** Runs a hand-written scenario. The seed still decides the order of fibers, the clocks' drift and the rooms' names. */
+export const runScript = (seed: number, script: Script, trace?: (line: string) => void): Outcome => {
+  const { faults, journalSync, settlesWithinMs, startsMs } = script
+  const rooms = Array.from({ length: script.rooms }, (_, index) => RoomId.make(`room-${seed}-${index}`))
+  const fixed = { isRaft: false, ordering: "tick", gatewayCount: 1, closesRooms: false } as const
+  const setup = (): Setup => ({ ...fixed, size: startsMs.length, journalSync, rooms })
+  const disturb: Plan["disturb"] = (world, count) => {
+    const starts = [...world.runners, ...world.gateways].map((machine, index) =>
+      Effect.delay(Effect.sync(() => machine.start()), startsMs[index] ?? 0)
+    )
+    for (const { kind } of faults) count(kind)
+    const injected = faults.map((fault) => Effect.delay(inject(world, fault), fault.atMs))
+    return Effect.all([...starts, ...injected], { concurrency: "unbounded" })
+  }
+  const durationMs = Math.max(...startsMs, ...faults.map(({ atMs, forMs }) => atMs + forMs))
+  return simulate(seed, { setup, disturb, durationMs, settlesWithinMs }, trace)
+}

@@ -1,35 +1,115 @@
-/** What keeps the promises of a cluster of runners, each taken out once, and a seed that misses it. */
-import type { Edit } from "../../mutation/build.ts"
+/** The mutants of a runner cluster. Each is caught by the oracles of `ShardedSimulation` in a scripted scenario. */
+import type { Script, ScriptedFault } from "../../../src/simulation/sharded/Script.ts"
+import { edit, type Mutant } from "../../mutation/Mutant.ts"
 
-const [membership, owned, registry] = ["Membership", "OwnedShard", "Registry"].map((name) => `core/standby/${name}.ts`)
+const membership = "core/standby/Membership.ts"
+const owned = "core/standby/OwnedShard.ts"
 const shards = "layers/runner/Shards.ts"
 
-const without = (lacks: string, seed: number, file: string, from: string, to: string) => ({
-  lacks,
-  seed,
-  edits: [{ file, from, to } satisfies Edit]
+const [A, B, C] = [0, 1, 2] as const
+
+/** By this time the runners have divided the shards and chosen their standbys. */
+const readyMs = 4_000
+
+/** There are enough rooms for most combinations of owner and standby to occur. */
+const script = (runners: number, faults: ReadonlyArray<ScriptedFault>, more: Partial<Script> = {}): Script => ({
+  startsMs: Array.from({ length: runners }, () => 0),
+  rooms: 8,
+  journalSync: 500,
+  settlesWithinMs: 15_000,
+  faults,
+  ...more
 })
 
-export const mutants = [
-  without("screens that wait for the standby", 1, owned, "held >= first.step", "held >= -1"),
-  without("a standby that holds its copy before it is named", 26, owned, "if (candidate.held < 0) return null", ""),
-  without("a lease", 16, membership, "if (nowMs - this.readAtMs < leaseMs) return true", "return true"),
-  without("the wait for a lease's end", 77, membership, "const drift = 1.1", "const drift = 0"),
-  without("echoes while the database is away", 42, membership, "nowMs - this.echoedAtMs(other) < leaseMs", "true"),
-  without(
-    "removals only where there are standbys",
-    83,
-    registry,
-    "lock?.owner !== number || lock.standby !== 0",
-    "true"
-  ),
-  without("screens that wait for the journal", 17, shards, "!this.ground.waitsForJournal", "true"),
-  without("a standby that goes on from its copy", 1, shards, `cause === "start" ? []`, "true ? []"),
-  without(
-    "gateways that watch again",
-    1,
-    "layers/gateway/AttachedRooms.ts",
-    "this.lockOf(attached)?.epoch !== reign?.epoch || reign?.host === relinked || nowMs - heardAtMs > againMs",
-    "false"
-  )
+const kill = (runner: number, atMs: number, forMs = 1_500): ScriptedFault => ({ kind: "kill", runner, atMs, forMs })
+
+const stuck = (from: number, to: number, atMs: number, forMs: number): ScriptedFault => ({
+  kind: "stuck",
+  from,
+  to,
+  atMs,
+  forMs
+})
+
+/** An owner and its standby are cut off together, so only their leases can stop them. */
+const pairCutOff = (runners: number): Script =>
+  script(runners, [{ kind: "split", side: [A, B], atMs: readyMs, forMs: 4_000 }])
+
+export const mutants: ReadonlyArray<Mutant<Script>> = [
+  {
+    lacks: "showing only states that the standby holds",
+    edits: [edit(owned, "held >= first.step", "held >= -1")],
+    scenario: script(2, [stuck(A, B, readyMs, 2_000), kill(A, readyMs + 400)]),
+    caughtBy: /^nothing lost:/
+  },
+  {
+    lacks: "waiting for a standby's copy before naming it",
+    edits: [edit(owned, "if (candidate.held < 0) return null", "")],
+    // A needs new standbys after C's crash, but its copies do not reach B.
+    scenario: script(3, [stuck(A, B, readyMs, 4_000), kill(C, readyMs, 4_000), kill(A, readyMs + 1_500, 2_500)]),
+    caughtBy: /^nothing dies:/
+  },
+  {
+    lacks: "the standby's fence",
+    edits: [
+      edit(shards, "return lock != null && lock.epoch === epoch && this.peerOf(lock.owner) === from", "return true")
+    ],
+    // A's last copy is delayed until B has taken over and handed the shard on to C. If B accepts it, it replaces the
+    // copy that B keeps as C's standby, and B resumes from an old state when C crashes.
+    scenario: script(3, [
+      stuck(A, B, readyMs, 4_000),
+      { kind: "split", side: [A], atMs: readyMs + 900, forMs: 3_000 },
+      kill(C, readyMs + 4_100)
+    ], { startsMs: [0, 0, readyMs + 1_500] }),
+    caughtBy: /^nothing lost:/
+  },
+  {
+    lacks: "leases",
+    edits: [edit(membership, "if (nowMs - this.readAtMs < leaseMs) return true", "return true")],
+    scenario: pairCutOff(3),
+    caughtBy: /^one owner:/
+  },
+  {
+    lacks: "waiting for a lease to expire",
+    edits: [edit(membership, "drift * Math.max(", "0 * Math.max(")],
+    scenario: pairCutOff(3),
+    caughtBy: /^one owner:/
+  },
+  {
+    lacks: "requiring every member's echo while the database is unreachable",
+    edits: [edit(membership, "nowMs - this.echoedAtMs(other) < leaseMs", "true")],
+    scenario: pairCutOff(3),
+    caughtBy: /^one owner:/
+  },
+  {
+    lacks: "removing a runner at once only if its shards have standbys",
+    edits: [edit("core/standby/Registry.ts", "lock?.owner !== number || lock.standby !== 0", "true")],
+    scenario: pairCutOff(4),
+    caughtBy: /^one owner:/
+  },
+  {
+    lacks: "showing only states that are in the journal (`ack`)",
+    edits: [edit(shards, "!this.ground.waitsForJournal", "true")],
+    scenario: script(1, [{ kind: "no-storage", side: [A], atMs: 2_000, forMs: 4_000 }, kill(A, 2_600, 100)], {
+      journalSync: "ack",
+      rooms: 2
+    }),
+    caughtBy: /^nothing lost:/
+  },
+  {
+    lacks: "resuming from the standby's copy",
+    edits: [edit(shards, `cause === "start" ? []`, "true ? []")],
+    scenario: script(2, [kill(A, readyMs)]),
+    caughtBy: /^nothing lost:/
+  },
+  {
+    lacks: "a gateway resubscribing to a room that has moved",
+    edits: [edit(
+      "layers/gateway/AttachedRooms.ts",
+      "this.lockOf(attached)?.epoch !== reign?.epoch || reign?.host === relinked || nowMs - heardAtMs > againMs",
+      "false"
+    )],
+    scenario: script(2, [kill(A, readyMs)]),
+    caughtBy: /^settles: .*no input is acknowledged/
+  }
 ]

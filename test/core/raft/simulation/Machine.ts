@@ -80,10 +80,10 @@ export class Machine {
     this.settle()
   }
 
-  /** Of what is under way some part, in order, may have come to the disk. */
-  crash(): void {
+  /** The first `surviving` of the unsynced writes reach the disk; by default a random number of them. */
+  crash(surviving?: number): void {
     if (this.raft === null) return
-    const kept = Math.floor(this.world.chance() * (this.underWay.length + 1))
+    const kept = surviving ?? Math.floor(this.world.chance() * (this.underWay.length + 1))
     for (const write of this.underWay.slice(0, kept)) this.disk.apply(write)
     this.world.counts.lostWrites += this.underWay.length - kept
     this.underWay = []

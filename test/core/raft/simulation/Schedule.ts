@@ -92,6 +92,12 @@ const themes: ReadonlyArray<Partial<Record<Step, number>>> = [
 
 const always: ReadonlySet<Step> = new Set(["deliver", "tick", "sync", "propose", "restart"])
 
+/** The first `voters` of the nodes form the initial configuration. */
+export interface Layout {
+  readonly nodes: number
+  readonly voters: number
+}
+
 export class Schedule {
   readonly machines = new Map<PeerId, Machine>()
   readonly network = new Network()
@@ -125,17 +131,17 @@ export class Schedule {
   private readonly deliveries: number
   private commands = 0
 
-  /** `duel`: only about leaders of four nodes that want different configurations while the nodes are split. */
-  constructor(seed: number, private readonly duel = false) {
+  /** A `layout` is for scripts: it fixes the cluster's size, and no write is synced by chance. */
+  constructor(seed: number, layout?: Layout) {
     this.chance = source(seed)
     const { chance } = this
-    const count = duel ? 5 : nodesMin + this.below(nodesMax - nodesMin + 1)
+    const count = layout?.nodes ?? nodesMin + this.below(nodesMax - nodesMin + 1)
     this.ids = Array.from({ length: count }, (_, at) => String.fromCharCode(97 + at) as PeerId)
-    const voters = duel ? 4 : chance() < 0.15 ? 1 + this.below(2) : 3 + this.below(count - 2)
+    const voters = layout?.voters ?? (chance() < 0.15 ? 1 + this.below(2) : 3 + this.below(count - 2))
     const configuration = initial(this.ids.slice(0, voters))
     const world: World = {
       oracle: () => this.oracle,
-      options: { ...options, appendEntriesMax: 1 + this.below(options.appendEntriesMax) },
+      options: { ...options, appendEntriesMax: layout ? 1 : 1 + this.below(options.appendEntriesMax) },
       chance,
       counts: this.counts,
       up: () => this.up(),
@@ -146,7 +152,7 @@ export class Schedule {
     }
     for (const id of this.ids) this.machines.set(id, new Machine(id, configuration, world))
     this.oracle = new Oracle(new Map([...this.machines].map(([id, { disk }]) => [id, disk])))
-    const theme = duel ? themes.at(-1)! : themes[this.below(themes.length)]!
+    const theme = themes[this.below(themes.length)]!
     this.restless = theme["change"] !== undefined
     for (const step of Object.keys(shares) as ReadonlyArray<Step>) {
       const happens = theme[step] !== undefined || always.has(step) || chance() < 0.6
@@ -157,7 +163,7 @@ export class Schedule {
     this.disorder = chance() < 0.3 ? 0 : chance()
     this.pause = 20 + this.below(200)
     this.deliveries = 1 + this.below(8)
-    this.promptness = chance() < 0.2 ? 0 : chance()
+    this.promptness = layout || chance() < 0.2 ? 0 : chance()
   }
 
   private *up() {
@@ -275,7 +281,6 @@ export class Schedule {
       if (raft?.role !== "leader" || this.wanted.has(raft.term)) continue
       this.wanted.add(raft.term)
       if (this.chance() < 0.7) this.exchange(machine)
-      if (this.duel && this.chance() < 0.5) this.split()
     }
   }
 

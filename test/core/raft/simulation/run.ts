@@ -17,16 +17,22 @@ export interface Ran {
   readonly counts: Counts
 }
 
-/** What breaks one of the core's own invariants is a finding too. */
-export const run = (seed: number, duel = false): Ran => {
-  const schedule = new Schedule(seed, duel)
-  const { counts } = schedule
+/** Returns the violation that `steps` throws, if any. An exception from the core counts as one too. */
+export const findingOf = (steps: () => void): Finding | null => {
   try {
+    steps()
+    return null
+  } catch (error) {
+    if (error instanceof Violation) return { promise: error.promise, detail: error.detail }
+    return { promise: "no invariant of the core breaks", detail: String(error) }
+  }
+}
+
+export const run = (seed: number): Ran => {
+  const schedule = new Schedule(seed)
+  const finding = findingOf(() => {
     schedule.run(200 + schedule.below(stepsMax - 199))
     calm(schedule)
-    return { finding: null, counts }
-  } catch (error) {
-    if (error instanceof Violation) return { finding: { promise: error.promise, detail: error.detail }, counts }
-    return { finding: { promise: "no invariant of the core breaks", detail: String(error) }, counts }
-  }
+  })
+  return { finding, counts: schedule.counts }
 }

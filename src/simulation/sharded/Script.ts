@@ -1,0 +1,62 @@
+/** A hand-written scenario for `ShardedSimulation.run`, which replaces the cluster and faults that a seed would generate. */
+import { Effect } from "effect"
+import { isolate, type World } from "./Faults.ts"
+
+/** Runners are given by index. Times are in milliseconds. */
+export type ScriptedFault =
+  & { readonly atMs: number; readonly forMs: number }
+  & (
+    /** The runner crashes, and restarts after `forMs` at another address. */
+    | { readonly kind: "kill"; readonly runner: number }
+    /** These runners reach each other, but neither the other machines nor the database. */
+    | { readonly kind: "split"; readonly side: ReadonlyArray<number> }
+    /** These runners cannot reach the database. */
+    | { readonly kind: "no-storage"; readonly side: ReadonlyArray<number> }
+    /** Messages from one runner to another are held back and then delivered. Heartbeats still pass. */
+    | { readonly kind: "stuck"; readonly from: number; readonly to: number }
+  )
+
+/** The cluster has one gateway and a database, and plays a ticking game. */
+export interface Script {
+  /** When each runner starts. */
+  readonly startsMs: ReadonlyArray<number>
+  /** The number of rooms. Their names, and so their shards, depend on the seed. */
+  readonly rooms: number
+  readonly journalSync: "ack" | number
+  readonly faults: ReadonlyArray<ScriptedFault>
+  /** How long the cluster may take to recover after the last fault. */
+  readonly settlesWithinMs: number
+}
+
+/** Injects a fault now. The effect completes when the fault has ended. */
+export const inject = (world: World, fault: ScriptedFault): Effect.Effect<unknown> =>
+  Effect.suspend(() => {
+    world.log(JSON.stringify(fault))
+    return Effect.delay(Effect.sync(begin(world, fault)), fault.forMs)
+  })
+
+/** Returns a function that ends the fault. */
+const begin = (world: World, fault: ScriptedFault): () => void => {
+  const { gateways, lan, newId, runners } = world
+  const idOf = (runner: number) => runners[runner]!.peerId
+  switch (fault.kind) {
+    case "kill": {
+      const machine = runners[fault.runner]!
+      machine.kill()
+      return () => {
+        machine.peerId = newId()
+        machine.start()
+      }
+    }
+    case "split": {
+      const side = fault.side.map(idOf)
+      const others = [...runners, ...gateways].map(({ peerId }) => peerId).filter((id) => !side.includes(id))
+      return isolate(world, side.flatMap((one) => others.flatMap((other) => [[one, other], [other, one]])), side)
+    }
+    case "no-storage":
+      return isolate(world, [], fault.side.map(idOf))
+    case "stuck":
+      lan.network.stick(idOf(fault.from), idOf(fault.to), fault.forMs)
+      return () => {}
+  }
+}

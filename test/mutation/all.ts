@@ -1,0 +1,19 @@
+/** The mutants of all suites. This imports none of the code under test. */
+import { mutants as raft } from "../core/raft/mutants/mutants.ts"
+import { mutants as lab } from "../lab/mutants/mutants.ts"
+import { mutants as runners } from "../sharded/mutants/mutants.ts"
+import { mutants as cluster } from "../simulation/mutants/mutants.ts"
+import type { Mutant } from "./Mutant.ts"
+
+const suites = { cluster, runners, lab, raft }
+
+export type Suite = keyof typeof suites
+
+export interface Listed extends Mutant {
+  readonly suite: Suite
+  readonly name: string
+}
+
+export const all: ReadonlyArray<Listed> = Object.entries(suites).flatMap(([suite, mutants]) =>
+  mutants.map((mutant: Mutant) => ({ ...mutant, suite: suite as Suite, name: `${suite}: ${mutant.lacks}` }))
+)

@@ -1,0 +1,36 @@
+/** The entry point of the bundle that contains all mutants. It judges one mutant for each message from `main.ts`. */
+import { writeFileSync } from "node:fs"
+import { play as raft } from "../core/raft/mutants/play.ts"
+import { play as lab } from "../lab/mutants/play.ts"
+import { play as runners } from "../sharded/mutants/play.ts"
+import { play as cluster } from "../simulation/mutants/play.ts"
+import { all, type Suite } from "./all.ts"
+import type { Play } from "./Mutant.ts"
+import { judge, type Run, survey, type Verdict } from "./verdict.ts"
+
+export interface Task {
+  readonly name: string
+  /** How many variations to survey, or null to stop at the first that catches the mutant. */
+  readonly survey: number | null
+  /** A path prefix for the traces of the last runs, or null. */
+  readonly trace: string | null
+}
+
+const plays: Readonly<Record<Suite, Play<never>>> = { cluster, runners, lab, raft }
+
+const activate = (name: string | null): void => void Object.assign(globalThis, { activeMutant: name })
+
+const verdictOf = (task: Task): Verdict => {
+  const { caughtBy, name, scenario, suite } = all.find((mutant) => mutant.name === task.name)!
+  const run: Run = (variation, isMutated) => {
+    const lines: Array<string> = []
+    activate(isMutated ? name : null)
+    const finding = plays[suite](scenario as never, variation, task.trace ? (line) => lines.push(line) : undefined)
+    if (task.trace) writeFileSync(`${task.trace}.${isMutated ? "mutated" : "unmutated"}.txt`, lines.join("\n"))
+    return finding
+  }
+  return task.survey === null ? judge(run, caughtBy) : survey(run, caughtBy, task.survey)
+}
+
+activate(null)
+process.on("message", (task: Task) => process.send!(verdictOf(task)))

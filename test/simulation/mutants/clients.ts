@@ -1,0 +1,164 @@
+/** Mutants of inputs, views and the notices that clients receive. */
+import { edit, type Mutant } from "../../mutation/Mutant.ts"
+import { A, at, B, C, clog, crash, forever, loss, partition, pause, type Scenario, stuck } from "./scenario.ts"
+
+/** Views are lost and reordered, and several are in flight at a time. */
+const lossyClients: Scenario = {
+  nodes: 1,
+  players: 2,
+  transport: "udp",
+  durationMs: 3_000,
+  network: { latencyMs: 40, jitterMs: 30 },
+  faults: [at(1_500, loss(0.2, forever))]
+}
+
+export const clients: ReadonlyArray<Mutant<Scenario>> = [
+  {
+    lacks: "input deduplication",
+    edits: [
+      edit(
+        "core/Room.ts",
+        "if (record === undefined || number !== record.lastInput + 1) continue",
+        "if (record === undefined) continue"
+      ),
+      edit("core/InputBuffer.ts", "if (input[0] < expected) known++", "if (input[0] < 1) known++"),
+      edit("core/InputBuffer.ts", "else if (input[0] === expected && (queue", "else if (expected > 0 && (queue")
+    ],
+    // Acknowledgements are held back, so A resends its inputs.
+    scenario: { nodes: 2, durationMs: 2_500, faults: [at(800, stuck(B, A, 1_000))] },
+    caughtBy: /^3:/
+  },
+  {
+    lacks: "resending inputs until they are acknowledged",
+    edits: [
+      edit(
+        "core/InputLedger.ts",
+        "nowMs - sentAtMs >= sendAgainAfterMs",
+        "nowMs - sentAtMs >= Infinity * sendAgainAfterMs"
+      ),
+      edit(
+        "core/InputLedger.ts",
+        "(ledger: Ledger): Ledger => ({ ...ledger, sentAtMs: -Infinity })",
+        "(ledger: Ledger): Ledger => ledger"
+      ),
+      edit("core/InputLedger.ts", "? pending : null", "? pending.filter(([number]) => number > sentNumber) : null")
+    ],
+    // A's inputs are in flight when the host crashes.
+    scenario: {
+      nodes: 2,
+      mode: "liveness",
+      durationMs: 2_000,
+      faults: [at(800, stuck(A, B, 1_000)), at(1_600, crash(B))]
+    },
+    caughtBy: /^5: .*not acknowledged/
+  },
+  {
+    lacks: "loss notices",
+    edits: [
+      edit(
+        "layers/ticking/ReplicaFolding.ts",
+        "notices.unsafeOffer({ _tag: \"lost\", room",
+        "if (lost.ticks < 0) notices.unsafeOffer({ _tag: \"lost\", room"
+      )
+    ],
+    // C's clock runs ahead while the others fail over, and goes back when their side wins.
+    scenario: { durationMs: 3_200, faults: [at(800, partition([C], 800))] },
+    caughtBy: /^2: .*without a notice/
+  },
+  {
+    lacks: "ignoring older views from a server that lags (quorum)",
+    edits: [
+      edit(
+        "core/screen/Views.ts",
+        "if (shown !== null && epoch <= shown.epoch && !follows(",
+        "if (shown !== null && epoch < 0 && !follows("
+      )
+    ],
+    scenario: {
+      players: 4,
+      transport: "udp",
+      quorum: true,
+      durationMs: 2_500,
+      faults: [at(1_500, clog(C, A, 150)), at(1_600, crash(C))]
+    },
+    caughtBy: /^2: client/
+  },
+  {
+    lacks: "loss notices for thin clients whose server is gone",
+    edits: [
+      edit(
+        "core/screen/Step.ts",
+        "if (before.shown !== null && Views.isSetBack(",
+        "if (before.shown === shown && Views.isSetBack("
+      )
+    ],
+    // A misses a second of play. Then the only server that has it crashes.
+    scenario: {
+      nodes: 2,
+      players: 2,
+      transport: "udp",
+      durationMs: 5_000,
+      faults: [at(1_500, partition([A], 1_000)), at(1_500, pause(A, 1_000)), at(2_490, crash(B))]
+    },
+    caughtBy: /^2: .*without a notice/
+  },
+  {
+    lacks: "restarting the audit of inputs in another lineage",
+    edits: [
+      edit(
+        "layers/screens/SeatAudit.ts",
+        "!(goesOn(before, view) && this.isHere(before) && this.isHere(view))",
+        "!(goesOn(before, before) && this.isHere(before) && this.isHere(view))"
+      )
+    ],
+    scenario: {
+      nodes: 2,
+      players: 2,
+      transport: "udp",
+      durationMs: 5_000,
+      faults: [at(1_500, partition([B, 2], 1_500))]
+    },
+    caughtBy: /^3:/
+  },
+  {
+    lacks: "decoding a view against the baseline that it names",
+    edits: [
+      edit("core/screen/Views.ts", "named === null ? base : earlier.find(({ number }) => number === named)", "base")
+    ],
+    scenario: lossyClients,
+    caughtBy: /^exact:/
+  },
+  {
+    lacks: "repeating acknowledgements when views can be lost",
+    edits: [
+      edit("core/screen/ViewSender.ts", "this.isLossy || this.base === null ? null", "this.base === null ? null")
+    ],
+    scenario: lossyClients,
+    caughtBy: /^exact:/
+  },
+  {
+    lacks: "heartbeat views for clients that extrapolate",
+    edits: [edit("core/screen/RoomFeed.ts", " || view.clock - before.view.clock >= this.heartbeatTicks", "")],
+    // The oracle starts to expect heartbeats after 12 s.
+    scenario: { nodes: 1, players: 2, transport: "udp", durationMs: 15_000, faults: [] },
+    caughtBy: /^exact: .*received no view/
+  },
+  {
+    lacks: "extrapolating every tick between a baseline and its view",
+    edits: [edit("core/screen/ViewCodec.ts", "after(expected, further)", "after(expected, Math.min(1, further))")],
+    scenario: lossyClients,
+    caughtBy: /^exact:/
+  },
+  {
+    lacks: "sending the differences from the extrapolated state",
+    edits: [
+      edit(
+        "core/screen/ViewCodec.ts",
+        "codec.write(out, view, expected)",
+        "codec.write(out, { ...view, game: expected.game }, expected)"
+      )
+    ],
+    scenario: lossyClients,
+    caughtBy: /^exact:/
+  }
+]

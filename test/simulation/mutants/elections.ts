@@ -1,0 +1,197 @@
+/** Mutants of the bully election and the failure detector. */
+import { edit, type Mutant } from "../../mutation/Mutant.ts"
+import { A, at, B, C, crash, forever, hangDisk, partition, pause, type Scenario } from "./scenario.ts"
+
+/** B starts with a hanging disk, so it sends heartbeats but never answers an election. Then the host crashes. */
+const unresponsiveSuccessor: Scenario = {
+  durationMs: 3_800,
+  startsMs: [0, 700, 0],
+  faults: [at(701, hangDisk(B, forever)), at(1_300, crash(C))]
+}
+
+const noStallAllowance = edit(
+  "core/health/RunningTime.ts",
+  "Math.min(now - this.wokeAt, this.countedMs)",
+  "Math.max(now - this.wokeAt, 0)"
+)
+
+export const elections: ReadonlyArray<Mutant<Scenario>> = [
+  {
+    lacks: "any allowance for overload",
+    edits: [
+      noStallAllowance,
+      edit("core/health/Patience.ts", "patience.ms = Math.min(2 * ms, mostMs(leastMs))", "patience.ms = leastMs")
+    ],
+    scenario: {
+      nodes: 2,
+      durationMs: 30_000,
+      faults: [
+        at(600, { kind: "starved", slots: [A, B], runMs: 2, waitsMs: [390, 40, 320, 15, 400, 280, 90], forMs: 30_000 })
+      ]
+    },
+    caughtBy: /^settles:/
+  },
+  {
+    lacks: "keeping separately founded clusters apart (quorum)",
+    edits: [
+      edit(
+        "core/bully/Draft.ts",
+        "return !options.quorum || newest === null || Reigns.equals(reign.root, newest.root)",
+        "return !options.quorum || newest === null || reign.epoch >= 0"
+      )
+    ],
+    // A and B found one cluster and C another. A meets C after losing its own host.
+    scenario: { quorum: true, durationMs: 3_000, faults: [at(0, partition([C], 1_200)), at(1_000, crash(B))] },
+    caughtBy: /^majority: .*another line/
+  },
+  {
+    lacks: "a majority for a claim (quorum)",
+    edits: [
+      edit(
+        "core/bully/Draft.ts",
+        "newest === null || votes >= needed",
+        "newest === null || votes >= Math.min(1, needed)"
+      )
+    ],
+    scenario: { quorum: true, durationMs: 2_000, faults: [at(1_000, partition([B], forever))] },
+    caughtBy: /^majority: .*members accepted/
+  },
+  {
+    lacks: "refusing a second host of an accepted epoch",
+    edits: [
+      edit(
+        "core/bully/Messages.ts",
+        "if (accepted !== null && reign.epoch <= accepted.epoch) {",
+        "if (accepted !== null && reign.epoch < accepted.epoch) {"
+      )
+    ],
+    // Both nodes host epoch 1 in isolation. A restarts and meets B.
+    scenario: { nodes: 2, durationMs: 2_000, faults: [at(0, partition([A], 900)), at(800, crash(A, 200))] },
+    caughtBy: /^1: .*two hosts/
+  },
+  {
+    lacks: "claims above every epoch seen",
+    edits: [
+      edit(
+        "core/bully/Draft.ts",
+        "const ref: ReignRef = { epoch: (this.state.highest + 1) as Epoch, host: self }",
+        "const ref: ReignRef = { epoch: ((accepted?.epoch ?? 0) + 1) as Epoch, host: self }"
+      )
+    ],
+    // A's epoch rises while B is down. Then both start together, and B has to outbid it.
+    scenario: {
+      nodes: 2,
+      mode: "liveness",
+      durationMs: 2_500,
+      faults: [at(500, pause(A, 1)), at(600, crash(B, 1_400)), at(800, crash(A, 50)), at(1_600, crash(A, 400))]
+    },
+    caughtBy: /^(5|elects):/
+  },
+  {
+    lacks: "storing an accepted epoch before acting on it",
+    edits: [
+      edit(
+        "layers/election/ElectionBully.ts",
+        "return identity.accept(output.reign).pipe(",
+        "return Effect.fork(identity.accept(output.reign)).pipe("
+      )
+    ],
+    // A takes over while its disk hangs, and crashes before the write completes.
+    scenario: {
+      nodes: 2,
+      durationMs: 2_000,
+      faults: [at(700, hangDisk(A, forever)), at(710, crash(B)), at(1_000, crash(A, 50))]
+    },
+    caughtBy: /^1: .*went back/
+  },
+  {
+    lacks: "the timeout for OK",
+    edits: [
+      edit(
+        "core/bully/Draft.ts",
+        "this.enter({ _tag: \"electing\" }, this.state.options.okMs)",
+        "this.enter({ _tag: \"electing\" }, null)"
+      )
+    ],
+    scenario: unresponsiveSuccessor,
+    caughtBy: /^elects:/
+  },
+  {
+    lacks: "the timeout for COORDINATOR",
+    edits: [
+      edit(
+        "core/bully/Messages.ts",
+        "draft.enter({ _tag: \"awaiting\" }, draft.state.options.coordinatorMs)",
+        "draft.enter({ _tag: \"awaiting\" }, null)"
+      ),
+      edit(
+        "core/bully/Draft.ts",
+        "this.enter({ _tag: \"awaiting\" }, options.headStartMs)",
+        "this.enter({ _tag: \"awaiting\" }, null)"
+      )
+    ],
+    scenario: unresponsiveSuccessor,
+    caughtBy: /^elects:/
+  },
+  {
+    lacks: "resending an unanswered COORDINATOR",
+    edits: [
+      edit(
+        "core/bully/Draft.ts",
+        "if (!phase.accepted.has(id)) this.sendClaim(id)",
+        "if (phase.accepted.size < 0) this.sendClaim(id)"
+      ),
+      edit(
+        "core/bully/Draft.ts",
+        "!follows(this.state, id) && this.moment.now - peer.toldAt >= patience",
+        "peer.toldAt === -Infinity && patience > 0"
+      )
+    ],
+    scenario: { nodes: 2, durationMs: 5_000, faults: [at(700, { kind: "one-way", side: [B], forMs: 1_000 })] },
+    caughtBy: /^(reaches|5):/
+  },
+  {
+    lacks: "probing the host before following a claimant that has lost it",
+    edits: [
+      edit(
+        "core/bully/Messages.ts",
+        "if (!draft.hostAlive) return draft.follow(reign, message)",
+        "if (reign.epoch > 0) return draft.follow(reign, message)"
+      )
+    ],
+    // B loses the host, which A still reaches.
+    scenario: { durationMs: 3_200, faults: [at(2_200, { kind: "bridge", side: [B], bridge: A, forMs: forever })] },
+    caughtBy: /^takeover: .*left its host/
+  },
+  {
+    lacks: "asking the peers before a paused host resumes",
+    edits: [
+      edit(
+        "core/bully/Verification.ts",
+        "if (phase._tag !== \"hosting\" && !offered) return",
+        "if (phase._tag !== \"hosting\" || !offered) return"
+      ),
+      edit(
+        "layers/ticking/TickLoop.ts",
+        "if (stallEnd > mine.knownStall) {",
+        "if (stallEnd > mine.knownStall && stallEnd < 0) {"
+      )
+    ],
+    scenario: { nodes: 2, durationMs: 2_500, network: { latencyMs: 30 }, faults: [at(1_200, pause(B, 1_000))] },
+    caughtBy: /^asks:/
+  },
+  {
+    lacks: "discounting a node's own pause when it times its peers",
+    edits: [noStallAllowance],
+    // The oracle protects a host that has been healthy for 5 s.
+    scenario: { nodes: 2, durationMs: 6_600, faults: [at(5_500, pause(A, 800))] },
+    caughtBy: /^takeover: .*was the host/
+  },
+  {
+    lacks: "weighing the sides by their members when a partition heals",
+    edits: [edit("core/bully/Weight.ts", "|| a.weight.members - b.weight.members\n", "")],
+    // C has the longer log, because its side needed no failover.
+    scenario: { durationMs: 4_000, faults: [at(800, partition([C], 2_200))] },
+    caughtBy: /^healing:/
+  }
+]

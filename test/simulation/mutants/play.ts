@@ -1,0 +1,25 @@
+/** Runs a scenario in the cluster simulator. */
+import { games } from "../../../src/games/index.ts"
+import * as Simulation from "../../../src/simulation/Simulation.ts"
+import type { Play } from "../../mutation/Mutant.ts"
+import type { Scenario } from "./scenario.ts"
+
+/** Each variation delays the faults by this much more, so that they hit another phase of the ticks and heartbeats. */
+const shiftMs = 3.7
+
+export const play: Play<Scenario> = (scenario, variation, trace) => {
+  const { durationMs, faults, game = "gather" } = scenario
+  const shift = variation * shiftMs
+  const shifted = faults.map((one) => one.atMs === 0 ? one : { ...one, atMs: one.atMs + shift })
+  const { violation } = Simulation.run({
+    ...Simulation.defaults,
+    nodes: 3,
+    mode: "safety",
+    ...scenario,
+    seed: BigInt(variation + 1),
+    game: games[game]!,
+    durationMs: durationMs + shift,
+    script: { ...scenario, faults: shifted }
+  }, { kept: 0, write: trace ?? null })
+  return violation && `${violation.promise}: ${violation.detail} (at ${Math.round(violation.atMs)} ms)`
+}

@@ -1,0 +1,140 @@
+/** Mutants of log replication, the sync after an election, and a node's response to its own failures. */
+import { edit, type Mutant } from "../../mutation/Mutant.ts"
+import { A, at, B, C, clog, crash, forever, partition, type Scenario } from "./scenario.ts"
+
+/** With this much jitter, the followers' logs end at different events when the host crashes. */
+const unevenFollowers: Scenario = {
+  durationMs: 2_500,
+  network: { latencyMs: 2, jitterMs: 40 },
+  faults: [at(1_500, crash(C))]
+}
+
+export const replication: ReadonlyArray<Mutant<Scenario>> = [
+  {
+    lacks: "fencing",
+    edits: [
+      edit(
+        "layers/ticking/Following.ts",
+        "return role === \"peer\" && from === said.host && equals(reign, said)",
+        "return reign !== null"
+      )
+    ],
+    // The old host's events reach A after B has taken over.
+    scenario: { durationMs: 2_200, faults: [at(800, clog(C, A, 800)), at(800, clog(C, B, 800))] },
+    caughtBy: /^4:/
+  },
+  {
+    lacks: "adopting the newest log",
+    edits: [
+      edit(
+        "core/sync/Sync.ts",
+        "for (let next = ahead(now, around); next !== null; next = ahead(now, around)) {",
+        "for (let next = ahead(now, around); next !== null && next.room === next.peer; next = ahead(now, around)) {"
+      )
+    ],
+    scenario: unevenFollowers,
+    caughtBy: /^[234]:/
+  },
+  {
+    lacks: "waiting for every peer's log position before play resumes",
+    edits: [
+      edit(
+        "core/sync/Sync.ts",
+        "const waits = awaited(state, around).some((peer) => counts(state, peer) && !state.answers.has(peer))",
+        "const waits = awaited(state, around).length < 0"
+      )
+    ],
+    scenario: unevenFollowers,
+    caughtBy: /^[234]:/
+  },
+  {
+    lacks: "showing only states that a peer holds",
+    edits: [
+      edit(
+        "core/sync/Followers.ts",
+        "return Held.shown(tip, held, this.quorum)",
+        "return held.size < 0 ? Held.shown(tip, held, this.quorum) : tip"
+      )
+    ],
+    scenario: { nodes: 2, durationMs: 2_300, faults: [] },
+    caughtBy: /^seen: .*no other node holds/
+  },
+  {
+    lacks: "showing only states that a majority holds (quorum)",
+    edits: [
+      edit(
+        "core/Held.ts",
+        "return (held[majority(quorum.members.length) - 1] ?? 0) as Seq",
+        "return (held[Math.min(1, majority(quorum.members.length))] ?? 0) as Seq"
+      )
+    ],
+    scenario: { nodes: 4, quorum: true, durationMs: 1_200, faults: [at(1_000, partition([A, B], forever))] },
+    caughtBy: /^seen: .*members hold/
+  },
+  {
+    lacks: "log matching",
+    edits: [
+      edit(
+        "core/replica/Folding.ts",
+        "before === undefined || first === undefined || first.seq > before.seq + 1",
+        "before === undefined || first === undefined || first.seq > 0"
+      )
+    ],
+    scenario: { durationMs: 3_000, faults: [] },
+    caughtBy: /^(seen|4):/
+  },
+  {
+    lacks: "checking the log's epoch before showing more of it",
+    edits: [
+      edit(
+        "layers/ticking/Following.ts",
+        "equals(rooms.head(room)?.reign ?? null, reign)",
+        "rooms.head(room) !== undefined"
+      )
+    ],
+    scenario: { quorum: true, durationMs: 3_000, faults: [] },
+    caughtBy: /^seen:/
+  },
+  {
+    lacks: "discounting members that lost their logs (quorum)",
+    edits: [
+      edit(
+        "core/sync/Sync.ts",
+        "const remembering = heard.filter((id) => !forgetful.has(id))",
+        "const remembering = heard"
+      )
+    ],
+    // Only B and C hold the latest events. B restarts without them, and C is cut off.
+    scenario: {
+      quorum: true,
+      durationMs: 4_000,
+      faults: [at(1_000, partition([A], 500)), at(1_400, partition([C], 1_500)), at(1_400, crash(B, 150))]
+    },
+    caughtBy: /^[23]:/
+  },
+  {
+    lacks: "stopping a node whose supervised fiber has died",
+    edits: [
+      edit(
+        "services/Organs.ts",
+        "Deferred.fail(failure, new OrganError({ organ, detail: detailOf(organ, cause) }))",
+        "Effect.void"
+      )
+    ],
+    // A's election fiber dies when it cannot store the new epoch.
+    scenario: { durationMs: 3_500, faults: [at(700, { kind: "full-disk", slot: A, forMs: 300 }), at(710, crash(C))] },
+    caughtBy: /^elects:/
+  },
+  {
+    lacks: "ending a room whose rules throw",
+    edits: [
+      edit(
+        "core/Room.ts",
+        "return state === null ? \"not-open\" : { ...state, seq: event.seq, ended: true, why: \"rules\" }",
+        "return \"not-open\""
+      )
+    ],
+    scenario: { nodes: 2, mode: "liveness", durationMs: 1_500, faults: [at(800, { kind: "rules" })] },
+    caughtBy: /^5:/
+  }
+]

@@ -78,7 +78,10 @@ export const start = Effect.fnUntraced(
     const child = yield* Effect.acquireRelease(
       Effect.sync(() => {
         const [command, ...args] = commandOf(options)
-        return spawn(command!, args, { stdio: ["ignore", "pipe", "inherit"], env: { ...process.env, ...env } })
+        return spawn(command!, args, {
+          stdio: ["ignore", "pipe", "inherit"],
+          env: { ...process.env, GAME_QUIET: "1", ...env }
+        })
       }),
       (child) =>
         Effect.sync(() => {

@@ -6,7 +6,7 @@ import * as BotProfiles from "../core/BotProfiles.ts"
 import * as Match from "../core/Match.ts"
 import type { Player } from "../core/screen/State.ts"
 import * as BotsPlaying from "../layers/clients/BotsPlaying.ts"
-import * as Latecomer from "../layers/clients/Latecomer.ts"
+import * as LateJoin from "../layers/clients/LateJoin.ts"
 import * as SeatFile from "../layers/clients/SeatFile.ts"
 import { mainRoom, type RoomId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
@@ -102,7 +102,7 @@ const play = Effect.fnUntraced(function*(given: Given) {
   if (opened !== null) yield* open(room, opened)
   const player = yield* keptPlayer(given)
   const afterMatch = <A, E, R>(playing: Effect.Effect<A, E, R>) =>
-    Latecomer.afterMatch(
+    LateJoin.afterMatch(
       room,
       playing,
       Console.error("A match is in progress in this room. You will play in the next one.")

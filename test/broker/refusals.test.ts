@@ -38,7 +38,7 @@ describe.skipIf(nats.missing !== null)(nats.missing === null ? "NATS" : `NATS: $
     const { url } = await natsWith({ configuration: "max_payload: 1024" })
     const { code, stderr } = await play(url, "127.42.9.6")
     assert.equal(code, 1)
-    assert.match(stderr, /takes messages of 1024 bytes at most \(max_payload\)/)
+    assert.match(stderr, /limits messages to 1024 bytes \(max_payload\)/)
     assert.equal(stderr.trim().split("\n").length, 1, stderr)
   })
 
@@ -69,6 +69,6 @@ describe.skipIf(rabbit.missing !== null)(rabbit.missing === null ? "RabbitMQ" : 
   test("has no such virtual host", async () => {
     const { code, stderr } = await play(`${server().url}/elsewhere`, "127.42.9.5")
     assert.equal(code, 1)
-    assert.match(stderr, /does not let the user player .* virtual host/)
+    assert.match(stderr, /denies the user player .* virtual host/)
   })
 })

@@ -2,7 +2,7 @@
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
 import * as BotsPlaying from "../../src/layers/clients/BotsPlaying.ts"
-import { afterMatch } from "../../src/layers/clients/Latecomer.ts"
+import { afterMatch } from "../../src/layers/clients/LateJoin.ts"
 import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
 import type { Stage } from "../../src/protocol/Match.ts"
 import { GameClient } from "../../src/services/GameClient.ts"

@@ -1,6 +1,6 @@
 /**
- * AMQP 0-9-1 (RabbitMQ) as a broker: a direct exchange that takes the subject as routing key, a queue per node that is
- * gone with its connection, nothing kept on disk, nothing acknowledged. What is for nobody is returned (`mandatory`).
+ * The AMQP 0-9-1 (RabbitMQ) driver. It uses one direct exchange with subjects as routing keys, and one exclusive queue
+ * per node. Messages are neither persisted nor acknowledged. Unroutable ones are returned to the sender (`mandatory`).
  */
 import { type Channel, type ChannelModel, type ConfirmChannel, connect, type Message } from "amqplib"
 import { Effect, Redacted } from "effect"
@@ -16,15 +16,19 @@ import {
 import type { BrokerUrl } from "./BrokerUrl.ts"
 import { tlsErrorOf } from "./Certificates.ts"
 
-/** How long a connection may take to be made, in milliseconds, and how often it is probed, in seconds. */
+/** The connect timeout in milliseconds, and the AMQP heartbeat interval in seconds. */
 const patienceMs = 3_000
 const heartbeatSeconds = 5
-/** What a node that reads nothing may leave at the broker: the oldest goes first, and whatever is so old is stale. */
+/**
+ * Limits on the queue of a node that has stopped reading. The oldest messages are dropped first, and stale ones expire.
+ */
 const queueArguments = { "x-max-length-bytes": 16 * 1024 * 1024, "x-message-ttl": 2_000 }
-/** What asks whether there is a subscriber: nothing that a socket takes. */
+/** The probe for whether a subject has a subscriber. It is empty, so it is never mistaken for a datagram. */
 const question = Buffer.alloc(0)
 
-/** No text of the library is passed on that may quote what it was given. */
+/**
+ * Maps a library error to a `BrokerError`. The library's message is not passed on, because it may contain credentials.
+ */
 const errorOf = (name: string, user: string, error: unknown): BrokerError => {
   const { code, message = "" } = (error ?? {}) as { readonly code?: unknown; readonly message?: string }
   if (/ACCESS.REFUSED/.test(message) && code !== 403 && !/access to/.test(message)) {
@@ -33,8 +37,8 @@ const errorOf = (name: string, user: string, error: unknown): BrokerError => {
   if (code === 403 || /ACCESS.REFUSED|NOT.ALLOWED|Expected ConnectionOpenOk/i.test(message)) {
     return new BrokerError({
       reason: "forbidden",
-      detail: `The broker ${name} does not let the user ${user} do what a node needs: it must be allowed to configure, `
-        + `write to and read from ${exchange} and queues named amq.gen-*, in the virtual host of the address.`
+      detail: `The broker ${name} denies the user ${user} a permission that nodes need. Allow the user to configure, `
+        + `write to and read from ${exchange} and queues named amq.gen-*, in the URL's virtual host.`
     })
   }
   if (code === 406) {
@@ -53,7 +57,7 @@ const errorOf = (name: string, user: string, error: unknown): BrokerError => {
 }
 
 class AmqpDriverConnection implements DriverConnection {
-  /** The socket, or the broker, takes no more: what is sent now is lost. */
+  /** While the socket is full or the broker has blocked the connection, datagrams are dropped. */
   private isFull = false
   private isBlocked = false
   private readonly questions = new Map<string, () => void>()
@@ -82,7 +86,7 @@ class AmqpDriverConnection implements DriverConnection {
       const content = Buffer.from(datagram.buffer, datagram.byteOffset, datagram.length)
       this.isFull = !this.channel.publish(exchange, to, content, { mandatory: true, replyTo: from })
     } catch {
-      // It is closing, and tells so.
+      // The channel is closing, which its own event reports.
     }
   }
 
@@ -93,7 +97,7 @@ class AmqpDriverConnection implements DriverConnection {
     try {
       this.channel.unbindQueue(this.queue, exchange, subject).catch(() => {})
     } catch {
-      // The connection is over, and the queue with it.
+      // The connection has closed, and that deleted the queue.
     }
   }
 
@@ -103,7 +107,7 @@ class AmqpDriverConnection implements DriverConnection {
         const id = String(++this.asked)
         let taken = true
         this.questions.set(id, () => taken = false)
-        // A return comes before the confirm.
+        // The broker sends any return before the confirm.
         this.asking.publish(exchange, subject, question, { mandatory: true, messageId: id }, (error) => {
           this.questions.delete(id)
           if (error === null || error === undefined) resolve(taken)
@@ -123,7 +127,7 @@ class AmqpDriverConnection implements DriverConnection {
   }
 }
 
-/** Everything of a connection, and its end told. */
+/** Sets up a connection's channels, exchange and queue, and reports when it closes. */
 const open = (url: BrokerUrl, events: DriverEvents) => async (model: ChannelModel): Promise<AmqpDriverConnection> => {
   const user = url.user ?? "guest"
   const failed = (error: unknown): void => {
@@ -141,12 +145,15 @@ const open = (url: BrokerUrl, events: DriverEvents) => async (model: ChannelMode
   return connection
 }
 
-/** What was published is written with the turns of the event loop, and a close would overtake it. */
+/**
+ * Waits for published messages to be written. The library takes a few event loop turns, and a close would overtake
+ * them.
+ */
 const said = async (): Promise<void> => {
   for (let turn = 0; turn < 4; turn++) await new Promise<void>((done) => void setImmediate(done))
 }
 
-/** What there is to do for AMQP. */
+/** The AMQP driver for a URL. */
 export const driver = (url: BrokerUrl): BrokerDriver => ({
   name: url.name,
   connect: (events) =>

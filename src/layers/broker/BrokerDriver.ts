@@ -1,4 +1,4 @@
-/** What there is to write for a broker: one connection, at most once delivery. Everything else is `BrokerSession`. */
+/** The interface for adding a broker: a single connection with at-most-once delivery. `BrokerSession` does the rest. */
 import type { Effect, Scope } from "effect"
 import { BrokerError } from "../../services/Broker.ts"
 
@@ -13,29 +13,29 @@ export const refused = (name: string): BrokerError =>
 
 export const lost = (detail: string): BrokerError => new BrokerError({ reason: "lost", detail })
 
-/** What a connection tells. Synchronous, and cheap. */
+/** The events that a connection reports. The handlers are synchronous and cheap. */
 export interface DriverEvents {
-  /** `subject` is one that is subscribed to; `from` is what its sender gave. */
+  /** A datagram arrived on a subscribed subject. `from` is the sender's reply subject. */
   readonly receive: (subject: string, datagram: Uint8Array, from: string) => void
-  /** Nobody subscribes to what was sent to from `from`. `to`: null where the broker does not say. */
+  /** A datagram sent from `from` had no subscriber. `to` is null if the broker does not report the destination. */
   readonly undelivered: (from: string, to: string | null) => void
-  /** The connection is over. Only the first call counts. */
+  /** The connection has ended. Only the first call has an effect. */
   readonly lost: (error: BrokerError) => void
 }
 
 export interface DriverConnection {
-  /** Hands it to the socket, or drops it while that, or the broker, takes no more. */
+  /** Sends a datagram, or drops it if the socket or the broker is applying backpressure. */
   readonly publish: (to: string, datagram: Uint8Array, from: string) => void
-  /** Done when the broker has confirmed it. */
+  /** Completes when the broker has confirmed the subscription. */
   readonly subscribe: (subject: string) => Effect.Effect<void, BrokerError>
   readonly unsubscribe: (subject: string) => void
-  /** Whether a connection subscribes to a subject, this one included. Those that do must not be told of the question. */
+  /** Whether any connection, including this one, subscribes to a subject. The probe must not be passed to `receive`. */
   readonly isTaken: (subject: string) => Effect.Effect<boolean, BrokerError>
 }
 
 export interface BrokerDriver {
-  /** For people, without credentials. */
+  /** The broker's name for messages and logs, without credentials. */
   readonly name: string
-  /** A new connection, closed with the scope. It is tried once, and fails in a few seconds at most. */
+  /** Opens a connection that closes with the scope. It must try only once, and fail within a few seconds. */
   readonly connect: (events: DriverEvents) => Effect.Effect<DriverConnection, BrokerError, Scope.Scope>
 }

@@ -1,4 +1,4 @@
-/** The address of a broker, as people write it, apart from its credentials. */
+/** Parses broker URLs, keeping the credentials separate from the printable name. */
 import { Redacted } from "effect"
 
 export type Protocol = "amqp" | "nats"
@@ -13,9 +13,9 @@ export interface BrokerUrl {
   readonly token?: Redacted.Redacted
   /** True for `amqps://` and `tls://`, which require TLS. `nats://` uses TLS if the server offers it. */
   readonly tls?: boolean
-  /** AMQP's virtual host; `/` where none is named. */
+  /** The AMQP virtual host; `/` if the URL has none. */
   readonly vhost: string
-  /** For people and logs. */
+  /** The URL without credentials, for messages and logs. */
   readonly name: string
 }
 

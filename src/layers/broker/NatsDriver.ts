@@ -1,4 +1,6 @@
-/** NATS as a broker: core NATS, at most once; who sends to nobody is told so by the server. */
+/**
+ * The NATS driver. It uses core NATS with at-most-once delivery. The server reports messages that have no subscriber.
+ */
 import { connect, errors, type Msg, type NatsConnection, type Subscription } from "@nats-io/transport-node"
 import { Effect, Redacted } from "effect"
 import { datagramBytesMax } from "../../core/udp/Packet.ts"
@@ -7,12 +9,14 @@ import { type BrokerDriver, type DriverConnection, type DriverEvents, lost, refu
 import type { BrokerUrl } from "./BrokerUrl.ts"
 import { tlsErrorOf } from "./Certificates.ts"
 
-/** How long a connection, or an answer of the server, may take, in milliseconds. */
+/** The timeout for connecting and for requests, in milliseconds. */
 const patienceMs = 2_000
-/** What asks whether there is a subscriber: nothing that a socket takes. */
+/** The probe for whether a subject has a subscriber. It is empty, so it is never mistaken for a datagram. */
 const question = new Uint8Array(0)
 
-/** No text of the library is passed on that may quote what it was given. */
+/**
+ * Maps a library error to a `BrokerError`. The library's message is not passed on, because it may contain credentials.
+ */
 const errorOf = (name: string, error: unknown): BrokerError => {
   if (error instanceof BrokerError) return error
   if (error instanceof errors.AuthorizationError || error instanceof errors.UserAuthenticationExpiredError) {
@@ -52,7 +56,7 @@ class NatsDriverConnection implements DriverConnection {
 
   readonly subscribe = (subject: string): Effect.Effect<void, BrokerError> =>
     Effect.suspend(() => {
-      // Whoever subscribed while the connection was made anew.
+      // The subject may already have been subscribed to during a reconnect.
       if (this.subscriptions.has(subject)) return this.ask(() => this.nats.flush())
       let refusal: Error | null = null
       const subscription = this.nats.subscribe(subject, {
@@ -62,7 +66,7 @@ class NatsDriverConnection implements DriverConnection {
         }
       })
       this.subscriptions.set(subject, subscription)
-      // The server's refusal, if any, comes before its answer to this.
+      // If the server refuses the subscription, it does so before it answers the flush.
       return Effect.flatMap(this.ask(() => this.nats.flush()), () =>
         refusal === null ? Effect.void : Effect.fail(errorOf(this.name, refusal)))
     })
@@ -99,7 +103,7 @@ class NatsDriverConnection implements DriverConnection {
 
 const isNoResponders = (error: unknown): boolean => error instanceof errors.RequestError && error.isNoResponders()
 
-/** What there is to do for NATS. */
+/** The NATS driver for a URL. */
 export const driver = (url: BrokerUrl): BrokerDriver => ({
   name: url.name,
   connect: (events) =>
@@ -126,9 +130,8 @@ export const driver = (url: BrokerUrl): BrokerDriver => ({
       if (payloadBytesMax < datagramBytesMax) {
         return yield* new BrokerError({
           reason: "forbidden",
-          detail:
-            `The broker ${url.name} takes messages of ${payloadBytesMax} bytes at most (max_payload), and a node's `
-            + `have up to ${datagramBytesMax}. Allow that, or use another broker.`
+          detail: `The broker ${url.name} limits messages to ${payloadBytesMax} bytes (max_payload), but nodes `
+            + `send up to ${datagramBytesMax}. Raise the limit, or use another broker.`
         })
       }
       const over = (error: unknown) => {

@@ -2,7 +2,7 @@
 import { Deferred, Effect, Runtime, Schedule, type Scope, Stream } from "effect"
 import * as Acts from "../../core/screen/Acts.ts"
 import type { Player } from "../../core/screen/State.ts"
-import { afterMatch } from "../../layers/clients/Latecomer.ts"
+import { afterMatch } from "../../layers/clients/LateJoin.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Inputs, Lost } from "../../protocol/Session.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"

@@ -26,7 +26,7 @@ export const outlivesDisk = async (code: keyof typeof disks): Promise<void> => {
   figure(`until somebody hosts, where the next one's disk says ${code}`, tookMs)
   watching.within("until somebody hosts", tookMs, 2_000)
   assert.equal((await next!.node.end(20_000)).code, 1)
-  const told = `^hostless: the election has ended, .*identity\\.json cannot be written \\(${code}`
+  const told = `^hostless: Node stopped: the election failed: .*identity\\.json cannot be written \\(${code}`
   assert.match(next!.node.stderr, new RegExp(told, "m"))
   assert.equal(after!.counters.regressions, 0)
   // Once the disk is whole again, the node is back as who it was.

@@ -1,13 +1,13 @@
-/** A channel of the event relay and its clients, as the relay's fold knows them. */
+/** The relay's state for a channel and its clients. */
 import { type ClientId, historyBytesMax, historyEventsMax } from "../../protocol/EventRelay.ts"
 import type { Source } from "../admission/Source.ts"
 import type { KindGate } from "./KindGate.ts"
 import { Recent } from "./Recent.ts"
 
-/** `new`: has said nothing so far. `listener`: neither has it, but gets what is sent on the default channel. */
+/** A `new` client has sent nothing yet. Nor has a `listener`, but it already receives the default channel's events. */
 export type Stage = "new" | "listener" | "plain" | "member" | "over"
 
-/** A connection, from the first to the last moment. */
+/** The state of one connection. */
 export interface Client {
   readonly id: ClientId
   readonly source: Source
@@ -21,16 +21,16 @@ export interface Client {
   refusedLines: number
   /** Whether it has sent a line that is not blank. Until then it can still send a hello. */
   hasSpoken: boolean
-  /** Null before it sent something of a kind. */
+  /** Created when the client first sends an event with a kind. */
   gate: KindGate<string> | null
 }
 
 export class Channel {
-  /** In the order in which they came. */
+  /** In arrival order. */
   readonly clients = new Set<Client>()
   readonly recent = new Recent(historyEventsMax, historyBytesMax)
   seq = 0
-  /** Those that have said something; listeners come and go unheard. */
+  /** The number of clients that have sent something. Listeners are not counted. */
   speaking = 0
 
   constructor(readonly name: string, public perSecond: number) {}

@@ -1,8 +1,8 @@
 /**
- * The event relay's clients and channels, folded from what happens to connections: who is there, who gets what, and who is
- * refused why. No clock and no I/O: times come in (milliseconds), what is to be done comes out.
+ * The event relay's state machine: it tracks clients and channels, routes events and refuses what exceeds the limits.
+ * It has no clock or I/O: times are passed in (milliseconds) and actions are returned.
  *
- * Bounded are clients of a channel, channels, listeners that never said anything, a sender's kinds, and refused lines.
+ * Clients per channel, channels, silent connections, kinds per sender and refused lines are all bounded.
  */
 import {
   type ClientId,
@@ -24,21 +24,27 @@ import type { Output } from "./Output.ts"
 import { nextRate } from "./RateControl.ts"
 
 export interface HubLimits {
-  /** The most clients on a channel that have said something. This machine's own may be there when it is full, until they are twice as many. */
+  /**
+   * The maximum number of clients per channel that have sent something. Local clients are admitted up to twice this
+   * number.
+   */
   readonly channelClientsMax: number
-  /** Likewise. */
+  /** The maximum number of channels. Local clients can open up to twice this number. */
   readonly channelsMax: number
-  /** The most connections that never said anything: the oldest makes room, of the address that has most. */
+  /**
+   * The maximum number of connections that have sent nothing. Beyond it, the oldest from the address with the most is
+   * evicted.
+   */
   readonly silentMax: number
-  /** Events of each kind that a sender may send a second, at the most and at the least. */
+  /** The upper and lower bounds of the rate limit, in events per second for each sender and kind. */
   readonly perSecondMax: number
   readonly perSecondMin: number
-  /** Who says nothing for so long listens to the default channel. */
+  /** A client that sends nothing for this long becomes a listener on the default channel. */
   readonly listensAfterMs: number
-  /** A member with a heartbeat is asked after so long, and is gone after so long. */
+  /** A silent member that asked for heartbeats is pinged after `askAfterMs` and disconnected after `silentAfterMs`. */
   readonly askAfterMs: number
   readonly silentAfterMs: number
-  /** So many lines are refused before the connection is. */
+  /** The number of refused lines after which a client is disconnected. */
   readonly refusedLinesMax: number
 }
 
@@ -54,19 +60,19 @@ export const defaultLimits: HubLimits = {
   refusedLinesMax: 32
 }
 
-/** So many addresses can have all places of silent connections between them. */
+/** Each address may use at most one in this many of the silent connections. */
 const silentSources = 4
 
-/** Strangers who fill everything leave as much again to this machine's own people. */
+/** Local clients get twice the limit, so that remote clients cannot lock them out. */
 const shareOf = ({ source }: Client): number => source.isHere ? 2 : 1
 
 export class Hub {
   readonly clients = new Set<Client>()
   readonly channels = new Map<string, Channel>()
-  /** In the order in which they came: those that have said nothing so far. */
+  /** The clients that have sent nothing yet, in arrival order. */
   private readonly silent = new Set<Client>()
   private readonly waiting: WaitingRoom<Client>
-  /** Those for whom something waits for its turn. */
+  /** The clients that have events held back by the rate limit. */
   private readonly holding = new Set<Client>()
   private readonly firstMoment = new FirstMoment()
   private out: Array<Output> = []
@@ -103,7 +109,7 @@ export class Hub {
     const outputs = this.at(nowMs, () => {
       const oldest = this.waiting.enter(client, source)
       if (oldest !== null) {
-        this.end(oldest, "too many silent connections", "Say something, if only a blank line, to be no longer silent.")
+        this.end(oldest, "too many silent connections", "Send any line, even a blank one, to keep the connection open.")
       }
       this.clients.add(client)
       this.silent.add(client)
@@ -112,7 +118,7 @@ export class Hub {
     return { client, outputs }
   }
 
-  /** A client has sent a line, which is text and not too long. */
+  /** Handles a line that is already known to be valid UTF-8 and within the length limit. */
   line(client: Client, line: string, nowMs: number): ReadonlyArray<Output> {
     return this.at(nowMs, () => {
       if (client.stage === "over") return
@@ -123,27 +129,27 @@ export class Hub {
     })
   }
 
-  /** A client has sent what is no line. */
+  /** Handles input that is not a valid line. */
   refuse(client: Client, reason: Reason, detail: string, nowMs: number): ReadonlyArray<Output> {
     return this.at(nowMs, () => {
       if (client.stage !== "over") this.refused(client, reason, detail)
     })
   }
 
-  /** Something of a client's connection was heard that is no line. */
+  /** Records a sign of life other than a line. */
   heard(client: Client, nowMs: number): void {
     client.heardAtMs = nowMs
   }
 
-  /** A client's connection has ended, or has to. */
+  /** Removes a client whose connection has closed or must be closed. */
   gone(client: Client, reason: Reason, detail: string, nowMs: number): ReadonlyArray<Output> {
     return this.at(nowMs, () => this.end(client, reason, detail))
   }
 
-  /** What is due by now. `silence` also looks for connections that say nothing, which takes longer. */
+  /** Runs the timers that are due. With `silence`, also checks all clients for missed heartbeats, which is slower. */
   tick(nowMs: number, silence: boolean): ReadonlyArray<Output> {
     return this.at(nowMs, () => {
-      // First, so that what is cast now reaches them as it reaches everybody.
+      // Promote listeners first, so that they receive the events released below.
       for (const client of this.silent) {
         if (nowMs - client.since < this.limits.listensAfterMs) break
         if (client.stage === "new") this.listen(client)
@@ -156,7 +162,7 @@ export class Hub {
     })
   }
 
-  /** Sets each channel's rate anew by what relay and readers take. `isBehind` answers for the time since the last call. */
+  /** Adjusts each channel's rate limit to the load. `isBehind` reports whether a client lagged since the last call. */
   adapt(lagMs: number, isBehind: (client: Client) => boolean, nowMs: number): ReadonlyArray<Output> {
     return this.at(nowMs, () => {
       for (const channel of this.channels.values()) {
@@ -181,7 +187,7 @@ export class Hub {
     return outputs
   }
 
-  /** The first line decides what a client is. Whether the line is still to be passed on. */
+  /** Classifies a client by its first line. Returns whether that line must still be forwarded. */
   private begin(client: Client, line: string): boolean {
     client.hasSpoken = trimmed(line) !== ""
     const hello = helloIn(line)
@@ -204,17 +210,21 @@ export class Hub {
   private enter(client: Client, name: string, stage: "plain" | "member", called: string | null): boolean {
     const channel = this.channelOf(name, client)
     if (channel === null) {
-      this.end(client, "too many channels", `There are ${this.limits.channelsMax} channels already.`)
+      this.end(client, "too many channels", `The relay has reached its limit of ${this.limits.channelsMax} channels.`)
       return false
     }
     if (channel.speaking >= this.limits.channelClientsMax * shareOf(client)) {
       this.leaveChannel(client)
-      this.end(client, "channel full", `${this.limits.channelClientsMax} clients are on this channel already.`)
+      this.end(
+        client,
+        "channel full",
+        `This channel has reached its limit of ${this.limits.channelClientsMax} clients.`
+      )
       return false
     }
     this.leaveChannel(client)
     this.speaks(client)
-    // Leaving may have ended the very channel.
+    // `leaveChannel` may have deleted this same channel.
     this.channels.set(name, channel)
     client.channel = channel
     client.stage = stage
@@ -245,7 +255,7 @@ export class Hub {
     for (const { key, line } of this.firstMoment.known(client)) this.tell(client, line, key)
   }
 
-  /** Or is gone: in any case it is not silent any more. */
+  /** Stops counting a client as silent, because it has sent something or left. */
   private speaks(client: Client): void {
     this.silent.delete(client)
     this.waiting.leave(client, client.source)
@@ -283,21 +293,21 @@ export class Hub {
     if (!client.heartbeat) return
     const { askAfterMs, silentAfterMs } = this.limits
     if (this.nowMs - client.heardAtMs >= silentAfterMs) {
-      this.end(client, "silent", `Nothing was heard for ${silentAfterMs / 1000} s.`)
+      this.end(client, "silent", `The client did not respond for ${silentAfterMs / 1000} s.`)
     } else if (this.nowMs - client.heardAtMs >= askAfterMs && this.nowMs - client.askedAtMs >= askAfterMs) {
       client.askedAtMs = this.nowMs
       this.tell(client, Lines.ping(this.nowMs), "ping")
     }
   }
 
-  // ---------------------------------------------------------------- what they say
+  // ---------------------------------------------------------------- incoming messages
 
   private fromMember(client: Client, line: string): void {
     if (line === "") return
     const value = parse(line)
     const message = value === undefined ? null : decodeFromMember(value)
     if (message === null) {
-      const what = value === undefined ? "It is no JSON." : "No message of a member is like that."
+      const what = value === undefined ? "The line is not valid JSON." : "The line is not a valid member message."
       return this.refused(client, "not understood", what)
     }
     this.handle(client, message, line)
@@ -317,7 +327,7 @@ export class Hub {
     if (kind === null) return this.castEvent(client, event, null)
     client.gate ??= new KindGate(kindsMax, client.channel!.perSecond)
     const passes = client.gate.offer(kind, event, this.nowMs)
-    if (passes === null) this.refused(client, "too many kinds", `A sender has ${kindsMax} kinds at most.`)
+    if (passes === null) this.refused(client, "too many kinds", `A sender can use at most ${kindsMax} kinds.`)
     else if (passes) this.castEvent(client, event, kind)
     else this.holding.add(client)
   }
@@ -332,7 +342,7 @@ export class Hub {
     }
   }
 
-  // ---------------------------------------------------------------- what others get
+  // ---------------------------------------------------------------- outgoing events
 
   private castEvent(from: Client, event: string, kind: string | null): void {
     const channel = from.channel!

@@ -1,14 +1,14 @@
-/** The relay's lines, written. */
+/** Serialises the relay's outgoing lines. */
 import { type Member, parse, type Reason } from "../../protocol/EventRelay.ts"
 import type { Channel, Client } from "./Channel.ts"
 import { trimmed } from "./Incoming.ts"
 
 export const helloAdvice =
-  "A hello is like {\"hello\":{\"name\":\"Ada\",\"channel\":\"pong\"}}: names of 1 to 48 printable characters."
+  "A hello looks like {\"hello\":{\"name\":\"Ada\",\"channel\":\"pong\"}}. Names must have 1 to 48 printable characters."
 
 const memberOf = ({ id, name }: Client): Member => ({ id, name })
 
-/** All that are there, the client itself left out, and those that only listen. */
+/** The welcome, which lists all other clients on the channel except listeners. */
 export const welcome = (client: Client, channel: Channel, at: number): string => {
   const members: Array<Member> = []
   for (const other of channel.clients) {
@@ -36,7 +36,7 @@ export const bye = (reason: Reason, detail: string): string => JSON.stringify({ 
 
 export const refused = (reason: Reason, detail: string): string => JSON.stringify({ error: { reason, detail } })
 
-/** Of lines that are events already. */
+/** `events` are already serialised. */
 export const history = (events: ReadonlyArray<string>, at: number): string =>
   `{"history":[${events.join(",")}],"at":${at}}`
 
@@ -46,7 +46,7 @@ export const event = (from: Client, source: string, kind: string | null, seq: nu
   return `{"event":${source},"from":"${from.id}","seq":${seq},"at":${at}${ofKind}}`
 }
 
-/** A plain client's line as members get it. What is JSON goes on as it is written: numbers keep all their digits. */
+/** Wraps a plain client's line for members. JSON is embedded verbatim, so numbers keep all their digits. */
 export const plainEvent = (from: Client, line: string, seq: number, at: number): string => {
   const whose = `"from":"${from.id}","seq":${seq},"at":${at}}`
   return parse(trimmed(line)) === undefined

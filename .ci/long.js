@@ -13,6 +13,7 @@ const budgetSeconds = 180
 const seconds = {
   "test/broker/games.long.test.ts": 95,
   "test/broker/peerLinks.long.test.ts": 45,
+  "test/broker/tls.long.test.ts": 15,
   "test/browser/failover.test.ts": 45,
   "test/browser/illustrations.long.test.ts": 45,
   "test/browser/lab.long.test.ts": 90,
@@ -26,6 +27,7 @@ const seconds = {
   "test/lan/lan.long.test.ts": 220,
   "test/process/brokenDisks.long.test.ts": 15,
   "test/process/commandLine.test.ts": 60,
+  "test/process/commentary.test.ts": 8,
   "test/process/containers.long.test.ts": 80,
   "test/process/create.long.test.ts": 50,
   "test/process/executable.long.test.ts": 150,

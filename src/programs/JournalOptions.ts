@@ -20,7 +20,7 @@ export const all = {
   journalSync: OptionChecks.optional(
     Options.choice("journal-sync", ["100ms", "ack", "off"]),
     "WHEN",
-    "how much play in --data-dir a power cut can lose: 100ms, ack (nothing that a player has seen) or off (10 s) (default: 100ms)"
+    "how much play in --data-dir a power cut can lose; with ack, nothing that a player has seen; with off, 10 s (default: 100ms)"
   ),
   journalKeep: OptionChecks.optional(
     OptionChecks.parsed("journal-keep", "a size or a number of days, such as 500MB or 30d", parseKeep),

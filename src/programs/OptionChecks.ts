@@ -75,7 +75,12 @@ export const parsed = <A>(option: string, what: string, parse: (text: string) =>
   )
 
 /** A room's name in any script, as its id. */
-export const room = parsed("room", "a name of 1 to 32 visible characters", roomIdOf)
+export const room = understood(
+  Options.text("room"),
+  roomIdOf,
+  (text) =>
+    `--room takes 1 to 32 visible characters that do not start with replay--, not ${JSON.stringify(text.slice(0, 60))}.`
+)
 
 /** An environment variable that supplies an option. An invalid value is rejected with `problem`. */
 export const variable = <A>(

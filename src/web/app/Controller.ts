@@ -18,12 +18,15 @@ import type { BotLevel, Cluster, HostChanged, Welcome } from "../../protocol/Ses
 import { isShowing } from "../../protocol/Showing.ts"
 import { guard } from "../../protocol/Validation.ts"
 import { RoomView } from "../../protocol/View.ts"
-import type { MountedScene, ScenePlayer, Told } from "../Scene.ts"
+import type { ScenePlayer } from "../Scene.ts"
 import { Controls } from "./controls/Controls.ts"
+import type { Carried } from "./net/Carried.ts"
 import * as Connection from "./net/Connection.ts"
 import type { Arrival } from "./net/Moving.ts"
+import { pageInfo } from "./net/PageInfo.ts"
 import * as Place from "./net/Place.ts"
-import { bannerOf, type Situation } from "./play/Banner.ts"
+import { bannerOf, newest, type Situation } from "./play/Banner.ts"
+import { BotDepartures } from "./play/BotDepartures.ts"
 import * as Evening from "./play/Evening.ts"
 import * as Halt from "./play/Halt.ts"
 import { machineOf, seatAtHost } from "./play/Machines.ts"
@@ -31,7 +34,8 @@ import { isSame, matchShown } from "./play/MatchShown.ts"
 import { isMuted, Measures } from "./play/Measures.ts"
 import { Play, waitingAfterMs } from "./play/Play.ts"
 import { Replaying } from "./play/Replaying.ts"
-import { type FieldParts, loadField } from "./scenes/scenes.ts"
+import { scoreLines } from "./play/ScoreLines.ts"
+import { SceneHost } from "./scenes/SceneHost.ts"
 import { Sounds } from "./sound/Sounds.ts"
 import * as state from "./state.ts"
 import { reducedMotion, theme } from "./theme.ts"
@@ -51,17 +55,19 @@ export class Controller {
   readonly controls: Controls
   readonly sounds: Sounds
   readonly play: Play
+  readonly field: SceneHost
   readonly replaying: Replaying
   session = Session.initial({ version: protocolVersion, isView, foresees: true })
   readonly connection: Connection.Connection
-  private field: FieldParts | null = null
-  private mounted: MountedScene | null = null
-  private parent: HTMLElement | null = null
   private players: ReadonlyMap<number, ScenePlayer> = new Map()
   private link: NodeLink.NodeLink | null = null
   private changed: Situation["changed"] = null
   private lost: Situation["lost"] = null
   private readonly measures = new Measures()
+  private readonly botDepartures = new BotDepartures()
+  private moved: Required<Situation>["moved"] = null
+  /** The state from before a move, until the game is visible again and the banner can explain it. */
+  private unexplained: Carried | null = null
   private told = false
   private acts = Acts.initial
   private pingedAtMs = -Infinity
@@ -71,6 +77,7 @@ export class Controller {
   constructor(private readonly registry: Registry.Registry, private readonly arrival: Arrival) {
     this.sounds = new Sounds(Place.isMuted())
     this.set(state.muted, Place.isMuted())
+    this.set(state.demoUrl, Place.demoUrl())
     this.set(state.evening, Evening.fromText(Place.evening()))
     this.controls = new Controls(() => this.get(state.presence).stance === "playing")
     this.connection = Connection.make(this.arrival.key, {
@@ -78,9 +85,26 @@ export class Controller {
       connected: () => this.put({ _tag: "connected" }),
       message: (message) => this.put({ _tag: "received", message }),
       elsewhere: () => this.get(state.cluster)?.elsewhere ?? [],
-      luggage: this.luggage
+      luggage: this.luggage,
+      carried: this.carried
     })
     this.play = new Play(60, this.connection.send)
+    const { controls, play } = this
+    this.field = new SceneHost(registry, {
+      input: {
+        onDirection: controls.onDirection,
+        onPress: controls.onPress,
+        get direction() {
+          return controls.direction
+        },
+        set: (input) => play.want(input, performance.now())
+      },
+      sound: this.sounds,
+      reducedMotion,
+      theme,
+      seat: () => play.seat,
+      announce: (text) => this.set(state.spoken, text)
+    })
     this.replaying = new Replaying(registry, {
       ask: (path, method, body) => this.ask(path, method, body),
       watch: (room) => this.watch(room),
@@ -93,6 +117,8 @@ export class Controller {
     const profile = moved?.profile ?? Place.profile()
     if (room !== null && profile !== null && (moved === null || moved.token !== null)) this.join(room, profile)
     else if (moved !== null) this.watch(moved.room)
+    else if (Place.demoUrl() !== null) this.watch(mainRoom)
+    if (arrival.carried !== null) this.restore(arrival.carried)
   }
 
   /** Starts the connection, the timers and the frame loop. They run until the page is closed. */
@@ -101,6 +127,8 @@ export class Controller {
     setInterval(() => this.connection.send({ _tag: "ping", at: performance.now() }), pingEveryMs)
     setInterval(() => this.play.flush(performance.now()), flushEveryMs)
     requestAnimationFrame(this.frame)
+    // Turning a phone changes the field's shape, and a committed game may send no view for a long time.
+    addEventListener("resize", () => this.describe())
     this.replaying.start()
   }
 
@@ -189,53 +217,12 @@ export class Controller {
 
   // ------------------------------------------------------------------ the field
 
-  /** Mounts the scene in `parent`. Returns a function that unmounts it. */
-  place(parent: HTMLElement): () => void {
-    this.parent = parent
-    const observer = new ResizeObserver(([entry]) => {
-      const { height, width } = entry!.contentRect
-      if (width > 0 && height > 0) this.mounted?.resize?.(width, height)
-    })
-    observer.observe(parent)
-    this.mountScene()
-    return () => {
-      observer.disconnect()
-      this.mounted?.destroy()
-      this.mounted = null
-      this.parent = null
-    }
-  }
-
-  private async prepareField(game: string, tickRate: number): Promise<void> {
-    const loaded = await loadField(game, () => this.ask("game"))
-    if (typeof loaded === "string") return this.set(state.sceneError, loaded)
-    this.field = loaded
-    this.put({ _tag: "reads", codec: this.play.use(loaded.scene, tickRate) })
+  private async loadScene(game: string, tickRate: number): Promise<void> {
+    const scene = await this.field.load(game, () => this.ask("game"))
+    if (scene === null) return
+    this.put({ _tag: "reads", codec: this.play.use(scene, tickRate) })
     this.describe()
-    this.mountScene()
-  }
-
-  private mountScene(): void {
-    if (this.field === null || this.parent === null || this.mounted !== null) return
-    const { Phaser, scene } = this.field
-    const { controls, play } = this
-    this.mounted = scene.mount({
-      Phaser,
-      parent: this.parent,
-      input: {
-        onDirection: controls.onDirection,
-        onPress: controls.onPress,
-        get direction() {
-          return controls.direction
-        },
-        set: (input) => play.want(input, performance.now())
-      },
-      sound: this.sounds,
-      reducedMotion,
-      theme,
-      seat: () => this.play.seat,
-      announce: (text) => this.set(state.spoken, text)
-    })
+    this.updatePlayers()
   }
 
   private readonly frame = (): void => {
@@ -246,9 +233,10 @@ export class Controller {
     this.updateBanner(now)
     const drawn = this.play.draw(now)
     const shown = this.play.shown
-    if (drawn !== null && shown !== null && this.mounted !== null) {
+    if (drawn !== null && shown !== null) {
+      if (this.unexplained !== null && this.field.scene !== null) void this.explainMove(this.unexplained)
       const silentMs = this.silentMs(now)
-      this.mounted.update({
+      this.field.draw({
         ...drawn,
         players: this.players,
         seat: this.play.seat,
@@ -283,6 +271,45 @@ export class Controller {
       return null
     }
     return { room: this.room, token: seat?.token ?? null, profile }
+  }
+
+  private readonly carried = (): Carried => ({
+    frame: this.get(state.lastFrame) ?? this.field.snapshot(),
+    aspect: this.get(state.aspect),
+    goal: this.get(state.goal),
+    scoreMax: this.get(state.scoreMax),
+    scores: this.get(state.scores),
+    evening: this.get(state.evening),
+    reigns: this.get(state.reigns),
+    isMuted: this.get(state.muted),
+    node: this.get(state.node)?.name ?? words.halt.thisNode,
+    epoch: this.play.shown?.epoch ?? this.get(state.cluster)?.epoch ?? 0
+  })
+
+  /** Shows what the previous page showed, until this one has caught up. */
+  private restore(carried: Carried): void {
+    this.moved = "arriving"
+    this.unexplained = carried
+    this.set(state.lastFrame, carried.frame)
+    this.set(state.aspect, carried.aspect)
+    this.set(state.goal, carried.goal)
+    this.set(state.scoreMax, carried.scoreMax)
+    this.set(state.scores, carried.scores)
+    this.set(state.reigns, carried.reigns)
+    this.set(state.evening, carried.evening)
+    Place.rememberEvening(Evening.toText(carried.evening))
+    if (carried.isMuted) this.setMuted(true)
+  }
+
+  /** The host change that made this page move was announced before it arrived, so the page asks for it. */
+  private async explainMove({ epoch, node }: Carried): Promise<void> {
+    this.unexplained = null
+    const { lastChange } = await pageInfo((path) => this.ask(path)).catch(() => ({ lastChange: undefined }))
+    const isMissed = lastChange !== undefined && lastChange.epoch > epoch && this.changed === null &&
+      (lastChange.room ?? this.room) === this.room
+    const atMs = performance.now()
+    if (isMissed) this.hostChanged(lastChange, atMs)
+    this.moved = { from: node, to: this.get(state.node)?.name ?? words.halt.thisNode, atMs }
   }
 
   /** Simulates a lost message, for tests. */
@@ -366,7 +393,7 @@ export class Controller {
     // Browsers cache failed module imports, so only a reload fetches the scene again.
     if (this.get(state.sceneError) !== null) return location.reload()
     void this.replaying.look(true)
-    if (this.field === null) void this.prepareField(node.game, node.tickRate)
+    if (this.field.scene === null) void this.loadScene(node.game, node.tickRate)
   }
 
   private refused(reason: keyof typeof words.refusals): void {
@@ -407,20 +434,8 @@ export class Controller {
 
   // ------------------------------------------------------------------ state derived from views
 
-  /** Publishes the scene's description of its field and rules for the latest view. */
   private describe(): void {
-    const view = this.play.shown?.view.game
-    if (this.field === null) return
-    const { scene } = this.field
-    const resolve = <A>(told: Told<A, unknown> | undefined): A | null =>
-      typeof told !== "function" ? told ?? null : view === undefined ? null : (told as (view: unknown) => A)(view)
-    this.set(state.aspect, resolve(scene.aspect) ?? 1.5)
-    this.set(state.goal, scene.goal === undefined ? "" : resolve(scene.goal))
-    this.set(state.hands, scene.hands ?? "directions")
-    this.set(state.keys, resolve(scene.keys))
-    this.set(state.press, scene.press ?? null)
-    this.set(state.scoreMax, resolve(scene.scoreMax))
-    this.set(state.roomOptions, scene.roomOptions ?? null)
+    this.field.describe(this.play.shown?.view.game)
   }
 
   private viewed(): void {
@@ -435,6 +450,7 @@ export class Controller {
   private updateModeration(): void {
     const { view } = this.play.shown!
     this.measures.viewed(view, performance.now())
+    this.botDepartures.viewed(view, performance.now())
     const moderation = view.moderation ?? null
     if (!isSame(moderation, this.get(state.moderation))) this.set(state.moderation, moderation)
   }
@@ -463,7 +479,7 @@ export class Controller {
       wants: this.acts.wants,
       tickRate: this.get(state.node)?.tickRate ?? 60,
       seatsMin: summary?.seatsMax ?? 2,
-      winner: this.field?.scene.winner?.(view.game) ?? null
+      winner: this.field.scene?.winner?.(view.game) ?? null
     })
     if (!isSame(shown, this.get(state.match))) this.set(state.match, shown)
   }
@@ -493,12 +509,10 @@ export class Controller {
     const mayGoOn = this.get(state.presence).stance === "lobby" && [...players.values()].some(({ away }) => away)
     const offers = mayGoOn ? offered(Place.keptSeats(), view) : []
     if (!isSame(offers, this.get(state.offers))) this.set(state.offers, offers)
-    const standings = this.field?.scene.standings?.(view.game) ?? []
-    const lines = standings.flatMap(({ gamesWon, score, seat }): ReadonlyArray<state.ScoreLine> => {
-      const player = players.get(seat)
-      return player === undefined ? [] : [{ ...player, score, gamesWon, own: seat === this.play.seat }]
-    })
-    lines.sort((a, b) => b.gamesWon - a.gamesWon || b.score - a.score || a.seat - b.seat)
+    // Until the scene has loaded, the scores carried over from another node stay.
+    const { scene } = this.field
+    if (scene === null) return
+    const lines = scoreLines(seated, scene.standings?.(view.game) ?? [], this.play.seat)
     if (!isSame(lines, this.get(state.scores))) {
       this.remember(Evening.winners(this.get(state.scores), lines))
       this.set(state.scores, lines)
@@ -519,6 +533,8 @@ export class Controller {
   }
 
   private machineOf(node: Parameters<typeof machineOf>[0]): string {
+    // In the demo every node is on this machine, so they go by their names.
+    if (this.get(state.demoUrl) !== null) return node.name
     return machineOf(node, this.play.shown?.view.seats ?? {}, Place.isAtThisMachine)
   }
 
@@ -533,7 +549,8 @@ export class Controller {
       tooSlow: cluster?.tooSlow ?? [],
       told: this.told,
       isMuted: isMuted(this.play.shown?.view.moderation, this.play.seat),
-      measure: this.measures.last,
+      measure: newest(this.measures.last, this.botDepartures.last),
+      moved: this.moved,
       changed: this.changed,
       lost: this.lost
     }, nowMs)

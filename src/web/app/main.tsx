@@ -13,6 +13,7 @@ import "./styles/panels.css"
 import "./styles/plain.css"
 import "./styles/landscape.css"
 import "./styles/replay.css"
+import "./styles/demo.css"
 import { App } from "./ui/App.tsx"
 import { ControllerContext } from "./ui/context.ts"
 import { words } from "./words/words.ts"
@@ -21,15 +22,18 @@ document.documentElement.lang = words.locale
 // Pasting a link with a new key changes only the fragment, which does not reload the page by itself.
 addEventListener("hashchange", () => isAddressed() && location.reload())
 
-const registry = Registry.make({ scheduleTask })
-const controller = new Controller(registry, await arrive())
-exposeForTests(controller, registry)
-controller.start()
+// Not a top-level await, which Safari mishandles when lazily loaded modules import this one.
+void arrive().then((arrival) => {
+  const registry = Registry.make({ scheduleTask })
+  const controller = new Controller(registry, arrival)
+  exposeForTests(controller, registry)
+  controller.start()
 
-createRoot(document.getElementById("page")!).render(
-  <RegistryContext.Provider value={registry}>
-    <ControllerContext.Provider value={controller}>
-      <App />
-    </ControllerContext.Provider>
-  </RegistryContext.Provider>
-)
+  createRoot(document.getElementById("page")!).render(
+    <RegistryContext.Provider value={registry}>
+      <ControllerContext.Provider value={controller}>
+        <App />
+      </ControllerContext.Provider>
+    </RegistryContext.Provider>
+  )
+})

@@ -6,15 +6,12 @@ import type { RoomId } from "../../protocol/Ids.ts"
 import type { ModerationView } from "../../protocol/Moderation.ts"
 import type { Cluster, HostChanged, Welcome } from "../../protocol/Session.ts"
 import type { Programme, Showing } from "../../protocol/Showing.ts"
-import type { RoomOptions, ScenePlayer, Standing } from "../Scene.ts"
+import type { RoomOptions, ScenePlayer } from "../Scene.ts"
 import type { Banner } from "./play/Banner.ts"
 import type { Evening } from "./play/Evening.ts"
 import type { Halt } from "./play/Halt.ts"
 import type { MatchShown } from "./play/MatchShown.ts"
-
-export interface ScoreLine extends ScenePlayer, Standing {
-  readonly own: boolean
-}
+import type { ScoreLine } from "./play/ScoreLines.ts"
 
 /**
  * `lobby`: choosing a name and a room. `joining`: waiting for a seat. `elsewhere`: another window has taken this seat.
@@ -93,5 +90,9 @@ export const showingAt = kept(0)
 export const recordings = kept<Programme["recordings"]>([])
 /** Why the last replay could not be opened. */
 export const replayRefusal = kept<string | null>(null)
+/** The last frame of the page that this one moved from, as a data URL. Null once the scene draws again. */
+export const lastFrame = kept<string | null>(null)
+/** The URL of `hostless demo failover`, if that opened this page. */
+export const demoUrl = kept<string | null>(null)
 /** Whether the debug panel is open. */
 export const isDebugging = kept(new URLSearchParams(globalThis.location?.search).has("debug"))

@@ -1,5 +1,6 @@
 /** A picture as a list of shapes that can be rendered to a canvas or to SVG. Lengths are in CSS pixels. */
 import type { Entry } from "../../protocol/Trace.ts"
+import { roundRect } from "../roundRect.ts"
 
 interface Painted {
   readonly x: number
@@ -48,7 +49,7 @@ export const paint = (
       if (shape.size !== size) pen.font = `600 ${size = shape.size}px ${letters}`
       pen.fillText(shape.text, shape.x, shape.y)
     } else if (shape._tag === "box") {
-      pen.roundRect(shape.x, shape.y, shape.dx, shape.dy, shape.radius)
+      roundRect(pen, shape.x, shape.y, shape.dx, shape.dy, shape.radius)
       pen.fill()
     } else {
       if (isDashed !== (shape.isDashed ?? false)) pen.setLineDash(isDashed ? [] : dashes)

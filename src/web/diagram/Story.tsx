@@ -20,7 +20,7 @@ export const Story = (
 ): JSX.Element => {
   const [list, palette, [picked]] = [useRef<HTMLOListElement>(null), usePalette(), marked]
   const lines = picked
-    ? marked.toReversed()
+    ? [...marked].reverse()
     : story.slice(0, countUpTo(story, nowMs)).filter((entry) => isShown(entry, show)).slice(-linesMax)
   const last = lines.at(-1)
   useEffect(() => void (last && list.current!.scrollTo(0, list.current!.scrollHeight)), [last])

@@ -10,7 +10,8 @@ import type { Luggage } from "../../../protocol/Moving.ts"
 import type { Elsewhere, ScreenMessage } from "../../../protocol/Session.ts"
 import { type FromNode, readFromNode } from "../../../protocol/ViewBits.ts"
 import { Cable } from "./Cable.ts"
-import { answerMsMax, leaveAt } from "./Moving.ts"
+import type { Carried } from "./Carried.ts"
+import { answerMsMax, leaveAt, withCarried } from "./Moving.ts"
 import { beside, headersWith } from "./Place.ts"
 
 /** The backoff between connection attempts. */
@@ -35,6 +36,8 @@ export interface ConnectionEvents {
   readonly elsewhere: () => ReadonlyArray<Elsewhere>
   /** The seat to carry over to another node's page. */
   readonly luggage: () => Luggage["seat"]
+  /** What the page shows, to carry over as well. */
+  readonly carried: () => Carried
 }
 
 /** `send` returns false if there is no open connection. */
@@ -111,7 +114,7 @@ export const make = (key: string, events: ConnectionEvents): Connection => {
       const address = yield* leaveAt(page, events.luggage())
       if (address === null) continue
       put({ _tag: "refuge", name })
-      location.replace(address)
+      location.replace(withCarried(address, events.carried()))
       // Navigation has started. If it fails, the loop continues after this pause.
       return yield* Effect.sleep(backoffMs.max)
     }

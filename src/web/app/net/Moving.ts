@@ -1,6 +1,7 @@
 /** Moving to another node's page: handing the seat to that node before leaving, and collecting it on arrival. */
 import { Effect, Schema } from "effect"
 import { Luggage, Ticket } from "../../../protocol/Moving.ts"
+import { type Carried, fromText } from "./Carried.ts"
 import * as Place from "./Place.ts"
 
 export interface Arrival {
@@ -8,6 +9,8 @@ export interface Arrival {
   readonly key: string
   /** The seat carried over from the previous page, if this page moved. */
   readonly moved: Luggage["seat"]
+  /** What the previous page showed, if this page moved. */
+  readonly carried: Carried | null
 }
 
 /** The timeout for requests to a node's page. */
@@ -48,13 +51,20 @@ export const leaveAt = (address: string, seat: Luggage["seat"]): Effect.Effect<s
 
 /** Finds the page's key and seat: in the URL fragment, through the ticket in the fragment, or in this tab's storage. */
 export const arrive = async (): Promise<Arrival> => {
+  const shown = new URLSearchParams(location.hash.slice(1)).get("shown")
   const { key, ticket } = Place.arrive()
   const luggage = ticket === null ? null : await Effect.runPromise(
     answered(async (signal) => decodeLuggage(await post(Place.beside("arrive"), { ticket }, signal)))
   )
-  if (luggage === null) return { key, moved: null }
+  if (luggage === null) return { key, moved: null, carried: null }
   Place.rememberKey(luggage.key)
   const token = luggage.seat?.token ?? null
   if (token !== null) Place.useToken(token)
-  return { key: luggage.key, moved: luggage.seat }
+  return { key: luggage.key, moved: luggage.seat, carried: fromText(shown) }
+}
+
+/** Adds what this page shows to the URL that `leaveAt` returned. */
+export const withCarried = (address: string, carried: Carried): string => {
+  const demo = Place.demoUrl()
+  return `${address}&${new URLSearchParams({ ...(demo !== null && { demo }), shown: JSON.stringify(carried) })}`
 }

@@ -10,7 +10,7 @@ import { Profile, RoomId, SeatId, SeatToken } from "../../../protocol/Ids.ts"
 import { Secret } from "../../../protocol/Moving.ts"
 import { guard } from "../../../protocol/Validation.ts"
 
-type Name = "key" | "token" | "profile" | "room" | "seats" | "muted" | "evening"
+type Name = "key" | "token" | "profile" | "room" | "seats" | "muted" | "evening" | "demo"
 
 /** Storage may be disabled, in which case nothing is remembered. */
 const read = (storage: () => Storage, name: Name): string | null => {
@@ -94,6 +94,11 @@ export const rememberProfile = ({ color, name }: Profile): void => {
 export const evening = (): string | null => read(session, "evening")
 export const rememberEvening = (text: string): void => write(session, "evening", text)
 
+const isDemoUrl = /^http:\/\/127(\.\d+){3}:\d+\/[0-9a-f]{32}\/$/
+
+/** The URL of `hostless demo failover`, if that opened this tab. */
+export const demoUrl = (): string | null => read(session, "demo")
+
 export const isMuted = (): boolean => read(local, "muted") === "yes"
 
 export const rememberMuted = (muted: boolean): void => write(local, "muted", muted ? "yes" : null)
@@ -104,8 +109,10 @@ export const beside = (path: string): URL => new URL(path, location.origin + loc
 /** The key is sent only to the page's own node, and never in a URL. */
 export const headersWith = (key: string): Readonly<Record<string, string>> => key === "" ? {} : { "hostless-key": key }
 
+export const isLoopback = (hostname: string): boolean => /^(localhost|127\..*|\[::1\])$/.test(hostname)
+
 /** Whether the browser runs on the same machine as the node. */
-export const isAtThisMachine = /^(localhost|127\..*|\[::1\])$/.test(globalThis.location?.hostname ?? "")
+export const isAtThisMachine = isLoopback(globalThis.location?.hostname ?? "")
 
 const isSecret = guard(Secret)
 
@@ -127,6 +134,8 @@ export const isAddressed = (): boolean => Object.values(secretsIn(location)).som
  */
 export const arrive = (): { readonly key: string; readonly ticket: string | null } => {
   const { key, ticket } = secretsIn(location)
+  const demo = new URLSearchParams(location.hash.slice(1)).get("demo")
+  if (key !== null || ticket !== null) write(session, "demo", demo !== null && isDemoUrl.test(demo) ? demo : null)
   if (location.hash !== "" || location.search !== "") history.replaceState(null, "", location.pathname)
   if (key !== null) rememberKey(key)
   return { key: key ?? read(session, "key") ?? "", ticket }

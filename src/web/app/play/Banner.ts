@@ -25,6 +25,14 @@ export interface Change {
   readonly to: string
 }
 
+export interface Notice {
+  readonly text: string
+  readonly atMs: number
+}
+
+export const newest = (a: Notice | null, b: Notice | null): Notice | null =>
+  a === null || (b !== null && b.atMs > a.atMs) ? b : a
+
 export interface Situation {
   readonly link: Standing
   /** Time since the last view, or null before the first. */
@@ -37,8 +45,10 @@ export interface Situation {
   readonly told: boolean
   /** Whether the moderator has paused this player. */
   readonly isMuted: boolean
-  /** The latest notice about a moderator action. */
-  readonly measure: { readonly text: string; readonly atMs: number } | null
+  /** The latest notice about a moderator action or a bot. */
+  readonly measure: Notice | null
+  /** Set on a page that has moved here from another node. */
+  readonly moved?: "arriving" | { readonly from: string; readonly to: string; readonly atMs: number } | null
   readonly changed: Change | null
   readonly lost: { readonly notice: Lost; readonly atMs: number } | null
 }
@@ -83,11 +93,12 @@ const afterLoss = (notice: Lost): Banner => ({
 
 /** Returns the banner to show, or null for none. */
 export const bannerOf = (situation: Situation, nowMs: number): Banner | null => {
-  const { changed, host, isMuted, link, lost, measure, silentMs, told, tooSlow } = situation
+  const { changed, host, isMuted, link, lost, measure, moved = null, silentMs, told, tooSlow } = situation
   if (link._tag === "moving") return wait(words.banner.moving(link.to), words.banner.seatComes)
   if (link._tag === "lost") {
     return wait(words.banner.lost, words.banner.seatKept)
   }
+  if (moved === "arriving") return wait(words.banner.rejoining, words.banner.seatComes)
   if (link._tag !== "open" || silentMs === null) return null
   if (silentMs > waitingAfterMs || (told && host === null)) {
     return host === null || !told
@@ -97,6 +108,9 @@ export const bannerOf = (situation: Situation, nowMs: number): Banner | null => 
   if (isMuted) return wait(words.charge.youPause, words.charge.youPauseUntil)
   if (lost !== null && nowMs - lost.atMs < lossForMs) return afterLoss(lost.notice)
   if (changed !== null && nowMs - changed.atMs < goodForMs) return afterChange(changed)
+  if (moved !== null && nowMs - moved.atMs < goodForMs) {
+    return banner("good", words.banner.moved(moved.from, moved.to), null)
+  }
   if (measure !== null && nowMs - measure.atMs < measureForMs) return banner("good", measure.text, null)
   if (tooSlow.length > 0) return wait(slowness(tooSlow), words.banner.mayStall)
   return null

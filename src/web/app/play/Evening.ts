@@ -11,6 +11,7 @@ const Won = Schema.Struct({
 export interface Won extends Schema.Schema.Type<typeof Won> {}
 
 /** Oldest first. */
+export const Evening = Schema.Array(Won)
 export type Evening = ReadonlyArray<Won>
 
 /** Older wins are dropped beyond this number. */
@@ -49,7 +50,7 @@ export const tally = (evening: Evening): ReadonlyArray<Tally> => {
 export const hosts = (evening: Evening): ReadonlyArray<string> =>
   evening.flatMap(({ host }, i) => host === null || host === evening[i - 1]?.host ? [] : [host])
 
-const Kept = Schema.parseJson(Schema.Array(Won))
+const Kept = Schema.parseJson(Evening)
 const read = Schema.decodeUnknownOption(Kept)
 
 export const toText = Schema.encodeSync(Kept)

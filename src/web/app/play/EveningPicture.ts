@@ -1,4 +1,5 @@
 /** Renders a session's results as an image: wins per player, the order of winners, and the hosts. */
+import { roundRect } from "../../roundRect.ts"
 import { displayFonts, sansFonts } from "../scenes/fonts.ts"
 import { theme } from "../theme.ts"
 import { words } from "../words/words.ts"
@@ -21,7 +22,7 @@ const cut = (on: CanvasRenderingContext2D, text: string, width: number): string 
 const box = (on: CanvasRenderingContext2D, color: string, x: number, y: number, side: number): void => {
   on.fillStyle = color
   on.beginPath()
-  on.roundRect(x, y, side, side, side / 4)
+  roundRect(on, x, y, side, side, side / 4)
   on.fill()
 }
 

@@ -2,8 +2,9 @@
 import type Phaser from "phaser"
 import { displayFonts } from "./fonts.ts"
 import { shining } from "./lights.ts"
-import { noise, toNumber } from "./painting.ts"
+import { noise } from "./painting.ts"
 import { type FieldLook, Part } from "./Part.ts"
+import { tint } from "./tint.ts"
 
 interface Piece {
   readonly image: Phaser.GameObjects.Image | Phaser.GameObjects.Text
@@ -68,7 +69,7 @@ export abstract class Effects<Look extends FieldLook> extends Part<Look> {
 
   /** Spawns a tinted particle. */
   protected toss(key: string, x: number, y: number, color: string, depth: number, how: Flight): void {
-    this.fly(this.look.scene.add.image(x, y, key).setTint(toNumber(color)).setDepth(depth), how)
+    this.fly(tint(this.look.scene.add.image(x, y, key), color).setDepth(depth), how)
   }
 
   /** Spawns text that rises and fades. */

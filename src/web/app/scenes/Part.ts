@@ -2,7 +2,7 @@
 import type Phaser from "phaser"
 import type { Stage, Theme } from "../../Scene.ts"
 import { shining } from "./lights.ts"
-import { refit } from "./painting.ts"
+import { refit } from "./tint.ts"
 
 /** The drawing context that all parts of a scene share. */
 export interface FieldLook {

@@ -1,10 +1,11 @@
 /** Light effects shared by the dark scenes: white textures that are tinted and blended additively. */
 import type Phaser from "phaser"
-import { circle, fillRect, fillRounded, graded, paint, type Pen, stroke, toNumber } from "./painting.ts"
+import { circle, fillRect, fillRounded, graded, paint, type Pen, stroke } from "./painting.ts"
+import { tint } from "./tint.ts"
 
 /** Tints an image and blends it additively. */
 export const shining = (image: Phaser.GameObjects.Image, color: string): Phaser.GameObjects.Image =>
-  image.setBlendMode("ADD").setTint(toNumber(color))
+  tint(image.setBlendMode("ADD"), color)
 
 const white = (alpha: number): string => `rgba(255, 255, 255, ${alpha})`
 

@@ -18,7 +18,10 @@ export const mountDrawing = <View>(
   const density = (): number => Math.min(3, globalThis.devicePixelRatio || 1)
   let drawing: Drawing<View> | null = null
   const game = new Phaser.Game({
-    type: Phaser.WEBGL,
+    // WebGL where the browser has it, and a 2D canvas otherwise.
+    type: Phaser.AUTO,
+    // Lets the page capture the last frame before it moves to another node.
+    preserveDrawingBuffer: true,
     parent,
     banner: false,
     audio: { noAudio: true },

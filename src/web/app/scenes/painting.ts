@@ -1,12 +1,13 @@
 /** Helpers for painting textures at the size at which they are shown. */
 import type Phaser from "phaser"
+import { roundRect } from "../../roundRect.ts"
 
 export type Pen = CanvasRenderingContext2D
 
-/** Updates an image after its texture was resized. Otherwise Phaser keeps the old origin. */
-export const refit = (image: Phaser.GameObjects.Image): void => {
-  image.setTexture(image.texture.key)
-}
+const versions = new WeakMap<Phaser.Textures.Texture, number>()
+
+/** How often a texture has been painted. */
+export const versionOf = (texture: Phaser.Textures.Texture): number => versions.get(texture) ?? 0
 
 /** Paints a texture of `width` by `height` field units at `scale` pixels per unit, replacing any with the same key. */
 export const paint = (
@@ -28,6 +29,7 @@ export const paint = (
   context.scale(texture.width / width, texture.height / height)
   brush(context)
   texture.refresh()
+  versions.set(texture, versionOf(texture) + 1)
 }
 
 export type Corner = readonly [x: number, y: number]
@@ -52,7 +54,7 @@ export const circle = (pen: Pen, x: number, y: number, radius: number): void => 
 
 export const rounded = (pen: Pen, x: number, y: number, width: number, height: number, radius: number): void => {
   pen.beginPath()
-  pen.roundRect(x, y, width, height, radius)
+  roundRect(pen, x, y, width, height, radius)
 }
 
 export const fillCircle = (pen: Pen, ink: Ink, x: number, y: number, radius: number): void => {

@@ -50,7 +50,10 @@ export const loadField = async (game: string, ask: () => Promise<Response>): Pro
     const library = import(/* @vite-ignore */ phaser) as Promise<typeof PhaserModule>
     const [Phaser, scene] = await Promise.all([library, loadScene(game, ask)])
     return typeof scene === "string" ? scene : { Phaser, scene }
-  } catch {
-    return words.scenes.nodeAway
+  } catch (error) {
+    // A download that fails is a TypeError. Anything else comes from code that this browser cannot run.
+    return error instanceof TypeError && /fetch|import|load/i.test(error.message)
+      ? words.scenes.nodeAway
+      : words.scenes.notLoaded(game, error instanceof Error ? error.message : String(error))
   }
 }

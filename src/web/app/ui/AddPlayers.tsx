@@ -32,6 +32,7 @@ export const AddPlayers = (): JSX.Element | null => {
                 {words.company.levels[level]}
               </button>
             ))}
+            <p className="quiet">{words.company.botHint}</p>
           </div>
         )
         : <button type="button" className="secondary" onClick={() => ask(true)}>{words.company.addBot}</button>)}

@@ -1,6 +1,7 @@
 /** The page layout: header, field and side panels. */
 import { useAtomValue } from "@effect-atom/atom-react"
 import type { JSX } from "react"
+import { DemoPanel } from "../demo/DemoPanel.tsx"
 import * as state from "../state.ts"
 import { Debugging } from "./Debugging.tsx"
 import { EveningPanel } from "./EveningPanel.tsx"
@@ -19,6 +20,7 @@ export const App = (): JSX.Element => {
   const halt = useAtomValue(state.halt)
   const link = useAtomValue(state.link)
   const showing = useAtomValue(state.showing)
+  const demoUrl = useAtomValue(state.demoUrl)
   const isCovered = stance === "lobby" || stance === "elsewhere" || halt !== null
   const isLive = link._tag === "open" && halt === null
   return (
@@ -28,9 +30,10 @@ export const App = (): JSX.Element => {
         <main className={showing === null ? "table" : "table table-replay"}>
           <Field />
           <aside className="side" inert={!isLive}>
+            {demoUrl !== null && <DemoPanel url={demoUrl} />}
             <Scoreboard />
             {showing === null && <EveningPanel />}
-            {showing === null && <NodesPanel />}
+            {showing === null && demoUrl === null && <NodesPanel />}
           </aside>
           {showing === null ? <HostLine /> : <ReplayBar showing={showing} />}
         </main>

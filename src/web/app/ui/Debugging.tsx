@@ -14,7 +14,8 @@ const DebugPanel = lazy(() =>
 
 export const Debugging = (): JSX.Element => {
   const [isOpen, setOpen] = useAtom(state.isDebugging)
-  const steers = useAtomValue(state.presence).stance === "playing"
+  const hands = useAtomValue(state.hands)
+  const steers = useAtomValue(state.presence).stance === "playing" && hands === "directions"
   useEffect(() => {
     const pressed = ({ altKey, code, ctrlKey, metaKey, repeat, shiftKey, target }: KeyboardEvent) => {
       const isOther = altKey || ctrlKey || metaKey || repeat ||

@@ -26,10 +26,11 @@ export const Field = (): JSX.Element => {
   const { stance } = useAtomValue(state.presence)
   const hands = useAtomValue(state.hands)
   const press = useAtomValue(state.press)
+  const lastFrame = useAtomValue(state.lastFrame)
   const canvas = useRef<HTMLDivElement>(null)
   const surface = useRef<HTMLDivElement>(null)
   const [thumb, setThumb] = useState<Thumb | null>(null)
-  useEffect(() => controller.place(canvas.current!), [controller])
+  useEffect(() => controller.field.place(canvas.current!), [controller])
   useEffect(() => {
     controller.controls.onThumb = setThumb
     return hands === "directions" ? controller.controls.surface(surface.current!) : undefined
@@ -38,8 +39,11 @@ export const Field = (): JSX.Element => {
     <div className="play" ref={surface}>
       <div className="board" style={{ "--aspect": aspect } as CSSProperties}>
         <div className="canvas" ref={canvas} role="group" aria-label={words.page.playField} />
-        {sceneError !== null && <p className="board-note" role="alert">{sceneError}</p>}
-        {sceneError === null && !hasView && <p className="board-note">{words.page.waitingForGame}</p>}
+        {lastFrame !== null && <img className="last-frame" src={lastFrame} alt="" />}
+        {sceneError !== null && <p className="board-note board-error" role="alert">{sceneError}</p>}
+        {sceneError === null && !hasView && lastFrame === null && (
+          <p className="board-note">{words.page.waitingForGame}</p>
+        )}
         <MatchPanel />
         <Banner />
       </div>

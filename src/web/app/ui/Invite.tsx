@@ -1,23 +1,26 @@
 /** The invitation dialog: a QR code, a link, and the command for joining with another node. */
 import { useAtom, useAtomSet, useAtomValue } from "@effect-atom/atom-react"
 import { type JSX, useEffect, useRef, useState } from "react"
+import type { Welcome } from "../../../protocol/Session.ts"
 import type { Controller } from "../Controller.ts"
-import { isAtThisMachine } from "../net/Place.ts"
+import { type PageInfo, pageInfo } from "../net/PageInfo.ts"
+import { isAtThisMachine, isLoopback } from "../net/Place.ts"
 import * as state from "../state.ts"
 import { words } from "../words/words.ts"
 import { useController } from "./context.ts"
 import { Icon } from "./marks.tsx"
 
-const sharedPages = async (controller: Controller): Promise<ReadonlyArray<string>> => {
-  const response = await controller.ask("api/page")
-  return response.ok ? ((await response.json()) as { readonly pages: ReadonlyArray<string> }).pages : []
-}
+/** The join command for a node that does not report its own, such as one embedded in another program. */
+const basicCommand = ({ cluster, game }: typeof Welcome.Type): string =>
+  `hostless play ${game}${
+    cluster === "lan" ? "" : ` --cluster ${/^[\w.-]+$/.test(cluster) ? cluster : JSON.stringify(cluster)}`
+  }`
 
 /** Asks the node to share its page on the network. Throws the node's message if it refuses. */
-const share = async (controller: Controller): Promise<ReadonlyArray<string>> => {
+const share = async (controller: Controller): Promise<PageInfo> => {
   const response = await controller.ask("api/share", "POST")
   if (!response.ok) throw new Error((await response.text()).trim())
-  return sharedPages(controller)
+  return pageInfo((path) => controller.ask(path))
 }
 
 /** The QR code of the first link. It is fetched by script because an `<img>` request would not carry the key. */
@@ -76,11 +79,16 @@ export const Invitation = (): JSX.Element => {
   const [pages, setPages] = useAtom(state.sharedPages)
   const [isInviting, invite] = useAtom(state.isInviting)
   const [refusal, setRefusal] = useState<string | null>(null)
+  const [command, setCommand] = useState<string | undefined>(undefined)
+  const learn = (info: PageInfo): void => {
+    setPages(info.pages)
+    setCommand(info.command)
+  }
   const dialog = useRef<HTMLDialogElement>(null)
   useEffect(() => {
     if (link._tag !== "open") return
     let current = true
-    void sharedPages(controller).catch(() => []).then((found) => current && setPages(found))
+    void pageInfo((path) => controller.ask(path)).catch(() => ({ pages: [] })).then((info) => current && learn(info))
     return () => {
       current = false
     }
@@ -92,9 +100,10 @@ export const Invitation = (): JSX.Element => {
     dialog.current!.focus()
     setRefusal(null)
     if (pages.length > 0) return
-    share(controller).then(setPages, (error) => setRefusal(error instanceof Error ? error.message : String(error)))
+    share(controller).then(learn, (error) => setRefusal(error instanceof Error ? error.message : String(error)))
   }, [isInviting])
   const [page] = pages
+  const isLocal = page !== undefined && isLoopback(new URL(page).hostname)
   return (
     <dialog
       ref={dialog}
@@ -107,13 +116,14 @@ export const Invitation = (): JSX.Element => {
       {refusal !== null && <p className="refusal" role="alert">{refusal}</p>}
       {page !== undefined && (
         <>
-          <p>{words.invite.scan}</p>
-          <Code />
+          <p>{isLocal ? words.invite.local : words.invite.scan}</p>
+          {isLocal ? <p>{words.invite.localLink}</p> : <Code />}
           <Address page={page} />
         </>
       )}
       <p className="share-own">
-        {words.invite.own} <code>hostless play {node?.game ?? "gather"}</code>
+        {isLocal ? words.invite.localOwn : words.invite.own}{" "}
+        <code>{command ?? (node === null ? "" : basicCommand(node))}</code>
       </p>
       <form method="dialog">
         <button className="secondary">{words.invite.close}</button>

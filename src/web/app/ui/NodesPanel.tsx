@@ -2,6 +2,7 @@
 import { useAtomValue } from "@effect-atom/atom-react"
 import type { JSX } from "react"
 import type { HostChanged, NodeView } from "../../../protocol/Session.ts"
+import { attendanceOf } from "../play/Attendance.ts"
 import * as state from "../state.ts"
 import { words } from "../words/words.ts"
 
@@ -9,13 +10,17 @@ import { words } from "../words/words.ts"
 export const ms = (value: number): string =>
   value < 1 ? "< 1 ms" : value < 10 ? `${value.toFixed(1)} ms` : `${Math.round(value)} ms`
 
+type Row = Pick<NodeView, "behind" | "epoch" | "name" | "role" | "rttMs" | "self" | "state">
+
+const offline = { epoch: null, role: "peer", rttMs: null, self: false, state: "down" } as const
+
 /** The node's role, or its state if it is not up. */
-const Part = ({ node: { behind, role, state } }: { readonly node: NodeView }): JSX.Element => {
+const Part = ({ node: { behind, role, state } }: { readonly node: Row }): JSX.Element => {
   if (state !== "up") return <>{behind === undefined ? words.nodes[state] : words.nodes.behind(behind)}</>
   return role === "host" ? <b>{words.nodes.host}</b> : <>{words.nodes.peer}</>
 }
 
-const Node = ({ node }: { readonly node: NodeView }): JSX.Element => (
+const Node = ({ node }: { readonly node: Row }): JSX.Element => (
   <tr className={node.state === "down" ? "node-down" : ""}>
     <th scope="row">
       <i className={`lamp lamp-${node.state}`} aria-hidden="true" />
@@ -51,12 +56,12 @@ export const NodesPanel = (): JSX.Element => {
   const reigns = useAtomValue(state.reigns)
   const nodes = cluster?.nodes ?? []
   const log = cluster?.log ?? null
-  const up = nodes.filter((one) => one.state === "up").length
+  const { online, total, unlisted } = attendanceOf(cluster ?? { nodes })
   return (
     <details className="nodes" open={openAtFirst}>
       <summary>
         <h2>{words.nodes.title}</h2>
-        <span className="nodes-count">{words.nodes.up(up, nodes.length)}</span>
+        <span className="nodes-count">{cluster !== null && words.nodes.up(online, total)}</span>
       </summary>
       <div className="nodes-body">
         <p className="quiet">
@@ -77,7 +82,10 @@ export const NodesPanel = (): JSX.Element => {
                 <th scope="col" className="number">{words.nodes.roundTrip}</th>
               </tr>
             </thead>
-            <tbody>{nodes.map((one) => <Node key={one.peerId} node={one} />)}</tbody>
+            <tbody>
+              {nodes.map((one) => <Node key={one.peerId} node={one} />)}
+              {unlisted.map((name, index) => <Node key={index} node={{ ...offline, name }} />)}
+            </tbody>
           </table>
         </div>
         {reigns.length > 0 && (

@@ -1,7 +1,7 @@
 import { useAtomValue } from "@effect-atom/atom-react"
 import type { JSX } from "react"
 import { isMuted } from "../play/Measures.ts"
-import type { ScoreLine } from "../state.ts"
+import type { ScoreLine } from "../play/ScoreLines.ts"
 import * as state from "../state.ts"
 import { words } from "../words/words.ts"
 import { AddPlayers } from "./AddPlayers.tsx"
@@ -37,7 +37,7 @@ const Line = ({ hasWinners, line, most, pauses }: {
       {pauses && <span className="tag">{words.scores.pauses}</span>}
       {line.away && <span className="tag">{words.scores.away}</span>}
     </span>
-    <Score score={line.score} most={most} />
+    {line.score !== null && <Score score={line.score} most={most} />}
     {hasWinners && (
       <span className={line.gamesWon === 0 ? "line-won line-won-none" : "line-won"}>
         {line.gamesWon}
@@ -53,6 +53,9 @@ export const Scoreboard = (): JSX.Element => {
   const moderation = useAtomValue(state.moderation)
   const match = useAtomValue(state.match)
   const most = useAtomValue(state.scoreMax)
+  const players = useAtomValue(state.players)
+  const isEmpty = useAtomValue(state.hasView) && players.length === 0
+  const isDemo = useAtomValue(state.demoUrl) !== null
   const hasWinners = lines.some(({ gamesWon }) => gamesWon > 0)
   return (
     <section className="scores" aria-labelledby="scores-title">
@@ -61,7 +64,7 @@ export const Scoreboard = (): JSX.Element => {
         {hasWinners && <span aria-hidden="true">{words.scores.won}</span>}
       </div>
       {lines.length === 0
-        ? <p className="quiet">{words.scores.nobody}</p>
+        ? isEmpty && <p className="quiet">{words.scores.nobody}</p>
         : (
           <ol>
             {lines.map((line) => (
@@ -77,7 +80,7 @@ export const Scoreboard = (): JSX.Element => {
         )}
       <div className="acts">
         {match === null && <AddPlayers />}
-        <ModeratorDialog />
+        {!isDemo && <ModeratorDialog />}
       </div>
       {goal !== null && goal !== "" && <p className="goal">{goal}</p>}
     </section>

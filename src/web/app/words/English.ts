@@ -134,7 +134,9 @@ export const english = {
     aloneWithBots: "You're the only player. Invite someone or add a bot.",
     addBot: "Add a bot",
     how: "Bot difficulty",
-    levels: { easy: "Easy", medium: "Medium", hard: "Hard" } satisfies { readonly [level in BotLevel]: string }
+    levels: { easy: "Easy", medium: "Medium", hard: "Hard" } satisfies { readonly [level in BotLevel]: string },
+    botLeft: (bot: string, player: string) => `${player} joined, so the bot ${bot} left.`,
+    botHint: "The bot leaves when another player joins."
   },
 
   invite: {
@@ -146,7 +148,11 @@ export const english = {
     copy: "Copy",
     copied: "Copied",
     own: "To join from a computer that has hostless installed, run:",
-    close: "Close"
+    close: "Close",
+    local:
+      "Phones and other computers cannot join, because this node only listens on this machine. To invite them, connect to a network and start hostless without --ip or GAME_IP.",
+    localLink: "This link works in another window here:",
+    localOwn: "To join from another terminal on this machine, run:"
   },
 
   charge: {
@@ -277,7 +283,9 @@ export const english = {
       seconds < 1.5
         ? "The last second of play here was undone."
         : `The last ${Math.round(seconds)} seconds of play here were undone.`,
-    gone: "removed"
+    gone: "removed",
+    rejoining: "Reconnecting through another node…",
+    moved: (from: string, to: string) => `${from} went offline. You are now connected to ${to}.`
   },
 
   halt: {
@@ -326,6 +334,20 @@ export const english = {
     wait: "Keep waiting"
   },
 
+  demo: {
+    title: "Failover demo",
+    about: "Three real processes are playing this game. Crash the one that hosts it, and watch another take over.",
+    crash: "Crash the host",
+    host: "host",
+    standby: "standby",
+    down: "killed",
+    starting: "starting",
+    failoverTime: "Failover time",
+    checked: (inputs: string, host: string) => `All ${inputs} acknowledged inputs were found on the new host, ${host}.`,
+    lost: "Something was lost.",
+    stopped: "The demo has stopped."
+  },
+
   scenes: {
     none: (game: string) => `The scene for “${game}” is invalid: its default export must be { game, mount }.`,
     notLoaded: (game: string, why: string) => `Could not load the scene for “${game}”. ${why}`,
@@ -334,7 +356,8 @@ export const english = {
     press: "Press space or click",
     choose: "Choose an action",
     somebody: "Someone",
-    leftPlayer: "A former player"
+    leftPlayer: "A former player",
+    failed: (why: string) => `The game could not be drawn: ${why}`
   },
 
   gather: {
@@ -412,7 +435,8 @@ export const english = {
       left: forms(" leaves", " leave"),
       won: forms(" wins", " win"),
       again: forms(" starts a round", " start a round")
-    }
+    },
+    events: "GAME EVENTS"
   }
 }
 

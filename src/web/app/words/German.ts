@@ -133,7 +133,9 @@ export const german: Words = {
     aloneWithBots: "Du bist noch allein. Lade jemanden ein oder füge einen Bot hinzu.",
     addBot: "Bot hinzufügen",
     how: "Schwierigkeitsgrad des Bots",
-    levels: { easy: "Leicht", medium: "Mittel", hard: "Schwer" }
+    levels: { easy: "Leicht", medium: "Mittel", hard: "Schwer" },
+    botLeft: (bot, player) => `${player} ist beigetreten, daher ist der Bot ${bot} gegangen.`,
+    botHint: "Der Bot geht, sobald jemand beitritt."
   },
 
   invite: {
@@ -145,7 +147,11 @@ export const german: Words = {
     copy: "Kopieren",
     copied: "Kopiert",
     own: "Auf einem Rechner mit hostless genügt dieser Befehl:",
-    close: "Schließen"
+    close: "Schließen",
+    local:
+      "Handys und andere Rechner können nicht beitreten, weil dieser Knoten nur auf diesem Rechner erreichbar ist. Verbinde dich mit einem Netzwerk und starte hostless ohne --ip oder GAME_IP, um sie einzuladen.",
+    localLink: "Dieser Link funktioniert hier in einem anderen Fenster:",
+    localOwn: "In einem anderen Terminal auf diesem Rechner genügt dieser Befehl:"
   },
 
   charge: {
@@ -282,7 +288,9 @@ export const german: Words = {
       seconds < 1.5
         ? "Die letzte hier gespielte Sekunde wurde verworfen."
         : `Die letzten ${Math.round(seconds)} hier gespielten Sekunden wurden verworfen.`,
-    gone: "entfernt"
+    gone: "entfernt",
+    rejoining: "Verbindung über einen anderen Knoten …",
+    moved: (from, to) => `${from} ist ausgefallen. Du bist jetzt mit ${to} verbunden.`
   },
 
   halt: {
@@ -331,6 +339,20 @@ export const german: Words = {
     wait: "Weiter warten"
   },
 
+  demo: {
+    title: "Failover-Demo",
+    about: "Drei echte Prozesse spielen dieses Spiel. Lass den Host abstürzen und sieh zu, wie ein anderer übernimmt.",
+    crash: "Host abschießen",
+    host: "Host",
+    standby: "bereit",
+    down: "beendet",
+    starting: "startet",
+    failoverTime: "Umschaltzeit",
+    checked: (inputs, host) => `Alle ${inputs} bestätigten Eingaben sind beim neuen Host (${host}) vorhanden.`,
+    lost: "Es ist etwas verloren gegangen.",
+    stopped: "Die Demo wurde beendet."
+  },
+
   scenes: {
     none: (game) => `Die Szene für „${game}“ ist ungültig: Ihr Default-Export muss { game, mount } sein.`,
     notLoaded: (game, why) => `Die Szene für „${game}“ konnte nicht geladen werden. ${why}`,
@@ -339,7 +361,8 @@ export const german: Words = {
     press: "Leertaste drücken oder klicken",
     choose: "Wähle eine Aktion",
     somebody: "Jemand",
-    leftPlayer: "Ein ehemaliger Spieler"
+    leftPlayer: "Ein ehemaliger Spieler",
+    failed: (why) => `Das Spiel konnte nicht dargestellt werden: ${why}`
   },
 
   gather: {
@@ -415,6 +438,7 @@ export const german: Words = {
       left: forms(" geht", " gehst"),
       won: forms(" gewinnt", " gewinnst"),
       again: forms(" startet neu", " startest neu")
-    }
+    },
+    events: "SPIELVERLAUF"
   }
 }

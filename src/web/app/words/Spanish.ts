@@ -131,7 +131,9 @@ export const spanish: Words = {
     aloneWithBots: "No hay nadie más aquí. Invita a alguien o añade un bot.",
     addBot: "Añadir un bot",
     how: "Dificultad del bot",
-    levels: { easy: "Fácil", medium: "Medio", hard: "Difícil" }
+    levels: { easy: "Fácil", medium: "Medio", hard: "Difícil" },
+    botLeft: (bot, player) => `${player} se ha unido, así que el bot ${bot} se ha ido.`,
+    botHint: "El bot se irá cuando se una otro jugador."
   },
 
   invite: {
@@ -143,7 +145,11 @@ export const spanish: Words = {
     copy: "Copiar",
     copied: "Copiado",
     own: "Para unirte desde un equipo con hostless instalado, ejecuta:",
-    close: "Cerrar"
+    close: "Cerrar",
+    local:
+      "Los móviles y otros equipos no pueden unirse porque este nodo solo escucha en este equipo. Para invitarlos, conéctate a una red e inicia hostless sin --ip ni GAME_IP.",
+    localLink: "Este enlace funciona aquí, en otra ventana:",
+    localOwn: "Para unirte desde otra terminal de este equipo, ejecuta:"
   },
 
   charge: {
@@ -278,7 +284,9 @@ export const spanish: Words = {
       seconds < 1.5
         ? "Se ha deshecho el último segundo jugado aquí."
         : `Se han deshecho los últimos ${Math.round(seconds)} segundos jugados aquí.`,
-    gone: "fuera"
+    gone: "fuera",
+    rejoining: "Reconectando a través de otro nodo…",
+    moved: (from, to) => `${from} se desconectó. Ahora tu conexión pasa por ${to}.`
   },
 
   halt: {
@@ -327,6 +335,20 @@ export const spanish: Words = {
     wait: "Seguir esperando"
   },
 
+  demo: {
+    title: "Demo de relevo",
+    about: "Tres procesos reales juegan esta partida. Tumba al anfitrión y mira cómo otro toma el relevo.",
+    crash: "Tumbar al anfitrión",
+    host: "anfitrión",
+    standby: "en espera",
+    down: "caído",
+    starting: "iniciando",
+    failoverTime: "Tiempo de relevo",
+    checked: (inputs, host) => `Las ${inputs} acciones confirmadas están en el nuevo anfitrión, ${host}.`,
+    lost: "Se ha perdido algo.",
+    stopped: "La demo se ha detenido."
+  },
+
   scenes: {
     none: (game) => `La escena de «${game}» no es válida: su exportación por defecto debe ser { game, mount }.`,
     notLoaded: (game, why) => `No se pudo cargar la escena de «${game}». ${why}`,
@@ -335,7 +357,8 @@ export const spanish: Words = {
     press: "Pulsa espacio o haz clic",
     choose: "Elige una acción",
     somebody: "Alguien",
-    leftPlayer: "Un antiguo jugador"
+    leftPlayer: "Un antiguo jugador",
+    failed: (why) => `No se pudo mostrar el juego: ${why}`
   },
 
   gather: {
@@ -412,6 +435,7 @@ export const spanish: Words = {
       left: forms(" se va", " te vas"),
       won: forms(" gana", " ganas"),
       again: forms(" inicia otra", " inicias otra")
-    }
+    },
+    events: "JUGADAS"
   }
 }

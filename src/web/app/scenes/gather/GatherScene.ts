@@ -3,22 +3,23 @@ import type Phaser from "phaser"
 import { gatherRules } from "../../../../games/gather/Field.ts"
 import { dashes } from "../../../../games/gather/Running.ts"
 import type { GatherInput, GatherPhase, GatherPlace, GatherView } from "../../../../games/gather/Schemas.ts"
-import { defineScene, type Frame, type MountedScene, type Stage } from "../../../Scene.ts"
+import { defineScene, type Direction, type Frame, type MountedScene, type Stage } from "../../../Scene.ts"
 import { playerColors } from "../../theme.ts"
 import { words } from "../../words/words.ts"
 import { displayFonts } from "../fonts.ts"
 import { legible } from "../labels.ts"
 import { mountDrawing } from "../mountDrawing.ts"
 import { toNumber } from "../painting.ts"
-import { type FieldLook, lookAt, Part } from "../Part.ts"
+import { lookAt, Part } from "../Part.ts"
+import { aspectOf, isPortrait } from "../portrait.ts"
 import { gatherDescription } from "./description.ts"
 import { Ribbon } from "./Ribbon.ts"
 import { Seeds } from "./Seeds.ts"
 import { Sparks } from "./Sparks.ts"
 import { type Doing, Square } from "./Square.ts"
-import { paintAll, paintBoard } from "./textures.ts"
+import { type Look, paintAll, paintBoard } from "./textures.ts"
+import { transposed, transposedDirection } from "./transposed.ts"
 
-const { height, width } = gatherRules
 const half = gatherRules.square / 2
 /** A player within this Manhattan distance of a vanished gem is shown as having collected it. */
 const reach = 80
@@ -28,23 +29,26 @@ type Celebration = Extract<GatherPhase, { readonly name: "celebrating" }>
 const resting: Doing = { dx: 0, dy: 0, held: 0, isCrowned: false, isSpent: false }
 
 /** Fits the field to the canvas and paints its textures. */
-const painted = (scene: Phaser.Scene, stage: Stage<GatherInput>): FieldLook => {
-  const look = lookAt(scene, stage, stage.theme(), scene.scale.width / width)
+const painted = (scene: Phaser.Scene, stage: Stage<GatherInput>): Look => {
+  const [width, height] = isPortrait(scene.scale)
+    ? [gatherRules.height, gatherRules.width]
+    : [gatherRules.width, gatherRules.height]
+  const look = { ...lookAt(scene, stage, stage.theme(), scene.scale.width / width), width, height }
   paintAll(look)
   paintBoard(look)
   return look
 }
 
 /** The contents of the field, created once Phaser is ready. */
-class Field extends Part<FieldLook> {
+class Field extends Part<Look> {
   private readonly squares = new Map<number, Square>()
   private leaving: Array<Square> = []
-  private readonly board = this.picture("board").setPosition(width / 2, height / 2)
-  private readonly round = this.words(displayFonts, 1).setPosition(width / 2, height / 2).setAlpha(0.055)
+  private readonly board = this.picture("board")
+  private readonly round = this.words(displayFonts, 1).setAlpha(0.055)
   private readonly seeds = new Seeds(this.look)
   private readonly sparks = new Sparks(this.look)
   private readonly ribbon = new Ribbon(this.look)
-  private readonly veil = this.look.scene.add.rectangle(width / 2, height / 2, width, height, 0).setDepth(15).setAlpha(
+  private readonly veil = this.look.scene.add.rectangle(0, 0, 1, 1, 0).setOrigin(0).setDepth(15).setAlpha(
     0
   )
   private before: GatherView | null = null
@@ -60,14 +64,21 @@ class Field extends Part<FieldLook> {
     const look = painted(scene, this.stage)
     super.restyle(look)
     scene.cameras.main.setOrigin(0, 0).setZoom(look.scale).setScroll(0, 0)
-    this.board.setScale(1 / look.scale)
+    this.board.setPosition(look.width / 2, look.height / 2).setScale(1 / look.scale)
+    this.round.setPosition(look.width / 2, look.height / 2)
+    this.veil.setSize(look.width, look.height)
     this.round.setResolution(Math.min(2, look.scale)).setText("").setColor(look.theme.ink)
     this.veil.setFillStyle(toNumber(look.theme.field))
     const parts = [this.seeds, this.sparks, this.ribbon, ...this.squares.values(), ...this.leaving]
     for (const part of parts) part.restyle(look)
   }
 
-  update(frame: Frame<GatherView>): void {
+  get isTransposed(): boolean {
+    return this.look.height > this.look.width
+  }
+
+  update(given: Frame<GatherView>): void {
+    const frame = this.isTransposed ? transposed(given) : given
     if (this.look.theme !== this.stage.theme() || this.look.calm !== this.stage.reducedMotion()) this.restyle()
     const { nowMs, passedMs, view, waiting } = frame
     this.sparks.nowMs = nowMs
@@ -77,7 +88,7 @@ class Field extends Part<FieldLook> {
     this.sparks.update()
     this.ribbon.update(nowMs)
     const round = view.round > gatherRules.rounds ? words.gather.final : String(view.round)
-    if (this.round.text !== round) this.round.setText(round).setFontSize(round.length > 1 ? 190 : 330)
+    if (this.round.text !== round) this.round.setText(round).setFontSize(round.length > 1 ? this.look.width * 0.3 : 330)
     const veiled = this.veil.alpha + ((waiting ? 0.5 : 0) - this.veil.alpha) * Math.min(1, passedMs / 180)
     this.veil.setAlpha(veiled).setVisible(veiled > 0.01)
     this.before = view
@@ -217,12 +228,15 @@ class Field extends Part<FieldLook> {
 }
 
 const mount = (stage: Stage<GatherInput>): MountedScene<GatherView> => {
-  const mounted = mountDrawing<GatherView>(stage, stage.theme().field, (scene) => new Field(scene, stage))
+  let field: Field | null = null
+  const mounted = mountDrawing<GatherView>(stage, stage.theme().field, (scene) => field = new Field(scene, stage))
   const { direction, onDirection, onPress, set } = stage.input
+  const inGame = (onScreen: Direction): Direction =>
+    field?.isTransposed ?? isPortrait(stage.parent.getBoundingClientRect()) ? transposedDirection(onScreen) : onScreen
   // Keys may already be held.
-  if (direction.dx !== 0 || direction.dy !== 0) set(direction)
-  const endDirections = onDirection(set)
-  const endPresses = onPress(() => set({ ...stage.input.direction, dash: true }))
+  if (direction.dx !== 0 || direction.dy !== 0) set(inGame(direction))
+  const endDirections = onDirection((pushed) => set(inGame(pushed)))
+  const endPresses = onPress(() => set({ ...inGame(stage.input.direction), dash: true }))
   return {
     ...mounted,
     destroy: () => {
@@ -233,4 +247,8 @@ const mount = (stage: Stage<GatherInput>): MountedScene<GatherView> => {
   }
 }
 
-export const gatherScene = defineScene<GatherInput, GatherView>({ ...gatherDescription, mount })
+export const gatherScene = defineScene<GatherInput, GatherView>({
+  ...gatherDescription,
+  aspect: () => aspectOf(gatherRules),
+  mount
+})

@@ -1,10 +1,9 @@
 /** The ribbon across the field that names the round's winner. */
-import { gatherRules } from "../../../../games/gather/Field.ts"
 import { displayFonts } from "../fonts.ts"
 import { toNumber } from "../painting.ts"
-import { type FieldLook, Part } from "../Part.ts"
+import { Part } from "../Part.ts"
+import type { Look } from "./textures.ts"
 
-const { height: fieldHeight, width } = gatherRules
 const height = 78
 /** In field units. */
 const titleSize = 40
@@ -17,21 +16,21 @@ const lettersOn = (color: string): string => {
   return r * 0.299 + g * 0.587 + b * 0.114 > 150 ? "#1c1726" : "#fffdf6"
 }
 
-export class Ribbon extends Part<FieldLook> {
-  private readonly shadow = this.stripe(4, 0x000000, 0.22).setDepth(60)
-  private readonly band = this.stripe(0, 0xffffff).setDepth(61)
-  private readonly title = this.words(displayFonts, 62).setPosition(width / 2, fieldHeight / 2 - 9)
-  private readonly below = this.words(displayFonts, 62, "").setPosition(width / 2, fieldHeight / 2 + 24)
+export class Ribbon extends Part<Look> {
+  private readonly shadow = this.stripe(0x000000, 0.22).setDepth(60)
+  private readonly band = this.stripe(0xffffff).setDepth(61)
+  private readonly title = this.words(displayFonts, 62)
+  private readonly below = this.words(displayFonts, 62, "")
   private shownAtMs: number | null = null
   private endedAtMs: number | null = null
 
-  constructor(look: FieldLook) {
+  constructor(look: Look) {
     super(look)
     this.hide()
   }
 
   show(title: string, below: string, color: string, nowMs: number): void {
-    const { scale } = this.look
+    const { scale, width } = this.look
     this.shownAtMs = nowMs
     this.endedAtMs = null
     const letters = lettersOn(color)
@@ -52,8 +51,14 @@ export class Ribbon extends Part<FieldLook> {
     const went = this.endedAtMs === null ? 0 : Math.min(1, (nowMs - this.endedAtMs) / 220)
     if (went === 1) return this.hide()
     const share = 1 - (1 - came) ** 3
+    const { width } = this.look
+    const middle = this.look.height / 2
+    this.band.y = middle
+    this.shadow.y = middle + 4
+    this.title.y = middle - 9
+    this.below.y = middle + 24
     for (const part of [this.band, this.shadow]) {
-      part.setVisible(true).setAngle(-3).setScale(share, 1 - went)
+      part.setVisible(true).setAngle(-3).setScale(share * width * 1.2 / part.width, 1 - went)
       part.x = width / 2 - (1 - share) * width * 0.6
     }
     this.shadow.setAlpha(0.22 * (1 - went))
@@ -63,8 +68,8 @@ export class Ribbon extends Part<FieldLook> {
     }
   }
 
-  private stripe(below: number, color: number, alpha?: number) {
-    return this.look.scene.add.rectangle(width / 2, fieldHeight / 2 + below, width * 1.2, height, color, alpha)
+  private stripe(color: number, alpha?: number) {
+    return this.look.scene.add.rectangle(0, 0, this.look.width, height, color, alpha)
   }
 
   private hide(): void {

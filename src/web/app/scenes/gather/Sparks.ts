@@ -1,12 +1,11 @@
 /** Gather's particle effects: shards and a ring for a collected gem, confetti for a won round. */
-import { gatherRules } from "../../../../games/gather/Field.ts"
 import { Effects } from "../Effects.ts"
-import type { FieldLook } from "../Part.ts"
+import type { Look } from "./textures.ts"
 
 const piecesMax = 320
 
-export class Sparks extends Effects<FieldLook> {
-  constructor(look: FieldLook) {
+export class Sparks extends Effects<Look> {
+  constructor(look: Look) {
     super(look, piecesMax, 35)
   }
 
@@ -64,7 +63,7 @@ export class Sparks extends Effects<FieldLook> {
   confetti(colors: ReadonlyArray<string>, many: number): void {
     if (this.look.calm) return
     for (let i = 0; i < many; i++) {
-      const [x, y] = [this.chance() * gatherRules.width, -10 - this.chance() * 160]
+      const [x, y] = [this.chance() * this.look.width, -10 - this.chance() * 160]
       this.toss("chip", x, y, colors[i % colors.length] ?? "#ffffff", this.depth, {
         livesMs: 2600,
         vx: (this.chance() - 0.5) * 60,

@@ -5,8 +5,8 @@ import type { Direction, ScenePlayer } from "../../../Scene.ts"
 import { sansFonts } from "../fonts.ts"
 import type { Box } from "../labels.ts"
 import { shortened } from "../painting.ts"
-import { type FieldLook, Part } from "../Part.ts"
-import { paintSquare, squareKey } from "./textures.ts"
+import { Part } from "../Part.ts"
+import { type Look, paintSquare, squareKey } from "./textures.ts"
 
 const side = gatherRules.square
 const half = side / 2
@@ -26,7 +26,7 @@ export interface Doing extends Direction {
   readonly isSpent: boolean
 }
 
-export class Square extends Part<FieldLook> {
+export class Square extends Part<Look> {
   private readonly body: Phaser.GameObjects.Image
   private readonly eyes = [this.picture("eye"), this.picture("eye")]
   private readonly pupils = [this.picture("pupil"), this.picture("pupil")]
@@ -49,7 +49,7 @@ export class Square extends Part<FieldLook> {
   private named = 1
 
   constructor(
-    look: FieldLook,
+    look: Look,
     private player: ScenePlayer,
     readonly own: boolean,
     private readonly cameAtMs: number
@@ -65,7 +65,7 @@ export class Square extends Part<FieldLook> {
     this.restyle(look)
   }
 
-  override restyle(look: FieldLook): void {
+  override restyle(look: Look): void {
     const { cssScale, scale, theme } = look
     paintSquare(look, this.player.color)
     super.restyle(look)
@@ -190,7 +190,7 @@ export class Square extends Part<FieldLook> {
     // Leave room for the crown, and for the ring around the player's own square.
     const gap = isCrowned ? 14 : this.own ? 7 : 2.5
     const above = this.y - high - gap > 0
-    const x = Math.max(wide + 2, Math.min(gatherRules.width - wide - 2, centreX))
+    const x = Math.max(wide + 2, Math.min(this.look.width - wide - 2, centreX))
     this.written = this.alpha * (away ? 0.9 : 1)
     this.label
       .setOrigin(0.5, above ? 1 : 0)

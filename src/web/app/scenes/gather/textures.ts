@@ -16,6 +16,12 @@ import {
 } from "../painting.ts"
 import type { FieldLook } from "../Part.ts"
 
+/** `width` and `height` are the field's as it is drawn, so they are swapped on an upright phone. */
+export interface Look extends FieldLook {
+  readonly width: number
+  readonly height: number
+}
+
 const side = gatherRules.square
 
 /** The margin around a texture for its shadow and outline, in field units. */
@@ -89,8 +95,7 @@ export const paintAll = ({ scale, scene: { textures }, theme }: FieldLook): void
 }
 
 /** Paints the board: paper with a dot grid and printer's registration marks. */
-export const paintBoard = ({ scale, scene: { textures }, theme }: FieldLook): void => {
-  const { height, width } = gatherRules
+export const paintBoard = ({ height, scale, scene: { textures }, theme, width }: Look): void => {
   paint(textures, "board", width, height, scale, (pen) => {
     fillRect(pen, theme.field, 0, 0, width, height)
     const dots = withAlpha(theme.ink, theme.dark ? 0.13 : 0.15)

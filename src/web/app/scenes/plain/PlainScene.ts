@@ -2,6 +2,7 @@
  * The fallback scene for games without one. It uses only the view and the input schema: objects with a position are
  * drawn on a field, the rest is shown as text, and each possible input gets a button.
  */
+import { roundRect } from "../../../roundRect.ts"
 import type { Frame, MountedScene, SceneModule, Stage } from "../../../Scene.ts"
 import { words } from "../../words/words.ts"
 import { type Action, choicesOf, type InputSchema, steering, wordOf } from "./choices.ts"
@@ -87,7 +88,7 @@ class Drawing {
       const place = { x: 2 * size + (x - left) * scale, y: 2 * size + (y - top) * scale }
       pen.fillStyle = player?.color ?? gold
       pen.beginPath()
-      pen.roundRect(place.x - size / 2, place.y - size / 2, size, size, size * (player === undefined ? 0.5 : 0.25))
+      roundRect(pen, place.x - size / 2, place.y - size / 2, size, size, size * (player === undefined ? 0.5 : 0.25))
       pen.fill()
       if (thing.seat !== null && thing.seat === seat) {
         pen.lineWidth = 2.5

@@ -1,6 +1,6 @@
 /** The ball: a glow with a trail, in the colour of the player who last hit it. */
-import { toNumber } from "../painting.ts"
 import { Part } from "../Part.ts"
+import { tint } from "../tint.ts"
 import type { Look } from "./look.ts"
 
 const dots = 26
@@ -35,7 +35,7 @@ export class Comet extends Part<Look> {
     const size = Math.max(1, cssSizeMin / (10 * cssScale)) / scale
     const grown = came * (2 - came) * size
     this.core.setVisible(true).setPosition(x, y).setScale(grown)
-    this.halo.setVisible(true).setPosition(x, y).setTint(toNumber(color)).setScale(grown * (0.95 + heat * 0.55))
+    tint(this.halo, color).setVisible(true).setPosition(x, y).setScale(grown * (0.95 + heat * 0.55))
     const last = this.past.at(-1)
     // Draw no trail across a jump.
     if (last !== undefined && Math.abs(last.x - x) + Math.abs(last.y - y) > 160) this.past = []
@@ -47,9 +47,8 @@ export class Comet extends Part<Look> {
       dot.setVisible(was !== null)
       if (was === null) continue
       const left = 1 - share
-      dot
+      tint(dot, color)
         .setPosition(was.x, was.y)
-        .setTint(toNumber(color))
         .setAlpha(left * left * (0.5 + 0.35 * heat))
         .setScale(size * (0.25 + 0.62 * left))
     }

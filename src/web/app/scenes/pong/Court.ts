@@ -1,6 +1,6 @@
 /** The contents of Pong's field, with their effects, sounds and screen reader announcements. */
 import type Phaser from "phaser"
-import { ballHalf, boardOf, faceDepth, isAcross, pongRules, type Side, sides } from "../../../../games/pong/Board.ts"
+import { ballHalf, type Board, faceDepth, isAcross, pongRules, type Side, sides } from "../../../../games/pong/Board.ts"
 import type { PongGoal, PongInput, PongView } from "../../../../games/pong/Schemas.ts"
 import type { Stage } from "../../../Scene.ts"
 import { dark, playerColors } from "../../theme.ts"
@@ -22,8 +22,7 @@ const goalsOf = ({ points, scores, serves, winner }: PongView): number =>
   Math.max(0, serves - 1) + (winner !== null && (scores[winner] ?? 0) >= points ? 1 : 0)
 
 /** Fits the board to the canvas and paints its textures. */
-const painted = (scene: Phaser.Scene, stage: Stage<PongInput>, seats: number): Look => {
-  const board = boardOf(seats)
+const painted = (scene: Phaser.Scene, stage: Stage<PongInput>, board: Board): Look => {
   const { height, width } = scene.scale
   const look = { ...lookAt(scene, stage, dark, Math.min(width / board.width, height / board.height)), board }
   paintLights(look)
@@ -52,14 +51,14 @@ export class Court extends Part<Look> implements Drawing<PongView> {
   constructor(
     scene: Phaser.Scene,
     private readonly stage: Stage<PongInput>,
-    private readonly seats: PongView["seats"]
+    readonly board: Board
   ) {
-    super(painted(scene, stage, seats))
+    super(painted(scene, stage, board))
     this.restyle()
   }
 
   override restyle(): void {
-    const look = painted(this.look.scene, this.stage, this.seats)
+    const look = painted(this.look.scene, this.stage, this.board)
     super.restyle(look)
     this.arena.setScale(1 / look.scale)
     this.veil.setSize(look.board.width, look.board.height).setFillStyle(toNumber(look.theme.page))
@@ -130,7 +129,8 @@ export class Court extends Part<Look> implements Drawing<PongView> {
     }
     // A side that is waiting for its player has no wall.
     if (view.phase === "waiting") {
-      for (const side of sides.slice(0, view.seats)) keepers[side] ??= { color: dark.quiet, own: false }
+      const expected = this.board.height > this.board.width ? sides.slice(2) : sides.slice(0, view.seats)
+      for (const side of expected) keepers[side] ??= { color: dark.quiet, own: false }
     }
     return keepers
   }

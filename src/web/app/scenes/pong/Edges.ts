@@ -3,6 +3,7 @@ import type Phaser from "phaser"
 import { type Side, sides } from "../../../../games/pong/Board.ts"
 import { toNumber } from "../painting.ts"
 import { Part } from "../Part.ts"
+import { tint } from "../tint.ts"
 import { lengthOf, type Look, placeAt, turnOf } from "./look.ts"
 
 /** In field units. */
@@ -39,7 +40,7 @@ export class Edges extends Part<Look> {
       const [x, y] = placeAt(side, board, 0, lengthOf(side, board) / 2)
       for (const part of [light, sheen, wall]) part.setPosition(x, y).setAngle(turnOf[side])
       light.setScale(1 / scale, lengthOf(side, board) / (8 * scale))
-      sheen.setTint(toNumber(theme.quiet))
+      tint(sheen, theme.quiet)
       wall.setFillStyle(toNumber(theme.quiet))
     }
   }
@@ -64,7 +65,7 @@ export class Edges extends Part<Look> {
       const breath = keeper?.own === true && !calm ? 0.12 * Math.sin(nowMs / 520) : 0
       const strength = edge.guarded * ((keeper?.own === true ? 0.95 : 0.55) + breath)
       const color = flash > 0.02 ? edge.flashColor : keeper?.color
-      if (color !== undefined) edge.light.setTint(toNumber(color))
+      if (color !== undefined) tint(edge.light, color)
       edge.light.setAlpha(Math.min(1, strength + flash)).setVisible(strength + flash > 0.01)
       const length = lengthOf(side, board)
       edge.wall.setVisible(edge.walled > 0.01).setAlpha(0.9).setScale(1, (edge.walled * length) / 10)

@@ -1,19 +1,21 @@
 /** The browser scene for Pong: glowing paddles on a dark court. */
 import type Phaser from "phaser"
-import { boardOf, isAcross, type Side } from "../../../../games/pong/Board.ts"
+import { type Board, boardOf, isAcross, type Side } from "../../../../games/pong/Board.ts"
 import type { PongInput, PongView } from "../../../../games/pong/Schemas.ts"
 import { defineScene, type Direction, type MountedScene, type Stage } from "../../../Scene.ts"
 import { dark } from "../../theme.ts"
 import { mountDrawing } from "../mountDrawing.ts"
+import { aspectOf, isPortrait } from "../portrait.ts"
 import { Court } from "./Court.ts"
 import { pongDescription } from "./description.ts"
 import type { PongFrame } from "./look.ts"
+import { upright, uprightBoard } from "./upright.ts"
 
 /** Projects a direction onto a side. */
 const moveOf = ({ dx, dy }: Direction, side: Side): PongInput["move"] => isAcross(side) ? dy : dx
 
 const mount = (stage: Stage<PongInput>): MountedScene<PongView> => {
-  let seats: PongView["seats"] = 2
+  let board: Board = boardOf(2)
   let scene: Phaser.Scene | null = null
   let court: Court | null = null
   let side: Side | null = null
@@ -22,7 +24,7 @@ const mount = (stage: Stage<PongInput>): MountedScene<PongView> => {
   let isAway = false
   const drawing = mountDrawing<PongView>(stage, dark.page, (ready) => {
     scene = ready
-    court = new Court(ready, stage, seats)
+    court = new Court(ready, stage, board)
     return {
       update: (frame) => court?.update(frame),
       restyle: () => court?.restyle()
@@ -52,13 +54,14 @@ const mount = (stage: Stage<PongInput>): MountedScene<PongView> => {
   }
   return {
     ...drawing,
-    update: (frame) => {
+    update: (given) => {
+      const isUpright = given.view.seats === 2 && scene !== null && isPortrait(scene.scale)
+      const frame = isUpright ? upright(given) : given
       take(frame)
-      const isAnother = boardOf(frame.view.seats) !== boardOf(seats)
-      seats = frame.view.seats
-      if (isAnother && court !== null && scene !== null) {
+      board = isUpright ? uprightBoard : boardOf(frame.view.seats)
+      if (court !== null && scene !== null && court.board !== board) {
         for (const child of scene.children.list.slice()) child.destroy()
-        court = new Court(scene, stage, seats)
+        court = new Court(scene, stage, board)
       }
       drawing.update(frame)
     },
@@ -69,4 +72,8 @@ const mount = (stage: Stage<PongInput>): MountedScene<PongView> => {
   }
 }
 
-export const pongScene = defineScene<PongInput, PongView>({ ...pongDescription, mount })
+export const pongScene = defineScene<PongInput, PongView>({
+  ...pongDescription,
+  aspect: ({ seats }) => aspectOf(boardOf(seats)),
+  mount
+})

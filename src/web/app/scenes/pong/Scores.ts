@@ -41,7 +41,11 @@ interface Spot {
 /** The positions of a side's points and name. */
 const spotOf = (side: Side, board: Board): Spot => {
   const { height, width } = board
-  if (width !== height) {
+  if (height > width) {
+    const y = height / 2 + (side === "top" ? -40 : 40)
+    return { points: [40, y], name: [18, y + (side === "top" ? -44 : 44)], align: 0 }
+  }
+  if (width > height) {
     const way = side === "left" ? -1 : 1
     return { points: [width / 2 + way * 44, 46], name: [width / 2 + way * 82, 46], align: side === "left" ? 1 : 0 }
   }
@@ -69,7 +73,7 @@ export class Scores extends Part<Look> {
     if (line === undefined) return null
     const { board } = this.look
     const [x, y] = spotOf(line.side, board).points
-    return board.width === board.height ? [x + 46, y + 8] : [x, y + 66]
+    return board.width <= board.height ? [x + 46, y + 8] : [x, y + 66]
   }
 
   update(lines: ReadonlyArray<ScoreLine>, rally: number, nowMs: number): void {

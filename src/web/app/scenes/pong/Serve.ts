@@ -3,6 +3,7 @@ import { pongRules } from "../../../../games/pong/Board.ts"
 import { displayFonts } from "../fonts.ts"
 import { toNumber } from "../painting.ts"
 import { Part } from "../Part.ts"
+import { tint } from "../tint.ts"
 import type { Look, PongFrame } from "./look.ts"
 
 const radius = 30
@@ -51,10 +52,9 @@ export class Serve extends Part<Look> {
     for (const [index, chevron] of this.chevrons.entries()) {
       const beat = calm ? 0.7 : 0.5 + 0.5 * Math.sin(nowMs / 110 - index * 1.2)
       const far = radius + 16 + index * 13
-      chevron
+      tint(chevron, color)
         .setPosition(x + (vx / speed) * far, y + (vy / speed) * far)
         .setRotation(Math.atan2(vy, vx))
-        .setTint(toNumber(color))
         .setAlpha(0.25 + 0.75 * beat)
         .setScale(0.85 / scale)
     }

@@ -1,7 +1,11 @@
 /** Pong's victory screen. */
 import { toNumber } from "../painting.ts"
+import { tint } from "../tint.ts"
 import { VictoryScreen } from "../VictoryScreen.ts"
 import type { Look } from "./look.ts"
+
+/** High enough to leave the lower part of the field to the rematch card. */
+const titleAt = 0.27
 
 export class Victory extends VictoryScreen<Look> {
   private won = { title: "", color: "#ffffff" }
@@ -24,7 +28,7 @@ export class Victory extends VictoryScreen<Look> {
   show(title: string, below: string, color: string, nowMs: number): void {
     this.shownAtMs ??= nowMs
     this.won = { title, color }
-    this.shine.setTint(toNumber(color))
+    tint(this.shine, color)
     this.below.setText(below)
     this.writeTitle(title, color, this.look.board.width)
   }
@@ -35,11 +39,11 @@ export class Victory extends VictoryScreen<Look> {
     const { breath, out, share } = this.progress(this.shownAtMs, nowMs)
     for (const part of this.parts) part.setVisible(true)
     this.veil.setAlpha(0.62 * out)
-    this.shine.setPosition(width / 2, height * 0.44).setAlpha(0.42 * out).setScale(
+    this.shine.setPosition(width / 2, height * titleAt).setAlpha(0.42 * out).setScale(
       (9 + breath * 6) / scale,
       (3.6 + breath * 3) / scale
     )
-    this.title.setPosition(width / 2, height * 0.44).setAlpha(out).setScale(1.5 - 0.5 * out + breath * 0.3)
-    this.below.setPosition(width / 2, height * 0.44 + 56).setAlpha(Math.max(0, share * 2 - 1))
+    this.title.setPosition(width / 2, height * titleAt).setAlpha(out).setScale(1.5 - 0.5 * out + breath * 0.3)
+    this.below.setPosition(width / 2, height * titleAt + 56).setAlpha(Math.max(0, share * 2 - 1))
   }
 }

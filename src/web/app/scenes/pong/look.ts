@@ -114,7 +114,7 @@ export const paintArena = ({ board, scale, scene: { textures }, theme }: Look): 
   const [middleX, middleY] = [width / 2, height / 2]
   paint(textures, "arena", width, height, scale, (pen) => {
     const night = graded(
-      pen.createRadialGradient(middleX, middleY, 20, middleX, middleY, width * 0.62),
+      pen.createRadialGradient(middleX, middleY, 20, middleX, middleY, Math.max(width, height) * 0.62),
       [0, blend(theme.field, theme.ink, 0.03)],
       [0.55, theme.page],
       [1, blend(theme.page, "#000000", 0.45)]
@@ -129,8 +129,12 @@ export const paintArena = ({ board, scale, scene: { textures }, theme }: Look): 
     pen.beginPath()
     const gap = 58
     // On the square board, diagonals separate the players' areas.
-    const ways = width === height ? [[1, 1], [-1, 1], [1, -1], [-1, -1]] as const : [[0, 1], [0, -1]] as const
-    const [from, to] = width === height ? [gap * 0.78, middleY - 16] : [gap, middleY - 10]
+    const ways = width === height
+      ? [[1, 1], [-1, 1], [1, -1], [-1, -1]] as const
+      : width > height
+      ? [[0, 1], [0, -1]] as const
+      : [[1, 0], [-1, 0]] as const
+    const [from, to] = width === height ? [gap * 0.78, middleY - 16] : [gap, Math.min(middleX, middleY) - 10]
     for (const [x, y] of ways) {
       line(pen, [middleX + x * from, middleY + y * from], [middleX + x * to, middleY + y * to])
     }

@@ -2,8 +2,9 @@
 import type Phaser from "phaser"
 import { words } from "../../words/words.ts"
 import { displayFonts, sansFonts } from "../fonts.ts"
-import { blend, refit, toNumber } from "../painting.ts"
+import { blend, toNumber } from "../painting.ts"
 import { Part } from "../Part.ts"
+import { refit } from "../tint.ts"
 import { cityKey, type CityPicture, paintCity, picture } from "./cityPictures.ts"
 import { groundOf, letters, type Look, type Place } from "./look.ts"
 

@@ -27,7 +27,7 @@ export class EventPanel extends Part<Look> {
   private readonly head = this.line(displayFonts)
   private readonly term = this.line(displayFonts)
   private readonly facts = this.lines(2, "normal")
-  private readonly numbers = this.lines(entriesMax, "normal")
+  private readonly heading = this.line(displayFonts)
   private readonly entries = this.lines(entriesMax)
   private known: number | null = null
   private changedAtMs = -Infinity
@@ -113,36 +113,21 @@ export class EventPanel extends Part<Look> {
   private drawEntries({ happenings, people }: Log): void {
     const { layout: { panel, wide }, scale, theme } = this.look
     const size = letters(this.look, 15, 11.5)
-    const step = size * (wide ? 2.2 : 1.85)
-    const top = wide ? panel.y + 132 : panel.y + 24
+    const step = size * (wide ? 2.1 : 1.5)
+    const top = wide ? panel.y + 166 : panel.y + 54
     const left = wide ? panel.x + 16 : panel.x + 216
     const room = Math.min(entriesMax, Math.floor((panel.y + panel.height - 8 - top) / step) + 1)
     const newest = [...happenings].reverse()
-    for (let index = 0; index < entriesMax; index++) {
+    const width = panel.x + panel.width - 10 - left
+    const common = { x: left, align: "left", size, resolution: scale, room: width } as const
+    this.heading.write([{ text: words.raftian.events }], { ...common, y: top - 30, ink: theme.quiet, alpha: 1 })
+    for (const [index, line] of this.entries.entries()) {
       const happening = index < room ? newest[index] : undefined
-      const [number, line] = [this.numbers[index]!, this.entries[index]!]
-      if (happening === undefined) {
-        number.clear()
-        line.clear()
-        continue
+      if (happening === undefined) line.clear()
+      else {
+        const alpha = 1 - (0.72 * index) / Math.max(6, room)
+        line.write(entry(happening, people, 11), { ...common, y: top + index * step, ink: theme.ink, alpha })
       }
-      const y = top + index * step
-      const common = {
-        y,
-        align: "left",
-        size,
-        resolution: scale,
-        alpha: 1 - (0.72 * index) / Math.max(6, room)
-      } as const
-      const digits = size * 2.1
-      number.write([{ text: `${happening.number}` }], { ...common, x: left, ink: theme.quiet, room: digits })
-      const right = panel.x + panel.width - 10
-      line.write(entry(happening, people, wide ? 9 : 11), {
-        ...common,
-        x: left + digits,
-        ink: theme.ink,
-        room: right - left - digits
-      })
     }
   }
 }

@@ -1,6 +1,6 @@
 /** Raftian's victory screen. It stays up until a player starts the next round. */
 import { displayFonts } from "../fonts.ts"
-import { toNumber } from "../painting.ts"
+import { tint } from "../tint.ts"
 import { VictoryScreen } from "../VictoryScreen.ts"
 import { letters, type Look, type Place } from "./look.ts"
 
@@ -66,7 +66,7 @@ export class Victory extends VictoryScreen<Look> {
     const { x, y } = this.middle
     for (const part of this.parts) part.setVisible(true)
     this.veil.setPosition(-30, -30).setSize(width + 60, height + 60).setAlpha(0.66 * out)
-    this.shine.setPosition(x, y).setTint(toNumber(this.won.color)).setAlpha(0.5 * out)
+    tint(this.shine, this.won.color).setPosition(x, y).setAlpha(0.5 * out)
       .setScale((11 + breath * 6) / scale, (5 + breath * 3) / scale)
     this.crown.setPosition(x, y - 92 - (1 - out) * 120).setScale((2 + breath * 0.6) / scale).setAlpha(out)
     this.title.setPosition(x, y).setAlpha(out).setScale(1.4 - 0.4 * out + breath * 0.2)

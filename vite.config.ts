@@ -15,7 +15,8 @@ export default defineConfig({
   build: {
     outDir: "../../../dist/web",
     emptyOutDir: true,
-    target: "es2022",
+    // The oldest supported browsers. index.html names them too.
+    target: ["chrome108", "firefox115", "safari15.5"],
     license: { fileName: "licences.md" },
     rollupOptions: {
       // "use client" only matters for server-side rendering, which is not used.

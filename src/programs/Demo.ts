@@ -1,4 +1,4 @@
-/** `hostless demo relay`: an interactive demo of the event relay and of smoothing. */
+/** `hostless demo`: interactive demos of a failover, and of the event relay with smoothing. */
 import { Command, Options } from "@effect/cli"
 import { Config, Console, Effect, Option } from "effect"
 import * as EventRelayTcp from "../layers/eventrelay/EventRelayTcp.ts"
@@ -41,7 +41,19 @@ const relay = Command.make("relay", options, ({ httpPort }) =>
     Command.withDescription("Serves a page of circles that move through a relay, with adjustable lag, jitter and loss.")
   )
 
+const headless = Options.boolean("headless").pipe(
+  Options.withDescription("does not open a browser; you can still open the page yourself")
+)
+
+const failover = Command.make("failover", { ...options, headless }, (given) =>
+  Effect.gen(function*() {
+    const { run } = yield* Effect.promise(() => import("./demo/Failover.ts"))
+    yield* run({ ...given, address: yield* loopback })
+  }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
+    Command.withDescription("Starts three nodes on this machine and opens a page with a button that kills the host.")
+  )
+
 export const command = Command.make("demo").pipe(
   Command.withDescription("Runs interactive demos."),
-  Command.withSubcommands([relay])
+  Command.withSubcommands([failover, relay])
 )

@@ -90,14 +90,6 @@ const aboutGame = (socket: PageSocket, { Input }: AnyGame) => {
   return HttpServerResponse.unsafeJson({ scene: socket.scene !== null, input }, { headers })
 }
 
-/** Whether the page is shared and, for callers with the key, the URLs at which others can open it. */
-const page = (socket: PageSocket) =>
-  Effect.map(HttpServerRequest.HttpServerRequest, (request) => {
-    const { sharedPages } = socket
-    const pages = PageAccess.mayPlay(socket, request) ? sharedPages : []
-    return HttpServerResponse.unsafeJson({ shared: sharedPages.length > 0, pages }, fresh)
-  })
-
 /** Resumes the cluster without its missing members. */
 const recovery = (recover: ElectionService["recover"]) =>
   Effect.filterOrFail(
@@ -142,7 +134,6 @@ export const make = (
 
   return others.pipe(
     HttpRouter.get("/", index),
-    HttpRouter.get("/api/page", page(socket)),
     HttpRouter.get("/game", toLook(Effect.succeed(aboutGame(socket, game)))),
     HttpRouter.post("/move", move),
     HttpRouter.post("/arrive", arrive),

@@ -13,6 +13,7 @@ import { PageServer } from "../../services/PageServer.ts"
 import { Rejections } from "../../services/Rejections.ts"
 import { type ScreenEnd, Screens } from "../../services/Screens.ts"
 import { WebGateway } from "../../services/WebGateway.ts"
+import * as PageInfo from "./PageInfo.ts"
 import * as PageOperations from "./PageOperations.ts"
 import * as PageReplays from "./PageReplays.ts"
 import * as PageRoutes from "./PageRoutes.ts"
@@ -86,7 +87,11 @@ const make = Effect.gen(function*() {
     screens,
     yield* GameClient,
     yield* CurrentGame,
-    HttpRouter.concat(yield* PageReplays.make(socket), yield* PageOperations.make(socket))
+    HttpRouter.concatAll(
+      yield* PageInfo.make(socket),
+      yield* PageReplays.make(socket),
+      yield* PageOperations.make(socket)
+    )
   )
   const request = yield* NodeHttpServer.makeHandler(routes)
   yield* socket.attach({ request, upgrade })

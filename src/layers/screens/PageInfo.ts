@@ -1,0 +1,27 @@
+/** `GET /api/page`: how others can join, and the host change that a page missed while it was moving here. */
+import { HttpRouter, HttpServerRequest, HttpServerResponse } from "@effect/platform"
+import { Effect, Stream } from "effect"
+import type { HostChanged } from "../../protocol/Session.ts"
+import { GameClient } from "../../services/GameClient.ts"
+import { JoinCommand } from "../../services/JoinCommand.ts"
+import { errand } from "../../services/Organs.ts"
+import type { PageSocket } from "../../services/PageServer.ts"
+import * as PageAccess from "./PageAccess.ts"
+import { fresh } from "./PageOperations.ts"
+
+/** Callers without the key learn only whether the page is shared. */
+export const make = Effect.fnUntraced(function*(socket: PageSocket) {
+  const { notices } = yield* GameClient
+  const command = (yield* JoinCommand) ?? undefined
+  let lastChange: HostChanged | undefined
+  yield* errand(
+    "the page's record of host changes",
+    Stream.runForEach(notices, (notice) => Effect.sync(() => lastChange = "_tag" in notice ? notice : lastChange))
+  )
+  const info = Effect.map(HttpServerRequest.HttpServerRequest, (request) => {
+    const { sharedPages: pages } = socket
+    const details = PageAccess.mayPlay(socket, request) ? { pages, command, lastChange } : { pages: [] }
+    return HttpServerResponse.unsafeJson({ shared: pages.length > 0, ...details }, fresh)
+  })
+  return HttpRouter.get(HttpRouter.empty, "/api/page", info)
+})

@@ -2,7 +2,7 @@
 import type { BrowserContextOptions, Page } from "playwright-core"
 import { assert, describe, it } from "vitest"
 import type { GatherView } from "../../src/games/gather/Schemas.ts"
-import { agreed, eventually, Lan, type RealNode, untilAll } from "../process/nodes.ts"
+import { agreed, Lan, type RealNode, untilAll } from "../process/nodes.ts"
 import { often } from "../setup/often.ts"
 import { browsing, join, known, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
@@ -85,19 +85,23 @@ describe.skipIf(findChromium() === null)("pages on real nodes", () => {
   }
 
   const refuges = [["that shares", ["--share"]], ["of the same machine that does not share", []]] as const
-  it.each(refuges)("a page of the killed node moves to another %s, and keeps its seat", async (_, args) => {
-    const net = lan()
-    await net.startAll(2, { bots: 1, args: [...args, "--no-preempt"] })
-    const { host, other } = await roles(net)
-    const { errors, page, seat } = await play(host.page, "Mia")
-    await until(page, ({ elsewhere }) => elsewhere.length > 0)
-    await host.kill()
-    await eventually("the page to move", async () => page.url().startsWith(other.url) || null)
-    await until(page, (shown) => shown.seat !== null)
-    assert.strictEqual(await known(page, (shown) => shown.seat), seat)
-    const status = await other.status()
-    assert.strictEqual(status.players.find((player) => player.seat === seat)?.name, "Mia")
-    assert.isFalse(status.players.find((player) => player.seat === seat)!.away)
-    assert.strictEqual(errors().join("\n"), "")
-  })
+  it.each(refuges)(
+    "a page of the killed node moves to another %s, keeps its seat and shows the host change",
+    async (_, args) => {
+      const net = lan()
+      await net.startAll(2, { bots: 1, args: [...args, "--no-preempt"] })
+      const { host, other } = await roles(net)
+      const { errors, page, seat } = await play(host.page, "Mia")
+      await until(page, ({ elsewhere }) => elsewhere.length > 0)
+      const told = until(page, ({ banner }) => banner?.endsWith("is now the host. Nothing was lost."))
+      await Promise.all([told, host.kill()])
+      assert.isTrue(page.url().startsWith(other.url))
+      await until(page, (shown) => shown.seat !== null)
+      assert.strictEqual(await known(page, (shown) => shown.seat), seat)
+      const status = await other.status()
+      assert.strictEqual(status.players.find((player) => player.seat === seat)?.name, "Mia")
+      assert.isFalse(status.players.find((player) => player.seat === seat)!.away)
+      assert.strictEqual(errors().join("\n"), "")
+    }
+  )
 })

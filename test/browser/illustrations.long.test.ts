@@ -1,14 +1,15 @@
-/** Takes the screenshots that the documents show: into their places by `npm run illustrations`, else below `test-results`. */
+/** Makes the pictures in the docs. `npm run illustrations` writes them in place, and other runs write to `test-results`. */
 import { writeFileSync } from "node:fs"
 import type { Page } from "playwright-core"
-import { assert, describe, it } from "vitest"
+import { assert, describe, it, onTestFinished } from "vitest"
 import * as Replay from "../../src/core/replay/Replay.ts"
 import { Gather } from "../../src/games/Gather.ts"
 import { history } from "../../src/simulation/BotMatch.ts"
 import { Lan, Run, sleep, temporaryDirectory } from "../process/nodes.ts"
 import { browsing, join, until } from "./browsing.ts"
-import { findChromium } from "./chromium.ts"
+import { findChromium, launch } from "./chromium.ts"
 import { arrived, startLab } from "./labPage.ts"
+import { clickVisibly, hasFfmpeg, record } from "./recording.ts"
 
 const below = process.env["npm_lifecycle_event"] === "illustrations" ? "" : "test-results/"
 
@@ -45,5 +46,28 @@ describe.skipIf(findChromium() === null)("illustrations", () => {
     await sleep(1_000)
     await page.screenshot({ path: below + path })
     assert.isEmpty(errors)
+  })
+})
+
+describe.skipIf(findChromium() === null || !hasFfmpeg())("animations (need ffmpeg)", () => {
+  const path = "docs/images/failover.gif"
+  it(path, async () => {
+    const url = await new Run(["demo", "failover", "--headless"]).firstLine()
+    const browser = await launch()
+    onTestFinished(() => browser.close())
+    const page = await browser.newPage({ viewport: { width: 960, height: 540 } })
+    // Without a graphics card, the 2D canvas draws many more frames a second than WebGL.
+    await page.addInitScript(() => Reflect.deleteProperty(window, "WebGLRenderingContext"))
+    page.setDefaultTimeout(120_000)
+    await page.goto(url)
+    await page.locator(".canvas canvas").waitFor()
+    await until(page, ({ banner, view }) => view!.clock > 480 && banner === null)
+    await record(page, below + path, async () => {
+      await sleep(1_200)
+      await clickVisibly(page.locator(".demo .primary:enabled"))
+      await page.locator(".demo-good").waitFor()
+      await page.locator(".demo .primary:enabled").waitFor()
+      await sleep(1_500)
+    })
   })
 })

@@ -1,12 +1,12 @@
 /** The page in a real browser, on a real gateway, over a game in memory. */
 import { fileURLToPath } from "node:url"
-import type { BrowserContextOptions, Page } from "playwright-core"
+import type { BrowserContextOptions, Page, Route } from "playwright-core"
 import { assert, describe, it } from "vitest"
 import { Gather } from "../../src/games/Gather.ts"
 import type { GatherState, GatherView } from "../../src/games/gather/Schemas.ts"
 import type { RoomId } from "../../src/protocol/Ids.ts"
 import { keyOf } from "../layers/screens/screenClient.ts"
-import { browsing, comes, isNear, join, known, until } from "./browsing.ts"
+import { browsing, comes, isDrawn, isNear, join, known, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import * as Proxy from "./fixture/proxy.ts"
 import { type Fixture, type FixtureOptions, nodes, start } from "./fixture/server.ts"
@@ -145,11 +145,12 @@ describe.skipIf(findChromium() === null)("the page", () => {
     await touch("touchStart", box.x + 100, box.y + 100)
     await page.locator(".stick").waitFor()
     for (let pull = 10; pull <= 60; pull += 10) await touch("touchMove", box.x + 100 - pull, box.y + 100)
-    await walks(fixture, seat, -1, 0)
-    await page.waitForTimeout(100)
+    // The field is turned on an upright phone, so left on the screen is up in the game.
+    assert.isAbove(box.height, 0.6 * phone.viewport!.height)
+    await walks(fixture, seat, 0, -1)
+    await comes("the player to move", () => player(fixture, seat).y < before.y)
     await touch("touchEnd")
     await walks(fixture, seat, 0, 0)
-    assert.isBelow(player(fixture, seat).x, before.x)
     assert.strictEqual(await page.locator(".stick").count(), 0)
     // The part below the field is for thumbs too.
     const pad = (await page.locator(".pad-hint").boundingBox())!
@@ -278,15 +279,35 @@ describe.skipIf(findChromium() === null)("the page", () => {
     await second.getByRole("heading", { name: "Open in another window" }).waitFor()
   })
 
-  it("moves with its seat to another node's page when its own node dies", async () => {
+  it("moves with its seat, last frame, scores and tally to another node's page when its own node dies", async () => {
     const fixture = await serve({ bots: 1 })
     await fixture.another("127.0.0.2")
     const { page } = await open(fixture.page)
     const seat = await join(page)
     await until(page, ({ view }) => view !== null)
-    await page.waitForTimeout(300)
+    await page.locator("canvas").waitFor()
+    await isDrawn(page)
+    const room = fixture.game.rooms.get("main")!
+    const state = room.state as GatherState
+    room.state = {
+      ...state,
+      scoreboard: { ...state.scoreboard, [seat]: { score: 7, held: 0, rounds: 1, gamesWon: 0 } }
+    }
+    await page.getByText("1 win", { exact: true }).waitFor()
+    // The new page cannot draw or count anything itself until its scene has loaded.
+    const scene = new Promise<Route>((held) => void page.route("http://127.0.0.2:*/assets/phaser*", held))
     await fixture.kill()
     await page.waitForURL(/127\.0\.0\.2/)
+    await comes(
+      "the last frame",
+      () => page.locator(".last-frame").evaluate((image: HTMLImageElement) => image.naturalWidth > 0)
+    )
+    await page.locator(".line-own", { hasText: "1 round won" }).waitFor()
+    await page.getByText("1 win", { exact: true }).waitFor()
+    const told = until(page, ({ banner }) => banner?.includes("You are now connected to"))
+    await Promise.all([told, (await scene).continue()])
+    await page.locator(".last-frame").waitFor({ state: "detached" })
+    await page.getByText("1 win", { exact: true }).waitFor()
     await until(page, (now) => now.seat !== null)
     assert.strictEqual(await known(page, ({ seat: kept }) => kept), seat)
     assert.isFalse(page.url().includes("#"), "the token stays in the address bar")
@@ -428,7 +449,10 @@ describe.skipIf(findChromium() === null)("the page", () => {
     await comes("a bot", () => seats.size === 2)
     await page.getByRole("listitem").filter({ hasText: "bot" }).waitFor()
     const other = await open(address, phone)
-    await join(other.page, "Ada")
+    await Promise.all([
+      join(other.page, "Ada"),
+      until(page, ({ banner }) => banner?.startsWith("Ada joined, so the bot"))
+    ])
     await comes(
       "the bot to make room",
       () => seats.size === 2 && [...seats.values()].every(({ profile }) => !profile.bot)
@@ -470,15 +494,20 @@ describe.skipIf(findChromium() === null)("the page", () => {
     assert.deepStrictEqual([...errors, ...other.errors], [])
   })
 
-  it("says what to do when the address lacks its key, and shows the code of a shared page", async () => {
+  it("says what to do when the address lacks its key, and shows a QR code only for an address that phones can reach", async () => {
     const fixture = await serve({ share: true })
     const bare = await open(fixture.page.replace(/#.*/, ""))
     await bare.page.getByRole("heading", { name: "This link is not valid" }).waitFor()
     const { page } = await open(fixture.page)
     await join(page)
     await page.getByRole("button", { name: "Invite" }).click()
+    await page.getByText("Phones and other computers cannot join").waitFor()
     const code = page.getByAltText("QR code of the invitation link")
-    await code.waitFor()
-    assert.isTrue(await code.evaluate((image) => (image as HTMLImageElement).naturalWidth > 0))
+    assert.strictEqual(await code.count(), 0)
+    assert.match(await page.locator(".share-own code").innerText(), /^hostless play gather --cluster \S+$/)
+    await page.route("**/api/page", (route) => route.fulfill({ json: { pages: ["http://192.0.2.7:8080/"] } }))
+    await page.reload()
+    await page.getByRole("button", { name: "Invite" }).click()
+    await comes("the QR code", () => code.evaluate((image: HTMLImageElement) => image.naturalWidth > 0))
   })
 })

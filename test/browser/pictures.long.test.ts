@@ -9,11 +9,12 @@ import * as Match from "../../src/core/Match.ts"
 import { Gather } from "../../src/games/Gather.ts"
 import { gatherRules } from "../../src/games/gather/Field.ts"
 import type { GatherState } from "../../src/games/gather/Schemas.ts"
-import { Pong } from "../../src/games/index.ts"
+import { Pong, Raftian } from "../../src/games/index.ts"
+import type { PongState } from "../../src/games/pong/Schemas.ts"
 import { english } from "../../src/web/app/words/English.ts"
 import { sliceOf } from "../setup/slice.ts"
 import { barriers } from "./axe.ts"
-import { browsing, join, until } from "./browsing.ts"
+import { browsing, isDrawn, join, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { type Fixture, type FixtureOptions, nodes, start } from "./fixture/server.ts"
 import { type Flaw, flaws } from "./flaws.ts"
@@ -207,7 +208,56 @@ const states: { readonly [name: string]: State } = {
       await page.reload()
     }
   },
-  match: { game: Pong, plays: true },
+  moved: {
+    plays: true,
+    bots: 3,
+    reach: async ({ another, kill }, page) => {
+      await another("127.0.0.2")
+      await until(page, ({ elsewhere }) => elsewhere.length > 0)
+      await page.locator(".canvas canvas").waitFor()
+      await isDrawn(page)
+      // The scene never loads, so the picture shows what was carried over.
+      await page.route("http://127.0.0.2:*/assets/phaser*", () => {})
+      await kill()
+      await page.locator(".last-frame").waitFor()
+    }
+  },
+  match: { game: Pong, plays: true, bots: 1 },
+  rematch: {
+    game: Pong,
+    plays: true,
+    bots: 1,
+    reach: async ({ game }, page) => {
+      const main = game.rooms.get("main")!
+      const [other, own] = main.seats.keys()
+      main.state = {
+        ...main.state as PongState,
+        phase: "over",
+        serveIn: 0,
+        winner: own,
+        scores: { [other!]: 3, [own!]: 5 }
+      }
+      game.match = { ...Match.opened, stage: "over" }
+      await seen(english.match.another)(page)
+    }
+  },
+  raftian: { game: Raftian, plays: true, bots: 4 },
+  debug: {
+    bots: 2,
+    plays: true,
+    reach: (_, page) => page.keyboard.press("Shift+KeyD").then(() => seen("Recent events")(page))
+  },
+  "invitation-lan": {
+    plays: true,
+    reach: async (_, page) => {
+      await page.route(
+        "**/api/page",
+        (route) => route.fulfill({ json: { pages: ["http://192.0.2.7:8080/#key=0123"] } })
+      )
+      await page.getByRole("button", { name: "Invite" }).click()
+      await page.getByAltText(english.invite.code).waitFor()
+    }
+  },
   charge: {
     plays: true,
     bots: 5,

@@ -3,7 +3,7 @@ import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"
 import { Pong } from "../../src/games/Pong.ts"
 import type { PongState, PongView } from "../../src/games/pong/Schemas.ts"
-import { browsing, comes, isNear, join, known, until } from "./browsing.ts"
+import { browsing, comes, isDrawn, isNear, join, known, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { type Fixture, start } from "./fixture/server.ts"
 
@@ -41,6 +41,16 @@ describe.skipIf(findChromium() === null)("the scene of Pong", () => {
     assert.isBelow(at, 200)
     await comes("the page to show it there", async () => isNear(await point(page, seat), 765, at))
     await until(page, ({ view }) => (view!.game as PongView).rally > 0 || (view!.game as PongView).serves > 1)
+    assert.deepStrictEqual(errors, [])
+  })
+
+  it("turns on an upright phone: left and right move the paddle, and the field is as tall as it can be", async () => {
+    const { errors, page, seat } = await joined(2)
+    await page.setViewportSize({ width: 390, height: 844 })
+    await comes("an upright field", async () => Math.abs(await shape(page) - 0.5) < 0.02)
+    await isDrawn(page)
+    await page.keyboard.down("ArrowRight")
+    await moves(page, seat, 1)
     assert.deepStrictEqual(errors, [])
   })
 

@@ -50,7 +50,7 @@ const say = (situation: Partial<Situation>, nowMs = 1): string | null => {
 }
 
 describe("the banner", () => {
-  it("says whose machine has too much to do, where nothing else is to be said", () => {
+  it("names overloaded machines when there is nothing more urgent", () => {
     const ada = "Ada's machine is overloaded and cannot keep up with the game."
     assert.strictEqual(say({ tooSlow: ["Ada"] }), `${ada} The game may stutter. Closing other programs there can help.`)
     assert.strictEqual(say({ tooSlow: ["Ada"], silentMs: 5_000 }), `Waiting for the host… ${ada}`)
@@ -58,13 +58,13 @@ describe("the banner", () => {
     assert.include(say({ tooSlow: ["Ada", "Bo"] }), both)
   })
 
-  it("says nothing while all is well, and before the first view", () => {
+  it("is hidden while all is well, and before the first view", () => {
     assert.isNull(say({}))
     assert.isNull(say({ silentMs: waitingAfterMs }))
     assert.isNull(say({ silentMs: null, host: null }))
   })
 
-  it("says that the host is gone when there is none, or when no view comes", () => {
+  it("reports a lost host, and a host that sends no views", () => {
     assert.match(say({ host: null })!, /^Lost the host\. Choosing a new one…/)
     assert.match(
       say({ silentMs: waitingAfterMs + 1 })!,
@@ -73,7 +73,7 @@ describe("the banner", () => {
     assert.match(say({ silentMs: waitingAfterMs + 1, host: null })!, /^Lost the host/)
   })
 
-  it("says who went and who hosts, and that nothing was lost only where that was checked", () => {
+  it("names the old and new host, and says that nothing was lost only if that was checked", () => {
     assert.strictEqual(
       say({ changed: change({}) }),
       "Ada's machine went offline. Bo's machine is now the host. Nothing was lost."
@@ -97,7 +97,7 @@ describe("the banner", () => {
     assert.isNull(say({ changed: change({ cause: "start" }) }))
   })
 
-  it("tells what a healed split took, with the scores that changed", () => {
+  it("reports what a healed partition undid, with the scores that changed", () => {
     const banner = bannerOf({ ...calm, changed: change({ cause: "heal" }), lost: loss() }, 1)!
     assert.strictEqual(banner.kind, "loss")
     assert.strictEqual(banner.detail, "The last 5 seconds of play here were undone.")
@@ -106,20 +106,28 @@ describe("the banner", () => {
     assert.isNull(bannerOf({ ...calm, lost: loss({ ticks: 0 }) }, 1)!.detail)
   })
 
-  it("goes after a while", () => {
+  it("explains a move to another node, and shows the host change instead if there was one", () => {
+    const moved = { from: "Ada", to: "Bo", atMs: 0 }
+    assert.match(say({ moved: "arriving", link: { _tag: "connecting" }, silentMs: null })!, /^Reconnecting through/)
+    assert.strictEqual(say({ moved }), "Ada went offline. You are now connected to Bo.")
+    assert.strictEqual(say({ moved, changed: change({}) }), say({ changed: change({}) }))
+    assert.isNull(say({ moved }, goodForMs))
+  })
+
+  it("disappears after a while", () => {
     assert.isNotNull(say({ changed: change({}) }, goodForMs - 1))
     assert.isNull(say({ changed: change({}) }, goodForMs))
     assert.isNull(say({ lost: loss() }, lossForMs))
   })
 
-  it("puts what stands still now before what has been", () => {
+  it("gives a current stall priority over past events", () => {
     assert.match(say({ host: null, changed: change({}), lost: loss() })!, /^Lost the host/)
     assert.match(say({ link: { _tag: "lost" }, host: null })!, /^Lost the connection\. Reconnecting/)
     assert.match(say({ link: { _tag: "moving", to: "Bo" } })!, /Switching to Bo…/)
     assert.isNull(say({ link: { _tag: "ended", why: "gone" }, host: null }), "that is a halt")
   })
 
-  it("is shown anew only when it says something else", () => {
+  it("compares equal until its text changes", () => {
     const situation = { ...calm, changed: change({}) }
     assert.isTrue(isSame(bannerOf(situation, 1), bannerOf(situation, 500)))
     assert.isFalse(isSame(bannerOf(situation, 1), null))

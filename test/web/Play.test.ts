@@ -1,4 +1,4 @@
-/** The page's middle without a page: against a game in memory whose host changes, and loses a split. */
+/** `Play` without a browser, against an in-memory game that changes host and loses a partition. */
 import { assert, describe, it } from "vitest"
 import { Gather } from "../../src/games/Gather.ts"
 import type { GatherInput } from "../../src/games/gather/Schemas.ts"
@@ -18,7 +18,7 @@ const scene = defineScene<GatherInput, ReturnType<typeof Gather.view>>({
 
 const tickMs = 1000 / 60
 
-/** A page on a node, one tick at a time, with nothing between them but what a test takes away. */
+/** A client and its node, advanced one tick at a time over a perfect connection that tests can interrupt. */
 class Table {
   readonly game = new MemoryGame({ game: Gather, nodes: [1, 2].map((n) => ({ peerId: peer(n), name: `N${n}` })) })
   readonly room = this.game.rooms.get("main")!
@@ -27,7 +27,7 @@ class Table {
   readonly play: Play
   now = 0
   connected = true
-  /** What the node forwards; a test may hold it back. */
+  /** Whether the node forwards inputs to the host. */
   forwards = true
 
   constructor(used = scene) {
@@ -41,7 +41,7 @@ class Table {
     this.play.seated(this.seat.seat)
   }
 
-  /** A tick of the host, and its view at the page. */
+  /** Runs one tick on the host and delivers its view. */
   tick(lost = false): void {
     this.now += tickMs
     this.take()
@@ -55,7 +55,7 @@ class Table {
     this.play.viewed(shown, shown.view.acks[this.seat.seat] === undefined ? null : this.seat.seat, this.now)
   }
 
-  /** What the screen said reaches the host. */
+  /** Delivers the client's inputs to the host. */
   private take(): void {
     for (const message of this.sent.splice(0)) {
       if (!this.forwards || message.epoch < this.game.epoch) continue
@@ -84,7 +84,7 @@ class Table {
 }
 
 describe("Play", () => {
-  it("draws others evenly by ten views a second, and for no more than 250 ms beyond the last", () => {
+  it("draws other players smoothly from ten views a second, and at most 250 ms past the last", () => {
     const table = new Table()
     const other = table.game.seat(table.room, "other", { name: "Other", color: "#332211" })!
     const xOf = (view: unknown): number => (view as ReturnType<typeof Gather.view>).players[other.seat]!.x
@@ -105,7 +105,7 @@ describe("Play", () => {
     assert.strictEqual(xOf(table.play.shown!.view.game), frames[30]!.truth, "only that counts as shown")
   })
 
-  it("moves the own square at once, and ends where the host has it", () => {
+  it("moves the player's square at once, and ends where the host has it", () => {
     const table = new Table()
     table.run(30)
     const before = table.drawn[0]!
@@ -119,7 +119,7 @@ describe("Play", () => {
     assert.deepStrictEqual(table.play.ledger!.pending, [])
   })
 
-  it("says a thing once, again after a while without an answer, and once more to a new host", () => {
+  it("sends an input once, and resends it after a timeout and to a new host", () => {
     const table = new Table()
     table.run(10)
     table.forwards = false
@@ -140,7 +140,7 @@ describe("Play", () => {
     assert.strictEqual(table.play.ledger!.disputed, 0)
   })
 
-  it("keeps what was wanted while there was no connection", () => {
+  it("keeps inputs made while disconnected", () => {
     const table = new Table()
     table.run(10)
     table.connected = false
@@ -153,7 +153,7 @@ describe("Play", () => {
     assert.strictEqual(table.seat.lastInput, 1)
   })
 
-  it("says again what the player wants when the seat was away, and others may have moved it", () => {
+  it("resends the current input after the seat was away", () => {
     const table = new Table()
     table.want(1)
     table.run(10)
@@ -166,7 +166,7 @@ describe("Play", () => {
     assert.isAbove(table.place[0], before + 30)
   })
 
-  it("says what changes faster than the game ticks once per tick", () => {
+  it("sends at most one input per tick", () => {
     const table = new Table()
     table.run(10)
     for (let i = 0; i < 60; i++) {
@@ -176,7 +176,7 @@ describe("Play", () => {
     assert.isAtMost(table.play.ledger!.pending.length, 7)
   })
 
-  it("in a committed game says every act, each once, also when the seat is given again", () => {
+  it("sends every action of a committed game exactly once, even if the seat is granted again", () => {
     const table = new Table({ ...scene, game: { name: "gather", ordering: "committed" } })
     table.run(10)
     for (const dx of [1, 1, -1] as const) table.want(dx)
@@ -189,7 +189,7 @@ describe("Play", () => {
     assert.strictEqual(table.play.ledger!.disputed, 0)
   })
 
-  it("stands in another lineage as that one says, and goes on with what the player wants now", () => {
+  it("adopts another lineage's state, and continues with the current input", () => {
     const table = new Table()
     table.run(10)
     table.want(1)
@@ -199,7 +199,7 @@ describe("Play", () => {
     table.run(20)
     table.want(0, 1)
     table.run(20)
-    // The other side's game goes on: it had heard only the first input.
+    // The other side wins, and it had received only the first input.
     table.seat.lastInput = before.number
     table.seat.inputHash = before.hash
     table.room.clock -= 30

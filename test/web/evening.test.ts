@@ -5,8 +5,8 @@ const ada = { name: "Ada", color: "#e8503a" }
 const bo = { name: "Bo", color: "#3fa35b" }
 const line = (player: typeof ada, seat: number, gamesWon: number) => ({ ...player, seat, gamesWon })
 
-describe("an evening", () => {
-  it("counts whoever has won since the last look, and nobody who has just been seen", () => {
+describe("the session tally", () => {
+  it("counts new wins, but not those of players seen for the first time", () => {
     const before = [line(ada, 1, 2), line(bo, 2, 0)]
     assert.deepStrictEqual(Evening.winners(before, [line(ada, 1, 3), line(bo, 2, 0)]), [ada])
     assert.isEmpty(Evening.winners([], before))
@@ -14,7 +14,7 @@ describe("an evening", () => {
     assert.isEmpty(Evening.winners(before, [line(bo, 1, 5)]), "another player in that seat")
   })
 
-  it("has players by what they have won, and the machines that it went over", () => {
+  it("ranks players by wins, and lists the hosts", () => {
     let evening: Evening.Evening = []
     for (const [winner, host] of [[bo, "Ada's machine"], [ada, "Ada's machine"], [ada, "Bo's machine"]] as const) {
       evening = Evening.including(evening, [winner], host)

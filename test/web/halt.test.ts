@@ -16,14 +16,14 @@ const cluster: Parameters<typeof Halt.ofCluster>[0] = {
   host: { peerId: "a", name: "Ada", self: false, rttMs: 1 } as never
 }
 
-describe("why nobody can play", () => {
-  it("is nothing while the page is linked, or may be again in a moment", () => {
+describe("the halt card", () => {
+  it("is hidden while the page is connected or reconnecting", () => {
     for (const _tag of ["connecting", "open", "lost"] as const) assert.isNull(Halt.ofLink(around({ _tag }), 1))
     assert.isNull(Halt.ofLink(around({ _tag: "moving", to: "Bo" }), 1))
     assert.isNull(Halt.ofCluster(cluster))
   })
 
-  it("says who plays on, and what becomes of the seat", () => {
+  it("says who is still playing and what happens to the seat", () => {
     const left = around({ _tag: "ended", why: "left" })
     const { because, seat, title, todo } = Halt.ofLink(left, 1_000)!
     assert.strictEqual(title, "hostless has shut down on this machine")
@@ -36,13 +36,13 @@ describe("why nobody can play", () => {
     assert.deepStrictEqual([alone.because, alone.seat], ["There were no other nodes, so the game has stopped.", null])
   })
 
-  it("says it otherwise on another machine than the node's", () => {
+  it("uses different wording on a machine other than the node's", () => {
     const phone = Halt.ofLink(around({ _tag: "ended", why: "gone" }, { isHere: false }), 1)!
     assert.strictEqual(phone.title, "Ada is offline")
     assert.match(phone.todo, /another player's link/)
   })
 
-  it("gives a way on for each end", () => {
+  it("gives advice for every kind of failure", () => {
     const titles = (["left", "gone", "renewed", "key", "full", "walled"] as const).map((why) => {
       const { title, todo } = Halt.ofLink(around({ _tag: "ended", why }), 1)!
       assert.match(todo, /\w.*\.$/)
@@ -51,14 +51,14 @@ describe("why nobody can play", () => {
     assert.strictEqual(new Set(titles).size, titles.length)
   })
 
-  it("names those without whom there is no majority, and how many are needed", () => {
+  it("names the members that a majority is missing, and how many are needed", () => {
     const halt = Halt.ofCluster({ ...cluster, host: null, missing: ["Ada", "Bo"], voters: 3 })!
     assert.strictEqual(halt.title, "Waiting for Ada and Bo")
     assert.strictEqual(halt.because, "The game needs 2 of its 3 nodes, but only 1 is online.")
     assert.deepStrictEqual(halt.majority, { missing: ["Ada", "Bo"], needed: 2, of: 3 })
   })
 
-  it("says for what everybody waits, and that nothing gets here of a host that is there", () => {
+  it("reports an unreachable broker, and a reachable host whose events do not arrive", () => {
     assert.strictEqual(
       Halt.ofCluster({ ...cluster, waitsFor: "nats://10.0.0.1" })!.title,
       "The message broker is unreachable"

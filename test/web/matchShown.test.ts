@@ -1,4 +1,4 @@
-/** What the page says of a match. */
+/** The match as the page shows it. */
 import { assert, describe, it } from "vitest"
 import { opened } from "../../src/core/Match.ts"
 import type { RoomView } from "../../src/protocol/View.ts"
@@ -22,8 +22,8 @@ const viewOf = (match: object): RoomView =>
 
 const around = { seat: 1, wants: false, tickRate: 60, seatsMin: 2, winner: null }
 
-describe("a match, shown", () => {
-  it("is nothing in a room where people come and go", () => {
+describe("the match overlay", () => {
+  it("is absent in a drop-in game", () => {
     assert.isNull(matchShown({ ...viewOf({}), match: null }, around))
   })
 
@@ -36,7 +36,7 @@ describe("a match, shown", () => {
     assert.strictEqual(shown.missing, 1)
   })
 
-  it("marks who has voted while the start is agreed on", () => {
+  it("marks who has voted during the start vote", () => {
     const shown = matchShown(
       viewOf({ stage: "starting", ready: [1, 2], votes: [2], players: [1, 2], until: 160 }),
       around
@@ -49,13 +49,13 @@ describe("a match, shown", () => {
     assert.deepStrictEqual([280, 221, 220, 101, 100].map(left), [3, 3, 2, 1, 0])
   })
 
-  it("names who is waited for, and who has won", () => {
+  it("names the awaited players and the winner", () => {
     assert.deepStrictEqual(matchShown(viewOf({ stage: "frozen", awaited: [2] }), around)!.awaited, ["Bo"])
     assert.strictEqual(matchShown(viewOf({ stage: "over" }), { ...around, winner: 1 })!.winner?.name, "Ada")
   })
 })
 
-it("names are listed as people do", () => {
+it("lists names as a sentence", () => {
   assert.deepStrictEqual([["Ada"], ["Ada", "Bo"], ["Ada", "Bo", "Cleo"]].map(listed), [
     "Ada",
     "Ada and Bo",

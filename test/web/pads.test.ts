@@ -9,7 +9,7 @@ const pad = (axes: ReadonlyArray<number>, pressed: ReadonlyArray<number> = [], m
 })
 
 describe("gamepads", () => {
-  it("push by their stick, whatever they are, and by the cross where it is known", () => {
+  it("give a direction from any stick, and from the d-pad of a standard gamepad", () => {
     for (const mapping of ["standard", ""]) {
       const pads = new Pads()
       assert.deepStrictEqual(pads.read([null, pad([-1, 0.1], [0], mapping)], 0), {
@@ -23,7 +23,7 @@ describe("gamepads", () => {
     assert.deepStrictEqual(new Pads().read([pad([0, 0], [15])], 0).direction, { dx: 0, dy: 0 })
   })
 
-  it("do not push by what rests at its end, as a pedal does", () => {
+  it("ignore an axis that rests at full deflection, like a pedal", () => {
     const pads = new Pads()
     pads.read([pad([0, 1])], 0)
     assert.deepStrictEqual(pads.read([pad([0, 1])], 3_000).direction, { dx: 0, dy: 0 })

@@ -1,4 +1,4 @@
-/** What is shown of a game that brings no scene. */
+/** The fallback scene for games without one. */
 import { JSONSchema, Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import { choicesOf, type InputSchema, steering, wordOf } from "../../src/web/app/scenes/plain/choices.ts"
@@ -6,8 +6,8 @@ import { fieldIn, including, scoresIn, thingsIn } from "../../src/web/app/scenes
 
 const choices = <A, I>(schema: Schema.Schema<A, I>) => choicesOf(JSONSchema.make(schema) as InputSchema)
 
-describe("what a player can want, by the schema of inputs", () => {
-  it("is told for all that is finite", () => {
+describe("the controls derived from an input schema", () => {
+  it("list every value of a finite schema", () => {
     assert.deepStrictEqual(choices(Schema.Literal("tap")), ["tap"])
     assert.deepStrictEqual(choices(Schema.Int.pipe(Schema.between(1, 4))), [1, 2, 3, 4])
     const Play = Schema.Union(
@@ -25,13 +25,13 @@ describe("what a player can want, by the schema of inputs", () => {
     ])
   })
 
-  it("is null where there is too much to choose from", () => {
+  it("are null if there are too many values", () => {
     assert.isNull(choices(Schema.String))
     assert.isNull(choices(Schema.Int))
     assert.isNull(choices(Schema.Int.pipe(Schema.between(0, 1_000))))
   })
 
-  it("is steered by directions where it is those", () => {
+  it("detect directional input", () => {
     const Direction = Schema.Literal(-1, 0, 1)
     const Step = Schema.Struct({ dx: Direction, dy: Direction })
     const { actions, steer } = steering(choices(Step)!)!
@@ -41,7 +41,7 @@ describe("what a player can want, by the schema of inputs", () => {
     assert.isNull(steering(choices(Schema.Struct({ bid: Direction }))!))
   })
 
-  it("has a button for what is wanted besides a direction", () => {
+  it("have a button for each action other than moving", () => {
     const Direction = Schema.Literal(-1, 0, 1)
     const step = { dx: Direction, dy: Direction }
     const told = (schema: Schema.Schema.AnyNoContext) => {
@@ -66,7 +66,7 @@ describe("what a player can want, by the schema of inputs", () => {
   })
 })
 
-describe("what is seen in any view", () => {
+describe("an arbitrary view", () => {
   const view = {
     players: { 1: { x: 3, y: 4 }, 2: { x: 30, y: 40 } },
     seeds: [{ x: 5, y: 6 }],
@@ -74,7 +74,7 @@ describe("what is seen in any view", () => {
     round: 3
   }
 
-  it("are things with a place, and whose they are", () => {
+  it("yields its positioned objects and their owners", () => {
     const things = thingsIn(view)
     assert.deepStrictEqual(things.map(({ name, seat }) => [name, seat]), [
       ["players.1", 1],
@@ -84,7 +84,7 @@ describe("what is seen in any view", () => {
     assert.deepStrictEqual(including(null, things), { left: 3, top: 4, right: 30, bottom: 40 })
   })
 
-  it("is a field, as large as the view says", () => {
+  it("yields the field's size", () => {
     assert.isNull(fieldIn(view))
     assert.deepStrictEqual(fieldIn({ ...view, field: { width: 24, height: 16 } }), {
       left: 0,
@@ -95,7 +95,7 @@ describe("what is seen in any view", () => {
     assert.isNull(fieldIn({ wall: { x: 1, y: 2, width: 3, height: 4 } }))
   })
 
-  it("are scores by seat", () => {
+  it("yields scores by seat", () => {
     assert.deepStrictEqual(scoresIn(view), [{ seat: 1, score: 2 }, { seat: 2, score: 5 }])
     assert.deepStrictEqual(scoresIn({ 3: 7 }), [{ seat: 3, score: 7 }])
     assert.deepStrictEqual(scoresIn({ table: ["7"], turn: 1 }), [])

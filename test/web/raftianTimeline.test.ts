@@ -1,4 +1,4 @@
-/** When Raftian's scene shows what has happened. */
+/** The scheduling of Raftian's animations. */
 import { assert, describe, it } from "vitest"
 import type { RaftianHappening } from "../../src/games/index.ts"
 import { Timeline } from "../../src/web/app/scenes/raftian/Timeline.ts"
@@ -28,7 +28,7 @@ describe("Timeline", () => {
     assert.isTrue(timeline.isIdle)
   })
 
-  it("lets a shot fly before it tells of the hit", () => {
+  it("lets a shot land before it shows the hit", () => {
     const timeline = new Timeline()
     add(timeline, happenings.slice(2, 3), 0)
     assert.deepStrictEqual(timeline.due(0).map(({ kind }) => kind), ["launch"])
@@ -36,7 +36,7 @@ describe("Timeline", () => {
     assert.deepStrictEqual(numbersOf(timeline, 1000), [3])
   })
 
-  it("stays bounded, however long the page was held up", () => {
+  it("stays bounded, however long the page was stalled", () => {
     const timeline = new Timeline()
     for (let i = 0; i < 200; i++) add(timeline, happenings, 0)
     assert.isAtMost(timeline.due(Infinity).length, 50)

@@ -1,4 +1,4 @@
-/** What the page says, in all languages alike. */
+/** The translations of the page's text. */
 import { assert, describe, it } from "vitest"
 import { english } from "../../src/web/app/words/English.ts"
 import { german } from "../../src/web/app/words/German.ts"
@@ -13,14 +13,14 @@ const texts = (text: Text, path = ""): ReadonlyArray<readonly [path: string, tex
     ? Object.entries(text).flatMap(([name, inner]) => texts(inner, `${path}.${name}`))
     : [[path, text]]
 
-/** What is told of stands in the text, in every language that says it in English. */
+/** Placeholder arguments. Each one that appears in the English text must appear in the translation. */
 const given = ["Xaver", "Yrsa", "Zoya"]
 const say = (text: string | Function): string =>
   typeof text === "string" ? text : text(...(given as ReadonlyArray<string> as ReadonlyArray<never>)) as string
 
 describe("the page's words", () => {
   for (const [name, language] of Object.entries({ german, spanish })) {
-    it(`in ${name} say all that English does, and of whom`, () => {
+    it(`in ${name} cover every English text and its arguments`, () => {
       const others = new Map(texts(language as unknown as Text))
       for (const [path, text] of texts(english as unknown as Text)) {
         if (path === ".host.unanswered") continue
@@ -33,14 +33,14 @@ describe("the page's words", () => {
     })
   }
 
-  it("are those of the first language that there are words in", () => {
+  it("use the first supported language", () => {
     assert.strictEqual(wordsOf(["fr-FR", "de-AT", "en"]), german)
     assert.strictEqual(wordsOf(["es-419"]), spanish)
     assert.strictEqual(wordsOf(["constructor", "fr"]), english)
     assert.strictEqual(wordsOf([]), english)
   })
 
-  it("name several people as people do", () => {
+  it("list names as a sentence", () => {
     assert.deepEqual([listed([]), listed(["Ada"]), listed(["Ada", "Bo"])], ["", "Ada", "Ada and Bo"])
     assert.strictEqual(listed(["Ada", "Bo", "Cleo"]), "Ada, Bo and Cleo")
   })

@@ -1,9 +1,9 @@
 /** The three nodes of the failover demo, each with a bot. A node that dies is restarted. */
 import { FileSystem } from "@effect/platform"
 import { Deferred, Effect, Random, Schedule, type Scope } from "effect"
-import { createServer } from "node:net"
 import { join } from "node:path"
 import { listen } from "../../layers/links/LinkPlace.ts"
+import * as Guarded from "../../layers/sockets/Guarded.ts"
 import type { Status } from "../../protocol/Status.ts"
 import * as NodePage from "../NodePage.ts"
 import * as DemoProcess from "./DemoProcess.ts"
@@ -37,7 +37,7 @@ export interface DemoCluster {
 /** The ports are held together until all are known, so that they differ. */
 const freePorts = (address: string): Effect.Effect<ReadonlyArray<number>, DemoProcess.DemoError> =>
   Effect.acquireRelease(
-    Effect.sync(() => createServer()),
+    Effect.sync(() => Guarded.server({})),
     (server) => Effect.async<void>((resume) => void server.close(() => resume(Effect.void)))
   ).pipe(
     Effect.flatMap((server) => listen(server, address, 0)),
@@ -83,7 +83,7 @@ export const make = Effect.fnUntraced(function*(
     member.isStarting = true
     member.botLog = join(directory, `bot-${port}-${restarts}.jsonl`)
     const args = [
-      ["play", "gather", "--headless", "--bots", "1", "--bot-log", member.botLog],
+      ["play", "gather", "--headless", "--quiet", "--bots", "1", "--bot-log", member.botLog],
       ["--name", member.name, "--cluster", cluster, "--data-dir", join(directory, `node-${port}`)],
       ["--ip", address, "--http-port", "0", "--link-port", `${port}`, "--discovery-port", `${ports[0]}`],
       ...ports.filter((other) => other !== port).map((other) => ["--peer", `${address}:${other}`]),

@@ -42,7 +42,7 @@ export const DemoPanel = ({ url }: { readonly url: string }): JSX.Element => {
       const next = await ask(`${url}state`, "GET")
       if (!isMounted) return
       setDemo(next)
-      if (next !== null) setTimeout(poll, pollMs)
+      setTimeout(poll, next === null ? 5 * pollMs : pollMs)
     }
     void poll()
     return () => void (isMounted = false)

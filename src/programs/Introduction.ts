@@ -45,6 +45,10 @@ const nodeCommand = (setup: Setup): string => {
   ].join(" ")
 }
 
+/** The command with which another player joins. */
+export const joinCommand = (setup: Setup): string =>
+  setup.command === "play" ? nodeCommand(setup) : ["hostless join", ...discoveryOptions(setup)].join(" ")
+
 export const lines = (setup: Setup, { game, isShared, name, page }: Running): ReadonlyArray<string> => {
   const isLocal = Networks.isLoopback(setup.address)
   const where = isLocal ? "in another terminal on this machine" : "on another machine in this network"
@@ -54,9 +58,9 @@ export const lines = (setup: Setup, { game, isShared, name, page }: Running): Re
     ? "scan the QR code above, or open the address below it."
     : "choose Invite on the page, or restart with --share."
   const others: ReadonlyArray<readonly [string, string]> = setup.command === "play"
-    ? [["Other players", `run this ${where}: ${nodeCommand(setup)}`]]
+    ? [["Other players", `run this ${where}: ${joinCommand(setup)}`]]
     : [
-      ["Players", `run this ${where}: ${["hostless join", ...discoveryOptions(setup)].join(" ")}`],
+      ["Players", `run this ${where}: ${joinCommand(setup)}`],
       [
         "More servers",
         setup.isSharded === true ? "start them with the same --game, --cluster and --storage." : nodeCommand(setup)

@@ -5,6 +5,7 @@ import { Args, Command, Options } from "@effect/cli"
 import { Console, Effect, Layer, Option, Schedule, Stream } from "effect"
 import { createHash } from "node:crypto"
 import { closeSync, openSync, writeSync } from "node:fs"
+import { basename } from "node:path"
 import * as BotProfiles from "../core/BotProfiles.ts"
 import type { AnyGame } from "../games/Game.ts"
 import * as BotsPlaying from "../layers/clients/BotsPlaying.ts"
@@ -12,12 +13,14 @@ import { afterMatch } from "../layers/clients/LateJoin.ts"
 import * as LanNode from "../layers/node/LanNode.ts"
 import * as ProcessMetrics from "../layers/node/ProcessMetrics.ts"
 import { mainRoom, type Profile, type SeatToken } from "../protocol/Ids.ts"
+import { JoinCommand } from "../services/JoinCommand.ts"
 import { Moderator } from "../services/Moderator.ts"
 import { NodeIdentity } from "../services/NodeIdentity.ts"
 import { ProgramTimes } from "../services/ProgramTimes.ts"
 import { Replica } from "../services/Replica.ts"
 import * as Commentary from "./Commentary.ts"
 import * as ExitCode from "./ExitCode.ts"
+import * as Introduction from "./Introduction.ts"
 import * as JournalOptions from "./JournalOptions.ts"
 import * as LogFile from "./LogFile.ts"
 import * as ModeratorKey from "./ModeratorKey.ts"
@@ -80,10 +83,14 @@ const play = (given: Command.Command.ParseConfig<typeof options> & Chosen) =>
       linkPort: Option.getOrUndefined(given.linkPort),
       beatPort: Option.getOrUndefined(given.beatPort)
     })
-    yield* run({ ...given, command: "play", gameArgument: given.file ?? given.game.name, address }).pipe(
+    const setup = { ...given, command: "play", gameArgument: given.file ?? given.game.name, address } as const
+    // Other players see this command, so it leaves out where the game's file is on this machine.
+    const gameArgument = given.file === undefined ? given.game.name : `./${basename(given.file)}`
+    yield* run(setup).pipe(
       // The bots leave and their log is closed before the node ends.
       Effect.scoped,
       Effect.provide(Layer.merge(node, ProcessMetrics.layer)),
+      Effect.provideService(JoinCommand, Introduction.joinCommand({ ...setup, gameArgument })),
       Effect.provideService(ProgramTimes, { loadMs }),
       Effect.provideService(Moderator, yield* ModeratorKey.own),
       Effect.provide(JournalOptions.desyncReports(given.dataDir)),

@@ -9,12 +9,14 @@ import * as LanNode from "../layers/node/LanNode.ts"
 import * as ProcessMetrics from "../layers/node/ProcessMetrics.ts"
 import * as Networks from "../layers/sockets/Networks.ts"
 import { ClientGateway } from "../services/ClientGateway.ts"
+import { JoinCommand } from "../services/JoinCommand.ts"
 import { Moderator } from "../services/Moderator.ts"
 import { PeerLinks } from "../services/PeerLinks.ts"
 import { ProgramTimes } from "../services/ProgramTimes.ts"
 import * as ClusterOptions from "./cluster/ClusterOptions.ts"
 import * as Commentary from "./Commentary.ts"
 import * as ExitCode from "./ExitCode.ts"
+import * as Introduction from "./Introduction.ts"
 import * as JournalOptions from "./JournalOptions.ts"
 import * as LogFile from "./LogFile.ts"
 import * as ModeratorKey from "./ModeratorKey.ts"
@@ -89,7 +91,11 @@ const sharded = Effect.fnUntraced(function*(given: Given, node: LanNode.Options)
     key: yield* ClusterOptions.key,
     clientPort: Option.getOrUndefined(given.clientPort)
   }
-  yield* Effect.provide(server(runner, gateway, setupOf(given, node.address)), yield* LogFile.layerOf(given.logFile))
+  const setup = setupOf(given, node.address)
+  yield* server(runner, gateway, setup).pipe(
+    Effect.provideService(JoinCommand, Introduction.joinCommand(setup)),
+    Effect.provide(yield* LogFile.layerOf(given.logFile))
+  )
 })
 
 export const command = Command.make("serve", options, (given) =>
@@ -109,6 +115,7 @@ export const command = Command.make("serve", options, (given) =>
     })
     yield* NodeProgram.untilInterrupted(Effect.zipRight(announce, Commentary.start(setupOf(given, address)))).pipe(
       Effect.provide(Layer.merge(server, ProcessMetrics.layer)),
+      Effect.provideService(JoinCommand, Introduction.joinCommand(setupOf(given, address))),
       Effect.provideService(ProgramTimes, { loadMs }),
       Effect.provideService(Moderator, yield* ModeratorKey.own),
       Effect.provide(JournalOptions.desyncReports(given.dataDir)),

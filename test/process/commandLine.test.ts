@@ -39,6 +39,7 @@ describe("help", () => {
     "trace",
     "new",
     "demo",
+    "demo failover",
     "demo relay",
     "replay",
     ...["record", "list", "export", "show", "verify", "diff", "watch"].map((name) => `replay ${name}`),

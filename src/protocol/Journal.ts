@@ -71,7 +71,12 @@ export const Recording = Schema.Struct({
   id: roomText(48),
   bytes: Count,
   /** When it was last written to, in milliseconds since 1970. */
-  atMs: Schema.Number
+  atMs: Schema.Number,
+  /**
+   * Set if the match is not an ordinary past one: its log was set `aside` for another version, cluster or node, is
+   * `damaged`, or was `replaced` by a longer one; or it is a history that was `undone`.
+   */
+  note: Schema.optionalWith(Schema.Literal("aside", "damaged", "replaced", "undone"), { exact: true })
 })
 export type Recording = typeof Recording.Type
 

@@ -50,8 +50,13 @@ export interface ElectionService {
    */
   readonly offers: Stream.Stream<Pick<typeof HandOver.Type, "reign" | "cuts">>
   readonly takeOver: (over: ReignRef) => Effect.Effect<void>
-  /** Registers the function that computes this reign's weight, which decides the winner when a partition heals. */
-  readonly weigh: (weigh: () => Pick<Weight, "seated" | "seq">) => Effect.Effect<void>
+  /**
+   * Registers the function that computes this reign's weight, which decides the winner when a partition heals. A stored
+   * match that has just been resumed sets `outranksUpTo`, and then wins over any match with at most that many events.
+   */
+  readonly weigh: (
+    weigh: () => Pick<Weight, "seated" | "seq"> & { readonly outranksUpTo?: number }
+  ) => Effect.Effect<void>
   /**
    * Registers a function that returns the nodes, including this one, that hold every event clients may have seen before
    * this node's given reign began. It returns an empty set while that is unknown.

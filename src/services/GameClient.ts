@@ -65,7 +65,8 @@ export type { ShownView }
  */
 export type Notice =
   | HostChanged
-  | { readonly room: RoomId; readonly lost: Lost }
+  /** `wasStored`: the play was from before the node's restart, so its players may not have reconnected yet. */
+  | { readonly room: RoomId; readonly lost: Lost; readonly wasStored?: true }
   | { readonly room: RoomId; readonly ended: EndReason }
 
 export interface HeldSeat {

@@ -28,6 +28,11 @@ export interface JournalService {
   readonly append: (state: RoomState, event: Event | null) => void
   /** Records that a room ended at `end` while this node was not following it. */
   readonly conclude: (end: Head) => void
+  /**
+   * Call this before appending a snapshot that undoes play. It keeps the room's history so far as a recording of its own
+   * and returns that recording's id, or null if there is no history. `seed` is the snapshot's.
+   */
+  readonly keepUndone?: (room: RoomId, seed: number) => string | null
   /** The last event of a room that is stored safely enough to show to clients. Infinity if there is no need to wait. */
   readonly keptUpTo: (room: RoomId) => number
   /**

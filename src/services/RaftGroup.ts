@@ -39,6 +39,8 @@ export interface Guard {
   readonly accepted: () => ReignRef | null
   /** This group's weight, which breaks a tie with another group that has as many voters. */
   readonly seq: () => number
+  /** This group wins over any group whose `seq` is at most this, however many voters that has. */
+  readonly outranksUpTo?: () => number | undefined
 }
 
 export interface RaftGroupService {

@@ -36,11 +36,11 @@ export interface ReplicaService {
    */
   readonly follow: (room: RoomId, listener: (shown: Shown) => void) => Effect.Effect<void, never, Scope.Scope>
   /**
-   * Reports changes of host, play that was undone when a partition healed, and rooms that ended while they had players.
+   * Reports changes of host, play that was undone when a partition healed, and rooms that ended while they had players. `wasStored` marks undone play from before this node's restart.
    */
   readonly notices: Stream.Stream<
     | { readonly _tag: "host-changed"; readonly change: ReignChange }
-    | { readonly _tag: "lost"; readonly room: RoomId; readonly lost: Lost }
+    | { readonly _tag: "lost"; readonly room: RoomId; readonly lost: Lost; readonly wasStored?: true }
     | { readonly _tag: "ended"; readonly room: RoomId; readonly why: EndReason }
   >
   /** A current problem with the journal, or a recent divergence between this node's state and the host's. */

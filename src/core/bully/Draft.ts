@@ -131,7 +131,8 @@ export class Draft {
     for (const [id, { live, reported }] of peers) {
       if (follows(this.state, id) || (live && over.some((ended) => Reigns.equals(ended, reported)))) members++
     }
-    return { ...this.moment.weight, ...recoveriesIn(this.state.accepted), members }
+    const { seated, seq } = this.moment.weight
+    return { seated, seq, ...recoveriesIn(this.state.accepted), members }
   }
 
   // ------------------------------------------------------------------ electing

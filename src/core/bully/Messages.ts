@@ -261,6 +261,11 @@ const onHealOffer = (draft: Draft, from: PeerId, message: MessageOf<"heal-offer"
   const { accepted, options } = draft.state
   if (!hosts(draft.state) || accepted === null || message.reign.host !== from) return
   const mine = Reigns.ref(accepted)
+  // Only this node knows that its match is a stored one, so it overrules the other's verdict too.
+  const isOutranked = message.weight.seq <= (draft.moment.weight.outranksUpTo ?? -1)
+    && Weight.recoveriesOf(message) <= Weight.recoveriesOf(draft)
+    && !(options.quorum && accepted.members.includes(from))
+  if (isOutranked) return draft.offerHeal(from, message.reign)
   if (Reigns.equals(message.lighter, mine)) return giveWay(draft, from, message.reign)
   if (Reigns.compare(mine, message.reign) < 0) return draft.offerHeal(from)
   const weighed = { reign: mine, weight: draft.weight }

@@ -154,6 +154,10 @@ export type Input =
   | { readonly _tag: "timer"; readonly name: TimerName }
   /** This node did not run for a while. */
   | { readonly _tag: "stalled" }
+  /** Storing the accepted reign took so long that the inputs which arrived meanwhile are out of date. */
+  | { readonly _tag: "fell-behind" }
+  /** The link changes among those inputs have been applied, and the rest were dropped. */
+  | { readonly _tag: "caught-up" }
   /** The host wants this peer to take over; it has ordered nothing beyond the cuts. */
   | { readonly _tag: "hand-over"; readonly to: PeerId; readonly cuts: ReadonlyArray<Cut> }
   /** An operator has decided that the missing members are gone for good. */
@@ -165,8 +169,8 @@ export type Input =
 export interface Moment {
   /** Monotonic, in milliseconds. */
   readonly now: number
-  /** The weight of this node's reign. */
-  readonly weight: Pick<Weight, "seated" | "seq">
+  /** The weight of this node's reign. `outranksUpTo` is set for a stored match (see `ColdStart.outranksUpTo`). */
+  readonly weight: Pick<Weight, "seated" | "seq"> & { readonly outranksUpTo?: number }
   /** How long a peer has been silent, in milliseconds. */
   readonly silentMs: (peer: PeerId) => number
   /** Overloaded nodes, possibly including this one. */

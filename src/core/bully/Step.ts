@@ -51,6 +51,12 @@ const onInput = (draft: Draft, input: Input): void => {
       return onTimer[input.name](draft)
     case "stalled":
       return onStalled(draft)
+    case "fell-behind":
+      // Continue as after a restart: the reign is stored, but nothing has been done under it.
+      draft.set({ pending: null, askers: new Set() })
+      return draft.enter({ _tag: "listening" }, null)
+    case "caught-up":
+      return draft.rejoin() ? undefined : draft.enter({ _tag: "listening" }, state.options.listenMs)
     case "hand-over":
       if (state.phase._tag === "hosting" && state.accepted !== null && isLive(state, input.to)) {
         draft.enter({ _tag: "handing", to: input.to }, state.options.handoverMs)

@@ -13,13 +13,27 @@ export type Step =
  * Weights change while messages are in flight, so only the leader of the group with the higher id compares them. `mine`
  * is the weight of the group that this node leads.
  */
-export const next = (mine: GroupWeight, sights: Sights, dissolved: ReadonlySet<GroupId>): ReadonlyArray<Step> => {
+export const next = (
+  mine: GroupWeight,
+  sights: Sights,
+  dissolved: ReadonlySet<GroupId>,
+  outranksUpTo = -1
+): ReadonlyArray<Step> => {
   const steps: Array<Step> = []
   for (const [peer, sight] of sights) {
     const other = sight?.leader === peer ? weightOf(sight) : null
-    if (other === null || other.group >= mine.group || dissolved.has(other.group)) continue
-    if (heavier(other, mine)) return [{ _tag: "dissolve", into: other.group }]
+    if (other === null || other.group === mine.group || dissolved.has(other.group)) continue
+    const isOutranked = outranks(mine, other, outranksUpTo)
+    if (other.group > mine.group && !isOutranked) continue
+    if (heavier(other, mine) && !isOutranked) return [{ _tag: "dissolve", into: other.group }]
     steps.push({ _tag: "tell", to: peer, lighter: other, heavier: mine })
   }
   return steps
 }
+
+/**
+ * Whether this group's stored match wins over the other's, which has only just begun. Only this side knows that, so it
+ * overrules the other's verdict.
+ */
+export const outranks = (mine: GroupWeight, other: GroupWeight, outranksUpTo = -1): boolean =>
+  other.seq <= outranksUpTo && other.recoveries <= mine.recoveries

@@ -3,6 +3,7 @@
  * against the game's schema.
  */
 import { deflateSync, inflateSync } from "fflate"
+import type { RoomSnapshot } from "../../protocol/Event.ts"
 import { bodyBytesMax, encodeBody } from "../../protocol/Frame.ts"
 import { formatVersion, type Header, PlainRecord } from "../../protocol/Journal.ts"
 import { guardOf } from "../../protocol/PlainForm.ts"
@@ -110,12 +111,23 @@ export const headerIn = (bytes: Uint8Array): Header | null => {
 /** Why the file cannot be read with this game, as the end of a sentence; null if it can. */
 export const misfitOf = (game: RecordedGame, header: Header): string | null => {
   if (header.format !== formatVersion) {
-    return `is of format ${header.format}, and this hostless reads format ${formatVersion}`
+    return `is in format ${header.format}, and this hostless reads format ${formatVersion}`
   }
-  if (header.game !== game.name) return `is of ${header.game}, not of ${game.name}`
-  if (header.version !== game.version) return `is of version ${header.version} of ${game.name}, not of ${game.version}`
-  return header.codec === headerOf(game).codec ? null : `has other inputs than this ${game.name} of the same version`
+  if (header.game !== game.name) return `was saved by ${header.game}, not by ${game.name}`
+  if (header.version !== game.version) {
+    return `was saved by version ${header.version} of ${game.name}, but this is version ${game.version}`
+  }
+  return header.codec === headerOf(game).codec
+    ? null
+    : `was saved by a ${game.name} with the same version but another Input schema`
 }
+
+/** The snapshots in a file of any game. Their game states are not validated. */
+export const snapshotsIn = (bytes: Uint8Array): ReadonlyArray<RoomSnapshot> =>
+  readFrames(bytes).frames.flatMap(({ body, kind }) => {
+    const record = kind === kinds.plain ? readPlain(body) : null
+    return record?._tag === "snapshot" ? [record.state] : []
+  })
 
 /**
  * Reads records up to the first invalid one. `of` is the kind of file: a write-ahead log, or one with segments. Never

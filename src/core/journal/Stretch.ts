@@ -10,6 +10,8 @@ export class Stretch {
   /** The state after the last event. */
   to: RoomState
   readonly hashes: Array<number> = []
+  /** Whether the history that ends with this stretch was replaced by another one. */
+  isUndone = false
   /**
    * Idle ticks are left out. They are the majority, and with hundreds of rooms would keep the garbage collector busy.
    */
@@ -56,6 +58,7 @@ export class Stretch {
     for (const event of next.busy) this.busy.push(event)
     for (const hash of next.hashes) this.hashes.push(hash)
     this.to = next.to
+    this.isUndone = next.isUndone
     return true
   }
 }

@@ -63,6 +63,20 @@ export class WriteAhead {
     }
   }
 
+  newestOf(room: RoomId): RoomState | undefined {
+    return this.newest.get(room)
+  }
+
+  /** Marks the room's history as about to be replaced by a snapshot of the same match. */
+  undo(room: RoomId): void {
+    const state = this.newest.get(room)
+    if (state === undefined) return
+    const changes = this.changesOf(room)
+    let last = changes.at(-1)
+    if (!(last instanceof Stretch)) changes.push(last = new Stretch(state, false))
+    last.isUndone = true
+  }
+
   /** Records that the room ended while this node was disconnected. */
   conclude(end: Head): void {
     this.newest.delete(end.room)

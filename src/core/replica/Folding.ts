@@ -66,7 +66,7 @@ const toldOf = (why: EndReason | undefined, { seats }: Room.RoomState): EndReaso
  */
 const endOf = (before: Room.RoomState | null, after: Room.RoomState): EndReason | null => {
   if (before === null || before.ended) return null
-  if (Room.follows(after, before)) return after.predecessor?.why ?? null
+  if (Room.follows(after, before)) return toldOf(after.predecessor?.why, before)
   return after.seed === before.seed && after.ended ? toldOf(after.why, after) : null
 }
 
@@ -121,10 +121,7 @@ export class Folding {
     const why = endOf(before, snapshot)
     if (why !== null) this.observer.ended({ room, why, fault: null })
     // Events that no client saw are no loss, and neither are those of a room that has ended.
-    if (
-      shown === null || isOver || Room.follows(snapshot, shown) ||
-      (shown.seed === snapshot.seed && Room.contains(snapshot, shown))
-    ) return true
+    if (shown === null || isOver || !Losses.undoes(snapshot, shown)) return true
     this.parted.add(room)
     this.counters.lossesTold++
     this.observer.lost(room, Losses.lost(this.game, shown, snapshot, reign))

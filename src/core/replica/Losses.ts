@@ -2,7 +2,7 @@
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import type { Lost } from "../../protocol/Session.ts"
-import { partedAt, type RoomState, standingsOf } from "../Room.ts"
+import { contains, follows, partedAt, type RoomState, standingsOf } from "../Room.ts"
 
 /** The parts of a game that are needed to describe a loss. */
 export interface Scored {
@@ -29,3 +29,7 @@ export const lost = (game: Scored, before: RoomState, after: RoomState, reign: R
     }))
   }
 }
+
+/** Whether replacing `before` with `after` undoes play. The next room of the same name undoes nothing. */
+export const undoes = (after: RoomState, before: RoomState): boolean =>
+  !follows(after, before) && (before.seed !== after.seed || !contains(after, before))

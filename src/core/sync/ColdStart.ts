@@ -11,12 +11,20 @@ export const othersAwaitedMs = 2_000
 /** A late log with a smaller lead than this many events is not worth a jump for the players. */
 const leadMin = 60
 
+/** A match that has run for at most this long has only just begun, and yields to a longer stored one. */
+export const justBegunMs = 120_000
+
+/** The same in events. */
+export const justBegunSeq = (tickRate: number): number => Math.round(justBegunMs * tickRate / 1_000)
+
 /** A node's restart from its journal. */
 export interface Restart {
   /** How long the node has been running since, excluding stalls: a machine that is busy booting hears nobody. */
   readonly ranMs: () => number
   /** The other participants, whose journals may be further ahead. */
   readonly others: ReadonlyArray<PeerId>
+  /** Whether the head is this node's stored log, unchanged since the restart, and should replace a peer's. */
+  readonly prevailsOver?: (head: Head) => boolean
 }
 
 /** Whether the sync must keep waiting. It need not once a peer answers that never went down or has resumed play. */
@@ -30,5 +38,28 @@ export const waits = (restart: Restart, answers: ReadonlyMap<PeerId, ReadonlyArr
  * 1,002, A's would.
  */
 export const overtakes = (late: Head, own: Head | undefined, reign: ReignRef): boolean =>
-  own !== undefined && own.ended !== true && late.ended !== true && late.seed === own.seed
-  && late.seq >= own.seq + leadMin && compare(late.reign, reign) < 0
+  own !== undefined && leads(late, own) && late.seed === own.seed && compare(late.reign, reign) < 0
+
+const leads = (stored: Head, other: Head): boolean =>
+  other.ended !== true && stored.ended !== true && stored.seq >= other.seq + leadMin
+
+/**
+ * Whether a stored match replaces a different one that has only just begun, as when a node with an empty directory was
+ * the first to start after a blackout.
+ */
+export const displaces = (stored: Head, other: Head | undefined, justBegunSeq: number): boolean =>
+  other !== undefined && leads(stored, other) && stored.seed !== other.seed && other.seq <= justBegunSeq
+
+/**
+ * Whether a node's own stored log wins over a peer's in a sync, even if the peer's has the newer epoch. This mirrors
+ * `overtakes` and `displaces`, so that the result does not depend on which of the two nodes hosts.
+ */
+export const prevails = (stored: Head, other: Head, justBegunSeq: number): boolean =>
+  displaces(stored, other, justBegunSeq) ||
+  (other.restored === true && other.seed === stored.seed && leads(stored, other))
+
+/**
+ * When two hosts meet, one that has just resumed a stored match of `seq` events wins over a match of at most this many,
+ * however many members that has.
+ */
+export const outranksUpTo = (seq: number, justBegunSeq: number): number => Math.min(seq - leadMin, justBegunSeq)

@@ -246,7 +246,7 @@ const heardEnough = ({ answers, forgetful, quorum }: State): boolean => {
  * The first room in which a peer's log is ahead of this node's, with the peer that is furthest ahead. A room that any
  * peer has seen end is over, even if others missed its end.
  */
-const ahead = (state: State, { head: own }: Surroundings): Ahead | Over | null => {
+const ahead = (state: State, { head: own, restart }: Surroundings): Ahead | Over | null => {
   const told = [...state.answers].flatMap(([peer, heads]) =>
     counts(state, peer) ? heads.map((head) => ({ peer, head })) : []
   )
@@ -259,6 +259,7 @@ const ahead = (state: State, { head: own }: Surroundings): Ahead | Over | null =
       continue
     }
     if (mine !== undefined && isEndOf(mine, head)) continue
+    if (state.quorum === null && restart?.prevailsOver?.(head) === true) continue
     if (ends.some((end) => end.head.room === head.room && isEndOf(end.head, head))) continue
     const before = furthest.get(head.room)?.head ?? mine
     if (before === undefined || compareHeads(head, before) > 0) furthest.set(head.room, { peer, head })

@@ -1,5 +1,5 @@
 /** All of `GameClient` except the cluster view. Views come from a replica, and requests go to the host. */
-import { Duration, Effect, Option, Stream } from "effect"
+import { Duration, Effect, Option, Stream, Struct } from "effect"
 import type { Shown } from "../../core/replica/Folding.ts"
 import * as Room from "../../core/Room.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
@@ -45,7 +45,7 @@ export const make = Effect.fnUntraced(
     const notices: Stream.Stream<Notice> = Stream.map(
       replica.notices,
       (notice): Notice => {
-        if (notice._tag === "lost") return { room: notice.room, lost: notice.lost }
+        if (notice._tag === "lost") return Struct.omit(notice, "_tag")
         if (notice._tag === "ended") return { room: notice.room, ended: notice.why }
         const { from, to: { host } } = notice.change
         return {

@@ -19,6 +19,7 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, organ } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { Stalls } from "../../services/Stalls.ts"
+import * as Backlog from "./Backlog.ts"
 import { takeEach } from "./ElectionMailbox.ts"
 import { Standings } from "./Standings.ts"
 import * as Timers from "./Timers.ts"
@@ -79,7 +80,8 @@ export const layer = Layer.scoped(
   Election,
   Effect.gen(function*() {
     const config = yield* ClusterConfig
-    const identity = yield* NodeIdentity
+    const { acceptedBefore, peerId } = yield* NodeIdentity
+    const backlog = yield* Backlog.make
     const links = yield* PeerLinks
     const queues = yield* MessageQueues
     const detector = yield* FailureDetector
@@ -88,7 +90,7 @@ export const layer = Layer.scoped(
     const { check } = yield* Invariants
     const clock = yield* Clock.clockWith(Effect.succeed)
 
-    let state = Bully.initial(identity.peerId, config, identity.acceptedBefore)
+    let state = Bully.initial(peerId, config, acceptedBefore)
     let weigh: () => Bully.Moment["weight"] = () => ({ seated: false, seq: 0 as Bully.Moment["weight"]["seq"] })
 
     const standings = new Standings(standingOf(state))
@@ -116,13 +118,8 @@ export const layer = Layer.scoped(
         case "cancel":
           return timers.cancel(output.name)
         case "accept":
-          // Persist, fence and announce, in that order, before answering anything else. A node that cannot persist a
-          // reign must stop, because it would forget its promise after a restart.
-          return identity.accept(output.reign).pipe(
-            Effect.orDie,
-            Effect.zipRight(publish),
-            Effect.zipRight(detector.tellReign(ref(output.reign)))
-          )
+          // Persist, fence and announce, in that order, before answering anything else.
+          return Effect.zipRight(publish, detector.tellReign(ref(output.reign)))
         case "abandon":
           return links.disconnect(output.peer, "abandoned")
         case "renew":
@@ -134,7 +131,7 @@ export const layer = Layer.scoped(
       }
     }
 
-    const advance = Effect.fnUntraced(function*(input: Bully.Input) {
+    const advance: (input: Bully.Input) => Effect.Effect<unknown> = Effect.fnUntraced(function*(input: Bully.Input) {
       const health = yield* detector.health
       const result = step(state, input, {
         now: Number(clock.unsafeCurrentTimeNanos()) / 1e6,
@@ -145,13 +142,18 @@ export const layer = Layer.scoped(
       })
       state = result.state
       check("bully", invariants, state)
-      for (const output of result.outputs) yield* carryOut(output)
+      for (const output of result.outputs) {
+        if (output._tag === "accept" && !(yield* backlog.store(output.reign))) {
+          return yield* Effect.all([advance({ _tag: "fell-behind" }), carryOut(output), post({ _tag: "caught-up" })])
+        }
+        yield* carryOut(output)
+      }
       yield* publish
     })
 
     const take = Effect.fnUntraced(function*({ input, read, setting = {} }: Mail) {
       const isStale = input?._tag === "timer" && !timers.isSet(input.name, setting)
-      if (input !== null && !isStale) yield* advance(input)
+      if (input !== null && backlog.admits(input) && !isStale) yield* advance(input)
       if (read !== undefined) Deferred.unsafeDone(read, Effect.void)
     })
 
@@ -160,6 +162,7 @@ export const layer = Layer.scoped(
     yield* organ("the election", takeEach(mailbox, -Infinity, lastStall, advance({ _tag: "stalled" }), take))
     const hear = (envelopes: ReadonlyArray<Envelope<"bully">>) => mailbox.offerAll(envelopes.map(received))
     yield* detector.watch((change) => {
+      backlog.note(change)
       const posted = mailbox.offerAll(mailOf(change))
       // Deliver a peer's remaining messages before reporting that it is down.
       return change._tag === "down" ? Effect.zipRight(Effect.flatMap(queues.drain("bully"), hear), posted) : posted
@@ -188,9 +191,7 @@ export const layer = Layer.scoped(
         }),
       // Not needed here: bully learns from heartbeats which reign each member has accepted.
       holders: () => Effect.void,
-      isMember: Effect.sync(() =>
-        config.quorum && state.accepted !== null && state.accepted.members.includes(identity.peerId)
-      ),
+      isMember: Effect.sync(() => config.quorum && state.accepted?.members.includes(peerId) === true),
       recover: Effect.suspend(() =>
         isStuck(state) ? Effect.as(post({ _tag: "recover" }), true) : Effect.succeed(false)
       ),

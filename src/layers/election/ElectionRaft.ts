@@ -207,7 +207,8 @@ const guardOf = (electing: Electing, asked: Asked, look: () => void): Guard => (
     return may
   },
   accepted: () => electing.accepted === null ? null : ref(electing.accepted),
-  seq: () => asked.weigh().seq
+  seq: () => asked.weigh().seq,
+  outranksUpTo: () => asked.weigh().outranksUpTo
 })
 
 const serviceOf = (

@@ -31,13 +31,16 @@ export const make = (state: GroupState) => {
   const meet = Effect.fnUntraced(function*(mine: GroupMembership) {
     const { group, notes: { recoveries }, voters } = mine
     const weight = { group, recoveries, voters: voters.length, seq: state.guard.seq() }
+    const outranksUpTo = state.guard.outranksUpTo?.()
     const { lighter } = peers
     peers.lighter = null
-    if (lighter !== null && lighter.message.lighter.group === mine.group) {
+    if (
+      lighter?.message.lighter.group === mine.group && !Meeting.outranks(weight, lighter.message.heavier, outranksUpTo)
+    ) {
       const { group } = lighter.message.heavier
       if (peers.sights.get(lighter.from)?.group === group && !peers.dissolved.has(group)) dissolve(mine, group)
     }
-    for (const step of Meeting.next(weight, peers.sights, peers.dissolved)) {
+    for (const step of Meeting.next(weight, peers.sights, peers.dissolved, outranksUpTo)) {
       if (step._tag === "tell") {
         if (!state.isDue(`lighter ${step.lighter.group}`, againMs)) continue
         yield* links.send(step.to, "group", { _tag: "lighter", lighter: step.lighter, heavier: step.heavier })

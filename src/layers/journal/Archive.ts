@@ -7,7 +7,7 @@ import type { RecordedGame } from "../../core/journal/Recorded.ts"
 import * as Records from "../../core/journal/Records.ts"
 import * as Segment from "../../core/journal/Segment.ts"
 import type { Stretch } from "../../core/journal/Stretch.ts"
-import { archiveName, type Disk, type FileInfo, idOf, type Numbered } from "./Disk.ts"
+import { appendSynced, archiveName, type Disk, type FileInfo, idOf, type Numbered, undoneIdOf } from "./Disk.ts"
 
 /** How much of the archive to keep. The oldest files are removed first. The write-ahead log does not count. */
 export type Keep = { readonly bytes: number } | { readonly days: number }
@@ -23,7 +23,10 @@ interface OpenFile {
   readonly last: number
 }
 
-/** Never appends to a file of an earlier process, because its end may be torn. `nextNumber` numbers each new file. */
+/**
+ * Never appends to a file of an earlier process, because its end may be torn. `found` are the files that retention
+ * applies to, and `nextNumber` numbers each new file.
+ */
 export const make = (
   disk: Disk,
   game: RecordedGame,
@@ -33,12 +36,21 @@ export const make = (
 ) => {
   /** Ordered by time of last write, oldest first. */
   const files = new Map<string, FileInfo>(
-    found.filter(({ id }) => id !== null).sort((a, b) => a.atMs - b.atMs).map((file) => [file.name, file])
+    found.toSorted((a, b) => a.atMs - b.atMs).map((file) => [file.name, file])
   )
   const open = new Map<string, OpenFile>()
 
+  /** Subjects a file that was just written to retention. */
+  const track = (name: string, bytes: number) =>
+    Effect.map(Clock.currentTimeMillis, (atMs) => {
+      files.delete(name)
+      files.set(name, { name, bytes, atMs })
+    })
+
   const add = Effect.fnUntraced(function*(stretch: Stretch) {
-    const id = idOf(stretch.to)
+    // Events after an undone history go into a new file, so that the files before this one hold only that history.
+    if (stretch.isUndone) open.delete(idOf(stretch.to))
+    const id = stretch.isUndone ? undoneIdOf(stretch.to) : idOf(stretch.to)
     let file = open.get(id)
     if (file === undefined || file.writer.size >= fileBytesMax || !files.has(file.name)) {
       file = { name: archiveName(nextNumber(), id), writer: new FrameWriter(), last: -1 }
@@ -46,16 +58,13 @@ export const make = (
     const { name, writer } = file
     const records = [
       ...(writer.size === 0 ? [Records.headerOf(game)] : []),
-      ...Records.ofSegment(Segment.of(game, stretch, file.last !== stretch.from.seq))
+      ...(stretch.length === 0 ? [] : Records.ofSegment(Segment.of(game, stretch, file.last !== stretch.from.seq)))
     ]
     // An interrupted write may or may not reach the disk, so the file is only reused after success.
     open.delete(id)
-    yield* disk.append(name, writer.write(records.map((record) => Records.frameOf(game, record))))
-    yield* disk.sync(name)
-    yield* disk.close(name)
+    yield* appendSynced(disk, name, writer.write(records.map((record) => Records.frameOf(game, record))))
     open.set(id, { ...file, last: stretch.to.seq })
-    files.delete(name)
-    files.set(name, { name, bytes: writer.size, atMs: yield* Clock.currentTimeMillis })
+    yield* track(name, writer.size)
   })
 
   const trim = Effect.gen(function*() {
@@ -64,16 +73,21 @@ export const make = (
     for (const { atMs, bytes, name } of files.values()) {
       if ("bytes" in keep ? total <= keep.bytes : nowMs - atMs <= keep.days * dayMs) return
       yield* disk.remove(name)
+      if (name.endsWith(".aside")) {
+        yield* Effect.logWarning(`Retention has removed ${name}, a match that was set aside, from ${disk.place}.`)
+      }
       files.delete(name)
       total -= bytes
     }
   })
 
   /** Archives the events since the previous checkpoint, then applies retention. */
-  return Effect.fnUntraced(function*(stretches: ReadonlyArray<Stretch>) {
+  const store = Effect.fnUntraced(function*(stretches: ReadonlyArray<Stretch>) {
     const going = new Set(stretches.map(({ to }) => idOf(to)))
     for (const id of open.keys()) if (!going.has(id)) open.delete(id)
-    for (const stretch of stretches) if (stretch.length > 0) yield* add(stretch)
+    for (const stretch of stretches) if (stretch.length > 0 || stretch.isUndone) yield* add(stretch)
     yield* trim
   })
+
+  return { store, track }
 }

@@ -1,5 +1,5 @@
 /** The storage that a journal needs, one directory of append-only files, and the names of those files. */
-import type { Effect } from "effect"
+import { Effect } from "effect"
 import type { RoomState } from "../../core/Room.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { Recording } from "../../protocol/Journal.ts"
@@ -29,6 +29,10 @@ export interface Disk {
   readonly remove: (name: string) => Effect.Effect<void, JournalError>
 }
 
+/** Appends to a file that will not be needed again soon, and makes the bytes durable. */
+export const appendSynced = (disk: Disk, name: string, bytes: Uint8Array): Effect.Effect<void, JournalError> =>
+  Effect.ensuring(Effect.zipRight(disk.append(name, bytes), disk.sync(name)), Effect.ignore(disk.close(name)))
+
 /**
  * An empty marker file. While it exists, the write-ahead log holds everything that the node has acknowledged. A journal
  * that stops removes it, because removing a file is the one operation that a full disk still allows.
@@ -39,20 +43,39 @@ export const wholeName = "whole"
 export const logName = (number: number): string => `${number}.log`
 export const archiveName = (number: number, id: string): string => `${number}.${id}.room`
 
-export const idOf = ({ room, seed }: RoomState): string => `${room}-${(seed >>> 0).toString(16).padStart(8, "0")}`
-export const roomOf = (id: string): RoomId => id.slice(0, id.lastIndexOf("-")) as RoomId
+export const idOf = ({ room, seed }: Pick<RoomState, "room" | "seed">): string =>
+  `${room}-${(seed >>> 0).toString(16).padStart(8, "0")}`
+/** The id under which the history that ends with this state is kept after another one has replaced it. */
+export const undoneIdOf = (state: RoomState): string => `${idOf(state)}-u${state.seq.toString(36).slice(-5)}`
+/** The id of the match that an undone history belonged to. Any other id is returned unchanged. */
+export const matchOf = (id: string): string => id.replace(/-u[0-9a-z]{1,5}$/, "")
+export const roomOf = (id: string): RoomId => matchOf(id).replace(/-[0-9a-f]{8}$/, "") as RoomId
+
+/**
+ * Why a file of the write-ahead log was moved out of it:
+ * - `aside`: it belongs to another version of the game, cluster or node. It is continued when that one starts again.
+ * - `damaged`: it could not be read to its end.
+ * - `replaced`: a longer match was continued instead.
+ */
+export type Moved = "aside" | "damaged" | "replaced"
+
+/** `ownerTag` records which node and cluster may continue an `aside` file. */
+export const movedName = (number: number, kind: Moved, ownerTag: string): string => `${number}.${ownerTag}.${kind}`
 
 const isRecordingId = guard(Recording.fields.id)
 
 export interface Numbered extends FileInfo {
   readonly number: number
-  /** The recording's id, or null for a file of the write-ahead log. */
-  readonly id: string | null
+  readonly kind: "log" | "room" | Moved
+  /** The recording's id for a `room` file, the owner's tag for a moved one, and empty for a `log`. */
+  readonly id: string
 }
 
 /** The journal's own files, oldest first. */
 export const numbered = (files: ReadonlyArray<FileInfo>): ReadonlyArray<Numbered> =>
   files.flatMap((file) => {
-    const [, number, id = null] = /^(\d{1,15})\.(?:log|(.+)\.room)$/.exec(file.name.normalize("NFC")) ?? []
-    return number === undefined || (id !== null && !isRecordingId(id)) ? [] : [{ ...file, number: Number(number), id }]
+    const [, number, id = "", kind = "log"] =
+      /^(\d{1,15})\.(?:log|(.+)\.(room|aside|damaged|replaced))$/.exec(file.name.normalize("NFC")) ?? []
+    if (number === undefined || (kind !== "log" && !isRecordingId(id))) return []
+    return [{ ...file, number: Number(number), kind: kind as Numbered["kind"], id }]
   }).sort((a, b) => a.number - b.number)

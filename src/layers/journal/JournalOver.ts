@@ -2,17 +2,19 @@
  * `Journal` over any `Disk`, with group commit: everything appended during one write goes into the next.
  * `core/journal/WriteAhead` decides what is written; this module decides when.
  */
-import { Cause, Effect, Layer, Mailbox } from "effect"
+import { Cause, Deferred, Effect, Layer, Mailbox, Option, Schedule } from "effect"
 import type { Trouble } from "../../protocol/Journal.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Journal, type JournalError, type JournalService } from "../../services/Journal.ts"
+import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { apart, errand, repeatedly } from "../../services/Organs.ts"
 import { inOrder } from "../queues/HandleEach.ts"
 import type { Keep } from "./Archive.ts"
-import { type Disk, numbered, wholeName } from "./Disk.ts"
+import { type Disk, idOf, undoneIdOf, wholeName } from "./Disk.ts"
 import * as LogFiles from "./LogFiles.ts"
 import * as Reading from "./Reading.ts"
+import * as Recovery from "./Recovery.ts"
 
 export interface Options {
   /**
@@ -42,31 +44,41 @@ const patienceMs = 250
 /** How long a stopping node waits for its last write. */
 const lastWriteMs = 2_000
 const deferredMax = 1_024
+/** How often a journal that has stopped tries to resume. */
+const retryEveryMs = 2_000
 
 type Task = Effect.Effect<unknown, JournalError>
 
 const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep) {
   const game = yield* CurrentGame
-  const all = yield* disk.list
-  const { flaws, isSound, log } = yield* Reading.recover(disk, game, numbered(all))
-  for (const flaw of flaws) yield* Effect.logWarning(`${flaw} What other nodes hold fills the rest.`)
-  // Remove the marker before the next checkpoint makes the log look intact.
-  if (!isSound) yield* disk.remove(wholeName)
-  const found = { ...log.held, isWhole: isSound && all.some(({ name }) => name === wholeName) }
-  return { game, log, found, files: LogFiles.make(disk, game, keep, numbered(all)) }
+  const { cluster } = yield* ClusterConfig
+  const peerId = Option.getOrNull(yield* Effect.serviceOption(NodeIdentity))?.peerId ?? null
+  const { files: present, isWhole, log, plan } = yield* Recovery.recover(disk, game, { cluster, peerId })
+  const files = LogFiles.make(disk, game, keep, present, plan)
+  /** Writes snapshots of all rooms as they are now. */
+  const restart = Effect.suspend(() => {
+    log.take()
+    log.kept()
+    return files.restart(log)
+  })
+  return { game, log, files, restart, found: { ...log.held, isWhole } }
 })
+
+/** Repeats each task in a fiber of its own. When one fails, the others are interrupted. */
+const untilOneFails = Effect.fnUntraced(function*(tasks: ReadonlyArray<Task>) {
+  const failure = yield* Deferred.make<never, JournalError>()
+  for (const task of tasks) yield* Effect.forkScoped(Effect.intoDeferred(repeatedly(task), failure))
+  return yield* Deferred.await(failure)
+}, Effect.scoped)
 
 const stoppedBy = (cause: Cause.Cause<JournalError>): Trouble => ({
   what: "stopped",
-  detail:
-    `The journal has stopped: ${
-      Cause.prettyErrors(cause)[0]?.message
-    }. Play goes on, but this node keeps nothing of it `
-    + "until it is started again."
+  detail: `The journal has stopped: ${Cause.prettyErrors(cause)[0]?.message}. Play continues but is not saved. `
+    + "The journal resumes by itself once the disk can be written to."
 })
 
 export const make = Effect.fnUntraced(function*(disk: Disk, { keep = usualKeep, sync = "100ms" }: Options) {
-  const { files, found, game, log } = yield* open(disk, keep)
+  const { files, found, game, log, restart } = yield* open(disk, keep)
   const isStrict = sync === "ack" || (yield* ClusterConfig).quorum
   const clock = yield* Effect.clock
   const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
@@ -75,7 +87,7 @@ export const make = Effect.fnUntraced(function*(disk: Disk, { keep = usualKeep, 
   const watchers: Array<Effect.Effect<unknown>> = []
   /** Effects waiting for the write in flight, and for the next write. */
   let [first, next]: [typeof watchers, typeof watchers] = [[], []]
-  let [isWhole, wasSlow, isFailing, checkpointAtMs] = [found.isWhole, false, false, nowMs() + checkpointEveryMs]
+  let [isWhole, wasSlow, hasUndone, checkpointAtMs] = [found.isWhole, false, false, nowMs() + checkpointEveryMs]
   let writingSinceMs: number | null = null
   let stopped: Trouble | null = null
 
@@ -83,10 +95,9 @@ export const make = Effect.fnUntraced(function*(disk: Disk, { keep = usualKeep, 
   const notifyKept = () =>
     inOrder(first.length === 0 ? watchers : [...first.splice(0), ...watchers], (effect) => effect)
   const orStop = Effect.catchAllCause(Effect.fnUntraced(function*(cause: Cause.Cause<JournalError>) {
-    if (isFailing || Cause.isInterruptedOnly(cause)) return
-    isFailing = true
+    if (Cause.isInterruptedOnly(cause)) return
     yield* Effect.ignore(disk.remove(wholeName))
-    stopped = stoppedBy(cause)
+    ;[stopped, isWhole, wasSlow, writingSinceMs] = [stoppedBy(cause), false, false, null]
     yield* Effect.logWarning(stopped.detail)
     first.push(...next.splice(0))
     yield* notifyKept()
@@ -94,8 +105,9 @@ export const make = Effect.fnUntraced(function*(disk: Disk, { keep = usualKeep, 
 
   const write = Effect.fnUntraced(function*() {
     work.unsafeClose()
-    if (isFailing || !log.hasWaiting) return
+    if (!log.hasWaiting) return
     ;[first, next, writingSinceMs] = [next, first, nowMs()]
+    const isArchiveDue = hasUndone
     yield* files.write(log.take())
     if (sync === "ack" || !isWhole) yield* files.sync
     else unsynced.unsafeOpen()
@@ -105,8 +117,9 @@ export const make = Effect.fnUntraced(function*(disk: Disk, { keep = usualKeep, 
     ;[isWhole, wasSlow, writingSinceMs] = [true, atMs - writingSinceMs > patienceMs, null]
     log.kept()
     yield* notifyKept()
-    if (atMs < checkpointAtMs) return
-    ;[checkpointAtMs, writingSinceMs] = [Infinity, atMs]
+    // An undone history is archived at once, since only the archive records that it was undone.
+    if (checkpointAtMs === Infinity || (atMs < checkpointAtMs && !isArchiveDue)) return
+    ;[checkpointAtMs, writingSinceMs, hasUndone] = [Infinity, atMs, false]
     const rest = yield* files.checkpoint(log)
     writingSinceMs = null
     tasks.unsafeOffer(Effect.map(rest, () => checkpointAtMs = atMs + checkpointEveryMs))
@@ -119,29 +132,46 @@ export const make = Effect.fnUntraced(function*(disk: Disk, { keep = usualKeep, 
     return Effect.flatMap(files.sync, () => Effect.sleep(Math.max(0, untilMs - nowMs())))
   })
 
-  const wholeCheckpoint = orStop(Effect.flatten(files.checkpoint(log)))
-  yield* wholeCheckpoint
-  yield* Effect.addFinalizer(() => {
-    if (isFailing) return Effect.void
-    log.take()
-    return apart(Effect.timeout(wholeCheckpoint, lastWriteMs))
+  const running = untilOneFails([
+    Effect.flatMap(work.await, write),
+    Effect.flatten(Effect.orDie(tasks.take)),
+    ...sync === "100ms" ? [unsynced.whenOpen(syncThenPause)] : []
+  ])
+
+  const resume = Effect.gen(function*() {
+    yield* tasks.clear
+    yield* Effect.sleep(retryEveryMs)
+    yield* Effect.retry(Effect.sandbox(restart), Schedule.spaced(retryEveryMs))
+    ;[stopped, checkpointAtMs] = [null, nowMs() + checkpointEveryMs]
+    work.unsafeOpen()
+    yield* Effect.logWarning(`The journal in ${disk.place} has resumed.`)
   })
-  const untilStop = (name: string, task: Task) => errand(`the journal's ${name}`, orStop(repeatedly(task)))
-  yield* untilStop("writes", Effect.flatMap(work.await, write))
-  yield* untilStop("archive", Effect.flatten(Effect.orDie(tasks.take)))
-  if (sync === "100ms") yield* untilStop("syncs", unsynced.whenOpen(syncThenPause))
+
+  yield* orStop(restart)
+  yield* Effect.addFinalizer(() => {
+    log.take()
+    const last = stopped === null ? orStop(Effect.flatten(files.checkpoint(log))) : restart
+    return apart(Effect.timeout(last, lastWriteMs))
+  })
+  yield* errand("journal writer", repeatedly(Effect.suspend(() => stopped === null ? orStop(running) : resume)))
 
   return {
     found,
     append: (state, event) => {
-      if (stopped !== null) return
       log.append(state, event)
       work.unsafeOpen()
     },
     conclude: (end) => {
-      if (stopped !== null) return
       log.conclude(end)
       work.unsafeOpen()
+    },
+    keepUndone: (room, seed) => {
+      const state = log.newestOf(room)
+      if (state === undefined) return null
+      hasUndone = true
+      if (state.seed !== seed) return idOf(state)
+      log.undo(room)
+      return undoneIdOf(state)
     },
     keptUpTo: (room) => stopped !== null || (!isStrict && isSlow()) ? Infinity : log.keptUpTo(room),
     onceKept: (effect) =>
@@ -155,7 +185,7 @@ export const make = Effect.fnUntraced(function*(disk: Disk, { keep = usualKeep, 
     trouble: () =>
       stopped
         ?? (isSlow()
-          ? { what: "slow", detail: `The disk of ${disk.place} is slow; ${log.shed} events were left out.` }
+          ? { what: "slow", detail: `The disk of ${disk.place} is slow; ${log.shed} events were dropped.` }
           : null),
     recordings: Reading.recordings(disk),
     read: (id) => Reading.read(disk, game, id)

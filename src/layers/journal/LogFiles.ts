@@ -9,34 +9,67 @@ import * as Records from "../../core/journal/Records.ts"
 import type { Stretch } from "../../core/journal/Stretch.ts"
 import type { WriteAhead } from "../../core/journal/WriteAhead.ts"
 import * as Archive from "./Archive.ts"
-import { type Disk, logName, type Numbered } from "./Disk.ts"
+import { appendSynced, type Disk, logName, type Numbered } from "./Disk.ts"
+import * as Owner from "./Owner.ts"
+import type { Plan } from "./Recovery.ts"
 
-export const make = (disk: Disk, game: RecordedGame, keep: Archive.Keep, found: ReadonlyArray<Numbered>) => {
+/** While checkpoints keep failing, later events are dropped from the archive once this many stretches wait. */
+const unarchivedMax = 1_024
+
+export const make = (
+  disk: Disk,
+  game: RecordedGame,
+  keep: Archive.Keep,
+  found: ReadonlyArray<Numbered>,
+  plan: Plan
+) => {
   let number = found.at(-1)?.number ?? 0
-  const archive = Archive.make(disk, game, keep, found, () => ++number)
-  const names = found.filter(({ id }) => id === null).map(({ name }) => name)
+  const names = [...plan.logs]
+  const writes = [...plan.writes]
+  const past = found.filter(({ kind, name }) => kind !== "log" && !names.includes(name))
+  const archive = Archive.make(disk, game, keep, past, () => ++number)
   /** If the node stops before these are archived, its last checkpoint archives them. */
   let unarchived: ReadonlyArray<Stretch> = []
   let writer = new FrameWriter()
   const bytesOf = (records: ReadonlyArray<Records.Record>) =>
     writer.write(records.map((record) => Records.frameOf(game, record)))
 
+  /** Carries out what is left of the plan. */
+  const prepare = Effect.gen(function*() {
+    for (const { bytes, from, name } of writes.slice()) {
+      yield* disk.remove(name)
+      yield* appendSynced(disk, name, bytes)
+      if (from !== undefined) yield* disk.remove(from)
+      if (name !== Owner.fileName) yield* archive.track(name, bytes.length)
+      writes.shift()
+    }
+  })
+
+  const begin = Effect.fnUntraced(function*(log: WriteAhead) {
+    const { records, stretches } = log.checkpoint()
+    if (unarchived.length < unarchivedMax) unarchived = [...unarchived, ...stretches]
+    yield* prepare
+    const [older, name] = [[...names], logName(++number)]
+    writer = new FrameWriter()
+    const bytes = bytesOf([Records.headerOf(game), ...records])
+    yield* Effect.tapError(disk.append(name, bytes), () => Effect.ignore(disk.remove(name)))
+    names.push(name)
+    return {
+      store: Effect.zipRight(disk.sync(name), Effect.map(archive.store(unarchived), () => unarchived = [])),
+      tidy: Effect.forEach(older, (old) => Effect.map(disk.remove(old), () => names.shift()), { discard: true })
+    }
+  })
+
   return {
     write: (records: ReadonlyArray<Records.Record>) => disk.append(names.at(-1)!, bytesOf(records)),
     sync: Effect.suspend(() => disk.sync(names.at(-1)!)),
     /** Starts the next file. Returns the slow remainder of the work, which writes need not wait for. */
-    checkpoint: Effect.fnUntraced(function*(log: WriteAhead) {
-      const { records, stretches } = log.checkpoint()
-      unarchived = [...unarchived, ...stretches]
-      const [older, name] = [[...names], logName(++number)]
-      writer = new FrameWriter()
-      yield* disk.append(name, bytesOf([Records.headerOf(game), ...records]))
-      names.push(name)
-      return Effect.all([
-        disk.sync(name),
-        Effect.map(archive(unarchived), () => unarchived = []),
-        Effect.forEach(older, (old) => Effect.map(disk.remove(old), () => names.shift()))
-      ], { discard: true })
+    checkpoint: (log: WriteAhead) => Effect.map(begin(log), ({ store, tidy }) => Effect.zipRight(store, tidy)),
+    /** A whole checkpoint while nothing else is written. If it fails, its file is removed, so it can be retried. */
+    restart: Effect.fnUntraced(function*(log: WriteAhead) {
+      const { store, tidy } = yield* begin(log)
+      yield* Effect.tapError(store, () => Effect.ignore(disk.remove(names.pop()!)))
+      yield* tidy
     })
   }
 }

@@ -26,6 +26,7 @@ import * as Holdings from "./Holdings.ts"
 import * as RoomFeeds from "./RoomFeeds.ts"
 import { encode, Screen } from "./Screen.ts"
 import * as ScreenSeats from "./ScreenSeats.ts"
+import { StoredLosses } from "./StoredLosses.ts"
 
 /**
  * The default limit on the clients that a player's node serves.
@@ -97,6 +98,7 @@ const make = Effect.gen(function*() {
   const now = () => clock.unsafeCurrentTimeMillis()
 
   const screens = new Set<Screen>()
+  const storedLosses = new StoredLosses<Screen>()
   const { screens: strangers } = yield* Capacity
   const places = new Quota({ each: (yield* AddressLimits).screens, strangers, here: Math.max(strangers, ownLeast) })
   const keptMs = game.match === undefined ? seatKeptMs : dropAfterMs
@@ -161,12 +163,18 @@ const make = Effect.gen(function*() {
   )
   yield* errand(
     "notice sender",
-    Stream.runForEach(client.notices, (notice) => Effect.sync(() => notify(screens, notice)))
+    Stream.runForEach(client.notices, (notice) =>
+      Effect.sync(() =>
+        "wasStored" in notice
+          ? storedLosses.hold(notice.room, now(), (screen) => notify(new Set([screen]), notice))
+          : notify(screens, notice)
+      ))
   )
   const each = (act: (screen: Screen) => void) => Effect.sync(() => screens.forEach((screen) => act(screen)))
   const lookAround = Effect.sync(() => {
     const nowMs = now()
     for (const screen of screens) lookForSilent(screen, nowMs, freezeAfterMs, run)
+    storedLosses.deliver(screens, nowMs)
   })
   yield* organ("client pings", Effect.repeat(each((screen) => screen.ping()), Schedule.spaced(pingEveryMs)))
   yield* organ("silent player check", every(silenceEveryMs, lookAround))

@@ -4,40 +4,58 @@
  */
 import { Effect } from "effect"
 import type { Folding } from "../../core/replica/Folding.ts"
+import { Restored } from "../../core/replica/Restored.ts"
 import type { RoomState } from "../../core/Room.ts"
-import type { Restart } from "../../core/sync/ColdStart.ts"
+import { headOf } from "../../core/RoomStore.ts"
+import * as ColdStart from "../../core/sync/ColdStart.ts"
 import type { Event, Head } from "../../protocol/Event.ts"
 import type { Epoch, RoomId, Seq } from "../../protocol/Ids.ts"
-import { compare, type ReignRef } from "../../protocol/Reign.ts"
+import { compare, equals, type ReignRef } from "../../protocol/Reign.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
 import { Journal } from "../../services/Journal.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { Stalls } from "../../services/Stalls.ts"
+import type { UndonePlay } from "./UndonePlay.ts"
 
 export type Keeping = Effect.Effect.Success<ReturnType<typeof make>>
 
-export const make = Effect.fnUntraced(function*(folding: Folding) {
+export const make = Effect.fnUntraced(function*(folding: Folding, undone: UndonePlay) {
   const journal = yield* Journal
   const election = yield* Election
   const { quorum } = yield* ClusterConfig
+  const { tickRate } = yield* CurrentGame
   const { acceptedBefore, peerId } = yield* NodeIdentity
   const { ends, isWhole, rooms: found } = journal.found
 
   // A journal whose node has lost its identity is ahead of every reign that the node would claim.
   const isOwn = ({ reign }: Pick<Head, "reign">) => acceptedBefore !== null && compare(reign, acceptedBefore) <= 0
   const rooms = found.filter(isOwn)
+  if (rooms.length < found.length) {
+    yield* Effect.logWarning(
+      "The journal holds matches that are newer than this node's identity.json, so they are not continued. "
+        + "\"hostless replay list\" shows them."
+    )
+  }
+  const restored = new Restored(rooms, peerId, tickRate)
+  const justBegun = ColdStart.justBegunSeq(tickRate)
+  let isAsFound = true
   for (const end of ends.filter(isOwn)) folding.conclude(end)
   for (const state of rooms) folding.adopt(state, state.reign)
   const others = [...acceptedBefore?.members ?? [], ...rooms.flatMap(({ seats }) => seats.map(({ node }) => node))]
   const { ranMs } = yield* Stalls
   const startedMs = ranMs()
-  const restart: Restart | null = rooms.length === 0 ? null : {
+  const restart: ColdStart.Restart | null = rooms.length === 0 ? null : {
     ranMs: () => ranMs() - startedMs,
-    others: [...new Set(others)].filter((id) => id !== peerId)
+    others: [...new Set(others)].filter((id) => id !== peerId),
+    prevailsOver: (head) => {
+      const own = rooms.find(({ room }) => room === head.room)
+      return own !== undefined && own === folding.rooms.get(own.room)?.state
+        && ColdStart.prevails(headOf(own), head, justBegun)
+    }
   }
-  if (restart !== null) yield* Effect.logInfo(`back from the journal: ${rooms.map(({ room }) => room).join(", ")}`)
-  let isAsFound = true
+  if (restart !== null) yield* Effect.logInfo("restored from the journal", { rooms: rooms.map(({ room }) => room) })
 
   /** What clients may see as soon as the journal has written it. */
   const owed = new Map<RoomId, { readonly seq: Seq; readonly epoch: Epoch }>()
@@ -56,6 +74,13 @@ export const make = Effect.fnUntraced(function*(folding: Folding) {
     restart,
     show,
     trouble: journal.trouble,
+    shown: (room: RoomId): void => restored.release(room),
+    /** Set while a stored match has only just been resumed. */
+    precedence: (): { readonly outranksUpTo?: number } => {
+      if (restart === null || restart.ranMs() > ColdStart.justBegunMs) return {}
+      const resumed = rooms.filter(({ room, seed }) => folding.rooms.get(room)?.state.seed === seed)
+      return { outranksUpTo: ColdStart.outranksUpTo(Math.max(0, ...resumed.map(({ seq }) => seq)), justBegun) }
+    },
     /** A node that accepted a reign before its restart may have held events that no other node has. */
     forgot: () => isAsFound && acceptedBefore !== null && !(isWhole && rooms.length === found.length),
     heads: (): ReadonlyArray<Head> =>
@@ -70,12 +95,16 @@ export const make = Effect.fnUntraced(function*(folding: Folding) {
     },
     adopt: (snapshot: RoomState, reign: ReignRef): boolean => {
       if (!folding.adopt(snapshot, reign)) return false
+      const isSameLine = equals(election.now().reign?.root ?? null, acceptedBefore?.root ?? null)
+      const replaced = restored.replace(snapshot, quorum && isSameLine)
+      if (replaced !== null) undone.stored(replaced, snapshot, reign)
       isAsFound = false
       owed.delete(snapshot.room)
       journal.append(snapshot, null)
       return true
     },
     conclude: (end: Head): void => {
+      restored.release(end.room)
       folding.conclude(end)
       journal.conclude(end)
     }

@@ -2,7 +2,7 @@
 import { Effect } from "effect"
 import type { RoomState } from "../../core/Room.ts"
 import { headOf } from "../../core/RoomStore.ts"
-import { overtakes } from "../../core/sync/ColdStart.ts"
+import { displaces, justBegunSeq, overtakes } from "../../core/sync/ColdStart.ts"
 import type { Head } from "../../protocol/Event.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { HostContext } from "./HostContext.ts"
@@ -10,24 +10,31 @@ import type { Hosting } from "./Hosting.ts"
 
 type Activate = (mine: Hosting, peer: PeerId, heads: ReadonlyArray<Head>) => Effect.Effect<unknown>
 
-export const make = ({ config, links, rooms, store }: HostContext, activate: Activate) => ({
+/** Whether a peer's stored log replaces the host's. */
+const prevails = ({ game, rooms, store }: HostContext, mine: Hosting, stored: Head): boolean => {
+  const own = store.head(stored.room)
+  return displaces(stored, own, justBegunSeq(game.tickRate))
+    || (rooms.restart !== null && overtakes(stored, own, mine.reign))
+}
+
+export const make = (context: HostContext, activate: Activate) => ({
   /** Replaces `activate`. */
   welcome: ((mine, peer, heads) => {
-    const further = config.quorum || rooms.restart === null
+    const further = context.config.quorum
       ? []
-      : heads.filter((head) => head.restored === true && overtakes(head, store.head(head.room), mine.reign))
+      : heads.filter((head) => head.restored === true && prevails(context, mine, head))
     if (further.length === 0) return activate(mine, peer, heads)
     mine.late.set(peer, new Set(further.map(({ room }) => room)))
     return Effect.forEach(
       further,
-      ({ room }) => links.send(peer, "sync", { _tag: "sync-fetch", reign: mine.reign, room })
+      ({ room }) => context.links.send(peer, "sync", { _tag: "sync-fetch", reign: mine.reign, room })
     )
   }) satisfies Activate,
 
   /** Whether the snapshot was requested and should replace this node's room. */
   wins: (mine: Hosting, from: PeerId, snapshot: RoomState): boolean =>
     mine.late.get(from)?.has(snapshot.room) === true &&
-    overtakes(headOf(snapshot), store.head(snapshot.room), mine.reign),
+    prevails(context, mine, headOf(snapshot)),
 
   /** The snapshot was handled. After its last room, the peer becomes a follower. */
   came: (mine: Hosting, from: PeerId, { room }: RoomState): Effect.Effect<unknown> => {

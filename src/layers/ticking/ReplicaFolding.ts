@@ -24,6 +24,7 @@ import * as Keeping from "./Keeping.ts"
 import * as RoomEnds from "./RoomEnds.ts"
 import { ShownRooms } from "./ShownRooms.ts"
 import * as SyncAnswers from "./SyncAnswers.ts"
+import * as UndonePlay from "./UndonePlay.ts"
 
 const noticesMax = 64
 /** The notice of a host change is delayed so that the reign's first tick goes out before it. */
@@ -71,21 +72,25 @@ export const layer = Layer.scopedContext(
       interregna.folded(room, reign, ticks, Number(clock.unsafeCurrentTimeNanos()) / 1e6)
       reached.look(rooms)
     }
+    const undone = yield* UndonePlay.make(notices)
     const folding: Folding = new Folding(game, guard(game.Input), {
       folded: (state, reign, event) => {
         keeping.folded(state, event)
         folded(state, reign)
       },
-      shown: (state) => screens.publish(state),
+      shown: (state) => {
+        keeping.shown(state.room)
+        screens.publish(state)
+      },
       lost: (room, lost) => {
         interregna.parted(room)
-        notices.unsafeOffer({ _tag: "lost", room, lost })
+        undone.shown(room, lost, rooms.get(room)!.state.seed)
       },
       ended: yield* RoomEnds.make(notices)
     })
     const { rooms } = folding
     const screens = new ShownRooms((room) => rooms.get(room)?.shown)
-    const keeping = yield* Keeping.make(folding)
+    const keeping = yield* Keeping.make(folding, undone)
     const desyncs = yield* Desyncs.make(rooms)
     const fenced = () => void framesFenced++
     const follow = Following.make({ game, election, links, folding, keeping, desyncs, fenced, restored: folded })
@@ -103,7 +108,10 @@ export const layer = Layer.scopedContext(
         return answers.accepted(reign)
       })
     )
-    yield* election.weigh(() => weigh(rooms.ids().map((room) => rooms.get(room)!.state)))
+    yield* election.weigh(() => ({
+      ...weigh(rooms.ids().map((room) => rooms.get(room)!.state)),
+      ...keeping.precedence()
+    }))
 
     const replica: ReplicaService = {
       rooms: Effect.sync(() => rooms.ids().map((room) => rooms.get(room)!.state)),
@@ -114,7 +122,11 @@ export const layer = Layer.scopedContext(
       notices: Stream.fromPubSub(notices),
       trouble: () => desyncs.trouble() ?? keeping.trouble(),
       reigns: Effect.sync(() => interregna.statuses),
-      counters: Effect.sync(() => ({ framesFenced, ...folding.counters }))
+      counters: Effect.sync(() => ({
+        framesFenced,
+        ...folding.counters,
+        lossesTold: folding.counters.lossesTold + undone.counters.storedLosses
+      }))
     }
     const ordering: RoomOrderingService = {
       store: rooms,

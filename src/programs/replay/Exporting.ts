@@ -34,11 +34,19 @@ const kept = Effect.fnUntraced(function*(directory: string) {
   return yield* new Files.ReplayError({ detail })
 })
 
+const notes = {
+  aside: "set aside for another version, cluster or node",
+  damaged: "its log was damaged",
+  replaced: "a longer match was continued instead",
+  undone: "undone by another history"
+}
+
 const columns: ReadonlyArray<Table.Column<Effect.Effect.Success<ReturnType<typeof kept>>[number]>> = [
   { title: "match", cell: ({ id }) => id },
   { title: "game", cell: ({ game }) => game },
   { title: "last played", cell: ({ atMs }) => new Date(atMs).toLocaleString("sv").slice(0, -3) },
-  { title: "KB", cell: ({ bytes }) => `${Math.ceil(bytes / 1_000)}`, align: "right" }
+  { title: "KB", cell: ({ bytes }) => `${Math.ceil(bytes / 1_000)}`, align: "right" },
+  { title: "note", cell: ({ note }) => note === undefined ? "" : notes[note] }
 ]
 
 export const list = Command.make("list", { dataDir, json: Files.json }, ({ dataDir, json }) =>
@@ -46,7 +54,7 @@ export const list = Command.make("list", { dataDir, json: Files.json }, ({ dataD
     Effect.flatMap((all) =>
       Console.log(
         json
-          ? JSON.stringify(all, ["id", "game", "atMs", "bytes"], 2)
+          ? JSON.stringify(all, ["id", "game", "atMs", "bytes", "note"], 2)
           : Table.format(columns, all, Ink.ofOutput()).join("\n")
       )
     ),
@@ -66,9 +74,10 @@ export const exportOne = Command.make(
   (given) =>
     Effect.gen(function*() {
       const wanted = Option.getOrNull(given.match)
-      const found = (yield* kept(given.dataDir)).find(({ id }) =>
+      const matching = (yield* kept(given.dataDir)).filter(({ id }) =>
         wanted === null || wanted.normalize("NFC").toLowerCase() === id || roomIdOf(wanted) === roomOf(id)
       )
+      const found = matching.find(({ note }) => note === undefined) ?? matching[0]
       if (found === undefined) {
         return yield* new Files.ReplayError({
           detail: `There is no match ${wanted}. Run "hostless replay list" to see the stored matches.`

@@ -77,7 +77,7 @@ describe("verify", () => {
   it("names the very tick at which a changed rule first shows", () => {
     for (const tick of [1, 1_234, 2_500]) assert.include(verify(slipping(tick), file), { kind: "rules", tick })
     assert.include(verify({ ...tally, initial: () => tally.initial(1) }, file), { kind: "rules", tick: 0 })
-    assert.match(verify({ ...tally, version: 2 }, file)!.detail, /version 1 of tally, not of 2/)
+    assert.match(verify({ ...tally, version: 2 }, file)!.detail, /version 1 of tally, but this is version 2/)
   })
 
   it("finds a forged outcome, and a forged snapshot, though their checksums are right", () => {

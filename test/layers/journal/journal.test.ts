@@ -21,9 +21,9 @@ const played = [...history(tally, 1, 6_000)]
 const periodMs = 20
 const stateAt = (seq: number) => played[seq - 2]?.state ?? played[0]!.before
 
-const open = (disk: MemoryDisk, options: JournalOver.Options = {}, game = tally) =>
+const open = (disk: MemoryDisk, options: JournalOver.Options = {}) =>
   JournalOver.make(disk, options).pipe(
-    Effect.provide(Layer.merge(ClusterConfig.layer(), CurrentGame.layer(game))),
+    Effect.provide(Layer.merge(ClusterConfig.layer(), CurrentGame.layer(tally))),
     Logger.withMinimumLogLevel(LogLevel.None)
   )
 
@@ -103,9 +103,42 @@ describe("a journal", () => {
       const disk = new MemoryDisk({ write, sync: Effect.void })
       const journal = yield* open(disk, { sync: "ack" })
       yield* play(journal, 0, 20, (seq) => isFull = seq > 10)
-      assert.match(journal.trouble()!.detail, /has stopped: no space. Play goes on/)
+      assert.match(journal.trouble()!.detail, /has stopped: no space. Play continues/)
       assert.equal(journal.keptUpTo(mainRoom), Infinity)
       assert.deepInclude(yield* foundOn(copyOf(disk)), { isWhole: false, rooms: [stateAt(10)] })
+    })))
+
+  for (const refused of ["write", "sync"] as const) {
+    it(`resumes with a snapshot once the disk takes a ${refused} again, and leaves no files of failed attempts`, () =>
+      VirtualTime.runSync(Effect.gen(function*() {
+        let isFull = false
+        const refusal = Effect.suspend(() =>
+          isFull ? new JournalError({ reason: "disk", detail: "no space" }) : Effect.void
+        )
+        const disk = new MemoryDisk({ write: Effect.void, sync: Effect.void, [refused]: refusal })
+        const journal = yield* open(disk)
+        yield* play(journal, 0, 600, (seq) => isFull = seq > 10)
+        assert.equal(journal.trouble()?.what, "stopped")
+        assert.lengthOf([...disk.files.keys()].filter((name) => name.endsWith(".log")), 1)
+        isFull = false
+        yield* play(journal, 600, 750)
+        assert.isNull(journal.trouble())
+        assert.deepInclude(yield* foundOn(copyOf(disk)), { isWhole: true, rooms: [stateAt(751)] })
+        assert.isNull(verify(tally, Replay.seal(tally, yield* journal.read("main-00000007"))))
+      })))
+  }
+
+  it("keeps a history that is undone as a replay of its own, from the start of the match", () =>
+    VirtualTime.runSync(Effect.gen(function*() {
+      const journal = yield* open(new MemoryDisk())
+      yield* play(journal, 0, 700)
+      const id = journal.keepUndone!(mainRoom, stateAt(1).seed)!
+      journal.append(stateAt(300), null)
+      yield* play(journal, 299, 320)
+      assert.deepInclude((yield* journal.recordings).find((one) => one.id === id), { note: "undone" })
+      const undone = Replay.seal(tally, yield* journal.read(id))
+      assert.deepEqual([verify(tally, undone), undone.segments[0]!.first, undone.trailer!.seq], [null, 2, 701])
+      assert.equal((yield* journal.read("main-00000007")).at(-1)!.last, 321)
     })))
 
   it("on a disk that hangs keeps screens waiting for a moment, sheds what is too much, and has a gap there", () =>
@@ -148,15 +181,15 @@ describe("a journal", () => {
       assert.deepEqual([verify(tally, replay), replay.segments[0]!.first, replay.trailer!.seq], [null, 2, 499])
     })))
 
-  it("leaves out the rooms of other rules, and refuses another format in a sentence", () =>
+  it("refuses another format in a sentence", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const disk = new MemoryDisk()
       yield* Effect.scoped(Effect.flatMap(open(disk), (journal) => play(journal, 0, 5)))
-      assert.deepInclude((yield* open(copyOf(disk), {}, { ...tally, version: 2 })).found, { rooms: [], isWhole: false })
+
       logOf(disk).writes = [
         new FrameWriter().write([Records.frameOf(tally, { ...Records.headerOf(tally), format: 2 })])
       ]
-      assert.match((yield* Effect.flip(open(disk))).detail, /is of format 2, and this hostless reads format 1/)
+      assert.match((yield* Effect.flip(open(disk))).detail, /is in format 2, and this hostless reads format 1/)
     })))
 })
 

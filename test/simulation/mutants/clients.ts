@@ -56,9 +56,9 @@ export const clients: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "loss notices",
     edits: [
       edit(
-        "layers/ticking/ReplicaFolding.ts",
-        "notices.unsafeOffer({ _tag: \"lost\", room",
-        "if (lost.ticks < 0) notices.unsafeOffer({ _tag: \"lost\", room"
+        "layers/ticking/UndonePlay.ts",
+        "notices.unsafeOffer({ _tag: \"lost\", room, lost })",
+        ""
       )
     ],
     // C's clock runs ahead while the others fail over, and goes back when their side wins.

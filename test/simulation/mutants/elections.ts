@@ -91,9 +91,9 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "storing an accepted epoch before acting on it",
     edits: [
       edit(
-        "layers/election/ElectionBully.ts",
-        "return identity.accept(output.reign).pipe(",
-        "return Effect.fork(identity.accept(output.reign)).pipe("
+        "layers/election/Backlog.ts",
+        "Effect.orDie(identity.accept(reign))",
+        "Effect.fork(identity.accept(reign))"
       )
     ],
     // A takes over while its disk hangs, and crashes before the write completes.

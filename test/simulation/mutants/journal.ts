@@ -55,7 +55,7 @@ export const journal: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "reading the newest journal file first",
     edits: [
-      edit("layers/journal/Reading.ts", "id === null))", "id === null).reverse())"),
+      edit("layers/journal/Reading.ts", "for (const file of files) {", "for (const file of files.toReversed()) {"),
       // Keeps the older file, which otherwise exists beside the newer one for only a few milliseconds.
       edit("layers/journal/LogFiles.ts", "Effect.forEach(older,", "Effect.forEach(older.slice(0, -1),")
     ],

@@ -1,0 +1,42 @@
+/**
+ * The rooms that a node restored from its journal, until its clients see them again. Before the restart, clients saw
+ * these rooms up to about the end of their logs, so replacing one undoes play although this process has shown nothing.
+ */
+import type { PeerId, RoomId } from "../../protocol/Ids.ts"
+import { partedAt, type RoomState } from "../Room.ts"
+import { undoes } from "./Losses.ts"
+
+/** A host writes its events before any follower has them, so up to this much of its log may not have been shown. */
+const unshownMs = 1_000
+
+export interface Replaced {
+  readonly state: RoomState
+  /** False if the dropped events may never have been acknowledged: a journal does not record how much was shown. */
+  readonly wasAcknowledged: boolean
+}
+
+export class Restored {
+  private readonly rooms: Map<RoomId, RoomState>
+
+  constructor(rooms: ReadonlyArray<RoomState>, private readonly self: PeerId, private readonly tickRate: number) {
+    this.rooms = new Map(rooms.map((state) => [state.room, state]))
+  }
+
+  /** Clients see the room again, or it has ended. */
+  release(room: RoomId): void {
+    this.rooms.delete(room)
+  }
+
+  /**
+   * The restored play that the snapshot undoes, if any. `isSameQuorum`: the snapshot comes from the same line of reigns
+   * under a quorum, which keeps all acknowledged events.
+   */
+  replace(snapshot: RoomState, isSameQuorum: boolean): Replaced | null {
+    const state = this.rooms.get(snapshot.room)
+    if (state === undefined || !undoes(snapshot, state)) return null
+    this.release(snapshot.room)
+    const droppedMs = (state.clock - partedAt(state, snapshot)) * 1_000 / this.tickRate
+    const isUnsure = isSameQuorum || (state.reign.host === this.self && droppedMs < unshownMs)
+    return { state, wasAcknowledged: state.seed !== snapshot.seed || !isUnsure }
+  }
+}

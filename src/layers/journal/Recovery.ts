@@ -1,0 +1,110 @@
+/**
+ * Decides at start-up which stored matches a node continues. A log that it cannot use is never deleted or applied with
+ * other rules: it is moved aside with a warning, and continued when the game, cluster and node that wrote it return.
+ */
+import { Effect } from "effect"
+import { readFrames } from "../../core/journal/Frames.ts"
+import type { RecordedGame } from "../../core/journal/Recorded.ts"
+import type { WriteAhead } from "../../core/journal/WriteAhead.ts"
+import { type Disk, idOf, type Moved, movedName, type Numbered, numbered, wholeName } from "./Disk.ts"
+import * as Owner from "./Owner.ts"
+import * as Reading from "./Reading.ts"
+
+/** The changes to the directory that must precede the first checkpoint. */
+export interface Plan {
+  /** Files to write, in order, each replacing any file of its name. `from` is removed once the copy is synced. */
+  readonly writes: ReadonlyArray<{ readonly name: string; readonly bytes: Uint8Array; readonly from?: string }>
+  /** The files that the first checkpoint supersedes. */
+  readonly logs: ReadonlyArray<string>
+}
+
+interface Unusable {
+  readonly why: string
+  readonly remedy: string
+}
+
+const foreignTo = (own: Owner.Owner, stored: Owner.Owner): Unusable | null =>
+  stored.cluster !== own.cluster
+    ? {
+      why: `was saved in cluster "${stored.cluster}", but this node is in cluster "${own.cluster}"`,
+      remedy: `Start the node with --cluster ${stored.cluster} to continue it.`
+    }
+    : stored.peerId !== own.peerId
+    ? {
+      why: `was saved by node ${stored.peerId}, but this node has another identity`,
+      remedy: "Restore that node's identity.json to continue it."
+    }
+    : null
+
+const otherRules = (why: string | null): Unusable | null =>
+  why === null ? null : { why, remedy: "Start the version of the game that saved it to continue it." }
+
+const lengthOf = ({ held }: WriteAhead): number => held.rooms.reduce((longest, { seq }) => Math.max(longest, seq), 0)
+
+const matchesIn = ({ snapshots }: Reading.File): string =>
+  [...new Set(snapshots().map(idOf))].slice(0, 8).join(", ") || "none readable"
+
+const exportIt = "\"hostless replay list\" shows it, and \"hostless replay export\" saves what is readable."
+
+export const recover = Effect.fnUntraced(function*(disk: Disk, game: RecordedGame, owner: Owner.Owner) {
+  const all = yield* disk.list
+  const files = numbered(all)
+  const stored = yield* Owner.read(disk)
+  const [ownTag, storedTag] = [Owner.tagOf(owner), Owner.tagOf(stored ?? owner)]
+  const read = (wanted: (file: Numbered) => boolean) =>
+    Effect.forEach(files.filter(wanted), (file) => Reading.readFile(disk, game, file))
+
+  const writes: Array<Plan["writes"][number]> = []
+  /** Unusable logs that hold no room. */
+  const empty: Array<Reading.File> = []
+  const move = (file: Reading.File, kind: Moved, { remedy, why }: Unusable) => {
+    if (kind !== "damaged" && file.snapshots().length === 0 && readFrames(file.content).ending !== "damaged") {
+      return Effect.sync(() => void empty.push(file))
+    }
+    const name = movedName(file.number, kind, storedTag)
+    // The readable part of a damaged file is in use until the first checkpoint has replaced it.
+    writes.push({ name, bytes: file.content, ...(kind !== "damaged" && { from: file.name }) })
+    return Effect.annotateLogs(
+      Effect.logWarning(`${file.name} in ${disk.place} ${why}. It is kept there as ${name}. ${remedy}`),
+      { matches: matchesIn(file) }
+    )
+  }
+
+  const current: Array<Reading.File> = []
+  for (const file of yield* read(({ kind }) => kind === "log")) {
+    yield* Reading.checkFormat(disk, file)
+    const unusable = otherRules(file.misfit) ?? foreignTo(owner, stored ?? owner)
+    if (unusable === null) current.push(file)
+    else yield* move(file, "aside", unusable)
+  }
+  const waiting = (yield* read(({ id, kind }) => kind === "aside" && id === ownTag))
+    .filter(({ misfit }) => misfit === null)
+
+  // Both can fit if the game's schema changed but its version did not. The longer match then continues.
+  const [latest, earlier] = [Reading.replay(game, current), Reading.replay(game, waiting)]
+  const isBack = lengthOf(earlier.log) > lengthOf(latest.log)
+  const [used, unused] = isBack ? [waiting, current] : [current, waiting]
+  const { damaged, hasCheckpoint, log } = isBack ? earlier : latest
+  if (isBack) yield* Effect.logInfo("continuing a match that was set aside", { files: used.map(({ name }) => name) })
+  for (const file of unused) {
+    yield* move(file, "replaced", { why: "is not continued, because a longer match is stored", remedy: exportIt })
+  }
+
+  // Only a power cut during the very first start leaves no complete checkpoint, and then there is no marker either.
+  const isMarked = all.some(({ name }) => name === wholeName)
+  const flawed = used.filter((file) => damaged.has(file) || (!hasCheckpoint && (isMarked || file.bytes > 0)))
+  for (const file of flawed) {
+    const why = `is damaged after its first ${file.records.length} records`
+    yield* move(file, "damaged", { why, remedy: `Other nodes fill in the rest if they can. ${exportIt}` })
+  }
+  if (isMarked && used.length + empty.length + writes.length === 0) {
+    yield* Effect.logWarning(`The write-ahead log (*.log) is missing from ${disk.place}, so no match is continued.`)
+  }
+
+  const isWhole = isMarked && hasCheckpoint && writes.length === 0 && !isBack
+  // Remove the marker before the next checkpoint makes the log look intact.
+  if (isMarked && !isWhole) yield* disk.remove(wholeName)
+  if (stored === null || storedTag !== ownTag) writes.push({ name: Owner.fileName, bytes: Owner.encode(owner) })
+  const plan: Plan = { writes, logs: [...empty, ...used].map(({ name }) => name) }
+  return { log, isWhole, plan, files }
+})

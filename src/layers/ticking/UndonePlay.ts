@@ -1,0 +1,51 @@
+/** Reports undone play to clients and to the log, and has the journal keep the losing history as a replay. */
+import { Effect, type PubSub, type Stream } from "effect"
+import * as Losses from "../../core/replica/Losses.ts"
+import type { Replaced } from "../../core/replica/Restored.ts"
+import type { RoomState } from "../../core/Room.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
+import type { ReignRef } from "../../protocol/Reign.ts"
+import type { Lost } from "../../protocol/Session.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
+import { Journal } from "../../services/Journal.ts"
+import { runner } from "../../services/Organs.ts"
+import type { ReplicaService } from "../../services/Replica.ts"
+
+export const undoneMessage = "acknowledged play was undone, because another history of the room continues"
+export const droppedMessage = "stored events were dropped, because the room continued without them"
+
+export type UndonePlay = Effect.Effect.Success<ReturnType<typeof make>>
+
+/** The returned functions are synchronous. Call them before the journal gets the snapshot, whose seed is `seed`. */
+export const make = Effect.fnUntraced(
+  function*(notices: PubSub.PubSub<Stream.Stream.Success<ReplicaService["notices"]>>) {
+    const game = yield* CurrentGame
+    const journal = yield* Journal
+    const run = yield* runner("undone play reporter")
+    const counters = { storedLosses: 0 }
+
+    const log = (line: Effect.Effect<void>, room: RoomId, { ticks }: Lost, seed: number | null): void => {
+      const replay = seed === null ? null : journal.keepUndone?.(room, seed) ?? null
+      run(Effect.annotateLogs(line, { room, ticks, ...(replay !== null && { replay }) }))
+    }
+
+    return {
+      counters,
+      /** Play that this process has shown is undone. */
+      shown: (room: RoomId, lost: Lost, seed: number): void => {
+        notices.unsafeOffer({ _tag: "lost", room, lost })
+        log(Effect.logWarning(undoneMessage), room, lost, seed)
+      },
+      /** Play from before this node's restart is undone. */
+      stored: ({ state, wasAcknowledged }: Replaced, snapshot: RoomState, reign: ReignRef): void => {
+        const { room, seed } = snapshot
+        const lost = Losses.lost(game, state, snapshot, reign)
+        // Most crashes of a host leave a tick or two that nobody saw, which are not worth a replay.
+        if (!wasAcknowledged) return log(Effect.logInfo(droppedMessage), room, lost, lost.ticks > 2 ? seed : null)
+        counters.storedLosses++
+        notices.unsafeOffer({ _tag: "lost", room, lost, wasStored: true })
+        log(Effect.logWarning(undoneMessage), room, lost, seed)
+      }
+    }
+  }
+)

@@ -1,0 +1,141 @@
+/** A log that a node cannot use is kept, reported and listed, and is continued by the node that can. */
+import { Effect, Layer, Logger, LogLevel, Schema } from "effect"
+import { assert, describe, it } from "vitest"
+import type { AnyGame } from "../../../src/games/Game.ts"
+import * as NodeIdentityFixed from "../../../src/layers/identity/NodeIdentityFixed.ts"
+import { MemoryDisk } from "../../../src/layers/journal/JournalMemory.ts"
+import * as JournalOver from "../../../src/layers/journal/JournalOver.ts"
+import * as Reading from "../../../src/layers/journal/Reading.ts"
+import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
+import { CurrentGame } from "../../../src/services/CurrentGame.ts"
+import { JournalError } from "../../../src/services/Journal.ts"
+import { history } from "../../../src/simulation/BotMatch.ts"
+import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
+import { idOf } from "../../cluster/cluster.ts"
+import { tallyOf } from "../../cluster/tally.ts"
+
+const tally = tallyOf()
+const played = [...history(tally, 1, 50)]
+const [match, last] = ["main-00000007", played.at(-1)!.state]
+
+interface Start extends JournalOver.Options {
+  readonly game?: AnyGame
+  readonly cluster?: string
+  readonly node?: number
+}
+
+/** Opens the journal, plays `events` events of the match, and is killed. Returns the disk as it is then. */
+const run = Effect.fnUntraced(
+  function*(disk: MemoryDisk, { cluster = "lan", game = tally, node = 1, ...options }: Start = {}, events = 0) {
+    const warnings: Array<string> = []
+    const journal = yield* JournalOver.make(disk, options).pipe(
+      Effect.provide([
+        ClusterConfig.layer({ cluster }),
+        CurrentGame.layer(game),
+        NodeIdentityFixed.layer({ peerId: idOf(node) }),
+        Layer.merge(
+          Logger.replace(Logger.defaultLogger, Logger.make(({ message }) => warnings.push(String(message)))),
+          Logger.minimumLogLevel(LogLevel.Warning)
+        )
+      ])
+    )
+    if (events > 0) journal.append(played[0]!.before, null)
+    for (const { event, state } of played.slice(0, events)) {
+      journal.append(state, event)
+      yield* Effect.sleep(20)
+    }
+    const left = new MemoryDisk()
+    for (const [name, file] of disk.files) left.files.set(name, { ...file, writes: [...file.writes] })
+    return { left, warnings: warnings.join("\n"), rooms: journal.found.rooms, listed: yield* journal.recordings }
+  },
+  Effect.scoped
+)
+
+const stored = Effect.suspend(() => Effect.map(run(new MemoryDisk(), {}, played.length), ({ left }) => left))
+const logOf = ({ files }: MemoryDisk) => [...files].find(([name]) => name.endsWith(".log"))!
+const version2 = { game: { ...tally, version: 2 } }
+
+describe("a stored match", () => {
+  const others: ReadonlyArray<readonly [string, Start, RegExp]> = [
+    ["another version", version2, /version 1 of tally, but this is version 2.*Start the version/],
+    ["another game", { game: { ...tally, name: "other" } }, /saved by tally, not by other/],
+    ["another Input schema", { game: { ...tally, Input: Schema.Literal("x", "y", "z") } }, /another Input schema/],
+    ["another State schema", { game: { ...tally, State: Schema.Struct({ other: Schema.Int }) } }, /State schema/],
+    ["another cluster name", { cluster: "class" }, /--cluster lan to continue/],
+    ["another identity", { node: 2 }, /identity\.json to continue/]
+  ]
+  for (const [what, other, warning] of others) {
+    it(`is set aside by a start with ${what}, and continues afterwards`, () =>
+      VirtualTime.runSync(Effect.gen(function*() {
+        const once = yield* run(yield* stored, other)
+        assert.isEmpty(once.rooms)
+        assert.match(once.warnings, warning)
+        assert.include([...once.left.files.keys()], /kept there as (\S+)\./.exec(once.warnings)![1])
+        assert.deepEqual(once.listed.map(({ id, note }) => [id, note]), [[match, "aside"]])
+        assert.equal((yield* Reading.read(once.left, tally, match)).at(-1)!.last, last.seq)
+        const twice = yield* run(once.left, other)
+        assert.deepInclude(twice, { rooms: [], warnings: "" })
+        const back = yield* run(twice.left)
+        assert.deepInclude(back, { rooms: [last], warnings: "" })
+        assert.deepEqual(back.listed.map(({ id, note }) => [id, note]), [[match, undefined]])
+      })))
+  }
+
+  it("of each of two versions continues whenever that version starts", () =>
+    VirtualTime.runSync(Effect.gen(function*() {
+      const first = yield* run((yield* run(yield* stored, version2, 10)).left)
+      assert.deepEqual(first.rooms, [last])
+      assert.deepEqual((yield* run(first.left, version2)).rooms, [played[9]!.state])
+    })))
+
+  it("is left where it is while the disk is too full to move it", () =>
+    VirtualTime.runSync(Effect.gen(function*() {
+      const full = new MemoryDisk({ write: new JournalError({ reason: "disk", detail: "full" }), sync: Effect.void })
+      for (const [name, file] of (yield* stored).files) full.files.set(name, file)
+      assert.deepEqual((yield* run((yield* run(full, { cluster: "class" })).left)).rooms, [last])
+    })))
+
+  it("that was set aside is removed by retention, with a warning", () =>
+    VirtualTime.runSync(Effect.gen(function*() {
+      const { listed, warnings } = yield* run((yield* run(yield* stored, version2)).left, {
+        ...version2,
+        keep: { bytes: 1 }
+      })
+      assert.isEmpty(listed)
+      assert.match(warnings, /Retention has removed \S+\.aside/)
+    })))
+
+  it("of a release that did not record its cluster is continued", () =>
+    VirtualTime.runSync(Effect.gen(function*() {
+      const disk = yield* stored
+      assert.isTrue(disk.files.delete("owner"))
+      assert.deepInclude(yield* run(disk, { cluster: "class" }), { rooms: [last], warnings: "" })
+    })))
+
+  const damages: Record<string, (writes: Array<Uint8Array>) => Array<Uint8Array>> = {
+    "has a flipped bit": (writes) => writes.with(20, writes[20]!.with(6, writes[20]![6]! ^ 4)),
+    "is garbage": () => [new TextEncoder().encode("not a journal at all")],
+    "is all zeros": () => [new Uint8Array(500)],
+    "is empty": () => []
+  }
+  for (const [what, damage] of Object.entries(damages)) {
+    it(`whose log ${what} keeps that file byte for byte, and lists it`, () =>
+      VirtualTime.runSync(Effect.gen(function*() {
+        const disk = yield* stored
+        const [name, file] = logOf(disk)
+        file.writes = damage(file.writes)
+        const bytes = yield* disk.read(name)
+        const { left, listed, warnings } = yield* run(disk)
+        assert.deepEqual(yield* left.read(/is damaged.*kept there as (\S+)\./.exec(warnings)![1]!), bytes)
+        assert.deepEqual(listed.map(({ note }) => note), ["damaged"])
+        assert.equal((yield* run(left)).warnings, "")
+      })))
+  }
+
+  it("whose log was deleted is reported as missing", () =>
+    VirtualTime.runSync(Effect.gen(function*() {
+      const disk = yield* stored
+      disk.files.delete(logOf(disk)[0])
+      assert.match((yield* run(disk)).warnings, /is missing/)
+    })))
+})

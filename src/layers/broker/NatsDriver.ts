@@ -1,13 +1,21 @@
 /**
  * The NATS driver. It uses core NATS with at-most-once delivery. The server reports messages that have no subscriber.
  */
-import { connect, errors, type Msg, type NatsConnection, type Subscription } from "@nats-io/transport-node"
+import {
+  connect,
+  errors,
+  type Msg,
+  type NatsConnection,
+  type Subscription,
+  type TlsOptions
+} from "@nats-io/transport-node"
 import { Effect, Redacted } from "effect"
+import { isIP } from "node:net"
 import { datagramBytesMax } from "../../core/udp/Packet.ts"
 import { BrokerError } from "../../services/Broker.ts"
 import { type BrokerDriver, type DriverConnection, type DriverEvents, lost, refused } from "./BrokerDriver.ts"
 import type { BrokerUrl } from "./BrokerUrl.ts"
-import { tlsErrorOf } from "./Certificates.ts"
+import { isForAnotherName, tlsErrorOf } from "./Certificates.ts"
 
 /** The timeout for connecting and for requests, in milliseconds. */
 const patienceMs = 2_000
@@ -103,6 +111,24 @@ class NatsDriverConnection implements DriverConnection {
 
 const isNoResponders = (error: unknown): boolean => error instanceof errors.RequestError && error.isNoResponders()
 
+const dial = (url: BrokerUrl): Promise<NatsConnection> =>
+  connect({
+    servers: `${url.host.includes(":") ? `[${url.host}]` : url.host}:${url.port}`,
+    name: "hostless",
+    reconnect: false,
+    timeout: patienceMs,
+    ...(url.user === null ? {} : { user: url.user }),
+    ...(url.password === null ? {} : { pass: Redacted.value(url.password) }),
+    // A single word before the @ is a token, or the name of a user who has no password.
+    ...(url.token && { token: Redacted.value(url.token), user: Redacted.value(url.token) }),
+    // Without `host`, the library checks the certificate of an IP address against "localhost".
+    ...(url.tls === true && { tls: { host: url.host } as TlsOptions })
+  }).catch((error: unknown) => {
+    // Any TLS option makes TLS mandatory, so `host` can be passed only once the server has turned out to use it.
+    if (url.tls !== true && isIP(url.host) !== 0 && isForAnotherName(error)) return dial({ ...url, tls: true })
+    throw error
+  })
+
 /** The NATS driver for a URL. */
 export const driver = (url: BrokerUrl): BrokerDriver => ({
   name: url.name,
@@ -110,18 +136,7 @@ export const driver = (url: BrokerUrl): BrokerDriver => ({
     Effect.gen(function*() {
       const nats = yield* Effect.acquireRelease(
         Effect.tryPromise({
-          try: () =>
-            connect({
-              servers: `${url.host.includes(":") ? `[${url.host}]` : url.host}:${url.port}`,
-              name: "hostless",
-              reconnect: false,
-              timeout: patienceMs,
-              ...(url.user === null ? {} : { user: url.user }),
-              // A single word before the @ is a token, or the name of a user who has no password.
-              ...(url.token && { token: Redacted.value(url.token), user: Redacted.value(url.token) }),
-              ...(url.tls === true && { tls: {} }),
-              ...(url.password === null ? {} : { pass: Redacted.value(url.password) })
-            }),
+          try: () => dial(url),
           catch: (error) => errorOf(url.name, error)
         }),
         (nats) => Effect.promise(() => nats.close().catch(() => {}))

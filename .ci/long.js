@@ -30,6 +30,7 @@ const seconds = {
   "test/process/brokenDisks.long.test.ts": 15,
   "test/process/commandLine.test.ts": 60,
   "test/process/commentary.test.ts": 8,
+  "test/process/roomNames.long.test.ts": 25,
   "test/process/containers.long.test.ts": 80,
   "test/process/create.long.test.ts": 50,
   "test/process/executable.long.test.ts": 150,

@@ -416,10 +416,10 @@ describe.skipIf(findChromium() === null)("the page", () => {
     assert.strictEqual(fixture.game.rooms.get("main")!.seats.size, 2)
     await page.getByRole("button", { name: "Join the game" }).click()
     await chooseRoom(page, "New room")
-    await page.getByPlaceholder("Room name").fill("Deep Sea!")
+    await page.getByPlaceholder("Room name").fill("Deep Море!")
     await join(page)
-    await until(page, ({ room }) => room === "deep-sea")
-    assert.isTrue(fixture.game.rooms.has("deep-sea"))
+    await until(page, ({ room }) => room === "deep-море!")
+    assert.isTrue(fixture.game.rooms.has("deep-море!"))
   })
 
   it("plays a user's own game with the user's own scene", async () => {

@@ -426,7 +426,7 @@ describe("WebSocket clients", () => {
     const { port } = await start({
       origins: ["HTTPS://Game.Example:443/pong/", " capacitor://app\r", "https://игра.example"]
     })
-    for (const origin of ["https://game.example", "capacitor://app", "https://xn--80afg8d.example"]) {
+    for (const origin of ["https://game.example", "capacitor://app", "https://xn--80afo7a.example"]) {
       await connect(port, origin)
     }
     for (const origin of ["http://game.example", "null"]) {

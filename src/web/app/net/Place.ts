@@ -120,7 +120,7 @@ const isSecret = guard(Secret)
 export const secretsIn = (
   { hash }: Pick<URL, "hash">
 ): { readonly key: string | null; readonly ticket: string | null } => {
-  const brought = new URLSearchParams(hash.slice(1))
+  const brought = new URLSearchParams(hash.slice(1).toLowerCase())
   const [key, ticket] = [brought.get("key"), brought.get("ticket")]
   return { key: isSecret(key) ? key : null, ticket: isSecret(ticket) ? ticket : null }
 }

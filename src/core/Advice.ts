@@ -1,5 +1,6 @@
 /** Troubleshooting advice, shared by the page, the status and the log. */
-import type { Unanswered } from "../protocol/Discovery.ts"
+import { type OtherProtocol, protocolVersion, type Unanswered } from "../protocol/Discovery.ts"
+import { readable } from "../protocol/Ids.ts"
 
 /**
  * Advice for a node that does not answer. Both nodes dial, so it is enough for one of them to know an address that
@@ -11,3 +12,7 @@ export const ofUnanswered = ({ address, connects, here, name }: Unanswered): str
       + "VPNs do, or that machine may be overloaded."
     : `${name} was discovered at ${address} but does not answer. Allow Node.js through the firewall on that machine, or start hostless `
       + `there with --peer ${here}.`
+
+export const ofOtherProtocol = ({ address, name, protocol }: OtherProtocol): string =>
+  `${name ?? "The node"} at ${readable(address)} uses protocol version ${protocol} and cannot play with this node, `
+  + `which uses version ${protocolVersion}. Upgrade hostless ${protocol < protocolVersion ? "there" : "here"}.`

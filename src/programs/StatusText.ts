@@ -152,6 +152,9 @@ const counters = (status: Status, ink: Ink): string => {
   }`
 }
 
+const otherProtocols = (status: Status, ink: Ink): ReadonlyArray<string> =>
+  status.otherProtocols?.map((node) => ink.odd(Advice.ofOtherProtocol(node))) ?? []
+
 const seat = (many: number): string => many === 1 ? "1 player" : `${many} players`
 
 /** The status of a runner or gateway. */
@@ -165,6 +168,7 @@ const sharded = (
   }`,
   ink.quiet(`rooms here: ${status.rooms.length}, with ${seat(status.players.length)}; up for ${span(status.uptimeMs)}`),
   ...(status.waitsFor === null ? [] : [ink.odd(`waiting: ${readable(status.waitsFor)}`)]),
+  ...otherProtocols(status, ink),
   "",
   ...Table.format<typeof runners[number]>(
     [
@@ -205,6 +209,7 @@ export const format = (status: Status, ink: Ink): string => {
     ...(status.waitsFor === null ? [] : [ink.odd(`waiting for ${status.waitsFor}`)]),
     ...(status.missing.length === 0 ? [] : [ink.quiet("if they are permanently gone, run \"hostless recover\"")]),
     ...status.unanswered.map((one) => ink.odd(Advice.ofUnanswered(one))),
+    ...otherProtocols(status, ink),
     ...(status.trouble === undefined ? [] : [ink.odd(readable(status.trouble.detail))]),
     ...(status.tooSlow.length === 0 ? [] : [ink.odd(slowness(status.tooSlow))]),
     ...(status.behind === null

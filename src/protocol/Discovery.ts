@@ -55,6 +55,15 @@ export const Unanswered = Schema.Struct({
 })
 export type Unanswered = typeof Unanswered.Type
 
+/** A node that speaks another protocol version, so that no link with it is possible. */
+export const OtherProtocol = Schema.Struct({
+  address: Schema.String,
+  /** Null if it has only refused a link, without announcing itself. */
+  name: Schema.NullOr(Name),
+  protocol: Schema.Int
+})
+export type OtherProtocol = typeof OtherProtocol.Type
+
 /**
  * A thin client's search for the cluster's servers. Each node that accepts thin clients replies directly with its
  * announcement. A node never sends a reply that is longer than the request, so the request is padded.

@@ -1,6 +1,6 @@
 /** `GET /api/status`: the cluster as one node sees it. Stable: fields are added, never changed or removed. */
 import { Schema } from "effect"
-import { Unanswered } from "./Discovery.ts"
+import { OtherProtocol, Unanswered } from "./Discovery.ts"
 import { Clock, Count, Epoch, GroupId, Name, PeerId, RoomId, SeatId, Seq } from "./Ids.ts"
 import { Trouble } from "./Journal.ts"
 import { Stage } from "./Match.ts"
@@ -143,6 +143,8 @@ export const Status = Schema.Struct({
   missing: Schema.Array(Name),
   /** Nodes that announce themselves but do not answer when dialled. */
   unanswered: Schema.Array(Unanswered),
+  /** Nodes heard in the last 10 s that speak another protocol version. Missing in the status of older releases. */
+  otherProtocols: Schema.optionalWith(Schema.Array(OtherProtocol), { exact: true }),
   /** The names of overloaded nodes, which send heartbeats at under half the normal rate. */
   tooSlow: Schema.Array(Name),
   /** A problem at this node that does not stop play. */

@@ -106,7 +106,8 @@ const aftermath = async ({ host, metrics, peer }: Scene, what: string): Promise<
 /** What a node tells its user about nodes of other versions, or about too much of everything, is no complaint. */
 const withoutRefusals = (stderr: string): string =>
   stderr.split("\n").filter((line) =>
-    line !== "" && !/link refused|the excess is being dropped|Too many connections to the page/.test(line)
+    line !== "" &&
+    !/link refused|uses protocol version|the excess is being dropped|Too many connections to the page/.test(line)
   )
     .join("\n")
 

@@ -10,6 +10,7 @@ import { FailureDetector } from "../../services/FailureDetector.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { playersOf, roomOf } from "../engine/NodeStatusLive.ts"
+import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 
 export interface Own extends Pick<Status, "role" | "waitsFor">, Omit<ShardingStatus, "runners"> {
@@ -36,6 +37,7 @@ const hostless = {
 export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>) {
   const [{ cluster }, game, { name, peerId }] = yield* Effect.all([ClusterConfig, CurrentGame, NodeIdentity])
   const [links, detector, known] = yield* Effect.all([PeerLinks, FailureDetector, KnownRegistry])
+  const otherProtocols = yield* OtherProtocols.ofNode
   const startedMs = yield* Clock.currentTimeMillis
   const status = Effect.gen(function*() {
     const { counters, isDrained, isReady, role, rooms, waitsFor } = yield* own
@@ -52,6 +54,7 @@ export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>) {
       cluster,
       role,
       waitsFor,
+      otherProtocols: otherProtocols.list(),
       game: game.name,
       tickRate: game.tickRate,
       epoch: known.now.version as Epoch,

@@ -7,8 +7,9 @@ import { ClientPort } from "../../services/ClientPort.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import type { DiscoveryService, Place } from "../../services/Discovery.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { organ } from "../../services/Organs.ts"
+import { organ, runner } from "../../services/Organs.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
+import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import * as DiscoveryTable from "./DiscoveryTable.ts"
 
 /** Delays between the first announcements, in milliseconds. They are repeated quickly because datagrams can be lost. */
@@ -46,6 +47,8 @@ export const make = Effect.fnUntraced(function*<Source>(carrier: Carrier<Source>
     carrier.mac
   )
   const subscribers = new Subscribers<Announcement>("announcements", waitingMax, "sliding")
+  const otherProtocols = yield* OtherProtocols.ofNode
+  const run = yield* runner("discovery warnings")
   let announced: Place | null = null
   yield* Effect.addFinalizer(() => Effect.sync(() => subscribers.end()))
 
@@ -71,7 +74,13 @@ export const make = Effect.fnUntraced(function*<Source>(carrier: Carrier<Source>
 
   /** Handles any received datagram. `address` is its source address, or null if the sender is not reached that way. */
   const receive = (datagram: Uint8Array, from: Source, address: string | null): void => {
-    const { announcement, answer, proof, question = null } = table.receive(datagram, address, carrier.nameOf(from))
+    const { announcement, answer, otherProtocol, proof, question = null } = table.receive(
+      datagram,
+      address,
+      carrier.nameOf(from)
+    )
+    const warning = otherProtocol && otherProtocols.add(otherProtocol)
+    if (warning) run(warning)
     if (answer && announced !== null) carrier.reply(builderFor("answer", announced, proof), from)
     if (question !== null) carrier.reply(() => DiscoveryTable.encode(question), from)
     if (announcement !== null) subscribers.publish(announcement)

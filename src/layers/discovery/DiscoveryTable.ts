@@ -7,7 +7,15 @@ import { Schema } from "effect"
 import { type Limits, SourceTable } from "../../core/admission/SourceTable.ts"
 import { TokenBucket } from "../../core/admission/TokenBucket.ts"
 import type { Mac } from "../../core/udp/AddressValidation.ts"
-import { Announcement, announcementBytesMax, protocolVersion, Prove, Seek } from "../../protocol/Discovery.ts"
+import {
+  Announcement,
+  announcementBytesMax,
+  type OtherProtocol,
+  protocolVersion,
+  Prove,
+  Seek
+} from "../../protocol/Discovery.ts"
+import { Count, Name } from "../../protocol/Ids.ts"
 import { jsonReader } from "../../protocol/Reading.ts"
 import { membersMax } from "../../protocol/Reign.ts"
 import type { OtherGame, Place } from "../../services/Discovery.ts"
@@ -43,6 +51,19 @@ export const decode = jsonReader(Schema.Union(Announcement, Seek, Prove), announ
 
 export const encode = (call: Announcement | Seek | Prove): Uint8Array => toUtf8.encode(JSON.stringify(call))
 
+/** The fields that announcements have in every protocol version. */
+const decodeAnyVersion = jsonReader(
+  Schema.Struct({
+    hostless: Count,
+    kind: Schema.Literal("announce", "answer"),
+    cluster: Name,
+    game: Name,
+    name: Name,
+    address: Schema.String.pipe(Schema.maxLength(45))
+  }),
+  announcementBytesMax
+)
+
 const portMax = 65_535
 
 /** The longest possible IPv4 address. */
@@ -66,6 +87,8 @@ export interface Heard {
   readonly proof?: string
   /** A challenge to send instead of an answer. */
   readonly question?: Prove | null
+  /** Set if the sender would be a peer, but for its protocol version. */
+  readonly otherProtocol?: OtherProtocol
 }
 
 const nothing: Heard = { announcement: null, answer: false }
@@ -99,7 +122,7 @@ export class DiscoveryTable {
     const call = decode(datagram)
     if (call === null) {
       this.rejected += 1
-      return nothing
+      return this.hearOtherProtocol(datagram, from)
     }
     const source = { address: from ?? place, place }
     if (call.kind === "prove") {
@@ -136,6 +159,17 @@ export class DiscoveryTable {
       const [cluster, game] = JSON.parse(key) as [string, string]
       return { cluster, game, nodes: nodes.size }
     })
+  }
+
+  private hearOtherProtocol(datagram: Uint8Array, from: string | null): Heard {
+    const other = decodeAnyVersion(datagram)
+    if (other === null || other.hostless === protocolVersion) return nothing
+    const address = from ?? other.address
+    const wouldBePeer = other.cluster === this.me.cluster && other.game === this.me.game
+      && isLoopback(address) === isLoopback(this.address())
+    return wouldBePeer
+      ? { ...nothing, otherProtocol: { address, name: other.name, protocol: other.hostless } }
+      : nothing
   }
 
   private nowMs(): number {

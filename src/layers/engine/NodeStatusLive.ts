@@ -22,6 +22,7 @@ import { Rejections } from "../../services/Rejections.ts"
 import { Replica } from "../../services/Replica.ts"
 import * as NodeStates from "../election/NodeStates.ts"
 import * as WaitedFor from "../election/WaitedFor.ts"
+import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 
 /** How long a disconnected peer stays listed in the status, so that users can see that it left. */
 const downShownMs = 10_000
@@ -67,6 +68,7 @@ export const layer = Layer.scoped(
     const discovery = yield* Discovery
     const beats = yield* BeatChannel
     const { counters: linkCounters, unanswered = Effect.succeed([]) } = yield* PeerLinks
+    const otherProtocols = yield* OtherProtocols.ofNode
     const detector = yield* FailureDetector
     const election = yield* Election
     const replica = yield* Replica
@@ -143,6 +145,7 @@ export const layer = Layer.scoped(
         waitsFor: broker ?? (missing.length > 0 ? missing.join(", ") : null),
         missing,
         unanswered: yield* unanswered,
+        otherProtocols: otherProtocols.list(),
         tooSlow: (yield* detector.tooSlow).map(waitedFor.nameOf),
         ...(trouble && { trouble }),
         seq: main?.seq ?? (0 as Status["seq"]),

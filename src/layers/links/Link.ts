@@ -9,7 +9,15 @@ import type { Offered, Outbox } from "../../services/MessageQueues.ts"
 import type { DownReason, Peer } from "../../services/PeerLinks.ts"
 import { tell } from "../sockets/Guarded.ts"
 import type { Ends } from "../sockets/Networks.ts"
-import { decodeMessage, Handshake, type Incoming, InvalidGauge, type Refusal, type Role } from "./LinkProtocol.ts"
+import {
+  decodeMessage,
+  Handshake,
+  type Incoming,
+  InvalidGauge,
+  type Refusal,
+  refusalOfHello,
+  type Role
+} from "./LinkProtocol.ts"
 
 /** The transport's side of a link: it moves frames from the link's outbox to the network. */
 export interface Wire {
@@ -157,7 +165,9 @@ export class Link implements LinkEnd {
 
   private readonly body = (body: Uint8Array): boolean => {
     const incoming = decodeMessage(body)
-    if (typeof incoming === "string") this.owner.invalid(this, incoming)
+    const refusal = typeof incoming === "string" && this.phase === "pending" ? refusalOfHello(body) : null
+    if (refusal !== null) this.owner.refused(this, refusal, true)
+    else if (typeof incoming === "string") this.owner.invalid(this, incoming)
     else if (incoming.conversation === "handshake") this.shake(incoming.message)
     else if (this.phase === "up") {
       if (isOfCluster(incoming.message)) this.owner.message(this, incoming, body.length)

@@ -27,8 +27,16 @@ import { SharedPage } from "../../services/SharedPage.ts"
 import { MessageTap, type Tap } from "../../services/Tracing.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import * as Networks from "../sockets/Networks.ts"
+import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import { type DialOutcome, Link, type LinkEnd, type LinkOwner, type Wire } from "./Link.ts"
-import { handshakeTimeoutMs, type Incoming, type Refusal, type Role, type Stage } from "./LinkProtocol.ts"
+import {
+  handshakeTimeoutMs,
+  type Incoming,
+  otherProtocolOf,
+  type Refusal,
+  type Role,
+  type Stage
+} from "./LinkProtocol.ts"
 import { LinkRelay } from "./LinkRelay.ts"
 import * as LinkRules from "./LinkRules.ts"
 import * as ProvenPlace from "./ProvenPlace.ts"
@@ -74,6 +82,7 @@ export interface MeshOptions {
    */
   readonly perAddressMax?: number | undefined
   readonly tap?: Tap | null
+  readonly otherProtocols?: OtherProtocols.OtherProtocols
 }
 
 const peerOf = (other: Introduction, { via, wire }: Link, page: string | null): Peer => {
@@ -492,6 +501,11 @@ export class LinkMesh implements LinkOwner {
 
   /** Logs a refusal: as a warning, once, if the user may need to act on it, and otherwise at debug level. */
   private logRefusal(link: Link, refusal: Refusal, ours: boolean): void {
+    const protocol = otherProtocolOf(refusal, ours)
+    if (protocol !== null) {
+      const address = link.wire.ends?.there ?? link.wire.remote
+      return this.fork(this.options.otherProtocols?.add({ address, name: null, protocol }) ?? Effect.void)
+    }
     const note = { remote: link.wire.remote, reason: refusal.reason, detail: refusal.detail, by: ours ? "us" : "them" }
     const isWarning = actionable.has(refusal.reason) ||
       // From the acceptor, `duplicate` means two nodes share an id. From the dialer it only means that both dialled.
@@ -549,7 +563,7 @@ export const make = Effect.fnUntraced(function*(options: MeshOptions) {
   }
   const { links: perAddressMax } = yield* AddressLimits
   const mesh = new LinkMesh(
-    { perAddressMax, tap: yield* MessageTap, ...options },
+    { perAddressMax, tap: yield* MessageTap, otherProtocols: yield* OtherProtocols.ofNode, ...options },
     me,
     yield* MessageQueues,
     nowNanos,

@@ -2,8 +2,9 @@
  * The transport-independent link protocol, as synchronous code: message decoding, the handshake, and the limit on
  * invalid messages.
  */
-import { Either, ParseResult, Record as Rec, type Schema } from "effect"
+import { Either, ParseResult, Record as Rec, Schema } from "effect"
 import { type Conversation, conversations, isConversation, type MessageOf } from "../../protocol/Conversation.ts"
+import { protocolVersion } from "../../protocol/Discovery.ts"
 import { FrameError } from "../../protocol/Frame.ts"
 import {
   type HandshakeMessage,
@@ -14,6 +15,7 @@ import {
 } from "../../protocol/Handshake.ts"
 import { countMax, readable } from "../../protocol/Ids.ts"
 import { decodeLinkBody } from "../../protocol/LinkBody.ts"
+import { bodyReader } from "../../protocol/Reading.ts"
 import { decoder } from "../../protocol/Validation.ts"
 
 /** The time allowed for connecting and completing the handshake, in milliseconds. */
@@ -65,6 +67,32 @@ const brief = (error: ParseResult.ParseError): string =>
 /** The reason a link was refused. */
 export type Refusal = Omit<typeof Refused.Type, "_tag">
 
+/** The part of a `hello` that is the same in every protocol version. */
+const readAnyHello = bodyReader(
+  Schema.Tuple(
+    Schema.Literal("handshake"),
+    Schema.TaggedStruct("hello", { me: Schema.Struct({ version: Schema.NonNegativeInt }) })
+  )
+)
+
+/** Every release words this refusal in the same way, and `otherProtocolOf` relies on that. */
+const versionsDiffer = (mine: number, theirs: number): Refusal => ({
+  reason: "version",
+  detail: `protocol version ${mine} here, ${theirs} there`
+})
+
+/** The refusal for an undecodable message that is the `hello` of another protocol version, or null. */
+export const refusalOfHello = (body: Uint8Array): Refusal | null => {
+  const version = readAnyHello(body)?.[1].me.version ?? protocolVersion
+  return version === protocolVersion ? null : versionsDiffer(protocolVersion, version)
+}
+
+/** The other side's protocol version, if that is the reason for a refusal. `ours` is true if this node refused. */
+export const otherProtocolOf = ({ detail, reason }: Refusal, ours: boolean): number | null => {
+  const versions = reason === "version" ? /^protocol version (\d{1,9}) here, (\d{1,9}) there$/.exec(detail) : null
+  return versions && Number(versions[ours ? 2 : 1])
+}
+
 const onOff = (is: boolean): string => is ? "on" : "off"
 
 /** Checks that two nodes are compatible, judging by their introductions. Returns null if they are. */
@@ -73,7 +101,7 @@ export const compareIntroductions = (me: Introduction, other: Introduction): Ref
     reason,
     detail: `${what} ${mine} here, ${theirs} there`
   })
-  if (other.version !== me.version) return differ("version", "protocol version", me.version, other.version)
+  if (other.version !== me.version) return versionsDiffer(me.version, other.version)
   if (other.cluster !== me.cluster) return differ("cluster", "cluster", me.cluster, other.cluster)
   if (other.game !== me.game) return differ("game", "game", me.game, other.game)
   if (other.gameVersion !== me.gameVersion) {

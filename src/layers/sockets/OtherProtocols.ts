@@ -1,0 +1,50 @@
+/** The nodes that this one has noticed but cannot link with, because they speak another protocol version. */
+import { Effect } from "effect"
+import { ofOtherProtocol } from "../../core/Advice.ts"
+import type { OtherProtocol } from "../../protocol/Discovery.ts"
+import { type Identity, NodeIdentity } from "../../services/NodeIdentity.ts"
+
+/** Such a node is listed for this long after it was last heard. Announcements and dials repeat every few seconds. */
+const listedMs = 10_000
+/** The senders are not authenticated, so both the list and the number of warnings are bounded. */
+const nodesMax = 64
+
+export class OtherProtocols {
+  private readonly heard = new Map<string, { readonly node: OtherProtocol; readonly atMs: number }>()
+  private readonly warned = new Set<string>()
+
+  constructor(private readonly nowMs: () => number) {}
+
+  /** Records a node. Returns the warning to log if it is new, and otherwise null. */
+  add({ address, name, protocol }: OtherProtocol): Effect.Effect<void> | null {
+    const key = `${address} ${protocol}`
+    const node = { address, protocol, name: name ?? this.heard.get(key)?.node.name ?? null }
+    this.heard.delete(key)
+    this.heard.set(key, { node, atMs: this.nowMs() })
+    if (this.heard.size > nodesMax) this.heard.delete(this.heard.keys().next().value!)
+    if (this.warned.has(key) || this.warned.size >= nodesMax) return null
+    this.warned.add(key)
+    return Effect.logWarning(ofOtherProtocol(node))
+  }
+
+  /** The nodes heard recently, by address. */
+  list(): ReadonlyArray<OtherProtocol> {
+    return [...this.heard.values()].filter(({ atMs }) => this.nowMs() - atMs < listedMs).map(({ node }) => node)
+      .sort((a, b) => a.address < b.address ? -1 : 1)
+  }
+}
+
+const byNode = new WeakMap<Identity, OtherProtocols>()
+
+/**
+ * The table that a node's discovery, links and status share. It is found through the node's identity because a new
+ * service would be a new requirement of those layers, which existing programs do not provide.
+ */
+export const ofNode: Effect.Effect<OtherProtocols, never, NodeIdentity> = Effect.map(
+  Effect.all([NodeIdentity, Effect.clock]),
+  ([identity, clock]) => {
+    const table = byNode.get(identity) ?? new OtherProtocols(() => Number(clock.unsafeCurrentTimeNanos()) / 1e6)
+    byNode.set(identity, table)
+    return table
+  }
+)

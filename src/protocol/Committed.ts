@@ -9,6 +9,7 @@ import { AppliedInput, inputsPerTickMax, Predecessor, roomsMax, RoomSnapshot } f
 import { PeerId, Profile, RoomId, SeatId, Seq, TokenHash } from "./Ids.ts"
 import { Measure } from "./Moderation.ts"
 import { ReignCause, ReignRef } from "./Reign.ts"
+import { formats, formatUpTo } from "./StoredFormat.ts"
 
 /** The maximum number of requests in one command. */
 export const wishesMax = 256
@@ -49,6 +50,7 @@ export type WishOf<T extends Wish["_tag"]> = Extract<Wish, { readonly _tag: T }>
 
 /** A batch of requests from one node, applied in order. */
 export const Command = Schema.Struct({
+  format: formatUpTo(formats.committed),
   node: PeerId,
   wishes: Schema.Array(Wish).pipe(Schema.minItems(1), Schema.maxItems(wishesMax))
 })
@@ -63,6 +65,7 @@ export const Outcomes = Schema.Array(Outcome).pipe(Schema.maxItems(wishesMax))
 
 /** The state that results from applying a log's commands. */
 export const CommittedSnapshot = Schema.Struct({
+  format: formatUpTo(formats.committed),
   reign: Schema.NullOr(ReignRef),
   /** The hash of the secret whose holder moderates all rooms. */
   moderator: Schema.optionalWith(TokenHash, { exact: true }),

@@ -42,9 +42,12 @@ export const openFile = async (player: Player, file: File | undefined): Promise<
   const text = decodeText(new Uint8Array(await file.arrayBuffer()))
   if (!text.trimStart().startsWith("{")) return player.open(text)
   const trace = (await import("../../protocol/Trace.ts")).readTrace(text)
-  return trace === null
-    ? player.set({ notice: `${file.name} is no trace: "hostless trace" makes one.` })
-    : player.openTrace(file.name, trace)
+  if (trace !== null) return player.openTrace(file.name, trace)
+  const { formatOfJson, tooNew } = await import("../../protocol/StoredFormat.ts")
+  return player.set({
+    notice: tooNew(file.name, formatOfJson(text, "hostlessTrace"), 1)
+      ?? `${file.name} is no trace: "hostless trace" makes one.`
+  })
 }
 
 const share = async (player: Player): Promise<void> => {

@@ -12,6 +12,7 @@ import { hostname } from "node:os"
 import { join } from "node:path"
 import type { Player } from "../../core/screen/State.ts"
 import { Profile, SeatToken } from "../../protocol/Ids.ts"
+import { formatOfJson } from "../../protocol/StoredFormat.ts"
 import { periodic } from "../../services/Organs.ts"
 import * as OwnDirectory from "../identity/OwnDirectory.ts"
 import * as WholeFile from "../identity/WholeFile.ts"
@@ -48,6 +49,8 @@ const takeOver = async (directory: string, prefix: string, own: string, nowMs: n
     try {
       const ageMs = nowMs - (await Fs.stat(path)).mtimeMs
       if (ageMs < untouchedMs && isRunning(Number(pid))) continue
+      // The seats of a newer release are left to that release.
+      if (formatOfJson(await WholeFile.read(directory, name, fileBytesMax) ?? "", "hostless") > 1) continue
       if (ageMs > keptMs) await Fs.rm(path, { force: true })
       else if (name.startsWith(prefix)) {
         await Fs.rename(path, join(directory, own))

@@ -5,7 +5,8 @@
 import { Effect, Either, Layer, type Schema } from "effect"
 import { apply, empty } from "../../core/standby/Registry.ts"
 import { JournalRows, Registry } from "../../protocol/Registry.ts"
-import { decoder } from "../../protocol/Validation.ts"
+import { formats, tooNew, Versioned } from "../../protocol/StoredFormat.ts"
+import { decoder, guard } from "../../protocol/Validation.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { ClusterStorage, ClusterStorageError, type ClusterStorageService } from "../../services/ClusterStorage.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
@@ -25,8 +26,17 @@ export interface Options {
 const answerWithinMs = 2_000
 const tidyEveryMs = 3_600_000
 
+/** The SQLSTATE raised for tables from a newer release. The error's message is their format. */
+const newerTables = "HL001"
+
+/** Runs as one transaction, so it changes nothing if it refuses the tables. */
 const tables = `
   SELECT pg_advisory_xact_lock(hashtext('hostless'));
+  CREATE TABLE IF NOT EXISTS hostless_format (version integer NOT NULL);
+  INSERT INTO hostless_format SELECT 1 WHERE NOT EXISTS (SELECT FROM hostless_format);
+  DO $$ DECLARE stored integer := (SELECT max(version) FROM hostless_format); BEGIN
+    IF stored > ${formats.postgres} THEN RAISE '%', stored USING ERRCODE = '${newerTables}'; END IF;
+  END $$;
   CREATE TABLE IF NOT EXISTS hostless_registry (cluster text PRIMARY KEY, version bigint NOT NULL, registry jsonb NOT NULL);
   CREATE TABLE IF NOT EXISTS hostless_journal (
     cluster text, shard_group text, room text, epoch bigint, seq bigint, is_snapshot boolean,
@@ -70,6 +80,8 @@ const statements = {
  */
 const errorOf = (error: unknown): ClusterStorageError => {
   const { code = "", message } = error as NodeJS.ErrnoException
+  const detail = code === newerTables ? tooNew("The PostgreSQL storage", Number(message), formats.postgres) : null
+  if (detail !== null) return new ClusterStorageError({ reason: "refused", detail })
   return /^(?:28|3D|42)/.test(code)
     ? new ClusterStorageError({
       reason: "refused",
@@ -84,7 +96,12 @@ const checked = <A, I>(schema: Schema.Schema<A, I>) => {
     "The tables hostless_registry and hostless_journal contain data that this release cannot read. Use another --cluster."
   return (value: unknown) => Either.mapLeft(decode(value), () => new ClusterStorageError({ reason: "refused", detail }))
 }
-const [asRegistry, asRows] = [checked(Registry), checked(JournalRows)]
+const [decodeRegistry, asRows, isVersioned] = [checked(Registry), checked(JournalRows), guard(Versioned)]
+
+const asRegistry = (value: unknown): Either.Either<Registry, ClusterStorageError> => {
+  const detail = tooNew("The cluster registry in PostgreSQL", isVersioned(value) ? value.format : 1, formats.registry)
+  return detail === null ? decodeRegistry(value) : Either.left(new ClusterStorageError({ reason: "refused", detail }))
+}
 
 const connect = Effect.fnUntraced(function*(url: string) {
   const { default: pg } = yield* Effect.tryPromise({
@@ -142,7 +159,8 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
         return last = row === undefined ? empty : row["registry"] === null ? before : yield* asRegistry(row["registry"])
       })
       yield* Effect.catchIf(registry, ({ reason }) => reason === "away", () => Effect.void)
-      yield* organ("expired room cleanup", every(tidyEveryMs, Effect.ignore(query("tidy"))))
+      // Reading the registry first ensures that the rooms of a newer release are never deleted.
+      yield* organ("expired room cleanup", every(tidyEveryMs, Effect.ignore(Effect.zipRight(registry, query("tidy")))))
 
       return {
         outageMs,
@@ -151,7 +169,10 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
           // The cached registry is almost always current. Trying it first saves a round trip during a takeover.
           for (let before = last, isFresh = false;; isFresh = true) {
             const next = apply(before, command)
-            if (next === before ? isFresh : (yield* query("commit", next.version, next)).length > 0) return last = next
+            const stored = { format: formats.registry, ...next }
+            if (next === before ? isFresh : (yield* query("commit", next.version, stored)).length > 0) {
+              return last = next
+            }
             before = yield* registry
           }
         }),

@@ -10,11 +10,11 @@ import { JournalRows, Registry, type StorageRequest } from "../../protocol/Regis
 import { ClusterStorage, ClusterStorageError, type ClusterStorageService } from "../../services/ClusterStorage.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { RaftStorage } from "../../services/RaftStorage.ts"
+import { RaftStorage, RaftStorageError, type RaftStorageService } from "../../services/RaftStorage.ts"
 import { Calls } from "../links/Calls.ts"
 import * as RaftLogLinks from "../raft/RaftLogLinks.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
-import { piecesOf, readRequest, StorageMachine } from "./StorageMachine.ts"
+import { piecesOf, readRequest, refusalOf, StorageMachine } from "./StorageMachine.ts"
 
 const away = new ClusterStorageError({
   reason: "away",
@@ -54,6 +54,15 @@ const byOthers = (voters: ReadonlyArray<PeerId>) =>
       )
   })
 
+/** Refuses a log from a newer release when it is loaded, before anything is written to it. */
+const checked = (storage: RaftStorageService): RaftStorageService => ({
+  write: (writes) => storage.write(writes),
+  load: Effect.tap(storage.load, (stored) => {
+    const detail = stored && refusalOf(stored)
+    return detail === null ? Effect.void : Effect.fail(new RaftStorageError({ reason: "version", detail }))
+  })
+})
+
 /** The storage for a runner that is one of `voters`. The list must be the same on every runner. */
 export const voterLayer = (voters: ReadonlyArray<PeerId>, options: Partial<RaftLogLinks.Options> = {}) =>
   Layer.scoped(
@@ -68,7 +77,7 @@ export const voterLayer = (voters: ReadonlyArray<PeerId>, options: Partial<RaftL
       const machine = new StorageMachine()
       const settings = { group: GroupId.make("runners"), voters, snapshotEvery: 2_048, committedMax: 1, ...options }
       const { log } = yield* RaftLogLinks.run(settings, {
-        storage: yield* RaftStorage,
+        storage: checked(yield* RaftStorage),
         machine,
         turned: () => known.learn(machine.store.registry)
       })

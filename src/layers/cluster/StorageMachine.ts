@@ -1,5 +1,6 @@
 /** The registry and journal as a Raft state machine. A request larger than one command is split into pieces. */
 import { Schema } from "effect"
+import type { Stored } from "../../core/raft/Entry.ts"
 import { Store } from "../../core/standby/Store.ts"
 import { joined } from "../../protocol/Bytes.ts"
 import { bodyBytesMax, encodeBody } from "../../protocol/Frame.ts"
@@ -8,21 +9,35 @@ import { bytesUpTo } from "../../protocol/PlainData.ts"
 import { commandBytesMax } from "../../protocol/Raft.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { JournalRows, Registry, StorageRequest } from "../../protocol/Registry.ts"
+import { formatOfBody, formats, formatUpTo, refusingNewer, tooNew } from "../../protocol/StoredFormat.ts"
 import type { StateMachineService } from "../../services/StateMachine.ts"
+import { payloadsOf } from "../raft/StoredPayloads.ts"
 
 const pieceBytes = commandBytesMax - 256
 /** Pieces of abandoned requests are evicted once this many pieces are waiting. */
 const piecesMax = 2 * Math.ceil(bodyBytesMax / pieceBytes)
 
-const Piece = Schema.Struct({ from: PeerId, id: Count, at: Count, of: Count, bytes: bytesUpTo(pieceBytes) })
-const readPiece = bodyReader(Piece)
+const format = formats.registry
+const Piece = Schema.Struct({
+  format: formatUpTo(format),
+  from: PeerId,
+  id: Count,
+  at: Count,
+  of: Count,
+  bytes: bytesUpTo(pieceBytes)
+})
+const readPiece = refusingNewer(bodyReader(Piece), "An entry of the cluster storage", format)
 export const readRequest = bodyReader(StorageRequest)
 
 /**
  * A snapshot is a header, the waiting pieces and each room's journal. Each is its own frame, because the total may
  * exceed the frame limit.
  */
-const readHead = bodyReader(Schema.Struct({ registry: Registry, pieces: Count }))
+const readHead = refusingNewer(
+  bodyReader(Schema.Struct({ format: formatUpTo(format), registry: Registry, pieces: Count })),
+  "A snapshot of the cluster storage",
+  format
+)
 const readJournal = bodyReader(Schema.Tuple(Schema.String, JournalRows))
 
 const framed = (value: unknown): ReadonlyArray<Uint8Array> => {
@@ -36,6 +51,14 @@ function* framesOf(bytes: Uint8Array): Generator<Uint8Array> {
   for (let at = 0; at < bytes.length;) yield bytes.subarray(at + 4, at += 4 + view.getUint32(at))
 }
 
+/** Why this release cannot use a stored log, or null. */
+export const refusalOf = (stored: Stored): string | null => {
+  const { commands, snapshot } = payloadsOf(stored)
+  const [head] = snapshot === null ? [] : framesOf(snapshot)
+  const newest = [head ?? [], commands].flat().reduce((most, body) => Math.max(most, formatOfBody(body)), 1)
+  return tooNew("The cluster registry in this runner's data directory", newest, format)
+}
+
 /** Splits a request into commands, which may be applied in any order. */
 export const piecesOf = (from: PeerId, id: number, request: StorageRequest): ReadonlyArray<Uint8Array> => {
   const bytes = encodeBody(request, "msgpack")
@@ -43,7 +66,7 @@ export const piecesOf = (from: PeerId, id: number, request: StorageRequest): Rea
   return Array.from(
     { length: of },
     (_, at) =>
-      encodeBody({ from, id, at, of, bytes: bytes.subarray(at * pieceBytes, (at + 1) * pieceBytes) }, "msgpack")
+      encodeBody({ format, from, id, at, of, bytes: bytes.subarray(at * pieceBytes, (at + 1) * pieceBytes) }, "msgpack")
   )
 }
 
@@ -63,7 +86,7 @@ export class StorageMachine implements StateMachineService {
 
   readonly snapshot = (): Uint8Array => {
     const { store: { journals, registry }, waiting } = this
-    return joined([{ registry, pieces: waiting.length }, ...waiting, ...journals].flatMap(framed))
+    return joined([{ format, registry, pieces: waiting.length }, ...waiting, ...journals].flatMap(framed))
   }
 
   readonly restore = (snapshot: Uint8Array): void => {

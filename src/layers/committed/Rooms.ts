@@ -10,15 +10,17 @@ import { encodeBody } from "../../protocol/Frame.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
+import { formats, refusingNewer } from "../../protocol/StoredFormat.ts"
 import { guard } from "../../protocol/Validation.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import type { StateMachineService } from "../../services/StateMachine.ts"
 
-const readCommand = bodyReader(Command)
+const format = formats.committed
+const readCommand = refusingNewer(bodyReader(Command), "An entry of the Raft log", format)
 const readOutcomes = bodyReader(Outcomes)
-const readSnapshot = bodyReader(CommittedSnapshot)
+const readSnapshot = refusingNewer(bodyReader(CommittedSnapshot), "A snapshot of the Raft log", format)
 
-export const encodeCommand = (command: Command): Uint8Array => encodeBody(command, "msgpack")
+export const encodeCommand = (command: Command): Uint8Array => encodeBody({ format, ...command }, "msgpack")
 /** Returns an empty list if the command was invalid. */
 export const decodeOutcomes = (bytes: Uint8Array): ReadonlyArray<Outcome> => readOutcomes(bytes) ?? []
 
@@ -68,7 +70,7 @@ export const layer = Layer.effect(
           const command = readCommand(bytes)
           return encodeBody(command === null ? [] : rooms.apply(command), "msgpack")
         },
-        snapshot: () => encodeBody(rooms.snapshot(), "msgpack"),
+        snapshot: () => encodeBody({ format, ...rooms.snapshot() }, "msgpack"),
         restore: (bytes) => {
           // The snapshot before the first command is empty.
           if (bytes.length === 0) return

@@ -2,23 +2,21 @@
  * Stores a node's group in a directory: the group's id in a JSON file, and its log in SQLite. A node that is killed
  * restarts with its votes and its log intact.
  */
-import { Context, Effect, ExecutionStrategy, Exit, Layer, Schema, Scope } from "effect"
+import { Context, Effect, ExecutionStrategy, Exit, Layer, Option, Scope } from "effect"
 import * as Fs from "node:fs/promises"
 import { join } from "node:path"
 import type { Stored } from "../../core/raft/Entry.ts"
-import { GroupId } from "../../protocol/Ids.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
 import { type KeptGroup, RaftGroupStorage } from "../../services/RaftGroupStorage.ts"
-import { RaftStorage, RaftStorageError, type RaftStorageService } from "../../services/RaftStorage.ts"
+import { RaftStorage, type RaftStorageError, type RaftStorageService } from "../../services/RaftStorage.ts"
 import * as WholeFile from "../identity/WholeFile.ts"
 import * as RaftStorageSqlite from "../raft/RaftStorageSqlite.ts"
+import * as GroupFile from "./GroupFile.ts"
+import * as LogsAside from "./LogsAside.ts"
+import * as StoredMatch from "./StoredMatch.ts"
 
-export const fileName = "group.json"
-/** Larger files are not valid group files. */
-const fileBytesMax = 4 * 1024
-
-const Kept = Schema.parseJson(
-  Schema.Struct({ hostless: Schema.Literal(1), group: GroupId, welcomedAt: Schema.Int.pipe(Schema.greaterThan(-2)) })
-)
+export const fileName = GroupFile.fileName
 
 /** `directory` is created if necessary. It must belong to this node alone, and the caller must hold its lock. */
 export type Options = RaftStorageSqlite.Options
@@ -26,19 +24,13 @@ export type Options = RaftStorageSqlite.Options
 const { attempt } = RaftStorageSqlite
 
 /** The directory of a group's log. */
-const logOf = (directory: string, { group }: KeptGroup): string => join(directory, `log-${group}`)
+const logOf = (directory: string, { group }: KeptGroup): string => join(directory, GroupFile.logName(group))
 
-const readKept = Effect.fnUntraced(function*(directory: string) {
-  const path = join(directory, fileName)
-  const text = yield* attempt(`${path} cannot be read`, () => WholeFile.read(directory, fileName, fileBytesMax))
-  if (text === null) return null
-  return yield* Effect.mapError(Schema.decode(Kept)(text), () =>
-    new RaftStorageError({
-      reason: "corrupt",
-      detail: `${path} is corrupt and has been left unchanged. Restore it from a backup, or move the `
-        + "whole directory away so that the node rejoins as a new member."
-    }))
-})
+/** Only the log of a committed game depends on the rules. Other logs just elect a host. */
+const committedGame: Effect.Effect<AnyGame | undefined> = Effect.map(
+  Effect.serviceOption(CurrentGame),
+  (game) => Option.getOrUndefined(Option.filter(game, ({ ordering }) => ordering === "committed"))
+)
 
 const make = Effect.fnUntraced(function*({ directory, thread }: Options) {
   yield* attempt(`${directory} cannot be created`, async () => {
@@ -62,23 +54,35 @@ const make = Effect.fnUntraced(function*({ directory, thread }: Options) {
 
   const forgetOthers = (kept: KeptGroup) =>
     attempt(`${directory} cannot be cleaned up`, async () => {
-      const own = `log-${kept.group}`
+      const own = GroupFile.logName(kept.group)
       for (const name of await Fs.readdir(directory)) {
         if (name.startsWith("log-") && name !== own) await Fs.rm(join(directory, name), { recursive: true })
       }
     })
 
-  const file = yield* readKept(directory)
-  const kept = file && { group: file.group, welcomedAt: file.welcomedAt }
-  const storage = kept === null ? null : yield* storageOf(kept)
+  const load = Effect.fnUntraced(function*(game: AnyGame | undefined) {
+    yield* close
+    const rules = game && StoredMatch.rulesOf(game)
+    const file = yield* rules === undefined ? GroupFile.read(directory) : LogsAside.select(directory, rules)
+    if (file === null) return { rules, last: null }
+    const kept: KeptGroup = { group: file.group, welcomedAt: file.welcomedAt }
+    const storage = yield* storageOf(kept)
+    const stored = yield* storage.load
+    if (stored === null) return { rules, last: null }
+    if (game !== undefined) yield* StoredMatch.check(directory, file, stored, game)
+    return { rules, last: { kept, storage: { ...storage, load: Effect.succeed(stored) } satisfies RaftStorageService } }
+  })
+
   // Load now, so that corruption is reported at start-up.
-  const stored = storage === null ? null : yield* storage.load
-  const before = kept !== null && storage !== null && stored !== null
-    ? { kept, storage: { ...storage, load: Effect.succeed(stored) } satisfies RaftStorageService }
-    : null
+  let loaded = yield* Effect.flatMap(committedGame, load)
 
   return RaftGroupStorage.of({
-    last: Effect.succeed(before),
+    last: Effect.gen(function*() {
+      // A program may provide the game to the engine but not to this layer.
+      const game = yield* committedGame
+      if (game !== undefined && loaded.rules === undefined) loaded = yield* load(game)
+      return loaded.last
+    }),
     begin: Effect.fnUntraced(function*({ group, welcomedAt }: KeptGroup, first: Stored) {
       const next = { group, welcomedAt }
       yield* close
@@ -88,10 +92,7 @@ const make = Effect.fnUntraced(function*({ directory, thread }: Options) {
       const storage = yield* storageOf(next)
       yield* storage.load
       yield* storage.write([{ ...first, keepTo: 0 }])
-      yield* attempt(
-        `${join(directory, fileName)} cannot be written`,
-        () => WholeFile.replace(directory, fileName, `${JSON.stringify({ hostless: 1, ...next })}\n`)
-      )
+      yield* GroupFile.write(directory, { ...next, game: loaded.rules })
       yield* forgetOthers(next)
       return { ...storage, load: Effect.succeed(first) }
     })
@@ -101,6 +102,9 @@ const make = Effect.fnUntraced(function*({ directory, thread }: Options) {
 /**
  * Provides `RaftGroupStorage` on disk. Fails with `RaftStorageError` if the stored data is unreadable or corrupt, and
  * leaves that data unchanged.
+ *
+ * The name and version of a committed game are stored with the log. A log of another
+ * game or version is never applied: it is moved to `aside/` until that version is started again.
  */
 export const layer = (options: Options): Layer.Layer<RaftGroupStorage, RaftStorageError> =>
   Layer.scoped(RaftGroupStorage, make(options))

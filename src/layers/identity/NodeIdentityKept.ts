@@ -4,6 +4,7 @@ import { randomUUID } from "node:crypto"
 import { join } from "node:path"
 import { Count, PeerId } from "../../protocol/Ids.ts"
 import { compare, equals, Reign } from "../../protocol/Reign.ts"
+import { formatOfJson, tooNew } from "../../protocol/StoredFormat.ts"
 import { type Identity, IdentityError, NodeIdentity } from "../../services/NodeIdentity.ts"
 import * as DirectoryLock from "./DirectoryLock.ts"
 import { defaultName } from "./NodeIdentityFresh.ts"
@@ -57,6 +58,8 @@ const read = Effect.fnUntraced(function*(directory: string) {
     () => WholeFile.read(directory, fileName, fileBytesMax)
   )
   if (text === null) return null
+  const detail = tooNew(path, formatOfJson(text, "hostless"), 1)
+  if (detail !== null) return yield* new IdentityError({ reason: "unreadable", detail })
   const kept = decodeKept(text)
   if (Either.isRight(kept)) return kept.right
   return yield* new IdentityError({

@@ -1,0 +1,51 @@
+/** Format versions of stored data. `docs/formats.md` lists them all. Data without a version counts as version 1. */
+import { Option, Schema } from "effect"
+import { bodyReader } from "./Reading.ts"
+
+/** Raise one of these with every change that an older release would misread. */
+export const formats = {
+  /** The entries and snapshots of a committed game's log. */
+  committed: 1,
+  /** The registry of a cluster of runners, and the Raft entries and snapshots that hold it. */
+  registry: 1,
+  /** The tables in PostgreSQL. */
+  postgres: 1
+} as const
+
+/** The schema of a `format` field that may be missing, and must not be newer than `supported`. */
+export const formatUpTo = (supported: number) =>
+  Schema.optionalWith(Schema.Int.pipe(Schema.between(1, supported)), { exact: true })
+
+/** The one field that every future format keeps. */
+export const Versioned = Schema.Struct({ format: Schema.Int })
+const readVersioned = bodyReader(Versioned)
+
+/** The format of a MessagePack record. */
+export const formatOfBody = (body: Uint8Array): number => readVersioned(body)?.format ?? 1
+
+const readJson = Schema.decodeOption(Schema.parseJson(Schema.Record({ key: Schema.String, value: Schema.Unknown })))
+
+/** The format in a field of a JSON file. Returns 1 for a damaged file, which its own reader then reports. */
+export const formatOfJson = (text: string, field: string): number => {
+  const format = Option.getOrNull(readJson(text))?.[field]
+  return typeof format === "number" ? format : 1
+}
+
+/** The message with which data from a newer release is refused, or null if this release can read it. */
+export const tooNew = (what: string, found: number, supported: number): string | null =>
+  found <= supported
+    ? null
+    : `${what} has format ${found}, but this release of hostless only reads up to format ${supported}. `
+      + "It was left untouched. Upgrade hostless to open it."
+
+/**
+ * Wraps the reader of a Raft entry or snapshot so that it throws on a newer format. Skipping such an entry, like any
+ * other that cannot be decoded, would make this node's state differ from that of newer nodes.
+ */
+export const refusingNewer =
+  <A>(read: (body: Uint8Array) => A | null, what: string, supported: number) => (body: Uint8Array): A | null => {
+    const value = read(body)
+    const refusal = value === null ? tooNew(what, formatOfBody(body), supported) : null
+    if (refusal !== null) throw new Error(refusal)
+    return value
+  }

@@ -1,0 +1,190 @@
+/** A committed game's stored log is only ever applied with the rules and the format that it was written with. */
+import { Context, Effect, Either, Layer, Logger, Schedule, Schema } from "effect"
+import * as Fs from "node:fs"
+import { join } from "node:path"
+import { assert, describe, it } from "vitest"
+import { initial } from "../../../src/core/raft/Configuration.ts"
+import { fresh, type Stored } from "../../../src/core/raft/Entry.ts"
+import { type AnyGame, define } from "../../../src/games/Game.ts"
+import * as Rooms from "../../../src/layers/committed/Rooms.ts"
+import * as RaftGroupStorageKept from "../../../src/layers/group/RaftGroupStorageKept.ts"
+import * as NodeIdentityKept from "../../../src/layers/identity/NodeIdentityKept.ts"
+import * as Command from "../../../src/layers/raft/Command.ts"
+import * as VirtualLan from "../../../src/layers/virtual/VirtualLan.ts"
+import * as VirtualNode from "../../../src/layers/virtual/VirtualNode.ts"
+import { encodeBody } from "../../../src/protocol/Frame.ts"
+import { GroupId, type InputNumber, mainRoom, type SeatToken } from "../../../src/protocol/Ids.ts"
+import { CurrentGame } from "../../../src/services/CurrentGame.ts"
+import { GameClient } from "../../../src/services/GameClient.ts"
+import { RaftGroupStorage } from "../../../src/services/RaftGroupStorage.ts"
+import { Replica } from "../../../src/services/Replica.ts"
+import { idOf } from "../../../src/testing/LinkNodes.ts"
+import { children } from "../../setup/children.ts"
+import { inDirectory } from "../raft/inDirectory.ts"
+
+const thread = children()("storageThread")
+
+/** The state is the total of all taps. */
+const taps = (version: number, worth: number, name = "taps"): AnyGame =>
+  define({
+    name,
+    version,
+    tickRate: 20,
+    ordering: "committed",
+    seats: { min: 1, max: 8 },
+    State: Schema.Int,
+    Input: Schema.Literal("tap"),
+    initial: () => 0,
+    join: (total) => total,
+    leave: (total) => total,
+    step: (total, inputs) => total + worth * inputs.length,
+    view: (total) => total,
+    outcome: () => ({ standings: [], winner: null, over: false })
+  })
+
+const until = <A>(find: () => A | null | false): Effect.Effect<A> =>
+  Effect.orDie(Effect.retry(Effect.suspend(() => Effect.fromNullable(find() || null)), Schedule.spaced(5)))
+
+/** Runs a node until its room has applied `count` more taps. Returns the total and the warnings. */
+const play = async (directory: string, game: AnyGame, count: number) => {
+  const warnings: Array<string> = []
+  const logger = Logger.make(({ logLevel, message }) => logLevel._tag === "Warning" && warnings.push(String(message)))
+  const total = await Effect.gen(function*() {
+    const context = yield* Layer.build(VirtualNode.committedLayerOf(yield* VirtualLan.make(), {
+      game,
+      settings: { listenMs: 1 },
+      identity: Layer.orDie(NodeIdentityKept.layer({ directory })),
+      groups: RaftGroupStorageKept.layer({ directory: join(directory, "raft"), thread })
+    }))
+    const room = () => Context.get(context, Replica).now(mainRoom)
+    // The seat is taken after all stored entries have been applied.
+    const token = crypto.randomUUID().replaceAll("-", "") as SeatToken
+    const name = token.slice(0, 8)
+    const held = yield* Context.get(context, GameClient).take(mainRoom, { token, profile: { name, color: "#3f9bdc" } })
+    const seat = () => room()?.seats.find(({ profile }) => profile.name === name)
+    yield* until(seat)
+    const inputs = Array.from({ length: count }, (_, index) => [index + 1 as InputNumber, "tap"] as const)
+    yield* Effect.repeat(Effect.delay(count === 0 ? Effect.void : held.input(inputs as never), 5), {
+      until: () => seat()?.lastInput === count
+    })
+    return room()!.game
+  }).pipe(Effect.scoped, Effect.provide(Logger.replace(Logger.defaultLogger, logger)), Effect.runPromise)
+  return { total, warnings }
+}
+
+const group = GroupId.make("aaaaaaaaaaaaaaaa")
+
+const storageOf = (directory: string, game: AnyGame) =>
+  Layer.provide(RaftGroupStorageKept.layer({ directory, thread }), CurrentGame.layer(game))
+
+/** Stores a log with one command, in which this node has voted in term 7. */
+const store = (directory: string, game: AnyGame, command: unknown): Promise<Stored> => {
+  const data = new Uint8Array(Command.numbered(1, 1, 0, encodeBody(command, "msgpack")))
+  const stored: Stored = {
+    ...fresh(initial([idOf(1)])),
+    hardState: { term: 7, vote: idOf(1), commit: 1 },
+    entries: [{ _tag: "command", index: 1, term: 7, data }]
+  }
+  return Effect.flatMap(RaftGroupStorage, ({ begin }) => begin({ group, welcomedAt: -1 }, stored)).pipe(
+    Effect.as(stored),
+    Effect.provide(storageOf(directory, game)),
+    Effect.runPromise
+  )
+}
+
+/** The stored log that the game would start with, or the reason why it cannot start. */
+const load = (directory: string, game: AnyGame): Promise<Stored | string | null> =>
+  Effect.flatMap(RaftGroupStorage, ({ last }) => last).pipe(
+    Effect.flatMap((last) => last?.storage.load ?? Effect.succeed(null)),
+    Effect.provide(storageOf(directory, game)),
+    Effect.provide(Logger.remove(Logger.defaultLogger)),
+    Effect.mapError(({ detail }) => detail),
+    Effect.either,
+    Effect.map(Either.merge),
+    Effect.runPromise
+  )
+
+const tap = (input: string) => ({
+  node: idOf(1),
+  wishes: [{ _tag: "inputs", room: mainRoom, inputs: [[1, 1, input]] }]
+})
+
+const contentsOf = (directory: string) =>
+  Fs.readdirSync(directory, { recursive: true, encoding: "utf8" }).sort().map((name) => join(directory, name))
+    .map((path) => [path, Fs.statSync(path).isFile() && Fs.readFileSync(path, "base64")])
+
+const editGroupFile = (directory: string, fields: object): void => {
+  const path = join(directory, "group.json")
+  Fs.writeFileSync(path, JSON.stringify({ ...JSON.parse(Fs.readFileSync(path, "utf8")), ...fields }))
+}
+
+describe("the stored log of a committed game", () => {
+  it("is set aside for another version, and continues when its own version returns", () =>
+    inDirectory(async (directory) => {
+      assert.deepStrictEqual(await play(directory, taps(1, 1), 5), { total: 5, warnings: [] })
+      const second = await play(directory, taps(2, 10), 2)
+      assert.strictEqual(second.total, 20)
+      const [, kept] =
+        /saved by taps version 1, but this is taps version 2\. It was kept in (.*)\. Start taps version 1/
+          .exec(second.warnings.join())!
+      assert.isTrue(Fs.existsSync(join(kept!, "group.json")))
+      assert.strictEqual((await play(directory, taps(1, 1), 1)).total, 6)
+    }))
+
+  it("keeps its term and vote while another game or schema runs, even if a move was interrupted", () =>
+    inDirectory(async (directory) => {
+      const stored = await store(directory, taps(1, 1), tap("tap"))
+      for (const other of [taps(1, 1, "other"), { ...taps(1, 1), State: Schema.String }]) {
+        assert.isNull(await load(directory, other))
+        // The state after a crash between the two renames, in either direction.
+        const [aside] = Fs.readdirSync(join(directory, "aside"))
+        Fs.renameSync(join(directory, "aside", aside!, "group.json"), join(directory, "group.json"))
+        if (other.name === "other") assert.isNull(await load(directory, other))
+        assert.deepStrictEqual(await load(directory, taps(1, 1)), stored)
+      }
+      assert.deepStrictEqual(Fs.readdirSync(join(directory, "aside")), [])
+    }))
+
+  it("without a recorded game is adopted only by a game whose schemas fit it", () =>
+    inDirectory(async (directory) => {
+      const stored = await store(directory, taps(1, 1), tap("tap"))
+      editGroupFile(directory, { game: undefined })
+      const before = contentsOf(directory)
+      const claps = { ...taps(1, 1, "claps"), Input: Schema.Literal("clap") }
+      assert.match(String(await load(directory, claps)), /does not fit the schemas of claps version 1/)
+      assert.deepStrictEqual(contentsOf(directory), before)
+      assert.deepStrictEqual(await load(directory, taps(1, 1)), stored)
+      assert.isNull(await load(directory, taps(2, 10)))
+    }))
+
+  it("from a newer release is refused and left untouched", () =>
+    inDirectory(async (directory) => {
+      await store(directory, taps(1, 1), { ...tap("tap"), format: 2 })
+      for (const subject of [/^The match in .* has format 2/, /group\.json has format 3/]) {
+        const before = contentsOf(directory)
+        const refusal = String(await load(directory, taps(1, 1)))
+        assert.match(refusal, subject)
+        assert.include(refusal, "Upgrade hostless")
+        assert.deepStrictEqual(contentsOf(directory), before)
+        editGroupFile(directory, { hostless: 3 })
+      }
+    }))
+})
+
+it("a newer entry or snapshot from a peer stops the node instead of being skipped", () => {
+  const layer = Layer.provide(Rooms.layer, CurrentGame.layer(taps(1, 1)))
+  const machine = Effect.runSync(Effect.provide(Rooms.Rooms, layer)).machine()
+  const newer = encodeBody({ format: 2 }, "msgpack")
+  assert.throws(() => machine.apply(newer), /An entry of the Raft log has format 2/)
+  assert.throws(() => machine.restore(newer), /A snapshot of the Raft log has format 2/)
+  assert.deepStrictEqual(Rooms.decodeOutcomes(machine.apply(encodeBody(tap("tap"), "msgpack"))), ["nothing"])
+})
+
+it("an identity from a newer release is refused and left untouched", () =>
+  inDirectory(async (directory) => {
+    const path = join(directory, NodeIdentityKept.fileName)
+    Fs.writeFileSync(path, `{"hostless":2}`)
+    const start = Effect.scoped(Layer.build(NodeIdentityKept.layer({ directory })))
+    assert.match((await Effect.runPromise(Effect.flip(start))).detail, /identity\.json has format 2.* Upgrade hostless/)
+    assert.strictEqual(Fs.readFileSync(path, "utf8"), `{"hostless":2}`)
+  }))

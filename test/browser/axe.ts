@@ -1,4 +1,4 @@
-/** What axe finds that is serious, or worse. */
+/** Lists the serious and critical accessibility violations that axe finds. */
 import type { AxeResults } from "axe-core"
 import { readFileSync } from "node:fs"
 import { createRequire } from "node:module"

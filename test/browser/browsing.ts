@@ -1,4 +1,4 @@
-/** What tests with a browser share: one browser per file, and what they open in it, which ends with each test. */
+/** Helpers for browser tests. Each file gets one browser, and each test's pages are closed when it ends. */
 import type { Browser, BrowserContextOptions, Page } from "playwright-core"
 import { afterAll, afterEach, beforeAll } from "vitest"
 import { eventually } from "../process/nodes.ts"
@@ -6,20 +6,20 @@ import { launch } from "./chromium.ts"
 
 type Exposed = NonNullable<Window["__hostless"]>
 
-/** A browser without a graphics card draws with the processor that all the others want, too. */
+/** Generous, because without a graphics card the browser competes with everything else for the CPU. */
 const pageTimeoutMs = 120_000
 
-/** Where a test does not say: as few pixels as a wide page can be looked at with. */
+/** The default: the smallest size that still gets the wide layout. */
 const viewport = { width: 960, height: 640 }
 
 /**
- * Draws six times a second, as a slow machine does: pictures without a graphics card take all the time that there is, at
- * any rate, and nothing that a page does depends on how many it has shown.
+ * Limits the page to about six frames a second. Software rendering would otherwise use all the CPU, and nothing on the
+ * page depends on the frame rate.
  */
 const slowDisplay = (): void => {
   const frameMs = 150
   const [draw, forget] = [window.requestAnimationFrame.bind(window), window.cancelAnimationFrame.bind(window)]
-  /** Those that wait, by the number that the page knows. */
+  /** Cancels the pending requests, by the id that the page was given. */
   const waiting = new Map<number, () => void>()
   let last = 0
   window.requestAnimationFrame = (callback) => {
@@ -40,19 +40,19 @@ const slowDisplay = (): void => {
   }
 }
 
-/** A page, and the errors that it tells of. */
+/** A page, and the errors that it has logged. */
 export interface Opened {
   readonly page: Page
   readonly errors: Array<string>
 }
 
 export interface Browsing {
-  /** Done at the end of the test, the last first. */
+  /** Registers a clean-up for the end of the test. They run in reverse order. */
   readonly atEnd: (end: () => Promise<unknown>) => void
   readonly open: (address: string, options?: BrowserContextOptions) => Promise<Opened>
 }
 
-/** Called where tests are described. */
+/** Call this inside `describe`. */
 export const browsing = (): Browsing => {
   let browser: Browser
   const ends: Array<() => Promise<unknown>> = []
@@ -81,13 +81,13 @@ export const browsing = (): Browsing => {
   }
 }
 
-/** What the page exposes; `given` is handed in, since the function sees nothing of where it is written. */
+/** Reads from `window.__hostless`. `read` runs in the page and cannot capture variables, so pass them as `given`. */
 export const known = <A, B = null>(page: Page, read: (shown: Exposed, given: B) => A, given?: B): Promise<A> =>
   page.evaluate(`(${read})(window.__hostless, ${JSON.stringify(given ?? null)})`)
 
 /**
- * Waits until this is truthy, and answers with it. Asked from outside, since the page's own rules let nobody evaluate text in
- * it; a page on its way to another node has nothing to say for a moment.
+ * Waits until `read` returns something truthy, and returns it. It polls from outside, because the page's content
+ * security policy forbids `eval` and because the page may be navigating to another node.
  */
 export const until = async <A, B = null>(
   page: Page,
@@ -104,19 +104,19 @@ export const until = async <A, B = null>(
   }
 }
 
-/** Waits until this holds, of whatever a test can look at by itself. */
+/** Waits until a condition holds in the test process. */
 export const comes = (what: string, holds: () => boolean | Promise<boolean>): Promise<true> =>
   eventually(what, async () => await holds() || null, { everyMs: 50 })
 
-/** Waits until the scene has drawn what the page knows by now: until then a player acts on what was drawn before. */
+/** Waits until the scene has drawn the page's current state. Before that, input acts on the previous frame. */
 export const isDrawn = (page: Page): Promise<unknown> =>
   page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
 
-/** Whether a point is drawn where the host has it, but for a pixel. */
+/** Whether a point is drawn within one pixel of its position on the host. */
 export const isNear = (drawn: ReadonlyArray<number> | undefined, x: number, y: number): boolean =>
   drawn !== undefined && Math.hypot(drawn[0]! - x, drawn[1]! - y) <= 1
 
-/** Takes a seat, in whatever language the page is, and answers with its number. */
+/** Joins the game, in any of the page's languages, and returns the seat. */
 export const join = async (page: Page, name = "Cleo"): Promise<number> => {
   await page.getByRole("textbox", { name: /^(Name|Nombre)$/ }).fill(name)
   await page.getByRole("button", { name: /^(Play|Spielen|Jugar)$/ }).click()

@@ -2,7 +2,7 @@ import type { Browser } from "playwright-core"
 import { afterAll, assert, beforeAll, describe, expect, it } from "vitest"
 import { findChromium, launch } from "./chromium.ts"
 
-it("CHROMIUM_PATH is taken at its word", () => {
+it("CHROMIUM_PATH is used without any fallback", () => {
   const before = process.env["CHROMIUM_PATH"]
   try {
     process.env["CHROMIUM_PATH"] = process.execPath

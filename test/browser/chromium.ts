@@ -1,7 +1,7 @@
 /**
- * The browser for tests: an installed Chromium, driven through playwright-core, which brings none of its own.
+ * The browser for tests: an installed Chromium, driven through playwright-core, which does not bundle one.
  *
- * Tests start with `describe.skipIf(findChromium() === null)`; `setup.ts` tells why they were skipped.
+ * Tests start with `describe.skipIf(findChromium() === null)`, and `setup.ts` prints why they were skipped.
  */
 import { accessSync, constants, mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
@@ -25,11 +25,13 @@ const isExecutable = (path: string): boolean => {
   }
 }
 
-/** What to do when there is no browser. */
+/** The message for a missing browser. */
 export const noChromium =
   "no Chromium was found. Install it (apt-get install chromium) or set CHROMIUM_PATH to its program."
 
-/** The browser's program: `CHROMIUM_PATH` and nothing else when that is set, else the usual places and the PATH. */
+/**
+ * The browser's executable: `CHROMIUM_PATH` if it is set, or else the first found in the usual places or on the PATH.
+ */
 export const findChromium = (): string | null => {
   const given = process.env["CHROMIUM_PATH"]
   if (given !== undefined && given !== "") return isExecutable(given) ? given : null
@@ -39,8 +41,8 @@ export const findChromium = (): string | null => {
 }
 
 /**
- * Starts it at a lower priority, also where Linux shares its time between sessions first: at 3 it has half the share of
- * anybody else on a busy machine, at 19 next to none.
+ * A script that starts the browser at a lower priority, including under Linux's per-session scheduling. At 3 it gets
+ * half of a normal share on a busy machine, while at 19 it would get almost none.
  */
 const givingWay = (program: string): string =>
   `#!/bin/sh
@@ -49,8 +51,8 @@ exec nice -n 3 "${program}" "$@"
 `
 
 /**
- * A browser without a window, on a new profile in a temporary directory that goes when it is closed. It gives way to all
- * else: players' pages are drawn by their own machines, not by those of the nodes.
+ * Launches a headless browser with a temporary profile. It runs at a lower priority than the nodes, because real
+ * players' browsers do not compete with them for the CPU.
  */
 export const launch = async (): Promise<Browser> => {
   const program = findChromium()
@@ -66,12 +68,12 @@ export const launch = async (): Promise<Browser> => {
       "--no-sandbox",
       "--disable-gpu",
       "--disable-dev-shm-usage",
-      // Without a graphics card WebGL is drawn by the processor, which has to be asked for.
+      // Software WebGL has to be enabled explicitly.
       "--enable-unsafe-swiftshader",
       "--disable-background-networking",
       "--disable-component-update",
       "--disable-sync",
-      // Each window would draw its address bar's suggestions with two pages of its own.
+      // Otherwise each window loads two extra pages for its address bar's suggestions.
       "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,HttpsUpgrades,PaintHolding,OptimizationHints",
       "--no-first-run"
     ]

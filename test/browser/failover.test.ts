@@ -1,4 +1,4 @@
-/** Two pages on two real nodes, and the host's process is killed. */
+/** Two pages on two real nodes, while the host's process is killed. */
 import type { BrowserContextOptions, Page } from "playwright-core"
 import { assert, describe, it } from "vitest"
 import type { GatherView } from "../../src/games/gather/Schemas.ts"
@@ -18,7 +18,7 @@ describe.skipIf(findChromium() === null)("pages on real nodes", () => {
     return made
   }
 
-  /** A page that plays, and the errors of its own that it told of (not those of a node that is gone). */
+  /** A page with a seat, and its errors apart from failed requests to a dead node. */
   const play = async (address: string, name: string, options: BrowserContextOptions = {}) => {
     const { errors, page } = await open(address, options)
     const seat = await join(page, name)
@@ -30,7 +30,7 @@ describe.skipIf(findChromium() === null)("pages on real nodes", () => {
 
   const gameOf = (page: Page) => known(page, (shown) => shown.view!.game as GatherView)
 
-  /** The node that is now the host, the other, and the reign: who it is may change while browsers take all of a small machine. */
+  /** The current host, the other node and the epoch. The host can change while browsers overload a small machine. */
   const roles = async ({ nodes }: Lan) => {
     const all = await untilAll("one host", nodes, agreed)
     const host = nodes[all.findIndex((status) => status.role === "host")]!
@@ -39,10 +39,10 @@ describe.skipIf(findChromium() === null)("pages on real nodes", () => {
 
   const wheres = [["on a phone", phone], ["on a desk", {}]] as const
   for (const [where, options] of wheres.slice(0, often(1, 2))) {
-    it(`the survivor's page ${where} tells of the host's death and goes on with the same score`, async () => {
+    it(`the survivor's page ${where} reports the host's death and continues with the same score`, async () => {
       const net = lan()
       const nodes = await net.startAll(2, { bots: 2, args: ["--no-preempt"] })
-      // A page that learns of a split's end tells of nothing else for a while.
+      // Let the nodes agree first, because a banner about a healed partition would hide all others for a while.
       await roles(net)
       const pages = new Map<RealNode, Playing>()
       for (const node of nodes) {
@@ -60,7 +60,7 @@ describe.skipIf(findChromium() === null)("pages on real nodes", () => {
       const { errors, page, seat } = pages.get(other)!
       const before = await gameOf(page)
       const clock = await known(page, ({ view }) => view!.clock)
-      // Waited for from before it is there: it is not there for long.
+      // Start waiting before the kill, because the banner does not stay for long.
       const told = until(page, ({ banner }) => banner?.includes("is now the host"))
       await Promise.all([told, host.kill()])
       await until(
@@ -75,7 +75,7 @@ describe.skipIf(findChromium() === null)("pages on real nodes", () => {
         const now = after.scoreboard[one]
         if (now === undefined) continue
         assert.isAtLeast(now.gamesWon, gamesWon)
-        // Points begin anew with a round.
+        // Scores reset with each round.
         if (after.round === before.round) assert.isAtLeast(now.score, score, `the score of seat ${one}`)
       }
       assert.strictEqual(errors().join("\n"), "")

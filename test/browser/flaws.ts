@@ -1,11 +1,11 @@
-/** What a look at a page finds wrong with its texts. */
+/** Finds layout faults in a page's text. */
 
 export interface Flaw {
   readonly text: string
   readonly what: string
 }
 
-/** Runs in the page: texts that are cut, lie beyond the page's edge, or over one another, and words that go on in the next line. */
+/** Runs in the page. Reports text that is clipped, off the page or overlapping, and words that break across lines. */
 export const flaws = (): ReadonlyArray<Flaw> => {
   const found: Array<Flaw> = []
   const texts: Array<{ readonly element: Element; readonly text: string; readonly box: DOMRect }> = []

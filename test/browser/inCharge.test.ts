@@ -1,4 +1,4 @@
-/** Whoever began the game is in charge of it, at their own machine's page, whoever hosts. */
+/** The player who started the game moderates it from their own machine, whichever node is the host. */
 import { mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join as pathOf } from "node:path"
@@ -7,12 +7,12 @@ import { agreed, Lan, untilAll } from "../process/nodes.ts"
 import { browsing, join } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 
-describe.skipIf(findChromium() === null)("who began the game", () => {
+describe.skipIf(findChromium() === null)("the moderator", () => {
   const { atEnd, open } = browsing()
 
-  it("renames players, has them pause and removes them, which everybody is told", async () => {
+  it("renames, pauses and removes players, and everyone is notified", async () => {
     const lan = new Lan()
-    // Each on a machine of their own.
+    // Separate state directories stand for separate machines.
     const nodes = []
     for (const name of ["teacher", "pupil"]) {
       const home = mkdtempSync(pathOf(tmpdir(), "hostless-test-"))

@@ -1,4 +1,4 @@
-/** Matches of Pong in pages of two real servers: from an empty room to a winner and a rematch, and with somebody missing. */
+/** Pong matches in the pages of two real servers: from an empty room to a winner and a rematch, with an absence. */
 import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"
 import { Lan, type RealNode, settled, untilAll } from "../process/nodes.ts"
@@ -6,11 +6,11 @@ import { rarely } from "../setup/often.ts"
 import { browsing, known, type Opened, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 
-/** To be looked at by people. */
+/** Screenshots for manual review. */
 const shots = "test-results/screenshots"
 const wide = { viewport: { width: 1000, height: 700 } }
 
-describe.skipIf(findChromium() === null)("a match in pages of servers", () => {
+describe.skipIf(findChromium() === null)("a match on servers", () => {
   const { atEnd, open } = browsing()
 
   const serve = async (): Promise<{ readonly net: Lan; readonly servers: ReadonlyArray<RealNode> }> => {
@@ -28,7 +28,7 @@ describe.skipIf(findChromium() === null)("a match in pages of servers", () => {
     page.locator(".room-options label", { hasText: of }).getByRole("combobox").selectOption({ label })
   const isReady = (page: Page) => page.getByRole("button", { name: "I'm ready" }).click()
 
-  /** A page at a server, that has opened a room with so many seats, or found it in the list. */
+  /** Opens a server's page and creates a room with `seats` seats, or joins it from the list if `seats` is null. */
   const enter = async (server: RealNode, name: string, room: string, seats: number | null): Promise<Opened> => {
     const opened = await open(server.page, wide)
     const { page } = opened
@@ -48,7 +48,7 @@ describe.skipIf(findChromium() === null)("a match in pages of servers", () => {
   const quiet = ({ errors }: Opened) => assert.deepStrictEqual(errors, [])
 
   it(
-    "of two waits, counts down, stands still while one is away, goes on, names the winner, is played again",
+    "of two waits, counts down, pauses while one is away, resumes, names the winner and offers a rematch",
     async () => {
       const { servers } = await serve()
       const epoch = async (): Promise<number> => (await servers[0]!.status()).epoch ?? 0
@@ -59,14 +59,14 @@ describe.skipIf(findChromium() === null)("a match in pages of servers", () => {
       const ben = await enter(servers[1]!, "Ben", "duel", null)
       await isReady(mia.page)
       await says(mia.page, "Waiting for Ben")
-      // Waited for from before it is there: it is not there for long.
+      // Start waiting first, because the countdown is brief.
       const called = Promise.all([mia, ben].map(({ page }) => says(page, "Get ready")))
       await isReady(ben.page)
       await called
       await shoot(ben.page, "two-2-countdown")
       const address = ben.page.url()
       await stage(ben.page, "playing")
-      // At once: nobody plays, and the match would be over before a busy machine has made its picture.
+      // At the same time: no one is steering, so the match could end before a busy machine takes the screenshot.
       await Promise.all([ben.page.goto("about:blank"), shoot(mia.page, "two-3-playing")])
       await stage(mia.page, "frozen")
       await says(mia.page, "Waiting for Ben")
@@ -78,7 +78,7 @@ describe.skipIf(findChromium() === null)("a match in pages of servers", () => {
       await ben.page.goto(address)
       await told
       await shoot(mia.page, "two-5-going-on")
-      // Nobody plays, so it is over within seconds: a busy page may not be shown that it went on.
+      // No one is steering, so the match ends within seconds and a busy page may never show it resuming.
       await Promise.all([mia, ben].map(({ page }) => stage(page, "over")))
       const winners = await Promise.all(
         [mia, ben].map(({ page }) =>
@@ -90,7 +90,7 @@ describe.skipIf(findChromium() === null)("a match in pages of servers", () => {
       await shoot(mia.page, "two-6-over")
       for (const { page } of [mia, ben]) await page.getByRole("button", { name: "Rematch" }).click()
       await Promise.all([mia, ben].map(({ page }) => until(page, ({ view }) => view?.match?.round === 2)))
-      // A server that stands still for long is taken for dead: without a quorum one side then loses what only it has seen.
+      // A server that stalls for long is presumed dead. Without a quorum, one side then loses what only it has seen.
       const takeovers = (await epoch()) - before
       for (const { page } of [mia, ben]) {
         assert.isAtMost((await known(page, ({ counters }) => counters)).regressions, takeovers)
@@ -102,7 +102,7 @@ describe.skipIf(findChromium() === null)("a match in pages of servers", () => {
   )
 
   rarely(() => {
-    it("of four begins for all at once, in pages and for bots", async () => {
+    it("of four starts for all pages and bots at once", async () => {
       const { net, servers } = await serve()
       const mia = await enter(servers[0]!, "Mia", "square", 4)
       const ben = await enter(servers[1]!, "Ben", "square", null)

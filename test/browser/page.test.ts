@@ -19,7 +19,7 @@ const phone: BrowserContextOptions = {
   deviceScaleFactor: 2
 }
 
-/** Where it stands by then: what is above it may still grow. */
+/** Clicks the room's label, waiting until the content above it has stopped growing. */
 const chooseRoom = (page: Page, name: string): Promise<void> => page.locator(".room").filter({ hasText: name }).click()
 
 describe.skipIf(findChromium() === null)("the page", () => {
@@ -34,7 +34,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
   const player = ({ game }: Fixture, seat: number) =>
     (game.rooms.get("main")!.state as GatherView).players[String(seat)]!
 
-  /** Waits until it walks that way. */
+  /** Waits until the player moves in this direction. */
   const walks = (fixture: Fixture, seat: number, dx: number, dy: number) =>
     comes(`a player that walks ${dx} ${dy}`, () => {
       const now = player(fixture, seat)
@@ -45,7 +45,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     const fixture = await serve({ bots: 2 })
     const { errors, page } = await open(fixture.page)
     await until(page, ({ view }) => view !== null)
-    // A bot has this colour, as soon as the page has drawn that.
+    // Wait until the page shows that a bot has this colour.
     await page.getByRole("radio", { name: "Leaf", disabled: true }).waitFor()
     await page.getByRole("radio", { name: "Cobalt" }).check({ force: true })
     const seat = await join(page)
@@ -74,20 +74,20 @@ describe.skipIf(findChromium() === null)("the page", () => {
     const fixture = await serve({ bots: 1 })
     const main = fixture.game.rooms.get("main")!
     const { page } = await open(fixture.page)
-    // The last seat goes in the moment before the page asks for it.
+    // The last seat is taken just before the page asks for it.
     for (let n = 1; n < Gather.seats.max; n++) fixture.game.seat(main, `${n}`, { name: `Ada ${n}`, color: "#3fa35b" })
     await page.getByRole("textbox", { name: "Name" }).fill("Cleo")
     await page.getByRole("button", { name: "Play", exact: true }).click()
     await page.getByRole("alert").getByText("This room is full.").waitFor()
   })
 
-  it("lets go of what it may never be told the end of", async () => {
+  it("releases the controls when their release events may never come", async () => {
     const fixture = await serve()
     const { page } = await open(fixture.page)
     const seat = await join(page)
     await page.keyboard.down("ArrowLeft")
     await walks(fixture, seat, -1, 0)
-    // As on macOS, where no key that goes up is told while Cmd is down.
+    // macOS reports no other key releases while Cmd is held.
     await page.keyboard.down("Meta")
     await walks(fixture, seat, 0, 0)
     const push = (x: number, mapping: string): Promise<void> =>
@@ -105,7 +105,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     await walks(fixture, seat, 1, 0)
   })
 
-  it("is played behind a proxy with TLS and a path of its own", async () => {
+  it("is played behind a proxy with TLS and a path prefix", async () => {
     const proxy = await Proxy.start("/pong/")
     atEnd(proxy.stop)
     const fixture = await serve({ origin: proxy.address })
@@ -116,7 +116,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     assert.deepStrictEqual(errors, [])
   })
 
-  it("was closed, and offers its seat to the next one as long as that is kept", async () => {
+  it("offers the seat of a closed tab to the next one while it is reserved", async () => {
     const fixture = await serve({ rooms: ["main", "garden"] })
     const { page } = await open(fixture.page)
     await chooseRoom(page, "garden")
@@ -152,7 +152,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     await touch("touchEnd")
     await walks(fixture, seat, 0, 0)
     assert.strictEqual(await page.locator(".stick").count(), 0)
-    // The part below the field is for thumbs too.
+    // The area below the field accepts touches too.
     const pad = (await page.locator(".pad-hint").boundingBox())!
     await touch("touchStart", 195, pad.y + pad.height / 2)
     await touch("touchMove", 195 + 50, pad.y + pad.height / 2 + 50)
@@ -161,7 +161,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     assert.deepStrictEqual(errors, [])
   })
 
-  it("lets a person at the machine decide to go on without members who are gone for good", async () => {
+  it("lets the operator continue without members that are permanently lost", async () => {
     const fixture = await serve()
     const { page } = await open(fixture.page)
     await join(page)
@@ -174,7 +174,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     await until(page, ({ halt }) => halt === null)
   })
 
-  it("tells calmly of an interregnum, and goes on with the same score", async () => {
+  it("shows a host change without shifting the layout, and continues with the same score", async () => {
     const fixture = await serve({ bots: 0 })
     const { errors, page } = await open(fixture.page)
     const seat = await join(page)
@@ -205,7 +205,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     await page.keyboard.up("ArrowRight")
     await until(page, ({ inputs }) => inputs?.waiting === 0)
     await until(page, ({ view }, before) => view!.clock > before!, clock)
-    // It walks about, and may have found another point.
+    // The player moved, and may have scored another point.
     const shown = await known(page, ({ view }, seat) => (view!.game as GatherView).scoreboard[seat!]!, String(seat))
     assert.isTrue(shown.gamesWon > 2 || shown.score >= 3)
     await page.locator(".host-line").getByText("Bo is the host").waitFor()
@@ -220,9 +220,9 @@ describe.skipIf(findChromium() === null)("the page", () => {
     assert.deepStrictEqual(errors, [])
   })
 
-  it("shows the room that was chosen last, though views of the one before it are still under way", async () => {
+  it("shows the room that was chosen last, even if views of the previous one are still in flight", async () => {
     const fixture = await serve({ bots: 1, rooms: ["main", "old", "young"] })
-    // A view of this room looks newer than all of the other's for hours.
+    // This room's views have far higher numbers than the other room's.
     const old = fixture.game.rooms.get("old")!
     old.clock = old.seq = 1_000_000
     const { errors, page } = await open(fixture.page)
@@ -246,7 +246,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     assert.deepStrictEqual(errors, [])
   })
 
-  it("asks for the whole after a delta that it lacks the base of, and goes on with deltas", async () => {
+  it("asks for a snapshot after a delta whose base it lacks, and then continues with deltas", async () => {
     const fixture = await serve({ bots: 2 })
     const { page } = await open(fixture.page)
     await join(page)
@@ -317,7 +317,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     await page.keyboard.up("ArrowDown")
   })
 
-  it("tells its key and its player's token in no address, and from nowhere, also when it moves", async () => {
+  it("keeps its key and seat token out of URLs and referrers, even when it moves", async () => {
     const fixture = await serve({ bots: 1, share: true })
     const other = await fixture.another("127.0.0.2")
     const { page } = await open("about:blank")
@@ -336,13 +336,13 @@ describe.skipIf(findChromium() === null)("the page", () => {
     const devtools = await page.context().newCDPSession(page)
     const { entries } = await devtools.send("Page.getNavigationHistory")
     const secrets = [keyOf(fixture.sharedPage!), keyOf(other.sharedPage!), token]
-    // What was typed is the browser's to remember; what this page made of it is not to be found.
+    // The browser remembers the URL that was typed. No URL that the page produced may contain a secret.
     const told = [...asked, ...entries.map(({ url }) => url), entries.at(-1)!.userTypedURL].join("\n")
     for (const secret of secrets) assert.notInclude(told, secret)
     assert.include(told, "127.0.0.2")
   })
 
-  it("loads what it could not load, as soon as it is linked to its node again", async () => {
+  it("retries a failed download when it reconnects to its node", async () => {
     const fixture = await serve({ bots: 1 })
     const { errors, page } = await open("about:blank")
     let cut = (): Promise<void> => Promise.reject(new Error("not linked yet"))
@@ -385,7 +385,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
       }
       throw new Error(`not reached: ${what}`)
     }
-    // As a phone does that rings.
+    // Phones suspend audio during a call.
     await page.evaluate(() => (globalThis as unknown as { heard: AudioContext }).heard.suspend())
     await comes(
       "its sounds",
@@ -435,7 +435,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     assert.deepStrictEqual(errors, [])
   })
 
-  it("lets who is alone invite others, play against the program, and see who wins, with no flag given", async () => {
+  it("lets a lone player invite others, add a bot and see who wins, without any flags", async () => {
     const fixture = await serve()
     const { errors, page } = await open(fixture.page)
     const seat = await join(page)
@@ -461,7 +461,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     await page.getByRole("button", { name: "Add a bot" }).click()
     await page.getByRole("button", { name: "Hard" }).click()
     await comes("another bot", () => seats.size === 3)
-    // One who needs no page to see, and has won three rounds soon.
+    // A bot that soon wins three rounds.
     const main = fixture.game.rooms.get("main")!
     fixture.game.seat(main, "swift", { name: "Dora", color: "#8257d4" }, { bot: true })
     const phase = (): GatherView["phase"] => (main.state as GatherView).phase
@@ -479,7 +479,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     assert.deepStrictEqual([...errors, ...other.errors], [])
   })
 
-  it("plays a game that brings no scene", async () => {
+  it("plays a game without a scene", async () => {
     const { Taps } = await import("../../docs/examples/own-game.ts")
     const fixture = await serve({ game: Taps })
     const { errors, page } = await open(fixture.page)

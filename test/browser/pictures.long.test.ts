@@ -1,6 +1,6 @@
 /**
- * `npm run pictures`: the page in each of its states, on machines and phones, light and dark, as pictures in
- * `test-results/pictures`. No text may be cut or lie over another, and axe may find nothing serious.
+ * `npm run pictures`: screenshots of every page state, on desktops and phones, light and dark, in
+ * `test-results/pictures`. It fails on clipped or overlapping text, and on serious accessibility violations.
  */
 import { mkdirSync, rmSync } from "node:fs"
 import type { BrowserContextOptions, Page } from "playwright-core"
@@ -31,7 +31,7 @@ const machines: { readonly [name: string]: BrowserContextOptions } = {
   "phone-lying": { viewport: { width: 844, height: 390 }, ...touched }
 }
 
-/** As long as names may be, and as many as there may be. */
+/** Fills the room with players who have the longest allowed names. */
 const crowd = ({ game }: Fixture): void => {
   const main = game.rooms.get("main")!
   for (let i = main.seats.size; i < gatherRules.seatsMax - 1; i++) {
@@ -50,7 +50,7 @@ const winning = ({ game }: Fixture, of: "round" | "game"): void => {
   main.state = {
     ...state,
     phase,
-    // However long the pictures take.
+    // Long enough for any screenshot.
     ticks: 100 * gatherRules.celebrationTicks,
     scoreboard: { ...state.scoreboard, [seat!]: won }
   }
@@ -59,19 +59,19 @@ const winning = ({ game }: Fixture, of: "round" | "game"): void => {
 interface State extends FixtureOptions {
   readonly plays?: boolean
   readonly context?: BrowserContextOptions
-  /** Brings the page there. */
+  /** Brings the page into this state. */
   readonly reach?: (fixture: Fixture, page: Page) => unknown
-  /** States that the same page is brought to afterwards, one after the other. */
+  /** Further states that the same page goes through afterwards, in order. */
   readonly later?: { readonly [name: string]: (page: Page) => Promise<unknown> }
 }
 
 const seen = (text: string | RegExp) => (page: Page): Promise<void> => page.getByText(text).first().waitFor()
 
-/** The page's clock stands still from now on, so many milliseconds later than it is: what passes by stays for its picture. */
+/** Advances the page's clock by `laterMs` and then stops it, so that brief states last long enough for a screenshot. */
 const stopClock = (page: Page, laterMs = 0): Promise<unknown> =>
   page.evaluate(`{ const nowMs = performance.now() + ${laterMs}; performance.now = () => nowMs }`)
 
-/** No WebSocket is to be had, and over HTTP the node says this of its door. */
+/** Makes the node give this reason over HTTP for the failing WebSocket. */
 const doorSays = (door: string, title: string) => async (page: Page): Promise<void> => {
   await page.route("**/api/door", (route) => route.fulfill({ json: { door } }))
   await seen(title)(page)
@@ -139,7 +139,7 @@ const states: { readonly [name: string]: State } = {
   lost: {
     plays: true,
     reach: async ({ kill }, page) => {
-      // A process that is killed says no farewell.
+      // A killed process sends no close reason.
       await page.evaluate(() => void Object.defineProperty(CloseEvent.prototype, "reason", { value: "" }))
       await stopClock(page)
       await kill()
@@ -157,7 +157,7 @@ const states: { readonly [name: string]: State } = {
     reach: async ({ another, kill }, page) => {
       const other = await another("127.0.0.2")
       await until(page, ({ elsewhere }) => elsewhere.length > 0)
-      // A browser that is answered with no content stays where it is.
+      // A 204 response keeps the browser on the current page.
       await page.route(new URL("/", other.page).href, (route) => route.fulfill({ status: 204 }))
       await kill()
       await until(page, ({ link }) => link === "moving")
@@ -266,7 +266,7 @@ const states: { readonly [name: string]: State } = {
       await page.getByRole("dialog", { name: "You are the moderator" }).waitFor()
     }
   },
-  // Whose words are the longest.
+  // The languages with the longest words.
   "lobby-de": { bots: 3, rooms: ["main", "garden"], context: { locale: "de" } },
   "majority-de": {
     bots: 2,

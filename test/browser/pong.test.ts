@@ -10,7 +10,7 @@ import { type Fixture, start } from "./fixture/server.ts"
 describe.skipIf(findChromium() === null)("the scene of Pong", () => {
   const { atEnd, open } = browsing()
 
-  /** A page that plays in a match of so many, the others being bots. */
+  /** Joins a match of `seats` players, in which the others are bots. */
   const joined = async (seats: PongView["seats"]) => {
     const game = { ...Pong, initial: (seed: number) => Pong.initial(seed, { seats }) }
     const fixture = await start({ game, bots: seats - 1 })
@@ -68,7 +68,7 @@ describe.skipIf(findChromium() === null)("the scene of Pong", () => {
     await page.keyboard.up("ArrowUp")
     await moves(page, seat, 0)
     assert.isAbove(state(fixture).paddles[seat]!.at, 300)
-    // The picture keeps its place's size when that changes.
+    // The canvas follows its container's size.
     await page.setViewportSize({ width: 900, height: 560 })
     await comes("a picture of its place's size", async () => {
       const [canvas, place] = await Promise.all(

@@ -1,4 +1,4 @@
-/** Raftian in a real browser, on a real gateway, over a game in memory that commits what it is told at once. */
+/** Raftian in a real browser, on a real gateway, over an in-memory game that commits every input at once. */
 import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"
 import { Raftian, type RaftianState, type RaftianView } from "../../src/games/index.ts"
@@ -8,7 +8,7 @@ import { browsing, isDrawn, join, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { type Fixture, nodes, start } from "./fixture/server.ts"
 
-/** Where a picture of each step is left, if anywhere. */
+/** The directory for a screenshot of each step, if set. */
 const pictures = process.env["RAFTIAN_PICTURES"]
 
 describe.skipIf(findChromium() === null)("the scene of Raftian", () => {
@@ -33,7 +33,7 @@ describe.skipIf(findChromium() === null)("the scene of Raftian", () => {
     room(fixture).state = to(state(fixture))
     fixture.game.happened(room(fixture))
   }
-  /** Where pictures are wanted, one of what there is after a while. */
+  /** Takes a screenshot after `afterMs`, if screenshots are enabled. */
   const picture = async (page: Page, name: string, afterMs = 0): Promise<void> => {
     if (pictures === undefined) return
     await page.waitForTimeout(afterMs)
@@ -42,14 +42,14 @@ describe.skipIf(findChromium() === null)("the scene of Raftian", () => {
   const hp = (page: Page, seat: number, to: number) =>
     until(page, ({ view }, [of, hp]) => (view!.game as RaftianView).cities[of!]!.hp === hp, [seat, to])
 
-  /** Clicks a place of the field, told in its own units. */
+  /** Clicks a point given in field units. */
   const press = async (page: Page, x: number, y: number): Promise<void> => {
     const box = (await page.locator(".canvas canvas").boundingBox())!
     const scale = box.width / (box.width > box.height ? 960 : 600)
     await page.mouse.click(box.x + x * scale, box.y + y * scale)
   }
 
-  it("has its name on one line before one joins, on a desk and on a phone", async () => {
+  it("has its title on one line in the lobby, on a desktop and on a phone", async () => {
     const fixture = await start({ game: withoutBot, bots: 1 })
     atEnd(fixture.stop)
     for (const width of [1280, 320]) {
@@ -63,7 +63,7 @@ describe.skipIf(findChromium() === null)("the scene of Raftian", () => {
     }
   })
 
-  it("a click on a city or its number attacks it, once; a click on what is not in the game does nothing", async () => {
+  it("attacks a city once on a click or its number, and ignores cities that are out of the game", async () => {
     const { errors, fixture, page, seat } = await opened()
     // Place 1 is on the left.
     await press(page, 88, 370)
@@ -89,7 +89,7 @@ describe.skipIf(findChromium() === null)("the scene of Raftian", () => {
     assert.deepStrictEqual(errors, [])
   })
 
-  it("an attack said while nobody leads is committed under the next leader, once", async () => {
+  it("commits an attack made without a leader exactly once, under the next leader", async () => {
     const { errors, fixture, page, seat } = await opened()
     await page.waitForTimeout(800)
     assert.isNull(await page.evaluate(() => window.__hostless!.banner))
@@ -109,7 +109,7 @@ describe.skipIf(findChromium() === null)("the scene of Raftian", () => {
   })
 
   rarely(() => {
-    it("the last city standing is celebrated until somebody says again", async () => {
+    it("shows the winner until a player starts the next round", async () => {
       const { errors, fixture, page, seat } = await opened(undefined, 1)
       change(fixture, (state) => fell(state, seat, 1))
       await page.waitForTimeout(5000)

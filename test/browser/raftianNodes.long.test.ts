@@ -1,4 +1,4 @@
-/** Raftian in pages of three real nodes, and of as many as it is meant for. */
+/** Raftian in the pages of real nodes, with three nodes and with its full number. */
 import { raftianOn } from "./raftianNodes.ts"
 
 raftianOn(3)

@@ -1,4 +1,4 @@
-/** Raftian as it is meant: real nodes, a page on each, and the leader's process is killed in the middle of it. */
+/** Raftian on real nodes with a page on each, while the leader's process is killed in mid-game. */
 import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"
 import * as StateHash from "../../src/core/StateHash.ts"
@@ -7,13 +7,13 @@ import { eventually, Lan, type RealNode, temporaryDirectory, untilAll } from "..
 import { browsing, join, known, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 
-/** Groups form one node after the other, beside whatever else a small machine does. */
+/** Nodes join the group one at a time, which is slow on a small, busy machine. */
 const patient = { timeoutMs: 60_000 }
 
-/** Where a picture of each step is left, if anywhere. */
+/** The directory for a screenshot of each step, if set. */
 const pictures = process.env["RAFTIAN_PICTURES"]
 
-/** Defines the test, where there is a browser. */
+/** Defines the test. It is skipped without a browser. */
 export const raftianOn = (count: number) =>
   describe.skipIf(findChromium() === null)(`Raftian on ${count} real nodes`, () => {
     const { atEnd, open } = browsing()
@@ -37,7 +37,7 @@ export const raftianOn = (count: number) =>
       return { node, page, seat, errors: () => errors.filter((error) => !error.includes("ERR_CONNECTION")) }
     }
 
-    /** What the page shows of the game. */
+    /** The game as the page shows it. */
     const viewOf = (page: Page) => known(page, ({ view }) => view!.game as RaftianView)
     /** Presses the number of this seat's city, once both are in the game. */
     const attack = async ({ page, seat }: Player, on: Player): Promise<void> => {
@@ -56,7 +56,7 @@ export const raftianOn = (count: number) =>
     }
     const hp = ({ page }: Player, of: Player, to: number) =>
       until(page, ({ view }, [seat, hp]) => (view!.game as RaftianView).cities[seat!]?.hp === hp, [of.seat, to])
-    /** The board that all of them show, and its hash. */
+    /** Waits until all pages show the same board, and returns it. */
     const same = (players: ReadonlyArray<Player>) =>
       eventually("the same board on all pages", async () => {
         const all = await Promise.all(
@@ -66,7 +66,7 @@ export const raftianOn = (count: number) =>
         return hashes.size === 1 ? all[0]![1] as RaftianView : null
       })
 
-    it("a leader killed in mid-attack costs nothing that was committed, and comes back with its log", async () => {
+    it("a leader killed in mid-attack loses nothing committed, and comes back with its log", async () => {
       const lan = new Lan()
       atEnd(() => Promise.all(lan.nodes.map((node) => node.kill())))
       const directories = Array.from({ length: count }, () => temporaryDirectory())

@@ -1,4 +1,4 @@
-/** The relay's demonstration in a real browser: circles go through a real relay, and every control does what it says. */
+/** The relay demo in a real browser, with a real relay. */
 import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"
 import { eventually, Run } from "../process/nodes.ts"
@@ -33,7 +33,7 @@ describe.skipIf(findChromium() === null)("hostless demo relay", () => {
     return demo.firstLine()
   }
 
-  it("shows circles that came through the relay, nearer to the truth by some ways than by others", async () => {
+  it("shows relayed circles, with a smaller error for the better smoothing methods", async () => {
     const { errors, page } = await open(await start(), { viewport: { width: 1280, height: 900 } })
     await eventually("circles", async () => (await measured(page)).received > 60 || null)
     await turn(page, "lossPercent", 0)
@@ -55,7 +55,7 @@ describe.skipIf(findChromium() === null)("hostless demo relay", () => {
     assert.deepStrictEqual(errors, [])
   })
 
-  it("fits a phone, and takes the touch of one", async () => {
+  it("fits a phone and responds to touch", async () => {
     const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true, deviceScaleFactor: 2 }
     const { errors, page } = await open(await start(), phone)
     await eventually("circles", async () => (await measured(page)).received > 30 || null)

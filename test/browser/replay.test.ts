@@ -14,7 +14,7 @@ const fileOf = (players: number) => Replay.encode(Gather, Replay.of(Gather, hist
 describe.skipIf(findChromium() === null)("a replay", () => {
   const { open } = browsing()
 
-  it("is steered by keys, played on from, and gives way to a file that is dropped", async () => {
+  it("is controlled by keys, can be played from any point, and is replaced by a dropped file", async () => {
     const path = join(temporaryDirectory(), "match")
     writeFileSync(path, fileOf(3))
     const address = await new Run(["replay", "watch", path, "--headless", "--http-port", "0"]).firstLine()

@@ -1,6 +1,4 @@
-/**
- * Before the tests with a browser: says so when there is none, and they are skipped.
- */
+/** Runs before the browser tests, and warns if they will be skipped for lack of a browser. */
 import { findChromium, noChromium } from "./chromium.ts"
 
 export default function setup(): void {

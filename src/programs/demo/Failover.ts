@@ -30,7 +30,7 @@ const nodeOf = ({ member: { isStarting, name, process }, status }: DemoCluster.O
 
 const describe = ({ failoverMs, from, inputsChecked, problems, to }: CrashReport): string =>
   `Killed ${from}. ${to} took over in ${Math.round(failoverMs)} ms. `
-  + (problems.length === 0 ? `None of ${inputsChecked} acknowledged inputs was lost.` : problems.join(" "))
+  + (problems.length === 0 ? `All ${inputsChecked} acknowledged inputs survived.` : problems.join(" "))
 
 const controlsOf = Effect.fnUntraced(function*({ members, observe }: DemoCluster.DemoCluster) {
   const scope = yield* Effect.scope

@@ -1,16 +1,16 @@
-/** The link check. It reads the built HTML, and so sees navigation, pictures and anchors as a browser gets them. */
+/** The link check. It reads the built HTML, so it covers navigation, images and anchors too. */
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { filesBelow } from "../bin/sources.js"
 
 const origin = "https://site.invalid"
 
-/** @param {string} html @param {string} names as in a pattern: href|src */
+/** @param {string} html @param {string} names attribute names as a pattern, such as href|src */
 const attributes = (html, names) =>
   [...html.matchAll(new RegExp(`<[a-z][^<>]*?\\s(?:${names})="([^"]*)"`, "g"))].map(([, value]) => value)
 
 /**
- * One line for each link to a file or an anchor that the site lacks. Links to other sites are not followed.
+ * Returns one line for each link to a missing file or anchor. Links to other sites are not followed.
  * @param {string} directory
  * @param {string} base the path under which the directory is served
  */
@@ -27,7 +27,7 @@ export const deadLinks = (directory, base = "/") => {
     if (url.origin !== origin) return false
     const file = decodeURIComponent(url.pathname).replace(/\/$/, "/index.html").slice(base.length)
     if (!url.pathname.startsWith(base) || !files.has(file)) return true
-    // What follows the lab's # is a scenario, and no anchor.
+    // The lab's URL fragment is a scenario, not an anchor.
     if (url.hash === "" || file === "lab/index.html") return false
     return !pages.get(file)?.anchors.has(decodeURIComponent(url.hash.slice(1)))
   }

@@ -1,11 +1,11 @@
-/** Which documents the site has, and where. They are found and not listed, so that a new one cannot be forgotten. */
+/** The site's documents and their paths. They are discovered rather than listed, so a new one cannot be forgotten. */
 import { readdirSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { filesBelow } from "../bin/sources.js"
 
 export const root = fileURLToPath(new URL("..", import.meta.url))
-/** What VitePress reads. It lies below site/, since pages import Vue. */
+/** VitePress's input directory. It is inside site/ because pages import Vue. */
 export const staged = join(root, "site/.cache/pages")
 export const built = join(root, "site/dist")
 

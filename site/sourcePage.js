@@ -1,4 +1,4 @@
-/** The site knows of no repository on the web, so it carries the source files that documents link to. */
+/** The site has no repository URL to link to, so it includes the source files that documents reference. */
 
 /** @param {string} text */
 const escaped = (text) => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;")

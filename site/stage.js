@@ -1,4 +1,4 @@
-/** Gathers what VitePress reads. Documents are written to be read in the repository, so their links are led anew here. */
+/** Prepares VitePress's input. Links in documents are relative to the repository, so they are rewritten here. */
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs"
 import { dirname, join, posix } from "node:path"
 import { withExcerpts } from "../bin/excerpts.js"
@@ -15,11 +15,11 @@ const write = (path, text) => {
 /** @param {string} from @param {string} to */
 const publish = (from, to) => cpSync(join(root, from), join(staged, "public", to), { recursive: true })
 
-/** Brings what a link leads to into the site, and gives its address; null for a folder. @param {string} path */
+/** Copies a link's target into the site and returns its URL, or null for a folder. @param {string} path */
 const bring = (path) => {
   const document = [path, posix.join(path, "README.md")].find((each) => documents.includes(each))
   if (document !== undefined) return `/${pageOf(document)}`
-  // The link check tells of it, together with all other dead links.
+  // The link check reports it with the other dead links.
   if (!existsSync(join(root, path))) return `/${path}`
   if (statSync(join(root, path)).isDirectory()) return null
   if (path.startsWith("docs/images/")) return path.slice("docs".length)
@@ -29,7 +29,7 @@ const bring = (path) => {
   return address
 }
 
-/** Code comes first, so that what looks like a link in it stays as it is. */
+/** Code is matched first, so that link syntax inside code is left alone. */
 const codeOrLink = /^ *```[^]*?^ *```|`[^`\n]+`|\[([^[\]]*)\]\((?!\w+:)([^)#\s]+)([^)]*)\)/gm
 
 /** @param {string} document */
@@ -50,6 +50,6 @@ export const stage = () => {
   publish("docs/images", "images")
   publish("dist/lab", "lab")
   publish("src/web/app/public/icon.svg", "icon.svg")
-  // It comes bundled, which spares the build from bundling it.
+  // Using the prebuilt bundle saves build time.
   publish("site/node_modules/@mermaid-js/tiny/dist/mermaid.tiny.js", "mermaid.js")
 }

@@ -21,7 +21,7 @@ const [address, port] = places[me]!.split(":") as [string, string]
 const utf8 = new TextEncoder()
 const textOf = (bytes: Uint8Array) => new TextDecoder().decode(bytes)
 
-/** The state is a number. Every node counts the same commands in the same order. */
+/** Every node applies the same commands in the same order. */
 const counter = StateMachine.layer(() => {
   let count = 0
   return {

@@ -6,7 +6,7 @@ import { GameClient, NodeStatus } from "hostless/services"
 import { VirtualTime } from "hostless/simulation"
 import { Taps } from "./own-game.js"
 
-/** The host is killed while Cleo plays at the other node. */
+/** The host is killed while Cleo plays on the other node. */
 const killed = Effect.gen(function*() {
   const lan = yield* VirtualLan.make()
   const ada = yield* VirtualNode.start(lan, { game: Taps, rank: 2 })
@@ -23,25 +23,25 @@ const killed = Effect.gen(function*() {
   return [before, yield* score] as const
 })
 
-it("a player's points outlive the host, in whatever order things happen", { timeout: 60_000 }, () => {
+it("a player keeps scoring after the host is killed", { timeout: 60_000 }, () => {
   for (let seed = 1; seed <= 3; seed++) {
     const [before, after] = VirtualTime.runSync(killed, { seed })
     expect(after).toBeGreaterThan(before)
   }
 })
 
-/** What a program of yours may do: it says so where there is nothing to see for too long. */
+/** The code under test: waits up to five seconds for the first view. */
 const seen = Effect.flatMap(GameClient, ({ watch }) =>
   Effect.timeoutTo(Stream.runHead(watch(mainRoom)), {
     duration: "5 seconds",
-    onSuccess: () => "the room is there",
-    onTimeout: () => "nobody hosts"
+    onSuccess: () => "connected",
+    onTimeout: () => "no host"
   }))
 
-it.effect("who sees no room is told after five seconds", () =>
+it.effect("reports a missing host after five seconds", () =>
   Effect.gen(function*() {
     const alone = Layer.mock(GameClient, { watch: () => Stream.never })
-    const told = yield* Effect.fork(Effect.provide(seen, alone))
+    const waiting = yield* Effect.fork(Effect.provide(seen, alone))
     yield* TestClock.adjust("5 seconds")
-    expect(yield* Fiber.join(told)).toBe("nobody hosts")
+    expect(yield* Fiber.join(waiting)).toBe("no host")
   }))

@@ -2,7 +2,7 @@ import { Schema } from "effect"
 import { Protocol } from "hostless"
 import { define } from "hostless/games"
 
-/** Whoever taps most leads. */
+/** The player with the most taps leads. */
 export const Taps = define({
   name: "taps",
   version: 1,

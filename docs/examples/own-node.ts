@@ -11,7 +11,7 @@ const node = LanNode.layer({
   scene: fileURLToPath(new URL("scene.js", import.meta.url))
 })
 
-/** Says where the page is, and plays until it is asked to end. */
+/** Prints the page's address and runs until interrupted. */
 const program = Effect.flatMap(WebGateway, ({ page }) => Effect.zipRight(Console.log(page), Effect.never))
 
 NodeRuntime.runMain(Effect.provide(program, node))

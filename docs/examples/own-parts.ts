@@ -9,12 +9,12 @@ import { createConnection, createServer, type Socket } from "node:net"
 import { join } from "node:path"
 import { Taps } from "./own-game.js"
 
-/** Every node of this machine has a socket in this directory, and finds the others' there. */
+/** Each node creates its socket in this directory. */
 const directory = process.env["SOCKETS"] ?? "/tmp/taps"
 const place: Place = { address: "127.0.0.1", port: process.pid % 65_535 + 1 }
 const pathOf = ({ port }: Place) => join(directory, `${port}`)
 
-/** Bytes that wait stay in the link's outbox as long as the socket takes no more. */
+/** Backpressure: frames stay in the link's outbox while the socket is full. */
 const wire = (socket: Socket, end: PeerLinksOver.LinkEnd): PeerLinksOver.Wire => {
   const send = () => {
     while (!socket.writableNeedDrain) {
@@ -26,7 +26,7 @@ const wire = (socket: Socket, end: PeerLinksOver.LinkEnd): PeerLinksOver.Wire =>
   socket.on("data", end.receive.bind(end)).on("drain", send)
   socket.on("error", ({ message }) => end.ended("reset", message)).on("close", () => end.ended("closed", "closed"))
   return {
-    remote: "a process of this machine",
+    remote: "a local process",
     ends: null,
     wake: send,
     end: () => {
@@ -57,7 +57,7 @@ const transport = Effect.acquireRelease(
 })))
 
 const discovery = Layer.succeed(Discovery, {
-  // The socket is there, and that is all that others look for.
+  // The socket file itself is the announcement.
   announce: () => Effect.addFinalizer(() => Effect.sync(() => rmSync(pathOf(place), { force: true }))),
   announcements: Stream.never,
   places: Stream.repeatEffectWithSchedule(
@@ -68,7 +68,7 @@ const discovery = Layer.succeed(Discovery, {
   rejected: Effect.succeed(0)
 })
 
-/** Who somebody is says an account of yours; nothing of it is kept here. */
+/** Derives a stable id from an account name. Nothing is stored. */
 const identity = (account: string) => {
   const digits = createHash("sha256").update(account).digest("hex")
   const peerId = PeerId.make(
@@ -100,7 +100,7 @@ const program = Effect.flatMap(
   ({ changes }) =>
     Stream.runForEach(
       changes,
-      ({ cause, reign, role }) => Console.log(`${role}: reign ${reign?.epoch ?? "none"}, ${cause}`)
+      ({ cause, reign, role }) => Console.log(`${role}: epoch ${reign?.epoch ?? "none"}, ${cause}`)
     )
 )
 

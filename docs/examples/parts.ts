@@ -11,13 +11,13 @@ const Node = Engine.layer.pipe(
   Layer.provideMerge(CurrentGame.layer(Gather))
 )
 
-/** Says who hosts, and why: `peer: reign 2, handover`. */
+/** Logs each host change, for example `peer: epoch 2, handover`. */
 const program = Effect.flatMap(
   Election,
   ({ changes }) =>
     Stream.runForEach(
       changes,
-      ({ cause, reign, role }) => Console.log(`${role}: reign ${reign?.epoch ?? "none"}, ${cause}`)
+      ({ cause, reign, role }) => Console.log(`${role}: epoch ${reign?.epoch ?? "none"}, ${cause}`)
     )
 )
 

@@ -1,4 +1,4 @@
-/** How the page shows the game of own-game.ts. */
+/** Draws the game in own-game.ts. */
 
 /** @param {{ readonly [seat: string]: number }} taps */
 const standings = (taps) => Object.entries(taps).map(([seat, score]) => ({ seat: Number(seat), score, gamesWon: 0 }))

@@ -1,7 +1,7 @@
 import { Clock, Duration, Effect, Random } from "effect"
 import { VirtualTime } from "hostless/simulation"
 
-/** Three workers take jobs under a lease. One that holds it for too long loses it to the next. */
+/** Three workers take jobs under a lease. If it expires during a job, another worker can take it. */
 const program = (renewed: boolean) =>
   Effect.gen(function*() {
     let lease = { holder: 0, until: 0 }

@@ -10,15 +10,15 @@ const program = Effect.gen(function*() {
   const bo = yield* VirtualNode.start(lan, { game: Taps, rank: 1, name: "Bo's" })
   const cleo = { room: mainRoom, profile: { name: "Cleo", color: "#3f9bdc" } }
   yield* Effect.forkScoped(bo.run(BotsPlaying.play(cleo)))
-  const say = bo.run(Effect.gen(function*() {
+  const report = bo.run(Effect.gen(function*() {
     const { clock, players, role } = yield* Effect.flatMap(NodeStatus, (node) => node.status)
     yield* Console.log(`Bo's node is ${role}: clock ${clock}, Cleo has ${players[0]?.score} points`)
   }))
   yield* TestClock.adjust("5 seconds")
-  yield* say
+  yield* report
   yield* ada.kill
   yield* TestClock.adjust("1 second")
-  yield* say
+  yield* report
 })
 
 await Effect.runPromise(Effect.provide(Effect.scoped(program), TestContext.TestContext))

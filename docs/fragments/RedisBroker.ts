@@ -1,11 +1,11 @@
-/** A block of docs/write-your-own-transport.md, with what it takes for granted, for the compiler to check. */
+/** A code block from docs/write-your-own-transport.md, with the declarations needed to type-check it. */
 import { Effect, type Layer } from "effect"
 import { BrokerSession } from "hostless/layers"
 import { type Broker, BrokerError } from "hostless/services"
 
 export const layer = (address: string): Layer.Layer<Broker, BrokerError> =>
   BrokerSession.layer({
-    // For people: nothing of the credentials.
+    // Shown in messages, so leave out credentials.
     name: `redis://${address}`,
     connect: (events) =>
       Effect.gen(function*() {
@@ -22,15 +22,15 @@ export const layer = (address: string): Layer.Layer<Broker, BrokerError> =>
           events.receive(subject, datagram, from)
         })
         return {
-          // At most once. Never waits: what cannot be sent now is dropped.
+          // At most once. Never blocks: drop the datagram if it cannot be sent now.
           publish: (to, datagram, from) =>
             void redis.publish(to, pack(from, datagram)).then((receivers) => {
               if (receivers === 0) events.undelivered(from, to)
             }),
-          // Done when the broker has confirmed it.
+          // Completes when the broker confirms the subscription.
           subscribe: (subject) => ask(() => redis.subscribe(subject)),
           unsubscribe: (subject) => void redis.unsubscribe(subject),
-          // Whether anybody, this connection included, subscribes to it.
+          // Whether the subject has any subscriber, including this connection.
           isTaken: (subject) => ask(() => redis.numberOfSubscribers(subject).then((many) => many > 0))
         }
       })

@@ -1,4 +1,4 @@
-/** A block of docs/wire.md, with what it takes for granted, for the compiler to check. */
+/** A code block from docs/wire.md, with the declarations needed to type-check it. */
 import type { Schema } from "effect"
 
 declare const View: Schema.Schema<{ readonly x: number }>
@@ -8,12 +8,12 @@ declare const send: (bytes: Uint8Array) => void
 
 import { BitWriter, Codec, readAll } from "hostless/core"
 
-const codec = Codec.compile(View) // once; an Effect Schema
-const out = new BitWriter() // one for all messages
+const codec = Codec.compile(View) // compile the schema once
+const out = new BitWriter() // reuse for all messages
 
 out.clear()
-if (codec.write(out, view, base)) send(out.taken()) // false: view and base are the same
+if (codec.write(out, view, base)) send(out.taken()) // false if nothing changed
 
-const received = readAll(bytes, (from) => codec.read(from, base)) // a view, or `Unreadable`: it never throws
+const received = readAll(bytes, (from) => codec.read(from, base)) // a view or `Unreadable`; never throws
 
 export { received }

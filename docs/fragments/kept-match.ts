@@ -1,9 +1,9 @@
-/** A block of docs/write-your-own-game.md, with what it takes for granted, for the compiler to check. */
+/** A code block from docs/write-your-own-game.md, with the declarations needed to type-check it. */
 import { verifyReplay } from "hostless/core"
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import { Taps } from "../examples/own-game.ts"
 
-test("the rules are what they were", () => {
+test("the rules still reproduce the recorded match", () => {
   expect(verifyReplay(Taps, readFileSync("taps.hostless-replay"))).toBeNull()
 })

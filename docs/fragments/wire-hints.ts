@@ -1,4 +1,4 @@
-/** A block of docs/wire.md, with what it takes for granted, for the compiler to check. */
+/** A code block from docs/wire.md, with the declarations needed to type-check it. */
 import { Schema } from "effect"
 import { Wire } from "hostless/games"
 

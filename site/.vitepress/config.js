@@ -1,4 +1,4 @@
-/** How VitePress builds what site/stage.js has gathered. */
+/** The VitePress configuration for the pages that site/stage.js prepares. */
 import { defineConfig } from "vitepress"
 import { built, staged } from "../documents.js"
 import { markdown } from "./markdown.js"
@@ -18,7 +18,7 @@ export default defineConfig({
   ignoreDeadLinks: true,
   head: [["link", { rel: "icon", href: `${base}icon.svg` }]],
   markdown: markdown(base),
-  // The search index is large, and is loaded only by who searches.
+  // The search index is large, but is loaded only on the first search.
   vite: { build: { chunkSizeWarningLimit: 2000, reportCompressedSize: false } },
   themeConfig: {
     logo: { src: "/icon.svg", alt: "" },

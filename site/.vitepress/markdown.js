@@ -1,4 +1,4 @@
-/** Markdown as it is read in a repository, with diagrams and the lab's scenarios. */
+/** GitHub-style Markdown, with diagrams and the lab's scenarios. */
 
 /** @typedef {import("vitepress").MarkdownRenderer} Renderer */
 
@@ -18,7 +18,7 @@ const fences = (md, base) => {
   }
 }
 
-/** Source files are no pages of the router. @param {Renderer} md @param {string} base */
+/** Links to source files must bypass the router. @param {Renderer} md @param {string} base */
 const sourceLinks = (md, base) => {
   const { link_open: open } = md.renderer.rules
   md.renderer.rules.link_open = (tokens, at, ...rest) => {
@@ -29,7 +29,7 @@ const sourceLinks = (md, base) => {
   }
 }
 
-/** Vue would evaluate what stands in double braces. @param {Renderer} md */
+/** Vue would evaluate text in double braces. @param {Renderer} md */
 const plainBraces = (md) => {
   for (const name of ["text", "code_inline", "code_block"]) {
     const rule = md.renderer.rules[name]
@@ -41,7 +41,7 @@ const plainBraces = (md) => {
 export const markdown = (base) => ({
   theme: { light: "github-light-high-contrast", dark: "github-dark-default" },
   attrs: { disable: true },
-  // As GitHub makes anchors, so that one link holds in both places.
+  // Match GitHub's anchors, so that links work in both places.
   anchor: { slugify: (title) => title.toLowerCase().replace(/[^\p{L}\p{N} _-]/gu, "").replaceAll(" ", "-") },
   config: (md) => {
     fences(md, base)

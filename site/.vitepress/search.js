@@ -5,7 +5,7 @@ const partOf = (page) => page.startsWith("api/") ? "API" : page.startsWith("tuto
 
 /** @type {import("vitepress").DefaultTheme.LocalSearchOptions} */
 export const search = {
-  // A hit is shown with the headings above it, so the first heading tells the part of the site.
+  // A hit is shown with the headings above it, so the first heading names the section of the site.
   _render: (source, env, md) =>
     env.relativePath === "index.md" ? "" : md.render(source, { ...env, isForSearch: true })
       .replace(/<h1[^>]*>/, `$&${partOf(env.relativePath)} · `),
@@ -24,7 +24,7 @@ export const search = {
       },
       // The guide's sections are long, and would always rank below a docstring of one line.
       boostDocument: (id) => id.includes("/guide/") ? 2 : 1,
-      // Without the headings above a section, or one chapter would fill the list by its title alone.
+      // Ignore parent headings, or one chapter's title would fill the results.
       fields: ["title", "text"],
       weights: { fuzzy: 0.1, prefix: 0.4 }
     }

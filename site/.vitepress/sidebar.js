@@ -1,4 +1,4 @@
-/** The sidebars. A page goes to the first group that takes it, and the last group takes all that is left. */
+/** The sidebars. A page goes into the first group that matches it, and the last group matches everything. */
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { filesBelow } from "../../bin/sources.js"
@@ -7,12 +7,12 @@ import { staged } from "../documents.js"
 /** @param {Array<string>} names */
 const guide = (...names) => names.map((name) => `guide/${name}.md`)
 
-/** Each group names how the paths of its pages begin, in the order of reading. */
+/** Each group lists path prefixes, in reading order. */
 const sidebars = {
   "/tutorial/": { "Tutorial": ["tutorial/index.md", "tutorial/"] },
   "/api/": { "API": ["api/index.md", "api/"] },
   "/": {
-    "Start": guide("overview", "getting-started", "lab", "guarantees"),
+    "Start": guide("overview", "getting-started", "lab", "guarantees", "performance"),
     "Build": guide(
       "write-your-own-game",
       "test-your-program",
@@ -22,10 +22,10 @@ const sidebars = {
       "event-relay"
     ),
     "Run": guide("operations", "run-a-cluster", "brokers", "journal", "containers", "one-file"),
-    "Inside": [
+    "Internals": [
       "guide/architecture/index.md",
       "guide/architecture/",
-      ...guide("wire", "who-computes", "how-it-is-tested")
+      ...guide("wire", "formats", "who-computes", "how-it-is-tested")
     ],
     "Project": ["project/contributing.md", "project/", ...guide("release")],
     "More": [""]

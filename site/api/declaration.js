@@ -21,7 +21,7 @@ const shortened = (code) => {
 /** @param {ts.Node} node */
 const codeOf = (node) => node.getText().replace(/\/\*\*[^]*?\*\/\s*/g, "")
 
-/** What has a docstring within a type, at any depth: those must outlive the cut. @param {ts.Node} node @returns {Array<ts.Node>} */
+/** The documented members of a type, at any depth. They are listed even if the signature is truncated. @param {ts.Node} node @returns {Array<ts.Node>} */
 const documentedIn = (node) => {
   /** @type {Array<ts.Node>} */
   const found = []
@@ -31,7 +31,7 @@ const documentedIn = (node) => {
   return found
 }
 
-/** For `class A extends Context.Tag(…)` the compiler writes a constant A_base, whose type tells more. @param {ts.Node} node @param {string} name */
+/** For `class A extends Context.Tag(…)` the compiler writes a constant A_base, whose type is more informative. @param {ts.Node} node @param {string} name */
 const baseOf = (node, name) => {
   const type = node.getSourceFile().statements.filter(ts.isVariableStatement)
     .flatMap(({ declarationList }) => declarationList.declarations).find((each) => each.name.getText() === name)?.type
@@ -58,7 +58,7 @@ const itemOf = (member) =>
   `- \`\` ${shortened(codeOf(member).replace(/\s+/g, " "))} \`\`  \n  ${docstringOf(member).replaceAll("\n", "\n  ")}`
     .trimEnd()
 
-/** @param {ReadonlyArray<ts.Declaration>} nodes all of one name, as a schema and its type are */
+/** @param {ReadonlyArray<ts.Declaration>} nodes declarations that share a name, such as a schema and its type */
 export const described = (nodes) =>
   [
     ...new Set(nodes.map(docstringOf)),

@@ -8,7 +8,7 @@ import { described, proseOf } from "./declaration.js"
 
 const dist = join(root, "dist")
 
-/** Read from the source: the compiler drops a head comment with the import that it stands on. @param {ts.SourceFile} file */
+/** Read from the source: the compiler drops a file's header comment along with an unused first import. @param {ts.SourceFile} file */
 const headOf = (file) => {
   const source = readFileSync(join(root, "src", relative(dist, file.fileName).replace(".d.ts", ".ts")), "utf8")
   return proseOf(/^\/\*\*[^]*?\*\//.exec(source)?.[0] ?? "")

@@ -68,7 +68,7 @@ describe.skipIf(!isRootWith("umoci", "podman", "runc", "nats-server"))(
       }
     })
 
-    test.each(sliceOf(["On one bridge", "In the machines' own network", "Behind NAT", "Through a broker"], 4))(
+    test.each(sliceOf(["On one bridge", "With host networking", "Behind NAT", "Through a broker"], 4))(
       "%s",
       async (heading) => {
         const containers = await follow(heading)
@@ -83,13 +83,13 @@ describe.skipIf(!isRootWith("umoci", "podman", "runc", "nats-server"))(
     )
 
     test("a server at a known place has no shell and is not root, is healthy while it answers, and keeps its match", async () => {
-      const server = (await follow("A server at a known place")).slice(0, 1)
+      const server = (await follow("A dedicated server")).slice(0, 1)
       const [before] = await untilAll(server, (status) => playing(status) === 1)
       assert.equal(await at("bo", "node -e fetch('http://192.168.1.5:8080').then(({ok})=>console.log(ok))"), "true\n")
       await assert.rejects(at("ada", "podman exec server sh"), /not found/)
       const pid = Number(await at("ada", "podman inspect --format={{.State.Pid}} server"))
       assert.match(readFileSync(`/proc/${pid}/status`, "utf8"), /^Uid:\s+65532\s/m)
-      await follow("Looking after it")
+      await follow("Monitoring and stopping")
       assert.equal(await at("ada", "podman wait server"), "0\n")
       await at("ada", "podman start server")
       await untilAll(server, ({ clock, peerId }) => peerId === before!.peerId && clock > before!.clock)

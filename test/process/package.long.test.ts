@@ -275,7 +275,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
     const nodes = ["Ada", "Bo", "Cleo"].map((name) =>
       new Run([join(project, "own-parts.js"), name], sockets, [process.execPath])
     )
-    const role = ({ stdout }: Run) => [...stdout.matchAll(/^(\w+): reign (\d+), /gm)].at(-1)
+    const role = ({ stdout }: Run) => [...stdout.matchAll(/^(\w+): epoch (\d+), /gm)].at(-1)
     const settled = (among: ReadonlyArray<Run>) =>
       eventually("one host", async () => {
         const roles = among.map((node) => role(node)?.[1])
@@ -293,7 +293,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
     const lan = new Lan()
     const start = () => new Run([join(project, "parts.js")], { GAME_IP: lan.nextAddress() }, [process.execPath])
     const nodes = [start(), start()]
-    const said = ({ stdout }: Run) => [...stdout.matchAll(/^(\w+): reign \d+, (\w+)$/gm)].at(-1)
+    const said = ({ stdout }: Run) => [...stdout.matchAll(/^(\w+): epoch \d+, (\w+)$/gm)].at(-1)
     const [host, peer] = await eventually("a host and a peer", async () => {
       const found = ["host", "peer"].map((role) => nodes.find((node) => said(node)?.[1] === role))
       return found.every((node) => node !== undefined) ? found : null

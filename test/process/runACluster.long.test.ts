@@ -11,7 +11,7 @@ import { hasPostgres, postgres } from "./postgres.ts"
 const servers = ["one", "two", "three"]
 
 const setUp = async () => {
-  const { enter, remove } = await machines({ one: "10.0.0.1", two: "10.0.0.2", three: "10.0.0.3", door: "10.0.0.9" })
+  const { enter, remove } = await machines({ one: "10.0.0.1", two: "10.0.0.2", three: "10.0.0.3", edge: "10.0.0.9" })
   onTestFinished(remove)
   const directory = temporaryDirectory()
   const exported: Array<string> = []
@@ -45,7 +45,7 @@ const setUp = async () => {
   const until = (machine: string, holds: (status: Status) => unknown, port?: number) =>
     eventually(`${machine}: ${holds}`, async () => holds(await statusOf(machine, port)) || null)
   const ready = async () => {
-    for (const machine of [...servers, "door"]) {
+    for (const machine of [...servers, "edge"]) {
       await until(machine, ({ sharding }) => sharding!.isReady && sharding!.runners.length === 3)
     }
   }
@@ -63,10 +63,10 @@ describe.skipIf(!isRootWith("ip", "curl") || !hasPostgres)(
 
     test.each(["On three machines", "With PostgreSQL"])("%s", async (heading) => {
       const { at, enter, follow, ready, running, statusOf, until } = await setUp()
-      if (heading === "With PostgreSQL") await postgres("10.0.0.9", ["nsenter", enter("door")])
+      if (heading === "With PostgreSQL") await postgres("10.0.0.9", ["nsenter", enter("edge")])
       await follow(heading)
       await ready()
-      const said = await follow("Looking at it")
+      const said = await follow("Monitoring")
       assert.match(said, /standby for[^]*hostless_runner_rooms/)
       const { room } = JSON.parse(await follow("Rooms"))
       assert.match(await follow("Restarting"), /is drained/)
@@ -77,7 +77,7 @@ describe.skipIf(!isRootWith("ip", "curl") || !hasPostgres)(
         [...(await statusOf("two")).rooms, ...(await statusOf("three")).rooms].map((one) => one.room),
         room
       )
-      await at("door", `curl -sf -X DELETE localhost:8080/api/rooms/${room}`)
+      await at("edge", `curl -sf -X DELETE localhost:8080/api/rooms/${room}`)
     })
 
     test("with two versions of a game", async () => {
@@ -92,7 +92,7 @@ describe.skipIf(!isRootWith("ip", "curl") || !hasPostgres)(
       mkdirSync(join(directory, "node_modules"))
       symlinkSync(root, join(directory, "node_modules/hostless"))
       symlinkSync(join(root, "node_modules/effect"), join(directory, "node_modules/effect"))
-      await follow("Another version")
+      await follow("Upgrading the game")
       await until("one", ({ sharding }) => !sharding!.isReady && sharding!.runners.length === 2, 8081)
       await until("two", ({ sharding }) => sharding!.isReady, 8081)
       assert.match(await at("one", "curl -s -X POST localhost:8081/api/rooms"), /opens no more rooms/)

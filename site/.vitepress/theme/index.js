@@ -1,4 +1,4 @@
-/** The default theme, in the colours and letters of the game's page. */
+/** The default theme, with the colours and fonts of the game's page. */
 import Theme from "vitepress/theme-without-fonts"
 import { Diagram } from "./Diagram.js"
 import "./style.css"

@@ -91,6 +91,22 @@ describe("OK, then silence", () => {
     same(node.phase, "electing")
   })
 
+  it("claims after a second OK without a COORDINATOR, as from an overloaded node", () => {
+    const node = waiting()
+    node.timeout()
+    node.hears(3, ok)
+    same(node.timeout(), ["1: coordinator 1.2 (start)", "3: coordinator 1.2 (start)"])
+  })
+
+  it("defers twice again once it has followed a host", () => {
+    const node = waiting()
+    node.timeout()
+    node.hears(3, ok)
+    node.hears(1, coordinator(reignOf(1, 1)))
+    node.down(1)
+    same(node.timeout(), ["3: election"])
+  })
+
   it("until the higher node dies: claims", () => {
     same(waiting().down(3), ["1: coordinator 1.2 (start)"])
   })

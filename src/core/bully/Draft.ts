@@ -14,6 +14,11 @@ const refusedPatience = 10
 const tellsMax = 10
 /** No honest peer is bound to this many higher reigns in a row. One that claims so is disconnected. */
 const overruledMax = 16
+/**
+ * An overloaded higher node can answer OK forever without completing a claim, so after this many rounds a node claims
+ * regardless. With a quorum it keeps deferring, because the higher node may be waiting for a majority.
+ */
+const deferralsMax = 2
 
 export class Draft {
   readonly outputs: Array<Output> = []
@@ -139,7 +144,8 @@ export class Draft {
 
   elect(): void {
     const higher = livePeers(this.state).filter((id) => id > this.state.self && !this.isForeign(id))
-    if (higher.length === 0) return this.claim(this.state.lossCause)
+    const isOverdue = !this.state.options.quorum && this.state.deferrals >= deferralsMax
+    if (higher.length === 0 || isOverdue) return this.claim(this.state.lossCause)
     this.withdraw()
     for (const id of higher) this.send(id, { _tag: "election", epoch: this.state.highest })
     this.enter({ _tag: "electing" }, this.state.options.okMs)
@@ -198,7 +204,7 @@ export class Draft {
   announce(reign: Reign, { cause, over }: Grounds, after: ReignRef | null): void {
     const { options } = this.state
     this.raise(reign.epoch)
-    this.set({ pending: null })
+    this.set({ pending: null, deferrals: 0 })
     const answers = { accepted: new Set<PeerId>(), holding: new Map<PeerId, ReignRef>(), aside: new Set<PeerId>() }
     this.enter({ _tag: "claiming", reign, cause, over, after, ...answers }, options.coordinatorMs)
     for (const id of livePeers(this.state)) this.sendClaim(id)
@@ -251,7 +257,7 @@ export class Draft {
     if (cause === "handover") { for (const { host } of over) this.peer(host, { upSince: this.moment.now }) }
     this.outputs.push({ _tag: "accept", reign })
     this.raise(reign.epoch)
-    this.set({ believed: reign.epoch })
+    this.set({ believed: reign.epoch, deferrals: 0 })
     this.set({ accepted: reign, void: false, newest: reign, cause, over, pending: null, askers: new Set() })
   }
 

@@ -133,6 +133,8 @@ export interface State extends Grounds {
   readonly departed: ReadonlySet<PeerId>
   /** Why the host was lost, for the next claim. */
   readonly lossCause: ReignCause
+  /** Elections that a higher node has answered with OK since this node last claimed or followed a reign. */
+  readonly deferrals: number
   readonly pending: PendingClaim | null
   /** Peers that asked for an election while this node had a host. They wait for the result of a probe. */
   readonly askers: ReadonlySet<PeerId>
@@ -211,6 +213,7 @@ export const initial = (self: PeerId, options: Options, acceptedBefore: Reign | 
   peers: new Map(),
   departed: new Set(),
   lossCause: "start",
+  deferrals: 0,
   pending: null,
   askers: new Set(),
   nonce: 0

@@ -2,7 +2,7 @@
  * Bots that play through `GameClient` like any other client, including the check that their inputs are applied
  * correctly.
  */
-import { Clock, Effect, Mailbox, Random, Schema, Stream } from "effect"
+import { Clock, Effect, Mailbox, Option, Random, Schema, Stream } from "effect"
 import * as InputLedger from "../../core/InputLedger.ts"
 import * as Match from "../../core/Match.ts"
 import { source } from "../../core/Random.ts"
@@ -177,6 +177,8 @@ export const play = (
     const unseen = yield* Mailbox.make<ShownView>({ capacity: unseenMax, strategy: "sliding" })
     yield* client.follow(options.room, (shown) => unseen.unsafeOffer(shown))
     const views = repeatedly(Effect.flatMap(Effect.orDie(unseen.take), onView))
-    yield* Effect.all([thinking, views, Stream.runDrain(held.seats)], { concurrency: "unbounded", discard: true })
+    const playing = Effect.all([thinking, views, Stream.runDrain(held.seats)], { concurrency: "unbounded" })
+    // The caller receives every failure of these fibers, so Effect must not also log them as unhandled.
+    yield* Effect.withUnhandledErrorLogLevel(playing, Option.none())
     return yield* Effect.never
   }))

@@ -5,7 +5,7 @@ import { rmSync } from "node:fs"
 import { availableParallelism } from "node:os"
 import { join } from "node:path"
 import { parseArgs } from "node:util"
-import { all, type Listed } from "./all.ts"
+import { all } from "./all.ts"
 import { sourceDirectory, switchedSources } from "./switches.ts"
 import type { Verdict } from "./verdict.ts"
 import type { Task } from "./worker.ts"
@@ -78,7 +78,7 @@ const ask = (worker: ChildProcess, task: Task): Promise<Verdict> =>
   })
 
 const waiting = [...selected]
-const survivors: Array<Listed> = []
+const survivors: Array<string> = []
 
 const work = async (): Promise<void> => {
   let worker: ChildProcess | null = null
@@ -87,7 +87,7 @@ const work = async (): Promise<void> => {
     const startedMs = performance.now()
     const survey = values.survey === undefined ? null : Number(values.survey)
     const { detail, isCaught } = await ask(worker, { name: mutant.name, survey, trace: values.trace ?? null })
-    if (!isCaught) survivors.push(mutant)
+    if (!isCaught) survivors.push(`${mutant.name}: ${detail.split("\n")[0]}`)
     const seconds = ((performance.now() - startedMs) / 1_000).toFixed(1)
     console.log(`${isCaught ? "caught" : "FAILED"}  ${mutant.name} (${seconds} s)`)
     console.log(`        ${isCaught ? detail.split("\n")[0]!.slice(0, 160) : detail}`)
@@ -101,6 +101,6 @@ try {
 } finally {
   rmSync(bundle, { force: true })
 }
-for (const { name } of survivors) console.log(`Not caught: ${name}`)
+for (const survivor of survivors) console.log(`Not caught: ${survivor}`)
 console.log(`${selected.length - survivors.length} of ${selected.length} mutants caught`)
 process.exitCode = survivors.length === 0 ? 0 : 1

@@ -12,7 +12,9 @@ export type ScriptedFault =
     | { readonly kind: "split"; readonly side: ReadonlyArray<number> }
     /** These runners cannot reach the database. */
     | { readonly kind: "no-storage"; readonly side: ReadonlyArray<number> }
-    /** Messages from one runner to another are held back and then delivered. Heartbeats still pass. */
+    /** This runner reaches only `peer`: no other machine, and not the database. */
+    | { readonly kind: "only"; readonly runner: number; readonly peer: number }
+    /** Messages from one runner to another are held back and then delivered. */
     | { readonly kind: "stuck"; readonly from: number; readonly to: number }
   )
 
@@ -39,6 +41,11 @@ export const inject = (world: World, fault: ScriptedFault): Effect.Effect<unknow
 const begin = (world: World, fault: ScriptedFault): () => void => {
   const { gateways, lan, newId, runners } = world
   const idOf = (runner: number) => runners[runner]!.peerId
+  const cutOff = (side: ReadonlyArray<number>, except: ReadonlyArray<number>) => {
+    const others = [...runners, ...gateways].filter((_, index) => !except.includes(index)).map(({ peerId }) => peerId)
+    const ids = side.map(idOf)
+    return isolate(world, ids.flatMap((one) => others.flatMap((other) => [[one, other], [other, one]])), ids)
+  }
   switch (fault.kind) {
     case "kill": {
       const machine = runners[fault.runner]!
@@ -48,11 +55,10 @@ const begin = (world: World, fault: ScriptedFault): () => void => {
         machine.start()
       }
     }
-    case "split": {
-      const side = fault.side.map(idOf)
-      const others = [...runners, ...gateways].map(({ peerId }) => peerId).filter((id) => !side.includes(id))
-      return isolate(world, side.flatMap((one) => others.flatMap((other) => [[one, other], [other, one]])), side)
-    }
+    case "split":
+      return cutOff(fault.side, fault.side)
+    case "only":
+      return cutOff([fault.runner], [fault.runner, fault.peer])
     case "no-storage":
       return isolate(world, [], fault.side.map(idOf))
     case "stuck":

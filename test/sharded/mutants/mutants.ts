@@ -57,10 +57,12 @@ export const mutants: ReadonlyArray<Mutant<Script>> = [
     // A's last copy is delayed until B has taken over and handed the shard on to C. If B accepts it, it replaces the
     // copy that B keeps as C's standby, and B resumes from an old state when C crashes.
     scenario: script(3, [
-      stuck(A, B, readyMs, 4_000),
-      { kind: "split", side: [A], atMs: readyMs + 900, forMs: 3_000 },
-      kill(C, readyMs + 4_100)
-    ], { startsMs: [0, 0, readyMs + 1_500] }),
+      stuck(A, B, readyMs, 5_000),
+      // Otherwise A would replace the stuck link with a relayed one, or be removed before it sends the copy.
+      { kind: "only", runner: A, peer: B, atMs: readyMs, forMs: 5_400 },
+      { kind: "no-storage", side: [B], atMs: readyMs, forMs: 800 },
+      kill(C, readyMs + 5_030, 300)
+    ], { startsMs: [0, 0, readyMs + 900] }),
     caughtBy: /^nothing lost:/
   },
   {

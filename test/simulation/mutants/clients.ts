@@ -1,6 +1,6 @@
 /** Mutants of inputs, views and the notices that clients receive. */
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
-import { A, at, B, C, clog, crash, forever, loss, partition, pause, type Scenario, stuck } from "./scenario.ts"
+import { A, at, B, C, crash, forever, loss, partition, pause, type Scenario, stuck } from "./scenario.ts"
 
 /** Views are lost and reordered, and several are in flight at a time. */
 const lossyClients: Scenario = {
@@ -74,12 +74,15 @@ export const clients: ReadonlyArray<Mutant<Scenario>> = [
         "if (shown !== null && epoch < 0 && !follows("
       )
     ],
+    // A falls behind the host, and then it is the only server that the clients can reach.
     scenario: {
-      players: 4,
-      transport: "udp",
+      players: 2,
       quorum: true,
-      durationMs: 2_500,
-      faults: [at(1_500, clog(C, A, 150)), at(1_600, crash(C))]
+      durationMs: 3_200,
+      faults: [
+        at(1_400, stuck(C, A, 1_800)),
+        at(1_600, { kind: "sparse", pairs: [[A, B], [A, C], [B, C], [A, 3], [A, 4]], forMs: forever })
+      ]
     },
     caughtBy: /^2: client/
   },

@@ -78,14 +78,13 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
         "const ref: ReignRef = { epoch: ((accepted?.epoch ?? 0) + 1) as Epoch, host: self }"
       )
     ],
-    // A's epoch rises while B is down. Then both start together, and B has to outbid it.
+    // A's epoch rises while B is down, and then both start together. If B cannot outbid A, each hosts alone.
     scenario: {
       nodes: 2,
-      mode: "liveness",
-      durationMs: 2_500,
-      faults: [at(500, pause(A, 1)), at(600, crash(B, 1_400)), at(800, crash(A, 50)), at(1_600, crash(A, 400))]
+      durationMs: 3_800,
+      faults: [at(600, crash(B, 1_400)), at(800, crash(A, 50)), at(1_600, crash(A, 400))]
     },
-    caughtBy: /^(5|elects):/
+    caughtBy: /^2: .*lost states/
   },
   {
     lacks: "storing an accepted epoch before acting on it",
@@ -147,8 +146,18 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
         "peer.toldAt === -Infinity && patience > 0"
       )
     ],
-    scenario: { nodes: 2, durationMs: 5_000, faults: [at(700, { kind: "one-way", side: [B], forMs: 1_000 })] },
-    caughtBy: /^(reaches|5):/
+    // Two hosts meet while both keep stalling, so each ignores the other's first offer to merge.
+    scenario: {
+      nodes: 2,
+      mode: "liveness",
+      durationMs: 4_500,
+      network: { latencyMs: 2 },
+      faults: [
+        at(0, partition([A], 800)),
+        at(700, { kind: "starved", slots: [A, B], runMs: 3, waitsMs: [170], forMs: 3_500 })
+      ]
+    },
+    caughtBy: /^5: .*2 hosts/
   },
   {
     lacks: "probing the host before following a claimant that has lost it",

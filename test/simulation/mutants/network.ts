@@ -4,34 +4,42 @@ import { A, at, B, C, forever, loss, type Scenario } from "./scenario.ts"
 
 export const network: ReadonlyArray<Mutant<Scenario>> = [
   {
-    lacks: "the checksum of heartbeats",
+    lacks: "the checksum and validation of heartbeats",
     edits: [
       edit(
         "layers/health/BeatIntake.ts",
         "if (length < 0 || viewOf(datagram).getUint32(length) !== crc32c(datagram, length)) return null",
         "if (length < 0 || crc32c(datagram, 0) === length) return null"
-      )
+      ),
+      edit("protocol/Reading.ts", "Either.getOrNull(decode(parse(bytes)))", "parse(bytes) as A")
     ],
+    // Only a few of the bits in a heartbeat give an impossible value, so this takes hundreds of corrupted datagrams.
     scenario: {
       nodes: 2,
-      mode: "liveness",
-      durationMs: 3_000,
-      faults: [at(700, { kind: "corruption", share: 0.3, forMs: forever })]
+      durationMs: 6_000,
+      faults: [
+        at(500, { kind: "corruption", share: 0.3, forMs: forever }),
+        at(500, { kind: "duplication", share: 1, forMs: forever })
+      ]
     },
-    caughtBy: /^(invariant|5):/
+    caughtBy: /^(invariant|alive):/
   },
   {
     lacks: "ordering the segments of a UDP stream",
-    edits: [edit("core/udp/StreamReceiver.ts", "if (seq > this.next) {", "if (seq < this.next) {")],
+    edits: [
+      edit("core/udp/StreamReceiver.ts", "if (seq > this.next) {", "if (seq < this.next) {")
+    ],
+    // A client sends its first requests only once, so it never plays if one of them is dropped.
     scenario: {
-      nodes: 2,
+      nodes: 1,
+      players: 3,
       transport: "udp",
       mode: "liveness",
-      durationMs: 2_000,
+      durationMs: 1_500,
       network: { jitterMs: 30 },
-      faults: [at(700, loss(0.2, forever))]
+      faults: [at(0, loss(0.3, forever))]
     },
-    caughtBy: /^(5|4|3):/
+    caughtBy: /^5:/
   },
   {
     lacks: "the checksum of datagrams",

@@ -1,6 +1,6 @@
 /** Mutants of log replication, the sync after an election, and a node's response to its own failures. */
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
-import { A, at, B, C, clog, crash, forever, partition, type Scenario } from "./scenario.ts"
+import { A, at, B, C, clog, crash, forever, partition, pause, type Scenario } from "./scenario.ts"
 
 /** With this much jitter, the followers' logs end at different events when the host crashes. */
 const unevenFollowers: Scenario = {
@@ -8,6 +8,12 @@ const unevenFollowers: Scenario = {
   network: { latencyMs: 2, jitterMs: 40 },
   faults: [at(1_500, crash(C))]
 }
+
+/**
+ * When C rejoins after a partition, the new host's messages are delayed until C suspects it. C then ignores the snapshot
+ * that should replace its log, and receives only what follows.
+ */
+const snapshotIgnored = at(1_000, clog(B, C, 340), (standings) => standings[C]?.role === "peer")
 
 export const replication: ReadonlyArray<Mutant<Scenario>> = [
   {
@@ -80,7 +86,12 @@ export const replication: ReadonlyArray<Mutant<Scenario>> = [
         "before === undefined || first === undefined || first.seq > 0"
       )
     ],
-    scenario: { durationMs: 3_000, faults: [] },
+    // The pauses leave C's log far longer than the new host's, so the event numbers fit.
+    scenario: {
+      preempt: false,
+      durationMs: 4_800,
+      faults: [at(800, partition([C], 1_800)), at(800, pause(A, 1_300)), at(800, pause(B, 1_300)), snapshotIgnored]
+    },
     caughtBy: /^(seen|4):/
   },
   {
@@ -92,7 +103,16 @@ export const replication: ReadonlyArray<Mutant<Scenario>> = [
         "rooms.head(room) !== undefined"
       )
     ],
-    scenario: { quorum: true, durationMs: 3_000, faults: [] },
+    // C's log ends with events that no majority ever held. Its request for another snapshot is delayed too.
+    scenario: {
+      quorum: true,
+      durationMs: 2_300,
+      faults: [
+        at(800, partition([C], 800)),
+        snapshotIgnored,
+        at(1_000, clog(C, B, 150), (standings) => standings[C]?.role === "electing" && standings[C].reign!.epoch > 1)
+      ]
+    },
     caughtBy: /^seen:/
   },
   {

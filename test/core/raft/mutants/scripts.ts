@@ -28,8 +28,11 @@ const hidesCommit = (message: Message): boolean => !("commit" in message) || mes
 
 // Elections
 
-/** Leaves everything to the recovery checks, which isolate a follower and then the leader. */
-export const healthyCluster = ledByA(() => {})
+/**
+ * Leaves everything to the recovery checks, which isolate a follower and then the leader. The extra tick shifts the
+ * heartbeats, so that a returning follower can ask for votes before the next one reaches it.
+ */
+export const healthyCluster = ledByA((stage) => stage.act("a", (raft) => raft.tick()))
 
 /** "b" votes for "a", restarts, and is asked by "c" in the same term. */
 export const twoCandidates = (slowDisks: string): Script =>

@@ -38,18 +38,18 @@ describe("hostless simulate", () => {
 
     const other = await run([...options, "--quorum", "--seeds", "3", "--resume", kept])
     assert.equal(other.code, 1)
-    assert.match(other.stderr, /keeps runs with other options.*--resume/s)
+    assert.match(other.stderr, /holds runs with different options.*--resume/s)
     writeFileSync(kept, "{}")
     const broken = await run([...options, "--seeds", "3", "--resume", kept])
     assert.equal(broken.code, 1)
-    assert.match(broken.stderr, /keeps no runs\. Name another file with --resume/)
+    assert.match(broken.stderr, /is not a file of saved runs\. Pass another file to --resume/)
   })
 
   test("draws a seed where none is given, and says which", async () => {
     const { code, stderr, stdout } = await run(["simulate", "--duration", "2s", "--nodes", "2", "--faults", "none"])
     assert.equal(code, 0, stderr)
     assert.match(stderr, /^seed \d+$/m)
-    assert.match(stdout, /^1 runs of 2 nodes that play gather, liveness: \d+ s simulated/)
+    assert.match(stdout, /^1 runs of 2 nodes playing gather, liveness: \d+ s simulated/)
     assert.match(stdout, /No promise was broken\.$/m)
   })
 

@@ -1,4 +1,4 @@
-/** Runners and gateways on a LAN in memory, in virtual time or in real. */
+/** Runners and gateways on an in-memory LAN, in virtual or real time. */
 import { Cause, Context, Effect, Exit, Layer, Logger, LogLevel, Scope } from "effect"
 import { assert } from "vitest"
 import type { AnyGame } from "../../src/games/Game.ts"
@@ -17,7 +17,7 @@ export const game = tallyOf({ tickRate: 10 })
 
 export type StorageOf = (peerId: PeerId) => VirtualCluster.Storage
 
-/** The runners of the first ranks, from 0, are its voters. */
+/** Raft storage whose voters are the first runners, counted from rank 0. */
 export const raftOf = (count: number): StorageOf => (peerId) => {
   const voters = Array.from({ length: count }, (_, rank) => peerIdOf(rank))
   return voters.includes(peerId)
@@ -41,7 +41,7 @@ export const fleet = Effect.fnUntraced(function*(storageOf: StorageOf) {
     const [peerId, scope] = [peerIdOf(ranks++), yield* Scope.make()]
     const services = yield* Layer.buildWithScope(layerOf(peerId), scope)
     const end = Scope.close(scope, Exit.void)
-    // A runner of which an organ has ended hands nothing over.
+    // A runner with a dead supervised fiber stops without handing over.
     const broken = Logger.withMinimumLogLevel(
       Context.get(services, Organs).ended("the test", Cause.die("killed")),
       LogLevel.None
@@ -65,7 +65,7 @@ export const fleet = Effect.fnUntraced(function*(storageOf: StorageOf) {
   }
 })
 
-/** Waits until these are all runners that there are, and each has its share. */
+/** Waits until these are the only runners and each owns its share of the shards. */
 export const settle = (runners: ReadonlyArray<NodeStatus["Type"]>) =>
   until(
     Effect.forEach(runners, ({ status }) => status),

@@ -1,4 +1,4 @@
-/** The life of rooms on runners and gateways, in virtual time. */
+/** The life cycle of rooms on runners and gateways, in virtual time. */
 import { Context, Effect, Fiber, Logger, LogLevel, type Scope, Stream } from "effect"
 import { assert, it } from "vitest"
 import { Pong } from "../../src/games/Pong.ts"
@@ -22,7 +22,7 @@ const test = (
 const north = RoomId.make("north")
 
 test(
-  "an empty room sleeps after a minute, wakes as it was, and can be closed",
+  "an empty room is passivated after a minute, resumes unchanged, and can be closed",
   Effect.fnUntraced(function*({ gateway, runner }) {
     const [one, door] = [yield* runner(), yield* gateway()]
     const placement = Context.get(door.services, RoomPlacement)
@@ -39,7 +39,7 @@ test(
 )
 
 test(
-  "new rooms go where there is most room, the lobby lists all, and a drain misses no tick",
+  "new rooms go to the runner with the most capacity, the lobby lists them all, and a drain misses no tick",
   Effect.fnUntraced(function*({ gateway, runner }) {
     const [runners, door] = [yield* Effect.replicateEffect(runner(), 3), yield* gateway()]
     const client = Context.get(door.services, GameClient)
@@ -63,7 +63,7 @@ test(
 )
 
 test(
-  "rooms of an old version finish where they are, and new ones open on the new",
+  "rooms of an old version finish on their runners, and new rooms open on the new version",
   Effect.fnUntraced(function*({ gateway, runner }) {
     const [old, oldDoor] = [yield* runner(), yield* gateway()]
     const playing = yield* Effect.fork(oldDoor.run(bot("north")))
@@ -82,7 +82,7 @@ test(
 )
 
 test(
-  "a match begins across gateways, and is frozen when one of them dies",
+  "a match starts across gateways, and pauses when one of them crashes",
   Effect.fnUntraced(function*({ gateway, runner }) {
     const [one, doors] = [yield* runner(Pong), yield* Effect.replicateEffect(gateway(Pong), 2)]
     for (const door of doors) yield* Effect.fork(door.run(bot("north")))
@@ -93,7 +93,7 @@ test(
 )
 
 test(
-  "rules that throw end their room, and no runner",
+  "rules that throw end their room but do not stop the runner",
   Effect.fnUntraced(function*({ gateway, runner }) {
     const failing: typeof game = {
       ...game,
@@ -105,7 +105,7 @@ test(
   })
 )
 
-it("a simulation breaks no promise, and is the same each time", () => {
+it("a simulation finds no violation and is deterministic", () => {
   const outcome = ShardedSimulation.run(4, 8_000)
   assert.isNull(outcome.finding)
   assert.deepEqual(ShardedSimulation.run(4, 8_000), outcome)

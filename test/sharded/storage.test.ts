@@ -3,4 +3,4 @@ import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
 import { raftOf } from "./fleet.ts"
 import { storageSuite } from "./storageSuite.ts"
 
-describe("a storage over Raft", () => storageSuite((test) => VirtualTime.runSync(test(raftOf(3)))))
+describe("cluster storage on Raft", () => storageSuite((test) => VirtualTime.runSync(test(raftOf(3)))))

@@ -1,4 +1,4 @@
-/** What every storage of a cluster promises, as the engine's `RunnerStorage` and as a journal. */
+/** The contract of every cluster storage, both as the engine's `RunnerStorage` and as a journal. */
 import { RunnerStorage } from "@effect/cluster/RunnerStorage"
 import * as ShardId from "@effect/cluster/ShardId"
 import { Context, Effect, Logger, LogLevel, type Scope } from "effect"
@@ -56,7 +56,7 @@ export const storageSuite = (
     )
 
   test(
-    "grants each shard to one, and a false alarm of the engine moves none",
+    "grants each shard to one runner, and moves none on a false alarm from the engine",
     Effect.fnUntraced(function*({ a, before, locks, ofA, runners }) {
       const granted = yield* Effect.forEach(runners, ({ address, locks }) => locks.acquire(address, shards), {
         concurrency: 3
@@ -69,7 +69,7 @@ export const storageSuite = (
   )
 
   test(
-    "gives a runner's shards to their standbys when its links end, and fences its journal",
+    "gives a runner's shards to their standbys when its links close, and fences its journal",
     Effect.fnUntraced(function*({ a, before, c, locks, ofA }) {
       const [shard] = ofA
       const old = before[shard].epoch
@@ -91,7 +91,7 @@ export const storageSuite = (
   )
 
   test(
-    "takes nothing from a runner that only one other suspects",
+    "does not remove a runner that only one other runner suspects",
     Effect.fnUntraced(function*({ a, b, before, c, lan, locks }) {
       yield* lan.cut(a.peerId, b.peerId)
       yield* until(a.status, ({ peers }) => peers.some(({ state }) => state === "suspect"))
@@ -102,7 +102,7 @@ export const storageSuite = (
   )
 
   test(
-    "goes on without an owner that is silent, whose late commands change nothing",
+    "replaces a silent owner and ignores its late commands",
     Effect.fnUntraced(function*({ a, b, before, c, lan, locks, ofA: [shard], runners }) {
       yield* lan.detach(a.peerId)
       yield* settle([b, c])

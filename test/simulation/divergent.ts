@@ -1,8 +1,8 @@
-/** A game that breaks its promise to be pure, so that there is something to find. */
+/** A game with impure rules, which gives the oracles something to find. */
 import { define } from "../../src/games/Game.ts"
 import { tallyOf } from "../cluster/tally.ts"
 
-/** Nodes fold a seat that is left alone to different states: `step` counts what every node of this process does. */
+/** Nodes diverge when a player goes away, because `away` stores a counter that all nodes in the process share. */
 export const divergent = () => {
   const tally = tallyOf({ tickRate: 60 })
   let calls = 0

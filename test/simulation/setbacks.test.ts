@@ -1,4 +1,4 @@
-/** The oracle for what screens see go back. */
+/** The oracle for rollbacks that clients see. */
 import { assert, describe, it } from "vitest"
 import { Setbacks } from "../../src/simulation/oracles/Setbacks.ts"
 import type { SimulatedProcess } from "../../src/simulation/SimulatedProcess.ts"
@@ -10,8 +10,8 @@ const scene = () => {
   return { at, setbacks: new Setbacks(() => at.ms) }
 }
 
-describe("what a screen saw go back", () => {
-  it("is overdue a second later, once", () => {
+describe("a rollback", () => {
+  it("is reported once if its notice is more than a second late", () => {
     const { at, setbacks } = scene()
     setbacks.saw(screen, "its clock go back")
     at.ms = 1_000
@@ -21,20 +21,20 @@ describe("what a screen saw go back", () => {
     assert.isEmpty(setbacks.overdue())
   })
 
-  it("is told before, after or in the moment in which it is seen", () => {
+  it("may be announced before, after or at the instant it is seen", () => {
     const { at, setbacks } = scene()
     setbacks.lost(screen)
     at.ms = 100
-    setbacks.saw(screen, "told before")
-    setbacks.saw(screen, "told after")
+    setbacks.saw(screen, "notice comes first")
+    setbacks.saw(screen, "notice comes later")
     at.ms = 200
     setbacks.lost(screen)
-    setbacks.saw(screen, "told in this moment, and seen by another fiber")
+    setbacks.saw(screen, "notice at the same instant, on another fiber")
     at.ms = 2_000
     assert.isEmpty(setbacks.overdue())
   })
 
-  it("is not told by a word of an earlier moment that was for something else", () => {
+  it("is not covered by an earlier notice for another rollback", () => {
     const { at, setbacks } = scene()
     setbacks.saw(screen, "one")
     at.ms = 200

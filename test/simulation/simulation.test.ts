@@ -1,4 +1,4 @@
-/** Simulations of whole clusters: the same again, everything that can go wrong, and what is left of a finding. */
+/** Simulations of whole clusters: determinism, every kind of fault, and the shrinking of findings. */
 import { assert, describe, it } from "vitest"
 import { Gather, Pong, Raftian } from "../../src/games/index.ts"
 import { type FaultKind, faultKinds } from "../../src/simulation/faults/Fault.ts"
@@ -17,7 +17,7 @@ const settings = (change: Partial<Simulation.Settings> = {}): Simulation.Setting
   ...change
 })
 
-/** Three servers and four players who are no nodes. */
+/** Three servers and four thin clients. */
 const cluster = { players: 4, transport: "udp" } as const
 
 const linesOf = (given: Simulation.Settings): ReadonlyArray<string> => {
@@ -27,21 +27,21 @@ const linesOf = (given: Simulation.Settings): ReadonlyArray<string> => {
 }
 
 describe("a simulation", () => {
-  it("is the same for the same seed, to the byte, and another for another", () => {
+  it("is identical for the same seed, and different for another", () => {
     const [first, again, other] = [settings(), settings(), settings({ seed: 2n })].map(linesOf)
     assert.isAbove(first!.length, 1_000)
     assert.deepStrictEqual(again, first)
     assert.notDeepEqual(other, first)
   })
 
-  it("is the same whether it is written down or not", () => {
+  it("has the same fingerprint each time", () => {
     const silent = Simulation.run(settings())
     assert.strictEqual(Simulation.run(settings()).fingerprint, silent.fingerprint)
   })
 
-  it("lets every kind of fault happen that it was asked for", () => {
+  it("injects every requested kind of fault", () => {
     const missing = new Set(faultKinds)
-    // What a plan has may meet nobody: a cable that stands still already, for one.
+    // A planned fault may have no effect, for example because its target is down.
     for (let seed = 3n; missing.size > 0 && seed < 8n; seed++) {
       const { fired, violation } = Simulation.run(
         settings({ every: true, durationMs: often(25_000, 40_000), nodes: 4, seed })
@@ -108,17 +108,17 @@ describe("a simulation", () => {
     })
   }
 
-  it("keeps all promises of nodes that talk over UDP", () => {
+  it("keeps all promises of nodes that use UDP", () => {
     for (const seed of often([31n], [31n, 32n, 33n])) {
       assert.isNull(Simulation.run(settings({ transport: "udp", seed })).violation, `seed ${seed}`)
     }
   })
 
-  it("plays matches to their end, and again", () => {
+  it("plays a match to its end and starts another", () => {
     const room = { ...Pong.match!.defaults, seats: 4, points: 1 }
     const stages: Array<string> = []
     const write = (line: string): void => {
-      // Of the cluster, as thin clients are told of it: views come as bits.
+      // Read from the cluster's own messages, because views are bit-packed.
       const stage = /"stage":"(\w+)"/.exec(line)?.[1] ?? stages.at(-1)
       if (stage !== undefined && stage !== stages.at(-1)) stages.push(stage)
     }
@@ -127,7 +127,7 @@ describe("a simulation", () => {
     assert.match(stages.join(), /lobby,.*countdown,playing,.*countdown,playing/)
   })
 
-  it("leaves out what it is told to", () => {
+  it("injects only the selected faults", () => {
     const { plan } = Simulation.run(settings())
     const some = plan.filter(({ index }) => index % 2 === 0)
     const only = some.map(({ index }) => index)
@@ -139,12 +139,12 @@ describe("a finding", () => {
   const kinds: ReadonlyArray<FaultKind> = ["crash", "clock-step", "duplication", "latency"]
   const broken = settings({ game: divergent(), kinds, every: true, durationMs: 20_000, mode: "safety" })
 
-  it("names the promise; its plan shrinks to what is needed", () => {
+  it("names the promise, and shrinks to the faults that are needed", () => {
     const outcome = Simulation.run(broken)
     assert.strictEqual(outcome.violation?.promise, "4")
     const { needed, runs } = Shrinker.shrink(broken, outcome, 60)
     assert.isAtMost(runs, 60)
-    // A player must have gone.
+    // The states diverge only after a player has gone away.
     assert.lengthOf(needed, 1)
     assert.strictEqual(needed[0]!.fault.kind, "crash")
     const again = Simulation.run({ ...broken, only: needed.map(({ index }) => index) })

@@ -1,4 +1,4 @@
-/** What a program reads of time and chance past Effect: virtual within a run, real again after it. */
+/** Global sources of time and randomness are virtual during a run, and real again after it. */
 import { Clock, Effect } from "effect"
 import crypto, { getRandomValues, randomBytes, randomFillSync, randomInt, randomUUID } from "node:crypto"
 import process, { hrtime, uptime } from "node:process"
@@ -7,16 +7,16 @@ import { LeakError } from "../../src/simulation/time/Leaks.ts"
 import { MachineClock } from "../../src/simulation/time/VirtualClock.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
 
-/** When a run begins. */
+/** The wall-clock time at the start of a run. */
 const beganMs = 1_000_000_000_000
 
-/** What `read` gives after a minute and 250 ms of virtual time. */
+/** The result of `read` after one minute and 250 ms of virtual time. */
 const later = <A>(read: () => A, seed = 1): A =>
   VirtualTime.runSync(Effect.delay(Effect.sync(read), "60250 millis"), { seed })
 
 const uuidV4 = /^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/
 
-describe("a clock within a run", () => {
+describe("a global clock during a run", () => {
   const clocks: ReadonlyArray<readonly [string, () => unknown, unknown]> = [
     ["new Date()", () => new Date().getTime(), beganMs + 60_250],
     ["Date()", () => Date(), new Date(beganMs + 60_250).toString()],
@@ -36,21 +36,21 @@ describe("a clock within a run", () => {
     it(`is virtual: ${name}`, () => assert.deepStrictEqual(later(read), expected))
   }
 
-  it("tells what Effect's Clock does", () =>
+  it("agrees with Effect's Clock", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       yield* Effect.sleep("1234567 nanos")
       assert.strictEqual(Date.now(), yield* Clock.currentTimeMillis)
       assert.strictEqual(process.hrtime.bigint(), yield* Clock.currentTimeNanos)
     })))
 
-  it("is virtual also by way of Effect's own Clock, which a program may bring back", () => {
+  it("is also virtual through Effect's default Clock, which a program may restore", () => {
     const own = Clock.make()
     const [first, again] = [1, 1].map(() => later(() => [own.unsafeCurrentTimeMillis(), own.unsafeCurrentTimeNanos()]))
     assert.strictEqual(first![0], beganMs + 60_250)
     assert.deepStrictEqual(again, first)
   })
 
-  it("leaves a Date all that it is otherwise", () =>
+  it("leaves the rest of Date unchanged", () =>
     later(() => {
       class Birthday extends Date {}
       assert.instanceOf(new Date(), Date)
@@ -65,9 +65,9 @@ describe("a clock within a run", () => {
       assert.deepStrictEqual([Date.name, Date.length], ["Date", 7])
     }))
 
-  it("is the running machine's, where it has one", () =>
+  it("follows the current machine's clock, if there is one", () =>
     VirtualTime.runSync(Effect.gen(function*() {
-      /** Twice as fast. */
+      /** Runs twice as fast. */
       const fast = new MachineClock(yield* VirtualTime.clock, 1_000_000)
       const onFast = Effect.withClock(fast)
       yield* Effect.sleep("1000 seconds")
@@ -82,7 +82,7 @@ describe("a clock within a run", () => {
     })))
 })
 
-describe("chance within a run", () => {
+describe("randomness during a run", () => {
   const chances: ReadonlyArray<readonly [string, () => unknown]> = [
     ["Math.random", () => Math.random()],
     ["crypto.randomUUID", () => globalThis.crypto.randomUUID()],
@@ -99,7 +99,7 @@ describe("chance within a run", () => {
     ["randomFillSync", () => [randomFillSync(new Uint16Array(4)), crypto.randomFillSync(new Uint8Array(9))]]
   ]
   for (const [name, draw] of chances) {
-    it(`comes by seed: ${name}`, () => {
+    it(`is seeded: ${name}`, () => {
       const [first, again, other] = [5, 5, 6].map((seed) => later(() => [draw(), draw()], seed))
       assert.deepStrictEqual(again, first)
       assert.notDeepEqual(other, first)
@@ -107,13 +107,13 @@ describe("chance within a run", () => {
     })
   }
 
-  it("leaves Math.random's sequence alone when there are draws of another kind", () => {
+  it("keeps Math.random's sequence independent of other draws", () => {
     const plain = later(() => [Math.random(), Math.random()])
     const mixed = later(() => [Math.random(), randomUUID(), Math.random()])
     assert.deepStrictEqual([mixed[0], mixed[2]], plain)
   })
 
-  it("has the shape of the real", () =>
+  it("has the same format as real random values", () =>
     later(() => {
       for (let i = 0; i < 200; i++) {
         assert.match(randomUUID(), uuidV4)
@@ -127,7 +127,7 @@ describe("chance within a run", () => {
       assert.lengthOf(randomBytes(0), 0)
     }))
 
-  it("fills no more than it was asked to", () =>
+  it("fills only the requested range", () =>
     later(() => {
       const words = randomFillSync(new Uint32Array(6), 2, 3)
       assert.deepStrictEqual(Array.from(words, (word) => word !== 0), [false, false, true, true, true, false])
@@ -137,7 +137,7 @@ describe("chance within a run", () => {
       assert.isTrue(bytes.slice(24, 48).some((byte) => byte !== 0))
     }))
 
-  it("refuses what the real refuses", () =>
+  it("rejects the same arguments as the real functions", () =>
     later(() => {
       assert.throws(() => randomInt(5, 5), RangeError)
       assert.throws(() => randomInt(0.5), TypeError)
@@ -156,8 +156,8 @@ describe("chance within a run", () => {
     ["generateKeyPairSync", () => crypto.generateKeyPairSync("ed25519")]
   ]
   for (const [name, leak] of leaks) {
-    it(`is not to come from outside: ${name}`, () => {
-      // So that Node's caches are full, and it starts nothing real for the next one.
+    it(`is a leak if it is asynchronous: ${name}`, () => {
+      // Fills Node's caches, so that the next call starts no real work.
       randomInt(4)
       assert.throws(() => later(leak), LeakError)
       assert.throws(() => VirtualTime.runExit(Effect.ignore(Effect.try(leak))), LeakError)
@@ -182,7 +182,7 @@ describe("after a run", () => {
   const imported = () => [randomUUID, randomBytes, randomInt, randomFillSync, getRandomValues, hrtime, uptime]
 
   const runs: ReadonlyArray<readonly [string, () => void]> = [
-    ["that went well", () => VirtualTime.runSync(Effect.void)],
+    ["that succeeded", () => VirtualTime.runSync(Effect.void)],
     ["that failed", () => assert.throws(() => VirtualTime.runSync(Effect.die(new Error("oh"))), "oh")],
     ["that got stuck", () => assert.throws(() => VirtualTime.runSync(Effect.never), VirtualTime.StuckError)],
     ["that leaked", () => assert.throws(() => VirtualTime.runSync(Effect.promise(async () => 1)), LeakError)],
@@ -192,14 +192,14 @@ describe("after a run", () => {
       }
       assert.throws(() => VirtualTime.runSync(Effect.void, { onRest }), "no rest")
     }],
-    ["that set clocks of its own", () =>
+    ["that created its own clocks", () =>
       VirtualTime.runSync(Effect.sync(() => {
         Date.now = () => 0
         globalThis.Date = class extends Date {} as DateConstructor
       }))]
   ]
   for (const [name, run] of runs) {
-    it(`${name}, everything is as it was`, () => {
+    it(`${name}, all globals are restored`, () => {
       const before = [standing(), imported()]
       run()
       assert.deepStrictEqual([standing(), imported()], before)
@@ -207,7 +207,7 @@ describe("after a run", () => {
     })
   }
 
-  it("a cached randomUUID is not the run's", () => {
+  it("randomUUID returns no value cached from the run", () => {
     const within = later(() => randomUUID())
     assert.match(randomUUID(), uuidV4)
     assert.notStrictEqual(randomUUID(), within)

@@ -1,4 +1,4 @@
-/** Virtual time: fast, in order, the same for the same seed, and closed to the real world. */
+/** Virtual time is fast, ordered, deterministic and isolated from the real world. */
 import { Cause, Clock, Deferred, Effect, Exit, Fiber, Queue, Random, Ref, Schedule } from "effect"
 import { assert, describe, it } from "vitest"
 import { organ, Organs } from "../../src/services/Organs.ts"
@@ -7,7 +7,7 @@ import { MachineClock } from "../../src/simulation/time/VirtualClock.ts"
 import { RestlessError } from "../../src/simulation/time/VirtualScheduler.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
 
-/** Which of ten fibers that could go on did, in order. */
+/** The order in which ten ready fibers ran. */
 const race = Effect.gen(function*() {
   const order: Array<number> = []
   yield* Effect.forEach(
@@ -19,7 +19,7 @@ const race = Effect.gen(function*() {
 })
 
 describe("virtual time", () => {
-  it("passes only when nothing is left to do, and then at once", () => {
+  it("jumps ahead only when no task is ready", () => {
     const began = performance.now()
     const elapsed = VirtualTime.runSync(
       Effect.gen(function*() {
@@ -28,7 +28,7 @@ describe("virtual time", () => {
         const fiber = yield* Effect.fork(Effect.repeat(Ref.update(ticks, (n) => n + 1), Schedule.fixed("1 second")))
         yield* Effect.sleep("1 hour")
         yield* Fiber.interrupt(fiber)
-        // What is due at the end itself may come before or after that.
+        // A timer due exactly at the end may fire before or after it.
         assert.approximately(yield* Ref.get(ticks), 3_600, 1)
         return (yield* Clock.currentTimeMillis) - before
       }),
@@ -38,7 +38,7 @@ describe("virtual time", () => {
     assert.isBelow(performance.now() - began, 20_000)
   })
 
-  it("runs time-outs, races, queues and deferreds as real time does", () =>
+  it("runs timeouts, races, queues and deferreds like real time", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       assert.strictEqual((yield* Effect.timeoutOption(Effect.never, "5 minutes"))._tag, "None")
       const queue = yield* Queue.bounded<number>(2)
@@ -52,14 +52,14 @@ describe("virtual time", () => {
       assert.strictEqual(yield* first, "sooner")
     })))
 
-  it("gives the same run for the same seed, and others for others", () => {
+  it("gives the same run for the same seed, and different runs for different seeds", () => {
     const runs = [1, 1, 2, 3].map((seed) => VirtualTime.runSync(race, { seed }).join(" "))
     assert.strictEqual(runs[0], runs[1])
     assert.isAbove(new Set(runs).size, 2)
     assert.strictEqual(VirtualTime.runSync(race, { order: "fifo" }).join(" "), "0 1 2 3 4 5 6 7 8 9")
   })
 
-  it("gives chance by seed too, and no other", () => {
+  it("seeds every source of randomness", () => {
     const chance = Effect.gen(function*() {
       return [yield* Random.next, yield* Random.nextInt, Math.random(), Date.now(), performance.now()]
     })
@@ -68,7 +68,7 @@ describe("virtual time", () => {
     assert.isAbove(Date.now(), 1_600_000_000_000, "the real clock is back")
   })
 
-  it("gives failures and defects as an exit, and interrupts what still runs", () => {
+  it("returns failures and defects as an exit, and interrupts the remaining fibers", () => {
     let interrupted = false
     const exit = VirtualTime.runExit(Effect.gen(function*() {
       yield* Effect.forkScoped(Effect.onInterrupt(Effect.never, () => Effect.sync(() => (interrupted = true))))
@@ -81,8 +81,8 @@ describe("virtual time", () => {
   })
 })
 
-describe("a mistake of the program", () => {
-  it("is to wait for what does not come", () => {
+describe("a run detects", () => {
+  it("a deadlock, and an exceeded time limit", () => {
     assert.throws(() => VirtualTime.runSync(Effect.never), VirtualTime.StuckError)
     assert.throws(
       () => VirtualTime.runSync(Effect.forever(Effect.sleep("1 minute"))),
@@ -91,9 +91,9 @@ describe("a mistake of the program", () => {
     )
   })
 
-  it("is to go on for ever without time passing", () => {
+  it("a livelock", () => {
     assert.throws(() => VirtualTime.runSync(Effect.forever(Effect.yieldNow())), RestlessError)
-    // Nothing is left to do now and then, and yet no time passes.
+    // The scheduler becomes idle now and then, but time still does not advance.
     assert.throws(() => VirtualTime.runSync(Effect.forever(Effect.sleep(1e-10))), RestlessError)
   })
 
@@ -105,18 +105,18 @@ describe("a mistake of the program", () => {
     ["queueMicrotask", Effect.sync(() => queueMicrotask(() => {}))]
   ]
   for (const [name, leak] of leaks) {
-    it(`is ${name}, which the real world ends`, () => {
+    it(`${name} as a leak`, () => {
       assert.throws(() => VirtualTime.runSync(Effect.zipRight(leak, Effect.sleep("1 second"))), LeakError)
     })
   }
 
-  it("is a run within a run", () => {
+  it("a nested run", () => {
     assert.throws(() => VirtualTime.runSync(Effect.sync(() => VirtualTime.runSync(Effect.void))), LeakError)
   })
 })
 
 describe("a process in virtual time", () => {
-  /** Ticks each millisecond, on a process of its own. */
+  /** Ticks every millisecond in its own process. */
   const ticking = Effect.gen(function*() {
     const process = yield* VirtualTime.process
     const state = { ticks: 0, ended: false }
@@ -128,7 +128,7 @@ describe("a process in virtual time", () => {
     return { process, state, fiber }
   })
 
-  it("does nothing while it is paused, and then goes on", () =>
+  it("does nothing while it is paused, and then resumes", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const { process, state } = yield* ticking
       process.pause()
@@ -140,7 +140,7 @@ describe("a process in virtual time", () => {
       assert.isAbove(state.ticks, before + 5)
     })))
 
-  it("runs no finalizer when it crashes, and nothing ever again", () =>
+  it("runs nothing after a crash, not even finalizers", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const { fiber, process, state } = yield* ticking
       process.crash()
@@ -151,7 +151,7 @@ describe("a process in virtual time", () => {
       assert.isFalse(state.ended)
     })))
 
-  it("may crash before any task", () =>
+  it("can crash before any task", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const { process, state } = yield* ticking
       let crashed = false
@@ -166,8 +166,8 @@ describe("a process in virtual time", () => {
     })))
 })
 
-describe("a run that is over", () => {
-  it("leaves nothing behind that Effect keeps", () => {
+describe("a finished run", () => {
+  it("leaves no root fibers in Effect's registry", () => {
     const before = Effect.runSync(Fiber.roots).length
     VirtualTime.runSync(Effect.gen(function*() {
       const process = yield* VirtualTime.process
@@ -179,14 +179,14 @@ describe("a run that is over", () => {
     assert.strictEqual(Effect.runSync(Fiber.roots).length, before)
   })
 
-  it("leaves no organ among those of the whole process", () => {
+  it("leaves no supervised fibers in the process-wide registry", () => {
     assert.throws(() => VirtualTime.runSync(Effect.zipRight(organ("a part", Effect.never), Effect.never)))
     assert.strictEqual(Effect.runSync(Organs).living.size, 0)
   })
 })
 
 describe("a machine's clock", () => {
-  it("runs fast or slow, and its sleeps with it; only the wall clock may be set", () =>
+  it("drifts together with its sleeps, and only its wall clock can be set", () =>
     VirtualTime.runSync(
       Effect.gen(function*() {
         const truth = yield* VirtualTime.clock

@@ -51,7 +51,7 @@ export const describe = (report: Report, ink: Ink): string => {
   const { explained, neverFired, setup, totals } = report
   const faults = Object.entries(totals.fired).sort(([, a], [, b]) => b - a)
   const lines = [
-    `${totals.runs} runs of ${clusterOf(setup)} that play ${setup.game}${
+    `${totals.runs} runs of ${clusterOf(setup)} playing ${setup.game}${
       setup.election === "raft" ? " by Raft" : setup.quorum ? " with a quorum" : ""
     }${setup.preempt ? "" : " without preemption"}, ${setup.mode}: ${hours(totals.simulatedMs)} simulated, ${
       report.speed.toFixed(1)

@@ -61,12 +61,14 @@ export const load = (path: string, fresh: Totals): Effect.Effect<Totals, TotalsE
       Effect.mapError((detail) => new TotalsError({ detail }))
     )
     const kept = yield* Schema.decodeUnknown(Schema.parseJson(Kept))(decodeText(bytes)).pipe(
-      Effect.mapError(() => new TotalsError({ detail: `${path} keeps no runs. Name another file with --resume.` }))
+      Effect.mapError(() =>
+        new TotalsError({ detail: `${path} is not a file of saved runs. Pass another file to --resume.` })
+      )
     )
     if (kept.setup !== fresh.setup || kept.firstSeed !== fresh.firstSeed) {
       return yield* new TotalsError({
         detail:
-          `${path} keeps runs with other options, starting at seed ${kept.firstSeed} (${kept.setup}). Use the same `
+          `${path} holds runs with different options, starting at seed ${kept.firstSeed} (${kept.setup}). Use the same `
           + "options, or pass another file to --resume."
       })
     }

@@ -133,7 +133,7 @@ const licences = [...packages].sort().flatMap((directory) => [
   )
 ])
 writeFileSync(
-  join(outdir, "# Third-party licences in the lab"),
-  ["# What the lab has of others", ...licences].join("\n\n")
+  join(outdir, "licences.md"),
+  ["# Third-party licences in the lab", ...licences].join("\n\n")
 )
 if (process.env.npm_lifecycle_event === "lab:build") console.log(`The lab is in ${outdir}.`)

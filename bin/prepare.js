@@ -15,6 +15,14 @@ const isOwnInstall = project !== undefined && existsSync(project) && realpathSyn
 const hasSources = existsSync(new URL("../src", import.meta.url))
 
 if (hasSources && !isOwnInstall) {
+  // With --global, npm does not install a git dependency's build tools.
+  if (process.env["npm_config_global"] === "true" && !existsSync(new URL("../node_modules", import.meta.url))) {
+    console.error(
+      "hostless: npm cannot build a git URL for a global install. "
+        + "Run \"npm pack URL\", then \"npm install --global\" with the tarball that it writes."
+    )
+    process.exit(1)
+  }
   process.argv = [...process.argv.slice(0, 2), "--if-needed"]
   // Standard output belongs to the package manager: `npm pack` prints the name of its tarball there.
   console.log = console.error

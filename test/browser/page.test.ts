@@ -280,7 +280,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
   })
 
   it("moves with its seat, last frame, scores and tally to another node's page when its own node dies", async () => {
-    const fixture = await serve({ bots: 1 })
+    const fixture = await serve()
     await fixture.another("127.0.0.2")
     const { page } = await open(fixture.page)
     const seat = await join(page)

@@ -21,17 +21,17 @@ describe("the scoreboard", () => {
 })
 
 describe("the count of nodes", () => {
-  const node = (name: string, state: NodeView["state"]) => ({ name, state }) as NodeView
+  const own = { name: "pc", state: "waiting", self: true } as NodeView
+  const down = { name: "pc", state: "down", self: false } as NodeView
+
+  it("includes a node that responds but has no host", () => {
+    assert.deepEqual(attendanceOf({ nodes: [own, down] }), { online: 1, total: 2, unlisted: [] })
+  })
 
   it("agrees with the halt card while a majority is missing", () => {
-    const expected = { online: 1, total: 3 }
-    const missing = ["Bo", "Cleo"]
-    assert.deepEqual(attendanceOf({ nodes: [node("Ada", "waiting")], missing }), { ...expected, unlisted: missing })
-    assert.deepInclude(attendanceOf({ nodes: [node("Ada", "waiting"), node("Bo", "down")], missing }), expected)
-    assert.deepInclude(
-      attendanceOf({ nodes: [node("pc", "waiting"), node("pc", "down")], missing: ["pc", "pc"] }),
-      expected
-    )
+    const count = (...nodes: ReadonlyArray<NodeView>) => attendanceOf({ nodes, missing: ["pc", "Bo"], voters: 3 })
+    assert.deepEqual(count(own), { online: 1, total: 3, unlisted: ["pc", "Bo"] })
+    assert.deepEqual(count(own, down), { online: 1, total: 3, unlisted: ["Bo"] })
   })
 })
 

@@ -8,11 +8,17 @@ export interface Attendance {
   readonly unlisted: ReadonlyArray<string>
 }
 
-/** A node counts as online if it responds, even while it has no host. */
-export const attendanceOf = ({ missing = [], nodes }: Pick<Cluster, "missing" | "nodes">): Attendance => {
-  const offline = nodes.filter(({ state }) => state === "down" || state === "suspect").map(({ name }) => name)
+/**
+ * A node counts as online if it responds, even while it has no host. While a majority is missing, the count is of the
+ * voting members, like the one on the halt card.
+ */
+export const attendanceOf = ({ missing, nodes, voters }: Pick<Cluster, "missing" | "nodes" | "voters">): Attendance => {
+  if (missing === undefined || voters === undefined) {
+    const online = nodes.filter(({ state }) => state !== "down" && state !== "suspect").length
+    return { online, total: nodes.length, unlisted: [] }
+  }
   const unlisted = [...missing]
   // One by one, because several nodes on one machine have the same name.
-  for (const name of offline) if (unlisted.includes(name)) unlisted.splice(unlisted.indexOf(name), 1)
-  return { online: nodes.length - offline.length, total: nodes.length + unlisted.length, unlisted }
+  for (const { name, self } of nodes) if (!self && unlisted.includes(name)) unlisted.splice(unlisted.indexOf(name), 1)
+  return { online: voters - missing.length, total: voters, unlisted }
 }

@@ -39,6 +39,7 @@ export class Ribbon extends Part<Look> {
     const wide = this.title.width
     if (wide > width - 60) this.title.setFontSize((titleSize * (width - 60)) / wide)
     this.below.setResolution(scale).setText(below).setColor(letters).setFontSize(17)
+    if (this.below.width > width - 30) this.below.setFontSize((17 * (width - 30)) / this.below.width)
   }
 
   end(nowMs: number): void {

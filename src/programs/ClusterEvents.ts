@@ -19,7 +19,7 @@ export const snapshotOf = ({ host, name, peerId, peers, sharding }: Status): Sna
   self: peerId,
   nodes: new Map(
     (sharding?.runners ?? [{ peerId, name }, ...peers.filter(({ state }) => state !== "down")])
-      .map((node) => [node.peerId, node.name])
+      .map((node) => [node.peerId, sharding === undefined ? node.name : `Runner ${node.name}`])
   ),
   silent: new Set(peers.filter(({ state }) => state === "suspect").map((peer) => peer.peerId)),
   host: sharding === undefined ? host : null

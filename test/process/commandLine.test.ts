@@ -121,7 +121,7 @@ describe("what is refused before anything is started", () => {
   ]
   const more: ReadonlyArray<Case> = [
     [["play"], /No game given\. Run "hostless play" with one of these: gather, pong, raftian\./],
-    [["play", "--headless", "./game.js"], /Put the game's file first: hostless play \.\/game\.js, then options\./],
+    [["play", "--headless", "./game.js"], /Put the game's file first: hostless play \.\/game\.js, then the options\./],
     [["play", "./README.md"], /This version of Node cannot run \.\/README\.md directly\. Compile it to JavaScript/],
     [["play", "gather", "chess"], /unknown argument: 'chess'/],
     [["play", "gather", "--bots", "-1"], /--bots takes a number from 0 to 16, not "-1"\./],

@@ -45,6 +45,10 @@ describe.skipIf(findChromium() === null)("a new user (skipped without Chromium)"
   /** Starts a game, and joins it in a browser. */
   const plays = async (launcher: Launcher, ...command: ReadonlyArray<string>): Promise<void> => {
     const node = supervised(new Lan().launch({ launcher, command: [...command, "--headless", "--bots", "1"] }))
+    // npx may install the package again before it starts the command.
+    await eventually("the command to start", async () => node.stdout !== "" || !node.running || null, {
+      timeoutMs: 600_000
+    })
     const { errors, page } = await open((await node.up()).page)
     await takeSeat(page)
     await untilAll(
@@ -105,11 +109,12 @@ describe.skipIf(findChromium() === null)("a new user (skipped without Chromium)"
   const usesNpx = async (source: string): Promise<void> => {
     const directory = temporaryDirectory()
     const npx = ["npx", "--yes", "--prefer-offline"]
-    const command = (await complete(directory, ...npx, "--package", source, "--call", "which hostless")).trim()
+    // npx would take a plain path for a program to run.
+    const spec = source.startsWith("git+") ? source : `file:${source}`
+    const command = (await complete(directory, ...npx, "--package", spec, "--call", "which hostless")).trim()
     const cached = /.*\/_npx\/\w+/.exec(command)![0]
     onTestFinished(() => rmSync(cached, { recursive: true, force: true }))
-    // npx would take a plain path for a program to run.
-    const hostless = [...npx, source.startsWith("git+") ? source : `file:${source}`]
+    const hostless = [...npx, spec]
     await plays(inDirectory(directory, ...hostless), "play", "gather")
     await complete(directory, ...hostless, "new", "coins")
     rmSync(cached, { recursive: true })

@@ -55,7 +55,7 @@ describe.skipIf(findChromium() === null || !hasFfmpeg())("animations (need ffmpe
     const url = await new Run(["demo", "failover", "--headless"]).firstLine()
     const browser = await launch()
     onTestFinished(() => browser.close())
-    const page = await browser.newPage({ viewport: { width: 960, height: 540 } })
+    const page = await browser.newPage({ viewport: { width: 1_040, height: 590 } })
     // Without a graphics card, the 2D canvas draws many more frames a second than WebGL.
     await page.addInitScript(() => Reflect.deleteProperty(window, "WebGLRenderingContext"))
     page.setDefaultTimeout(120_000)

@@ -95,8 +95,11 @@ export class SceneHost {
       // A WebGL canvas reads as blank between frames, unless its scene preserves the drawing buffer.
       const pixels = new Uint32Array(pen.getImageData(0, 0, copy.width, copy.height).data.buffer)
       if (pixels.every((pixel) => pixel === pixels[0])) return null
-      const sizes = [0.8, 0.5, 0.2].map((quality) => copy.toDataURL("image/jpeg", quality))
-      return sizes.find(({ length }) => length <= snapshotLengthMax) ?? null
+      for (const quality of [0.8, 0.5, 0.2]) {
+        const url = copy.toDataURL("image/jpeg", quality)
+        if (url.length <= snapshotLengthMax) return url
+      }
+      return null
     } catch {
       // Privacy settings can forbid reading a canvas.
       return null

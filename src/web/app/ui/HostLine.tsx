@@ -31,6 +31,7 @@ export const HostLine = (): JSX.Element => {
   const cluster = useAtomValue(state.cluster)
   const pingMs = useAtomValue(state.pingMs)
   const link = useAtomValue(state.link)
+  const { stance } = useAtomValue(state.presence)
   const host = cluster?.host ?? null
   const hostName = useAtomValue(state.hostName)
   const known = link._tag === "open" && host !== null
@@ -50,7 +51,7 @@ export const HostLine = (): JSX.Element => {
           <span className="round-trip" title={words.host.roundTripTitle}>{words.host.roundTrip(ms(roundTrip))}</span>
         )}
       </p>
-      <Keys />
+      {stance !== "watching" && <Keys />}
       {cluster?.trouble !== undefined && <p role="status">{words.trouble[cluster.trouble]}</p>}
       {cluster?.unanswered?.map((one) => <p key={one.name + one.address} role="status">{words.host.unanswered(one)}
       </p>)}

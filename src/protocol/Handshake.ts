@@ -57,6 +57,7 @@ export type Introduction = typeof Introduction.Type
  * - `full`: the cluster has reached its member limit.
  * - `direction`: both sides dialled, and the other connection takes precedence.
  * - `invalid`: the handshake was malformed.
+ * - `twin`: another running process has the receiver's id, and the receiver must stop. `detail` names that process.
  * - `later`: the link was dropped a moment ago; retry later.
  */
 export const RefusalReason = Schema.Literal(
@@ -69,7 +70,8 @@ export const RefusalReason = Schema.Literal(
   "full",
   "direction",
   "invalid",
-  "later"
+  "later",
+  "twin"
 )
 export type RefusalReason = typeof RefusalReason.Type
 
@@ -95,5 +97,9 @@ export const Goodbye = Schema.TaggedStruct("goodbye", { reason: Schema.String.pi
 /** A keepalive, sent periodically on an established link. A link that does not deliver it is considered dead. */
 export const Here = Schema.TaggedStruct("here", {})
 
-export const HandshakeMessage = Schema.Union(Hello, Welcome, Confirm, Refused, Goodbye, Here)
+/** Asks whether a link's process still runs, when another process claims its id. The answer repeats the number. */
+export const LinkPing = Schema.TaggedStruct("ping", { number: Count })
+export const LinkPong = Schema.TaggedStruct("pong", { number: Count })
+
+export const HandshakeMessage = Schema.Union(Hello, Welcome, Confirm, Refused, Goodbye, Here, LinkPing, LinkPong)
 export type HandshakeMessage = typeof HandshakeMessage.Type

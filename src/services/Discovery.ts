@@ -33,6 +33,8 @@ export interface DiscoveryService {
    * receives the latest announcement of each known node. A slow subscriber misses the oldest ones.
    */
   readonly announcements: Stream.Stream<Announcement>
+  /** Announcements of this node's own id from addresses that it did not announce: possibly a copy of its data directory. */
+  readonly namesakes?: Stream.Stream<Announcement> | undefined
   /**
    * Static addresses to dial without waiting for an announcement. Each is emitted immediately and then periodically.
    * The stream is empty if none are configured.

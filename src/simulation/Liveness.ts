@@ -22,6 +22,7 @@ const settledForMs = 500
 const playForMs = 1_000
 /** The minimum fraction of the expected ticks that must be applied. */
 const ticksShareMin = 0.9
+const recoverEveryMs = 2_000
 const endWithinMs = 8_000
 
 export class Liveness {
@@ -40,8 +41,22 @@ export class Liveness {
     })
   }
 
+  /** Wiped nodes never return as members. If a quorum needs them, an operator has to run `hostless recover`. */
+  private recover() {
+    return Effect.gen(this, function*() {
+      if (this.cluster.options.settings.quorum !== true) return
+      for (const node of this.cluster.nodes()) {
+        yield* Effect.sleep(Duration.millis(recoverEveryMs))
+        if (node.isUp) node.recover()
+      }
+    })
+  }
+
   private settle() {
     return Effect.gen(this, function*() {
+      // The twin oracle limits this wait.
+      while (this.cluster.twin?.isUp === true) yield* Effect.sleep(Duration.millis(lookEveryMs))
+      if (this.cluster.hasWiped) yield* this.recover()
       const deadline = this.time.elapsedMs + settleWithinMs
       let since: number | null = null
       let why = ""

@@ -1,10 +1,11 @@
 /** The machines of a run, their processes, and the operations that faults perform on them. */
+import { Layer } from "effect"
 import type { RoomState } from "../core/Room.ts"
 import type { AnyGame } from "../games/Game.ts"
 import type { ElectionBy } from "../layers/engine/Engine.ts"
 import * as RaftGroupStorageMemory from "../layers/group/RaftGroupStorageMemory.ts"
 import * as NodeIdentityFixed from "../layers/identity/NodeIdentityFixed.ts"
-import type { VirtualLan } from "../layers/virtual/VirtualLan.ts"
+import { MachineId, type VirtualLan } from "../layers/virtual/VirtualLan.ts"
 import type { Conditions } from "../layers/virtual/VirtualNetwork.ts"
 import { PeerId } from "../protocol/Ids.ts"
 import { ClusterConfig, type ClusterSettings } from "../services/ClusterConfig.ts"
@@ -69,6 +70,11 @@ export class SimulatedCluster {
   private readonly liars = new Map<PeerId, number>()
   /** Processes that stopped by themselves or on request. The liveness check looks for leaked fibers in them. */
   readonly ended: Array<SimulatedProcess> = []
+  /** The last node that was started from a copied directory, on an extra machine beside the original's. */
+  twin: SimulatedNode | null = null
+  /** Whether any node has lost its data directory. */
+  hasWiped = false
+  hasSteppedClock = false
 
   constructor(
     readonly lan: VirtualLan,
@@ -95,8 +101,7 @@ export class SimulatedCluster {
       options.base,
       this.slots.length,
       () => time.elapsedMs,
-      () =>
-        this.slots.flatMap(({ index, process }) => process === null ? [] : [{ slot: index, peerId: process.peerId }])
+      () => [...this.slots.map(({ process }) => process), this.twin].filter((process) => process !== null)
     )
   }
 
@@ -170,6 +175,38 @@ export class SimulatedCluster {
       groups: slot.disk?.groups() ?? RaftGroupStorageMemory.layer,
       ...this.options.extras?.(slot.index)
     })
+  }
+
+  /** Starts a node without players from a copy of a slot's disk. Partitions treat its machine like that slot. */
+  startTwin(index: number, disk: SimulatedDisk, observer: NodeObserver): SimulatedNode {
+    const slot = this.slots[index]!
+    const { election, settings } = this.options
+    const [name, machine] = [`${letterOf(index)}${slot.starts}-copy`, this.freshId(slot)]
+    this.twin = new SimulatedNode({
+      ...this.shell(slot, name, machine),
+      observer,
+      game: this.game,
+      bots: 0,
+      serves: false,
+      settings,
+      election,
+      identity: Layer.merge(disk.identity(name), Layer.succeed(MachineId, machine)),
+      disk,
+      journal: disk.journal(),
+      groups: disk.groups()
+    })
+    this.cables.reconcile()
+    this.twin.start()
+    return this.twin
+  }
+
+  /** Kills the node and deletes its data directory, so that it restarts with a new id. False if it has none. */
+  wipe(index: number): boolean {
+    const slot = this.slots[index]!
+    if (slot.disk === null || !this.crash(index, true)) return false
+    slot.disk.wasHarmed = this.hasWiped = true
+    slot.disk = null
+    return true
   }
 
   private newPlayer(slot: Slot): SimulatedPlayer {
@@ -293,6 +330,7 @@ export class SimulatedCluster {
 
   stepClock(index: number, ms: number): boolean {
     this.slots[index]!.clock.step(ms)
+    this.hasSteppedClock = true
     return this.at(index) !== null
   }
 

@@ -86,6 +86,15 @@ export class SimulatedDisk {
     this.wasHarmed = this.lostUnsynced = false
   }
 
+  /** A disk image: another disk with the same contents, including the node's id. */
+  copy(chance: Chance): SimulatedDisk {
+    const copy = new SimulatedDisk(this.peerId, chance, this.sync)
+    ;[copy.incarnation, copy.reign] = [this.incarnation, this.reign]
+    copy.group.copyFrom(this.group)
+    for (const [name, file] of this.files.files) copy.files.files.set(name, { ...file, writes: [...file.writes] })
+    return copy
+  }
+
   get isFull(): boolean {
     return this.fills > 0
   }

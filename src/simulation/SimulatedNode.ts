@@ -2,6 +2,7 @@
 import { Context, Effect, FiberId, Layer, type Scope, Stream } from "effect"
 import type { RoomState } from "../core/Room.ts"
 import * as AtEnd from "../layers/engine/AtEnd.ts"
+import { twinCheck } from "../layers/links/TwinCheck.ts"
 import * as VirtualNode from "../layers/virtual/VirtualNode.ts"
 import { mainRoom, type PeerId } from "../protocol/Ids.ts"
 import { Election, type Standing } from "../services/Election.ts"
@@ -9,6 +10,7 @@ import { FailureDetector } from "../services/FailureDetector.ts"
 import { type Client, GameClient } from "../services/GameClient.ts"
 import { Journal, type JournalService } from "../services/Journal.ts"
 import { Organs, type OrgansService } from "../services/Organs.ts"
+import { PeerLinks } from "../services/PeerLinks.ts"
 import { Replica } from "../services/Replica.ts"
 import { RoomOrdering } from "../services/RoomOrdering.ts"
 import type { SimulatedDisk } from "./SimulatedDisk.ts"
@@ -20,6 +22,10 @@ export interface NodeObserver extends ProcessObserver {
   /** Called once the node's layers are built and its journal is recovered. */
   readonly restored: (node: SimulatedNode, journal: JournalService) => void
   readonly stood: (node: SimulatedNode, standing: Standing) => void
+  /** The node stops because another one has its id. Returns whether that is so. */
+  readonly stopsAsTwin?: (node: SimulatedNode) => boolean
+  /** The node has a new link, to a process of this name. */
+  readonly linked?: (node: SimulatedNode, name: string) => void
 }
 
 /** A node's main room: the latest applied state, and the latest state shown to clients. */
@@ -46,6 +52,8 @@ export class SimulatedNode extends SimulatedProcess {
   room: MainRoom | null = null
   /** Whether the node knows that it lost state which its previous process had. */
   forgot = (): boolean => false
+  /** Continues without the missing members if the node waits for them, as `hostless recover` does. */
+  recover = (): void => {}
   private organs: OrgansService | null = null
   private client: Client | null = null
   private detector: FailureDetector["Type"] | null = null
@@ -80,6 +88,7 @@ export class SimulatedNode extends SimulatedProcess {
     return Effect.gen(this, function*() {
       const context = yield* game.ordering === "committed" ? committed : ticking
       this.organs = Context.get(context, Organs)
+      this.recover = () => void Effect.runSync(Context.get(context, Election).recover)
       this.client = Context.get(context, GameClient)
       this.detector = Context.get(context, FailureDetector)
       if (serves) {
@@ -126,6 +135,9 @@ export class SimulatedNode extends SimulatedProcess {
       })
     return Effect.gen(this, function*() {
       yield* (yield* Election).watch((standing) => Effect.sync(() => observer.stood(this, standing)))
+      yield* (yield* PeerLinks).watch((change) =>
+        Effect.sync(() => change._tag === "up" && observer.linked?.(this, change.peer.name))
+      )
       if (this.options.beside !== undefined) yield* this.options.beside
       const { notices } = yield* GameClient
       yield* Effect.forkScoped(
@@ -136,7 +148,13 @@ export class SimulatedNode extends SimulatedProcess {
         for (let number = 0; number < bots; number++) yield* Effect.forkScoped(bot(number))
         yield* Effect.raceFirst(
           this.asksToLeave,
-          Effect.catchAll((yield* Organs).failure, ({ detail }) => Effect.sync(() => this.breaks(detail)))
+          Effect.catchAll(
+            (yield* Organs).failure,
+            ({ detail, organ }) =>
+              Effect.sync(() =>
+                organ === twinCheck && observer.stopsAsTwin?.(this) ? this.leave() : this.breaks(detail)
+              )
+          )
         )
       }))
       yield* AtEnd.handOver

@@ -141,7 +141,7 @@ export abstract class SimulatedProcess {
     const fiber = Effect.runFork(
       Effect.scoped(this.main()).pipe(
         Effect.supervised(this.fibers),
-        Logger.withMinimumLogLevel(verbose ? LogLevel.Debug : LogLevel.Warning),
+        Logger.withMinimumLogLevel(verbose ? LogLevel.Debug : LogLevel.Info),
         Effect.provide(Logger.replace(Logger.defaultLogger, logger)),
         Effect.withClock(clock),
         Effect.withRandom(Random.make(chance.randomSeed())),

@@ -11,7 +11,7 @@ import type { RoomOptions } from "../protocol/Match.ts"
 import type { Standing } from "../services/Election.ts"
 import type { Cables } from "./Cables.ts"
 import { Disturbances } from "./faults/Disturbances.ts"
-import { type FaultKind, faultKinds, type PlannedFault } from "./faults/Fault.ts"
+import { type FaultKind, faultKinds, mistakeKinds, type PlannedFault } from "./faults/Fault.ts"
 import { FaultInjector } from "./faults/FaultInjector.ts"
 import * as Plan from "./faults/Plan.ts"
 import type { Script } from "./faults/Script.ts"
@@ -19,6 +19,8 @@ import { Liveness } from "./Liveness.ts"
 import { ExactnessOracle } from "./oracles/Exactness.ts"
 import { JournalOracle } from "./oracles/Journals.ts"
 import { Oracles } from "./oracles/Oracles.ts"
+import { UndoneOracle } from "./oracles/Undone.ts"
+import type { World } from "./oracles/World.ts"
 import { type Options as ClusterOptions, SimulatedCluster } from "./SimulatedCluster.ts"
 import { SimulatedNode } from "./SimulatedNode.ts"
 import type { SimulatedProcess } from "./SimulatedProcess.ts"
@@ -26,7 +28,8 @@ import { Chance } from "./time/Chance.ts"
 import type { VirtualScheduler } from "./time/VirtualScheduler.ts"
 import * as VirtualTime from "./time/VirtualTime.ts"
 import { Trace } from "./Trace.ts"
-import { Violation } from "./Violation.ts"
+import { Twins } from "./Twins.ts"
+import { type PromiseName, Violation } from "./Violation.ts"
 
 /**
  * In `safety` mode, faults continue to the end of the run. In `liveness` mode they then stop, and the cluster must
@@ -88,11 +91,16 @@ export interface Outcome {
   readonly simulatedMs: number
   /** A hash of the trace. It is equal for equal settings. */
   readonly fingerprint: string
+  /** Whether a node mistook a copy for its original, after which most promises were no longer checked. */
+  readonly hadImpersonation?: boolean
   readonly trace: Trace
 }
 
 /** Nodes start within this time. Faults begin after it. */
 const startWithinMs = 500
+
+/** The promises that still apply after a node has mistaken a copy for its original (see `Twins`). */
+const despiteImpersonation: ReadonlySet<PromiseName> = new Set(["twins", "reported", "kept", "5", "6", "alive"])
 
 const scriptedNetwork: Conditions = { ...wholeCable, latencyMs: 1, jitterMs: 0.1 }
 
@@ -116,6 +124,7 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
   let nowMs = 0
   let injector: FaultInjector | null = null
   let cables: Cables | null = null
+  let twins: Twins | null = null
   let look = (): void => {}
 
   const body = Effect.gen(function*() {
@@ -129,6 +138,7 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
       timer: (nanos, fire) => time.at(time.elapsedNanos + nanos, fire)
     })
     const fail: ConstructorParameters<typeof Oracles>[0]["fail"] = (promise, detail) => {
+      if (twins?.hasImpersonated === true && !despiteImpersonation.has(promise)) return
       violation ??= new Violation(promise, detail, time.elapsedMs)
     }
     const disturbances = new Disturbances(() => time.elapsedMs)
@@ -147,39 +157,26 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
     const names = new Map<string, string>()
     const named = (id: string): string => names.get(id) ?? id
     const note = (who: string | null, words: string): void => trace.note(time.elapsedMs, who, words)
-    const nowOf = () => time.elapsedMs
-    const { confirmed, served } = new ExactnessOracle(settings.game, { disturbances, fail, nowMs: nowOf })
-    const observer = {
-      confirmed,
-      restored: new JournalOracle({ fail, quorum }).restored,
-      served,
-      started: (process: SimulatedProcess) => {
-        names.set(process.peerId, process.name)
-        note(process.name, `starts as ${process.peerId}`)
-        if (process instanceof SimulatedNode) oracles.started(process)
-      },
-      noticed: oracles.noticed.bind(oracles),
-      played: oracles.played.bind(oracles),
-      showed: oracles.showed.bind(oracles),
-      stood: (node: SimulatedNode, standing: Standing) => {
-        note(node.name, wordsOf(standing, named))
-        oracles.stood(node, standing)
-        if (standing.role === "peer") injector?.followed(node.peerId, standing.reign!.host)
-      },
-      died: ({ name }: SimulatedProcess, what: string) => fail("alive", `a fiber of ${name} died: ${what}`),
-      broke: ({ name }: SimulatedProcess, what: string) => fail("invariant", `${name}: ${what}`),
-      said: ({ name }: SimulatedProcess, words: string) => {
-        if (verbose) note(name, words)
-      }
-    }
+    const world = { disturbances, fail, quorum, nowMs: () => time.elapsedMs }
+    const { observer, undone } = observerOf(settings, world, oracles, {
+      names,
+      note,
+      verbose,
+      injector: () => injector,
+      twins: () => twins!
+    })
     const cluster = new SimulatedCluster(lan, time, scheduler as VirtualScheduler, chance, observer, options)
     lan.network.onDelivery = (delivery) =>
       trace.delivered(time.elapsedMs, named(delivery.from), named(delivery.to), delivery)
     cables = cluster.cables
-    injector = new FaultInjector(cluster, time, disturbances, (words) => note(null, words))
+    const { broke, died, said } = observer
+    twins = new Twins(cluster, chance, { broke, died, said }, world)
+    injector = new FaultInjector(cluster, time, disturbances, (words) => note(null, words), twins)
     look = () => {
       nowMs = time.elapsedMs
       oracles.look()
+      undone.look()
+      twins!.look()
       if (violation !== null) throw violation
       injector!.checkConditions(() => standingsOf(cluster, oracles))
     }
@@ -210,8 +207,66 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
     fired: injector === null ? new Map() : (injector as FaultInjector).fired,
     simulatedMs: nowMs,
     fingerprint: trace.fingerprint,
+    hadImpersonation: (twins as Twins | null)?.hasImpersonated === true,
     trace
   }
+}
+
+interface Run {
+  /** The name of the last process with each id. */
+  readonly names: Map<string, string>
+  readonly note: (who: string | null, words: string) => void
+  readonly verbose: boolean
+  readonly injector: () => FaultInjector | null
+  readonly twins: () => Twins
+}
+
+/** Passes what the processes do on to the oracles and the trace. */
+const observerOf = (
+  settings: Settings,
+  world: Pick<World, "disturbances" | "fail" | "nowMs" | "quorum">,
+  oracles: Oracles,
+  { injector, names, note, twins, verbose }: Run
+) => {
+  const { fail } = world
+  const named = (id: string): string => names.get(id) ?? id
+  const { confirmed, served } = new ExactnessOracle(settings.game, world)
+  const journals = new JournalOracle(world)
+  const { tickRate } = settings.game
+  const undone = new UndoneOracle({ ...world, tickRate, mustStoredWin: settings.script !== undefined })
+  const observer: ConstructorParameters<typeof SimulatedCluster>[4] = {
+    confirmed,
+    restored: (node, journal) => {
+      journals.restored(node, journal)
+      undone.restored(node)
+    },
+    stopsAsTwin: (node) => twins().stopsAsTwin(node),
+    linked: (node, name) => twins().linked(node, name),
+    served,
+    started: (process: SimulatedProcess) => {
+      names.set(process.peerId, process.name)
+      note(process.name, `starts as ${process.peerId}`)
+      if (process instanceof SimulatedNode) oracles.started(process)
+    },
+    noticed: (process, notice) => {
+      oracles.noticed(process, notice)
+      undone.noticed(process, notice)
+    },
+    played: oracles.played.bind(oracles),
+    showed: oracles.showed.bind(oracles),
+    stood: (node: SimulatedNode, standing: Standing) => {
+      note(node.name, wordsOf(standing, named))
+      oracles.stood(node, standing)
+      if (standing.role === "peer") injector()?.followed(node.peerId, standing.reign!.host)
+    },
+    died: ({ name }: SimulatedProcess, what: string) => fail("alive", `a fiber of ${name} died: ${what}`),
+    broke: ({ name }: SimulatedProcess, what: string) => fail("invariant", `${name}: ${what}`),
+    said: (process, words) => {
+      undone.said(process, words)
+      if (verbose) note(process.name, words)
+    }
+  }
+  return { observer, undone }
 }
 
 const planOf = (
@@ -277,7 +332,9 @@ const needsDisks = ({ mode }: Settings, quorum: boolean, plan: ReadonlyArray<Pla
   needsJournals(plan)
 
 const needsJournals = (plan: ReadonlyArray<PlannedFault>): boolean =>
-  plan.some(({ fault }) => fault.kind === "blackout" || fault.kind === "lying-disk")
+  plan.some(({ fault }) =>
+    fault.kind === "blackout" || fault.kind === "lying-disk" || mistakeKinds.includes(fault.kind)
+  )
 
 /** Selects what survives a restart: at random, unless the run needs it. */
 const disksOf = (settings: Settings, plan: ReadonlyArray<PlannedFault>, chance: Chance): Required<Script>["disks"] => {

@@ -44,7 +44,10 @@ const later: ReadonlySet<FaultKind> = new Set([
   "readdress",
   "second-network",
   "blackout",
-  "lying-disk"
+  "lying-disk",
+  "wiped-dir",
+  "copied-dir",
+  "restart"
 ])
 
 const withBlackouts: ReadonlyArray<FaultKind> = [

@@ -36,7 +36,7 @@ export interface Carrier<Source> {
 export type Needs = NodeIdentity | ClusterConfig | Application
 
 export const make = Effect.fnUntraced(function*<Source>(carrier: Carrier<Source>) {
-  const { name, peerId } = yield* NodeIdentity
+  const { incarnation, name, peerId } = yield* NodeIdentity
   const { announceEveryMs, cluster } = yield* ClusterConfig
   const application = yield* Application
   const clock = yield* Effect.clock
@@ -49,8 +49,9 @@ export const make = Effect.fnUntraced(function*<Source>(carrier: Carrier<Source>
   const subscribers = new Subscribers<Announcement>("announcements", waitingMax, "sliding")
   const otherProtocols = yield* OtherProtocols.ofNode
   const run = yield* runner("discovery warnings")
+  const namesakes = new Subscribers<Announcement>("namesakes", waitingMax, "sliding")
   let announced: Place | null = null
-  yield* Effect.addFinalizer(() => Effect.sync(() => subscribers.end()))
+  yield* Effect.addFinalizer(() => Effect.sync(() => [subscribers, namesakes].forEach((each) => each.end())))
 
   const builderFor = (kind: Announcement["kind"], { port }: Place, proof?: string): DatagramBuilder => (address) =>
     DiscoveryTable.encode(table.own(kind, { address, port }, proof))
@@ -83,7 +84,7 @@ export const make = Effect.fnUntraced(function*<Source>(carrier: Carrier<Source>
     if (warning) run(warning)
     if (answer && announced !== null) carrier.reply(builderFor("answer", announced, proof), from)
     if (question !== null) carrier.reply(() => DiscoveryTable.encode(question), from)
-    if (announcement !== null) subscribers.publish(announcement)
+    if (announcement !== null) (announcement.peerId === peerId ? namesakes : subscribers).publish(announcement)
   }
   const service: DiscoveryService = {
     announce: (place) =>
@@ -94,7 +95,9 @@ export const make = Effect.fnUntraced(function*<Source>(carrier: Carrier<Source>
         )
         yield* organ("discovery announcer", announcePeriodically(place))
       }),
-    announcements: subscribers.stream(() => table.newest()),
+    announcements: subscribers.stream(() => table.newest().filter((one) => one.peerId !== peerId)),
+    // Only a stored identity can be copied.
+    namesakes: incarnation > 0 ? namesakes.stream(() => []) : undefined,
     places: Stream.empty,
     otherGames: Effect.sync(() => table.otherGames()),
     rejected: Effect.sync(() => table.rejected)

@@ -44,6 +44,8 @@ export const answerEveryMs = 100
 /** Rate limit (and burst size) for passing one node's announcements to subscribers. */
 export const toldPerSecond = 50
 
+const announcedMax = 256
+
 const toUtf8 = new TextEncoder()
 
 /** Decodes a datagram. Returns null if it is invalid. */
@@ -98,6 +100,8 @@ export class DiscoveryTable {
   private readonly peers = new SourceTable<Known>(peerLimits)
   private readonly others = new SourceTable<{ other: Announcement | null }>(otherLimits)
   private readonly proofs: AddressProofs
+  /** The addresses, with ports, that this node has announced. */
+  private readonly announced = new Set<string>()
 
   constructor(
     private readonly me: Omit<Announcement, "hostless" | "kind" | "address" | "port" | "proof">,
@@ -110,6 +114,8 @@ export class DiscoveryTable {
   }
 
   own(kind: Announcement["kind"], place: Place, proof?: string): Announcement {
+    if (this.announced.size >= announcedMax) this.announced.clear()
+    this.announced.add(`${place.address} ${place.port}`)
     const mine = { hostless: protocolVersion, ...this.me, kind, address: place.address, port: place.port } as const
     return proof === undefined ? mine : { ...mine, proof }
   }
@@ -132,7 +138,7 @@ export class DiscoveryTable {
     const { proof, ...said } = call
     const announcement = from === null ? said : { ...said, address: from }
     // A node on loopback and a node on a real network cannot reach each other.
-    if (call.peerId === this.me.peerId || isLoopback(announcement.address) !== isLoopback(this.address())) {
+    if (this.isEcho(announcement) || isLoopback(announcement.address) !== isLoopback(this.address())) {
       return nothing
     }
     const isProven = this.proofs.check(source, proof, this.nowMs())
@@ -170,6 +176,12 @@ export class DiscoveryTable {
     return wouldBePeer
       ? { ...nothing, otherProtocol: { address, name: other.name, protocol: other.hostless } }
       : nothing
+  }
+
+  /** Whether it has this node's id and cannot come from a twin in this cluster. */
+  private isEcho({ address, cluster, game, peerId, port }: Announcement): boolean {
+    return peerId === this.me.peerId
+      && (cluster !== this.me.cluster || game !== this.me.game || this.announced.has(`${address} ${port}`))
   }
 
   private nowMs(): number {

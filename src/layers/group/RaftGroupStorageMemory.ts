@@ -17,6 +17,11 @@ export class GroupDisk {
     this.kept?.disk.crash(kept)
   }
 
+  /** Replaces this disk's contents with the synced contents of another. */
+  copyFrom({ kept }: GroupDisk): void {
+    this.kept = kept && { ...kept, disk: kept.disk.copy(this.options) }
+  }
+
   get waiting(): number {
     return this.kept?.disk.waiting ?? 0
   }

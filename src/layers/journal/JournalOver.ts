@@ -67,7 +67,7 @@ const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep) {
 /** Repeats each task in a fiber of its own. When one fails, the others are interrupted. */
 const untilOneFails = Effect.fnUntraced(function*(tasks: ReadonlyArray<Task>) {
   const failure = yield* Deferred.make<never, JournalError>()
-  for (const task of tasks) yield* Effect.forkScoped(Effect.intoDeferred(repeatedly(task), failure))
+  for (const task of tasks) yield* errand("journal task", Effect.intoDeferred(repeatedly(task), failure))
   return yield* Deferred.await(failure)
 }, Effect.scoped)
 

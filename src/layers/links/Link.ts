@@ -1,4 +1,5 @@
 /** One connection to a peer: in its handshake, up, or closed. Synchronous; owned by a `LinkMesh`. */
+import { Newcomers } from "../../core/Twins.ts"
 import type { Carriers } from "../../core/Ways.ts"
 import { type DeliveryClass, deliveryOf } from "../../protocol/Conversation.ts"
 import { bodyBytesMax, FrameError, FrameSplitter, strangerBodyBytesMax } from "../../protocol/Frame.ts"
@@ -63,6 +64,8 @@ export interface LinkOwner {
   readonly refused: (link: Link, refusal: Refusal, ours: boolean) => void
   readonly message: (link: Link, incoming: Incoming, bytes: number) => void
   readonly invalid: (link: Link, detail: string) => void
+  /** The peer has answered a ping. */
+  readonly answered: (link: Link, ping: number) => void
   /** The byte stream is corrupt and cannot be parsed any further. */
   readonly broken: (link: Link, detail: string) => void
   readonly over: (link: Link, reason: DownReason, detail: string) => void
@@ -83,6 +86,7 @@ export class Link implements LinkEnd {
    */
   readonly numbers = { sent: 0, received: 0 }
   readonly gauge = new InvalidGauge()
+  readonly newcomers = new Newcomers()
   readonly handshake: Handshake
   private readonly splitter = new FrameSplitter(strangerBodyBytesMax)
   /** The transport's side. Assigned before the first event. */
@@ -181,6 +185,8 @@ export class Link implements LinkEnd {
 
   private shake(message: HandshakeMessage): void {
     if (this.phase === "up" && message._tag === "here") return
+    if (this.phase === "up" && message._tag === "ping") return this.say({ _tag: "pong", number: message.number })
+    if (this.phase === "up" && message._tag === "pong") return this.owner.answered(this, message.number)
     if (this.phase === "up" && message._tag !== "goodbye" && message._tag !== "refused") {
       return this.owner.invalid(this, `${message._tag} on an established link`)
     }

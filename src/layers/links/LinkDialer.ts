@@ -107,14 +107,15 @@ export const run = Effect.fnUntraced(function*<Connection>(
 
   const satisfied = (target: Target): boolean => {
     const peerId = target.expected ?? target.found
-    return peerId !== null && (peerId === mesh.peerId || mesh.linked(peerId))
+    // An address that announces this node's id is dialled until it turns out to be this process.
+    return peerId !== null && (peerId === mesh.peerId ? target.found === peerId : mesh.linked(peerId))
   }
   const targets = new DialTargets(now, satisfied, ({ key }) => FiberMap.unsafeHas(dials, key))
 
   const unanswered = Unanswered.make(targets.all, {
     here: mesh.place,
     nowNanos: now,
-    reaches: (peerId) => mesh.reaches(peerId)
+    reaches: (peerId) => peerId === mesh.peerId || mesh.reaches(peerId)
   })
   mesh.unanswered = unanswered.all
 
@@ -136,7 +137,7 @@ export const run = Effect.fnUntraced(function*<Connection>(
         const beganAt = now()
         const { isReached, outcome } = yield* attempt(managed, transport, target, now)
         target.hasFailed = outcome._tag === "failed"
-        if (outcome._tag === "up" || outcome._tag === "refused") target.found = outcome.peerId ?? target.found
+        if (outcome._tag !== "failed" && outcome.peerId !== mesh.peerId) target.found = outcome.peerId ?? target.found
         if (outcome._tag === "up") {
           // A different node now has this address. The expected node will announce its new one.
           if (target.expected !== null && outcome.peerId !== target.expected) targets.remove(target)
@@ -187,6 +188,7 @@ export const run = Effect.fnUntraced(function*<Connection>(
     Effect.suspend(() => Effect.forEach(targets.ofPeer(peerId), dialled, { discard: true }))
 
   yield* errand("announcement dialer", Stream.runForEach(discovery.announcements, onAnnouncement))
+  if (discovery.namesakes) yield* errand("twin dialer", Stream.runForEach(discovery.namesakes, onAnnouncement))
   yield* errand("static address dialer", Stream.runForEach(discovery.places, (place) => hear(place, null, "")))
   // Redial after a short delay: a peer is rarely back at once, and a failover may need the time. A peer that left is
   // redialled too. Its goodbye announcement stops the dialling, unless it has already returned.

@@ -2,14 +2,15 @@
  * The table of a node's links, shared by all transports. It implements all of `PeerLinks` except moving bytes.
  * `LinkRules` decides which connection becomes the link to a peer.
  */
-import { Effect, FiberId, Iterable } from "effect"
+import { Cause, Effect, FiberId, Iterable } from "effect"
 import { type Source, sourceOf } from "../../core/admission/Source.ts"
 import { WaitingRoom } from "../../core/admission/WaitingRoom.ts"
+import { processOf } from "../../core/Twins.ts"
 import type { Carriers } from "../../core/Ways.ts"
 import { type Conversation, deliveryOf, type MessageOf } from "../../protocol/Conversation.ts"
 import { protocolVersion, type Unanswered } from "../../protocol/Discovery.ts"
 import { bodyBytesMax, type Format } from "../../protocol/Frame.ts"
-import type { HandshakeMessage, Introduction, RefusalReason } from "../../protocol/Handshake.ts"
+import type { HandshakeMessage, Introduction } from "../../protocol/Handshake.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { encodeMessage } from "../../protocol/LinkBody.ts"
 import { AddressLimits, usual } from "../../services/AddressLimits.ts"
@@ -20,7 +21,7 @@ import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import type { Place } from "../../services/Discovery.ts"
 import { MessageQueues, type Offered, type Queues } from "../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { runner } from "../../services/Organs.ts"
+import { Organs, runner } from "../../services/Organs.ts"
 import { carriersOf } from "../../services/PeerLinks.ts"
 import type { DownReason, LinkChange, Links, Peer } from "../../services/PeerLinks.ts"
 import { SharedPage } from "../../services/SharedPage.ts"
@@ -40,6 +41,7 @@ import {
 import { LinkRelay } from "./LinkRelay.ts"
 import * as LinkRules from "./LinkRules.ts"
 import * as ProvenPlace from "./ProvenPlace.ts"
+import * as TwinCheck from "./TwinCheck.ts"
 
 /** How long a peer must wait to reconnect after this node has dropped it, in milliseconds. */
 const putOffMs = 1_000
@@ -64,12 +66,6 @@ const sourceOfLink = ({ role, via: [carrier], wire }: Link): Source =>
 const relayBytesMax = 4 * 1024 * 1024
 /** The maximum number of changes buffered for a subscriber. One that falls further behind fails. */
 const changesMax = 16_384
-
-/** Refusals that count as rejected traffic. The others also occur between healthy nodes of one cluster. */
-const foreign: ReadonlySet<RefusalReason> = new Set(["version", "cluster", "game", "settings", "invalid"])
-
-/** Refusals that the user may need to act on. */
-const actionable: ReadonlySet<RefusalReason> = new Set(["version", "game", "settings", "full"])
 
 export interface MeshOptions {
   readonly place: Place
@@ -241,6 +237,10 @@ export class LinkMesh implements LinkOwner {
   // ------------------------------------------------------------------------------------------------ the link's owner
 
   judge(link: Link, other: Introduction, stage: Stage): Refusal | null {
+    if (other.peerId === this.me.peerId) return TwinCheck.ofSelf(this.twinOwner, link.handshake.me, other, stage)
+    const linked = this.links.get(other.peerId)
+    const verdict = linked && TwinCheck.ofPeer(this.twinOwner, linked, link, other, stage)
+    if (verdict !== undefined) return verdict
     const known = this.links.get(other.peerId)
     const existing = known === undefined || this.yields(known, link, other.peerId) ? undefined : known
     return LinkRules.judge({
@@ -287,6 +287,26 @@ export class LinkMesh implements LinkOwner {
     return link.via.length === 0 ? this.stale.has(peerId) : known.upSerial < link.serial
   }
 
+  private readonly twinOwner: TwinCheck.TwinOwner = {
+    nowMs: () => Number(this.nowNanos()) / 1e6,
+    expel: (link, refusal) => this.refused(link, refusal, true),
+    stop: (other) => this.fork(Effect.suspend(() => this.stopAsTwin(other)))
+  }
+
+  /** Leaves without a goodbye or a handover, which peers would attribute to the twin that keeps running. */
+  private stopAsTwin(other: string): Effect.Effect<void> {
+    if (this.closed) return Effect.void
+    this.closed = true
+    for (const link of Array.from(this.pending)) this.drop(link, "duplicate id", "destroy")
+    for (const link of Array.from(this.links.values())) this.end(link, "closed", "duplicate id")
+    const cause = Cause.fail(TwinCheck.errorOf(this.me.peerId, other))
+    return Effect.flatMap(Organs, ({ ended }) => ended(TwinCheck.twinCheck, cause))
+  }
+
+  answered(link: Link, ping: number): void {
+    link.newcomers.answered(ping, ++this.serial)
+  }
+
   encode(message: HandshakeMessage): Uint8Array {
     return encodeMessage("handshake", message, this.options.format)
   }
@@ -326,10 +346,12 @@ export class LinkMesh implements LinkOwner {
 
   refused(link: Link, refusal: Refusal, ours: boolean): void {
     if (ours) {
-      if (foreign.has(refusal.reason)) this.counters.framesRejected += 1
+      if (LinkRules.isForeign(refusal)) this.counters.framesRejected += 1
       link.say({ _tag: "refused", reason: refusal.reason, detail: refusal.detail.slice(0, 256) })
     }
     this.logRefusal(link, refusal, ours)
+    const isTwin = refusal.reason === "twin" && !ours && link.handshake.other !== null && this.me.incarnation > 0
+    if (isTwin) this.twinOwner.stop(refusal.detail)
     if (link.phase === "up") return this.end(link, "closed", `refused: ${refusal.reason}`)
     link.settle({ _tag: "refused", peerId: link.handshake.other?.peerId ?? null, refusal })
     this.drop(link, refusal.detail, "end")
@@ -507,9 +529,7 @@ export class LinkMesh implements LinkOwner {
       return this.fork(this.options.otherProtocols?.add({ address, name: null, protocol }) ?? Effect.void)
     }
     const note = { remote: link.wire.remote, reason: refusal.reason, detail: refusal.detail, by: ours ? "us" : "them" }
-    const isWarning = actionable.has(refusal.reason) ||
-      // From the acceptor, `duplicate` means two nodes share an id. From the dialer it only means that both dialled.
-      (refusal.reason === "duplicate" && ours === (link.role === "acceptor"))
+    const isWarning = LinkRules.isActionable(refusal, link.role, ours)
     const key = `${refusal.reason} ${refusal.detail}`
     if (!isWarning || this.warned.has(key) || this.warned.size >= 256) {
       return this.fork(Effect.logDebug("link refused", note))
@@ -542,7 +562,7 @@ export const make = Effect.fnUntraced(function*(options: MeshOptions) {
     quorum: config.quorum,
     peerId: identity.peerId,
     incarnation: identity.incarnation,
-    process: options.nonce(),
+    process: identity.incarnation > 0 ? processOf(clock.unsafeCurrentTimeMillis(), options.nonce()) : options.nonce(),
     name: identity.name,
     beatPort: (yield* BeatChannel).port,
     clientPort: yield* ClientPort,

@@ -3,6 +3,7 @@
  * invalid messages.
  */
 import { Either, ParseResult, Record as Rec, Schema } from "effect"
+import { mayBeTwins } from "../../core/Twins.ts"
 import { type Conversation, conversations, isConversation, type MessageOf } from "../../protocol/Conversation.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import { FrameError } from "../../protocol/Frame.ts"
@@ -114,7 +115,9 @@ export const compareIntroductions = (me: Introduction, other: Introduction): Ref
   }
   if (other.election !== me.election) return differ("settings", "election by", me.election, other.election)
   if (other.quorum !== me.quorum) return differ("settings", "quorum", onOff(me.quorum), onOff(other.quorum))
-  if (other.peerId === me.peerId) return { reason: "self", detail: "the peer has this node's own id" }
+  if (other.peerId === me.peerId && !mayBeTwins(me, other)) {
+    return { reason: "self", detail: "the peer has this node's own id" }
+  }
   return null
 }
 
@@ -144,7 +147,7 @@ export class Handshake {
 
   constructor(
     readonly role: Role,
-    private readonly me: Introduction,
+    readonly me: Introduction,
     private readonly judge: (other: Introduction, stage: Stage) => Refusal | null
   ) {
     this.awaited = role === "dialer" ? "welcome" : "hello"
@@ -159,7 +162,9 @@ export class Handshake {
       case "refused":
         return { _tag: "refused", refusal: { reason: message.reason, detail: readable(message.detail) } }
       case "here":
-        return refuse("invalid", "unexpected \"here\" message")
+      case "ping":
+      case "pong":
+        return refuse("invalid", `unexpected ${message._tag}`)
       case "goodbye":
         return { _tag: "goodbye", reason: readable(message.reason) }
       case "hello": {

@@ -64,3 +64,14 @@ export const judge = (situation: Situation): Refusal | null => {
 const succeeds = (other: Introduction, existing: Introduction): boolean =>
   other.incarnation > existing.incarnation ||
   (other.incarnation === existing.incarnation && other.process === existing.process)
+
+/** Whether a refusal counts as rejected traffic. The others also occur between healthy nodes of one cluster. */
+export const isForeign = ({ reason }: Refusal): boolean =>
+  reason === "version" || reason === "cluster" || reason === "game" || reason === "settings" || reason === "invalid"
+
+/** Whether the user may need to act on a refusal. `ours`: this node refused. */
+export const isActionable = ({ reason }: Refusal, role: Role, ours: boolean): boolean =>
+  reason === "version" || reason === "game" || reason === "settings" || reason === "full"
+  || (reason === "twin" && ours)
+  // From the acceptor, `duplicate` means two nodes share an id. From the dialer it only means that both dialled.
+  || (reason === "duplicate" && ours === (role === "acceptor"))

@@ -36,6 +36,12 @@ export class Disk {
     this.unsynced = []
   }
 
+  /** Another disk with the same synced contents. */
+  copy(options: Options = {}): Disk {
+    const { entries, hardState, snapshot } = this
+    return Object.assign(new Disk(options), { hardState, snapshot, entries: [...entries] })
+  }
+
   /** Number of writes waiting to be synced. */
   get waiting(): number {
     return this.unsynced.length

@@ -2,7 +2,7 @@
  * An in-memory LAN for tests, running the real link protocol, discovery and heartbeats. Latency is measured on Effect's
  * `Clock`, so a `TestClock` controls it.
  */
-import { Duration, Effect, Layer, type Scope } from "effect"
+import { Context, Duration, Effect, Layer, type Scope } from "effect"
 import type { Format } from "../../protocol/Frame.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { BeatChannel } from "../../services/BeatChannel.ts"
@@ -101,8 +101,13 @@ const joined = (network: VirtualNetwork, id: PeerId): Effect.Effect<VirtualMachi
     (machine) => Effect.sync(() => network.leave(machine))
   )
 
+/** The id of a node's machine, if that is not the node's own id: two machines can then run nodes with the same id. */
+export class MachineId extends Context.Reference<MachineId>()("hostless/VirtualLan/MachineId", {
+  defaultValue: (): PeerId | null => null
+}) {}
+
 const member = (network: VirtualNetwork): Effect.Effect<VirtualMachine, never, Scope.Scope | NodeIdentity> =>
-  Effect.flatMap(NodeIdentity, ({ peerId }) => joined(network, peerId))
+  Effect.flatMap(Effect.all([NodeIdentity, MachineId]), ([{ peerId }, machine]) => joined(network, machine ?? peerId))
 
 /** Installs one of a machine's handlers until the scope closes. */
 export const take = <E extends keyof Handlers>(machine: VirtualMachine, name: E, heard: VirtualMachine[E]) =>

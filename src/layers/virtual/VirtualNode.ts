@@ -74,7 +74,8 @@ const groundOf = (lan: VirtualLan, { game, identity, journal, settings }: Basics
     Layer.provideMerge(identity),
     Layer.provideMerge(ClusterConfig.layer(settings)),
     Layer.provideMerge(CurrentGame.layer(game)),
-    Layer.provideMerge(Layer.fresh(Organs.layer))
+    // `provideMerge` would build a bare fresh layer twice, and the links would report to a supervisor of their own.
+    Layer.provideMerge(Layer.suspend(() => Layer.fresh(Organs.layer)))
   )
 
 /** A node with any identity layer. Build each node in its own scope, because layers are memoised within one build. */

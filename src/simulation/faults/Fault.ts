@@ -116,6 +116,31 @@ export type Fault =
   }
   /** A node crashes and its journal is corrupted: a bit is `flipped`, or a write in the middle is `lost`. */
   | { readonly kind: "lying-disk"; readonly slot: number; readonly how: "flipped" | "lost"; readonly downMs: number }
+  /**
+   * A node dies and loses its data directory. With `othersLateMs`, all nodes die, and the others restart that long after
+   * it.
+   */
+  | {
+    readonly kind: "wiped-dir"
+    readonly slot: number
+    readonly downMs: number
+    readonly othersLateMs: number | null
+  }
+  /**
+   * A node's data directory is copied, and `afterMs` later an extra machine starts from the copy. With `isApart` the two
+   * cannot reach each other, so that only other nodes meet both.
+   */
+  | { readonly kind: "copied-dir"; readonly slot: number; readonly afterMs: number; readonly isApart: boolean }
+  /** All nodes stop one by one in one order, and start in another. Each plays on alone as long as it can. */
+  | {
+    readonly kind: "restart"
+    readonly stops: ReadonlyArray<number>
+    readonly starts: ReadonlyArray<number>
+    readonly crash: boolean
+    readonly stopApartMs: number
+    readonly downMs: number
+    readonly startApartMs: number
+  }
 
 export type FaultKind = Fault["kind"]
 
@@ -128,9 +153,9 @@ export interface PlannedFault {
 
 /**
  * What a fault affects: one machine (its slot number), connectivity (`cuts`), large packets (`holes`), link quality
- * (`cables`), the CPU time of several machines (`starved`), or anything else (`rest`).
+ * (`cables`), the CPU time of several machines (`starved`), a copied directory (`twin`), or anything else (`rest`).
  */
-export type Scope = number | "cuts" | "holes" | "cables" | "rest" | "starved"
+export type Scope = number | "cuts" | "holes" | "cables" | "rest" | "starved" | "twin"
 
 /** For each kind: its relative frequency, its scope, and whether it can make a live node unresponsive. */
 const kinds: Readonly<
@@ -168,10 +193,16 @@ const kinds: Readonly<
   "readdress": [2, "rest", true],
   "second-network": [2, "cuts", true],
   "blackout": [2, "rest", true],
-  "lying-disk": [2, "rest", false]
+  "lying-disk": [2, "rest", false],
+  "wiped-dir": [1, "rest", true],
+  "copied-dir": [1, "twin", false],
+  "restart": [1, "rest", true]
 }
 
 export const faultKinds = Object.keys(kinds) as ReadonlyArray<FaultKind>
+
+/** The mistakes of operators. They are planned separately, and need journals. */
+export const mistakeKinds: ReadonlyArray<FaultKind> = ["wiped-dir", "copied-dir", "restart"]
 
 export const weightOf = (kind: FaultKind): number => kinds[kind][0]
 

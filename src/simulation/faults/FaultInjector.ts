@@ -5,8 +5,18 @@ import type { Standing } from "../../services/Election.ts"
 import type { Cut } from "../Cables.ts"
 import type { SimulatedCluster } from "../SimulatedCluster.ts"
 import type { VirtualClock } from "../time/VirtualClock.ts"
+import type { Twins } from "../Twins.ts"
 import type { Disturbances } from "./Disturbances.ts"
-import { describe, type Fault, type FaultKind, type PlannedFault, type Scope, scopeOf, silences } from "./Fault.ts"
+import {
+  describe,
+  type Fault,
+  type FaultKind,
+  mistakeKinds,
+  type PlannedFault,
+  type Scope,
+  scopeOf,
+  silences
+} from "./Fault.ts"
 import type { ScriptedFault } from "./Script.ts"
 
 /** If the chosen task has not come up within this time, the process is killed anyway. */
@@ -19,6 +29,11 @@ const tryAgainMs = 200
 const armedMsMax = 3_000
 
 type Armed = PlannedFault & { readonly fault: { readonly kind: "clog-reign" } }
+
+type Mistake = Extract<Fault, { readonly kind: "wiped-dir" | "copied-dir" | "restart" }>
+type Failure = Exclude<Fault, Mistake>
+
+const isMistake = (fault: Fault): fault is Mistake => mistakeKinds.includes(fault.kind)
 
 export class FaultInjector {
   /** How often each kind took effect. */
@@ -35,7 +50,8 @@ export class FaultInjector {
     private readonly cluster: SimulatedCluster,
     private readonly time: VirtualClock,
     private readonly disturbances: Disturbances,
-    private readonly note: (words: string) => void
+    private readonly note: (words: string) => void,
+    private readonly twins: Twins
   ) {}
 
   /** Schedules the faults. Call this at the start of the run. */
@@ -58,7 +74,7 @@ export class FaultInjector {
   private happen(planned: PlannedFault, tries: number): void {
     const { fault } = planned
     if (fault.kind === "clog-reign") return this.arm({ ...planned, fault })
-    if (this.begin(planned)) return this.fire(planned)
+    if (isMistake(fault) ? this.mistake(fault) : this.begin({ ...planned, fault })) return this.fire(planned)
     // The target may restart soon.
     if (tries > 1) this.at(tryAgainMs, () => this.happen(planned, tries - 1))
   }
@@ -100,9 +116,8 @@ export class FaultInjector {
   }
 
   /** Returns false if the fault had no effect. */
-  private begin({ fault, index }: PlannedFault): boolean {
-    const { cluster } = this
-    const { cables } = cluster
+  private begin({ fault, index }: { readonly fault: Failure; readonly index: number }): boolean {
+    const { cluster, cluster: { cables } } = this
     const scope = scopeOf(fault)
     switch (fault.kind) {
       case "crash": {
@@ -123,6 +138,7 @@ export class FaultInjector {
         return this.storm(fault)
       case "blackout":
         return this.blackout(fault)
+
       case "lying-disk":
         if (!cluster.spoilDisk(fault.slot, fault.how)) return false
         this.later(scope, fault.downMs, () => cluster.start(fault.slot))
@@ -218,6 +234,44 @@ export class FaultInjector {
         return true
     }
     this.until(scope, fault.forMs, () => cables.mend(index))
+    return true
+  }
+
+  private mistake(fault: Mistake): boolean {
+    return fault.kind === "wiped-dir"
+      ? this.wipe(fault)
+      : fault.kind === "copied-dir"
+      ? this.copy(fault)
+      : this.restart(fault)
+  }
+
+  private wipe({ downMs, othersLateMs, slot }: Extract<Fault, { readonly kind: "wiped-dir" }>): boolean {
+    const { cluster } = this
+    if (!cluster.wipe(slot)) return false
+    this.twins.switchOff(slot)
+    this.later("rest", downMs, () => cluster.start(slot))
+    if (othersLateMs === null) return true
+    const order = Array.from({ length: cluster.options.nodes }, (_, other) => other)
+    this.blackout({ kind: "blackout", order, power: false, downMs: downMs + othersLateMs, apartMs: 0 })
+    return true
+  }
+
+  private copy({ afterMs, isApart, slot }: Extract<Fault, { readonly kind: "copied-dir" }>): boolean {
+    const disk = this.twins.copy(slot)
+    if (disk !== null) this.later("twin", afterMs, () => this.twins.start(slot, disk, isApart))
+    return disk !== null
+  }
+
+  private restart(fault: Extract<Fault, { readonly kind: "restart" }>): boolean {
+    const { cluster } = this
+    const isNode = (slot: number) => slot < cluster.options.nodes
+    const stops = fault.stops.filter(isNode)
+    const stop = (slot: number) => fault.crash ? cluster.crash(slot, true) : cluster.leave(slot)
+    stops.forEach((slot, i) => this.later("rest", i * fault.stopApartMs, () => stop(slot)))
+    const upMs = (stops.length - 1) * fault.stopApartMs + fault.downMs
+    fault.starts.filter(isNode).forEach((slot, i) =>
+      this.later("rest", upMs + i * fault.startApartMs, () => cluster.bringBack(slot))
+    )
     return true
   }
 

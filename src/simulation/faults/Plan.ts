@@ -3,7 +3,7 @@
  * out.
  */
 import type { Chance } from "../time/Chance.ts"
-import { type Fault, type FaultKind, type PlannedFault, weightOf } from "./Fault.ts"
+import { type Fault, type FaultKind, mistakeKinds, type PlannedFault, weightOf } from "./Fault.ts"
 
 export interface PlanOptions {
   readonly machines: number
@@ -29,7 +29,27 @@ const passingBytes = [12, 250, 524]
 const pauseMsMin = 300
 const pauseMsMax = 4_000
 
+/** Operators' mistakes take seconds to play out, so they are rarer: one in this time, in a fifth of the swarm's runs. */
+const mistakeEveryMs = 12_000
+const mistakesShare = 0.2
+
+/** Mistakes come from a stream of their own and are numbered last, so that they change none of a seed's other faults. */
 export const draw = (chance: Chance, options: PlanOptions): ReadonlyArray<PlannedFault> => {
+  const { every, fromMs, kinds, toMs } = options
+  const plan = drawFailures(chance, { ...options, kinds: kinds.filter((kind) => !mistakeKinds.includes(kind)) })
+  const own = chance.stream("mistakes")
+  const mistakes = own.shuffled(kinds.filter((kind) => mistakeKinds.includes(kind)))
+  if (mistakes.length === 0 || !(every || plan.length === 0 || own.happens(mistakesShare))) return plan
+  const many = Math.max(every ? mistakes.length : 1, Math.round((toMs - fromMs) / mistakeEveryMs))
+  const times = Array.from({ length: many }, () => own.between(fromMs, toMs)).sort((a, b) => a - b)
+  return plan.concat(times.map((atMs, i) => ({
+    index: plan.length + i,
+    atMs,
+    fault: make(own, mistakes[i] ?? own.pick(mistakes), options, toMs - atMs)
+  })))
+}
+
+const drawFailures = (chance: Chance, options: PlanOptions): ReadonlyArray<PlannedFault> => {
   const { fromMs, kinds, toMs } = options
   if (kinds.length === 0) return []
   const chosen = options.every ? kinds : swarm(chance, kinds)
@@ -124,7 +144,17 @@ const make = (chance: Chance, kind: FaultKind, { machines }: PlanOptions, restMs
       forMs: whole(1_000, 10_000)
     }),
     "blackout": () => ({ order: chance.shuffled(all), power: chance.happens(0.5), downMs, apartMs: lasting(3_000) }),
-    "lying-disk": () => ({ slot: slot(), how: chance.pick(["flipped", "lost"] as const), downMs })
+    "lying-disk": () => ({ slot: slot(), how: chance.pick(["flipped", "lost"] as const), downMs }),
+    "wiped-dir": () => ({ slot: slot(), downMs, othersLateMs: chance.happens(0.6) ? whole(0, 5_000) : null }),
+    "copied-dir": () => ({ slot: slot(), afterMs: lasting(8_000), isApart: chance.happens(0.5) }),
+    "restart": () => ({
+      stops: chance.shuffled(all),
+      starts: chance.shuffled(all),
+      crash: chance.happens(0.5),
+      stopApartMs: lasting(4_000),
+      downMs,
+      startApartMs: lasting(6_000)
+    })
   }
   return { kind, ...details[kind]() } as Fault
 }

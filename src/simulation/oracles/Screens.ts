@@ -53,9 +53,10 @@ export class ScreenOracle {
   lost(known: Known): void {
     const { node, shown } = known
     this.setbacks.lost(node)
-    if (!isLossless(this.world, known)) return
+    // A process that has shown nothing yet reports play from before its restart, which `UndoneOracle` checks.
+    if (shown === null || !isLossless(this.world, known)) return
     // When two groups with committed logs merge, the other group may not know the room at all.
-    if (!this.world.isCommitted && shown !== null && this.world.endedRooms.has(shown.seed)) {
+    if (!this.world.isCommitted && this.world.endedRooms.has(shown.seed)) {
       this.world.fail("2", `${node.name} reported a loss although its room had ended`)
     } else this.lose(known, null)
   }

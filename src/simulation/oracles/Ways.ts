@@ -25,7 +25,9 @@ export class WayOracle {
       return
     }
     for (const known of stands) {
-      const host = this.inReach(known, runs).find((other) => this.hostsForMs(other, now) > withinMs)
+      const host = this.inReach(known, runs).find((other) =>
+        this.hostsForMs(other, now) > withinMs && this.mayFollow(known, other)
+      )
       if (host !== undefined) {
         fail(
           "reaches",
@@ -33,6 +35,13 @@ export class WayOracle {
         )
       }
     }
+  }
+
+  /** A cluster that waits for its majority does not join one that was founded apart from it. */
+  private mayFollow({ standing }: Known, host: Known): boolean {
+    const root = standing?.reign?.root
+    return !this.world.quorum || root === undefined || standing?.role !== "electing"
+      || equals(root, host.standing!.reign!.root)
   }
 
   /** How long the node has been ordering events as the host, or 0 if it is not. */

@@ -4,5 +4,6 @@ import { elections } from "./elections.ts"
 import { journal } from "./journal.ts"
 import { network } from "./network.ts"
 import { replication } from "./replication.ts"
+import { stored } from "./stored.ts"
 
-export const mutants = [...elections, ...replication, ...network, ...clients, ...journal]
+export const mutants = [...elections, ...replication, ...network, ...clients, ...journal, ...stored]

@@ -1,0 +1,122 @@
+/**
+ * Checks that undone play is reported. A node is a witness of everything that it has shown, even before a restart,
+ * provided that its journal has brought that back. When its room stops containing that, it must log so and notify its
+ * clients. Play that no surviving node or client has a record of cannot be reported. Thin clients have their own oracle.
+ */
+import * as Room from "../../core/Room.ts"
+import { justBegunMs } from "../../core/sync/ColdStart.ts"
+import { droppedMessage, undoneMessage } from "../../layers/ticking/UndonePlay.ts"
+import type { Notice } from "../../services/GameClient.ts"
+import type { SimulatedDisk } from "../SimulatedDisk.ts"
+import type { SimulatedNode } from "../SimulatedNode.ts"
+import type { SimulatedProcess } from "../SimulatedProcess.ts"
+import { shownOf, stateOf } from "./Known.ts"
+import { headOf } from "./Logs.ts"
+import type { World } from "./World.ts"
+
+const reportedWithinMs = 1_000
+
+type Channel = "log" | "notice"
+
+interface Witness {
+  readonly node: SimulatedNode
+  /** The newest state that the node's clients have seen. */
+  seen: Room.RoomState | null
+  /** Whether they saw it before the node's restart. */
+  isStored: boolean
+  /** The match that its journal brought back. */
+  readonly storedSeed: number | undefined
+  shown: Room.RoomState | null
+  /** Reports made since the last look. */
+  readonly reports: Set<Channel>
+  readonly owed: Map<Channel, { readonly what: string; sinceMs: number }>
+}
+
+export interface Options extends Pick<World, "fail" | "nowMs" | "quorum"> {
+  readonly tickRate: number
+  /** Whether a stored match must always win over a new one. Random faults can make it lose by the rules for partitions. */
+  readonly mustStoredWin: boolean
+}
+
+export class UndoneOracle {
+  /** By disk, or by process for a node without one. */
+  private readonly witnesses = new Map<SimulatedDisk | SimulatedProcess, Witness>()
+
+  constructor(private readonly options: Options) {}
+
+  restored(node: SimulatedNode): void {
+    const key = node.disk ?? node
+    const [seen, state] = [this.witnesses.get(key)?.seen ?? null, stateOf(node)]
+    const isKept = seen !== null && state?.seed === seen.seed && Room.contains(state, seen)
+    const fresh = { node, isStored: true, shown: null, reports: new Set<Channel>(), owed: new Map() }
+    this.witnesses.set(key, { ...fresh, storedSeed: state?.seed, seen: isKept ? seen : null })
+  }
+
+  said(process: SimulatedProcess, words: string): void {
+    if (words === undoneMessage || words === droppedMessage) this.report(process, "log")
+  }
+
+  noticed(process: SimulatedProcess, notice: Notice): void {
+    if ("lost" in notice) this.report(process, "notice")
+    else if ("ended" in notice) { for (const channel of ["log", "notice"] as const) this.report(process, channel) }
+  }
+
+  private report(process: SimulatedProcess, channel: Channel): void {
+    for (const { node, owed, reports } of this.witnesses.values()) {
+      if (node === process && !owed.delete(channel)) reports.add(channel)
+    }
+  }
+
+  look(): void {
+    const { fail, nowMs } = this.options
+    for (const [key, witness] of this.witnesses) {
+      const { node, owed, reports } = witness
+      if (!node.isUp) {
+        if (node.disk === null) this.witnesses.delete(key)
+        continue
+      }
+      this.compare(witness)
+      reports.clear()
+      for (const [channel, debt] of owed) {
+        if (!node.process.isRunning) debt.sinceMs = nowMs()
+        if (nowMs() - debt.sinceMs > reportedWithinMs) fail("reported", `${debt.what} without a ${channel}`)
+      }
+    }
+  }
+
+  private compare(witness: Witness): void {
+    const { node, owed, reports, seen } = witness
+    const [state, shown] = [stateOf(node), shownOf(node)]
+    const isGone = seen !== null && state !== null && (state.seed !== seen.seed || !Room.contains(state, seen))
+    if (isGone || state === null || state.ended) witness.seen = null
+    if (isGone && !Room.follows(state, seen)) {
+      const debt = { what: `${node.name} dropped ${headOf(seen)}, which it had shown,`, sinceMs: this.options.nowMs() }
+      const due = this.mayBeUnaware(witness, seen, state) ? ["log"] as const : ["log", "notice"] as const
+      for (const channel of due) if (!reports.has(channel)) owed.set(channel, debt)
+      if (witness.storedSeed === seen.seed) this.checkWinner(node, seen, state)
+    }
+    if (shown !== null && shown !== witness.shown && !shown.ended) {
+      // A state from just before a snapshot is no longer in the log, and its loss has been dealt with.
+      const isCurrent = state?.seed === shown.seed && Room.contains(state, shown)
+      Object.assign(witness, { shown, isStored: false, seen: isCurrent ? shown : null })
+    }
+  }
+
+  /**
+   * A journal does not record how much of it was shown. After a restart, a node therefore only logs the loss of the last
+   * second that it ordered itself, and any loss within one match under a quorum, which most likely was never shown.
+   */
+  private mayBeUnaware({ isStored, node }: Witness, seen: Room.RoomState, state: Room.RoomState): boolean {
+    if (!isStored || seen.seed !== state.seed) return false
+    const isShort = seen.clock - Room.partedAt(seen, state) < this.options.tickRate
+    return this.options.quorum || (isShort && seen.reign.host === node.peerId)
+  }
+
+  private checkWinner(node: SimulatedNode, stored: Room.RoomState, winner: Room.RoomState): void {
+    const { fail, mustStoredWin, tickRate } = this.options
+    const hasJustBegun = winner.clock < Math.min(stored.clock - 2 * tickRate, justBegunMs * tickRate / 1_000)
+    if (mustStoredWin && winner.seed !== stored.seed && hasJustBegun) {
+      fail("stored", `${node.name} gave up its stored ${headOf(stored)} for a new match at ${headOf(winner)}`)
+    }
+  }
+}

@@ -7,9 +7,12 @@
  * scans the directory, so of two processes the later one always sees the other. If two start together, the one with the
  * lower name waits for the other to give up.
  *
+ * The sockets are in the directory itself, so that all processes meet there, whatever their user, environment or path to
+ * it. Only on a file system without sockets, such as exFAT, are they in a directory under /tmp.
+ *
  * On Windows the lock is a named pipe, which is exclusive and ends with its process.
  */
-import { Effect, Schedule, Schema, type Scope } from "effect"
+import { Effect, Schedule, Schema, Scope } from "effect"
 import { createHash, randomBytes } from "node:crypto"
 import * as Fs from "node:fs/promises"
 import type { Server, Socket } from "node:net"
@@ -18,6 +21,7 @@ import { join } from "node:path"
 import { Told } from "../../services/Told.ts"
 import * as Guarded from "../sockets/Guarded.ts"
 import * as OwnDirectory from "./OwnDirectory.ts"
+import * as ShortPath from "./ShortPath.ts"
 
 export class LockError extends Told<LockError>()("LockError", {
   reason: Schema.Literal("locked", "failed")
@@ -38,6 +42,7 @@ type Answer = "held" | "contending" | "gone"
 const answers: Readonly<Record<string, Answer | "closing">> = {
   ECONNREFUSED: "gone",
   ENOENT: "gone",
+  ENOTSOCK: "gone",
   ECONNRESET: "closing"
 }
 
@@ -47,17 +52,12 @@ const failed = (cause: unknown): LockError =>
 const attempt = <A>(evaluate: () => Promise<A>): Effect.Effect<A, LockError> =>
   Effect.tryPromise({ try: evaluate, catch: failed })
 
-/**
- * The directory for the lock's sockets: the locked directory itself or, if its path is too long, one in the temporary
- * directory. Its owner is checked, because another user could create it first and hold the lock for ever.
- */
-const socketDirectory = Effect.fnUntraced(function*(directory: string) {
-  const real = yield* attempt(() => Fs.realpath(directory))
-  if (Buffer.byteLength(real) <= pathBytesMax) return real
-  const short = join(tmpdir(), `hostless-${createHash("sha256").update(real).digest("hex").slice(0, 16)}`)
-  yield* attempt(() => OwnDirectory.makeInShared(short))
-  return short
-})
+/** The errors of a file system that cannot hold sockets. */
+const unsupported: ReadonlySet<string | undefined> = new Set(["EPERM", "ENOTSUP", "EOPNOTSUPP", "EINVAL", "ENOSYS"])
+
+/** The directory for the sockets of `real` in a temporary directory. */
+const standIn = (temporary: string, real: string): string =>
+  join(temporary, `hostless-${createHash("sha256").update(real).digest("hex").slice(0, 16)}`)
 
 const listen = (server: Server, path: string): Effect.Effect<void, NodeJS.ErrnoException> =>
   Effect.async((resume) => {
@@ -108,41 +108,68 @@ export const acquire = (directory: string): Effect.Effect<void, LockError, Scope
   process.platform === "win32" ? acquirePipe(directory) : acquireSocket(directory)
 
 const acquireSocket = Effect.fnUntraced(function*(directory: string) {
-  const sockets = yield* socketDirectory(directory)
-  const id = randomBytes(8).toString("hex")
-  const mine = `lock-${id}`
-  const at = (name: string) => join(sockets, name)
-  let holds = false
-  const server = yield* Effect.acquireRelease(
-    Effect.sync(() => Guarded.server({}).on("connection", (socket) => say(socket, holds ? "h" : "c")).unref()),
-    (server) =>
-      Effect.zipRight(
-        Effect.ignore(attempt(() => Fs.rm(at(mine), { force: true }))),
-        closed(server)
-      )
-  )
-  // Listen under a temporary name first, so that a lock file answers from the moment it exists.
-  yield* Effect.mapError(listen(server, at(`new-${id}`)), failed)
-  yield* attempt(() => Fs.rename(at(`new-${id}`), at(mine)))
+  const real = yield* attempt(() => Fs.realpath(directory))
+  yield* checkOlderRelease(real)
+  if (yield* lockIn(real)) return
+  // The owner is checked, because another user could create the directory first and hold the lock for ever.
+  const shared = standIn("/tmp", real)
+  yield* attempt(() => OwnDirectory.makeInShared(shared))
+  if (!(yield* lockIn(shared))) return yield* failed("its file system does not support Unix sockets")
+})
 
-  const look = Effect.gen(function*() {
-    const names = yield* attempt(() => Fs.readdir(sockets))
-    let contenders = 0
-    for (const name of names) {
-      if (!lockName.test(name) || name === mine) continue
-      const answer = yield* ask(at(name))
-      if (answer === "held") return yield* taken
-      if (answer === "gone") yield* attempt(() => Fs.rm(at(name), { force: true }))
-      else if (name < mine) return yield* taken
-      else contenders += 1
-    }
-    return contenders
-  })
-  yield* look.pipe(
-    Effect.repeat({ until: (contenders) => contenders === 0, schedule: Schedule.spaced(askAgainMs) }),
-    Effect.timeoutFail({ duration: contestMs, onTimeout: () => taken })
+/** Older releases lock a directory with a long path in the temporary directory. One of them may still be running. */
+const checkOlderRelease = Effect.fnUntraced(function*(real: string) {
+  const sockets = standIn(tmpdir(), real)
+  const names = yield* Effect.orElseSucceed(
+    attempt(async () => (await Fs.lstat(sockets)).uid === process.getuid?.() ? Fs.readdir(sockets) : []),
+    (): ReadonlyArray<string> => []
   )
-  holds = true
+  for (const name of names) if (lockName.test(name) && (yield* ask(join(sockets, name))) === "held") return yield* taken
+})
+
+/** Takes the lock with a socket in `sockets`. Returns false if its file system cannot hold one. */
+const lockIn = (sockets: string): Effect.Effect<boolean, LockError, Scope.Scope> =>
+  Effect.flatMap(Effect.scope, (lock) =>
+    Effect.scoped(Effect.gen(function*() {
+      const short = yield* Effect.mapError(ShortPath.to(sockets, pathBytesMax), failed)
+      const id = randomBytes(8).toString("hex")
+      const [first, mine] = [`new-${id}`, `lock-${id}`]
+      let holds = false
+      const server = yield* Effect.acquireRelease(
+        Effect.sync(() => Guarded.server({}).on("connection", (socket) => say(socket, holds ? "h" : "c")).unref()),
+        (server) => Effect.zipRight(remove(join(sockets, mine)), closed(server))
+      ).pipe(Scope.extend(lock))
+      // Listen under a temporary name first, so that a lock file answers from the moment it exists.
+      const error = yield* Effect.match(listen(server, join(short, first)), {
+        onFailure: (error) => error,
+        onSuccess: () => null
+      })
+      if (error !== null) return unsupported.has(error.code) ? false : yield* failed(error)
+      // Another user must be able to connect, or could not tell a killed process from a running one.
+      yield* Effect.ignore(attempt(() => Fs.chmod(join(sockets, first), 0o666)))
+      yield* attempt(() => Fs.rename(join(sockets, first), join(sockets, mine)))
+      yield* contendersIn(short, mine).pipe(
+        Effect.repeat({ until: (contenders) => contenders === 0, schedule: Schedule.spaced(askAgainMs) }),
+        Effect.timeoutFail({ duration: contestMs, onTimeout: () => taken })
+      )
+      return holds = true
+    })))
+
+/** A stale entry that cannot be removed does no harm. */
+const remove = (path: string): Effect.Effect<void> => Effect.ignore(attempt(() => Fs.unlink(path)))
+
+/** Counts the processes that must give up before `mine` holds the lock. Fails if this one must. */
+const contendersIn = Effect.fnUntraced(function*(sockets: string, mine: string) {
+  let contenders = 0
+  for (const name of yield* attempt(() => Fs.readdir(sockets))) {
+    if (!lockName.test(name) || name === mine) continue
+    const answer = yield* ask(join(sockets, name))
+    if (answer === "held") return yield* taken
+    if (answer === "gone") yield* remove(join(sockets, name))
+    else if (name < mine) return yield* taken
+    else contenders += 1
+  }
+  return contenders
 })
 
 const acquirePipe = Effect.fnUntraced(function*(directory: string) {

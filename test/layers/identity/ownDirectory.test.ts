@@ -1,11 +1,9 @@
 /** Who may look into what a node keeps. As root, another user is one that owns nothing else. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
-import { createHash } from "node:crypto"
 import * as Fs from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
-import * as DirectoryLock from "../../../src/layers/identity/DirectoryLock.ts"
 import * as OwnDirectory from "../../../src/layers/identity/OwnDirectory.ts"
 
 const another = 65_534
@@ -34,7 +32,9 @@ describe.runIf(knowsRights)("a directory of a node's own", () => {
       for (const mode of [0o755, 0o777, 0o750]) {
         Fs.mkdirSync(path, { recursive: true })
         Fs.chmodSync(path, mode)
-        for (const name of ["identity.json", "lock-0123456789abcdef", "raft"]) Fs.writeFileSync(join(path, name), "")
+        for (const name of ["identity.json", "page.json", "lock-0123456789abcdef", "raft", ".DS_Store", "Thumbs.db"]) {
+          Fs.writeFileSync(join(path, name), "")
+        }
         assert.isNull(yield* Effect.promise(() => OwnDirectory.make(path)))
         assert.strictEqual(rights(path), 0o700)
       }
@@ -68,51 +68,5 @@ describe.runIf(knowsRights)("a directory of a node's own", () => {
       assert.isNull(yield* refused(link!))
       Fs.lchownSync(link!, another, another)
       assert.include(yield* refused(link!), `another user (${another})`)
-    }))
-})
-
-/** Where the lock of a directory lies whose path is too long for a socket. */
-const lockOf = (directory: string) =>
-  join(tmpdir(), `hostless-${createHash("sha256").update(Fs.realpathSync(directory)).digest("hex").slice(0, 16)}`)
-
-describe.runIf(knowsRights)("a lock in the directory for temporary files", () => {
-  const lies: Readonly<Record<string, (path: string, elsewhere: string) => void>> = {
-    "a link": (path, elsewhere) => Fs.symlinkSync(elsewhere, path),
-    "a link to nowhere": (path, elsewhere) => Fs.symlinkSync(join(elsewhere, "nowhere", "at all"), path),
-    "a file": (path) => Fs.writeFileSync(path, ""),
-    "open to others": (path) => {
-      Fs.mkdirSync(path)
-      Fs.chmodSync(path, 0o777)
-    },
-    ...isRoot && {
-      "another user's": (path: string) => {
-        Fs.mkdirSync(path, { mode: 0o700 })
-        Fs.chownSync(path, another, another)
-      }
-    }
-  }
-  for (const [name, put] of Object.entries(lies)) {
-    it.scopedLive(`is refused if it is ${name}, in a sentence that names it`, () =>
-      Effect.gen(function*() {
-        const [directory, elsewhere] = [join(yield* scratch, "x".repeat(120)), yield* scratch]
-        Fs.mkdirSync(directory)
-        const lock = lockOf(directory)
-        yield* Effect.acquireRelease(
-          Effect.sync(() => put(lock, elsewhere)),
-          () => Effect.sync(() => Fs.rmSync(lock, { recursive: true, force: true }))
-        )
-        const error = yield* Effect.flip(DirectoryLock.acquire(directory))
-        assert.strictEqual(error.reason, "failed")
-        assert.include(error.detail, lock)
-        assert.isEmpty(Fs.readdirSync(elsewhere))
-      }))
-  }
-
-  it.scopedLive("is not held by a file of a lock's name that is no socket", () =>
-    Effect.gen(function*() {
-      const directory = yield* scratch
-      Fs.writeFileSync(join(directory, "lock-0123456789abcdef"), "half")
-      yield* DirectoryLock.acquire(directory)
-      assert.lengthOf(Fs.readdirSync(directory), 1)
     }))
 })

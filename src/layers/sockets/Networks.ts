@@ -1,10 +1,10 @@
 /** This machine's current networks and addresses. Both can change while a node is running. */
 import { Effect, Schedule, type Scope } from "effect"
 import { isIPv6 } from "node:net"
-import { type NetworkInterfaceInfo, networkInterfaces } from "node:os"
 import { periodic } from "../../services/Organs.ts"
+import { interfaceCache, type Interfaces } from "./Interfaces.ts"
 
-/** How often to poll for changes, in milliseconds. */
+/** How often a watcher checks the cached interfaces, in milliseconds. */
 const lookEveryMs = 100
 
 /** The wildcard listen address: all of this machine's addresses, present and future. */
@@ -13,7 +13,7 @@ export const everywhere = "0.0.0.0"
 export const isLoopback = (address: string): boolean => address.startsWith("127.") || address === "::1"
 
 /** All of this machine's addresses except IPv6 link-local ones, which need an interface name. */
-export const ownAddresses = (): ReadonlyArray<string> => allOf(networkInterfaces()).map((info) => info.address)
+export const ownAddresses = (): ReadonlyArray<string> => allOf(interfaceCache.current()).map((info) => info.address)
 
 /**
  * Returns a test for whether an address currently belongs to this machine. Link-local addresses (`fe80::`) always pass.
@@ -46,8 +46,6 @@ export interface Network {
 
 const loopback = (address: string): Network => ({ address, netmask: "255.0.0.0" })
 
-type Interfaces = NodeJS.Dict<ReadonlyArray<Pick<NetworkInterfaceInfo, "address" | "family" | "internal" | "netmask">>>
-
 const allOf = (interfaces: Interfaces) =>
   Object.values(interfaces).flatMap((infos) => infos ?? []).filter(({ address }) => !address.startsWith("fe80:"))
 
@@ -55,7 +53,10 @@ const allOf = (interfaces: Interfaces) =>
  * The networks on which a listener at `address` is reachable: that address's network, or all of them for the wildcard.
  * Loopback is included only if it was asked for or there is no other network. IPv4 only, because IPv6 has no broadcast.
  */
-export const networksOf = (address: string, interfaces: Interfaces = networkInterfaces()): ReadonlyArray<Network> => {
+export const networksOf = (
+  address: string,
+  interfaces: Interfaces = interfaceCache.current()
+): ReadonlyArray<Network> => {
   if (isIPv6(address)) return []
   if (isLoopback(address)) return [loopback(address)]
   const outside = allOf(interfaces).filter(({ family, internal }) => family === "IPv4" && !internal)
@@ -72,7 +73,7 @@ export const addressesOf = (
   interfaces?: Interfaces
 ): readonly [string, ...ReadonlyArray<string>] => {
   if (address !== everywhere) return [address]
-  const outside = allOf(interfaces ?? networkInterfaces()).filter(({ internal }) => !internal)
+  const outside = allOf(interfaces ?? interfaceCache.current()).filter(({ internal }) => !internal)
   const four = outside.filter(({ family }) => family === "IPv4")
   const [first, ...rest] = (four.length > 0 ? four : outside).map((info) => info.address)
   return [first ?? "127.0.0.1", ...rest]
@@ -100,11 +101,14 @@ export const watch = (
   changed: (networks: ReadonlyArray<Network>) => void
 ): Effect.Effect<void, never, Scope.Scope> => {
   let before = ownAddresses().join()
-  const look = Effect.sync(() => {
+  const look = Effect.suspend(() => {
     const now = ownAddresses().join()
-    if (now === before) return
+    if (now !== before) changed(networksOf(address))
     before = now
-    changed(networksOf(address))
+    const error = interfaceCache.takeError()
+    return error === null
+      ? Effect.void
+      : Effect.annotateLogs(Effect.logWarning("cannot list the network interfaces; using the last list"), { error })
   })
   return isLoopback(address)
     ? Effect.void

@@ -1,0 +1,58 @@
+import { assert, describe, it } from "@effect/vitest"
+import { Effect, Logger, TestClock } from "effect"
+import { vi } from "vitest"
+import { InterfaceCache, interfaceCache, type Interfaces } from "../../../src/layers/sockets/Interfaces.ts"
+import * as Networks from "../../../src/layers/sockets/Networks.ts"
+
+const on = (address: string): Interfaces => ({
+  wlan: [{ address, netmask: "255.255.255.0", family: "IPv4", internal: false }]
+})
+
+/** A machine whose answer is null while listing its interfaces fails. */
+const machine = (answer: Interfaces | null) => {
+  const state = { answer, calls: 0, nowMs: 0 }
+  const cache = new InterfaceCache(() => {
+    state.calls++
+    if (state.answer === null) throw new Error("EAGAIN")
+    return state.answer
+  }, () => state.nowMs)
+  return { cache, state }
+}
+
+describe("the machine's network interfaces", () => {
+  it("are empty until the first successful call", () => {
+    const { cache, state } = machine(null)
+    assert.deepStrictEqual(cache.current(), {})
+    Object.assign(state, { answer: on("192.0.2.5"), nowMs: 1_000 })
+    assert.deepStrictEqual(cache.current(), on("192.0.2.5"))
+  })
+
+  it.effect("are listed once a second for all watchers, and an error changes nothing and is logged once", () => {
+    const logged: Array<unknown> = []
+    return Effect.gen(function*() {
+      const { cache, state } = machine(on("192.0.2.5"))
+      vi.spyOn(interfaceCache, "current").mockImplementation(() => cache.current())
+      vi.spyOn(interfaceCache, "takeError").mockImplementation(() => cache.takeError())
+      yield* Effect.addFinalizer(() => Effect.sync(() => vi.restoreAllMocks()))
+      const seen: Array<string> = []
+      for (let i = 0; i < 3; i++) {
+        yield* Networks.watch(Networks.everywhere, ([first]) => void seen.push(first!.address))
+      }
+      const pass = (seconds: number) =>
+        Effect.repeatN(Effect.zipRight(Effect.sync(() => state.nowMs += 500), TestClock.adjust(500)), 2 * seconds - 1)
+
+      yield* pass(3)
+      assert.strictEqual(state.calls, 4)
+      state.answer = null
+      yield* pass(3)
+      assert.deepStrictEqual([state.calls, seen, logged.length], [7, [], 1])
+      assert.deepStrictEqual(Networks.addressesOf(Networks.everywhere), ["192.0.2.5"])
+      state.answer = on("192.0.2.6")
+      yield* pass(1)
+      assert.deepStrictEqual(seen, ["192.0.2.6", "192.0.2.6", "192.0.2.6"])
+    }).pipe(
+      Effect.scoped,
+      Effect.provide(Logger.replace(Logger.defaultLogger, Logger.make(({ message }) => logged.push(message))))
+    )
+  })
+})

@@ -48,7 +48,7 @@ const isAlive = (pid: number): boolean => {
 const running: Effect.Effect<ReadonlyArray<Running>> = Effect.map(directory, (nodes) => {
   const found: Array<{ readonly text: string; readonly atMs: number }> = []
   try {
-    for (const name of readdirSync(nodes)) {
+    for (const name of readdirSync(nodes).filter((name) => /^\d+$/.test(name))) {
       const file = join(nodes, name)
       const { mtimeMs, size } = statSync(file)
       if (isAlive(Number(name)) && size <= fileBytesMax) found.push({ text: readFileSync(file, "utf8"), atMs: mtimeMs })

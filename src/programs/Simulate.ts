@@ -13,6 +13,7 @@ import * as ExitCode from "./ExitCode.ts"
 import * as Figures from "./Figures.ts"
 import * as Ink from "./Ink.ts"
 import * as OptionChecks from "./OptionChecks.ts"
+import * as OutputFile from "./OutputFile.ts"
 import * as RoomSet from "./RoomSet.ts"
 import type { Explained, Ran, Setup } from "./simulate/Protocol.ts"
 import * as Report from "./simulate/Report.ts"
@@ -132,6 +133,13 @@ function parseNumbers(text: string): ReadonlyArray<number> | null {
 
 type Given = Command.Command.ParseConfig<typeof options>
 
+/** Each line of a trace starts with the virtual time. */
+const traceFile: OutputFile.Kind = {
+  kind: "a trace",
+  option: "--trace",
+  startsLike: (start) => /^ *\d+\.\d{6} {2}/.test(start.toString())
+}
+
 export const command = Command.make("simulate", options, (given) =>
   Effect.gen(function*() {
     const chosen = Option.isSome(given.seed) ? given.seed.value : yield* seedByChance
@@ -141,6 +149,9 @@ export const command = Command.make("simulate", options, (given) =>
     if (isCommitted && !isMesh) {
       const detail = `Every player of ${given.game} is a node, so it can only be simulated with --shape mesh.`
       return yield* new Broken({ detail })
+    }
+    if (Option.isSome(given.trace)) {
+      yield* Effect.mapError(OutputFile.check(given.trace.value, traceFile), (detail) => new Broken({ detail }))
     }
     const setup: Setup = {
       nodes: given.nodes,

@@ -55,8 +55,10 @@ const make = Effect.fnUntraced(function*({ directory, thread }: Options) {
   const forgetOthers = (kept: KeptGroup) =>
     attempt(`${directory} cannot be cleaned up`, async () => {
       const own = GroupFile.logName(kept.group)
-      for (const name of await Fs.readdir(directory)) {
-        if (name.startsWith("log-") && name !== own) await Fs.rm(join(directory, name), { recursive: true })
+      for (const entry of await Fs.readdir(directory, { withFileTypes: true })) {
+        // Groups have ids of 16 hexadecimal digits. Anything else, such as a backup, is the user's.
+        const isLog = entry.isDirectory() && /^log-[\da-f]{16}$/.test(entry.name)
+        if (isLog && entry.name !== own) await Fs.rm(join(directory, entry.name), { recursive: true })
       }
     })
 

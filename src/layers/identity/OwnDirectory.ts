@@ -14,7 +14,10 @@ const [anything, writing] = [0o077, 0o022]
 
 /** The files that hostless stores. If a directory holds anything else, its owner may have shared it on purpose. */
 const ours =
-  /^(?:(?:identity|group|seat-[\da-f]+-\d+)\.json(?:\.[\da-f]+\.tmp)?|(?:lock|new|log)-[\da-f-]+|raft(?:\.(?:sqlite|mark)[\w.-]*)?|moderator|nodes|journal|election|desyncs)$/
+  /^(?:(?:identity|group|page|seat-[\da-f]+-\d+)\.json(?:\.[\da-f]+\.tmp)?|(?:lock|new|log)-[\da-f-]+|raft(?:\.(?:sqlite|mark)[\w.-]*)?|moderator|nodes|journal|election|desyncs)$/
+
+/** What file managers and file systems create by themselves. */
+const clutter = /^(?:\.DS_Store|\._.+|\.directory|Thumbs\.db|desktop\.ini|lost\+found)$/i
 
 const isOurs = (uid: number): boolean => uid === process.getuid?.()
 
@@ -34,7 +37,7 @@ export const make = async (directory: string): Promise<string | null> => {
     }
   }
   if ((mode & anything) === 0) return null
-  const isAlone = isOurs(uid) && (await Fs.readdir(directory)).every((name) => ours.test(name))
+  const isAlone = isOurs(uid) && (await Fs.readdir(directory)).every((name) => ours.test(name) || clutter.test(name))
   if (isAlone) {
     await Fs.chmod(directory, 0o700)
     return null

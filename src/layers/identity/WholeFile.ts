@@ -39,8 +39,9 @@ export const syncDirectory = async (directory: string): Promise<void> => {
 
 /** Removes temporary files left by a process that was killed during `replace`. */
 export const sweep = async (directory: string, name: string): Promise<void> => {
-  for (const one of await Fs.readdir(directory)) {
-    if (one.startsWith(`${name}.`) && one.endsWith(".tmp")) await Fs.rm(join(directory, one), { force: true })
+  for (const entry of await Fs.readdir(directory, { withFileTypes: true })) {
+    const isTemporary = entry.name.startsWith(name) && /^\.[\da-f]+\.tmp$/.test(entry.name.slice(name.length))
+    if (isTemporary && entry.isFile()) await Fs.rm(join(directory, entry.name), { force: true })
   }
 }
 

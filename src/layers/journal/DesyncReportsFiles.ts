@@ -8,6 +8,10 @@ import { diskAt } from "./JournalFiles.ts"
 
 const filesMax = 8
 
+/** Other files in the directory are the user's, and are never removed. */
+const isReport = (name: string): boolean =>
+  name.endsWith(extension) && /^\d+-\d+$/.test(name.slice(0, -extension.length))
+
 export const layer = (directory: string): Layer.Layer<DesyncReports> =>
   Layer.succeed(DesyncReports, {
     keep: (replay) =>
@@ -15,7 +19,7 @@ export const layer = (directory: string): Layer.Layer<DesyncReports> =>
         const disk = yield* diskAt(expandHome(directory))
         const name = `${yield* Clock.currentTimeMillis}-${process.pid}${extension}`
         yield* disk.append(name, replay)
-        const all = (yield* disk.list).map((file) => file.name).filter((one) => one.endsWith(extension)).sort()
+        const all = (yield* disk.list).map((file) => file.name).filter(isReport).sort()
         yield* Effect.forEach(all.slice(0, -filesMax), disk.remove)
         return join(directory, name)
       }).pipe(Effect.scoped, Effect.orElseSucceed(() => null))

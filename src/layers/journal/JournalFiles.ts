@@ -29,18 +29,42 @@ const readBounded = async (path: string): Promise<Uint8Array> => {
   throw new Error(`${path} is larger than ${megabytesMax} MB, the limit for a journal file; move it elsewhere`)
 }
 
+const failureIn = (place: string) => (cause: unknown): JournalError =>
+  new JournalError({ reason: "disk", detail: `${place} cannot be used (${(cause as Error).message})` })
+
+/** The names that a game may have. */
+const isGameName = (name: string): boolean => /^[a-z0-9-]{1,48}$/.test(name)
+
 const unlessMissing = <A>(instead: A) => (error: NodeJS.ErrnoException): A => {
   if (error.code !== "ENOENT") throw error
   return instead
 }
+
+/** Accepts the errors of `stat` for a missing file, and for a link that leads nowhere. */
+const unlessBrokenLink = <A>(instead: A) => (error: NodeJS.ErrnoException): A => {
+  if (error.code !== "ELOOP" && error.code !== "ENOTDIR") return unlessMissing(instead)(error)
+  return instead
+}
+
+/** The names of the games that have a subdirectory in a journal directory. Anything else there is ignored. */
+export const gamesIn = (directory: string): Effect.Effect<ReadonlyArray<string>, JournalError> =>
+  Effect.tryPromise({
+    try: async () => {
+      const names = (await Fs.readdir(directory).catch(unlessMissing([]))).filter(isGameName)
+      const areFolders = await Promise.all(
+        names.map((name) => Fs.stat(join(directory, name)).then((stats) => stats.isDirectory(), () => false))
+      )
+      return names.filter((_, at) => areFolders[at])
+    },
+    catch: failureIn(directory)
+  })
 
 /** A `Disk` in the directory `place`, which is created on the first append. Open files are closed with the scope. */
 export const diskAt = Effect.fnUntraced(function*(place: string) {
   const open = new Map<string, Fs.FileHandle>()
   /** Files whose directory entry has been synced. */
   const named = new Set<string>()
-  const failure = (cause: unknown) =>
-    new JournalError({ reason: "disk", detail: `${place} cannot be used (${(cause as Error).message})` })
+  const failure = failureIn(place)
   const attempt = <A>(run: () => Promise<A>) => Effect.tryPromise({ try: run, catch: failure })
   const close = async (name: string) => {
     const file = open.get(name)
@@ -67,8 +91,12 @@ export const diskAt = Effect.fnUntraced(function*(place: string) {
       })
     })
 
+  // Folders and broken links are never the journal's, whatever their names.
   const infoOf = (name: string) =>
-    Fs.stat(join(place, name)).then(({ mtimeMs, size }) => [{ name, bytes: size, atMs: mtimeMs }], unlessMissing([]))
+    Fs.stat(join(place, name)).then(
+      (stats) => stats.isFile() ? [{ name, bytes: stats.size, atMs: stats.mtimeMs }] : [],
+      unlessBrokenLink([])
+    )
 
   return {
     place,

@@ -9,6 +9,7 @@ import { pongRules } from "../../games/pong/Board.ts"
 import * as ExitCode from "../ExitCode.ts"
 import * as Figures from "../Figures.ts"
 import * as OptionChecks from "../OptionChecks.ts"
+import * as OutputFile from "../OutputFile.ts"
 import { chart } from "./hosted/Chart.ts"
 import type { Load } from "./hosted/Contender.ts"
 import * as Hostless from "./hosted/Hostless.ts"
@@ -41,12 +42,20 @@ const options = {
 }
 type Given = Command.Command.ParseConfig<typeof options>
 
-export const command = Command.make("hosted", options, (given) =>
-  Effect.scoped(run(given)).pipe(
-    Effect.tap(Figures.tell(given, describe, () => true)),
-    Effect.flatMap((report) => Option.isNone(given.chart) ? Effect.void : draw(given.chart.value, report)),
-    Effect.catchTag("BenchError", ExitCode.complain)
-  )).pipe(Command.withDescription("Measures the cost of a server that hosts many rooms for browsers."))
+const chartFile: OutputFile.Kind = { kind: "a chart", option: "--chart", startsLike: (start) => start.includes("<svg") }
+
+export const command = Command.make(
+  "hosted",
+  options,
+  (given) =>
+    Effect.transposeMapOption(given.chart, (file) => OutputFile.check(file, chartFile)).pipe(
+      Effect.mapError((detail) => new BenchError({ detail })),
+      Effect.zipRight(Effect.scoped(run(given))),
+      Effect.tap(Figures.tell(given, describe, () => true)),
+      Effect.flatMap((report) => Option.isNone(given.chart) ? Effect.void : draw(given.chart.value, report)),
+      Effect.catchTag("BenchError", ExitCode.complain)
+    )
+).pipe(Command.withDescription("Measures the cost of a server that hosts many rooms for browsers."))
 
 const checked = Effect.fnUntraced(function*({ beside, game, hz, inputsPerSecond, rooms, seconds, ...given }: Given) {
   const { seatsMax, seatsMin } = pongRules

@@ -20,8 +20,8 @@ const dataDir = Options.text("data-dir").pipe(
 const kept = Effect.fnUntraced(function*(directory: string) {
   const journals = JournalFiles.within(directory)
   const all = yield* Effect.forEach(
-    yield* (yield* JournalFiles.diskAt(journals)).list,
-    ({ name: game }) =>
+    yield* JournalFiles.gamesIn(journals),
+    (game) =>
       Effect.flatMap(
         JournalFiles.diskAt(join(journals, game)),
         (disk) =>
@@ -70,9 +70,10 @@ const match = Args.text({ name: "match" }).pipe(
 
 export const exportOne = Command.make(
   "export",
-  { match, dataDir, out: Files.out, game: Files.game },
+  { match, dataDir, out: Files.out, force: Files.force, game: Files.game },
   (given) =>
     Effect.gen(function*() {
+      yield* Files.checkTarget(given)
       const wanted = Option.getOrNull(given.match)
       const matching = (yield* kept(given.dataDir)).filter(({ id }) =>
         wanted === null || wanted.normalize("NFC").toLowerCase() === id || roomIdOf(wanted) === roomOf(id)
@@ -84,6 +85,6 @@ export const exportOne = Command.make(
         })
       }
       const game = yield* Files.gameFor(given.game, found.game)
-      yield* Files.write(game, found.id, yield* Reading.read(found.disk, game, found.id), given.out)
+      yield* Files.write(game, found.id, yield* Reading.read(found.disk, game, found.id), given)
     }).pipe(Effect.catchAll(ExitCode.complain))
 ).pipe(Command.withDescription("Saves a match from a node's journal as a replay file."))

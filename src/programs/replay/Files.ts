@@ -1,7 +1,7 @@
 /** Reads and writes replay files, and finds the game that each belongs to. */
 import { Args, Options } from "@effect/cli"
 import { Config, Console, Effect, Option } from "effect"
-import { writeFile } from "node:fs/promises"
+import { readFile, rename, stat, writeFile } from "node:fs/promises"
 import type { Segment } from "../../core/journal/Segment.ts"
 import * as Replay from "../../core/replay/Replay.ts"
 import type { AnyGame } from "../../games/Game.ts"
@@ -11,6 +11,7 @@ import { Told } from "../../services/Told.ts"
 import * as ExitCode from "../ExitCode.ts"
 import * as InputFile from "../InputFile.ts"
 import * as OptionChecks from "../OptionChecks.ts"
+import * as OutputFile from "../OutputFile.ts"
 import * as OwnGame from "../OwnGame.ts"
 
 export class ReplayError extends Told<ReplayError>()("ReplayError", {}) {}
@@ -26,6 +27,7 @@ export const out = OptionChecks.optional(
   "FILE",
   "the file to write (default: named after the match, in the current directory)"
 )
+export const force = Options.boolean("force").pipe(Options.withDescription("overwrites the file if it exists"))
 export const json = Options.boolean("json").pipe(Options.withDescription("prints JSON"))
 
 /** A built-in game by name, or the user's game by path. */
@@ -71,18 +73,49 @@ export const readAnyway = (path: string, given: Option.Option<string>) =>
         : Effect.void
   )
 
+/** Where to write a replay. */
+export interface Target {
+  readonly out: Option.Option<string>
+  readonly force: boolean
+}
+
+/** Fails if `--out` names an existing file. With `exceptReplays`, an earlier replay is accepted (see `write`). */
+export const checkTarget = (
+  { force, out }: Target,
+  { exceptReplays = false }: { readonly exceptReplays?: boolean } = {}
+): Effect.Effect<void, ReplayError> =>
+  force || Option.isNone(out) ? Effect.void : OutputFile.check(out.value, {
+    kind: "a replay",
+    option: "--out",
+    startsLike: (start) => exceptReplays && Replay.gameIn(start) !== null
+  }).pipe(Effect.mapError(() =>
+    new ReplayError({
+      detail: `${out.value} already exists. Add --force to overwrite it, or choose another file with --out.`
+    })
+  ))
+
+/** Renames a file that the bytes would destroy, and returns its new name. */
+const backUp = async (path: string, bytes: Uint8Array): Promise<string | null> => {
+  if (!OutputFile.holdsData(path)) return null
+  if ((await stat(path)).size === bytes.length && (await readFile(path)).equals(bytes)) return null
+  const backup = OutputFile.backupOf(path)
+  await rename(path, backup)
+  return backup
+}
+
+/** Without `force`, a different file at the path is renamed first, so that neither it nor the new replay is lost. */
 export const write = Effect.fnUntraced(
-  function*(game: AnyGame, id: string, segments: ReadonlyArray<Segment>, to: Option.Option<string>) {
+  function*(game: AnyGame, id: string, segments: ReadonlyArray<Segment>, { force, out }: Target) {
     if (segments.length === 0) return yield* new ReplayError({ detail: `No part of match ${id} can be read.` })
-    const path = Option.getOrElse(to, () => `${game.name}-${id}${Replay.extension}`)
+    const path = Option.getOrElse(out, () => `${game.name}-${id}${Replay.extension}`)
     yield* Console.error(
       `Processing ${timeOf(segments.at(-1)!.clock - segments[0]!.from!.clock, game.tickRate)} of play…`
     )
     const bytes = Replay.encode(game, Replay.seal(game, segments))
-    yield* Effect.tryPromise({
-      try: () => writeFile(path, bytes),
-      catch: (error) => new ReplayError({ detail: ExitCode.unwritable(path, error, "--out") })
-    })
+    const unwritable = (error: unknown) => new ReplayError({ detail: ExitCode.unwritable(path, error, "--out") })
+    const backup = force ? null : yield* Effect.tryPromise({ try: () => backUp(path, bytes), catch: unwritable })
+    if (backup !== null) yield* Console.error(`${path} already existed and was renamed to ${backup}.`)
+    yield* Effect.tryPromise({ try: () => writeFile(path, bytes), catch: unwritable })
     yield* Console.log(path)
   }
 )

@@ -33,6 +33,7 @@ const recordOptions = {
     "how long to record (default: until the room ends or you press Ctrl-C)"
   ),
   out: Files.out,
+  force: Files.force,
   transport: NodeOptions.transport("tcp"),
   ...Struct.pick(NodeOptions.all, "cluster", "ip", "discoveryPort", "peer", "quorum", "election")
 }
@@ -43,6 +44,7 @@ export const record = Command.make("record", recordOptions, (given) =>
     if (game.ordering !== "tick") {
       return yield* new Files.ReplayError({ detail: `${game.name} has no ticks, so it has no replays.` })
     }
+    yield* Files.checkTarget(given, { exceptReplays: true })
     const room = Option.getOrElse(given.room, () => mainRoom)
     const recording = Effect.gen(function*() {
       const [replica, journal] = [yield* Replica, yield* Journal]
@@ -52,7 +54,7 @@ export const record = Command.make("record", recordOptions, (given) =>
       yield* Console.error("Recording. Press Ctrl-C to stop and save the file.")
       yield* Effect.addFinalizer(() =>
         journal.read(idOf(last)).pipe(
-          Effect.flatMap((segments) => Files.write(game, idOf(last), segments, given.out)),
+          Effect.flatMap((segments) => Files.write(game, idOf(last), segments, given)),
           Effect.catchAll(ExitCode.complain)
         )
       )

@@ -60,7 +60,7 @@ export const command = Command.make(
         }
       }
       yield* Console.log(json ? JSON.stringify({ nodes, outcomes }, null, 2) : Outcome.describe(nodes, outcomes))
-      if (outcomes.some(({ broken }) => broken.length > 0)) yield* ExitCode.failed
+      if (outcomes.some((outcome) => Outcome.brokenIn(outcome).length > 0)) yield* ExitCode.failed
     }).pipe(Effect.catchTag("BenchError", ExitCode.complain))
 ).pipe(
   Command.withDescription("Compares the ways to elect a host, bully and Raft, by what may befall one.")

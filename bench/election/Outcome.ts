@@ -16,10 +16,29 @@ export interface Outcome {
   readonly takeovers: number
   /** Frames of the whole cluster per second; on a virtual LAN, of the election alone. */
   readonly framesPerSecond: number
-  /** Times that a screen was told that what it had seen is undone. */
+  /** How often the faults made a node report undone play. */
   readonly undone: number
   readonly broken: ReadonlyArray<string>
 }
+
+interface Counted {
+  readonly peerId: string
+  readonly counters: { readonly lossesTold: number }
+}
+
+/**
+ * The losses reported between two settled states of a cluster, by the nodes that are in both. Start-up does not count:
+ * a node that hears no peer in time founds a cluster of its own, whose first moments are undone when it joins the rest.
+ */
+export const undoneBetween = (before: ReadonlyArray<Counted>, after: ReadonlyArray<Counted>): number =>
+  before.reduce((sum, { counters, peerId }) => {
+    const later = after.find((node) => node.peerId === peerId)?.counters ?? counters
+    return sum + later.lossesTold - counters.lossesTold
+  }, 0)
+
+/** The broken promises of an outcome. Raft promises that a fault undoes nothing. */
+export const brokenIn = ({ broken, election, undone }: Pick<Outcome, "broken" | "election" | "undone">) =>
+  election === "raft" && undone > 0 ? [...broken, `play was undone ${undone} times`] : broken
 
 const tenth = (value: number): string => `${Math.round(value * 10) / 10}`
 const cell = (value: number | null): string => value === null ? "–" : `${value}`
@@ -44,7 +63,7 @@ export const describe = (nodes: number, outcomes: ReadonlyArray<Outcome>): strin
         `${one.undone}`
       ])
     ]),
-    ...outcomes.flatMap(({ broken, election, scenario }) =>
-      broken.map((what) => `promise not kept, ${scenario} by ${election}: ${what}`)
+    ...outcomes.flatMap((one) =>
+      brokenIn(one).map((what) => `promise not kept, ${one.scenario} by ${one.election}: ${what}`)
     )
   ].join("\n")

@@ -6,7 +6,7 @@ import * as Lineage from "../../src/programs/bench/Lineage.ts"
 import * as NodeProcess from "../../src/programs/bench/NodeProcess.ts"
 import * as Figures from "../../src/programs/Figures.ts"
 import type { Status } from "../../src/protocol/Status.ts"
-import type { Outcome } from "./Outcome.ts"
+import { type Outcome, undoneBetween } from "./Outcome.ts"
 
 export type Scenario = "kill" | "silence"
 
@@ -42,8 +42,9 @@ export const run = Effect.fnUntraced(function*(
   const broken: Array<string> = []
   let takeovers = 0
   let frames = 0
+  let undone = 0
+  let rest = yield* cluster.settle
   for (let round = 0; round < rounds; round++) {
-    const rest = yield* cluster.settle
     yield* Effect.sleep(Duration.millis(restMs + (yield* Random.nextIntBetween(0, 100))))
     const now = yield* cluster.settle
     frames += (framesOut(now) - framesOut(rest)) * 1_000 / (now[0]!.uptimeMs - rest[0]!.uptimeMs)
@@ -74,9 +75,10 @@ export const run = Effect.fnUntraced(function*(
     takeovers += begun.size
     if (scenario === "silence") victim.child.kill("SIGCONT")
     else yield* cluster.replace(victim)
+    rest = yield* cluster.settle
+    undone += undoneBetween(now, rest)
     progress(`${scenario} by ${election}, ${round + 1} of ${rounds}: p50 ${Figures.distribution(waits).p50} ms`)
   }
-  const end = yield* cluster.settle
   return {
     scenario,
     election,
@@ -86,7 +88,7 @@ export const run = Effect.fnUntraced(function*(
     withoutHostPerRoundMs: waits.reduce((sum, ms) => sum + ms, 0) / Math.max(1, waits.length) * takeovers / rounds,
     takeovers: takeovers / rounds,
     framesPerSecond: frames / rounds,
-    undone: end.reduce((sum, { counters }) => sum + counters.lossesTold, 0),
+    undone,
     broken
   } satisfies Outcome as Outcome
 })

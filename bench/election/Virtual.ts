@@ -93,6 +93,8 @@ const round = (scenario: Scenario, election: ElectionBy, nodes: number) =>
 
     yield* pass(settleMs)
     counts = true
+    const countersNow = Effect.forEach(all, (node) => node.run(Effect.flatMap(Replica, (one) => one.counters)))
+    const before = yield* countersNow
     const roles = yield* Effect.forEach(all, (node) => node.run(Effect.map(Election, ({ now }) => now().role)))
     const at = roles.indexOf("host")
     if (at === -1) return { waits, takeovers: 0, frames, undone: 0, broken: ["no node hosts"] } satisfies Round as Round
@@ -112,13 +114,13 @@ const round = (scenario: Scenario, election: ElectionBy, nodes: number) =>
       for (const { peerId } of far) yield* lan.heal(host.peerId, peerId)
     }
     yield* pass(healMs)
-    const counters = yield* Effect.forEach(all, (node) => node.run(Effect.flatMap(Replica, (one) => one.counters)))
+    const counters = yield* countersNow
     all.forEach((node, i) => {
       const { regressions } = counters[i]!
       if (regressions > 0) broken.push(`${node.peerId}: ${regressions} regressions`)
       if (clock.elapsedMs - stands[i]!.sinceMs > standsMs) broken.push(`${node.peerId} is still without a host`)
     })
-    const undone = counters.reduce((sum, { lossesTold }) => sum + lossesTold, 0)
+    const undone = counters.reduce((sum, { lossesTold }, i) => sum + lossesTold - before[i]!.lossesTold, 0)
     return { waits, takeovers: begun.size, frames, undone, broken } satisfies Round as Round
   })
 

@@ -52,7 +52,7 @@ export const make = (context: HostContext, { compared }: Ordering) => {
       _tag: "snapshot",
       reign: mine.reign,
       snapshot: state,
-      shown: mine.followers.shownThere(room, context.tipOf(state), nowMs()),
+      shown: mine.shownThere(state, context.tipOf(state), nowMs()),
       why,
       ...(other && { compared: other })
     })
@@ -69,7 +69,7 @@ export const make = (context: HostContext, { compared }: Ordering) => {
     if (events.length === 0) return Effect.void
     return resend(mine, peer, room, head, {
       events,
-      shown: mine.followers.shownThere(room, context.tipOf(stored.state), nowMs())
+      shown: mine.shownThere(stored.state, context.tipOf(stored.state), nowMs())
     })
   }
 

@@ -1,7 +1,9 @@
 /** A host's state during one reign. */
+import { isCommitted } from "../../core/Held.ts"
+import type { RoomState } from "../../core/Room.ts"
 import { Followers } from "../../core/sync/Followers.ts"
 import * as Sync from "../../core/sync/Sync.ts"
-import type { PeerId, RoomId } from "../../protocol/Ids.ts"
+import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
 import { ref, type Reign, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
 
 export interface Options extends Pick<Parameters<typeof Sync.initial>[0], "deposed" | "forgot" | "self" | "sinceMs"> {
@@ -36,6 +38,20 @@ export class Hosting {
   /** Whether the host is ordering events. */
   get running(): boolean {
     return this.sync.stage === "over"
+  }
+
+  /** How much of the room's log this node's clients may see. `tip` is how much this node holds. */
+  shownSeq(state: RoomState, tip: Seq, nowMs: number): Seq {
+    return this.safe(state, this.followers.shownSeq(state.room, tip, nowMs))
+  }
+
+  /** The same for a follower's clients. */
+  shownThere(state: RoomState, tip: Seq, nowMs: number): Seq {
+    return this.safe(state, this.followers.shownThere(state.room, tip, nowMs))
+  }
+
+  private safe(state: RoomState, held: Seq): Seq {
+    return this.sync.quorum === null || isCommitted(state, this.reign, held) ? held : 0 as Seq
   }
 
   /** The nodes that hold everything shown before this reign. Empty until the sync is complete. */

@@ -80,7 +80,7 @@ export const make = (context: HostContext, own: TokenHash | null) => {
     const isCompared = state.seq % config.digestEvery === 0 && mine.followers.size > 0
     if (isCompared) compared.add(state)
     const digest = isCompared ? { seq: state.seq, hash: Room.hash(state) } : null
-    const shown = mine.followers.shownThere(room, context.tipOf(state), nowMs())
+    const shown = mine.shownThere(state, context.tipOf(state), nowMs())
     return { room, after: equals(before, mine.reign) ? null : before, events, shown, digest }
   }
 
@@ -106,7 +106,7 @@ export const make = (context: HostContext, own: TokenHash | null) => {
     const before = store.get(room)
     if (before === undefined) return null
     const { shown: seen, state } = before
-    const shown = mine.followers.shownSeq(room, context.tipOf(state), nowMs())
+    const shown = mine.shownSeq(state, context.tipOf(state), nowMs())
     // Call it even without progress: clients may have seen more of a log that this one replaced.
     rooms.show(room, shown, mine.reign.epoch)
     return store.get(room)?.shown === seen ? null : shown

@@ -1,13 +1,14 @@
 /**
  * Detects overloaded nodes from their heartbeat rate. A node that sends under half of its heartbeats for 10 consecutive
- * seconds is too slow to host, until it sends nearly all of them over 3 s. A node that sends none is paused, not slow.
+ * seconds is too slow to host, until it sends most of them over 3 s. A node that sends none is paused, not slow.
  */
 import type { PeerId } from "../../protocol/Ids.ts"
 
 const spanMs = 1_000
 const slowShare = 0.5
 const slowSpansMin = 10
-const wellShare = 0.8
+/** Windows' timers fire every 15.6 ms, which stretches a 50 ms interval to as much as 66 ms: a share of 0.76. */
+const wellShare = 0.7
 /** Recovery is judged over several seconds, because a slow observer receives heartbeats late. */
 const wellSpans = 3
 

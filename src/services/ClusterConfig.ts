@@ -32,7 +32,7 @@ export interface ClusterSettings extends Bully.Options, Health.Options {
    */
   readonly seatKeptMs: number
   /**
-   * How long a host keeps all seats after restarting from its journal, because other machines may still be booting.
+   * How long a host keeps all seats after restarting from its data directory, because other machines may still be booting.
    * @default 120000
    */
   readonly seatKeptAfterRestartMs: number

@@ -35,7 +35,10 @@ export interface PageSocket {
   readonly sharedPage: string | null
   /** Lets other machines open the page until the node stops. Idempotent. */
   readonly share: Effect.Effect<void, GatewayError>
-  /** The key that lets its holder play here: 128 random bits in hex, generated at start-up. */
+  /**
+   * The key that lets its holder play here: 128 random bits in hex. It is new on each start, unless the node has a data
+   * directory.
+   */
   readonly key: string
   /** The key of the user who started the node. It also grants control of the node. */
   readonly ownKey: string

@@ -236,6 +236,8 @@ export interface StartOptions {
   readonly command?: ReadonlyArray<string>
   readonly launcher?: Launcher
   readonly name?: string
+  /** Default: one that no node has had yet. */
+  readonly address?: string
   /** Default: 1, where the command takes any. */
   readonly bots?: number
   readonly args?: ReadonlyArray<string>
@@ -272,7 +274,7 @@ export class Lan {
 
   /** A process that will be a node; `up` waits for it. */
   launch(options: StartOptions = {}): RealNode {
-    const address = this.nextAddress()
+    const address = options.address ?? this.nextAddress()
     const name = options.name ?? `n${this.lastAddress}`
     const node = new RealNode(
       name,

@@ -36,6 +36,18 @@ describe("the halt card", () => {
     assert.deepStrictEqual([alone.because, alone.seat], ["There were no other nodes, so the game has stopped.", null])
   })
 
+  it("never gives up the seat while a node with a data directory is down", () => {
+    for (const why of ["left", "gone"] as const) {
+      const down = around({ _tag: "ended", why }, { resumes: true })
+      const { because, seat, todo } = Halt.ofLink(down, 3_600_000)!
+      assert.strictEqual(because, "The match is saved.")
+      assert.match(todo, /same data directory.*resumes automatically/)
+      assert.match(seat!, /^Your seat is saved too, unless .* 10 s\.$/)
+      assert.strictEqual(Halt.ofLink({ ...down, others: [] }, 3_600_000)!.seat, "Your seat is saved too.")
+      assert.isNull(Halt.ofLink({ ...down, plays: false }, 1)!.seat)
+    }
+  })
+
   it("uses different wording on a machine other than the node's", () => {
     const phone = Halt.ofLink(around({ _tag: "ended", why: "gone" }, { isHere: false }), 1)!
     assert.strictEqual(phone.title, "Ada is offline")

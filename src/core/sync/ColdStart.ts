@@ -4,7 +4,7 @@
  */
 import type { Head } from "../../protocol/Event.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
-import { compare, type ReignRef } from "../../protocol/Reign.ts"
+import { compare, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
 
 /** How long a restarted node waits for the nodes that it last played with. */
 export const othersAwaitedMs = 2_000
@@ -23,9 +23,24 @@ export interface Restart {
   readonly ranMs: () => number
   /** The other participants, whose journals may be further ahead. */
   readonly others: ReadonlyArray<PeerId>
+  /** Whether the node has not applied any event since. */
+  readonly isIdle?: () => boolean
   /** Whether the head is this node's stored log, unchanged since the restart, and should replace a peer's. */
   readonly prevailsOver?: (head: Head) => boolean
 }
+
+/**
+ * The cause to record for a new reign. The election sees a blackout as a lost host or a healed partition. It was a
+ * blackout if neither the host nor any peer that answered has played since restarting.
+ */
+export const causeOf = (
+  elected: ReignCause,
+  restart: Restart | null,
+  answers: ReadonlyMap<PeerId, ReadonlyArray<Head>>
+): ReignCause =>
+  restart?.isIdle?.() === true && [...answers.values()].flat().every(({ restored }) => restored === true)
+    ? "start"
+    : elected
 
 /** Whether the sync must keep waiting. It need not once a peer answers that never went down or has resumed play. */
 export const waits = (restart: Restart, answers: ReadonlyMap<PeerId, ReadonlyArray<Head>>): boolean =>

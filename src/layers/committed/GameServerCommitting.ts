@@ -33,7 +33,7 @@ export const layer = Layer.scoped(
   Effect.gen(function*() {
     const config = yield* ClusterConfig
     const game = yield* CurrentGame
-    const { peerId: self } = yield* NodeIdentity
+    const { acceptedBefore, peerId: self } = yield* NodeIdentity
     const election = yield* Election
     const detector = yield* FailureDetector
     const group = yield* RaftGroup
@@ -42,7 +42,7 @@ export const layer = Layer.scoped(
     const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
 
     const queue = new ProposalQueue(self, config.inputsPerTick)
-    const housekeeping = new Housekeeping(config)
+    const housekeeping = new Housekeeping(config, acceptedBefore === null ? null : nowMs())
     const refusals = yield* PubSub.sliding<SeatRefused>(refusalsMax)
     const requests = new ClientRequests(
       self,

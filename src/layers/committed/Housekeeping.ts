@@ -33,7 +33,15 @@ export class Housekeeping {
   /** When each tracked condition first became true. */
   private since = new Map<string, number>()
 
-  constructor(private readonly config: Pick<ClusterSettings, "seatKeptMs">) {}
+  private readonly seatsKeptUntilMs: number
+
+  /** `restartedAtMs` is set if this node restarted. It then keeps all seats for a while, as others may be booting. */
+  constructor(
+    private readonly config: Pick<ClusterSettings, "seatKeptAfterRestartMs" | "seatKeptMs">,
+    restartedAtMs: number | null
+  ) {
+    this.seatsKeptUntilMs = (restartedAtMs ?? -Infinity) + config.seatKeptAfterRestartMs
+  }
 
   /** Returns the operations that are due. Each is returned on every call until it has taken effect. */
   due(view: LeaderView): ReadonlyArray<Operation> {
@@ -69,12 +77,12 @@ export class Housekeeping {
     }).map((node) => ({ _tag: "absent", reign, node }))
   }
 
-  private over({ reign, rooms }: LeaderView, age: (what: string) => number): ReadonlyArray<Operation> {
+  private over({ nowMs, reign, rooms }: LeaderView, age: (what: string) => number): ReadonlyArray<Operation> {
     const wishes: Array<Operation> = []
     for (const { room, seats } of rooms.values()) {
       for (const { awaySince, seat } of seats) {
         if (awaySince === null || age(`away ${room} ${seat}`) < this.config.seatKeptMs) continue
-        wishes.push({ _tag: "release", reign, room, seat })
+        if (nowMs >= this.seatsKeptUntilMs) wishes.push({ _tag: "release", reign, room, seat })
       }
       if (room === mainRoom || seats.length > 0 || age(`empty ${room}`) < emptyRoomMs) continue
       wishes.push({ _tag: "close", reign, room })

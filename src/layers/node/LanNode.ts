@@ -25,6 +25,7 @@ import * as JournalFiles from "../journal/JournalFiles.ts"
 import type * as JournalOver from "../journal/JournalOver.ts"
 import * as ClientGatewayUdp from "../screens/ClientGatewayUdp.ts"
 import * as PageServerHttp from "../screens/PageServerHttp.ts"
+import * as PageStoreFile from "../screens/PageStoreFile.ts"
 import * as ScreensServed from "../screens/ScreensServed.ts"
 import * as WebGatewayHttp from "../screens/WebGatewayHttp.ts"
 import * as NodeTransport from "./NodeTransport.ts"
@@ -48,8 +49,8 @@ export interface Options extends NodeTransport.Options {
    */
   readonly httpPort?: number | undefined
   /**
-   * The directory that stores the node's id, its accepted epoch and its rooms (the journal, or a committed game's log).
-   * Without it, nothing survives a restart.
+   * The directory that stores the node's id, its accepted epoch, its page's keys and its rooms (the journal, or a
+   * committed game's log). Without it, nothing survives a restart.
    */
   readonly dataDir?: string | undefined
   /** Sync and retention options for the journal in `dataDir`. */
@@ -212,6 +213,7 @@ const nodeOf = <A, R>(options: Options, gateways: Layer.Layer<A, never, R>, serv
     Layer.provide(options.trace === false ? Layer.succeed(MessageTap, null) : Layer.empty),
     Layer.provide(Layer.fresh(TraceKept.tap)),
     Layer.provideMerge(pageOf(options)),
+    Layer.provide(options.dataDir === undefined ? Layer.empty : PageStoreFile.layer(options.dataDir)),
     labelled
   )
 

@@ -1,4 +1,7 @@
-/** `GET /api/page`: how others can join, and the host change that a page missed while it was moving here. */
+/**
+ * `GET /api/page`: how others can join, whether the page can resume after a restart, and the host change that it missed
+ * while it was moving here.
+ */
 import { HttpRouter, HttpServerRequest, HttpServerResponse } from "@effect/platform"
 import { Effect, Stream } from "effect"
 import type { HostChanged } from "../../protocol/Session.ts"
@@ -8,11 +11,13 @@ import { errand } from "../../services/Organs.ts"
 import type { PageSocket } from "../../services/PageServer.ts"
 import * as PageAccess from "./PageAccess.ts"
 import { fresh } from "./PageOperations.ts"
+import { PageStore } from "./PageStore.ts"
 
 /** Callers without the key learn only whether the page is shared. */
 export const make = Effect.fnUntraced(function*(socket: PageSocket) {
   const { notices } = yield* GameClient
   const command = (yield* JoinCommand) ?? undefined
+  const resumes = (yield* PageStore) !== null
   let lastChange: HostChanged | undefined
   yield* errand(
     "the page's record of host changes",
@@ -20,7 +25,7 @@ export const make = Effect.fnUntraced(function*(socket: PageSocket) {
   )
   const info = Effect.map(HttpServerRequest.HttpServerRequest, (request) => {
     const { sharedPages: pages } = socket
-    const details = PageAccess.mayPlay(socket, request) ? { pages, command, lastChange } : { pages: [] }
+    const details = PageAccess.mayPlay(socket, request) ? { pages, command, lastChange, resumes } : { pages: [] }
     return HttpServerResponse.unsafeJson({ shared: pages.length > 0, ...details }, fresh)
   })
   return HttpRouter.get(HttpRouter.empty, "/api/page", info)

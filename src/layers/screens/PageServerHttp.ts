@@ -17,6 +17,7 @@ import * as Warnings from "../sockets/Warnings.ts"
 import * as ConnectionLimits from "./ConnectionLimits.ts"
 import * as GatewayMetrics from "./GatewayMetrics.ts"
 import * as PageFiles from "./PageFiles.ts"
+import { PageStore } from "./PageStore.ts"
 import {
   type AllowLists,
   allowListsOf,
@@ -123,6 +124,27 @@ const bind = (server: Listener, host: string, port: number | undefined): Effect.
   return from(portFrom)
 }
 
+const randomKey = (): string => randomBytes(16).toString("hex")
+
+/** The page's keys and a function that binds its port. With a `PageStore`, both stay the same across restarts. */
+const addressOf = Effect.fnUntraced(function*(options: PageServerOptions) {
+  const store = yield* PageStore
+  const before = store?.found.access
+  const [key, ownKey] = [options.key ?? before?.key ?? randomKey(), before?.ownKey ?? randomKey()]
+  const requestedPort = options.port ?? null
+  const bindPage = (server: Listener, host: string): Effect.Effect<number, GatewayError> => {
+    const asRequested = bind(server, host, options.port)
+    return Effect.tap(
+      // Open pages expect the node on its previous port, so prefer that one unless the option has changed.
+      before?.requestedPort === requestedPort
+        ? Effect.orElse(bind(server, host, before.port), () => asRequested)
+        : asRequested,
+      (port) => store?.save({ access: { key, ownKey, port, requestedPort } })
+    )
+  }
+  return { bindPage, key, ownKey }
+})
+
 const refuse = (response: ServerResponse, status: number, reason: string): void => {
   response.writeHead(status, {
     "content-type": "text/plain; charset=utf-8",
@@ -140,7 +162,7 @@ const make = (options: PageServerOptions) =>
     // A shared page listens on all addresses, so that the local player can still use loopback.
     const host = isShared && !Networks.isLoopback(options.address) ? "0.0.0.0" : own
     const metrics = yield* GatewayMetrics.make
-    const [key, ownKey] = [options.key ?? randomBytes(16).toString("hex"), randomBytes(16).toString("hex")]
+    const { bindPage, key, ownKey } = yield* addressOf(options)
     let addresses: ReadonlyArray<string> = []
     const outside = options.origin === undefined ? null : outsideOf(options.origin)
     if (outside === null && options.origin !== undefined) {
@@ -200,7 +222,7 @@ const make = (options: PageServerOptions) =>
       )
     const gate = makeGate()
     yield* closedWithScope(server, gate)
-    const port = yield* bind(gate, host, options.port)
+    const port = yield* bindPage(gate, host)
     /** The port for other machines. It differs from `port` if sharing was turned on after the start. */
     let portOutside = port
     const look = (): void => {

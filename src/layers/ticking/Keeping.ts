@@ -41,6 +41,7 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
   const restored = new Restored(rooms, peerId, tickRate)
   const justBegun = ColdStart.justBegunSeq(tickRate)
   let isAsFound = true
+  let isIdle = true
   for (const end of ends.filter(isOwn)) folding.conclude(end)
   for (const state of rooms) folding.adopt(state, state.reign)
   const others = [...acceptedBefore?.members ?? [], ...rooms.flatMap(({ seats }) => seats.map(({ node }) => node))]
@@ -49,6 +50,7 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
   const restart: ColdStart.Restart | null = rooms.length === 0 ? null : {
     ranMs: () => ranMs() - startedMs,
     others: [...new Set(others)].filter((id) => id !== peerId),
+    isIdle: () => isIdle,
     prevailsOver: (head) => {
       const own = rooms.find(({ room }) => room === head.room)
       return own !== undefined && own === folding.rooms.get(own.room)?.state
@@ -90,7 +92,7 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
      */
     vouch: quorum ? journal.onceKept : (effect: Effect.Effect<unknown>) => effect,
     folded: (state: RoomState, event: Event): void => {
-      isAsFound = false
+      isAsFound = isIdle = false
       journal.append(state, event._tag === "opened" ? null : event)
     },
     adopt: (snapshot: RoomState, reign: ReignRef): boolean => {

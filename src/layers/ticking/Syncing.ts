@@ -2,6 +2,7 @@
 import { Effect } from "effect"
 import { logsCodec } from "../../core/codec/Logs.ts"
 import * as Room from "../../core/Room.ts"
+import * as ColdStart from "../../core/sync/ColdStart.ts"
 import * as Sync from "../../core/sync/Sync.ts"
 import { isWornOut, wear, wornMax } from "../../core/Wear.ts"
 import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
@@ -70,6 +71,7 @@ export const make = (context: HostContext, ordering: Ordering, running: Effect.L
 
   const begin = Effect.fnUntraced(function*(mine: Hosting) {
     context.synced = mine.reign
+    mine.cause = ColdStart.causeOf(mine.cause, rooms.restart, mine.sync.answers)
     const lastTickAt = rooms.lastTickAt()
     mine.nextTickAt = lastTickAt === null ? nowMs() : Math.max(nowMs(), lastTickAt + periodMs)
     for (const room of store.ids()) {

@@ -68,6 +68,7 @@ export class Controller {
   private moved: Required<Situation>["moved"] = null
   /** The state from before a move, until the game is visible again and the banner can explain it. */
   private unexplained: Carried | null = null
+  private resumes = false
   private told = false
   private acts = Acts.initial
   private pingedAtMs = -Infinity
@@ -387,6 +388,8 @@ export class Controller {
   }
 
   private welcomed(node: typeof Welcome.Type): void {
+    // If the request fails, the connection has broken too, and the next welcome asks again.
+    void pageInfo((path) => this.ask(path)).then(({ resumes }) => this.resumes = resumes === true, () => {})
     this.set(state.node, node)
     this.pings = []
     this.play.reconnected()
@@ -570,7 +573,8 @@ export class Controller {
       isHere: Place.isAtThisMachine,
       others: (cluster?.nodes ?? []).flatMap(({ name, self, state }) => self || state !== "up" ? [] : [name]),
       plays: this.play.seat !== null,
-      seatKeptMs: node?.seatKeptMs ?? null
+      seatKeptMs: node?.seatKeptMs ?? null,
+      resumes: this.resumes
     }, nowMs)
   }
 

@@ -8,6 +8,8 @@ export interface PageInfo {
   readonly command?: string
   /** The latest host change that the node has seen. */
   readonly lastChange?: HostChanged
+  /** Whether the node has a data directory, so that the match and this page's key survive its restart. */
+  readonly resumes?: boolean
 }
 
 export const pageInfo = async (ask: (path: string) => Promise<Response>): Promise<PageInfo> => {

@@ -35,6 +35,8 @@ export interface NodeContext {
   /** Whether the player has a seat, and how long it stays reserved after a disconnect. */
   readonly plays: boolean
   readonly seatKeptMs: number | null
+  /** Whether the node stores the match and the page's key, so that the page resumes when the node restarts. */
+  readonly resumes?: boolean
 }
 
 const halt = (title: string, because: string, todo: string, rest: Partial<Halt> = {}): Halt => ({
@@ -63,20 +65,34 @@ const seatOf = ({ link, others, plays, seatKeptMs }: NodeContext, nowMs: number)
   return left > 0 ? words.halt.seatKept(left) : words.halt.seatGone
 }
 
+/** The page cannot tell whether the other nodes are down too, so it does not claim that they play on or drop the seat. */
+const untilRestart = (title: string, { isHere, others, plays, seatKeptMs }: NodeContext): Halt => {
+  const seat = others.length === 0 || seatKeptMs === null
+    ? words.halt.seatSaved
+    : words.halt.seatSavedUnless(Math.round(seatKeptMs / 1_000))
+  return halt(title, words.halt.matchSaved, isHere ? words.halt.restartHere : words.halt.awaitRestart, {
+    seat: plays ? seat : null
+  })
+}
+
 const ended = (why: NodeLink.End, around: NodeContext, nowMs: number): Halt => {
-  const { isHere, node } = around
+  const { isHere, node, resumes = false } = around
   const name = isHere ? words.halt.program : node ?? words.halt.thisNode
   const seat = seatOf(around, nowMs)
   switch (why) {
-    case "left":
-      return halt(isHere ? words.halt.endedHere : words.halt.ended(name), without(around), open(around), { seat })
-    case "gone":
-      return halt(
-        isHere ? words.halt.goneHere : words.halt.gone(name),
+    case "left": {
+      const title = isHere ? words.halt.endedHere : words.halt.ended(name)
+      return resumes ? untilRestart(title, around) : halt(title, without(around), open(around), { seat })
+    }
+    case "gone": {
+      const title = isHere ? words.halt.goneHere : words.halt.gone(name)
+      return resumes ? untilRestart(title, around) : halt(
+        title,
         `${words.halt.noAnswer} ${around.node === null ? "" : without(around)}`.trimEnd(),
         isHere ? open(around) : `${open(around)} ${words.halt.networkBack}`,
         { seat }
       )
+    }
     case "renewed":
       return halt(
         words.halt.renewed(name),

@@ -49,7 +49,7 @@ export const english = {
       crash: (): string => "The host crashes and another node takes over",
       silence: (): string => "The host stops responding and another node takes over",
       handover: (): string => "The host hands over to another node",
-      heal: (): string => "A split network reconnects",
+      heal: (): string => "Nodes that were out of contact reconnect",
       start: (): string => "The match resumes after all nodes were down",
       gap: (): string => "Part of the recording is missing here"
     }
@@ -296,6 +296,12 @@ export const english = {
     nobodyElse: "There were no other nodes, so the game has stopped.",
     playOn: (names: string, many: number) => `${names} ${many === 1 ? "is" : "are"} still playing.`,
     seatKept: (seconds: number) => `Your seat is reserved for another ${seconds} s.`,
+    matchSaved: "The match is saved.",
+    restartHere: "Restart hostless with the same data directory. This page then resumes automatically.",
+    awaitRestart: "This page resumes automatically when the node is back.",
+    seatSaved: "Your seat is saved too.",
+    seatSavedUnless: (seconds: number) =>
+      `Your seat is saved too, unless the other nodes play on without you for more than ${seconds} s.`,
     seatGone: "Your seat is no longer reserved. You can join again as a new player.",
     ended: (node: string) => `${node} has shut down`,
     endedHere: "hostless has shut down on this machine",

@@ -46,7 +46,7 @@ export const german: Words = {
       crash: () => "Der Host stürzt ab, ein anderer Knoten übernimmt",
       silence: () => "Der Host antwortet nicht mehr, ein anderer Knoten übernimmt",
       handover: () => "Der Host übergibt an einen anderen Knoten",
-      heal: () => "Ein getrenntes Netzwerk ist wieder verbunden",
+      heal: () => "Getrennte Knoten sind wieder verbunden",
       start: () => "Das Match geht nach dem Ausfall aller Knoten weiter",
       gap: () => "Hier fehlt ein Teil der Aufzeichnung"
     }
@@ -301,6 +301,12 @@ export const german: Words = {
     nobodyElse: "Es gab keine anderen Knoten, daher läuft das Spiel nicht weiter.",
     playOn: (names, many) => `${names} ${many === 1 ? "spielt" : "spielen"} weiter.`,
     seatKept: (seconds) => `Dein Platz bleibt noch ${seconds} s reserviert.`,
+    matchSaved: "Das Match ist gespeichert.",
+    restartHere: "Starte hostless mit demselben Datenverzeichnis neu. Diese Seite macht dann automatisch weiter.",
+    awaitRestart: "Diese Seite macht automatisch weiter, sobald der Knoten wieder da ist.",
+    seatSaved: "Dein Platz ist ebenfalls gespeichert.",
+    seatSavedUnless: (seconds) =>
+      `Dein Platz ist ebenfalls gespeichert, sofern die anderen Knoten nicht länger als ${seconds} s ohne dich weiterspielen.`,
     seatGone: "Dein Platz ist nicht mehr reserviert. Du kannst als neuer Spieler wieder beitreten.",
     ended: (node) => `${node} wurde beendet`,
     endedHere: "hostless wurde auf diesem Rechner beendet",

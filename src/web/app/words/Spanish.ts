@@ -46,7 +46,7 @@ export const spanish: Words = {
       crash: () => "El anfitrión se cae y otro nodo toma el relevo",
       silence: () => "El anfitrión deja de responder y otro nodo toma el relevo",
       handover: () => "El anfitrión cede el puesto a otro nodo",
-      heal: () => "Una red dividida vuelve a conectarse",
+      heal: () => "Los nodos separados vuelven a conectarse",
       start: () => "La partida se reanuda tras la caída de todos los nodos",
       gap: () => "Aquí falta una parte de la grabación"
     }
@@ -297,6 +297,12 @@ export const spanish: Words = {
     nobodyElse: "No había otros nodos, así que la partida se ha detenido.",
     playOn: (names, many) => `${names} ${many === 1 ? "sigue" : "siguen"} jugando.`,
     seatKept: (seconds) => `Tu puesto queda reservado ${seconds} s más.`,
+    matchSaved: "La partida está guardada.",
+    restartHere: "Reinicia hostless con el mismo directorio de datos. Esta página continuará automáticamente.",
+    awaitRestart: "Esta página continuará automáticamente cuando vuelva el nodo.",
+    seatSaved: "Tu puesto también está guardado.",
+    seatSavedUnless: (seconds) =>
+      `Tu puesto también está guardado, salvo que los demás nodos sigan jugando sin ti más de ${seconds} s.`,
     seatGone: "Tu puesto ya no está reservado. Puedes volver a entrar como otro jugador.",
     ended: (node) => `${node} se ha cerrado`,
     endedHere: "hostless se ha cerrado en este equipo",

@@ -10,6 +10,7 @@ import type { AnyGame } from "../../games/Game.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { type KeptGroup, RaftGroupStorage } from "../../services/RaftGroupStorage.ts"
 import { RaftStorage, type RaftStorageError, type RaftStorageService } from "../../services/RaftStorage.ts"
+import { expandHome } from "../identity/UserPath.ts"
 import * as WholeFile from "../identity/WholeFile.ts"
 import * as RaftStorageSqlite from "../raft/RaftStorageSqlite.ts"
 import * as GroupFile from "./GroupFile.ts"
@@ -109,4 +110,4 @@ const make = Effect.fnUntraced(function*({ directory, thread }: Options) {
  * game or version is never applied: it is moved to `aside/` until that version is started again.
  */
 export const layer = (options: Options): Layer.Layer<RaftGroupStorage, RaftStorageError> =>
-  Layer.scoped(RaftGroupStorage, make(options))
+  Layer.scoped(RaftGroupStorage, make({ ...options, directory: expandHome(options.directory) }))

@@ -71,17 +71,16 @@ export const makeOn = Effect.fnUntraced(function*(
     }
   }
   const mesh = yield* Transport.make(transport, { format, nonce })
-  const service = mesh.service()
-  return {
-    mesh,
-    service: {
-      ...service,
-      counters: Effect.map(service.counters, (counters) => ({
-        ...counters,
-        framesRejected: counters.framesRejected + endpoint.rejectedCount
-      }))
-    }
+  const links = mesh.service()
+  const service = {
+    ...links,
+    counters: Effect.map(links.counters, (counters) => ({
+      ...counters,
+      framesRejected: counters.framesRejected + endpoint.rejectedCount
+    }))
   }
+  // The first release returned the service itself.
+  return { ...service, mesh, service }
 })
 
 const make = Effect.fnUntraced(function*(options: LinkOptions) {

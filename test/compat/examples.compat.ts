@@ -1,0 +1,82 @@
+/** The examples in the docs of each release compile and run against the built package. */
+import { strict as assert } from "node:assert"
+import { cpSync, readFileSync, writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { describe, test } from "vitest"
+import { complete, sharedDirectory } from "../process/commands.ts"
+import { Lan, node, Run, temporaryDirectory } from "../process/nodes.ts"
+import { filesIn, install } from "./project.ts"
+import { frozen, head, printed, releases } from "./releases.ts"
+
+const project = install(head, sharedDirectory())
+for (const release of releases()) cpSync(frozen(release, "docs"), join(project, release), { recursive: true })
+const compilerOptions = {
+  target: "ES2022",
+  module: "NodeNext",
+  strict: true,
+  exactOptionalPropertyTypes: true,
+  skipLibCheck: true,
+  rewriteRelativeImportExtensions: true,
+  types: ["node"]
+}
+writeFileSync(join(project, "tsconfig.json"), JSON.stringify({ compilerOptions, include: releases() }))
+const errors = await complete(project, node, join(head, "node_modules", "typescript", "bin", "tsc")).catch(String)
+
+test("the examples of all releases compile", () => assert.equal(errors, ""))
+
+type Start = (args?: ReadonlyArray<string>, env?: Record<string, string>) => Run
+
+const bothRoles = async (run: Run): Promise<void> => {
+  await printed(run, /^host with one peer$/m)
+  await printed(run, /^peer with one peer$/m)
+}
+
+/** What each runnable example must do. The other files are modules of these, or excerpts that can only be compiled. */
+const checks: Readonly<Record<string, (start: Start) => Promise<unknown>>> = {
+  "examples/two-nodes.ts": async (start) => {
+    const pattern = /is peer: clock \d+, Cleo has (\d+) points\n.* is host: clock \d+, Cleo has (\d+) points/
+    const [, before, after] = await printed(start(), pattern)
+    assert.ok(Number(before) > 0 && Number(after) > Number(before))
+  },
+  "examples/simulated.ts": (start) =>
+    printed(start(), /^With renewal: 50 minutes went well\nWithout renewal: seed \d+ fails/),
+  "examples/own-node.ts": async (start) => {
+    const [page] = await printed(start(), /^http:\S+(?=\n)/)
+    assert.match(await (await fetch(page)).text(), /<script/)
+    assert.match(await (await fetch(new URL("/scene/scene.js", page))).text(), /Tap as fast as you can/)
+  },
+  "examples/counter.ts": (start) =>
+    printed(start(["1"], { PLACES: `${new Lan().nextAddress()}:7101` }), /node 1 counts 1\nnode 1 counts 2\n/),
+  "examples/parts.ts": (start) => printed(start(), /^host: reign 1/m),
+  "examples/own-parts.ts": async (start) => {
+    const env = { SOCKETS: temporaryDirectory() }
+    await printed(start(["Ada"], env), /^host: reign/m)
+    await printed(start(["Bo"], env), /^(?:peer: reign|host: reign [2-9])/m)
+  },
+  "blocks/own-transport.ts": (start) => bothRoles(start()),
+  "blocks/own-discovery.ts": (start) => bothRoles(start()),
+  "blocks/relay-client.js": async (start) => {
+    const place = [new Lan().nextAddress(), "7102"] as const
+    await new Run(["relay", "--host", place[0], "--port", place[1]]).firstLine()
+    await Promise.all([start(place), start(place)].map((run) => printed(run, /^heard \{"from":"node","x":\d+\}/m)))
+  }
+}
+
+/** An example that is the same in several releases runs once. */
+const seen = new Set<string>()
+
+describe.each(releases())("the examples of %s", async (release) => {
+  for (const file of filesIn(frozen(release, "docs"))) {
+    const text = readFileSync(frozen(release, "docs", file), "utf8")
+    if (seen.has(text)) continue
+    seen.add(text)
+    const script = join(project, release, file.replace(/\.ts$/, ".js"))
+    // Importing a test file adds its tests to this suite.
+    if (file.endsWith(".test.ts")) await import(script)
+    const check = checks[file]
+    if (check === undefined) continue
+    test(`${file} runs`, async () => {
+      await check((args = [], env = {}) => new Run(args, { GAME_IP: new Lan().nextAddress(), ...env }, [node, script]))
+    })
+  }
+})

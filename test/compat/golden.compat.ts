@@ -1,0 +1,82 @@
+/** Data that the releases really stored opens in the built package, and data from a newer release is refused. */
+import { strict as assert } from "node:assert"
+import { existsSync, readdirSync, readFileSync } from "node:fs"
+import { gunzipSync } from "node:zlib"
+import pg from "pg"
+import { describe, test } from "vitest"
+import { readTrace } from "../../src/protocol/Trace.ts"
+import { run } from "../process/nodes.ts"
+import { hasPostgres, postgres } from "../process/postgres.ts"
+import { open, scenarios, unzip } from "./golden.ts"
+import { frozen, head, releases } from "./releases.ts"
+
+const query = async (url: string, sql: string): Promise<ReadonlyArray<unknown>> => {
+  const client = new pg.Client(url)
+  await client.connect()
+  try {
+    return (await client.query(sql)).rows
+  } finally {
+    await client.end()
+  }
+}
+
+/** Marks the tables and then the registry as newer, and checks that a runner refuses each without changing it. */
+const refusesNewer = async (url: string): Promise<void> => {
+  const contents = () =>
+    Promise.all(["format", "registry", "journal"].map((table) => query(url, `SELECT * FROM hostless_${table}`)))
+  assert.deepEqual(
+    await query(
+      url,
+      "SELECT version, registry -> 'format' AS registry FROM hostless_format JOIN (SELECT registry FROM hostless_registry) AS r ON true"
+    ),
+    [{ version: 1, registry: 1 }]
+  )
+  const newer = {
+    "The PostgreSQL storage": "UPDATE hostless_format SET version = 2",
+    "The cluster registry in PostgreSQL":
+      `UPDATE hostless_format SET version = 1; UPDATE hostless_registry SET registry = registry || '{ "format": 2 }'`
+  }
+  for (const [what, sql] of Object.entries(newer)) {
+    await query(url, sql)
+    const before = await contents()
+    const place = ["--ip", "127.3.9.3", "--link-port", "23939", "--http-port", "0", "--cluster", "golden"]
+    const { code, stderr } = await run(["runner", ...place, "--storage", url])
+    assert.equal(code, 1, stderr)
+    assert.match(stderr, new RegExp(`^hostless: ${what} has format 2, .* left untouched\\. Upgrade hostless`))
+    assert.deepEqual(await contents(), before)
+  }
+}
+
+describe.each(releases())("data stored by %s", (release) => {
+  const data = (name: string): string => frozen(release, "data", name)
+  const json = (name: string): unknown => JSON.parse(readFileSync(data(name), "utf8"))
+
+  for (const file of readdirSync(data("")).filter((name) => /\.(?:zip|sql)$/.test(name))) {
+    const title = file.replace(/\.\w+$/, "")
+    const scenario = scenarios[title]!
+    test(`${title} opens with the same ids, rooms, seats and scores`, async ({ skip }) => {
+      if (scenario.isPostgres && !hasPostgres) skip("PostgreSQL is not installed")
+      const storage = scenario.isPostgres ? (await postgres()).url : unzip(data(file))
+      if (scenario.isPostgres) await query(storage, readFileSync(data(file), "utf8"))
+      assert.deepEqual(await open(head, scenario, storage), json(`${title}.json`))
+      if (scenario.isPostgres) await refusesNewer(storage)
+    })
+  }
+
+  // The first release had neither replays nor traces.
+  if (!existsSync(data("replay.json"))) return
+
+  test("its replay verifies with the same result", async () => {
+    const { code, stderr, stdout } = await run(["replay", "verify", data("gather.hostless-replay"), "--json"])
+    assert.equal(code, 0, stderr)
+    const [found, expected] = [JSON.parse(stdout), json("replay.json") as object]
+    assert.deepEqual(found, { ...found, ...expected })
+  })
+
+  test("its trace opens with every entry", () => {
+    const text = gunzipSync(readFileSync(data("cluster.hostless-trace.gz"))).toString()
+    const trace = readTrace(text)
+    assert.deepEqual(trace, JSON.parse(text))
+    assert.deepEqual(trace!.lanes.toSorted(), ["Ada", "Bo"])
+  })
+})

@@ -1,0 +1,117 @@
+/** Golden data: how a release produces each kind of stored match, and how any version opens it again. */
+import { unzipSync, zipSync } from "fflate"
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs"
+import { dirname, join } from "node:path"
+import type { Status } from "../../src/protocol/Status.ts"
+import { Lan, node, Run, temporaryDirectory } from "../process/nodes.ts"
+import { filesIn, install } from "./project.ts"
+import { commandOf, printed, whileRunning } from "./releases.ts"
+
+export interface Scenario {
+  readonly game: "gather" | "raftian"
+  readonly args?: ReadonlyArray<string>
+  /** Set for a runner, whose id is derived from its address. It must therefore be the same in every run. */
+  readonly runnerAt?: string
+  readonly isPostgres?: boolean
+  /** The recording continues until the Raft log has this many entries. Nodes take a snapshot after 1,024. */
+  readonly entries?: number
+}
+
+export const scenarios: Readonly<Record<string, Scenario>> = {
+  "committed-log": { game: "raftian", entries: 1_100 },
+  "journal-bully": { game: "gather" },
+  "journal-raft": { game: "gather", args: ["--election", "raft"] },
+  "runner-raft": { game: "gather", runnerAt: "127.3.9.1" },
+  "runner-committed": { game: "raftian", runnerAt: "127.3.9.2" },
+  "runner-postgres": { game: "gather", runnerAt: "127.3.9.3", isPostgres: true }
+}
+
+const linkPort = "23939"
+
+/** The processes of a scenario. */
+export interface Running {
+  readonly run: Run
+  readonly url: string
+  /** Returns the first status that satisfies the predicate. It is not validated, because old releases lack fields. */
+  readonly until: (what: string, holds: (status: Status) => boolean) => Promise<Status>
+  /** Kills the processes, as a power cut would. */
+  readonly kill: () => Promise<void>
+}
+
+/** Starts a scenario with the checkout at `root`. `storage` is a data directory or the URL of a database. */
+export const start = async (root: string, scenario: Scenario, storage: string, bots: number): Promise<Running> => {
+  const { args = [], game, isPostgres, runnerAt } = scenario
+  const lan = new Lan()
+  const address = runnerAt ?? lan.nextAddress()
+  const project = install(root, temporaryDirectory())
+  cpSync(new URL("programs", import.meta.url), project, { recursive: true })
+  const env = { GOLDEN_GAME: game }
+  const play = (role: string, ...rest: ReadonlyArray<string>): Run =>
+    new Run([role, address, `${bots}`, ...rest], env, [node, join(project, "play.js")])
+  const command = (...first: ReadonlyArray<string>): Run => {
+    const place = ["--ip", address, "--http-port", "0", "--cluster", "golden", "--name", "golden"]
+    return new Run(
+      [...first, ...place, isPostgres ? "--storage" : "--data-dir", storage, ...args],
+      env,
+      commandOf(root)
+    )
+  }
+  const file = join(project, "game.js")
+  const port = `${lan.discoveryPort}`
+  // The command line of the first release cannot load a game from a file.
+  const runs = runnerAt !== undefined
+    ? [command("runner", "--game", file, "--link-port", linkPort), play("gateway", `${address}:${linkPort}`)]
+    : game === "raftian"
+    ? [play("node", storage, port)]
+    : [command("play", file, "--headless", "--bots", `${bots}`, "--discovery-port", port)]
+  const run = runs[0]!
+  const [url] = await printed(run, /http:\/\/[\d.]+:\d+(?=\D)/)
+  return {
+    run,
+    url,
+    until: (what, holds) =>
+      whileRunning(run, what, async () => {
+        const status = await fetch(`${url}/api/status`).then((response) => response.json() as Promise<Status>)
+          .catch(() => null)
+        return status !== null && holds(status) ? status : null
+      }),
+    kill: async () => void await Promise.all(runs.map((one) => one.kill()))
+  }
+}
+
+/** What must survive a restart. */
+export const essentials = ({ election, peerId, players, rooms }: Status) => ({
+  peerId,
+  group: election.group,
+  rooms: rooms.map(({ room }) => room),
+  players: players.map(({ gamesWon, inputHash, lastInput, name, room, score, seat }) => (
+    { room, seat, name, score, gamesWon, lastInput, inputHash }
+  ))
+})
+
+/** Opens stored data without bots and returns what it contains, once the node hosts it. */
+export const open = async (root: string, scenario: Scenario, storage: string) => {
+  const running = await start(root, scenario, storage, 0)
+  const status = await running.until(
+    "a hosted room whose players are away",
+    ({ players, role, rooms }) => role === "host" && rooms.length > 0 && players.every(({ away }) => away)
+  )
+  await running.kill()
+  return essentials(status)
+}
+
+export const zip = (directory: string): Uint8Array =>
+  zipSync(
+    Object.fromEntries(filesIn(directory).map((path) => [path, readFileSync(join(directory, path))])),
+    { level: 9 }
+  )
+
+/** Unpacks an archive into a temporary directory. */
+export const unzip = (archive: string): string => {
+  const directory = temporaryDirectory()
+  for (const [path, bytes] of Object.entries(unzipSync(readFileSync(archive)))) {
+    mkdirSync(dirname(join(directory, path)), { recursive: true, mode: 0o700 })
+    writeFileSync(join(directory, path), bytes, { mode: 0o600 })
+  }
+  return directory
+}

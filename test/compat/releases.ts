@@ -1,0 +1,53 @@
+/** Locates the frozen releases and runs the programs that are compared with them. */
+import { readdirSync, readFileSync } from "node:fs"
+import { join } from "node:path"
+import { fileURLToPath } from "node:url"
+import { complete } from "../process/commands.ts"
+import { eventually, type Launcher, node, type Run, temporaryDirectory } from "../process/nodes.ts"
+import type { Analysis } from "./api.ts"
+import { install } from "./project.ts"
+
+/** The working copy. */
+export const head = fileURLToPath(new URL("../../", import.meta.url))
+
+/** A path within the frozen files of a release. */
+export const frozen = (...path: ReadonlyArray<string>): string => join(head, "test", "compat", "releases", ...path)
+
+export const releases = (): ReadonlyArray<string> => readdirSync(frozen()).filter((name) => !name.startsWith("."))
+
+/** The `hostless` command of the built checkout at `root`. */
+export const commandOf = (root: string): Launcher => [node, join(root, "bin", "hostless.js")]
+
+/**
+ * Runs `api.ts`, and returns the declarations of the checkout at `root` and their breaking changes against each of the
+ * `older` releases. The compiler would block a test worker for too long, so it gets its own process.
+ */
+export const analyse = async (root: string, older: ReadonlyArray<string>) => {
+  const project = install(root, temporaryDirectory())
+  const viteNode = join(head, "node_modules", "vite-node", "vite-node.mjs")
+  const script = join(head, "test", "compat", "api.ts")
+  await complete(
+    head,
+    node,
+    "--max-semi-space-size=64",
+    viteNode,
+    script,
+    root,
+    project,
+    ...older.map((name) => frozen(name, "api.d.ts.gz"))
+  )
+  return JSON.parse(readFileSync(join(project, "result.json"), "utf8")) as Analysis
+}
+
+/** Waits for `find` to return something, and fails at once if the process exits first. */
+export const whileRunning = <A>(run: Run, what: string, find: () => Promise<A | null>): Promise<A> =>
+  eventually(what, async () => {
+    const wasRunning = run.running
+    const found = await find()
+    if (found === null && !wasRunning) throw new Error(`The process exited before ${what}.\n${await run.said()}`)
+    return found
+  }, { everyMs: 50, timeoutMs: 300_000 })
+
+/** Waits until the process has printed a match. */
+export const printed = (run: Run, pattern: RegExp): Promise<RegExpExecArray> =>
+  whileRunning(run, `output that matches ${pattern}`, async () => pattern.exec(run.stdout))

@@ -132,7 +132,7 @@ export class SimulatedNode extends SimulatedProcess {
       play({
         profile: { name: `${name}-${number}`, color: `#${peerId.slice(0, 6)}` },
         record: (record) => observer.played(this, number, record)
-      })
+      }, () => observer.unseated?.(this, number))
     return Effect.gen(this, function*() {
       yield* (yield* Election).watch((standing) => Effect.sync(() => observer.stood(this, standing)))
       yield* (yield* PeerLinks).watch((change) =>

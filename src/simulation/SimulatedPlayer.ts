@@ -60,7 +60,7 @@ export class SimulatedPlayer extends SimulatedProcess {
       yield* play({
         profile: { name: `${name}-0`, color: `#${peerId.slice(0, 6)}` },
         record: (record) => observer.played(this, 0, record)
-      })
+      }, () => observer.unseated?.(this, 0))
     })
   }
 }

@@ -28,6 +28,8 @@ const askAgainMs = 500
 export interface ProcessObserver {
   readonly noticed: (process: SimulatedProcess, notice: Notice) => void
   readonly played: (process: SimulatedProcess, bot: number, record: BotsPlaying.BotRecord) => void
+  /** A bot was refused a seat or lost its seat, so it no longer waits for acknowledgements. */
+  readonly unseated?: (process: SimulatedProcess, bot: number) => void
   /** A fiber died with a defect. */
   readonly died: (process: SimulatedProcess, what: string) => void
   /** An invariant of a core state machine failed after a step. */
@@ -51,8 +53,8 @@ export interface ProcessOptions {
 }
 
 /** Plays a bot in the main room forever. Retries while the room is full or a match is in progress. */
-export const play = (options: Omit<BotsPlaying.BotOptions, "room">) =>
-  Effect.retry(BotsPlaying.play({ room: mainRoom, ...options }), {
+export const play = (options: Omit<BotsPlaying.BotOptions, "room">, unseated: () => void) =>
+  Effect.retry(Effect.tapError(BotsPlaying.play({ room: mainRoom, ...options }), () => Effect.sync(unseated)), {
     schedule: Schedule.spaced(askAgainMs),
     while: (error) => error._tag === "SeatError"
   })

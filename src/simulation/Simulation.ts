@@ -253,6 +253,7 @@ const observerOf = (
       undone.noticed(process, notice)
     },
     played: oracles.played.bind(oracles),
+    unseated: oracles.unseated.bind(oracles),
     showed: oracles.showed.bind(oracles),
     stood: (node: SimulatedNode, standing: Standing) => {
       note(node.name, wordsOf(standing, named))

@@ -128,6 +128,12 @@ export class InputOracle {
     else if (record._tag === "acknowledged") this.acknowledged(account, known, record)
   }
 
+  /** The player was notified that it has no seat. Its outstanding inputs will never be acknowledged. */
+  unseated(process: SimulatedProcess, bot: number): void {
+    const player = `${process.name}-${bot}`
+    this.accounts.get(`${player}/${this.seats.get(player)}`)?.settle(Infinity)
+  }
+
   private acknowledged(
     account: Account,
     known: Known | null,

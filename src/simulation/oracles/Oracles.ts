@@ -123,6 +123,10 @@ export class Oracles {
     if (known !== null) this.order.played(known, `${process.name}-${bot}`, record)
   }
 
+  unseated(process: SimulatedProcess, bot: number): void {
+    this.inputs.unseated(process, bot)
+  }
+
   /** Players with an unacknowledged input that was sent before this time. */
   unheard(beforeMs: number): ReadonlyArray<string> {
     return this.inputs.unheard(beforeMs)

@@ -1,110 +1,130 @@
 #!/usr/bin/env node
 /**
- * Seeds that nobody has run before, taken from the commit, for as long as SIMULATE_SECONDS says (120): numbers of nodes,
- * both modes, with and without a quorum and preemption; the election by Raft; servers with thin clients, over UDP. The
- * commit chooses where in that list it begins.
+ * Runs the simulators with fresh seeds for SIMULATE_SECONDS (default: 85). The first seed comes from the commit's hash,
+ * or from SIMULATE_SEED.
  *
- * A seed that breaks a promise is run once more on the parent commit (SIMULATE_BASE). Where it breaks one there too, the
- * fault is an old one: it is told and kept in test-results/findings, and refuses nothing. Else the exit code is 1.
+ * A failing seed is run once more on the parent commit (SIMULATE_BASE). If it fails there too, the bug is an old one: it is
+ * reported and saved in test-results/findings, but does not fail the job. Otherwise the exit code is 1. Findings are not
+ * shrunk here, because that can take minutes; the printed command does it.
  */
-import { execFileSync, spawnSync } from "node:child_process"
-import { existsSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs"
+import { buildSync } from "esbuild"
+import { execFileSync, fork, spawnSync } from "node:child_process"
+import { cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs"
+import { availableParallelism } from "node:os"
 import { join, resolve } from "node:path"
-
-const budgetMs = Number(process.env["SIMULATE_SECONDS"] ?? 120) * 1000
-const eachSeconds = 2
-const root = resolve(import.meta.dirname, "..")
-const parent = join(root, "node_modules", ".cache", "hostless-parent")
-
-/** @param {ReadonlyArray<string>} args */
-const git = (...args) => execFileSync("git", args, { cwd: root, encoding: "utf8" }).trim()
-
-/** @param {ReadonlyArray<ReadonlyArray<string>>} lists @returns {Array<Array<string>>} */
-const product = (...lists) =>
-  lists.reduce(
-    (/** @type {Array<Array<string>>} */ all, list) =>
-      all.flatMap((before) => list.map((next) => [...before, ...next.split(" ").filter((word) => word !== "")])),
-    [[]]
-  )
-
-const modes = ["--mode safety", "--mode liveness"]
-const servers = "--shape cluster --nodes 3 --players 4"
-const four = "--game pong --set seats=4 --set points=2 --set absence=bot"
-const setups = [
-  ...product(["--nodes 2", "--nodes 3", "--nodes 5", "--nodes 9"], modes, ["", "--quorum"], ["", "--no-preempt"]),
-  ...product(["--nodes 3", "--nodes 5"], ["--election raft", "--game raftian"], modes),
-  ...product([servers], modes, ["", "--quorum"], ["", four])
-]
+import { commandOf, runOf } from "./simulateSetups.js"
 
 /**
- * One command line of the built program in `directory`: its report, or null where it came to none, and what it said.
- * @param {string} directory
- * @param {ReadonlyArray<string>} args
+ * @typedef {import("./simulateSetups.js").Run} Run
+ * @typedef {{ finding: string | null, simulatedMs: number, unfinished?: true }} Result
  */
-const simulate = (directory, args) => {
-  const { status, stderr, stdout } = spawnSync(
-    process.execPath,
-    [join(directory, "dist/program/main.js"), "simulate", "--json", "--duration", "20s", ...args],
-    { cwd: root, encoding: "utf8", maxBuffer: 256 * 1024 * 1024 }
-  )
-  return { ok: status === 0, report: stdout.startsWith("{") ? JSON.parse(stdout) : null, said: `${stdout}${stderr}` }
+
+const root = resolve(import.meta.dirname, "..")
+/** Below node_modules, where the bundles' imports resolve. */
+const scratch = join(root, "node_modules", ".cache", `hostless-simulate-${process.pid}`)
+/** A run takes a few seconds. After this long it is killed, so that the job always ends in time. */
+const runMsMax = 90_000
+
+/** @param {ReadonlyArray<string>} args */
+const git = (...args) => execFileSync("git", args, { cwd: root, encoding: "utf8", stdio: "pipe" }).trim()
+
+/** @param {string} name @param {number} fallback */
+const integerOf = (name, fallback) => {
+  const text = process.env[name] ?? String(fallback)
+  if (!/^\d{1,15}$/.test(text)) throw new Error(`${name} must be a whole number, not "${text}".`)
+  return Number(text)
 }
 
-/** The parent commit, built; or why there is none. @returns {string | null} */
-const buildParent = () => {
+/** Bundles the worker with the sources in `directory`. @param {string} directory @param {string} name */
+const bundle = (directory, name) => {
+  const outfile = join(scratch, `${name}.mjs`)
+  const entryPoints = [join(directory, ".ci", "simulateWorker.js")]
+  buildSync({ entryPoints, outfile, bundle: true, platform: "node", format: "esm", packages: "external" })
+  return outfile
+}
+
+const bundleParent = () => {
+  const [directory, archive] = [join(scratch, "parent"), join(scratch, "parent.tar")]
+  cpSync(join(root, ".ci"), join(directory, ".ci"), { recursive: true })
+  git("archive", "--output", archive, process.env["SIMULATE_BASE"] ?? "HEAD^", "src")
+  execFileSync("tar", ["-xf", archive, "-C", directory])
+  return bundle(directory, "parent")
+}
+
+/** @param {string} script */
+const startWorker = (script) => fork(script, { execArgv: ["--max-semi-space-size=64", "--heap-growing-percent=100"] })
+
+/** @param {import("node:child_process").ChildProcess} worker */
+const cpuMsOf = ({ pid }) => 1000 * Number(spawnSync("ps", ["-o", "times=", "-p", String(pid)]).stdout)
+
+/** @param {import("node:child_process").ChildProcess} worker @param {Run} run @returns {Promise<Result>} */
+const ask = (worker, run) =>
+  new Promise((done) => {
+    const cpuMsBefore = cpuMsOf(worker)
+    /** @type {string | null} */
+    let finding = "the simulator crashed"
+    const timer = setTimeout(() => {
+      // A run that barely got a processor is not stuck.
+      const isStuck = cpuMsOf(worker) - cpuMsBefore > runMsMax / 2
+      finding = isStuck ? `the run did not finish within ${runMsMax / 1000} s` : null
+      if (!isStuck) console.log(`Abandoned because the machine is overloaded: ${commandOf(run)}`)
+      worker.kill("SIGKILL")
+    }, runMsMax)
+    /** @param {Result} result */
+    const finish = (result) => {
+      clearTimeout(timer)
+      worker.off("message", finish).off("exit", exited)
+      done(result)
+    }
+    const exited = () => finish({ finding, simulatedMs: 0, unfinished: true })
+    worker.on("message", finish).on("exit", exited).send(run)
+  })
+
+/** Whether the parent commit has a finding for this run too. A crash there proves nothing. @param {Run} run */
+const failsOnParent = async (run) => {
   try {
-    const base = git("rev-parse", "--verify", "--quiet", `${process.env["SIMULATE_BASE"] ?? "HEAD^"}^{commit}`)
-    rmSync(parent, { recursive: true, force: true })
-    git("worktree", "prune")
-    git("worktree", "add", "--detach", "--force", parent, base)
-    symlinkSync(join(root, "node_modules"), join(parent, "node_modules"))
-    const vite = join(root, "node_modules/vite/bin/vite.js")
-    execFileSync(process.execPath, [vite, "build", "--config", "vite.program.config.ts"], {
-      cwd: parent,
-      stdio: "pipe"
-    })
-    return null
+    const worker = startWorker(parent ??= bundleParent())
+    const { finding, unfinished } = await ask(worker, run)
+    worker.kill()
+    return finding !== null && !unfinished
   } catch (error) {
-    return error instanceof Error ? error.message : String(error)
+    console.log(`The parent commit could not be built: ${error instanceof Error ? error.message : String(error)}`)
+    return false
   }
 }
 
-const commit = git("rev-parse", "HEAD")
-const seed = process.env["SIMULATE_SEED"] ?? String(parseInt(commit.slice(0, 12), 16))
-const from = parseInt(commit.slice(12, 18), 16) % setups.length
-const began = performance.now()
-let [runs, simulatedMs, old, broken] = [0, 0, 0, 0]
-console.log(`seeds from ${seed} on`)
+// The range of `--seed` for runners ends at 10^9.
+const firstSeed = integerOf("SIMULATE_SEED", parseInt(git("rev-parse", "HEAD").slice(0, 7), 16))
+const deadlineMs = performance.now() + integerOf("SIMULATE_SECONDS", 85) * 1000
+const totals = { runs: 0, simulatedMs: 0, old: 0, fresh: 0 }
+/** @type {string | undefined} */
+let parent
 
-for (const args of [...setups.slice(from), ...setups.slice(0, from)]) {
-  if (performance.now() - began > budgetMs) break
-  const fresh = ["--seed", seed, "--seeds", "100000", "--for", `${eachSeconds}s`]
-  const { ok, report, said } = simulate(root, [...args, ...fresh])
-  runs += report?.totals.runs ?? 0
-  simulatedMs += report?.totals.simulatedMs ?? 0
-  if (ok || (report !== null && report.totals.findings.length === 0)) continue
-
-  const failing = String(report?.totals.findings[0]?.seed ?? /Seed (\d+)/.exec(said)?.[1] ?? seed)
-  const again = [...args, "--seed", failing]
-  console.log(`hostless simulate --duration 20s ${again.join(" ")}`)
-  console.log(report?.totals.findings[0]?.detail ?? said)
-  console.log(report?.explained?.diagram ?? "")
-  const missing = existsSync(join(parent, "dist/program/main.js")) ? null : buildParent()
-  if (missing === null && !simulate(parent, again).ok) {
-    console.log("FINDING: the parent commit breaks it too, so this change is not refused.")
-    mkdirSync("test-results/findings", { recursive: true })
-    writeFileSync(
-      `test-results/findings/${failing}.txt`,
-      `hostless simulate --duration 20s ${again.join(" ")}\n\n${said}`
-    )
-    old += 1
-  } else {
-    console.log(missing === null ? "The parent commit keeps it." : `The parent commit could not be tried: ${missing}`)
-    broken += 1
+/** The first two runs, runners and Pong, happen however slow the machine is. @param {string} script */
+const work = async (script) => {
+  const worker = startWorker(script)
+  while (totals.fresh === 0 && !worker.killed && (totals.runs < 2 || performance.now() < deadlineMs)) {
+    const run = runOf(firstSeed, totals.runs++)
+    const { finding, simulatedMs, unfinished } = await ask(worker, run)
+    totals.simulatedMs += simulatedMs
+    if (finding === null) continue
+    const isOld = !unfinished && await failsOnParent(run)
+    const report = `FINDING (${isOld ? "also on the parent commit" : "new"}): ${commandOf(run)}\n  ${finding}`
+    totals[isOld ? "old" : "fresh"] += 1
+    console.log(report)
+    mkdirSync(join(root, "test-results", "findings"), { recursive: true })
+    writeFileSync(join(root, "test-results", "findings", `${run.seed}.txt`), `${report}\n`)
   }
+  worker.kill()
 }
 
-console.log(`${runs} runs, ${Math.round(simulatedMs / 1000)} s simulated, ${old} old findings, ${broken} new ones`)
-rmSync(parent, { recursive: true, force: true })
-git("worktree", "prune")
-process.exitCode = broken > 0 ? 1 : 0
+console.log(`first seed: ${firstSeed}`)
+try {
+  const head = bundle(root, "head")
+  await Promise.all(Array.from({ length: availableParallelism() }, () => work(head)))
+} finally {
+  rmSync(scratch, { recursive: true, force: true })
+}
+const { fresh, old, runs, simulatedMs } = totals
+console.log(`${runs} runs, ${Math.round(simulatedMs / 1000)} s simulated, ${old} old findings, ${fresh} new findings`)
+process.exitCode = fresh > 0 ? 1 : 0

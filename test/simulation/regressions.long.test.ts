@@ -1,6 +1,6 @@
 /**
- * What the simulator has found: the options and the seed that showed it, when it did. Each has a test of its own too, in
- * the words of the layer where it was put right; a seed shows another run once anything of the program changes.
+ * The settings and seeds with which the simulator found bugs. Each bug also has a test in the layer where it was fixed,
+ * because a seed produces a different run as soon as the program changes.
  */
 import { assert, describe, it } from "vitest"
 import { Gather, Pong, Raftian } from "../../src/games/index.ts"
@@ -13,17 +13,17 @@ interface Finding {
   readonly seed: bigint
   readonly seconds: number
   readonly kinds?: ReadonlyArray<FaultKind>
-  /** Of the `later` kinds, those that could go wrong already. */
+  /** Those of the `later` kinds that already existed. */
   readonly knew?: ReadonlyArray<FaultKind>
   readonly mode: Simulation.Mode
   readonly quorum: boolean
   /** Default: bully. */
   readonly election?: "raft"
-  /** Three servers over UDP, and four players who are no nodes. Otherwise: five nodes. */
+  /** Three servers over UDP, and four thin clients, instead of five nodes. */
   readonly cluster?: boolean
-  /** So many servers over TCP, and one player who is no node. */
+  /** This many servers over TCP, and one thin client. */
   readonly nodes?: number
-  /** Four at Pong, instead of Gather. */
+  /** Pong with four players instead of Gather. */
   readonly pong?: boolean
   /** Raftian, whose events Raft commits. */
   readonly raftian?: boolean
@@ -31,7 +31,7 @@ interface Finding {
   readonly only?: ReadonlyArray<number>
 }
 
-/** What could go wrong when most of these were found: with more kinds, their seeds plan other faults. */
+/** Fault kinds added after most of these seeds were found. Enabling them would change the plans. */
 const later: ReadonlySet<FaultKind> = new Set([
   "blocked",
   "full-disk",
@@ -67,7 +67,7 @@ const withBlackouts: ReadonlyArray<FaultKind> = [
 
 const findings: ReadonlyArray<Finding> = [
   {
-    what: "events were folded onto another log whose numbers fit",
+    what: "events were applied to a diverged log whose numbers happened to fit",
     seed: 4n,
     seconds: 20,
     kinds: ["flapping"],
@@ -75,42 +75,42 @@ const findings: ReadonlyArray<Finding> = [
     quorum: false
   },
   {
-    what: "members that had forgotten their logs made a majority",
+    what: "members that had lost their logs formed a majority",
     seed: 23n,
     seconds: 30,
     mode: "liveness",
     quorum: true
   },
   {
-    what: "a node that had founded a cluster of its own was followed by another one's members",
+    what: "members of one cluster followed a node that had founded another",
     seed: 19n,
     seconds: 30,
     mode: "safety",
     quorum: true
   },
   {
-    what: "a node showed its own log when the host of a newer reign let screens see more of another",
+    what: "a node showed its own log when a newer host released more of a different one",
     seed: 18n,
     seconds: 30,
     mode: "safety",
     quorum: true
   },
   {
-    what: "a host asked strangers for their logs, and took one",
+    what: "a host asked non-members for their logs and adopted one",
     seed: 71n,
     seconds: 30,
     mode: "safety",
     quorum: true
   },
   {
-    what: "a relayed frame that came late began a connection anew",
+    what: "a late relayed frame reopened a connection",
     seed: 298n,
     seconds: 30,
     mode: "safety",
     quorum: true
   },
   {
-    what: "beats of a link that only one side had given up were taken for old ones",
+    what: "heartbeats looked old after only one side had closed the link",
     seed: 43n,
     seconds: 30,
     kinds: ["crash", "pause", "partition", "one-way"],
@@ -118,7 +118,7 @@ const findings: ReadonlyArray<Finding> = [
     quorum: false
   },
   {
-    what: "who founded a cluster counted members that had never heard of it",
+    what: "a founder counted members that had never heard of its cluster",
     seed: 36n,
     seconds: 30,
     kinds: ["one-way", "flapping", "clog-reign"],
@@ -126,7 +126,7 @@ const findings: ReadonlyArray<Finding> = [
     quorum: true
   },
   {
-    what: "who came back into sight was followed under a reign that it had left",
+    what: "a node that became reachable again was followed in an epoch that it had left",
     seed: 75n,
     seconds: 30,
     kinds: ["storm", "partition"],
@@ -134,35 +134,35 @@ const findings: ReadonlyArray<Finding> = [
     quorum: true
   },
   {
-    what: "a beat whose number was changed on its way made those after it look old",
+    what: "a corrupted heartbeat number made later heartbeats look old",
     seed: 100256n,
     seconds: 60,
     mode: "liveness",
     quorum: false
   },
   {
-    what: "a lower node that was alone in its line waited for higher ones of another line for ever",
+    what: "a lower node, alone in its cluster, waited forever for higher nodes of another",
     seed: 200787n,
     seconds: 60,
     mode: "liveness",
     quorum: true
   },
   {
-    what: "a member that had gone to another line had told only the name of its reign, and was not followed",
+    what: "a member that had moved to another cluster reported only its epoch and was not followed",
     seed: 200585n,
     seconds: 60,
     mode: "liveness",
     quorum: true
   },
   {
-    what: "what was shown just before a change of reign, at the same moment, was taken for shown after it",
+    what: "a state shown at the instant of a host change was attributed to the new epoch",
     seed: 500010n,
     seconds: 60,
     mode: "liveness",
     quorum: false
   },
   {
-    what: "a player was not told what was lost, since its next server was not on the side that lost",
+    what: "a player got no loss notice because its next server was on the winning side",
     seed: 23429485403336n,
     seconds: 20,
     mode: "liveness",
@@ -170,7 +170,7 @@ const findings: ReadonlyArray<Finding> = [
     cluster: true
   },
   {
-    what: "a player was told of its first loss at a new server, and of no other",
+    what: "a player was notified only of its first loss at a new server",
     seed: 1002n,
     seconds: 20,
     mode: "liveness",
@@ -178,7 +178,7 @@ const findings: ReadonlyArray<Finding> = [
     cluster: true
   },
   {
-    what: "a player took for its own a seat that the other side of a split had given to somebody else",
+    what: "a player kept a seat that the other side of a partition had given away",
     seed: 1007n,
     seconds: 20,
     mode: "liveness",
@@ -186,7 +186,7 @@ const findings: ReadonlyArray<Finding> = [
     cluster: true
   },
   {
-    what: "two servers took a seat from each other, over and over, whose player had gone from one to the other",
+    what: "two servers kept taking a seat from each other after its player moved between them",
     seed: 3017n,
     seconds: 20,
     mode: "liveness",
@@ -194,8 +194,7 @@ const findings: ReadonlyArray<Finding> = [
     cluster: true
   },
   {
-    what:
-      "a seat stayed a server's that had lost its word of the player's leaving, and its inputs were not heard elsewhere",
+    what: "a server that missed a player's departure kept the seat, so inputs sent elsewhere were ignored",
     seed: 40041n,
     seconds: 20,
     mode: "liveness",
@@ -203,7 +202,7 @@ const findings: ReadonlyArray<Finding> = [
     cluster: true
   },
   {
-    what: "a player that went back twice within half a second was told once, in the moment of the second time",
+    what: "a player who was rolled back twice in half a second got only one notice",
     seed: 80030n,
     seconds: 20,
     mode: "liveness",
@@ -211,7 +210,7 @@ const findings: ReadonlyArray<Finding> = [
     cluster: true
   },
   {
-    what: "two nodes of a group that had given way had the other's host begin a reign anew every 100 ms",
+    what: "two nodes of a merged group made the other group's host start a new epoch every 100 ms",
     seed: 37n,
     seconds: 20,
     mode: "liveness",
@@ -219,7 +218,7 @@ const findings: ReadonlyArray<Finding> = [
     election: "raft"
   },
   {
-    what: "whoever was on its way out when faults ended did not come back, and a quorum waited for it in vain",
+    what: "a node that was shutting down when faults ended was not restarted, which blocked the quorum",
     seed: 202686547170831n,
     seconds: 20,
     mode: "liveness",
@@ -229,7 +228,7 @@ const findings: ReadonlyArray<Finding> = [
     only: [7, 9, 36, 48, 54, 55]
   },
   {
-    what: "a server that lagged showed a player of a dead host an older state as the new host's",
+    what: "a lagging server presented an old state as the new host's to a player of a crashed host",
     seed: 20n,
     seconds: 30,
     kinds: ["crash", "latency", "clog"],
@@ -238,7 +237,7 @@ const findings: ReadonlyArray<Finding> = [
     cluster: true
   },
   {
-    what: "a host that stood still, all of whose links had ended, went on before anybody could tell it of the next one",
+    what: "a paused host whose links had all closed resumed before it could learn of its successor",
     seed: 610041n,
     seconds: 60,
     knew: ["full-disk", "organ", "lies", "rules"],
@@ -246,7 +245,7 @@ const findings: ReadonlyArray<Finding> = [
     quorum: false
   },
   {
-    what: "a host whose screens had seen more of another log never showed the end of the room that it had taken over",
+    what: "a host that had shown more of another log never showed the end of the room it took over",
     seed: 7710013n,
     seconds: 20,
     knew: ["blocked", "full-disk", "organ", "lies", "rules", "starved", "narrow", "sparse"],
@@ -256,7 +255,7 @@ const findings: ReadonlyArray<Finding> = [
     only: [0, 1, 2, 3, 5, 8, 9, 10]
   },
   {
-    what: "a node that had to wait for less than a nanosecond looked again at once, for ever",
+    what: "a node spun forever on a wait of less than a nanosecond",
     seed: 310114n,
     seconds: 60,
     knew: ["blocked", "full-disk", "organ", "lies", "rules", "starved", "narrow", "sparse", "readdress"],
@@ -264,7 +263,7 @@ const findings: ReadonlyArray<Finding> = [
     quorum: false
   },
   {
-    what: "inputs that had waited through a split were applied after it, in place of those that were numbered so since",
+    what: "inputs buffered during a partition replaced newer inputs with the same numbers",
     seed: 330010n,
     seconds: 60,
     knew: [...later],
@@ -272,7 +271,7 @@ const findings: ReadonlyArray<Finding> = [
     quorum: false
   },
   {
-    what: "inputs that had waited for a room that ended were applied in the next one of its name",
+    what: "inputs buffered for an ended room were applied in the next room of that name",
     seed: 710173n,
     seconds: 60,
     knew: [...later],
@@ -280,8 +279,7 @@ const findings: ReadonlyArray<Finding> = [
     quorum: true
   },
   {
-    what:
-      "a host that had lied about its reign was believed by nobody any more, and everybody stood still as long as it lived",
+    what: "a host that had lied about its epoch was never believed again, which stalled the cluster",
     seed: 610150n,
     seconds: 60,
     knew: [...later],
@@ -289,7 +287,7 @@ const findings: ReadonlyArray<Finding> = [
     quorum: false
   },
   {
-    what: "the machine of a node that had died was taken for too slow until its link was given up",
+    what: "a crashed node counted as too slow until its link was abandoned",
     seed: 610186n,
     seconds: 60,
     knew: [...later],
@@ -297,7 +295,7 @@ const findings: ReadonlyArray<Finding> = [
     quorum: false
   },
   {
-    what: "a room that had ended came back from a peer that had not seen its end",
+    what: "an ended room came back from a peer that had missed its end",
     seed: 730110n,
     seconds: 60,
     knew: [...later],
@@ -305,8 +303,7 @@ const findings: ReadonlyArray<Finding> = [
     quorum: true
   },
   {
-    what:
-      "a host that took over a room with its end did not tell its screens of that, and they saw the next room's clock",
+    what: "a host that took over an ended room sent no notice, so its clients saw the next room's clock",
     seed: 700017n,
     seconds: 60,
     knew: [...later],
@@ -314,7 +311,7 @@ const findings: ReadonlyArray<Finding> = [
     quorum: true
   },
   {
-    what: "a node that had been made a voter forgot that it may vote, and its group never had a leader again",
+    what: "a new voter forgot that it could vote, and its group never had a leader again",
     seed: 7100022n,
     seconds: 60,
     knew: [...later],
@@ -323,7 +320,7 @@ const findings: ReadonlyArray<Finding> = [
     quorum: false
   },
   {
-    what: "a thin client's next room, after the rules of the one before had thrown, was taken for an older state",
+    what: "a thin client mistook the next room for an older state after the rules threw",
     seed: 241_230_894_286_284n,
     seconds: 20,
     knew: [...later],
@@ -333,7 +330,7 @@ const findings: ReadonlyArray<Finding> = [
     cluster: true
   },
   {
-    what: "what a screen saw go back when two Raft groups met was taken for a loss",
+    what: "a rollback caused by the merge of two Raft groups was reported as a violation",
     seed: 7_100_043n,
     seconds: 60,
     knew: [...later],
@@ -343,7 +340,7 @@ const findings: ReadonlyArray<Finding> = [
     raftian: true
   },
   {
-    what: "a host that woke was blamed for an answer that TCP still held back after losses",
+    what: "a resumed host was blamed for an answer that TCP was still retransmitting",
     seed: 1_000_038n,
     seconds: 180,
     kinds: withBlackouts,
@@ -361,7 +358,7 @@ const findings: ReadonlyArray<Finding> = [
     nodes: 2
   },
   {
-    what: "a host that woke was expected to ask a peer that it had suspected before",
+    what: "a resumed host was expected to ask a peer that it had already suspected",
     seed: 1_200_053n,
     seconds: 180,
     kinds: withBlackouts,
@@ -374,7 +371,7 @@ const findings: ReadonlyArray<Finding> = [
 const servers = { nodes: 3, players: 4, transport: "udp" } as const
 const pongOfFour = { game: Pong, room: { seats: 4, points: 2, absence: "bot" } } as const
 
-describe("what was found stays right", () => {
+describe("regression", () => {
   for (
     const {
       cluster,

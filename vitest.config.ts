@@ -2,16 +2,16 @@ import { availableParallelism } from "node:os"
 import { defineConfig } from "vitest/config"
 import LongestFirst from "./.ci/longestFirst.js"
 
-/** Real processes and sockets, and screens. */
+/** Tests that use real processes, sockets or browsers. */
 const real = "test/{process,broker,lan,maelstrom}/**"
 const screens = "test/browser/**"
 
 const processors = availableParallelism()
 
 /**
- * Three projects, one after the other. Whatever runs in virtual time or in memory is `unit`. Real processes come
- * after it, each file on addresses of its own; and then pages, which take processors from whatever hosts beside them. What
- * takes long is in vitest.long.config.ts.
+ * Three projects, run in order. `unit` has the tests that run in memory or in virtual time. Tests with real processes
+ * come next, each file on its own addresses. Browser tests come last, because they would starve nodes running next to
+ * them. Slow tests are in vitest.long.config.ts.
  */
 export default defineConfig({
   test: {
@@ -20,7 +20,7 @@ export default defineConfig({
     sequence: { sequencer: LongestFirst },
     // Concurrent tests start processes.
     maxConcurrency: processors,
-    // What a file imports is loaded once for all that a process goes through.
+    // Imports are loaded once per worker instead of once per file.
     poolOptions: { forks: { isolate: false, minForks: 1, maxForks: processors } },
     projects: [
       {

@@ -6,7 +6,7 @@ process.env["TEST_SEED"] = seed
 process.env["TEST_LONG"] = "true"
 console.log(`TEST_SEED=${seed}`)
 
-/** `npm run test:long [-- FILE]`: what takes minutes, one file after the other. */
+/** `npm run test:long [-- FILE]`: the tests that take minutes, one file at a time. */
 export default defineConfig({
   test: {
     slowTestThreshold: 60_000,
@@ -30,7 +30,7 @@ export default defineConfig({
         extends: true,
         test: {
           name: "often",
-          // With a seed of chance that nobody has tried.
+          // These use a fresh random seed.
           include: [...oftener(".")],
           globalSetup: ["test/setup/scratch.ts"],
           setupFiles: ["test/setup/breathe.ts"],

@@ -1,8 +1,8 @@
 /**
- * A reporter for vitest: prints how long each part of the tests took, and leaves the run's counts in test-results/counts (or
- * COUNTS), as shell assignments, and the names of what was skipped beside them.
+ * A Vitest reporter. It prints how long each test folder took, and writes the run's counts to test-results/counts (or
+ * COUNTS) as shell assignments, with the names of skipped tests next to them.
  *
- * A test that was tried again and passed is a failure: a promise that breaks in one run of three is broken.
+ * A test that passes only on a retry counts as a failure.
  */
 import { mkdirSync, writeFileSync } from "node:fs"
 import { dirname, relative, sep } from "node:path"
@@ -24,7 +24,10 @@ const secondsOf = (module) => {
 /** @param {number} seconds */
 const column = (seconds) => seconds.toFixed(1).padStart(8)
 
-/** Files that run side by side each count with their whole time. @param {ReadonlyArray<TestModule>} modules */
+/**
+ * Files that run in parallel each count with their full duration.
+ * @param {ReadonlyArray<TestModule>} modules
+ */
 const timesOf = (modules) => {
   /** @type {Map<string, { files: number, tests: number, seconds: number, longest: TestModule }>} */
   const parts = new Map()
@@ -56,7 +59,7 @@ export default class Counts {
     /** @param {string} state */
     const inState = (state) => tests.filter((test) => test.result().state === state)
     const again = tests.filter((test) => test.result().state === "passed" && (test.diagnostic()?.retryCount ?? 0) > 0)
-    // A file that does not load and a hook that throws have no test of their own to fail.
+    // A file that fails to load, or a hook that throws, has no failed test to count.
     const broken = modules.flatMap((module) => [module, ...module.children.allSuites()])
       .filter((part) => part.errors().length > 0)
     const skipped = [...inState("skipped"), ...inState("pending")].map(nameOf)
@@ -71,7 +74,7 @@ export default class Counts {
     )
     console.log(`\n${timesOf(modules)}`)
     console.log(`${"all, side by side".padEnd(29)}${column((performance.now() - this.began) / 1000)}\n`)
-    for (const test of again) console.error(`tried again, which no promise is: ${nameOf(test)}`)
+    for (const test of again) console.error(`passed only on a retry, which counts as a failure: ${nameOf(test)}`)
     if (again.length > 0) process.exitCode = 1
   }
 }

@@ -1,6 +1,6 @@
 /**
- * What the long tests go through: files of their own (`*.long.test.ts`), and those of `npm test` that go through more of the
- * same there (test/setup/often.ts) or draw a seed of chance (test/setup/chance.ts).
+ * Lists the files of the long test run: `*.long.test.ts`, plus the regular tests that run more iterations there
+ * (test/setup/often.ts) or use a random seed (test/setup/chance.ts).
  */
 import { readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
@@ -17,9 +17,17 @@ const testsOf = (root) =>
 /** @param {string} root @param {string} path */
 const goesThroughMore = (root, path) => !path.includes(".long.") && more.test(readFileSync(join(root, path), "utf8"))
 
-/** One file after the other, in a process each. @param {string} root @returns {ReadonlyArray<string>} */
+/**
+ * The files that run one at a time, each in its own process.
+ * @param {string} root
+ * @returns {ReadonlyArray<string>}
+ */
 export const longFiles = (root) =>
   testsOf(root).filter((path) => path.includes(".long.") || (real.test(path) && goesThroughMore(root, path)))
 
-/** In threads. @param {string} root @returns {ReadonlyArray<string>} */
+/**
+ * The files that run in threads.
+ * @param {string} root
+ * @returns {ReadonlyArray<string>}
+ */
 export const oftener = (root) => testsOf(root).filter((path) => !real.test(path) && goesThroughMore(root, path))

@@ -1,8 +1,8 @@
-/** The order of test files: those that take longest come first, so that nothing is waited for at the end. */
+/** Runs the slowest test files first, so that the run does not end waiting for one of them. */
 import { relative, sep } from "node:path"
 import { BaseSequencer } from "vitest/node"
 
-/** What a fresh clone cannot know, since they are small files. */
+/** Slow files that are small, so a fresh clone without cached timings would start them late. */
 const long = new Set([
   "test/simulation/simulation.test.ts",
   "test/layers/raft/storageCrash.test.ts",

@@ -1,4 +1,7 @@
-/** `npm run bench -- blackout`: all nodes are killed in the same moment, and started again in any order. What is lost, and how soon do they play? */
+/**
+ * `npm run bench -- blackout`: kills all nodes at once and restarts them in random order. Measures data loss and the
+ * time until play resumes.
+ */
 import { Command, Options } from "@effect/cli"
 import { Chunk, Effect, Random } from "effect"
 import { readFileSync } from "node:fs"
@@ -19,22 +22,25 @@ const flags = { bully: ["--no-preempt"], quorum: ["--quorum", "--no-preempt"], r
 
 const options = {
   nodes: OptionChecks.nodes(1),
-  rounds: OptionChecks.count("rounds", 1, 1_000, 10, "how often all are killed"),
+  rounds: OptionChecks.count("rounds", 1, 1_000, 10, "how many times to kill all nodes"),
   election: Options.choice("election", ["bully", "quorum", "raft"] as const).pipe(
-    Options.withDescription("who hosts; by default bully"),
+    Options.withDescription("the election algorithm; by default bully"),
     Options.withDefault("bully" as const)
   ),
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
 }
 
-/** The last input that a bot was told of as applied, with the running hash of all its inputs so far. */
+/** A bot's last acknowledged input, with the running hash of all its inputs so far. */
 const acknowledgedIn = (botLog: string): string | undefined => {
   const line = readFileSync(botLog, "utf8").split("\n").findLast((text) => /"acknowledged".*\}$/.test(text))
   const { hash, number, seat } = JSON.parse(line ?? "{}")
   return line && `${seat} ${number} ${hash}`
 }
 
-/** Which of those are in no state of the history that goes on. A node's journal lacks what it has missed, so all are read. */
+/**
+ * The acknowledged inputs that are missing from the surviving history. Reads every journal, because each lacks the
+ * events that its node missed.
+ */
 const lostOf = Effect.fnUntraced(function*(acknowledged: ReadonlyArray<string>, dataDirs: Iterable<string>) {
   const open = new Set(acknowledged)
   for (const dataDir of dataDirs) {
@@ -100,10 +106,10 @@ const describe = (
   { backMs, checked, lost, otherSeats, rounds, since }: Effect.Effect.Success<ReturnType<typeof run>>
 ) =>
   `${Figures.table([Figures.titles("ms"), Figures.row(`from the start of ${since} to play`, backMs)])}\n\n`
-  + `${rounds} times: of ${checked} players' last acknowledged inputs ${lost} are lost; ${otherSeats} times the seats were others`
+  + `${rounds} rounds: ${lost} of ${checked} last acknowledged inputs were lost; the seats differed in ${otherSeats} rounds`
 
 export const command = Command.make("blackout", options, (given) =>
   Effect.scoped(run(given)).pipe(
     Effect.flatMap(Figures.tell(given, describe, ({ lost, otherSeats }) => lost + otherSeats === 0)),
     Effect.catchAll(ExitCode.complain)
-  )).pipe(Command.withDescription("Kills all nodes at once, again and again: what is lost, and how soon do they play?"))
+  )).pipe(Command.withDescription("Repeatedly kills all nodes at once, and measures data loss and recovery time."))

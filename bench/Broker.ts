@@ -1,7 +1,6 @@
 /**
- * `npm run bench -- broker`: RabbitMQ's exchanges, queues and acknowledgements, NATS and JetStream beside hostless' own links
- * in one run (rows C13 and C20 of the features): latency, throughput, and what is lost or doubled when a consumer or
- * the broker is killed.
+ * `npm run bench -- broker`: compares RabbitMQ, NATS and JetStream with hostless's own links. Measures latency,
+ * throughput, and the messages lost or duplicated when a consumer or the broker is killed.
  */
 import { Command, Options } from "@effect/cli"
 import { FileSystem } from "@effect/platform"
@@ -21,7 +20,7 @@ import * as RabbitServer from "./broker/RabbitServer.ts"
 import type { BrokerServer } from "./broker/Server.ts"
 
 const options = {
-  seconds: OptionChecks.count("seconds", 1, 600, 3, "how long latency and throughput of each are measured"),
+  seconds: OptionChecks.count("seconds", 1, 600, 3, "how long to measure latency and throughput in each mode"),
   chart: Options.file("chart", { exists: "either" }).pipe(
     Options.withPseudoName("FILE"),
     Options.withDescription("draws the latencies into an SVG file"),
@@ -37,7 +36,7 @@ export const command = Command.make("broker", options, ({ chart, json, seconds }
     Effect.scoped,
     Effect.catchAll(ExitCode.complain)
   )).pipe(
-    Command.withDescription("Measures RabbitMQ and NATS, as they can be used, beside links over TCP and UDP.")
+    Command.withDescription("Compares RabbitMQ and NATS, in several modes, with links over TCP and UDP.")
   )
 
 interface Turn {
@@ -68,7 +67,7 @@ type Report = Effect.Effect.Success<ReturnType<typeof run>>
 const drawInto = Effect.fnUntraced(function*(file: string, { rows }: Report) {
   const files = yield* FileSystem.FileSystem
   const bars = rows.map(({ latencyMs, name }) => ({ name, first: latencyMs.p50, second: latencyMs.p99 }))
-  yield* files.writeFileString(file, BarChart.draw("latency of a message of 100 bytes (ms)", ["p50", "p99"], bars))
+  yield* files.writeFileString(file, BarChart.draw("latency of a 100-byte message (ms)", ["p50", "p99"], bars))
     .pipe(
       Effect.mapError(({ message }) => new BenchError({ detail: `The chart cannot be written: ${message}` }))
     )

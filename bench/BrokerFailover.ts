@@ -1,6 +1,5 @@
 /**
- * `npm run bench -- broker-failover`: what `hostless bench failover` measures, where nodes are linked by a broker that runs
- * as long as this.
+ * `npm run bench -- broker-failover`: runs `hostless bench failover` with the nodes linked through a temporary broker.
  */
 import { Command, Options } from "@effect/cli"
 import { Effect } from "effect"
@@ -26,6 +25,6 @@ export const command = Command.make("broker-failover", options, (given) =>
     Effect.catchTag("BenchError", ExitCode.complain)
   )).pipe(
     Command.withDescription(
-      "Measures how long play over a broker stands still when the host goes, and what is lost by it."
+      "Measures failover time and data loss when nodes are linked through a broker."
     )
   )

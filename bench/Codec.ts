@@ -1,5 +1,5 @@
 /**
- * `npm run bench -- codec`: what a view takes on its way to a screen, in bytes and in time, as MessagePack and as bits. Our own
+ * `npm run bench -- codec`: the size and encoding time of views, as MessagePack and bit-packed. Uses the built-in
  * games, played by their bots.
  */
 import { Command, Options } from "@effect/cli"
@@ -9,8 +9,8 @@ import * as OptionChecks from "../src/programs/OptionChecks.ts"
 import { subjects, type View, viewsOf, type Way, waysOf } from "./codec/Ways.ts"
 
 const options = {
-  seconds: OptionChecks.count("seconds", 5, 600, 30, "how long each game is played, in its own time"),
-  rounds: OptionChecks.count("rounds", 1, 1_000, 20, "how often all of that is written and read"),
+  seconds: OptionChecks.count("seconds", 5, 600, 30, "how long to play each game, in game time"),
+  rounds: OptionChecks.count("rounds", 1, 1_000, 20, "how many times to encode and decode the views"),
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
 }
 
@@ -18,9 +18,9 @@ export const command = Command.make("codec", options, ({ json, rounds, seconds }
   Effect.suspend(() => {
     const report = measure(seconds, rounds)
     return Console.log(json ? JSON.stringify(report, null, 2) : describe(report))
-  })).pipe(Command.withDescription("Measures bytes and time of views on their way, as MessagePack and as bits."))
+  })).pipe(Command.withDescription("Measures the size and encoding time of views, as MessagePack and bit-packed."))
 
-/** All views are sent, or as many as make 20 a second. */
+/** Either every view is sent, or 20 per second. */
 const rates = [60, 20] as const
 
 const measure = (seconds: number, rounds: number) =>
@@ -52,11 +52,11 @@ const measureWay = (
       for (let at = 0; at < pairs.length; at++) act(at)
       return (performance.now() - start) * 1_000 / pairs.length
     })
-    // In the first half it is still being compiled.
+    // Skip the first half, in which the JIT is still warming up.
     return Figures.distribution(times.slice(rounds), 1).p50!
   }
   return {
-    /** Of all ticks, those without news included. */
+    /** Averaged over all ticks, including those without changes. */
     bytes: Math.round(messages.reduce((sum, { bytes }) => sum + bytes, 0) / pairs.length * 10) / 10,
     newsPercent: Math.round(messages.filter(({ bytes }) => bytes > 0).length / pairs.length * 100),
     writeUs: each((at) => write(pairs[at]!.view, pairs[at]!.base)),
@@ -65,7 +65,7 @@ const measureWay = (
   }
 }
 
-/** What one write leaves on the heap: the median of short batches, as a collection within one of them would count against it. */
+/** Heap allocation per write. It is the median of short batches, because a garbage collection would distort a batch. */
 const garbageOf = (act: (at: number) => void): number => {
   const [batches, size] = [101, 100]
   const left = Array.from({ length: batches }, () => {
@@ -80,7 +80,7 @@ type Report = ReturnType<typeof measure>
 
 const describe = (report: Report): string =>
   Figures.table([
-    ["", "bytes a tick", "ticks with news", "µs to write", "µs to read", "garbage of a write"],
+    ["", "bytes per tick", "ticks with changes", "µs to write", "µs to read", "garbage per write"],
     ...report.map(({ bytes, game, garbageBytes, hz, newsPercent, players, readUs, way, writeUs }) => [
       `${game}, ${players} players, ${hz} Hz: ${way}`,
       `${bytes}`,

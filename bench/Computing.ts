@@ -1,7 +1,7 @@
 /**
- * `npm run bench -- computing`: who should compute (row C20 of the features)? A host that sends views to screens, a host that
- * orders events which every node folds, or every peer by itself in lockstep: bytes and divergence measured on our own
- * games, played by their bots; latency over a modelled network, the same for all three.
+ * `npm run bench -- computing`: compares three architectures: a host that sends views, a host that orders events for
+ * every node to apply, and lockstep. Bytes and divergence are measured on the built-in games, played by their bots.
+ * Latency comes from the same network model for all three.
  */
 import { Command, Options } from "@effect/cli"
 import { Console, Effect } from "effect"
@@ -20,8 +20,8 @@ const networks: Readonly<Record<string, Network.Network>> = {
 }
 
 const options = {
-  seconds: OptionChecks.count("seconds", 10, 600, 60, "how long each game is played, in its own time"),
-  players: OptionChecks.count("players", 2, 4, 4, "how many play"),
+  seconds: OptionChecks.count("seconds", 10, 600, 60, "how long to play each game, in game time"),
+  players: OptionChecks.count("players", 2, 4, 4, "the number of players"),
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
 }
 
@@ -34,7 +34,9 @@ export const command = Command.make(
       (report) => Console.log(json ? JSON.stringify(report, null, 2) : describe(report))
     )
 ).pipe(
-  Command.withDescription("Compares who computes: a host for screens, a host that orders, or everybody in lockstep.")
+  Command.withDescription(
+    "Compares three architectures: a host that sends views, a host that orders events, and lockstep."
+  )
 )
 
 const measure = (players: number, seconds: number) =>
@@ -58,7 +60,7 @@ const measure = (players: number, seconds: number) =>
 
 type Report = ReturnType<typeof measure>
 
-const ways = { views: "host, views to screens", ordered: "host orders, all fold", lockstep: "lockstep" } as const
+const ways = { views: "host sends views", ordered: "host orders, all apply", lockstep: "lockstep" } as const
 const names = ["views", "ordered", "lockstep"] as const
 
 const describe = (report: Report): string =>
@@ -84,8 +86,8 @@ const describe = (report: Report): string =>
       ])
     ]),
     "",
-    `a node that computed once otherwise, by 1e-9: its state differed in ${divergence.differing} of ${divergence.ticks} ticks, `
-    + `its scores at the end ${divergence.scoresDiffer ? "too" : "did not"}; a state hash tells after ${
+    `after a single error of 1e-9, a node's state differed in ${divergence.differing} of ${divergence.ticks} ticks, `
+    + `and its final scores ${divergence.scoresDiffer ? "differed" : "did not"}; a state hash detects it after ${
       divergence.foundAfterTicks ?? "–"
     } ticks`,
     ""

@@ -1,8 +1,7 @@
 /**
- * `npm run bench -- flood`: how late a host's ticks are while strangers send 10,000 packets a second of each kind to each of its
- * ports, or hold 1,000 connections, beside the time just before; what that does to its memory; and whether its players play on,
- * one by UDP, and one at the page, of whose inputs none may be late.
- * Of an event relay: how late its events are.
+ * `npm run bench -- flood`: floods each of a host's ports with 10,000 packets per second of each kind, or holds 1,000
+ * connections open. Compares tick lateness with the period just before, measures memory growth, and checks that a UDP
+ * player and a page player can keep playing. For an event relay, it measures event latency.
  */
 import { Command, Options } from "@effect/cli"
 import { Effect, Schedule, type Scope } from "effect"
@@ -21,22 +20,25 @@ import * as PagePlayer from "./flood/PagePlayer.ts"
 import * as RelayMembers from "./flood/RelayMembers.ts"
 
 const options = {
-  seconds: OptionChecks.count("seconds", 1, 600, 4, "how long each flood lasts, and the time before it"),
-  rate: OptionChecks.count("rate", 1, 100_000, 10_000, "packets a second"),
+  seconds: OptionChecks.count("seconds", 1, 600, 4, "the duration of each flood, and of the baseline before it"),
+  rate: OptionChecks.count("rate", 1, 100_000, 10_000, "packets per second"),
   only: Options.text("only").pipe(
     Options.withPseudoName("TEXT"),
-    Options.withDescription("floods whose port or kind has this in its name; by default all"),
+    Options.withDescription("runs only the floods whose port or kind contains this text; by default all"),
     Options.withDefault("")
   ),
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
 }
 
-/** Ticks may be so much later than before, at the 99th percentile; and so late in any case, in milliseconds. */
+/**
+ * Limits on p99 tick lateness: the allowed increase over the baseline, and the lateness that is always accepted, in
+ * milliseconds.
+ */
 const factorMax = 2
 const lateMs = 4
-/** Nobody's view stands still for longer, in milliseconds. */
+/** The longest allowed gap between a player's views, in milliseconds. */
 const gapMsMax = 250
-/** So soon the page's player sees that an input was applied, at the 99th percentile, in milliseconds. */
+/** The limit on the page player's p99 input latency, in milliseconds. */
 const inputMsMax = 100
 
 export const command = Command.make("flood", options, (given) =>
@@ -47,7 +49,7 @@ export const command = Command.make("flood", options, (given) =>
 
 const flooder = fileURLToPath(new URL("./flooder.js", import.meta.url))
 
-/** Floods as long as the scope is open; tells how much it has sent so far. */
+/** Floods until the scope closes. Returns a function that reports the number sent so far. */
 const start = (flood: Flood): Effect.Effect<() => number, never, Scope.Scope> =>
   Effect.map(
     Effect.acquireRelease(
@@ -68,7 +70,7 @@ const start = (flood: Flood): Effect.Effect<() => number, never, Scope.Scope> =>
   )
 
 interface Look {
-  /** Up to how many seconds, and how many ticks were no later than that. */
+  /** Cumulative histogram buckets: an upper bound in seconds, and the number of ticks within it. */
   readonly ticks: ReadonlyArray<readonly [seconds: number, count: number]>
   readonly residentMB: number
 }
@@ -90,15 +92,15 @@ const look = (node: NodeProcess.NodeProcess) =>
 
 type Ticks = Look["ticks"]
 
-/** What came between two looks. */
+/** The difference between two samples. */
 const between = (before: Look, after: Look): Ticks =>
   after.ticks.map(([bound, count], i) => [bound, count - (before.ticks[i]?.[1] ?? 0)])
 
-/** All together. */
+/** The sum of all samples. */
 const together = (one: Ticks, other: Ticks): Ticks =>
   other.map(([bound, count], i) => [bound, count + (one[i]?.[1] ?? 0)])
 
-/** The 99th percentile of how late these ticks were, in milliseconds: within its step of the histogram, a straight line. */
+/** The p99 tick lateness in milliseconds, interpolated linearly within its bucket. */
 const p99 = (counts: Ticks): number => {
   const wanted = 0.99 * (counts.at(-1)?.[1] ?? 0)
   const at = counts.findIndex(([, count]) => count >= wanted)
@@ -129,7 +131,7 @@ const run = Effect.fnUntraced(function*({ only, rate, seconds }: Given) {
 
 const ports = { links: 18_081, "links over UDP": 18_081, players: 18_083, relay: 18_084 } as const
 
-/** A relay has no ticks: how late its events are, between two of its clients. */
+/** A relay has no ticks, so measure event latency between two of its clients. */
 const againstRelay = Effect.fnUntraced(function*(
   floods: ReadonlyArray<{ readonly port: Port; readonly kind: string }>,
   perSecond: number,
@@ -165,7 +167,7 @@ const againstRelay = Effect.fnUntraced(function*(
   return rows.map((row): Row => ({ ...row, undisturbedMs }))
 })
 
-/** The port for beats is any: of those at the node's address the one that is nothing else (Linux). */
+/** The heartbeat port is ephemeral, so find it by elimination among the ports on the node's address (Linux only). */
 const beatPort = (address: string, known: ReadonlyArray<number>): number => {
   const hex = address.split(".").reverse().map((part) => Number(part).toString(16).padStart(2, "0")).join("")
     .toUpperCase()
@@ -253,19 +255,19 @@ const against = Effect.fnUntraced(function*(
 interface Flooded {
   readonly port: Port
   readonly kind: string
-  /** What was sent, or of connections, how many were made. Who has to wait sends less than he would like to. */
+  /** Packets sent or connections made. Backpressure can keep this below the requested rate. */
   readonly perSecond: number
-  /** How late ticks were, in milliseconds, at the 99th percentile. */
+  /** The p99 tick lateness, in milliseconds. */
   readonly floodedMs: number
-  /** The longest time that the player had no view. */
+  /** The longest gap between the player's views. */
   readonly gapMs: number
-  /** Until the page's player saw that an input was applied, at the 99th percentile, in milliseconds. A relay has none. */
+  /** The page player's p99 input latency, in milliseconds. Not measured for a relay. */
   readonly inputMs: number | null
   readonly grownMB: number
 }
 
 interface Row extends Flooded {
-  /** The same while nobody floods anything, of all those times together. */
+  /** The same measure over all baseline periods combined. */
   readonly undisturbedMs: number
 }
 
@@ -277,10 +279,10 @@ const describe = (rows: ReadonlyArray<Row>): string =>
     [
       "port",
       "kind",
-      "a second",
+      "per second",
       "ticks late, p99 (ms)",
       "undisturbed",
-      "player without a view",
+      "longest view gap",
       "input shown, p99",
       "memory (MB)"
     ],

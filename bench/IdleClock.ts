@@ -1,11 +1,8 @@
-/**
- * How evenly a process ticks that does nothing else, beside whatever is measured: what the machine itself allows at the
- * time.
- */
+/** Measures the tick jitter of an otherwise idle process during a benchmark, as a baseline for the machine. */
 import { Effect, type Scope } from "effect"
 import { spawn } from "node:child_process"
 
-/** Plain JavaScript, for a process of its own: ticks from its first input to its last, then prints all deviations. */
+/** The child process's script. It ticks from its first input to its last, then prints all deviations. */
 const script = (periodMs: number): string => `
   const off = []
   let next = 0
@@ -34,11 +31,11 @@ export interface Deviations {
 
 export interface IdleClock {
   readonly begin: Effect.Effect<void>
-  /** Ends it, and tells by how much the times between ticks were off. */
+  /** Stops the process and returns the deviations of its tick intervals. */
   readonly end: Effect.Effect<Deviations>
 }
 
-/** Of the priority that this process has now. */
+/** The child inherits this process's current priority. */
 export const start = (periodMs: number): Effect.Effect<IdleClock, never, Scope.Scope> =>
   Effect.map(
     Effect.acquireRelease(

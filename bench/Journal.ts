@@ -1,4 +1,4 @@
-/** `npm run bench -- journal`: what a journal costs, in processor and in bytes, and how fast its replays are. */
+/** `npm run bench -- journal`: a journal's CPU and disk cost, and the speed of its replays. */
 import { Command, Options } from "@effect/cli"
 import { Effect, Option } from "effect"
 import * as ExitCode from "../src/programs/ExitCode.ts"
@@ -16,7 +16,7 @@ const options = {
     "PART",
     `one of ${names.join(", ")}; the first two need Linux`
   ),
-  out: OptionChecks.optional(Options.text("out"), "FILE", "where the replay of the hour is written"),
+  out: OptionChecks.optional(Options.text("out"), "FILE", "where to write the one-hour replay"),
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
 }
 
@@ -40,5 +40,5 @@ export const command = Command.make("journal", options, (given) =>
     Figures.progress(chosen.length, chosen.length, "measured")
     yield* Figures.tell(given, describe, () => true)(report)
   }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
-    Command.withDescription("Measures a journal's processor time and bytes, and the speed of its replays.")
+    Command.withDescription("Measures a journal's CPU time and size, and the speed of its replays.")
   )

@@ -1,4 +1,4 @@
-/** `npm run bench -- lab`: how quick the lab is in Chromium, and what its trace costs a real host. */
+/** `npm run bench -- lab`: the lab's speed in Chromium, and the cost of tracing on a real host. */
 import { Command, Options } from "@effect/cli"
 import { Effect } from "effect"
 import * as ExitCode from "../src/programs/ExitCode.ts"
@@ -25,5 +25,5 @@ export const command = Command.make("lab", options, (given) =>
     Figures.progress(1, 1, "measured")
     yield* Figures.tell(given, describe, () => true)(report)
   }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
-    Command.withDescription("Measures the lab in Chromium, or what a node's trace costs.")
+    Command.withDescription("Measures the lab's speed in Chromium, or the cost of tracing on a node.")
   )

@@ -1,5 +1,6 @@
 /**
- * `bench/run.js maelstrom`: a node that the Maelstrom workbench starts, talks to by standard input and output, and tests.
+ * `bench/run.js maelstrom`: a node for the Maelstrom workbench, which starts it and talks to it over standard input and
+ * output.
  */
 import { Command, Options } from "@effect/cli"
 import { NodeStream } from "@effect/platform-node"
@@ -16,7 +17,7 @@ const options = {
   tickMs: OptionChecks.integer("tick-ms", 5, 10_000).pipe(
     Options.withPseudoName("MS"),
     Options.withDescription(
-      `a leader that is silent for 10 to 20 ticks is replaced: more where the network is slow; by default ${defaults.tickMs}`
+      `a leader is replaced after 10 to 20 silent ticks, so raise this on a slow network; by default ${defaults.tickMs}`
     ),
     Options.withDefault(defaults.tickMs)
   ),
@@ -27,16 +28,16 @@ const options = {
   )
 }
 
-/** Ends when nobody reads what the node says any more. */
+/** Completes when standard output is closed. */
 const unheard: Effect.Effect<void> = Effect.async((resume) => {
   process.stdout.on("error", () => resume(Effect.void))
 })
 
-/** To whoever types: the workbench has no terminal. */
+/** A hint for interactive users. The workbench never attaches a terminal. */
 const introduction = Effect.suspend(() =>
   process.stdin.isTTY
     ? Console.error(
-      "This is a node for the Maelstrom workbench, which talks to it by lines of JSON:\n"
+      "This is a node for the Maelstrom workbench, which talks to it in JSON lines:\n"
         + "maelstrom test -w lin-kv --bin bench/run.js -- maelstrom. Ctrl-D ends it."
     )
     : Effect.void

@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- raft`: how many commands a Raft log commits in a second, and how long each takes; in memory, on disk, and
- * beside etcd under the same load.
+ * `npm run bench -- raft`: the throughput and latency of a Raft log, in memory and on disk, compared with etcd under
+ * the same load.
  */
 import { Command, Options } from "@effect/cli"
 import type { FileSystem } from "@effect/platform"
@@ -18,20 +18,20 @@ const proposersOf = [1, 16, 128] as const
 const sizes = [3, 5] as const
 
 const options = {
-  seconds: OptionChecks.count("seconds", 1, 600, 5, "how long each is measured, after a second of the same load"),
+  seconds: OptionChecks.count("seconds", 1, 600, 5, "how long to measure each setup, after a one-second warm-up"),
   only: Options.choice("only", ["memory", "durable", "etcd"]).pipe(
-    Options.withDescription("measures these alone; by default all, and etcd where PATH has it"),
+    Options.withDescription("measures only this setup; by default all, including etcd if it is in PATH"),
     Options.optional
   ),
   nodes: OptionChecks.optional(
     OptionChecks.integer("nodes", 1, 9),
     "N",
-    "measures clusters of so many nodes alone; by default of 3 and 5, and etcd of 3"
+    "measures only clusters of this size; by default 3 and 5, and 3 for etcd"
   ),
   proposers: OptionChecks.optional(
     OptionChecks.integer("proposers", 1, 1_024),
     "N",
-    "lets so many propose at a time, and no other number; by default 1, 16 and 128"
+    "the number of concurrent proposers; by default 1, 16 and 128"
   ),
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
 }
@@ -44,7 +44,7 @@ export interface Row extends Load.Measured {
 }
 
 export interface Report {
-  /** Null: none was found, or none was asked for. */
+  /** Null if etcd was not found or not requested. */
   readonly etcd: string | null
   readonly seconds: number
   readonly payloadBytes: number
@@ -61,7 +61,7 @@ export const command = Command.make(
     )
 ).pipe(
   Command.withDescription(
-    "Measures what a Raft log commits, in memory and on disk, and beside etcd where there is one."
+    "Measures a Raft log's throughput and latency, in memory and on disk, and compares it with etcd if installed."
   )
 )
 
@@ -85,7 +85,7 @@ const run = Effect.fnUntraced(function*({ nodes, only, proposers, seconds }: Giv
   const kinds: ReadonlyArray<Kind> = or(only, ["memory", "durable", "etcd"])
   const etcd = kinds.includes("etcd") ? yield* Etcd.version : null
   if (etcd === null && Option.contains(only, "etcd")) {
-    return yield* new BenchError({ detail: "There is no etcd in PATH. Install it (apt-get install etcd-server)." })
+    return yield* new BenchError({ detail: "etcd was not found in PATH. Install it (apt-get install etcd-server)." })
   }
   const clusters = kinds
     .filter((kind) => kind !== "etcd" || etcd !== null)

@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- raft-frames`: whether a game's frame rate changes how long a commit or an election takes, and whether
- * Raft makes frames uneven; three nodes, with Raft beside the game loop or in a thread of its own (row D9 of the features).
+ * `npm run bench -- raft-frames`: whether a game's frame rate affects commit and election times, and whether Raft
+ * causes frame jitter. Runs three nodes, with Raft in the game loop's thread or in its own.
  */
 import { Command, Options } from "@effect/cli"
 import { FileSystem } from "@effect/platform"
@@ -15,21 +15,21 @@ import type { Placement } from "./frames/Protocol.ts"
 
 const rates: ReadonlyArray<number | null> = [null, 30, 60, 120, 240]
 const placements: ReadonlyArray<Placement> = ["same thread", "own thread"]
-/** After a start, and between two elections, in milliseconds. */
+/** The settling time after startup and between elections, in milliseconds. */
 const settleMs = 1_000
 
 const options = {
-  seconds: OptionChecks.count("seconds", 1, 600, 5, "how long commits and frames of each kind are measured"),
-  elections: OptionChecks.count("elections", 1, 1_000, 10, "how often the leader of each kind is stopped"),
+  seconds: OptionChecks.count("seconds", 1, 600, 5, "how long to measure commits and frames in each setup"),
+  elections: OptionChecks.count("elections", 1, 1_000, 10, "how many times to stop the leader in each setup"),
   frameMs: OptionChecks.integer("frame-ms", 0, 30).pipe(
     Options.withPseudoName("MS"),
-    Options.withDescription("how long a frame keeps its thread; by default 2, half of what 240 frames leave it"),
+    Options.withDescription("how long each frame blocks its thread; by default 2, half of a frame at 240 frames/s"),
     Options.withDefault(2)
   ),
   fps: OptionChecks.optional(
     OptionChecks.integer("fps", 1, 1_000),
     "N",
-    "measures this frame rate alone; by default none, 30, 60, 120 and 240"
+    "measures only this frame rate; by default none, 30, 60, 120 and 240"
   ),
   chart: Options.file("chart", { exists: "either" }).pipe(
     Options.withPseudoName("FILE"),
@@ -40,14 +40,14 @@ const options = {
 }
 
 export interface Row {
-  /** Null: without a game loop. */
+  /** Null when there is no game loop. */
   readonly fps: number | null
-  /** Null: without Raft. */
+  /** Null when Raft is not running. */
   readonly raft: Placement | null
   readonly commitMs: Figures.Distribution
   readonly failed: number
   readonly electionMs: Figures.Distribution
-  /** By how much the time between two frames was off. */
+  /** The deviation of the frame interval. */
   readonly frameOffMs: Figures.Distribution
 }
 
@@ -62,7 +62,9 @@ export const command = Command.make(
       Effect.catchAll(ExitCode.complain)
     )
 ).pipe(
-  Command.withDescription("Measures commits, elections and frames of three nodes at growing frame rates.")
+  Command.withDescription(
+    "Measures commit time, election time and frame jitter on three nodes at increasing frame rates."
+  )
 )
 
 interface Given {
@@ -71,7 +73,7 @@ interface Given {
   readonly frameMs: number
 }
 
-/** Each rate without Raft first: what the machine itself makes of its frames. */
+/** Run each rate without Raft first, as a baseline for the machine's own jitter. */
 const kindsOf = (chosen: ReadonlyArray<number | null>) =>
   chosen.flatMap((fps) =>
     [null, ...placements]

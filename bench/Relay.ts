@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- relay`: the event relay beside other servers that hand events on. Those are packages of their own, in
- * bench/relay, which nothing else needs: they are installed by hand.
+ * `npm run bench -- relay`: compares the event relay with other pub/sub servers. Their packages are in bench/relay and
+ * must be installed separately.
  */
 import { Command, Options } from "@effect/cli"
 import { Effect } from "effect"
@@ -13,7 +13,7 @@ import * as ExitCode from "../src/programs/ExitCode.ts"
 import * as OptionChecks from "../src/programs/OptionChecks.ts"
 import { type Name, names, type Setup } from "./relay/Setup.ts"
 
-/** Seen from where studies are built to. */
+/** Relative to the studies' build output. */
 const root = fileURLToPath(new URL("../../", import.meta.url))
 
 const number = (name: string, max: number, usual: number, what: string) =>
@@ -29,10 +29,10 @@ const parseNames = (text: string): ReadonlyArray<Name> | null => {
 }
 
 const options = {
-  clients: number("clients", 10_000, 500, "how many are connected"),
-  channels: number("channels", 1_000, 10, "how many channels they are spread over"),
-  rate: number("rate", 1_000, 1, "how many events each sends a second, to all others on its channel"),
-  seconds: number("seconds", 3_600, 20, "how long each server is measured"),
+  clients: number("clients", 10_000, 500, "the number of clients"),
+  channels: number("channels", 1_000, 10, "the number of channels that the clients are spread over"),
+  rate: number("rate", 1_000, 1, "events per second that each client sends to the others on its channel"),
+  seconds: number("seconds", 3_600, 20, "how long to measure each server"),
   only: OptionChecks.parsed("only", `some of ${names.join(",")}`, parseNames).pipe(
     Options.withPseudoName("LIST"),
     Options.withDescription(`measures some of ${names.join(",")}; by default all`),
@@ -41,7 +41,7 @@ const options = {
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
 }
 
-/** To its end, with its exit code. */
+/** Runs to completion and returns the exit code. */
 const run = (setup: Setup): Effect.Effect<number, BenchError> =>
   Effect.async((resume) => {
     const runner = join(root, "node_modules", "vite-node", "vite-node.mjs")
@@ -51,7 +51,7 @@ const run = (setup: Setup): Effect.Effect<number, BenchError> =>
     })
     child.once("error", ({ message }) => resume(new BenchError({ detail: message })))
     child.once("exit", (code) => resume(Effect.succeed(code ?? 1)))
-    // Asked to end, it ends its servers.
+    // On this signal the child shuts down its servers.
     return Effect.sync(() => child.kill("SIGTERM"))
   })
 
@@ -68,5 +68,5 @@ export const command = Command.make(
         Effect.catchAll(ExitCode.complain)
       )
 ).pipe(
-  Command.withDescription("Measures the event relay beside NATS, RabbitMQ and socket.io, all under the same load.")
+  Command.withDescription("Compares the event relay with NATS, RabbitMQ and socket.io under the same load.")
 )

@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- rooms`: how evenly one leader ticks many rooms. Servers are real processes; all players hold their seats
- * by way of this one, which is a node of the cluster that never hosts.
+ * `npm run bench -- rooms`: the tick jitter of one leader with many rooms. The servers are real processes. All players
+ * connect through this process, which joins the cluster as a node that never hosts.
  */
 import { Command, Options } from "@effect/cli"
 import { Console, Context, Duration, Effect, Layer, Random, Schedule } from "effect"
@@ -29,22 +29,22 @@ import { GameClient, type HeldSeat } from "../src/services/GameClient.ts"
 import { Replica } from "../src/services/Replica.ts"
 import * as IdleClock from "./IdleClock.ts"
 
-/** Lower than any: whoever has it never hosts. */
+/** The lowest possible id, so this node never hosts. */
 const lowest = PeerId.make("00000000-0000-4000-8000-000000000000")
 const seatsPerRoom = 4
-/** Nobody wins while it is measured. */
+/** High enough that nobody wins during the measurement. */
 const points = 99
-/** Each player moves so often; they are spread over that time, in milliseconds. */
+/** The interval between a player's moves, in milliseconds. Players are staggered across it. */
 const moveEveryMs = 100
 const lookEveryMs = 10
-/** Rooms that are opened at a time. */
+/** How many rooms are opened concurrently. */
 const atOnce = 16
 const settleMs = 3_000
 
 const options = {
-  rooms: OptionChecks.count("rooms", 1, 250, 200, "how many matches of four are played at a time"),
-  servers: OptionChecks.count("servers", 1, 8, 2, "how many servers there are, one of which leads"),
-  seconds: OptionChecks.count("seconds", 1, 3_600, 30, "how long it is measured"),
+  rooms: OptionChecks.count("rooms", 1, 250, 200, "the number of concurrent four-player matches"),
+  servers: OptionChecks.count("servers", 1, 8, 2, "the number of servers, one of which leads"),
+  seconds: OptionChecks.count("seconds", 1, 3_600, 30, "how long to measure"),
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
 }
 
@@ -71,7 +71,7 @@ const run = Effect.fnUntraced(function*(
   const cluster = yield* BenchCluster.make(servers, { command: ["serve", "--game", "pong"], isSettled: () => true })
   yield* cluster.settle
   const idle = yield* IdleClock.start(1_000 / Pong.tickRate)
-  // In life all players but a few are on other machines: here they take what the servers leave.
+  // Real players mostly run on other machines, so give the servers priority here.
   yield* Effect.sync(() => setPriority(constants.priority.PRIORITY_LOW))
   const players = yield* sit(cluster, rooms)
   const leader = yield* NodeProcess.until(leaderOf(cluster), "a leader")
@@ -91,13 +91,13 @@ const run = Effect.fnUntraced(function*(
     players: players.length,
     servers,
     seconds,
-    /** Of all ticks that should have been, so many were. */
+    /** The fraction of expected ticks that happened. */
     ticksShare: Math.round(ticked / ticks * 1_000) / 1_000,
     /** Upper bounds, in milliseconds. */
     deviationMs: { p50: quantile(counts, 0.5), p99: quantile(counts, 0.99), p999: quantile(counts, 0.999) },
-    /** Of a process that does nothing else, at the same time. */
+    /** The jitter of an idle process over the same period. */
     idleMs,
-    /** Of one core. */
+    /** As a fraction of one core. */
     leaderCpuShare: Math.round((after.cpuS - before.cpuS) / passedS * 100) / 100,
     lagMax: after.lagMax
   }
@@ -129,7 +129,7 @@ const leaderOf = (cluster: BenchCluster.BenchCluster) =>
     return at < 0 ? null : cluster.nodes()[at]!
   })
 
-/** Fills all rooms with players, who play on as long as the scope is open. */
+/** Fills all rooms with players, who play until the scope closes. */
 const sit = Effect.fnUntraced(function*(cluster: BenchCluster.BenchCluster, rooms: number) {
   const address = cluster.ground.address(200)
   const context = yield* Layer.build(
@@ -179,13 +179,13 @@ const sit = Effect.fnUntraced(function*(cluster: BenchCluster.BenchCluster, room
   ))
   yield* NodeProcess.until(
     Effect.map(replica.rooms, (all) => all.filter(({ match }) => match?.stage === "playing").length >= rooms || null),
-    "all matches to be played",
+    "all matches to start",
     { timeoutMs: 60_000 }
   )
   return players as ReadonlyArray<Player>
 })
 
-/** What the match waits for, or any move. */
+/** The input that the match is waiting for, or otherwise an arbitrary move. */
 const act = (replica: Replica["Type"], { held, room }: Player) =>
   Effect.gen(function*() {
     const state = yield* replica.state(room)
@@ -206,7 +206,7 @@ interface Look {
   readonly cpuS: number
   readonly clocks: ReadonlyArray<number>
   readonly lagMax: number
-  /** How many ticks were off by so much at most, cumulative. */
+  /** Cumulative tick counts by maximum deviation. */
   readonly deviations: ReadonlyArray<{ readonly ms: number; readonly count: number }>
 }
 

@@ -1,4 +1,4 @@
-/** Hours of a cluster of runners in virtual time. */
+/** Simulates hours of a runner cluster in virtual time. */
 import { Command, Options } from "@effect/cli"
 import { Console, Effect } from "effect"
 import * as ExitCode from "../src/programs/ExitCode.ts"
@@ -8,8 +8,8 @@ import * as ShardedSimulation from "../src/simulation/sharded/ShardedSimulation.
 
 const options = {
   seed: OptionChecks.count("seed", 0, 1e9, 1, "the first run's seed"),
-  seeds: OptionChecks.count("seeds", 1, 1e6, 10, "how many runs"),
-  seconds: OptionChecks.count("seconds", 1, 1_200, 120, "for how long things go wrong in each"),
+  seeds: OptionChecks.count("seeds", 1, 1e6, 10, "the number of runs"),
+  seconds: OptionChecks.count("seconds", 1, 1_200, 120, "how long faults are injected in each run"),
   trace: Options.boolean("trace").pipe(
     Options.withDescription("prints faults, log lines and each version of the registry")
   )
@@ -29,12 +29,12 @@ export const command = Command.make("shards", options, ({ seconds, seed, seeds, 
       hours += outcome.simulatedMs / 3_600_000
       findings += Number(outcome.finding !== null)
       Figures.progress(done + 1, seeds, `${hours.toFixed(1)} hours, ${findings} findings`)
-      // Ctrl-C is heard between runs.
+      // Yield between runs, so that Ctrl+C is handled.
       yield* Effect.sleep(1)
     }
     if (findings > 0) yield* ExitCode.failed
   })).pipe(
     Command.withDescription(
-      "Simulates runners and gateways under kills, stops, splits and a slow storage; a line of JSON for each run."
+      "Simulates runners and gateways under kills, pauses, partitions and slow storage. Prints one JSON line per run."
     )
   )

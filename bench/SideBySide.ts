@@ -1,4 +1,4 @@
-/** What something costs a real host in processor time: A/B beside A/A. */
+/** Measures a feature's CPU cost on a real host, as an A/B test with an A/A control. */
 import { Effect } from "effect"
 import { readdirSync, readFileSync } from "node:fs"
 import { Gather } from "../src/games/Gather.ts"
@@ -8,14 +8,14 @@ import * as Figures from "../src/programs/Figures.ts"
 const pairs = 60
 const pairMs = 500
 
-/** Of all its threads, by Linux' scheduler. */
+/** The CPU time of all the process's threads, from Linux's scheduler statistics. */
 export const spentMs = (pid: number): number =>
   readdirSync(`/proc/${pid}/task`).reduce(
     (sum, task) => sum + parseInt(readFileSync(`/proc/${pid}/task/${task}/schedstat`, "latin1")) / 1e6,
     0
   )
 
-/** Three clusters of that size run at the same time; the last has `what`. */
+/** Runs three clusters of the given size at once. Only the last has `what` enabled. */
 export const sideBySide = (
   what: string,
   size: number,

@@ -1,4 +1,4 @@
-/** `npm run bench -- smoothing`: how far from the truth remote objects are shown, by how they are smoothed. */
+/** `npm run bench -- smoothing`: the position error of remote objects under each smoothing method. */
 import { Command, Options } from "@effect/cli"
 import { Console, Effect } from "effect"
 import * as Course from "../src/core/smoothing/Course.ts"
@@ -15,12 +15,12 @@ const networks = [
 ] as const
 
 const options = {
-  seconds: OptionChecks.count("seconds", 20, 3_600, 120, "how long each is watched, in its own time"),
-  seed: OptionChecks.count("seed", 0, 1e9, 1, "the first of five"),
+  seconds: OptionChecks.count("seconds", 20, 3_600, 120, "how long to measure each method, in game time"),
+  seed: OptionChecks.count("seed", 0, 1e9, 1, "the first of five seeds"),
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
 }
 
-/** Objects are known for so long when the figures begin: walls are learned from bounces. */
+/** The warm-up before measuring, during which walls are learned from bounces. */
 const warmUpSeconds = 10
 const seeds = 5
 
@@ -67,4 +67,4 @@ export const command = Command.make("smoothing", options, ({ json, seconds, seed
           describe(rows)
         }\n\nMean distance from the truth / largest jump in a frame beyond the object's own speed, in px.`
     )
-  })).pipe(Command.withDescription("Measures how smoothly and how rightly remote objects are shown."))
+  })).pipe(Command.withDescription("Measures the smoothness and accuracy of remote objects."))

@@ -1,4 +1,7 @@
-/** `npm run bench -- traffic`: what real nodes send each other, by their number. Counts all that passes Linux' loopback, headers included. */
+/**
+ * `npm run bench -- traffic`: the traffic between real nodes, by cluster size. Counts everything on Linux's loopback
+ * interface, including headers.
+ */
 import { Command, Options } from "@effect/cli"
 import { Effect } from "effect"
 import { readFileSync } from "node:fs"
@@ -17,7 +20,7 @@ const options = {
     Options.withDescription("the sizes of the clusters; by default 3,6,9,16"),
     Options.withDefault([3, 6, 9, 16])
   ),
-  seconds: OptionChecks.count("seconds", 1, 600, 5, "how long each is measured"),
+  seconds: OptionChecks.count("seconds", 1, 600, 5, "how long to measure each size"),
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
 }
 
@@ -54,5 +57,5 @@ export const command = Command.make("traffic", options, (given) =>
     Figures.progress(at, given.nodes.length, `${nodes} nodes`)
     return measure(nodes, given.seconds)
   }).pipe(Effect.flatMap(Figures.tell(given, describe, () => true)), Effect.catchAll(ExitCode.complain))).pipe(
-    Command.withDescription("Counts the packets and bytes between 3 to 16 nodes at which four bots play.")
+    Command.withDescription("Counts the packets and bytes between 3 to 16 nodes while four bots play.")
   )

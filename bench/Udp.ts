@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- udp`: the links between nodes over UDP beside those over TCP, on a network that loses packets: how long a
- * message takes, how much passes, and whether each comes once and in order. The network is a namespace's loopback.
+ * `npm run bench -- udp`: compares links over UDP and TCP under packet loss. Measures latency and throughput, and
+ * checks exactly-once, in-order delivery. Runs on the loopback interface of a network namespace.
  */
 import { Command, Options } from "@effect/cli"
 import { Console, Context, Effect, Layer, Random, Schedule, Schema, type Scope, Stream } from "effect"
@@ -24,15 +24,15 @@ import { ClusterConfig } from "../src/services/ClusterConfig.ts"
 import { MessageQueues } from "../src/services/MessageQueues.ts"
 import { PeerLinks } from "../src/services/PeerLinks.ts"
 
-/** Shares of packets that get lost. */
+/** Packet loss rates. */
 const losses = [0, 0.01, 0.05, 0.2] as const
 const transports = ["udp", "tcp"] as const
-/** As a host that ticks. */
+/** The same rate as a host's ticks. */
 const messagesPerSecond = 60
-/** So large are the messages that fill the link, and so many bytes are under way at most. */
+/** The message size for the throughput test, and the maximum bytes in flight. */
 const largeBytes = 16 * 1024
 const underWayMax = 256 * 1024
-/** How long a message may take after the last was sent, in milliseconds. */
+/** How long to wait for stragglers after the last message is sent, in milliseconds. */
 const lateMs = 5_000
 
 const Measured = Schema.Struct({
@@ -46,7 +46,7 @@ const Measured = Schema.Struct({
   }),
   goodputMBps: Schema.Number,
   sent: Schema.Int,
-  /** Not there when the bench stopped waiting. */
+  /** Messages that had not arrived when the benchmark stopped waiting. */
   late: Schema.Int,
   doubled: Schema.Int,
   outOfOrder: Schema.Int
@@ -59,10 +59,10 @@ const options = {
     1,
     3_600,
     5,
-    "how long each is measured: ticks for so long, then as much as passes"
+    "the duration of each phase: first latency, then throughput"
   ),
   here: Options.boolean("here").pipe(
-    Options.withDescription("measures on this machine's loopback as it is, without loss, and needs no rights")
+    Options.withDescription("measures on this machine's loopback without loss, which needs no privileges")
   ),
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
 }
@@ -80,7 +80,7 @@ export const command = Command.make(
       ),
       Effect.catchAll(ExitCode.complain)
     )
-).pipe(Command.withDescription("Measures links over UDP beside links over TCP, at growing loss (Linux, as root)."))
+).pipe(Command.withDescription("Compares links over UDP and TCP at increasing packet loss (Linux, as root)."))
 
 interface Row extends Measured {
   readonly loss: number
@@ -90,7 +90,7 @@ const percent = (share: number): string => `${share * 100} %`
 
 // ------------------------------------------------------------------ networks
 
-/** Each share of loss in turn, in one namespace: this program measures there. */
+/** Reruns this program inside a namespace, once for each loss rate. */
 const onLossyNetworks = Effect.fnUntraced(function*(seconds: number) {
   const missing = yield* LanNetwork.missing
   if (missing !== null) return yield* new BenchError({ detail: `${missing} Or add --here.` })
@@ -113,7 +113,7 @@ const inside = (loss: number, seconds: number) =>
     )
   )
 
-// ------------------------------------------------------------------ one measure
+// ------------------------------------------------------------------ one measurement
 
 const layers: { readonly [transport in Measured["transport"]]: (options: LinkOptions) => LinksLayer } = {
   udp: PeerLinksUdp.layer,
@@ -146,7 +146,7 @@ const end = Effect.fnUntraced(function*(
   return { links: Context.get(context, PeerLinks), queues: Context.get(context, MessageQueues) }
 })
 
-/** A tick that says when it was sent, and weighs so much. */
+/** A tick message of the given size that carries its send time. */
 const tick = (number: number, sentAtMs: number, pad: string): MessageOf<"replication"> => ({
   _tag: "events",
   reign: { epoch: Epoch.make(1), host: PeerId.make("00000000-0000-4000-8000-000000000000") },
@@ -163,7 +163,7 @@ const tick = (number: number, sentAtMs: number, pad: string): MessageOf<"replica
   }]
 })
 
-/** What came at the other end. */
+/** What the receiver got. */
 class Receipts {
   readonly latencies: Array<number> = []
   readonly seen = new Set<number>()
@@ -238,10 +238,10 @@ const measure = Effect.fnUntraced(function*(
 
 const describe = (rows: ReadonlyArray<Row>): string =>
   [
-    `ticks at ${messagesPerSecond} a second, then messages of ${largeBytes / 1024} KB as fast as they pass`,
+    `${messagesPerSecond} ticks per second, then ${largeBytes / 1024} KB messages at full speed`,
     "",
     Figures.table([
-      ["loss", "links", "p50 (ms)", "p99", "max", "MB/s", "late", "doubled", "out of order"],
+      ["loss", "links", "p50 (ms)", "p99", "max", "MB/s", "late", "duplicated", "out of order"],
       ...rows.map(({ doubled, goodputMBps, late, latencyMs, loss, outOfOrder, transport }) => [
         percent(loss),
         transport,

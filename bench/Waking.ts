@@ -1,4 +1,7 @@
-/** `npm run bench -- waking`: what it costs to wake a fiber, by what it waits for: Effect's queues and schedules, and less. */
+/**
+ * `npm run bench -- waking`: the cost of waking a fiber with Effect's queues and schedules, and with lighter
+ * alternatives.
+ */
 import { Command, Options } from "@effect/cli"
 import { Console, Effect, Mailbox, Queue, Schedule, type Scope } from "effect"
 import { setImmediate } from "node:timers/promises"
@@ -7,12 +10,12 @@ import * as OptionChecks from "../src/programs/OptionChecks.ts"
 import * as VirtualTime from "../src/simulation/time/VirtualTime.ts"
 
 const options = {
-  rounds: OptionChecks.count("rounds", 1, 100, 9, "how often each is measured, one after the other"),
+  rounds: OptionChecks.count("rounds", 1, 100, 9, "how many times to measure each method"),
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
 }
 
 const wakes = 20_000
-/** Messages that are there at each wake. */
+/** The number of messages waiting at each wake-up. */
 const burst = 4
 const capacity = 65_536
 
@@ -22,7 +25,7 @@ interface Waiting {
 }
 
 const queues: Readonly<Record<string, Effect.Effect<Waiting, never, Scope.Scope>>> = {
-  // As small as it can be.
+  // The minimal implementation.
   "a list and a latch": Effect.sync(() => {
     const latch = Effect.unsafeMakeLatch(false)
     let all: Array<number> = []
@@ -51,7 +54,7 @@ const pauses: Readonly<Record<string, (turn: Effect.Effect<void>) => Effect.Effe
   "Effect's Schedule": (turn) => Effect.schedule(turn, Schedule.spaced(1))
 }
 
-/** Microseconds of processor time since. */
+/** The CPU time used since then, in microseconds. */
 const usedSince = (before: NodeJS.CpuUsage): number => {
   const { system, user } = process.cpuUsage(before)
   return system + user
@@ -100,8 +103,8 @@ export const command = Command.make(
         json
           ? JSON.stringify(rows, null, 2)
           : Figures.table([
-            Figures.titles("µs of processor time for a wake"),
+            Figures.titles("µs of CPU time per wake-up"),
             ...rows.map(({ name, us }) => Figures.row(name, us))
           ])
       ))
-).pipe(Command.withDescription("Measures what it costs to wake a fiber by Effect's queues and schedules."))
+).pipe(Command.withDescription("Measures the cost of waking a fiber with Effect's queues and schedules."))

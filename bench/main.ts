@@ -1,4 +1,4 @@
-/** The studies: what `npm run bench` runs. Each answers one question that playing does not ask. */
+/** The studies that `npm run bench` runs. Each answers one design question. */
 import { Command } from "@effect/cli"
 import * as CommandLine from "../src/programs/CommandLine.ts"
 import * as Blackout from "./Blackout.ts"
@@ -23,7 +23,7 @@ import * as Waking from "./Waking.ts"
 
 const studies = Command.make("bench").pipe(
   Command.withDescription(
-    "Studies of what hostless is made of, beside other ways to do it. bench/README.md tells more."
+    "Benchmarks that compare the parts of hostless with alternatives. See bench/README.md."
   ),
   Command.withSubcommands([
     Blackout.command,

@@ -1,7 +1,9 @@
 import { defineConfig } from "vite"
 import { built } from "../vite.program.config.ts"
 
-/** The studies, built as the program is: what they measure is what it does. `bin/build.js --studies` runs it. */
+/**
+ * Builds the studies in the same way as the program, so that measurements reflect it. Run by `bin/build.js --studies`.
+ */
 export default defineConfig(built(".cache/bench", {
   main: "bench/main.ts",
   flooder: "bench/flood/flooder.ts",

@@ -5,25 +5,25 @@ const colors = ["#868e96", "#1c7ed6", "#d9480f", "#2b8a3e"]
 /** The seat (or 0), the bits and their meaning. @type {ReadonlyArray<[number, string, string]>} */
 const fields = [
   [0, "1", "the view has changed"],
-  [0, "1", "of what changes often: players"],
+  [0, "1", "frequently changing fields: players"],
   [0, "0", "the same seats as before"],
   [1, "1", "seat 1 has changed"],
-  [1, "100", "its x; not y, nor how long it rests"],
-  [1, "01000", "a step of so many 1/1024 px, to the right"],
-  [1, "000000000101", "2,560 of them: 2.5 px"],
-  [1, "0", "nothing rare (direction, away)"],
+  [1, "100", "x changed; y and rest time did not"],
+  [1, "01000", "a step to the right, in units of 1/1024 px"],
+  [1, "000000000101", "2,560 units: 2.5 px"],
+  [1, "0", "no rare field changed (direction, away)"],
   [2, "1", "seat 2 has changed"],
   [2, "110", "x and y"],
-  [2, "01001", "a step of 1/1024 px, to the left"],
-  [2, "010010001110", "1,810 of them"],
+  [2, "01001", "a step to the left, in units of 1/1024 px"],
+  [2, "010010001110", "1,810 units"],
   [2, "1001", "y: the last step again, up"],
-  [2, "0", "nothing rare"],
+  [2, "0", "no rare field changed"],
   [3, "1", "seat 3 has changed"],
-  [3, "000", "not where it is"],
-  [3, "1", "but something rare"],
-  [3, "010", "dy; not dx, nor away"],
-  [3, "0", "0: of the two that it was not, the first"],
-  [0, "0", "nothing rare of the view (scores, crown, phase, …)"]
+  [3, "000", "its position is unchanged"],
+  [3, "1", "a rare field changed"],
+  [3, "010", "dy changed; dx and away did not"],
+  [3, "0", "0: the first of the two other possible values"],
+  [0, "0", "no rare field of the view changed (scores, crown, …)"]
 ]
 
 const cells = fields.flatMap(([seat, bits], field) => Array.from(bits, (bit) => ({ bit, color: colors[seat], field })))

@@ -1,4 +1,4 @@
-/** RabbitMQ's kinds of exchanges, queues and acknowledgements. */
+/** The RabbitMQ modes: combinations of exchange, queue and acknowledgement type. */
 import { type ChannelModel, connect, type ConsumeMessage } from "amqplib"
 import { Effect } from "effect"
 import type { Socket } from "node:net"
@@ -9,7 +9,7 @@ export interface Kind {
   readonly exchange: "direct" | "topic" | "fanout"
   readonly queue: "classic" | "quorum" | "stream"
   readonly persistent: boolean
-  /** Null: by itself. */
+  /** Null means automatic acknowledgement. */
   readonly prefetch: number | null
 }
 
@@ -30,7 +30,7 @@ export const nameOf = ({ exchange, persistent, prefetch, queue }: Kind): string 
 
 const key = "bench.tick"
 
-/** Ends a connection as the death of its process does. */
+/** Closes a connection abruptly, as if its process had died. */
 const destroy = (model: ChannelModel | null): void => {
   const { connection } = (model ?? {}) as { readonly connection?: { readonly stream: Socket } }
   connection?.stream.destroy()
@@ -40,7 +40,7 @@ class AmqpChannel implements Channel {
   private publisher: ChannelModel | null = null
   private consumer: ChannelModel | null = null
   private publish: (number: number) => Promise<void> = () => Promise.reject(new Error("not connected"))
-  /** A stream is read from where the consumer before stopped. */
+  /** A stream consumer resumes from the previous consumer's offset. */
   private offset: number | null = null
 
   constructor(
@@ -125,7 +125,7 @@ export const modes = (url: string): ReadonlyArray<Mode> =>
         Effect.tap((channel) =>
           Effect.tryPromise({
             try: channel.reconnect,
-            catch: (error) => new BenchError({ detail: `${nameOf(kind)} cannot be had: ${String(error)}` })
+            catch: (error) => new BenchError({ detail: `${nameOf(kind)} is not available: ${String(error)}` })
           })
         )
       )

@@ -1,4 +1,4 @@
-/** Two bars a row on a logarithmic scale, as SVG that reads on light and dark ground. */
+/** An SVG chart with two bars per row on a logarithmic scale, legible on light and dark backgrounds. */
 
 export interface Bars {
   readonly name: string
@@ -18,7 +18,7 @@ const escaped = (text: string): string => text.replaceAll("&", "&amp;").replaceA
 const text = (x: number, y: number, what: string, anchor: "start" | "end" | "middle"): string =>
   `<text x="${x}" y="${y}" text-anchor="${anchor}" font-size="11">${escaped(what)}</text>`
 
-/** `names`: what the two bars are. */
+/** `names` labels the two bars. */
 export const draw = (title: string, names: readonly [string, string], rows: ReadonlyArray<Bars>): string => {
   const values = rows.flatMap(({ first, second }) => [first, second].filter((value) => value !== null && value > 0))
   const least = Math.floor(Math.log10(Math.min(...values as Array<number>, 0.1)))

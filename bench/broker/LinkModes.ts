@@ -1,4 +1,4 @@
-/** hostless' own links: over TCP, over UDP, and through brokers. */
+/** hostless's own links: over TCP, over UDP, and through brokers. */
 import { Context, Effect, Layer, Stream } from "effect"
 import * as BrokerTransport from "../../src/layers/broker/BrokerTransport.ts"
 import * as DiscoveryBroker from "../../src/layers/broker/DiscoveryBroker.ts"
@@ -23,7 +23,7 @@ import type { Channel, Mode } from "./Mode.ts"
 const address = "127.0.0.1"
 const linkedMs = 30_000
 
-/** How both nodes are linked; `peers`: the other's place, where it has to be named. */
+/** The transport for both nodes. `peers` is the other node's address, if the transport needs it. */
 type Links = (
   peers: ReadonlyArray<string>
 ) => Layer.Layer<
@@ -80,11 +80,11 @@ const mode = (name: string, links: Links): Mode => ({
     })
 })
 
-/** The two without a broker. */
+/** The TCP and UDP modes, which need no broker. */
 export const directModes: ReadonlyArray<Mode> = [
   mode("hostless link, TCP", direct(PeerLinksTcp.layer)),
   mode("hostless link, UDP", direct(PeerLinksUdp.layer))
 ]
 
-/** Through one that runs; the link goes on when it has been away. */
+/** A mode that uses a running broker. The link survives a broker restart. */
 export const brokeredMode = (product: string, url: string): Mode => mode(`hostless link, ${product}`, brokered(url))

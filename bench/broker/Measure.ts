@@ -1,15 +1,15 @@
-/** What is measured of each way to send messages: how late, how many, and what the death of one end or the middle costs. */
+/** The measurements for each mode: latency, throughput, and the effect of killing the consumer or the broker. */
 import { Duration, Effect, Schedule } from "effect"
 import { BenchError } from "../../src/programs/bench/NodeProcess.ts"
 import * as Figures from "../../src/programs/Figures.ts"
 import type { Channel, Mode } from "./Mode.ts"
 import type { BrokerServer } from "./Server.ts"
 
-/** As a host that ticks for some rooms. */
+/** Comparable to a host that ticks a few rooms. */
 const everyMs = 4
-/** The most messages under way when as many as pass are sent. */
+/** The maximum number of messages in flight in the throughput test. */
 const underWayMax = 500
-/** How long what is late is waited for, in milliseconds. */
+/** How long to wait for late messages, in milliseconds. */
 const lateMs = 3_000
 
 export interface Losses {
@@ -22,12 +22,12 @@ export interface Row {
   readonly name: string
   readonly latencyMs: Figures.Distribution
   readonly perSecond: number
-  /** Null: there is none to be killed. */
+  /** Null if the mode has nothing to kill. */
   readonly consumerKilled: Losses | null
   readonly brokerKilled: Losses | null
 }
 
-/** What was sent, and how often each came. */
+/** Tracks the messages sent and how often each was received. */
 class Account {
   readonly sentAtMs: Array<number> = []
   readonly latencies: Array<number> = []
@@ -45,7 +45,7 @@ class Account {
     return this.sentAtMs.push(performance.now()) - 1
   }
 
-  /** Of the numbers from here on. */
+  /** Considers only messages from this number on. */
   losses(from: number): Losses {
     const counts = this.sentAtMs.map((_, number) => this.came[number] ?? 0).slice(from)
     return {
@@ -56,7 +56,7 @@ class Account {
   }
 }
 
-/** Waits until all that was sent has come, or for `lateMs`. */
+/** Waits until every sent message has arrived, for at most `lateMs`. */
 const arrived = (account: Account, from: number) =>
   Effect.timeoutOption(
     Effect.repeat(Effect.zipRight(Effect.sleep(20), Effect.sync(() => account.losses(from).lost)), {
@@ -68,7 +68,7 @@ const arrived = (account: Account, from: number) =>
 const tell = (channel: Channel, number: number): Effect.Effect<boolean> =>
   Effect.promise(() => channel.send(number).then(() => true, () => false))
 
-/** One message every `everyMs`, nobody waited for. */
+/** Sends one message every `everyMs`, without waiting for delivery. */
 const ticks = Effect.fnUntraced(function*(channel: Channel, account: Account, ms: number) {
   const until = performance.now() + ms
   let due = performance.now()
@@ -79,7 +79,7 @@ const ticks = Effect.fnUntraced(function*(channel: Channel, account: Account, ms
   }
 })
 
-/** So many came in a second, with `underWayMax` under way. */
+/** Messages received per second, with `underWayMax` in flight. */
 const throughput = (channel: Channel, account: Account, ms: number): Effect.Effect<number> =>
   Effect.gen(function*() {
     const [began, before] = [performance.now(), account.received]
@@ -93,7 +93,7 @@ const throughput = (channel: Channel, account: Account, ms: number): Effect.Effe
     return Math.round(count * 1_000 / (performance.now() - began))
   })
 
-/** Ticks while something dies in the middle; what the publisher knows to be lost it sends again. */
+/** Sends ticks and kills something halfway through. The publisher resends messages that it knows were lost. */
 const through = Effect.fnUntraced(function*(
   { confirms }: Mode,
   channel: Channel,
@@ -123,7 +123,7 @@ const through = Effect.fnUntraced(function*(
 const attempt = (run: () => Promise<void>): Effect.Effect<void, BenchError> =>
   Effect.tryPromise({ try: run, catch: (error) => new BenchError({ detail: String(error) }) })
 
-/** Everything of one mode. `server`: what is killed, or null. */
+/** Runs all measurements for one mode. `server` is the broker to kill, if any. */
 export const measure = Effect.fnUntraced(function*(mode: Mode, server: BrokerServer | null, seconds: number) {
   const account = new Account()
   const channel = yield* mode.open(account.receive)

@@ -1,26 +1,29 @@
-/** A way to send numbered messages from one end to another, so that all ways are measured alike. */
+/** A common interface for sending numbered messages, so that all transports are measured in the same way. */
 import type { Effect, Scope } from "effect"
 import type { BenchError } from "../../src/programs/bench/NodeProcess.ts"
 
-/** One publisher and one consumer, in connections of their own. */
+/** One publisher and one consumer, each with its own connection. */
 export interface Channel {
-  /** Done when it is known to be kept; at once where nobody says so. Fails when the connection ends before. */
+  /**
+   * Completes when the broker confirms the message, or immediately in modes without confirms. Fails if the connection
+   * closes first.
+   */
   readonly send: (number: number) => Promise<void>
-  /** The consumer's process dies, and another takes its place. Null: there is no such. */
+  /** Kills and replaces the consumer. Null if the mode does not support this. */
   readonly replaceConsumer: (() => Promise<void>) | null
-  /** Both connect anew. */
+  /** Reconnects both ends. */
   readonly reconnect: () => Promise<void>
 }
 
 export interface Mode {
   readonly name: string
-  /** Whether `send` waits for the broker's word. */
+  /** Whether `send` waits for the broker's confirmation. */
   readonly confirms: boolean
-  /** `receive` is told of each message as it comes. */
+  /** Calls `receive` for each incoming message. */
   readonly open: (receive: (number: number) => void) => Effect.Effect<Channel, BenchError, Scope.Scope>
 }
 
-/** As large as a tick of a small game. */
+/** About the size of a small game's tick. */
 export const messageBytes = 100
 
 export const encode = (number: number): Buffer => {

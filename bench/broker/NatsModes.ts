@@ -1,4 +1,4 @@
-/** Core NATS and JetStream, by the server's own protocol. */
+/** The Core NATS and JetStream modes, using the NATS protocol directly. */
 import { connect, type Msg, type NatsConnection } from "@nats-io/transport-node"
 import { Effect } from "effect"
 import { BenchError } from "../../src/programs/bench/NodeProcess.ts"
@@ -7,7 +7,7 @@ import { type Channel, decode, encode, type Mode } from "./Mode.ts"
 const stream = "BENCH"
 const acknowledged = new TextEncoder().encode("+ACK")
 const asJson = (value: unknown): Uint8Array => new TextEncoder().encode(JSON.stringify(value))
-/** How long a message may go without its acknowledgement until it is sent again, in nanoseconds. */
+/** The time before an unacknowledged message is redelivered, in nanoseconds. */
 const ackWaitNanos = 1_000_000_000
 
 class NatsChannel implements Channel {
@@ -92,7 +92,7 @@ export const modes = (servers: string): ReadonlyArray<Mode> =>
         Effect.tap((channel) =>
           Effect.tryPromise({
             try: channel.reconnect,
-            catch: (error) => new BenchError({ detail: `NATS cannot be had: ${String(error)}` })
+            catch: (error) => new BenchError({ detail: `NATS is not available: ${String(error)}` })
           })
         )
       )

@@ -5,7 +5,7 @@ import { spawnSync } from "node:child_process"
 import { BenchError } from "../../src/programs/bench/NodeProcess.ts"
 import * as Server from "./Server.ts"
 
-/** What it says of itself, or null where there is none. */
+/** The server's version, or null if it is not installed. */
 export const version: Effect.Effect<string | null> = Effect.sync(() => {
   const { status, stdout } = spawnSync("nats-server", ["--version"], { encoding: "utf8" })
   return status === 0 ? /: v(\S+)/.exec(stdout)?.[1] ?? null : null
@@ -14,16 +14,16 @@ export const version: Effect.Effect<string | null> = Effect.sync(() => {
 export interface Options {
   readonly user?: string
   readonly password?: string
-  /** The configuration's text instead, without address, port and directory. */
+  /** A custom configuration, without the address, port and directory. */
   readonly configuration?: string
 }
 
-/** Runs with the scope. */
+/** Runs until the scope closes. */
 export const make = Effect.fnUntraced(function*(
   { configuration, password, user }: Options = {}
 ): Effect.fn.Return<Server.BrokerServer, BenchError, Scope.Scope | FileSystem.FileSystem> {
   const found = yield* version
-  if (found === null) return yield* new BenchError({ detail: "There is no nats-server. Install it (nats-server)." })
+  if (found === null) return yield* new BenchError({ detail: "nats-server was not found. Install it (nats-server)." })
   const files = yield* FileSystem.FileSystem
   const directory = yield* Effect.orDie(files.makeTempDirectoryScoped({ prefix: "hostless-nats-" }))
   const file = `${directory}/nats.conf`

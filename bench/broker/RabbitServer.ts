@@ -1,4 +1,4 @@
-/** A RabbitMQ server on this machine, with all that it keeps, and Erlang's port mapper, of its own. */
+/** A local RabbitMQ server with its own data directory and Erlang port mapper. */
 import { FileSystem } from "@effect/platform"
 import { Effect, type Scope } from "effect"
 import { spawn, spawnSync } from "node:child_process"
@@ -6,7 +6,7 @@ import { existsSync, readdirSync } from "node:fs"
 import { BenchError } from "../../src/programs/bench/NodeProcess.ts"
 import * as Server from "./Server.ts"
 
-/** Where packages keep the program itself; what PATH has may become another user first. */
+/** Where packages install the real executable. The wrapper in PATH may switch to another user. */
 const libraries = "/usr/lib/rabbitmq/lib"
 
 const find = (): { readonly command: string; readonly version: string } | null => {
@@ -18,24 +18,26 @@ const find = (): { readonly command: string; readonly version: string } | null =
   return status === null ? null : { command: "rabbitmq-server", version: "" }
 }
 
-/** Its version, or null where there is none. */
+/** The server's version, or null if it is not installed. */
 export const version: Effect.Effect<string | null> = Effect.sync(() => find()?.version ?? null)
 
 const user = "player"
 const password = "s3cret/pass"
 
-/** Nodes of Erlang find each other by it. Not as a daemon: it ends with the scope. */
+/** Erlang's port mapper. It runs in the foreground, so that it stops with the scope. */
 const portMapper = (address: string, port: number) =>
   Effect.acquireRelease(
     Effect.sync(() => spawn("epmd", ["-port", String(port), "-address", address], { stdio: "ignore" })),
     (child) => Effect.sync(() => child.kill("SIGKILL"))
   )
 
-/** Runs with the scope; its user is `user`. */
+/** Runs until the scope closes. Clients log in as `user`. */
 export const make: Effect.Effect<Server.BrokerServer, BenchError, Scope.Scope | FileSystem.FileSystem> = Effect.gen(
   function*() {
     const found = yield* Effect.sync(find)
-    if (found === null) return yield* new BenchError({ detail: "There is no RabbitMQ. Install it (rabbitmq-server)." })
+    if (found === null) {
+      return yield* new BenchError({ detail: "RabbitMQ was not found. Install it (rabbitmq-server)." })
+    }
     const files = yield* FileSystem.FileSystem
     const directory = yield* Effect.orDie(files.makeTempDirectoryScoped({ prefix: "hostless-rabbit-" }))
     const write = (name: string, text: string) => Effect.orDie(files.writeFileString(`${directory}/${name}`, text))

@@ -1,21 +1,21 @@
-/** A broker of this machine's own, for benches and tests: on loopback, with its data in a directory that goes with it. */
+/** A local broker for benchmarks and tests. It listens on loopback and keeps its data in a temporary directory. */
 import { Effect, Exit, Random, Ref, Scope } from "effect"
 import { type ChildProcess, spawn } from "node:child_process"
 import * as Net from "node:net"
 import { BenchError, until } from "../../src/programs/bench/NodeProcess.ts"
 
 export interface BrokerServer {
-  /** With its credentials. */
+  /** Includes the credentials. */
   readonly url: string
-  /** `RabbitMQ 3.10.8`. */
+  /** For example, `RabbitMQ 3.10.8`. */
   readonly product: string
-  /** Kills it (-9), if it runs. */
+  /** Sends SIGKILL if it is running. */
   readonly kill: Effect.Effect<void>
-  /** Asks it to end, and waits until it has. */
+  /** Shuts it down cleanly and waits for it to exit. */
   readonly stop: Effect.Effect<void>
-  /** Starts it with the data that it had, unless it runs, and waits until it takes connections. */
+  /** Restarts it with its existing data if it is not running, and waits until it accepts connections. */
   readonly start: Effect.Effect<void, BenchError>
-  /** Stops or goes on, without its end. */
+  /** Pauses or resumes the process. */
   readonly signal: (name: "SIGSTOP" | "SIGCONT") => Effect.Effect<void>
 }
 
@@ -27,15 +27,15 @@ export interface Command {
   readonly command: string
   readonly args: ReadonlyArray<string>
   readonly env: Readonly<Record<string, string>>
-  /** Whether it is ready, once its port takes connections. Default: yes. */
+  /** An extra readiness check, run once the port accepts connections. */
   readonly isReady?: (output: string) => boolean
 }
 
-/** An Erlang machine takes some seconds, more where others test too. */
+/** The Erlang VM takes several seconds, and longer on a busy machine. */
 const startMs = 90_000
 const stopMs = 20_000
 
-/** An address of this machine's loopback, and ports from there on that are likely free. */
+/** A loopback address, and the start of a port range that is probably free. */
 export const loopback: Effect.Effect<{ readonly address: string; readonly port: number }> = Effect.gen(function*() {
   const address = `127.${yield* Random.nextIntBetween(20, 250)}.${yield* Random.nextIntBetween(1, 250)}.9`
   return { address, port: yield* Random.nextIntBetween(20_000, 30_000) }
@@ -49,12 +49,12 @@ const takesConnections = (address: string, port: number): Effect.Effect<boolean>
     return Effect.sync(() => socket.destroy())
   }).pipe(Effect.timeoutTo({ duration: 1_000, onSuccess: (taken) => taken as boolean, onTimeout: () => false }))
 
-/** The whole group: what the command itself starts, too. */
+/** Signal the whole process group, to include the command's children. */
 const signalGroup = (child: ChildProcess, name: NodeJS.Signals): void => {
   try {
     process.kill(-child.pid!, name)
   } catch {
-    // It has ended.
+    // It has already exited.
   }
 }
 
@@ -64,9 +64,9 @@ const ended = (child: ChildProcess): Effect.Effect<void> =>
     child.once("exit", () => resume(Effect.void))
   })
 
-/** One run of it. */
+/** Starts the process once. */
 const launch = Effect.fnUntraced(function*(given: Command): Effect.fn.Return<ChildProcess, BenchError, Scope.Scope> {
-  // What was killed may take a moment to be gone, with what it had started: nobody is to find the old one.
+  // A killed server and its children may linger briefly. Wait, so that clients cannot reach the old one.
   const isFree = Effect.map(takesConnections(given.address, given.port), (taken) => taken ? null : true)
   yield* until(isFree, `port ${given.port} to be free`, { everyMs: 20, timeoutMs: stopMs })
   let output = ""
@@ -88,11 +88,11 @@ const launch = Effect.fnUntraced(function*(given: Command): Effect.fn.Return<Chi
     return answers && (given.isReady?.(output) ?? true) ? "ready" as const : null
   })
   const how = yield* until(ready, `${given.product} to start`, { everyMs: 50, timeoutMs: startMs })
-  if (how === "ended") return yield* new BenchError({ detail: `${given.product} does not start: ${output}` })
+  if (how === "ended") return yield* new BenchError({ detail: `${given.product} failed to start: ${output}` })
   return child
 })
 
-/** Runs with the scope, from when this returns. */
+/** Returns once the server is ready. It runs until the scope closes. */
 export const make = Effect.fnUntraced(function*(
   given: Command
 ): Effect.fn.Return<BrokerServer, BenchError, Scope.Scope> {

@@ -1,4 +1,4 @@
-/** A game's views as messages: by MessagePack, as today, and as bits by the last view or by what was to be expected of it. */
+/** The view encodings under test: MessagePack, and bit-packed deltas against the last view or a predicted view. */
 import { BitWriter, readAll } from "../../src/core/codec/Bits.ts"
 import { type Codec, compile } from "../../src/core/codec/Codec.ts"
 import * as Delta from "../../src/core/Delta.ts"
@@ -15,11 +15,11 @@ interface Subject {
   readonly game: AnyGame
   readonly players: number
   readonly codec: Codec<View>
-  /** The view some ticks later, if nobody does anything else. */
+  /** Predicts the view some ticks ahead, assuming no new inputs. */
   readonly ahead: (view: View, ticks: number) => View
 }
 
-/** Gather's `predict` moves one seat, Pong's all of them and the ball. */
+/** Gather's `predict` moves one seat, while Pong's moves every seat and the ball. */
 const ahead = (game: AnyGame, isForAll: boolean): Subject["ahead"] => (view, ticks) => {
   const seats = Object.keys("players" in view ? view.players : view.paddles).map(Number)
   let next = view
@@ -34,13 +34,16 @@ export const subjects: ReadonlyArray<Subject> = [
   { game: Pong, players: 4, codec: compile(PongView) as Codec<View>, ahead: ahead(Pong, true) }
 ]
 
-/** A way to tell a screen the next view. */
+/** An encoding for sending the next view to a client. */
 export interface Way {
   readonly name: string
   readonly base: (view: View, ticks: number) => View
-  /** Into a buffer that all messages share, where there is one; the number of bytes, or 0 where nothing is to be told. */
+  /**
+   * Encodes a view, into a shared buffer if there is one. Returns the number of bytes, or 0 if there is nothing to
+   * send.
+   */
   readonly write: (view: View, base: View) => number
-  /** The last message, for the reader. */
+  /** The last encoded message, for decoding. */
   readonly taken: () => Uint8Array
   readonly read: (bytes: Uint8Array, base: View) => unknown
 }
@@ -77,7 +80,7 @@ export const waysOf = ({ ahead, codec }: Subject): ReadonlyArray<Way> => {
   ]
 }
 
-/** So many seconds of play by the game's own bots, as every `every`th view. */
+/** Has the game's bots play for the given time, and returns every `every`th view. */
 export const viewsOf = ({ game, players }: Subject, seconds: number, every: number): ReadonlyArray<View> =>
   Played.play(game, players, seconds).states.filter((_, tick) => tick % every === 0).map((state) =>
     game.view(state) as View

@@ -1,4 +1,4 @@
-/** What each way to compute carries, by the codecs that hostless sends with; before framing. */
+/** The traffic of each architecture, using hostless's codecs and excluding framing. */
 import { BitWriter } from "../../src/core/codec/Bits.ts"
 import { logsCodec, packHeld } from "../../src/core/codec/Logs.ts"
 import * as Room from "../../src/core/Room.ts"
@@ -11,7 +11,7 @@ import { SeatId } from "../../src/protocol/Ids.ts"
 import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
 import { history } from "../../src/simulation/BotMatch.ts"
 
-/** Bytes a second to the first player, from it, and through the busiest node. */
+/** Bytes per second to and from the first player, and through the busiest node. */
 export const bytes = (game: AnyGame, players: number, seconds: number) => {
   const [codec, out, own] = [logsCodec(game.Input), new BitWriter(), SeatId.make(1)]
   const feed = new RoomFeed(viewCodec(game), game.tickRate, { encoded: 0 })

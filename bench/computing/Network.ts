@@ -1,18 +1,18 @@
-/** A modelled network, and how late a player sees what it did, by who computes. Seeded: the same each time. */
+/** A seeded network model that gives the input latency of each architecture. */
 import { source } from "../../src/core/Random.ts"
 import * as Figures from "../../src/programs/Figures.ts"
 
 export interface Network {
-  /** One way, in milliseconds; jitter is the mean of an exponential one. */
+  /** One-way latency in milliseconds. Jitter is the mean of an exponential distribution. */
   readonly lagMs: number
   readonly jitterMs: number
-  /** A share. What is lost comes after a round trip and a half more. */
+  /** The loss rate. A lost packet arrives one and a half round trips later. */
   readonly loss: number
 }
 
 export interface Seen {
   readonly latencyMs: Figures.Distribution
-  /** The share of ticks that came half a period late or more, in per cent. */
+  /** The percentage of ticks that arrived at least half a period late. */
   readonly latePercent: number
 }
 
@@ -35,7 +35,10 @@ const seen = (latencies: ReadonlyArray<number>, shownAt: ReadonlyArray<number>, 
   }
 }
 
-/** A host ticks; what it made of a tick goes to a player: `inOrder`, each after the one before, or the newest alone. */
+/**
+ * A host sends each tick's result to a player. With `inOrder` every tick is delivered in order; otherwise only the
+ * newest matters.
+ */
 export const hosted = (network: Network, ticks: number, periodMs: number, inOrder: boolean): Seen => {
   const delay = delaysOf(network)
   const arrives: Array<number> = []
@@ -43,7 +46,7 @@ export const hosted = (network: Network, ticks: number, periodMs: number, inOrde
     const at = tick * periodMs + delay()
     arrives.push(inOrder ? Math.max(at, arrives[tick - 1] ?? 0) : at)
   }
-  // Of views the newest stands for those before it.
+  // A newer view supersedes all earlier ones.
   const shown = [...arrives]
   for (let tick = ticks - 2; tick >= 0; tick--) shown[tick] = Math.min(shown[tick]!, shown[tick + 1]!)
   const latencies: Array<number> = []
@@ -54,12 +57,14 @@ export const hosted = (network: Network, ticks: number, periodMs: number, inOrde
   return seen(latencies, [...shown].sort((a, b) => a - b), periodMs)
 }
 
-/** Each sends its inputs to all, for some ticks later; nobody computes a tick before it has all of them. */
+/**
+ * Each peer sends its inputs to all others a few ticks ahead. A tick is computed only once all its inputs have arrived.
+ */
 export const lockstep = (network: Network, ticks: number, periodMs: number, players: number): Seen => {
   const delay = delaysOf(network)
   const ahead = Math.ceil((network.lagMs + 2 * network.jitterMs) / periodMs) + 1
   const ran: Array<Array<number>> = Array.from({ length: players }, () => [])
-  /** When a player has the inputs of all for a tick. */
+  /** The time at which a player has everyone's inputs for a tick. */
   const complete: Array<Array<number>> = Array.from({ length: players }, () => Array<number>(ticks + ahead).fill(0))
   for (let tick = 0; tick < ticks; tick++) {
     for (let player = 0; player < players; player++) {

@@ -1,4 +1,4 @@
-/** A game played by its bots, tick by tick: what there is to be carried, whoever computes. */
+/** A game played by its bots and recorded tick by tick, as the workload for every architecture. */
 import { source } from "../../src/core/Random.ts"
 import * as StateHash from "../../src/core/StateHash.ts"
 import type { AnyGame, SeatInput } from "../../src/games/Game.ts"
@@ -21,7 +21,7 @@ export const begin = (game: AnyGame, players: number): unknown => {
   )
 }
 
-/** So many seconds of it. */
+/** Plays for the given number of seconds. */
 export const play = (game: AnyGame, players: number, seconds: number): Played => {
   const chance = source(seed)
   const bot = game.bot!
@@ -44,7 +44,7 @@ export const play = (game: AnyGame, players: number, seconds: number): Played =>
   return { game, players, inputs, states }
 }
 
-/** Finds the first number of a state that is not whole-numbered by its key, and adds to it. */
+/** Perturbs the first number in a state whose key does not mark it as an integer. */
 const nudged = (value: unknown, by: number): unknown => {
   if (typeof value !== "object" || value === null || Array.isArray(value)) return value
   const entries = Object.entries(value)
@@ -58,8 +58,8 @@ const nudged = (value: unknown, by: number): unknown => {
 }
 
 /**
- * One node computes once otherwise, by 10^-9 of a unit, as a sine of another engine does. How many ticks of the rest its
- * state differs, whether its scores do at the end, and after how many ticks a state hash each `digestEvery` ticks tells.
+ * Injects one error of 10^-9 on one node, as another engine's `Math.sin` might. Returns how many of the remaining ticks
+ * differ, whether the final scores differ, and when a state hash every `digestEvery` ticks detects it.
  */
 export const divergence = ({ game, inputs, states }: Played, digestEvery: number) => {
   const start = Math.floor(inputs.length / 10)

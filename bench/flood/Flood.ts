@@ -3,10 +3,10 @@ export interface Flood {
   readonly kind: string
   readonly host: string
   readonly port: number
-  /** The address that it comes from. */
+  /** The source address. */
   readonly from: string
   readonly perSecond: number
-  /** Of the page. */
+  /** The page's key. */
   readonly key: string
 }
 
@@ -14,7 +14,7 @@ const udp = ["datagrams of nothing", "datagrams as large as may be"]
 const connections = [...udp, "hellos", "forged cookies", "data of no connection"]
 const tcp = ["connections that say nothing", "connections that end at once", "bytes of nothing"]
 
-/** What each port is sent. */
+/** The kinds of traffic sent to each port. */
 export const kinds = {
   page: [
     ...tcp,

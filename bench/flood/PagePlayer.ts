@@ -1,4 +1,6 @@
-/** A player at the node's own machine, as a page has it: how long each of its inputs takes until a view shows that it was applied. */
+/**
+ * A local player that connects as a page does, and measures the time from each input to the view that acknowledges it.
+ */
 import { Effect, type Scope } from "effect"
 import { WebSocket } from "ws"
 import * as Session from "../../src/core/screen/State.ts"
@@ -12,13 +14,13 @@ import { guard } from "../../src/protocol/Validation.ts"
 import { RoomView } from "../../src/protocol/View.ts"
 
 export interface PagePlayer {
-  /** Since this was last asked, in milliseconds: each input, and the one that waits. */
+  /** The input latencies since the last call, including the pending input's, in milliseconds. */
   readonly waits: () => ReadonlyArray<number>
 }
 
 const [read, isView] = [bodyReader(NodeMessage), guard(RoomView)]
 
-/** Plays Gather at this page as long as the scope is open: runs to and fro, one input after the other. */
+/** Plays Gather until the scope closes, moving back and forth with one input pending at a time. */
 export const start = Effect.fnUntraced(function*(page: string): Effect.fn.Return<PagePlayer, never, Scope.Scope> {
   const { hash, host } = new URL(page)
   const socket = yield* Effect.acquireRelease(

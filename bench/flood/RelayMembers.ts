@@ -1,4 +1,4 @@
-/** An event relay of its own, and two of its clients: how late what one says is heard by the other. */
+/** Starts an event relay with two clients, and measures the latency between them. */
 import { Effect, type Scope } from "effect"
 import { spawn } from "node:child_process"
 import { readFileSync } from "node:fs"
@@ -10,12 +10,12 @@ const program = fileURLToPath(new URL("../../bin/hostless.js", import.meta.url))
 const everyMs = 16
 
 export interface RelayMembers {
-  /** How late events were since this was last asked, and how long none came: in milliseconds. */
+  /** The event latency and the longest gap between events since the last call, in milliseconds. */
   readonly late: () => { readonly all: ReadonlyArray<number>; readonly gapMs: number }
   readonly residentMB: () => number
 }
 
-/** There as long as the scope is open. */
+/** Runs until the scope closes. */
 export const start = Effect.fnUntraced(function*(
   host: string,
   port: number

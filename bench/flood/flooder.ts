@@ -1,6 +1,6 @@
 /**
- * A process that sends as much of one kind to one port as it is told, until it is killed: `flooder.js` and a `Flood` as JSON. It tells
- * its parent how much it has sent so far.
+ * A process that floods one port with one kind of traffic until it is killed. Its argument is a `Flood` as JSON. It
+ * reports the number sent so far to its parent.
  */
 import { randomBytes } from "node:crypto"
 import { createSocket } from "node:dgram"
@@ -13,12 +13,12 @@ import type { Flood } from "./Flood.ts"
 const { from, host, key, kind, perSecond, port } = JSON.parse(process.argv[2]!) as Flood
 
 const everyMs = 4
-/** Streams that are written to at a time. */
+/** The number of streams written to concurrently. */
 const streams = 8
-/** Connections that are held, where none speaks. */
+/** The number of idle connections to hold open. */
 const heldMax = 1_000
 
-/** Strangers have machines of their own: here they take what the players leave them. */
+/** A real flood comes from other machines, so give the players priority here. */
 setPriority(constants.priority.PRIORITY_LOW)
 let sent = 0
 setInterval(() => process.send!(sent), 100)
@@ -38,11 +38,11 @@ const asking = (path: string, more = ""): string => `GET ${path} HTTP/1.1\r\nHos
 const upgrading = "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: "
   + "AAAAAAAAAAAAAAAAAAAAAA==\r\n"
 const upgradingWithKey = `${upgrading}hostless-key: ${key}\r\n`
-/** A message of a WebSocket's client, masked with zeros. */
+/** A WebSocket client frame with an all-zero mask. */
 const message = (body: Uint8Array): Uint8Array =>
   Buffer.concat([Buffer.from([0x82, 0x80 | body.length, 0, 0, 0, 0]), body])
 
-/** What is said first, and then again and again. */
+/** The opening bytes, and a function that returns the bytes to repeat. */
 const streamed: Readonly<Record<string, readonly [first: string, again: () => string | Uint8Array]>> = {
   "bytes of nothing": ["", () => randomBytes(64)],
   "requests": ["", () => asking("/alive")],
@@ -58,13 +58,13 @@ const streamed: Readonly<Record<string, readonly [first: string, again: () => st
   "frames that are no handshake": ["", () => encodeFrame(["handshake", { _tag: "hello" }], "msgpack")]
 }
 
-/** Calls so many times a second. */
+/** Calls a function at the given rate per second. */
 const steadily = (send: () => void): void => {
   const began = performance.now()
   let done = 0
   setInterval(() => {
     const due = Math.floor(((performance.now() - began) / 1_000) * perSecond)
-    // What it was too late for is left out.
+    // Skip missed calls instead of catching up.
     done = Math.max(done, due - perSecond / 20)
     for (; done < due; done++) send()
   }, everyMs)

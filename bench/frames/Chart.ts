@@ -1,4 +1,4 @@
-/** A page of small line charts, as SVG that reads on light and dark ground. */
+/** An SVG page of small line charts, legible on light and dark backgrounds. */
 
 export interface Line {
   readonly name: string
@@ -22,7 +22,7 @@ const legendHeight = 28
 const perRow = 2
 const colors = ["#d9480f", "#1c7ed6", "#868e96"]
 
-/** The least of 1, 2, 2.5 or 5 times a power of ten that is not below the value. */
+/** Rounds up to 1, 2, 2.5 or 5 times a power of ten. */
 export const roundUp = (value: number): number => {
   if (!(value > 0)) return 1
   let power = 1
@@ -65,7 +65,7 @@ const panel = (
   }${drawn.join("")}</g>`
 }
 
-/** Two panels a row; a colour per name of a line, in all of them. */
+/** Draws two panels per row. Lines with the same name share a colour across panels. */
 export const draw = (panels: ReadonlyArray<Panel>): string => {
   const names = [...new Set(panels.flatMap(({ lines }) => lines.map(({ name }) => name)))]
   const colorOf = (name: string): string => colors[names.indexOf(name) % colors.length]!

@@ -1,4 +1,4 @@
-/** Three processes of the experiment, as the bench sees them. */
+/** Starts and controls the experiment's three processes. */
 import { Deferred, Effect, Random, type Scope } from "effect"
 import { type ChildProcess, fork } from "node:child_process"
 import { fileURLToPath } from "node:url"
@@ -7,7 +7,7 @@ import type { Heard, Measure, Setup } from "./Protocol.ts"
 
 /** Built next to the program itself. */
 const built = fileURLToPath(new URL("./frames.js", import.meta.url))
-/** As the program itself runs. */
+/** The same Node flags that the program uses. */
 const flags = ["--semi-space-growth-factor=1", "--no-parallel-scavenge", "--enable-source-maps"]
 const startMs = 20_000
 const many = 3
@@ -34,13 +34,13 @@ class Node {
 }
 
 export interface FramedNodes {
-  /** All propose and time their frames for so long. */
+  /** Has every node propose commands and time its frames for this long. */
   readonly measure: (seconds: number) => Effect.Effect<ReadonlyArray<Measured>, BenchError>
-  /** Stops the leader as a lid that is closed does, until another leads: after how many milliseconds. */
+  /** Freezes the leader, like a closed laptop, and returns the milliseconds until another node leads. */
   readonly electAnew: Effect.Effect<number, BenchError>
 }
 
-/** Runs with the scope. */
+/** Runs until the scope closes. */
 export const start = Effect.fnUntraced(function*(
   what: Pick<Setup, "fps" | "frameMs" | "raft">
 ): Effect.fn.Return<FramedNodes, BenchError, Scope.Scope> {
@@ -59,7 +59,7 @@ export const start = Effect.fnUntraced(function*(
       ({ child }) => Effect.sync(() => child.kill("SIGKILL"))
     ))
 
-  /** The one that all but `without` follow, if it is one of them. */
+  /** The leader, if all nodes except `without` follow the same one of them. */
   const leading = (without: Node | null): Node | null => {
     const asked = nodes.filter((node) => node !== without)
     const [first] = asked
@@ -78,7 +78,7 @@ export const start = Effect.fnUntraced(function*(
       check()
     }).pipe(Effect.timeoutFail({
       duration: startMs,
-      onTimeout: () => new BenchError({ detail: `Waited in vain for ${what}.` })
+      onTimeout: () => new BenchError({ detail: `Timed out waiting for ${what}.` })
     }))
 
   if (what.raft !== null) yield* until(() => leading(null), "the three nodes to have a leader")
@@ -92,7 +92,7 @@ export const start = Effect.fnUntraced(function*(
           node.child.send({ _tag: "measure", seconds } satisfies Measure)
           return yield* Effect.timeoutFail(Deferred.await(done), {
             duration: seconds * 1_000 + startMs,
-            onTimeout: () => new BenchError({ detail: "A node has not told what it measured." })
+            onTimeout: () => new BenchError({ detail: "A node did not report its measurements." })
           })
         }), { concurrency: "unbounded" }),
     electAnew: Effect.gen(function*() {

@@ -1,4 +1,4 @@
-/** A game loop as a game has it: so many frames per second, each of which keeps its thread for a while. */
+/** A typical game loop: a fixed frame rate, with each frame blocking the thread for a while. */
 import { source } from "../../src/core/Random.ts"
 import { Gather } from "../../src/games/Gather.ts"
 import type { GatherInput } from "../../src/games/gather/Schemas.ts"
@@ -6,7 +6,7 @@ import { encodeBody } from "../../src/protocol/Frame.ts"
 import type { Profile, SeatId } from "../../src/protocol/Ids.ts"
 
 const players = 16
-/** Waits shorter than this are no work for a timer, which wakes to the millisecond. */
+/** Timers have millisecond resolution, so they cannot handle shorter waits. */
 const spinMs = 1.2
 
 export class GameLoop {
@@ -25,12 +25,12 @@ export class GameLoop {
     this.wait()
   }
 
-  /** From now on. */
+  /** Starts recording. */
   watch(): void {
     this.offMs = []
   }
 
-  /** By how much the time between two frames was off since, in milliseconds. */
+  /** The deviations of the frame interval since recording started, in milliseconds. */
   seen(): ReadonlyArray<number> {
     const seen = this.offMs ?? []
     this.offMs = null
@@ -49,12 +49,12 @@ export class GameLoop {
     if (this.lastMs !== null) this.offMs?.push(Math.abs(now - this.lastMs - this.periodMs))
     this.lastMs = now
     this.work(now)
-    // Frames that were missed are not made up for.
+    // Missed frames are skipped.
     this.nextMs = Math.max(this.nextMs + this.periodMs, performance.now())
     setImmediate(this.wait)
   }
 
-  /** A tick and the view of it; then, for as long as is left, what stands for drawing: more of the same. */
+  /** Computes a tick and its view, then repeats that for the rest of the frame to simulate rendering. */
   private work(beganMs: number): void {
     do {
       const inputs = Array.from({ length: players }, (_, i) => ({

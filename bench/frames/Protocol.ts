@@ -1,28 +1,28 @@
-/** What the experiment's processes say to each other. */
+/** The messages between the experiment's processes. */
 
-/** One node of three. */
+/** The configuration of one of the three nodes. */
 export interface Setup {
-  /** From 1 on. */
+  /** Starts at 1. */
   readonly n: number
-  /** Where all listen, in order. */
+  /** The addresses of all nodes, in order. */
   readonly places: ReadonlyArray<string>
-  /** Frames per second; null: there is no game loop. */
+  /** Frames per second, or null for no game loop. */
   readonly fps: number | null
-  /** How long a frame keeps its thread, in milliseconds. */
+  /** How long each frame blocks the thread, in milliseconds. */
   readonly frameMs: number
-  /** Where the Raft node runs: beside the game loop, in a thread of its own, or nowhere. */
+  /** Where the Raft node runs: in the game loop's thread, in its own thread, or not at all. */
   readonly raft: Placement | null
 }
 
 export type Placement = "same thread" | "own thread"
 
-/** From the bench to a node: commands are proposed, and frames are timed, for so long. */
+/** From the benchmark to a node: propose commands and time frames for this long. */
 export interface Measure {
   readonly _tag: "measure"
   readonly seconds: number
 }
 
-/** From a node to the bench. Milliseconds since the epoch, with fractions: one machine's clock. */
+/** From a node to the benchmark. Times are fractional Unix milliseconds, from the one machine's clock. */
 export type Heard =
   | { readonly _tag: "leader"; readonly leader: number | null; readonly term: number; readonly atMs: number }
   | {
@@ -30,11 +30,11 @@ export type Heard =
     /** From a proposal to its result, in milliseconds. */
     readonly commitsMs: ReadonlyArray<number>
     readonly failed: number
-    /** By how much the time between two frames was off. */
+    /** The deviations of the frame interval. */
     readonly framesOffMs: ReadonlyArray<number>
   }
 
-/** Between a node's game loop and its Raft node, where that has a thread of its own. */
+/** Between a node's game loop and its Raft thread, if it has one. */
 export type Asked = { readonly number: number; readonly command: Uint8Array }
 export type Answered =
   | Extract<Heard, { readonly _tag: "leader" }>

@@ -1,4 +1,4 @@
-/** The Raft node of the experiment: over TCP, its log in memory. */
+/** The experiment's Raft node, with TCP links and an in-memory log. */
 import { Context, Effect, FiberSet, Layer, Stream } from "effect"
 import * as DiscoveryStatic from "../../src/layers/discovery/DiscoveryStatic.ts"
 import * as BeatChannelNone from "../../src/layers/health/BeatChannelNone.ts"
@@ -16,10 +16,10 @@ import type { Answered, Setup } from "./Protocol.ts"
 
 const idOf = (n: number): PeerId => PeerId.make(`0000000${n}-0000-4000-8000-000000000000`)
 
-/** Milliseconds since the epoch, with fractions. */
+/** Fractional Unix milliseconds. */
 export const nowMs = (): number => performance.timeOrigin + performance.now()
 
-/** Counts what it applies. */
+/** A state machine that counts the commands it applies. */
 const counting = (): StateMachineService => {
   const count = new DataView(new ArrayBuffer(8))
   return {
@@ -33,11 +33,11 @@ const counting = (): StateMachineService => {
 }
 
 export interface RaftSide {
-  /** Told once: whether the command was committed. */
+  /** The callback is called once, with whether the command was committed. */
   readonly propose: (command: Uint8Array, done: (committed: boolean) => void) => void
 }
 
-/** Runs with the scope; `heard` is told who leads. */
+/** Runs until the scope closes, and calls `heard` when the leader changes. */
 export const start = Effect.fnUntraced(function*(
   { n, places }: Setup,
   heard: (message: Extract<Answered, { readonly _tag: "leader" }>) => void

@@ -1,6 +1,6 @@
 /**
- * A process of the experiment: a game loop and a Raft node, in one thread or in two. What it is to be comes as an
- * argument; what it measures goes to the process that started it.
+ * One process of the experiment: a game loop and a Raft node, in one or two threads. It takes its configuration as an
+ * argument and reports its measurements to its parent.
  */
 import { NodeRuntime } from "@effect/platform-node"
 import { Effect, type Scope } from "effect"
@@ -10,15 +10,15 @@ import { GameLoop } from "./GameLoop.ts"
 import type { Answered, Asked, Heard, Measure, Setup } from "./Protocol.ts"
 import * as RaftSide from "./RaftSide.ts"
 
-/** A command comes after so many milliseconds, from and to. */
+/** The minimum and maximum delay between commands, in milliseconds. */
 const betweenMs = [4, 12] as const
 const commandBytes = 64
-/** Those that wait for longer are left out of a measure's end. */
+/** Proposals still pending this long after a measurement ends are ignored. */
 const settleMs = 500
 
 const tell = (heard: Heard): void => void process.send?.(heard)
 
-/** The Raft node in a thread of its own: questions and answers go as messages. */
+/** Runs the Raft node in its own thread and communicates with it by messages. */
 const inThread = (setup: Setup, heard: (message: Extract<Answered, { _tag: "leader" }>) => void) =>
   Effect.map(
     Effect.acquireRelease(
@@ -52,7 +52,7 @@ const thread: Effect.Effect<never, unknown, Scope.Scope> = Effect.gen(function*(
   return yield* Effect.never
 })
 
-/** Proposes until the time is over, and tells how long each took. */
+/** Proposes commands until the time is up, and returns their latencies. */
 const measure = (side: RaftSide.RaftSide | null, loop: GameLoop | null, seconds: number): void => {
   const chance = source(11)
   const commitsMs: Array<number> = []

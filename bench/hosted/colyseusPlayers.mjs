@@ -1,4 +1,7 @@
-/** Players of `colyseusServer.mjs`. The first of each room reads its patches; the others only count them, as hostless' screens do. */
+/**
+ * Players for `colyseusServer.mjs`. The first in each room decodes its patches; the others only count them, as the
+ * hostless clients in this benchmark do.
+ */
 import { Client } from "@colyseus/sdk"
 
 export const playersAt = (port) => {

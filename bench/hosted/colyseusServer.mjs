@@ -1,4 +1,4 @@
-/** Colyseus with places quantised to 16 bits, and a patch right after each tick. */
+/** A Colyseus server with positions quantised to 16 bits, which sends a patch right after each tick. */
 import { Room, Server } from "@colyseus/core"
 import { schema, t } from "@colyseus/schema"
 import { WebSocketTransport } from "@colyseus/ws-transport"
@@ -48,7 +48,7 @@ class Played extends Room {
 }
 
 const transport = new WebSocketTransport()
-/** One of several servers, where the address of a Redis is given. The others must know its port before it listens. */
+/** Given a Redis address, this is one of several servers. The others must know its port before it listens. */
 const redis = process.argv[5]
 const port = redis ? 10_000 + process.pid % 10_000 : 0
 const shared = redis && {

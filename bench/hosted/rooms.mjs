@@ -1,4 +1,4 @@
-/** What the other servers have in common with hostless, so that only hosting differs: the games' own rules, and their ticks. */
+/** The game rules and tick loop that the other servers share with hostless, so that only the hosting differs. */
 import { games } from "../../dist/games/index.js"
 
 const game = games[process.argv[2]]
@@ -7,7 +7,7 @@ const periodMs = 1_000 / Number(process.argv[4])
 
 export class Match {
   state = game.initial(1, game.name === "pong" ? { seats, points: 99 } : undefined)
-  /** By seat: the number of the last input. */
+  /** The last input number of each seat. */
   applied = new Map()
   #inputs = []
 
@@ -23,7 +23,9 @@ export class Match {
     this.#inputs.push({ seat, input })
   }
 
-  /** One tick; then `place(id, x, y, score)` for all that screens draw. A player's id is its seat. */
+  /**
+   * Runs one tick, then calls `place(id, x, y, score)` for every object that clients draw. A player's id is its seat.
+   */
   tick(place) {
     this.state = game.step(this.state, this.#inputs.splice(0))
     const { ball, gatherables, paddles, players, scoreboard, scores } = this.state
@@ -36,7 +38,7 @@ export class Match {
   }
 }
 
-/** Ticks for ever, and answers the bench (src/programs/bench/hosted/Others.ts). */
+/** Ticks forever, and answers the benchmark (src/programs/bench/hosted/Others.ts). */
 export const serve = (port, tick, rooms) => {
   const lateMs = []
   let due = performance.now()

@@ -1,4 +1,4 @@
-/** Players of `wsServer.mjs`. A view has six bytes for each seat, the first of them the lowest byte of its last input's number. */
+/** Players for `wsServer.mjs`. A view has six bytes per seat, starting with the low byte of its last input number. */
 import { WebSocket } from "ws"
 
 export const playersAt = (port) => (room, _player, ears) =>

@@ -1,4 +1,4 @@
-/** The least that a server can do which sends every tick: places as 16 bits, encoded once for a room. */
+/** A minimal server that sends every tick, with 16-bit positions encoded once per room. */
 import { WebSocketServer } from "ws"
 import { Match, serve } from "./rooms.mjs"
 

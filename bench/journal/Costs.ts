@@ -1,4 +1,4 @@
-/** What the journal of many rooms takes of a processor. */
+/** The CPU cost of journalling many rooms. */
 import { FileSystem } from "@effect/platform"
 import { Effect, Layer } from "effect"
 import { Gather } from "../../src/games/Gather.ts"
@@ -10,7 +10,7 @@ import { Journal } from "../../src/services/Journal.ts"
 import { history } from "../../src/simulation/BotMatch.ts"
 import { spentMs } from "../SideBySide.ts"
 
-/** Events that were folded before are appended at 60 Hz, for 25 s unmeasured and then for 20 s, on a real disk. */
+/** Appends precomputed events to a real disk at 60 Hz: 25 s of warm-up, then 20 s of measurement. */
 export const manyRooms = Effect.fnUntraced(function*(rooms: number) {
   const directory = yield* Effect.orDie(
     (yield* FileSystem.FileSystem).makeTempDirectoryScoped({ prefix: "hostless-bench-" })

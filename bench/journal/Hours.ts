@@ -1,4 +1,4 @@
-/** An hour of Gather through a journal, in virtual time: how large it is, and how long its replay takes to check and to jump in. */
+/** Journals an hour of Gather in virtual time. Measures its size, and the time to verify and seek in its replay. */
 import { Effect, Struct } from "effect"
 import { writeFileSync } from "node:fs"
 import { diff } from "../../src/core/replay/Diff.ts"
@@ -16,7 +16,7 @@ import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
 
 const hour = 3_600 * Gather.tickRate
 
-/** What is on the disk once the node has ended. */
+/** The disk contents after the node has stopped. */
 const journaled = (game: AnyGame) =>
   VirtualTime.runSync(
     Effect.gen(function*() {
@@ -39,14 +39,14 @@ const journaled = (game: AnyGame) =>
     { timeLimit: "2 hours" }
   )
 
-/** Milliseconds; throws where it does not come out as it should. */
+/** Returns the duration in milliseconds, and throws if the result is wrong. */
 const timed = (isRight: () => boolean): number => {
   const beganMs = performance.now()
   if (!isRight()) throw new Error(`not so: ${isRight}`)
   return Math.round(performance.now() - beganMs)
 }
 
-/** `out`: where the hour's replay is written. */
+/** Writes the one-hour replay to `out`. */
 export const anHour = (out: string | null) => {
   const { kilobytes, segments } = journaled(Gather)
   const file = Replay.encode(Gather, Replay.seal(Gather, segments))
@@ -62,7 +62,7 @@ export const anHour = (out: string | null) => {
   }
 }
 
-/** They part in their last seconds. */
+/** The two replays diverge in their last seconds. */
 export const aMillion = () => {
   const replay = Replay.of(Gather, history(Gather, 4, 1_000_000))
   const deaf: AnyGame = { ...Gather, step: (state) => Gather.step(state, []) }

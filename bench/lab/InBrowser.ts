@@ -1,4 +1,4 @@
-/** Five nodes in the lab, timed from within its page. */
+/** Runs five nodes in the lab and times them from inside the page. */
 import { Effect } from "effect"
 import { createRequire } from "node:module"
 import type * as Playwright from "playwright-core"
@@ -17,7 +17,7 @@ interface Traced {
   readonly dur?: number
 }
 
-/** All script of the page's thread from one frame to the next, in milliseconds. */
+/** The main thread's script time per frame, in milliseconds. */
 const scriptByFrame = (events: ReadonlyArray<Traced>): ReadonlyArray<number> => {
   const { tid } = events.find(({ name }) => name === "FireAnimationFrame")!
   const frames = [0]
@@ -89,7 +89,7 @@ export const inBrowser = Effect.scoped(Effect.gen(function*() {
           args: ["--disable-gpu"]
         }),
       catch: () =>
-        new BenchError({ detail: "Chromium did not start: install it, or set CHROMIUM_PATH to its program." })
+        new BenchError({ detail: "Chromium failed to start. Install it, or set CHROMIUM_PATH to its executable." })
     }),
     (opened) => Effect.promise(() => opened.close())
   )

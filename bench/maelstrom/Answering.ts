@@ -1,17 +1,17 @@
-/** Requests of the workload lin-kv, and how each is answered. */
+/** Handles the requests of the lin-kv workload. */
 import { Effect } from "effect"
 import type { KeyValueError, KeyValueService } from "../../src/services/KeyValue.ts"
 import type { RaftLogError } from "../../src/services/RaftLog.ts"
 import { type Answer, error, type Request } from "./Protocol.ts"
 
-/** Whatever is asked after `init`. Never fails: what goes wrong is an answer, too. */
+/** Handles any request after `init`. Never fails, because errors become replies. */
 export const answer = (store: KeyValueService, request: Exclude<Request, { readonly type: "init" }>) =>
   Effect.catchAllCause(
     Effect.catchAll(carryOut(store, request), (error) => Effect.succeed(refusal(request.type, error))),
     (cause) =>
       Effect.as(
-        Effect.logError("a request could not be carried out", cause),
-        error("crash", "this should not have happened")
+        Effect.logError("request failed", cause),
+        error("crash", "internal error")
       )
   )
 
@@ -46,7 +46,7 @@ const refusal = (type: Request["type"], { detail, reason }: KeyValueError | Raft
     case "unknown-outcome":
       return error("timeout", detail)
     default:
-      // A read that did not come off has changed nothing.
+      // A failed read definitely had no effect.
       return error(type === "read" ? "temporarilyUnavailable" : "crash", detail)
   }
 }

@@ -1,25 +1,25 @@
-/** The network that a Maelstrom workbench simulates, as one of its nodes has it. */
+/** One node's view of the network that Maelstrom simulates. */
 import { Context, type Effect } from "effect"
 
-/** What another node sent: the frame of a link, to be validated. */
+/** An unvalidated link frame from another node. */
 export interface PeerFrame {
   readonly src: string
   readonly frame: unknown
-  /** Of the line that it came in. */
+  /** The size of the line that carried it. */
   readonly bytes: number
 }
 
 export interface MaelstromNetworkService {
-  /** What this node is called. */
+  /** This node's name. */
   readonly self: string
   /** All nodes of the cluster, this one included. */
   readonly nodes: ReadonlyArray<string>
   /**
-   * Hands a message to the network, which may lose, delay, double and reorder it. `body` is JSON. False: it was dropped
-   * at once, since the workbench does not take what waits already.
+   * Sends a JSON `body` over the network, which may drop, delay, duplicate or reorder it. Returns false if it was
+   * dropped immediately because the workbench is not reading its backlog.
    */
   readonly send: (dest: string, body: string) => boolean
-  /** All that other nodes' frames wait, at least one, in order of arrival. For one taker. */
+  /** Waits for at least one frame, and returns all queued frames in arrival order. Supports a single consumer. */
   readonly take: Effect.Effect<ReadonlyArray<PeerFrame>>
 }
 

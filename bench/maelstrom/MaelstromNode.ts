@@ -1,7 +1,4 @@
-/**
- * A node of the Maelstrom workbench: it is told who it is, then serves the workload lin-kv from a store on a Raft log that
- * it shares with the other nodes.
- */
+/** A Maelstrom node. After `init` it serves the lin-kv workload from a store replicated with Raft. */
 import { Chunk, Effect, Either, FiberSet, Mailbox, Scope, Stream } from "effect"
 import { LineSplitter, tooLong } from "../../src/protocol/LineSplitter.ts"
 import type { KeyValueService } from "../../src/services/KeyValue.ts"
@@ -20,20 +17,20 @@ import {
   requestOf
 } from "./Protocol.ts"
 
-/** The most requests that are under way, and the most frames of other nodes that wait. */
+/** The limits on requests in flight and on queued frames from other nodes. */
 const requestsMax = 1_024
 const framesMax = 4_096
-/** What is under way at the end of the input is waited for so long. */
+/** How long to wait for requests in flight once the input ends. */
 const lingerMs = 1_000
-/** When so much waits to be read by the workbench, messages to other nodes are dropped. */
+/** Messages to other nodes are dropped once this much output is unread. */
 const outgoingBytesMax = 8 * 1024 * 1024
 
-/** The node's way to the workbench. */
+/** The node's connection to the workbench. */
 export interface Lines<E> {
   readonly input: Stream.Stream<Uint8Array, E>
-  /** Writes a line, given without its end. */
+  /** Writes a line and appends the newline. */
   readonly write: (line: string) => void
-  /** How much of that is not taken yet. */
+  /** The amount of output that has not been read yet. */
   readonly waitingBytes: () => number
 }
 
@@ -42,7 +39,7 @@ interface Joined {
   readonly store: KeyValueService
 }
 
-/** Of a request: whom to answer, and as whom. */
+/** A request's reply address, and the name to reply under. */
 interface Asked {
   readonly src: string
   readonly dest: string
@@ -50,8 +47,8 @@ interface Asked {
 }
 
 /**
- * Serves until the input ends, and fails only when the input does. What is no message is answered where it tells whom, and
- * logged.
+ * Serves until the input ends, and fails only if the input fails. Invalid lines are logged, and get an error reply if
+ * their sender is known.
  */
 export const run = Effect.fnUntraced(function*<E>(lines: Lines<E>, options: Member.Options) {
   const scope = yield* Effect.scope
@@ -62,7 +59,7 @@ export const run = Effect.fnUntraced(function*<E>(lines: Lines<E>, options: Memb
   const say = (src: string, dest: string, body: string): void =>
     lines.write(`{"src":${JSON.stringify(src)},"dest":${JSON.stringify(dest)},"body":${body}}`)
 
-  /** Who gave no number waits for no answer. */
+  /** A request without a message id expects no reply. */
   const reply = ({ body: { msg_id }, dest, src }: Asked, answer: Answer): Effect.Effect<void> =>
     Effect.sync(() => {
       if (msg_id !== undefined) say(dest, src, JSON.stringify({ ...answer, in_reply_to: msg_id }))
@@ -89,26 +86,26 @@ export const run = Effect.fnUntraced(function*<E>(lines: Lines<E>, options: Memb
     if (request.type === "init") {
       return joined === null
         ? join(asked, request)
-        : reply(asked, error("preconditionFailed", `this node is ${joined.self} already`))
+        : reply(asked, error("preconditionFailed", `this node is already initialised as ${joined.self}`))
     }
-    if (joined === null) return reply(asked, error("temporarilyUnavailable", "this node waits for init"))
+    if (joined === null) return reply(asked, error("temporarilyUnavailable", "this node is waiting for init"))
     const answer = Answering.answer(joined.store, request)
     return Effect.flatMap(FiberSet.size(requests), (size) =>
       size < requestsMax
         ? FiberSet.run(requests, Effect.flatMap(answer, (answer) => reply(asked, answer)))
-        : reply(asked, error("temporarilyUnavailable", "too many requests are under way at this node")))
+        : reply(asked, error("temporarilyUnavailable", "this node has too many requests in flight")))
   }
 
   const receive = (message: Envelope, bytes: number): Effect.Effect<void> => {
     const { body, dest, src } = message
     if (joined !== null && dest !== joined.self) {
-      return Effect.logWarning("a message is for another node", { src, dest, self: joined.self })
+      return Effect.logWarning("message addressed to another node", { src, dest, self: joined.self })
     }
     if (body.type === peerType) {
       const taken = joined !== null && frames.unsafeOffer({ src, frame: body["frame"], bytes })
       return taken ? Effect.void : Effect.logDebug("a node's frame was dropped", { src })
     }
-    if (body.in_reply_to !== undefined) return Effect.logDebug("an answer to what nobody asked", { src })
+    if (body.in_reply_to !== undefined) return Effect.logDebug("unexpected reply", { src })
     return Either.match(requestOf(body), {
       onLeft: (answer) => reply(message, answer),
       onRight: (request) => serve(message, request)
@@ -116,11 +113,11 @@ export const run = Effect.fnUntraced(function*<E>(lines: Lines<E>, options: Memb
   }
 
   const take = (line: Uint8Array | typeof tooLong): Effect.Effect<void> => {
-    if (line === tooLong) return Effect.logWarning("a line is too long", { bytesMax: lineBytesMax })
+    if (line === tooLong) return Effect.logWarning("line too long", { bytesMax: lineBytesMax })
     return Either.match(parse(line), {
       onLeft: ({ detail, request }) =>
         Effect.zipRight(
-          Effect.logWarning("a line is no message", { detail }),
+          Effect.logWarning("line is not a valid message", { detail }),
           request === null ? Effect.void : reply(request, error("malformedRequest", detail))
         ),
       onRight: (message) => receive(message, line.length)

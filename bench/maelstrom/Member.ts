@@ -1,4 +1,4 @@
-/** What a node is made of as soon as it knows its name: links over the workbench's network, a Raft log, a store. */
+/** The parts of an initialised node: links over the workbench's network, a Raft log and a store. */
 import { Context, Effect, Layer, Stream } from "effect"
 import * as NodeIdentityFixed from "../../src/layers/identity/NodeIdentityFixed.ts"
 import * as MessageQueuesBounded from "../../src/layers/queues/MessageQueuesBounded.ts"
@@ -11,24 +11,24 @@ import * as PeerLinksMaelstrom from "./PeerLinksMaelstrom.ts"
 import { peerIdOf } from "./PeerNames.ts"
 
 export interface Options {
-  /** The Raft log's tick: a follower waits ten to twenty of them for its leader. */
+  /** The Raft tick interval. A follower's election timeout is 10 to 20 ticks. */
   readonly tickMs: number
   /** How long a request waits for its answer. */
   readonly timeoutMs: number
 }
 
 /**
- * - `tickMs`: an election takes two round trips, so latencies of some 100 ms leave time for one.
- * - `timeoutMs`: the workbench's clients wait for a second, and an answer tells them more than none.
+ * - `tickMs`: an election takes two round trips, and this leaves time for one at latencies of about 100 ms.
+ * - `timeoutMs`: the workbench's clients wait for a second, and an error reply is more informative than none.
  */
 export const defaults: Options = { tickMs: 50, timeoutMs: 900 }
 
-/** What is neither answered nor declined for so long is sent again: the network may lose it. In ticks. */
+/** A request with no reply is resent after this many ticks, because the network may drop it. */
 const resendTicks = 10
 
 /**
- * The store as this node has it, for as long as the scope is open. What it holds is in memory only: a node that is
- * started anew must be another one.
+ * This node's replica of the store, which runs until the scope closes. It is in memory only, so a restarted node needs
+ * a new identity.
  */
 export const start = Effect.fnUntraced(function*(network: MaelstromNetworkService, { tickMs, timeoutMs }: Options) {
   const voters = network.nodes.map(peerIdOf)

@@ -1,7 +1,8 @@
 /**
- * Peer links over the network of a Maelstrom workbench. All are up from the beginning and stay so, since nothing tells of
- * an end. So they promise less than links do: messages may get lost, doubled, and overtake one another. That is enough
- * for Raft, which asks no more of its network (Raft paper, section 2), and for no other conversation.
+ * Peer links over Maelstrom's network. All links are always up, because the network never reports a disconnect.
+ *
+ * They are weaker than normal links: messages may be lost, duplicated or reordered. Raft tolerates that (Raft paper,
+ * section 2), but no other conversation does.
  */
 import { Effect, Layer } from "effect"
 import { messageOf } from "../../src/layers/links/LinkProtocol.ts"
@@ -52,12 +53,12 @@ const make = Effect.gen(function*() {
   const reject = (name: string, detail: string) =>
     Effect.suspend(() => {
       counters.framesRejected++
-      return Effect.logWarning("a node sent what is not understood", { node: name, detail })
+      return Effect.logWarning("a node sent an invalid frame", { node: name, detail })
     })
 
   const receive = ({ bytes, frame, src }: PeerFrame): Effect.Effect<void> => {
     const peer = byName.get(src)
-    if (peer === undefined) return reject(src, "it is no other node of this cluster")
+    if (peer === undefined) return reject(src, "the sender is not a peer in this cluster")
     const incoming = messageOf(frame)
     if (typeof incoming === "string") return reject(src, incoming)
     counters.framesIn++
@@ -65,7 +66,7 @@ const make = Effect.gen(function*() {
     const offered = queues.offer(conversation, { from: peer.peerId, message }, bytes)
     return offered === "accepted"
       ? Effect.void
-      : Effect.logDebug("a frame was dropped, since too many wait", { node: src })
+      : Effect.logDebug("frame dropped: the queue is full", { node: src })
   }
   yield* Effect.forkScoped(Effect.forever(
     Effect.flatMap(network.take, (frames) => Effect.forEach(frames, receive, { discard: true }))
@@ -82,7 +83,7 @@ const make = Effect.gen(function*() {
         const body = bodyOf(conversation, message)
         for (const peer of to) send(peer, body)
       }),
-    // There is no other way to a node, no connection to begin anew, and none to close.
+    // There are no alternative routes, and no connections to reopen or close.
     reach: () => Effect.void,
     renew: () => Effect.void,
     received: () => 0,

@@ -1,8 +1,8 @@
-/** What the workbench calls a node, and its id: the same on all nodes, whatever order they are told in. */
+/** Maps Maelstrom's node names to peer ids. The mapping is the same on every node, whatever the order of the names. */
 import { createHash } from "node:crypto"
 import { PeerId } from "../../src/protocol/Ids.ts"
 
-/** By the name's SHA-256, as a UUID of version 8 (RFC 9562, 5.8). */
+/** A version 8 UUID (RFC 9562, 5.8) derived from the name's SHA-256. */
 export const peerIdOf = (name: string): PeerId => {
   const digest = createHash("sha256").update(`maelstrom ${name}`).digest()
   digest[6] = (digest[6]! & 0x0f) | 0x80

@@ -1,18 +1,18 @@
 /**
- * The protocol of the Maelstrom workbench (jepsen-io/maelstrom, doc/protocol.md and doc/workloads.md, "lin-kv"): one JSON
- * object a line. Bodies may have more fields than are told here.
+ * Maelstrom's protocol (jepsen-io/maelstrom, doc/protocol.md and "lin-kv" in doc/workloads.md): one JSON object per
+ * line. Bodies may have fields that are not listed here.
  */
 import { Either, ParseResult, Schema } from "effect"
 import { Json } from "../../src/protocol/KeyValue.ts"
 import { checkJson, fromJson } from "../../src/protocol/PlainData.ts"
 import { decoder } from "../../src/protocol/Validation.ts"
 
-/** The longest line that is read, in bytes. */
+/** The maximum line length, in bytes. */
 export const lineBytesMax = 4 * 1024 * 1024
-/** The most nodes of a cluster. */
+/** The maximum cluster size. */
 export const nodesMax = 64
 
-/** What a node or a client is called: `n1`, `c12`. */
+/** The name of a node or client, such as `n1` or `c12`. */
 export const Name = Schema.String.pipe(Schema.minLength(1), Schema.maxLength(64))
 
 const MessageId = Schema.Int
@@ -29,7 +29,7 @@ export type Envelope = typeof Envelope.Type
 
 const request = { msg_id: Schema.optional(MessageId) }
 
-/** The first message to a node: who it is, and who there is, itself included. */
+/** The first message to a node: its own name and the names of all nodes. */
 export const Init = Schema.Struct({
   ...request,
   type: Schema.Literal("init"),
@@ -53,16 +53,16 @@ const requests = { init: Init, read: Read, write: Write, cas: Cas }
 type RequestType = keyof typeof requests
 export type Request = (typeof requests)[RequestType]["Type"]
 
-/** What nodes of ours tell each other: `frame` is that of a link, a pair of conversation and message. */
+/** A message between our nodes. `frame` is a link frame: a pair of conversation and message. */
 export const peerType = "hostless"
 
-/** What a request is answered with, but for its `in_reply_to`. */
+/** A reply body, without its `in_reply_to`. */
 export type Answer =
   | { readonly type: "init_ok" | "write_ok" | "cas_ok" }
   | { readonly type: "read_ok"; readonly value: Json }
   | { readonly type: "error"; readonly code: number; readonly text: string }
 
-/** `timeout` and `crash` leave open whether the request took effect, or yet will; after the others it never does. */
+/** After `timeout` or `crash`, the request may or may not take effect. After any other error it never does. */
 export const codes = {
   timeout: 0,
   notSupported: 10,
@@ -76,7 +76,7 @@ export const codes = {
 
 export const error = (code: keyof typeof codes, text: string): Answer => ({ type: "error", code: codes[code], text })
 
-/** Why a line is no message, and to whom that can be said, if to anybody. */
+/** Why a line is invalid, and where to send the error if the sender is known. */
 export interface Malformed {
   readonly detail: string
   readonly request: { readonly src: string; readonly dest: string; readonly body: { readonly msg_id: number } } | null
@@ -87,7 +87,7 @@ const isName = Schema.is(Name)
 const isMessageId = Schema.is(MessageId)
 const fromUtf8 = new TextDecoder("utf-8", { fatal: true })
 
-/** A line as a message. Nested no deeper than `depthMax` of the frames. */
+/** Parses a line. Nesting is limited to the frames' `depthMax`. */
 export const parse = (line: Uint8Array): Either.Either<Envelope, Malformed> => {
   let value: unknown
   try {
@@ -111,11 +111,11 @@ const decoders = Object.fromEntries(
 
 const isRequestType = (type: string): type is RequestType => Object.hasOwn(requests, type)
 
-/** A body as a request, or the error that answers it. */
+/** Parses a body into a request, or into the error to reply with. */
 export const requestOf = (body: Envelope["body"]): Either.Either<Request, Answer> =>
   isRequestType(body.type)
     ? Either.mapLeft(decoders[body.type](body), (cause) => error("malformedRequest", brief(cause)))
-    : Either.left(error("notSupported", `there is no request of the type ${JSON.stringify(body.type.slice(0, 60))}`))
+    : Either.left(error("notSupported", `unknown request type ${JSON.stringify(body.type.slice(0, 60))}`))
 
 const brief = (error: ParseResult.ParseError): string =>
   ParseResult.ArrayFormatter.formatErrorSync(error)

@@ -1,4 +1,4 @@
-/** A connection to a node that takes commands, many of them under way at a time. */
+/** A client connection to a node, with many commands in flight at once. */
 import { Effect, type Scope } from "effect"
 import * as Net from "node:net"
 import { BenchError } from "../../src/programs/bench/NodeProcess.ts"
@@ -10,13 +10,13 @@ type Resume = (result: Effect.Effect<void, BenchError>) => void
 
 const failed = (detail: string) => Effect.fail(new BenchError({ detail }))
 
-/** Open with the scope. */
+/** Stays open until the scope closes. */
 export const connect = (address: string, port: number): Effect.Effect<Propose, BenchError, Scope.Scope> =>
   Effect.acquireRelease(
     Effect.async<Net.Socket, BenchError>((resume) => {
       const socket = Net.connect({ host: address, port, noDelay: true })
       socket.once("connect", () => resume(Effect.succeed(socket)))
-      socket.once("error", (error) => resume(failed(`A node takes no commands: ${error.message}.`)))
+      socket.once("error", (error) => resume(failed(`Cannot send commands to a node: ${error.message}.`)))
     }),
     (socket) => Effect.sync(() => socket.destroy())
   ).pipe(Effect.map((socket) => {
@@ -33,7 +33,7 @@ export const connect = (address: string, port: number): Effect.Effect<Propose, B
       }
     })
     socket.on("close", () => {
-      for (const resume of waiting.values()) resume(failed("A node has ended."))
+      for (const resume of waiting.values()) resume(failed("A node has exited."))
     })
     return (command) =>
       Effect.async((resume) => {

@@ -1,4 +1,4 @@
-/** The state machine of the bench: it counts commands, and answers with how many there were. */
+/** The benchmark's state machine, which counts commands and returns the count. */
 import type { StateMachineService } from "../../src/services/StateMachine.ts"
 
 export class Counting implements StateMachineService {

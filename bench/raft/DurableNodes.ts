@@ -1,4 +1,4 @@
-/** Nodes of a Raft log in a process each, whose logs are on disk and synced. */
+/** Raft nodes in separate processes, with their logs synced to disk. */
 import { FileSystem } from "@effect/platform"
 import { Effect, Random, type Scope } from "effect"
 import { type ChildProcess, fork } from "node:child_process"
@@ -12,7 +12,7 @@ import type { Heard, Setup } from "./Protocol.ts"
 const built = fileURLToPath(new URL("./raftNode.js", import.meta.url))
 const startMs = 30_000
 
-/** What a process has told of itself. */
+/** What a process has reported about itself. */
 class Node {
   port: number | null = null
   leader: number | null = null
@@ -28,20 +28,22 @@ class Node {
   }
 }
 
-/** An address of this machine's loopback for each of so many, and a port that is likely free there. */
+/** A loopback address and a probably free port for each node. */
 export const loopback = Effect.fnUntraced(function*(many: number) {
   const net = `127.${yield* Random.nextIntBetween(20, 250)}.${yield* Random.nextIntBetween(1, 250)}`
   const port = yield* Random.nextIntBetween(20_000, 30_000)
   return { addresses: Array.from({ length: many }, (_, i) => `${net}.${i + 1}`), port }
 })
 
-/** Where logs are kept, gone with the scope. */
+/** A temporary directory for the logs, removed when the scope closes. */
 export const directory: Effect.Effect<string, BenchError, Scope.Scope | FileSystem.FileSystem> = Effect.flatMap(
   FileSystem.FileSystem,
   (files) => files.makeTempDirectoryScoped({ prefix: "hostless-bench-" })
-).pipe(Effect.mapError(({ message }) => new BenchError({ detail: `There is no place for logs: ${message}` })))
+).pipe(
+  Effect.mapError(({ message }) => new BenchError({ detail: `Cannot create a directory for the logs: ${message}` }))
+)
 
-/** What proposes to the node that leads. Runs with the scope. */
+/** Starts the nodes and returns a client of the leader. Runs until the scope closes. */
 export const start = Effect.fnUntraced(function*(
   many: number
 ): Effect.fn.Return<Propose, BenchError, Scope.Scope | FileSystem.FileSystem> {
@@ -61,14 +63,14 @@ export const start = Effect.fnUntraced(function*(
           child.kill("SIGKILL")
         })
     ))
-  /** Whom all follow; whoever is gone is found, too. */
+  /** Finds the leader that all nodes follow, or a node that has exited. */
   const found = Effect.sync(() => {
     const [first] = nodes
     const agreed = nodes.every(({ leader, port }) => port !== null && leader === first!.leader)
     return nodes.find(({ gone }) => gone !== null)
       ?? (agreed ? nodes.find(({ n }) => n === first!.leader) ?? null : null)
   })
-  const leader = yield* until(found, "the nodes to elect one", { everyMs: 20, timeoutMs: startMs })
+  const leader = yield* until(found, "the nodes to elect a leader", { everyMs: 20, timeoutMs: startMs })
   if (leader.gone !== null) return yield* new BenchError({ detail: `A node is gone: ${leader.gone}.` })
   return yield* CommandClient.connect(addresses[nodes.indexOf(leader)]!, leader.port!)
 })

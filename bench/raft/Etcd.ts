@@ -1,4 +1,4 @@
-/** A cluster of etcd's on this machine, for comparison. */
+/** A local etcd cluster, for comparison. */
 import type { FileSystem } from "@effect/platform"
 import { Effect, Schema, type Scope } from "effect"
 import { spawn, spawnSync } from "node:child_process"
@@ -9,10 +9,10 @@ import type { Propose } from "./Load.ts"
 
 const startMs = 30_000
 
-/** What `etcd --version` says, or null. */
+/** The output of `etcd --version`, or null. */
 export const parseVersion = (output: string): string | null => /^etcd Version: (\S+)$/m.exec(output)?.[1] ?? null
 
-/** Of the one that PATH has; null: there is none. */
+/** The version of the etcd in PATH, or null if there is none. */
 export const version: Effect.Effect<string | null> = Effect.sync(() => {
   const { status, stdout } = spawnSync("etcd", ["--version"], { encoding: "utf8" })
   return status === 0 ? parseVersion(stdout) : null
@@ -34,7 +34,7 @@ const leads = (url: string): Effect.Effect<boolean> =>
     Effect.orElseSucceed(() => false)
   )
 
-/** The arguments of the nth node, from 0 on. */
+/** The arguments for node n, counting from 0. */
 export const argsOf = (
   n: number,
   addresses: ReadonlyArray<string>,
@@ -57,7 +57,7 @@ export const argsOf = (
   return Object.entries(given).flatMap(([name, value]) => [`--${name}`, value])
 }
 
-/** What puts at the node that leads. Runs with the scope. */
+/** Starts the cluster and returns a client of the leader. Runs until the scope closes. */
 export const start = Effect.fnUntraced(function*(
   many: number
 ): Effect.fn.Return<Propose, BenchError, Scope.Scope | FileSystem.FileSystem> {

@@ -1,6 +1,6 @@
 /**
- * A client of etcd's: `Put` over gRPC, all calls of a connection at once. Over node:http2 itself, since that spends less
- * on a call than any client for gRPC that is built on it, and etcd less than on its gateway for JSON.
+ * An etcd client that sends concurrent `Put` calls over gRPC. It uses node:http2 directly, which costs less per call
+ * than a gRPC library, and costs etcd less than its JSON gateway.
  */
 import { Effect, type Scope } from "effect"
 import * as Http2 from "node:http2"
@@ -14,12 +14,12 @@ const headers = {
   "content-type": "application/grpc",
   te: "trailers"
 }
-/** A command's key: its first bytes, which tell the proposer. */
+/** A command's key is its first bytes, which identify the proposer. */
 const keyBytes = 4
 
-const failed = (detail: string) => Effect.fail(new BenchError({ detail: `etcd has not taken a command: ${detail}.` }))
+const failed = (detail: string) => Effect.fail(new BenchError({ detail: `etcd rejected a command: ${detail}.` }))
 
-/** Open with the scope. */
+/** Stays open until the scope closes. */
 export const connect = (url: string): Effect.Effect<Propose, BenchError, Scope.Scope> =>
   Effect.acquireRelease(
     Effect.async<Http2.ClientHttp2Session, BenchError>((resume) => {

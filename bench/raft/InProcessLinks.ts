@@ -1,4 +1,4 @@
-/** Links between nodes in one process, that hand each message over as it is: what is left is what Raft itself costs. */
+/** In-process links that pass messages without encoding them, so that only Raft's own cost is measured. */
 import { Effect, Layer, Stream } from "effect"
 import type { Conversation, MessageOf } from "../../src/protocol/Conversation.ts"
 import type { PeerId } from "../../src/protocol/Ids.ts"
@@ -21,7 +21,7 @@ const peerOf = (peerId: PeerId): Peer => ({
 export class Hub {
   private readonly queues = new Map<PeerId, Queues>()
 
-  /** `all`: who is linked with each other, from the beginning to the end. */
+  /** Every node in `all` is permanently linked to every other. */
   constructor(private readonly all: ReadonlyArray<PeerId>) {}
 
   readonly layer: Layer.Layer<PeerLinks, never, MessageQueues | NodeIdentity> = Layer.effect(

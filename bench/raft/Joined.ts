@@ -1,4 +1,4 @@
-/** Writes of one turn of the event loop, joined into one. */
+/** Coalesces the writes of one event loop turn into a single write. */
 import type { Socket } from "node:net"
 
 export const joined = (socket: Socket): (bytes: Uint8Array) => void => {

@@ -1,14 +1,14 @@
-/** The same load on whatever takes commands: so many proposers, each of which waits for its command before the next. */
+/** A closed-loop load for any target: each proposer waits for its command to commit before sending the next. */
 import { Effect } from "effect"
 import type { BenchError } from "../../src/programs/bench/NodeProcess.ts"
 import * as Figures from "../../src/programs/Figures.ts"
 
-/** Of each command, in bytes. */
+/** The size of each command, in bytes. */
 export const payloadBytes = 64
-/** What is measured comes after so much of the same load, in milliseconds. */
+/** The warm-up before measuring, in milliseconds. */
 const warmUpMs = 1_000
 
-/** Returns when the command is committed, and on the disks of a majority where there are any. */
+/** Completes when the command is committed and, for a durable log, on a majority of disks. */
 export type Propose = (command: Uint8Array) => Effect.Effect<void, BenchError>
 
 export interface Measured {
@@ -19,7 +19,7 @@ export interface Measured {
   readonly latencyMs: Figures.Distribution
 }
 
-/** A command that differs from all others, and is nothing that compresses well. */
+/** A unique, incompressible command. */
 export const commandOf = (proposer: number, number: number): Uint8Array => {
   const bytes = Buffer.allocUnsafe(payloadBytes)
   for (let at = 0, word = proposer * 0x9e3779b1 + number | 0; at < payloadBytes; at += 4) {
@@ -31,7 +31,7 @@ export const commandOf = (proposer: number, number: number): Uint8Array => {
   return bytes
 }
 
-/** What was measured between two moments: operations that ended there. */
+/** Summarises the operations that finished between two times. */
 export const measuredOf = (
   proposers: number,
   latenciesMs: ReadonlyArray<number>,
@@ -43,7 +43,7 @@ export const measuredOf = (
   latencyMs: Figures.distribution(latenciesMs, 2)
 })
 
-/** The first command that fails ends it. */
+/** Stops at the first failed command. */
 export const run = Effect.fnUntraced(function*(propose: Propose, proposers: number, seconds: number) {
   const latenciesMs: Array<number> = []
   const fromMs = performance.now() + warmUpMs

@@ -1,5 +1,5 @@
-/** Who the bench's nodes are. */
+/** The identities of the benchmark's nodes. */
 import { PeerId } from "../../src/protocol/Ids.ts"
 
-/** Of the nth node, from 1 on. */
+/** The id of node n, counting from 1. */
 export const idOf = (n: number): PeerId => PeerId.make(`${`${n}`.padStart(8, "0")}-0000-4000-8000-000000000000`)

@@ -1,4 +1,4 @@
-/** Nodes of a Raft log in this one process, whose logs are in memory. */
+/** Raft nodes in this process, with in-memory logs. */
 import { Context, Effect, Layer, type Scope } from "effect"
 import * as NodeIdentityFixed from "../../src/layers/identity/NodeIdentityFixed.ts"
 import * as MessageQueuesBounded from "../../src/layers/queues/MessageQueuesBounded.ts"
@@ -12,7 +12,7 @@ import { Hub } from "./InProcessLinks.ts"
 import type { Propose } from "./Load.ts"
 import { idOf } from "./Members.ts"
 
-/** What proposes at the node that leads. Runs with the scope. */
+/** Starts the nodes and returns a function that proposes to the leader. Runs until the scope closes. */
 export const start = Effect.fnUntraced(function*(
   many: number
 ): Effect.fn.Return<Propose, BenchError, Scope.Scope> {
@@ -37,7 +37,7 @@ export const start = Effect.fnUntraced(function*(
     Effect.forEach(logs, ([, log]) => log.leader),
     ([first = null, ...others]) => others.every((one) => one === first) ? first : null
   )
-  const leader = yield* until(followed, "the nodes to elect one", { everyMs: 20 })
+  const leader = yield* until(followed, "the nodes to elect a leader", { everyMs: 20 })
   const log = new Map(logs).get(leader)!
   const propose: Propose = (command) =>
     Effect.mapError(Effect.asVoid(log.propose(command)), ({ detail }) => new BenchError({ detail }))

@@ -1,25 +1,27 @@
-/** What the bench and its node processes say to each other, and how commands get to a node: over TCP, one after the other. */
+/** The messages between the benchmark and its node processes, and the format of commands on their TCP connections. */
 import { payloadBytes } from "./Load.ts"
 
-/** One node. Comes as its argument. */
+/** A node's configuration, passed as its argument. */
 export interface Setup {
-  /** From 1 on. */
+  /** Starts at 1. */
   readonly n: number
-  /** Where all take links, in order. */
+  /** The link addresses of all nodes, in order. */
   readonly places: ReadonlyArray<string>
-  /** Where it keeps its log. */
+  /** The directory for its log. */
   readonly directory: string
 }
 
-/** From a node to the bench. `commands`: its port for commands, at its own address. `leader`: whom it follows, from 1 on. */
+/**
+ * From a node to the benchmark. `commands` is its command port, and `leader` is its leader's number, counting from 1.
+ */
 export type Heard =
   | { readonly _tag: "up"; readonly commands: number }
   | { readonly _tag: "leader"; readonly leader: number | null }
   | { readonly _tag: "failed"; readonly detail: string }
 
-/** A command with its number on the connection. */
+/** A command, with its sequence number on the connection. */
 export const requestBytes = 4 + payloadBytes
-/** The number, and 1 for committed or 0. */
+/** The sequence number, followed by 1 if the command was committed or 0 if not. */
 export const answerBytes = 5
 
 export const requestOf = (number: number, command: Uint8Array): Buffer => {
@@ -46,7 +48,7 @@ export const parseAnswer = (bytes: Buffer): { readonly number: number; readonly 
   committed: bytes[4] === 1
 })
 
-/** Cuts a stream into records of one size. */
+/** Splits a stream into fixed-size records. */
 export class Records {
   private rest: Buffer = Buffer.alloc(0)
 

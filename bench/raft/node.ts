@@ -1,6 +1,6 @@
 /**
- * A process of the bench: a Raft node with its log on disk, which takes commands from whoever connects. What it is to be
- * comes as an argument.
+ * A benchmark process: a Raft node with its log on disk that accepts commands over TCP. It takes its configuration as
+ * an argument.
  */
 import { NodeRuntime } from "@effect/platform-node"
 import { Context, Effect, FiberSet, Layer, type Scope, Stream } from "effect"
@@ -47,7 +47,7 @@ const start = (setup: Setup) => {
   ).pipe(Effect.map((context) => Context.get(context, RaftLog)))
 }
 
-/** Takes commands from whoever connects, and answers each when it is committed, or is not. */
+/** Accepts commands from any client, and replies when each has committed or failed. */
 const serve = Effect.fnUntraced(function*(log: RaftLogService, address: string) {
   const run = yield* FiberSet.makeRuntime<never>()
   const server = Net.createServer({ noDelay: true }, (socket) => {

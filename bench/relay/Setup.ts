@@ -1,4 +1,4 @@
-/** What `npm run bench -- relay` is to measure. */
+/** The parameters of `npm run bench -- relay`. */
 
 /** The servers, as they are named on the command line and in the report. */
 export const names = ["hostless", "nats", "socket.io", "rabbitmq"] as const
@@ -7,7 +7,7 @@ export type Name = (typeof names)[number]
 export interface Setup {
   readonly clients: number
   readonly channels: number
-  /** Events a second of each client. */
+  /** Events per second for each client. */
   readonly rate: number
   readonly seconds: number
   readonly only: ReadonlyArray<Name>

@@ -1,4 +1,4 @@
-/** The same load's clients for each server: what one sends, all others on its channel get. */
+/** An equivalent client for each server. Every event goes to all other clients on its channel. */
 import { connect as connectNats } from "@nats-io/transport-node"
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { connect } from "node:net"
@@ -10,11 +10,11 @@ import { io } from "socket.io-client"
 import { freePort, host, listening, start } from "./server.ts"
 import type { Name } from "./Setup.ts"
 
-/** Small, as a player's move is. */
+/** About the size of a player's move. */
 export interface Move {
   readonly from: number
   readonly sentAt: number
-  /** Not of the warming up. */
+  /** False during the warm-up. */
   readonly counts: boolean
 }
 
@@ -90,7 +90,7 @@ const nats = async (): Promise<Running> => {
   }
 }
 
-/** Not the system's wrapper, which changes the user. */
+/** Avoid the system's wrapper script, which switches user. */
 const rabbitProgram = "/usr/lib/rabbitmq/bin/rabbitmq-server"
 
 const rabbit = async (): Promise<Running> => {
@@ -125,7 +125,7 @@ const rabbit = async (): Promise<Running> => {
     },
     client: async (channel, heard) => {
       const connection = new Connection(`amqp://guest:guest@${host}:${port}`)
-      // It ends when the server does.
+      // It exits together with the server.
       connection.on("error", () => {})
       const consumer = connection.createConsumer({
         queue: "",

@@ -1,16 +1,16 @@
 /**
- * The event relay under load, beside other servers that hand events on: so many clients on so many channels, each sending so
- * often, and all others on its channel getting it. Latency is from the call that sends to the callback that hears, both in
- * this process, so that one clock measures both; the server is a process of its own.
+ * Load-tests the event relay and other pub/sub servers. Clients are spread over channels and send at a fixed rate.
+ * Latency runs from the send call to the receive callback, both in this process so that they share a clock. Each server
+ * runs in its own process.
  */
 import { type Client, contenders, type Running } from "./contenders.ts"
 import type { Setup } from "./Setup.ts"
 
 const { channels, clients, json, only, rate, seconds }: Setup = JSON.parse(process.argv[2]!)
 
-/** What was sent before this is not measured: connections and code are warm then. */
+/** Events sent during this warm-up are not measured. */
 const warmUpMs = 3_000
-/** How long the last events may take. */
+/** How long to wait for the last events. */
 const lateMs = 3_000
 
 const progress = (text: string): void => {
@@ -19,7 +19,7 @@ const progress = (text: string): void => {
 
 const sleep = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms))
 
-/** Sends evenly over time, each client in its turn. */
+/** Spreads sends evenly over time, with the clients taking turns. */
 const send = async (all: ReadonlyArray<Client>, name: string, counted: () => void): Promise<void> => {
   const began = performance.now()
   const totalMs = warmUpMs + seconds * 1000
@@ -47,7 +47,7 @@ const measure = async (name: string, server: Running) => {
   const others = clients / channels - 1
   let expected = 0
   const all: Array<Client> = []
-  // A few at a time, as players come.
+  // Connect in small batches, as real players would.
   for (let i = 0; i < clients; i += 25) {
     all.push(
       ...await Promise.all(Array.from({ length: Math.min(25, clients - i) }, (_, k) => {

@@ -1,4 +1,4 @@
-/** Servers under load, each a process of its own on a loopback address, ended by its pid. */
+/** Runs each server under test as its own process on a loopback address, and stops it by pid. */
 import { type ChildProcess, spawn } from "node:child_process"
 import { connect, createServer } from "node:net"
 
@@ -42,7 +42,7 @@ export const start = (command: string, args: ReadonlyArray<string>, env: Readonl
   }
 }
 
-/** When the port takes connections. */
+/** Resolves once the port accepts connections. */
 export const listening = async (port: number, said: () => string): Promise<void> => {
   const until = performance.now() + 60_000
   while (performance.now() < until) {

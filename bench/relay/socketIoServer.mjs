@@ -1,4 +1,7 @@
-/** A socket.io server that hands each event on to all others in its sender's room, as its documentation shows. */
+/**
+ * A socket.io server that broadcasts each event to the rest of its sender's room, following the socket.io
+ * documentation.
+ */
 import { createServer } from "node:http"
 import { Server } from "socket.io"
 

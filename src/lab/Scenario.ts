@@ -1,15 +1,15 @@
-/** What is to happen in a lab, as text: docs/lab.md. The same text gives the same run. */
+/** Parses a lab scenario (docs/lab.md). The same text always produces the same run. */
 import { plainSpelling } from "../core/text/Typed.ts"
 import type { Kind } from "../protocol/Trace.ts"
 
-/** A node with a later letter has a higher id. P is a player who is no node. */
+/** Nodes with later letters have higher ids. P is a thin client. */
 export const lanes = [..."ABCDEFGHIP"]
 export const clientLane = lanes.length - 1
 export const elections = ["bully", "quorum", "raft"] as const
 export type ElectionName = typeof elections[number]
 export const messageKinds: ReadonlyArray<Kind> = ["discovery", "election", "sync", "log", "input", "beat"]
 
-/** Each by an example, which tells what it takes. */
+/** Example arguments for each verb. They also define which arguments it accepts. */
 const examples = {
   kill: "A",
   quit: "A",
@@ -33,19 +33,19 @@ export type Verb = keyof typeof examples
 export interface Action {
   readonly atMs: number
   readonly verb: Verb
-  /** Lanes, or whoever hosts then. */
-  readonly whom: ReadonlyArray<number | "host">
-  /** Milliseconds, or per cent. */
+  /** The target lanes. "host" means the node that is hosting at that time. */
+  readonly targets: ReadonlyArray<number | "host">
+  /** Milliseconds or a percentage, depending on the verb. */
   readonly amount: number
 }
 
 export interface Scenario {
   readonly seed: number
   readonly nodes: number
-  /** One run for each, side by side. */
+  /** Each election gets its own run, shown side by side. */
   readonly elections: ReadonlyArray<ElectionName>
   readonly actions: ReadonlyArray<Action>
-  /** How it is looked at first: which messages, pixels for a second, and at which moment it waits. */
+  /** The initial view: which messages are shown, the pixels per second, and the time at which it opens paused. */
   readonly show: ReadonlyArray<Kind>
   readonly zoom: number
   readonly openMs: number | null
@@ -89,17 +89,17 @@ const wordsOf = (line: string): ReadonlyArray<string> =>
   plainSpelling(line.split("#", 1)[0]!).split(/ |(?<!\d),|,(?!\d)/).filter((word) => word !== "")
 
 const actionOf = (atMs: number, [verb = "", ...words]: ReadonlyArray<string>): Action | string => {
-  if (!Object.hasOwn(examples, verb)) return `after a time comes one of ${Object.keys(examples).join(", ")}`
+  if (!Object.hasOwn(examples, verb)) return `the time must be followed by one of ${Object.keys(examples).join(", ")}`
   const example = examples[verb as Verb]
   const amount = example.endsWith("%")
     ? Number(/^(\d{1,2}|100)%$/.exec(words.pop() ?? "")?.[1])
     : example.endsWith("s")
     ? msOf(words.pop())
     : 0
-  const whom = words.map((word) => word === "host" ? word : lanes.indexOf(word.toUpperCase()))
-  const fits = example.includes("…") ? whom.length > 0 : whom.length === (example.match(/[AB]/g)?.length ?? 0)
-  return fits && !whom.includes(-1) && !Number.isNaN(amount)
-    ? { atMs, verb: verb as Verb, whom, amount }
+  const targets = words.map((word) => word === "host" ? word : lanes.indexOf(word.toUpperCase()))
+  const fits = example.includes("…") ? targets.length > 0 : targets.length === (example.match(/[AB]/g)?.length ?? 0)
+  return fits && !targets.includes(-1) && !Number.isNaN(amount)
+    ? { atMs, verb: verb as Verb, targets, amount }
     : `write it like "2s ${`${verb} ${example}`.trim()}"`
 }
 
@@ -113,7 +113,7 @@ const lineOf = ([first, ...words]: ReadonlyArray<string>): Partial<Scenario> | A
   const some = (name: "elections" | "show", all: ReadonlyArray<string>) =>
     words.length > 0 && words.every((word) => all.includes(word))
       ? { [name]: [...new Set(words)] }
-      : `${first} takes some of ${all.join(" ")}`
+      : `${first} takes one or more of ${all.join(", ")}`
   switch (first) {
     case "seed":
       return count(first, 0, 999_999_999)
@@ -129,12 +129,12 @@ const lineOf = ([first, ...words]: ReadonlyArray<string>): Partial<Scenario> | A
       return words.length === 1 && msOf(words[0]) >= 0 ? { openMs: msOf(words[0]) } : `write it like "open 2.5s"`
   }
   if (Number.isNaN(msOf(first))) {
-    return "a line begins with seed, nodes, election, show, zoom, open, or a time such as 2.5s"
+    return "a line must start with seed, nodes, election, show, zoom, open, or a time such as 2.5s"
   }
   return actionOf(msOf(first), words)
 }
 
-/** Or a sentence about its first mistake. */
+/** Returns the scenario, or a message that describes its first error. */
 export const parse = (text: string): Scenario | string => {
   if (text.length > lengthMax) return "The scenario is larger than 1 MB, the limit for a scenario."
   const actions: Array<Action> = []
@@ -149,6 +149,6 @@ export const parse = (text: string): Scenario | string => {
   return scenario
 }
 
-/** The text with that line in place of those that begin alike. */
+/** Replaces all lines that start with the word `first` by a single new line. */
 export const withLine = (text: string, first: string, rest: string): string =>
   [`${first} ${rest}`, ...text.split(lineBreak).filter((line) => wordsOf(line)[0] !== first)].join("\n")

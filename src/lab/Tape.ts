@@ -1,6 +1,6 @@
-/** The last five minutes of a run, as its page holds them: any moment of them is shown at once. */
+/** The page's recording of the last five minutes of a run, so that any moment in it can be shown instantly. */
 import { countUpTo, Recording } from "../core/trace/Recording.ts"
-import type { Frame, News } from "./News.ts"
+import type { Frame, Update } from "./Messages.ts"
 import { lanes } from "./Scenario.ts"
 
 const keptMs = 300_000
@@ -13,7 +13,7 @@ export class Tape {
 
   constructor(readonly recording = new Recording(lanes)) {}
 
-  add({ ends, entries, frames, untilMs }: News): this {
+  add({ ends, entries, frames, untilMs }: Update): this {
     for (const entry of entries) this.recording.add(entry)
     for (const end of ends) this.recording.end(...end)
     for (const frame of frames) this.frames[frame.lane]!.push(frame)
@@ -25,7 +25,10 @@ export class Tape {
     return this
   }
 
-  /** Keeps what was known at that moment, for a new run that is the same up to it. `untilMs` tells how far that one has come. */
+  /**
+   * Discards everything after `toMs`, ready for a new run that is identical up to then. `untilMs` restarts from 0 and
+   * tracks the new run's progress.
+   */
   rewind(toMs: number): this {
     this.recording.rewind(toMs)
     for (const own of this.frames) own.length = countUpTo(own, toMs)

@@ -24,7 +24,7 @@ export const ends = (test: Test, describe: Describe): void => {
       yield* b.links.send(a.peerId, "bully", probe(7))
       yield* b.stop
       assert.strictEqual(yield* downOf(a, 2), "left")
-      // What was sent before the goodbye has arrived.
+      // Messages sent before the goodbye have arrived.
       assert.deepStrictEqual((yield* receive(a, "bully", 1))[0]!.message, probe(7))
       assert.deepStrictEqual(yield* a.links.peers, [])
     })
@@ -144,7 +144,7 @@ export const misuse = (test: Test, describe: Describe): void => {
       ["an empty frame", bytes(0, 0, 0, 0)],
       ["an unknown format", bytes(0, 0, 0, 2, 7, 7)],
       ["a body cut short", bytes(0, 0, 0, 3, 0, 0x92, 0x01)],
-      ["a body that is no JSON", bytes(0, 0, 0, 3, 1, 0x7b, 0x7b)]
+      ["a body that is not JSON", bytes(0, 0, 0, 3, 1, 0x7b, 0x7b)]
     ]
     for (const [name, frame] of broken) {
       test(`invalid: ${name}`, function*(world) {

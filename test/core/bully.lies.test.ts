@@ -1,6 +1,6 @@
 /** No sequence of a peer's messages makes the others unable to go on, whatever numbers it says. */
 import { assert, describe, it } from "vitest"
-import { claimMax, stepMax, wordMax } from "../../src/core/Believed.ts"
+import { claimMax, stepMax, wordMax } from "../../src/core/EpochLimits.ts"
 import { countMax } from "../../src/protocol/Ids.ts"
 import type { Reign } from "../../src/protocol/Reign.ts"
 import { lie } from "../../src/simulation/faults/Lies.ts"

@@ -13,14 +13,14 @@ import { palettes } from "../../src/web/diagram/Palette.ts"
 import { played, scenarioOf } from "./probes.ts"
 
 test.each(["nodes 10", "2s kill", "2s kill Z", "2 kill A", "2s loss 101%", "2s constructor", "9999s heal", "election"])(
-  "a mistake is told by its line: %s",
+  "reports the line number of an error: %s",
   (line) => assert.match(parse(`# first\n${line}`) as string, /^Line 2: /)
 )
 
 const scenario = scenarioOf("nodes 4\n0.5s jitter 3ms\n1s kill host")
 const { recording } = played(scenario, 1_200)
 
-test("what is done by hand, in steps of any size, gives the trace that its scenario gives", () => {
+test("live actions give the same trace as a scenario, whatever the step size", () => {
   const [run, tape] = [new Run({ ...scenario, actions: [] }, "bully"), new Tape()]
   for (let atMs = 7; atMs < 1_300; atMs += 7) {
     for (const action of scenario.actions) if (action.atMs > tape.untilMs && action.atMs <= atMs) run.act(action)
@@ -30,13 +30,13 @@ test("what is done by hand, in steps of any size, gives the trace that its scena
   assert.deepEqual(readTrace(JSON.stringify(tape.recording.traceAt(1_200))), recording.traceAt(1_200))
 })
 
-test("why leads from a first tick back to the kill", () => {
+test("the chain of causes leads from a first tick back to the kill", () => {
   const chain = why(recording, recording.story.findLast(({ label }) => label === "first tick")!)
   assert.equal(chain.at(-1)!.label, "killed")
   assert.isAbove(new Set(chain.map(({ lane }) => lane)).size, 1)
 })
 
-test.each([280, 900])("at %i px no arrow rises, and no label covers another", (width) => {
+test.each([280, 900])("at %i px, no arrow points upwards and no labels overlap", (width) => {
   const { shapes } = new Diagram(
     recording,
     { nowMs: 1_200, zoom: 300, show: ["election", "sync", "log"], marked: [] },
@@ -52,7 +52,7 @@ test.each([280, 900])("at %i px no arrow rises, and no label covers another", (w
   )
 })
 
-test("records of nodes whose clocks are an hour apart, and that overlap, give each message once, with its true time", () => {
+test("merges overlapping records from clocks an hour apart, listing each message once at its true time", () => {
   const ids = [peerIdOf(1), peerIdOf(2)]
   const records = ids.map((peerId, at) => {
     const [ring, fromMs] = [new MessageRing(), 1 + at * 3_600_000]
@@ -68,8 +68,8 @@ test("records of nodes whose clocks are an hour apart, and that overlap, give ea
   ]])
 })
 
-test("a run that goes on with a rewound tape leaves what a run with a new tape leaves", () => {
-  // Messages are on their way at that moment.
+test("continuing on a rewound tape gives the same recording as a new tape", () => {
+  // Messages are in flight at that moment.
   const [knownMs, other] = [1_003, scenarioOf("nodes 4\n0.5s jitter 3ms\n1s kill host\n1.004s split C")]
   const run = new Run(other, "bully", knownMs)
   const rewound = played(scenario, 1_200).rewind(knownMs).add(run.advance(1_300))
@@ -78,7 +78,7 @@ test("a run that goes on with a rewound tape leaves what a run with a new tape l
   assert.isTrue(told(rewound) === told(played(other, 1_300)))
 })
 
-test("a cause is told before its effect, also within one moment", () => {
+test("lists a cause before its effect, even at the same instant", () => {
   const { story } = played(scenarioOf("nodes 4\n2s kill D"), 2_010).recording
   const told = story.filter(({ atMs, lane }) => atMs === 2_000 && lane === 2)
   assert.deepEqual(told.slice(0, 3).map(({ label }) => label), ["D is gone", "no host", "COORDINATOR"])

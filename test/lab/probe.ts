@@ -3,7 +3,7 @@ import { played, probes, scenariosOf } from "./probes.ts"
 
 const help = `Usage: npm run lab:probe -- CHAPTER [--seeds N]
 
-Checks the claim of a chapter of the tutorial (1 to 10) on the sources as they are. With --seeds it runs the chapter's
+Checks the claim of a chapter of the tutorial (1 to 10) against the current source. With --seeds it runs the chapter's
 first scenario for 10 s with each of N seeds, until a promise is broken.`
 
 const [first, option, count] = process.argv.slice(2)
@@ -19,9 +19,9 @@ try {
     played({ ...scenarios[0], seed }, 10_000)
     console.log(`Seed ${seed}: no promise is broken.`)
   }
-  console.log("It holds.")
+  console.log("The claim holds.")
 } catch (error) {
   if ((error as Error).name !== "AssertionError") throw error
-  console.log(`It does not hold. ${(error as Error).message}`)
+  console.log(`The claim does not hold. ${(error as Error).message}`)
   process.exitCode = 1
 }

@@ -1,4 +1,4 @@
-/** The claim of each chapter of the tutorial, checked on the very scenarios that its text has. */
+/** Checks each tutorial chapter's claim against the scenarios in its text. */
 import assert from "node:assert/strict"
 import { readdirSync, readFileSync } from "node:fs"
 import { things } from "../../src/lab/News.ts"
@@ -19,7 +19,7 @@ export const scenariosOf = (page: number | string): ReadonlyArray<Scenario> => {
   )
 }
 
-/** Throws where a promise is broken. */
+/** Runs a scenario, and throws if a promise is broken. */
 export const played = (scenario: Scenario, toMs: number, election = scenario.elections[0]): Tape => {
   const run = new Run(scenario, election)
   const tape = new Tape().add(run.advance(toMs))
@@ -28,7 +28,7 @@ export const played = (scenario: Scenario, toMs: number, election = scenario.ele
   return broken ? assert.fail(`Seed ${scenario.seed}, at ${Math.round(broken.atMs)} ms. ${broken.detail}`) : tape
 }
 
-/** The nodes that have said or noted that, as letters. */
+/** The letters of the nodes that have an entry with this label. */
 export const who = ({ recording }: Tape, label: string, fromMs = 2_000, toMs = Infinity): string =>
   lanes.filter((_, at) =>
     recording.story.some((one) =>
@@ -73,7 +73,7 @@ export const probes: Record<number, (scenarios: ReadonlyArray<Scenario>) => void
       !waiting.recording.entries.some(({ atMs, label, lane, to }) =>
         label === "held" && lane === 0 && to === 2 && atMs > 2_300
       ),
-      "A holds events of an older reign."
+      "A holds events from an older epoch."
     )
     assert.ok(waiting.recording.late.some(({ label, to }) => label === "events" && to === 0))
     const tape = played(scenario, 3_000)
@@ -81,7 +81,7 @@ export const probes: Record<number, (scenarios: ReadonlyArray<Scenario>) => void
     assert.deepEqual([who(tape, "loses"), playing(tape, 3_000)], ["C", "ABC"])
   },
   6: ([scenario]) => {
-    // That each counts once is for the oracles to see.
+    // The oracles check that each input is applied exactly once.
     const sent = played(scenario, 4_500).recording.entries.filter(({ atMs, kind, lane }) =>
       kind === "input" && lane === 0 && atMs > 3_000 && atMs < scenario.openMs!
     )
@@ -106,7 +106,7 @@ export const probes: Record<number, (scenarios: ReadonlyArray<Scenario>) => void
       const { squares } = tape.frameAt(clientLane, atMs)!
       return squares.slice(squares.findIndex((value, at) => at % 3 === 2 && value === what) - 2)
     }
-    /** How far it is from where the host will have confirmed it a round trip later. */
+    /** The total distance from the position that the host confirms a round trip later. */
     const off = (what: number) =>
       Array.from({ length: 150 }, (_, at) => [place(4_000 + 10 * at, what), place(4_130 + 10 * at, things.ghost)])
         .reduce((sum, [a, b]) => sum + Math.hypot(a[0] - b[0], a[1] - b[1]), 0)

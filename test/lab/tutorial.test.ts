@@ -1,9 +1,9 @@
-/** What the tutorial claims is so; mutants.long.test.ts shows that each probe can fail. */
+/** Checks the tutorial's claims. The lab's mutants show that each probe can fail. */
 import { assert, test } from "vitest"
 import { hosts, played, probes, scenariosOf, who } from "./probes.ts"
 
 test.each(Object.keys(probes).map(Number))(
-  "the claim of chapter %i",
+  "the claim of chapter %i holds",
   (chapter) => probes[chapter](scenariosOf(chapter)),
   60_000
 )

@@ -35,7 +35,7 @@ describe("one node", () => {
     const node = workbench.node("n1")
     node.endInput()
     assert.deepEqual(await node.end(), { code: 0, signal: null })
-    assert.match(node.stderr, /a line is no message/)
+    assert.match(node.stderr, /line is not a valid message/)
   })
 
   test("without the others it serves nobody, and says that it may yet", async () => {

@@ -77,7 +77,7 @@ test("a directory that cannot be made or written is refused", async () => {
     const { code, stderr, stdout } = await refused(directory)
     assert.deepEqual([code, stdout], [1, ""], stderr)
     assert.ok(stderr.startsWith("hostless: ") && stderr.includes(directory), stderr)
-    assert.match(stderr, /Name a directory that this user may write\. See --data-dir\.$/m)
+    assert.match(stderr, /Choose a directory that this user can write to\. See --data-dir\.$/m)
   }
 })
 
@@ -90,7 +90,7 @@ test("a file that is not this program's is refused, and left as it is", async ()
     assert.deepEqual([code, stdout], [1, ""], stderr)
     assert.match(
       stderr,
-      /identity\.json is not what this program wrote, and is left as it is\. Put a good copy in its place/
+      /identity\.json is not a valid identity file and was left unchanged\. Restore it from a backup/
     )
     assert.equal(readFileSync(join(directory, "identity.json"), "utf8"), text)
   }

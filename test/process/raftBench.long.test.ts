@@ -35,5 +35,5 @@ test.skipIf(!hasEtcd)("three etcds take the same load", async () => {
 test("without an etcd, that is said", async () => {
   const { code, stderr, stdout } = await Studies.study(["raft", "--only", "etcd"], { PATH: "/nowhere" })
   assert.deepEqual([code, stdout], [1, ""])
-  assert.match(stderr, /There is no etcd in PATH/)
+  assert.match(stderr, /etcd was not found in PATH/)
 })

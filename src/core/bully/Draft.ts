@@ -3,7 +3,7 @@ import type { BullyMessage, Weight } from "../../protocol/Bully.ts"
 import type { Epoch, PeerId } from "../../protocol/Ids.ts"
 import type { Reign, ReignCause, ReignRef } from "../../protocol/Reign.ts"
 import * as Reigns from "../../protocol/Reign.ts"
-import * as Believed from "../Believed.ts"
+import * as EpochLimits from "../EpochLimits.ts"
 import { majority } from "../raft/Quorum.ts"
 import type { Grounds, Moment, Output, PeerState, Phase, State } from "./State.ts"
 import { follows, hasQuorum, hosts, isLive, livePeers, reigns } from "./State.ts"
@@ -47,7 +47,7 @@ export class Draft {
 
   /** Notes an epoch reported by a peer, capped at what is plausible. Later claims use a higher one. */
   see(epoch: number): void {
-    this.raise(Math.min(epoch, Believed.wordMax(this.state.accepted?.epoch ?? 0)))
+    this.raise(Math.min(epoch, EpochLimits.wordMax(this.state.accepted?.epoch ?? 0)))
   }
 
   /** A peer reports that it is bound to a higher reign. Returns whether to answer with a still higher one. */
@@ -83,11 +83,11 @@ export class Draft {
     const peer = peers.get(from)
     if (peer !== undefined && !Reigns.equals(peer.reported, reign)) {
       // The generic cell rate algorithm (ITU-T I.371): when the next claim would be due if claims were evenly spaced.
-      const dueAt = Math.max(this.moment.now, peer.claimDueAt) + Believed.claimEveryMs
-      if (dueAt - this.moment.now > Believed.claimsAtOnce * Believed.claimEveryMs) return false
+      const dueAt = Math.max(this.moment.now, peer.claimDueAt) + EpochLimits.claimEveryMs
+      if (dueAt - this.moment.now > EpochLimits.claimsAtOnce * EpochLimits.claimEveryMs) return false
       this.peer(from, { claimDueAt: dueAt })
     }
-    const most = Believed.claimMax(believed)
+    const most = EpochLimits.claimMax(believed)
     if (reign.epoch <= most) return true
     if (!this.hostAlive || accepted?.host === from) this.set({ believed: most })
     return [...peers].some(([id, { live, reported }]) => id !== from && live && Reigns.equals(reported, reign))

@@ -8,11 +8,14 @@ export const invariants = (state: State): ReadonlyArray<string> => {
   const { accepted, departed, highest, newest, peers, self } = state
   const broken: Array<string> = []
   const must = (holds: boolean, what: string): unknown => holds || broken.push(what)
-  must(!peers.has(self), "a node is no peer of its own")
-  must(departed.size <= Reigns.membersMax, "no more goodbyes are remembered than a reign has members")
+  must(!peers.has(self), "a node is not its own peer")
+  must(departed.size <= Reigns.membersMax, "at most membersMax departed peers are remembered")
   if (accepted !== null) {
     must(highest >= accepted.epoch, "the accepted reign's epoch has been seen")
-    must(newest !== null && Reigns.compare(newest, accepted) >= 0, "no newest reign is older than the accepted one")
+    must(
+      newest !== null && Reigns.compare(newest, accepted) >= 0,
+      "the newest reign is not older than the accepted one"
+    )
   }
   must(newest === null || highest >= newest.epoch, "the newest reign's epoch has been seen")
   inPhase(state, must)
@@ -25,19 +28,25 @@ const inPhase = (state: State, must: (holds: boolean, what: string) => unknown):
   const isMine = accepted !== null && accepted.host === self
   switch (phase._tag) {
     case "following":
-      must(accepted !== null && !isMine && !state.void, "who follows has accepted another's reign that stands")
+      must(
+        accepted !== null && !isMine && !state.void,
+        "a follower has accepted another node's reign, which is still valid"
+      )
       break
     case "electing":
     case "awaiting":
-      must(livePeers(state).some((id) => id > self), "a higher peer lives that is waited for")
+      must(livePeers(state).some((id) => id > self), "a node waits only while a higher peer is alive")
       break
     case "claiming":
-      must(phase.reign.host === self && phase.reign.epoch <= highest, "a claim is a node's own, and has been seen")
-      must(accepted === null || phase.reign.epoch > accepted.epoch, "a claim is above what was accepted")
-      must([...phase.holding.keys()].every(knows), "only peers hold to other hosts")
+      must(
+        phase.reign.host === self && phase.reign.epoch <= highest,
+        "a claim names this node as host, and its epoch has been seen"
+      )
+      must(accepted === null || phase.reign.epoch > accepted.epoch, "a claim's epoch is above the accepted one")
+      must([...phase.holding.keys()].every(knows), "only known peers are recorded as following other hosts")
       break
     case "hosting":
-      must(isMine, "who hosts has accepted its own reign")
+      must(isMine, "a host has accepted its own reign")
       break
     case "handing":
       must(isMine && knows(phase.to), "a host hands its own reign to a peer")

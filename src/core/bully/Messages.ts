@@ -132,7 +132,7 @@ const onCoordinator = (draft: Draft, from: PeerId, message: MessageOf<"coordinat
     case "handing":
       // Without its majority this node has shown nothing that it ordered, so the newer reign wins.
       if (!hasQuorum(draft.state)) return draft.follow(reign, message)
-      // Two hosts that did not know of each other: they negotiate.
+      // Two hosts have just discovered each other, so they negotiate.
       draft.refuse(from, reign)
       return draft.offerHeal(from)
     case "claiming":

@@ -71,7 +71,7 @@ export interface PendingClaim extends Grounds {
 export type Phase =
   /** Just started, and listening for an existing host. */
   | { readonly _tag: "listening" }
-  /** There is a host, and it seems alive. */
+  /** Following a host that appears to be alive. */
   | { readonly _tag: "following" }
   /** ELECTION sent to all higher live peers; waits for OK. */
   | { readonly _tag: "electing" }
@@ -119,13 +119,13 @@ export interface State extends Grounds {
    * its members, and only they can supersede it.
    */
   readonly newest: Reign | null
-  /** With a quorum: the last reign of another line whose claim was refused here. */
+  /** With a quorum: the last reign from a different lineage whose claim this node refused. */
   readonly foreign: Reign | null
   /** The highest epoch seen anywhere, own claims included: the next claim is above it. */
   readonly highest: Epoch
   /**
    * Epochs up to one step above this are plausible. It is the accepted epoch, or a later one that a peer insists on
-   * (see `Believed`).
+   * (see `EpochLimits`).
    */
   readonly believed: number
   readonly peers: ReadonlyMap<PeerId, PeerState>
@@ -160,7 +160,7 @@ export type Input =
   | { readonly _tag: "fell-behind" }
   /** The link changes among those inputs have been applied, and the rest were dropped. */
   | { readonly _tag: "caught-up" }
-  /** The host wants this peer to take over; it has ordered nothing beyond the cuts. */
+  /** The host wants this peer to take over, and has ordered no events beyond the cuts. */
   | { readonly _tag: "hand-over"; readonly to: PeerId; readonly cuts: ReadonlyArray<Cut> }
   /** An operator has decided that the missing members are gone for good. */
   | { readonly _tag: "recover" }

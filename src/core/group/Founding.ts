@@ -2,12 +2,12 @@
  * Decides what a node without a group does: ask to join one, wait for another node to found one, or found one itself.
  */
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"
-import { heavier, type Sights, weightOf } from "./Sights.ts"
+import { heavier, type PeerReports, weightOf } from "./PeerReports.ts"
 
 export interface Situation {
   readonly self: PeerId
   /** The linked peers and their latest reports. */
-  readonly sights: Sights
+  readonly sights: PeerReports
   readonly dissolved: ReadonlySet<GroupId>
   /** How long this node has been without a group. */
   readonly forMs: number

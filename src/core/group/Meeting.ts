@@ -1,7 +1,7 @@
 /** Decides what a leader does when it meets another group. One of the two is dissolved and its nodes join the other. */
 import type { GroupWeight } from "../../protocol/Group.ts"
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"
-import { heavier, type Sights, weightOf } from "./Sights.ts"
+import { heavier, type PeerReports, weightOf } from "./PeerReports.ts"
 
 export type Step =
   /** Dissolve this group. */
@@ -15,7 +15,7 @@ export type Step =
  */
 export const next = (
   mine: GroupWeight,
-  sights: Sights,
+  sights: PeerReports,
   dissolved: ReadonlySet<GroupId>,
   outranksUpTo = -1
 ): ReadonlyArray<Step> => {

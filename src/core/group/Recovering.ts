@@ -5,14 +5,14 @@
 import type { Presence } from "../../protocol/Group.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { majority } from "../raft/Quorum.ts"
-import type { Sights } from "./Sights.ts"
+import type { PeerReports } from "./PeerReports.ts"
 
 export interface Waiting {
   readonly self: PeerId
   /** This node's own report. */
   readonly mine: Presence
   /** The reports of the reachable peers. */
-  readonly sights: Sights
+  readonly sights: PeerReports
 }
 
 /**

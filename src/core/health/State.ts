@@ -227,10 +227,10 @@ export const invariants = <P extends Linked>(state: State<P>): ReadonlyArray<str
     must(patience.ms >= suspectAfterMs && patience.ms <= mostMs(suspectAfterMs), "has a timeout within bounds")
     if (suspect) {
       must(suspectAt <= lookedAt, "is suspected only during a tick")
-      must(suspectAt - echoedAt >= suspectAfterMs, "is suspected for its own silence")
+      must(suspectAt - echoedAt >= suspectAfterMs, "is suspected only after a full timeout of silence")
     } else {must(
         !isSilent(entry, lookedAt) && !isDeaf(entry, lookedAt),
-        "is suspected once it was silent or deaf for too long"
+        "is suspected once its heartbeats or echoes time out"
       )}
   }
   return broken

@@ -9,15 +9,15 @@ import type { Message, MessageOf } from "./Message.ts"
 
 /** Describes why the message is impossible, or returns null. */
 export const contradiction = (core: Core, message: Message): string | null => {
-  if (message._tag === "append" && !followsRules(message)) return "entries that no leader can have"
+  if (message._tag === "append" && !followsRules(message)) return "entries that no valid leader could send"
   if (message._tag === "snapshot" && (message.snapshot.term > message.term || isForNobody(message.snapshot))) {
-    return "a snapshot that no leader can have"
+    return "a snapshot that no valid leader could send"
   }
   if (core.role !== "leader" || message.term !== core.term) return null
-  if (isFromLeader(message)) return `to lead term ${core.term}, which this node leads`
+  if (isFromLeader(message)) return `a claim to lead term ${core.term}, which this node leads`
   const isAhead = (message._tag === "append-accepted" && message.match > core.log.lastIndex)
     || (message._tag === "heartbeat-answer" && message.round > core.reads.newest)
-  return isAhead ? "an answer to what was never sent" : null
+  return isAhead ? "a reply to a message that this node never sent" : null
 }
 
 /** Terms never decrease along a log, and none exceeds the sending leader's term. */

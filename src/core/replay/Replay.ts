@@ -133,7 +133,7 @@ export const gameIn = (bytes: Uint8Array): string | null => Records.headerIn(byt
 /** Decodes as much of a file as is intact. Never throws. */
 export const decode = (game: RecordedGame, bytes: Uint8Array): Replay | NoReplay => {
   const header = Records.headerIn(bytes)
-  const misfit = header === null ? "is no replay, or is damaged at its beginning" : Records.misfitOf(game, header)
+  const misfit = header === null ? "is not a replay, or its header is damaged" : Records.misfitOf(game, header)
   if (misfit !== null) return new NoReplay(misfit)
   const { ending, records } = Records.read(game, bytes, "segments")
   const segments = Segment.joined(Records.segmentsIn(records))

@@ -123,7 +123,7 @@ export const verify = (game: RecordedGame, given: Replay | Uint8Array, options: 
     if (at > 0 && !goesOn(replay.segments[at - 1]!, segment)) {
       const next = segment.from!
       const detail =
-        `The snapshot of tick ${next.clock} does not follow from tick ${state.clock}: the node had missed events, or it is forged.`
+        `The snapshot of tick ${next.clock} does not follow from tick ${state.clock}: either the node missed events or the snapshot is forged.`
       if (options.allowGaps !== true) return flaw("gap", state.clock + 1, detail)
       state = next
     }

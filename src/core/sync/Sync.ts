@@ -98,7 +98,7 @@ export type Output =
   | { readonly _tag: "follow"; readonly peer: PeerId; readonly heads: ReadonlyArray<Head> }
 
 /** The environment of a step. */
-export interface Surroundings {
+export interface Context {
   /** Monotonic milliseconds. */
   readonly nowMs: number
   /** The health of every peer whose link is up. */
@@ -131,32 +131,32 @@ export const initial = (
   mute: new Set()
 })
 
-export const step = (state: State, input: Input, around: Surroundings): Step => {
+export const step = (state: State, input: Input, context: Context): Step => {
   switch (input._tag) {
     case "ask": {
-      const peers = awaited(state, around).filter((peer) => !state.answers.has(peer))
-      const settled = settle(state, around)
+      const peers = awaited(state, context).filter((peer) => !state.answers.has(peer))
+      const settled = settle(state, context)
       return peers.length === 0 ? settled : { ...settled, outputs: [{ _tag: "ask", peers }, ...settled.outputs] }
     }
     case "there":
       return { state, outputs: [{ _tag: "ask", peers: [input.peer] }] }
     case "gone":
-      return settle(state.stage === "over" ? without(state, input.peer) : state, around)
+      return settle(state.stage === "over" ? without(state, input.peer) : state, context)
     case "accepted": {
       if (state.stage === "over") return { state, outputs: [] }
       const begun: State = { ...state, stage: "begun" }
-      return input.whole ? over(begun) : settle(begun, around)
+      return input.whole ? over(begun) : settle(begun, context)
     }
     case "answered": {
       const { forgot, from, heads } = input
       const answers = new Map(state.answers).set(from, heads)
       const forgetful = forgot ? new Set(state.forgetful).add(from) : state.forgetful
       const next = { ...state, answers, forgetful }
-      if (state.stage !== "over") return settle(next, around)
+      if (state.stage !== "over") return settle(next, context)
       return { state: next, outputs: [{ _tag: "follow", peer: from, heads }] }
     }
     case "taken":
-      return settle(corrected(state, input.from, input.head), around)
+      return settle(corrected(state, input.from, input.head), context)
     case "unusable":
       return { state: without(state, input.from), outputs: [] }
     case "suspended":
@@ -192,30 +192,30 @@ const without = (state: State, peer: PeerId): State => {
  */
 export const awaited = (
   { deposed, sinceMs }: State,
-  { health, nowMs }: Pick<Surroundings, "health" | "nowMs">
+  { health, nowMs }: Pick<Context, "health" | "nowMs">
 ): ReadonlyArray<PeerId> =>
   [...health].filter(([peer, { state }]) => state === "up" || (peer !== deposed && nowMs - sinceMs < suspectsAskedMs))
     .map(([peer]) => peer)
 
 /** Once every awaited peer whose log counts has answered, fetches the longest logs and then completes the sync. */
-const settle = (state: State, around: Surroundings): Step => {
+const settle = (state: State, context: Context): Step => {
   if (state.stage !== "begun") return { state, outputs: [] }
   const { fetching, quorum, sinceMs } = state
-  const isLate = (since: number) => quorum === null && around.nowMs - since >= patienceMs
-  const waits = awaited(state, around).some((peer) => counts(state, peer) && !state.answers.has(peer))
+  const isLate = (since: number) => quorum === null && context.nowMs - since >= patienceMs
+  const waits = awaited(state, context).some((peer) => counts(state, peer) && !state.answers.has(peer))
   if (waits && !isLate(sinceMs)) return { state, outputs: [] }
-  if (quorum === null && around.restart != null && ColdStart.waits(around.restart, state.answers)) {
+  if (quorum === null && context.restart != null && ColdStart.waits(context.restart, state.answers)) {
     return { state, outputs: [] }
   }
   const mute = new Set(state.mute)
   let now: State = { ...state, fetching: null, mute }
   // Each iteration either fetches or discards one peer's answer, so there is at most one per peer.
-  for (let next = ahead(now, around); next !== null; next = ahead(now, around)) {
+  for (let next = ahead(now, context); next !== null; next = ahead(now, context)) {
     if ("end" in next) return { state: now, outputs: [{ _tag: "conclude", ...next }] }
     const { peer, room } = next
-    const before = fetching?.peer === peer && fetching.room === room ? fetching.sinceMs : around.nowMs
+    const before = fetching?.peer === peer && fetching.room === room ? fetching.sinceMs : context.nowMs
     if (isLate(before)) mute.add(peer)
-    else if (around.health.get(peer)?.state === "up") {
+    else if (context.health.get(peer)?.state === "up") {
       return { state: { ...now, fetching: { ...next, sinceMs: before } }, outputs: [{ _tag: "fetch", ...next }] }
     } else now = without(now, peer)
   }
@@ -246,7 +246,7 @@ const heardEnough = ({ answers, forgetful, quorum }: State): boolean => {
  * The first room in which a peer's log is ahead of this node's, with the peer that is furthest ahead. A room that any
  * peer has seen end is over, even if others missed its end.
  */
-const ahead = (state: State, { head: own, restart }: Surroundings): Ahead | Over | null => {
+const ahead = (state: State, { head: own, restart }: Context): Ahead | Over | null => {
   const told = [...state.answers].flatMap(([peer, heads]) =>
     counts(state, peer) ? heads.map((head) => ({ peer, head })) : []
   )
@@ -275,9 +275,9 @@ export const invariants = (state: State): ReadonlyArray<string> => {
   if (answers.has(self)) broken.push("it answered itself")
   if (deposed === self) broken.push("it deposed itself")
   if (fetching === null) return broken
-  if (stage === "over") broken.push("it orders events before all logs have the same end")
-  if (!counts(state, fetching.peer)) broken.push("it fetches a log that does not count")
+  if (stage === "over") broken.push("it orders events before all logs are in sync")
+  if (!counts(state, fetching.peer)) broken.push("it fetches from a peer whose log is not eligible")
   const heads = answers.get(fetching.peer)
-  if (!heads?.some(({ room }) => room === fetching.room)) broken.push("it fetches a room that its peer has not told of")
+  if (!heads?.some(({ room }) => room === fetching.room)) broken.push("it fetches a room that the peer did not report")
   return broken
 }

@@ -1,4 +1,6 @@
-/** The page's address holds all that somebody else needs to see the same: chapter, scenario with its seed, and time. */
+/**
+ * The page's URL holds everything needed to reproduce the view: the chapter, the scenario with its seed, and the time.
+ */
 import { timeMaxMs, withLine } from "../Scenario.ts"
 import type { Player } from "./Player.ts"
 
@@ -9,7 +11,7 @@ export interface Chapter {
   readonly scenario: string | null
 }
 
-/** Told by bin/build-lab.js. */
+/** Injected by bin/build-lab.js. */
 declare const CHAPTERS: ReadonlyArray<Chapter>
 export const chapters = CHAPTERS
 
@@ -25,7 +27,7 @@ export const follow = (player: Player): void => {
   if (player.open(text, atMs >= 0 && atMs <= timeMaxMs ? atMs : undefined)) return
   const { notice } = player
   player.open(welcome)
-  player.set({ notice: `The scenario of this link has a mistake. ${notice}` })
+  player.set({ notice: `The scenario in this link is invalid. ${notice}` })
 }
 
 export const linkOf = ({ outlook: { nowMs, show, zoom }, text }: Player): string => {

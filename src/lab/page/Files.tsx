@@ -1,4 +1,4 @@
-/** What leaves the lab, and what comes in. */
+/** Opening, saving and sharing. */
 import { type JSX, useRef } from "react"
 import { decodeText } from "../../core/text/Typed.ts"
 import { mermaidOf } from "../../core/trace/Recording.ts"
@@ -12,7 +12,7 @@ import { Button } from "./controls.tsx"
 import type { Player, WithPlayer } from "./Player.ts"
 
 const sheet = { width: 800, height: 900, palette: palettes.light }
-/** Mermaid refuses much more. */
+/** Mermaid rejects diagrams with many more messages than this. */
 const mermaidMax = 400
 const traceMegabytesMax = 64
 
@@ -31,7 +31,7 @@ const exports: Record<string, (player: Player) => void> = {
   Scenario: ({ text }) => download("lab.txt", `${text}\n`)
 }
 
-/** A trace, or a scenario. */
+/** Opens a trace or a scenario. */
 export const openFile = async (player: Player, file: File | undefined): Promise<unknown> => {
   if (file === undefined) return
   if (file.size > traceMegabytesMax * 2 ** 20) {
@@ -46,15 +46,15 @@ export const openFile = async (player: Player, file: File | undefined): Promise<
   const { formatOfJson, tooNew } = await import("../../protocol/StoredFormat.ts")
   return player.set({
     notice: tooNew(file.name, formatOfJson(text, "hostlessTrace"), 1)
-      ?? `${file.name} is no trace: "hostless trace" makes one.`
+      ?? `${file.name} is not a valid trace. Create one with "hostless trace".`
   })
 }
 
 const share = async (player: Player): Promise<void> => {
   history.replaceState(null, "", linkOf(player))
-  // Pages without TLS have no clipboard.
+  // The clipboard API is not available on pages served without TLS.
   const isCopied = await navigator.clipboard?.writeText(location.href).then(() => true, () => false)
-  player.set({ notice: `The link to this moment is ${isCopied ? "copied" : "in the address bar"}.` })
+  player.set({ notice: isCopied ? "Link copied." : "Copy the link from the address bar." })
 }
 
 export const Files = ({ player }: WithPlayer): JSX.Element => {
@@ -67,13 +67,15 @@ export const Files = ({ player }: WithPlayer): JSX.Element => {
         hidden
         onChange={({ target }) => void openFile(player, target.files?.[0]).then(() => target.value = "")}
       />
-      <Button hint="A trace of a real cluster, or a scenario." does={() => picker.current!.click()}>Open…</Button>
+      <Button hint="Open a scenario, or a trace of a real cluster." onPress={() => picker.current!.click()}>
+        Open…
+      </Button>
       <select aria-label="Save" value="" onChange={({ target }) => exports[target.value]!(player)}>
         <option value="" hidden>Save…</option>
         {Object.keys(exports).slice(0, player.isFile ? -2 : undefined).map((name) => <option key={name}>{name}
         </option>)}
       </select>
-      <Button className="strong" isOff={player.isFile} does={() => share(player)}>Share this moment</Button>
+      <Button className="strong" isDisabled={player.isFile} onPress={() => share(player)}>Share this moment</Button>
     </div>
   )
 }

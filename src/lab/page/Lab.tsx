@@ -1,12 +1,12 @@
-/** The page: a chapter, the cluster, and what is done and told beside it. */
+/** The page layout: the tutorial chapter, the cluster, and a sidebar with the controls and the event list. */
 import { type JSX, memo, type MouseEvent, useSyncExternalStore } from "react"
 import type { Entry } from "../../protocol/Trace.ts"
 import { Story } from "../../web/diagram/Story.tsx"
 import * as Address from "./Address.ts"
 import { Button } from "./controls.tsx"
 import { Files } from "./Files.tsx"
-import { Hands, ScenarioForm } from "./Hands.tsx"
 import { tickMs, type WithPlayer } from "./Player.ts"
+import { FaultPanel, ScenarioForm } from "./Sidebar.tsx"
 import { Stage } from "./Stage.tsx"
 
 const ChapterText = memo(({ chapter, player }: WithPlayer & { readonly chapter: Address.Chapter }): JSX.Element => {
@@ -51,7 +51,7 @@ export const Lab = ({ player }: WithPlayer): JSX.Element => {
         </select>
         {!chapter && (
           <p className="quiet">
-            The real program, in your browser. <a href="#chapter=README">Begin the tutorial</a>
+            Real hostless nodes, running in your browser. <a href="#chapter=README">Start the tutorial</a>
           </p>
         )}
         <Files player={player} />
@@ -60,9 +60,9 @@ export const Lab = ({ player }: WithPlayer): JSX.Element => {
         {chapter && <ChapterText key={chapter.name} chapter={chapter} player={player} />}
         <Stage player={player} />
         <div className="beside">
-          {player.isFile ? <Button does={() => Address.follow(player)}>Back to the simulation</Button> : (
+          {player.isFile ? <Button onPress={() => Address.follow(player)}>Back to the simulation</Button> : (
             <>
-              <Hands player={player} />
+              <FaultPanel player={player} />
               <ScenarioForm player={player} />
             </>
           )}
@@ -72,7 +72,7 @@ export const Lab = ({ player }: WithPlayer): JSX.Element => {
           {player.notice && (
             <>
               {player.notice}
-              <Button does={() => player.set({ notice: "" })}>Close</Button>
+              <Button onPress={() => player.set({ notice: "" })}>Close</Button>
             </>
           )}
         </p>

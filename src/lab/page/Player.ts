@@ -1,4 +1,7 @@
-/** What the lab shows, and when: its runs, the time, and all that is done to either. The scenario's text is the truth about a run. */
+/**
+ * Playback state: the runs, the current time and the actions on them. The scenario text is the source of truth for a
+ * run.
+ */
 import { countUpTo, Recording } from "../../core/trace/Recording.ts"
 import { why } from "../../core/trace/Why.ts"
 import type { Entry, Trace } from "../../protocol/Trace.ts"
@@ -9,25 +12,30 @@ import { Tape } from "../Tape.ts"
 import { Engine } from "./Engine.ts"
 
 export const tickMs = 1_000 / 60
-/** In the reader's time: how far runs are ahead of the picture, how long it lingers at each event, how often the page is told. */
+/**
+ * In real time: how far runs are computed ahead of playback, the pause at each event, and how often the page
+ * re-renders.
+ */
 const leadMs = 120
 const lingerMs = 140
-const tellEveryMs = 100
-/** In the run's time: how far a step looks, and what is left out of lingering, as the nodes start. */
+const renderEveryMs = 100
+/**
+ * In simulated time: how far ahead a step searches, and the start-up period in which playback does not pause at events.
+ */
 const stepMaxMs = 20_000
 const startMs = 900
 
-const calm = matchMedia("(prefers-reduced-motion: reduce)")
+const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)")
 
 type Choices = Pick<Player, "chosen" | "isPlaying" | "lingers" | "notice" | "side" | "speed">
 
 export class Player {
   text = ""
   scenario = parse("") as Scenario
-  /** Whether a real cluster's trace is shown, to which nothing can be done. */
+  /** Whether a real cluster's trace is shown. Traces are read-only. */
   isFile = false
   runs: ReadonlyArray<{ readonly name: string; readonly tape: Tape }> = []
-  /** The run whose story is told, and the node that hands are laid on. */
+  /** The run shown in the event list, and the node that faults are applied to. */
   side = 0
   chosen = "host"
   outlook: Outlook = { nowMs: 0, zoom: 300, show: [], marked: [] }
@@ -35,20 +43,20 @@ export class Player {
   speed = 1
   lingers = true
   notice = ""
-  /** Where it is going; it stops before that where `find` tells a time. */
+  /** The time being sought. Seeking stops early if `find` returns an earlier time. */
   goal: { readonly atMs: number; readonly find?: () => number } | null = null
   version = 0
 
   private readonly engines: Array<Engine> = []
   private readonly listeners = new Set<() => void>()
   private askedMs = 0
-  private readonly wall = { framedMs: 0, toldMs: 0, lingersUntilMs: 0 }
+  private readonly wall = { framedMs: 0, renderedMs: 0, lingersUntilMs: 0 }
 
   get tape(): Tape {
     return this.runs[this.side]!.tape
   }
 
-  /** How far all runs have come. */
+  /** The time up to which every run has been computed. */
   get untilMs(): number {
     return Math.min(...this.runs.map(({ tape }) => tape.untilMs))
   }
@@ -68,7 +76,7 @@ export class Player {
     this.set()
   }
 
-  /** False, and a notice, where the text has a mistake. */
+  /** Opens a scenario. If the text is invalid, shows a notice and returns false. */
   open(text: string, atMs?: number): boolean {
     const scenario = parse(text)
     if (typeof scenario === "string") this.set({ notice: scenario })
@@ -76,8 +84,8 @@ export class Player {
       const waitsMs = atMs ?? scenario.openMs
       Object.assign(this, { text: text.trim(), scenario, isFile: false, side: 0, chosen: "host" })
       this.outlook = { nowMs: 0, zoom: scenario.zoom, show: scenario.show, marked: [] }
-      this.begin(waitsMs ?? (calm.matches ? startMs : 1))
-      this.set({ isPlaying: waitsMs === null && !calm.matches, notice: "" })
+      this.begin(waitsMs ?? (reducedMotion.matches ? startMs : 1))
+      this.set({ isPlaying: waitsMs === null && !reducedMotion.matches, notice: "" })
     }
     return typeof scenario !== "string"
   }
@@ -95,12 +103,12 @@ export class Player {
   }
 
   private begin(toMs: number, knownMs = -1): void {
-    for (const engine of this.engines) engine.wish({ _tag: "advance", toMs: 0 })
+    for (const engine of this.engines) engine.send({ _tag: "advance", toMs: 0 })
     this.runs = this.scenario.elections.map((name, at) => {
       const engine = this.engines[at] ??= new Engine(
-        (reason) => this.set({ isPlaying: false, notice: `The run has ended: ${reason}. Load the page again.` }),
+        (reason) => this.set({ isPlaying: false, notice: `The simulation stopped: ${reason}. Reload the page.` }),
         (replay) =>
-          replay ? download("lab.hostless-replay", replay) : this.set({ notice: "Nothing has been played yet." })
+          replay ? download("lab.hostless-replay", replay) : this.set({ notice: "There is no replay to save yet." })
       )
       return { name, tape: engine.begin(this.scenario, name, knownMs) }
     })
@@ -113,10 +121,10 @@ export class Player {
   private ask(toMs: number): void {
     if (this.isFile || toMs <= this.askedMs) return
     this.askedMs = Math.ceil(toMs)
-    for (const engine of this.engines.slice(0, this.runs.length)) engine.wish({ _tag: "advance", toMs: this.askedMs })
+    for (const engine of this.engines.slice(0, this.runs.length)) engine.send({ _tag: "advance", toMs: this.askedMs })
   }
 
-  /** A line of a scenario without its time. In the past, the run is made anew from its seed, with that line. */
+  /** Adds a scenario line at the current time. If that is in the past, the run is recomputed from its seed. */
   act(line: string): void {
     if (this.isFile) return
     const nowMs = this.goal === null || this.goal.find ? this.outlook.nowMs : this.goal.atMs
@@ -126,7 +134,7 @@ export class Player {
     const scenario = parse(text)
     if (typeof scenario === "string") return this.set({ notice: scenario })
     Object.assign(this, { text, scenario })
-    if (isLive) { for (const engine of this.engines) engine.wish({ _tag: "act", action: scenario.actions.at(-1)! }) }
+    if (isLive) { for (const engine of this.engines) engine.send({ _tag: "act", action: scenario.actions.at(-1)! }) }
     else {
       const knownMs = Math.min(nowMs, this.outlook.nowMs)
       this.begin(atMs, this.runs.every(({ tape }) => tape.fromMs < knownMs) ? knownMs : -1)
@@ -166,10 +174,10 @@ export class Player {
   }
 
   saveReplay(): void {
-    this.engines[this.side]!.wish({ _tag: "replay" })
+    this.engines[this.side]!.send({ _tag: "replay" })
   }
 
-  /** For each frame of the browser. */
+  /** Called on every animation frame. */
   frame(wallMs: number): void {
     const { goal, untilMs, wall } = this
     const passedMs = Math.min(leadMs, wallMs - wall.framedMs)
@@ -183,8 +191,8 @@ export class Player {
       this.ask(goal.find ? Math.min(atMs, untilMs + leadMs) : atMs)
     } else if (this.isPlaying && wallMs >= wall.lingersUntilMs) this.play(passedMs)
     else return
-    if (wallMs - wall.toldMs < tellEveryMs && (this.isPlaying || goal !== null)) return
-    wall.toldMs = wallMs
+    if (wallMs - wall.renderedMs < renderEveryMs && (this.isPlaying || goal !== null)) return
+    wall.renderedMs = wallMs
     this.set()
   }
 

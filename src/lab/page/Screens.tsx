@@ -1,11 +1,11 @@
-/** Each node's own screen of the game, above its lane: one canvas for all, and a button on each. */
+/** Each node's view of the game, drawn above its lane. They share one canvas, with a button over each. */
 import type { JSX } from "react"
 import { gatherRules } from "../../games/gather/Field.ts"
 import { gutter, type Sheet } from "../../web/diagram/Diagram.ts"
 import { colorOf } from "../../web/diagram/Palette.ts"
 import type { Shape } from "../../web/diagram/Shapes.ts"
 import { useCanvas } from "../../web/diagram/useCanvas.ts"
-import { things } from "../News.ts"
+import { things } from "../Messages.ts"
 import { lanes } from "../Scenario.ts"
 import type { Tape } from "../Tape.ts"
 import type { WithPlayer } from "./Player.ts"
@@ -91,7 +91,7 @@ export const Screens = ({ player, tape }: WithPlayer & { readonly tape: Tape }):
         <button
           key={lane}
           type="button"
-          title="Click to choose, twice to kill or start"
+          title="Click to select. Double-click to kill or start."
           aria-pressed={player.chosen === lanes[lane]}
           aria-label={`${lanes[lane]}, ${tape.recording.roleAt(lane, player.outlook.nowMs)!.role}`}
           onClick={() => player.set({ chosen: lanes[lane]! })}

@@ -1,15 +1,15 @@
-/** The runs side by side, and what moves their time. */
+/** The runs, side by side, and the playback controls. */
 import type { JSX } from "react"
 import { timeOf } from "../../core/trace/Words.ts"
 import { DiagramView } from "../../web/diagram/DiagramView.tsx"
 import { colorOf } from "../../web/diagram/Palette.ts"
 import { usePalette } from "../../web/diagram/useCanvas.ts"
 import { messageKinds, zooms } from "../Scenario.ts"
-import { Button, Choice, Some } from "./controls.tsx"
+import { Button, Checkboxes, Choice } from "./controls.tsx"
 import { tickMs, type WithPlayer } from "./Player.ts"
 import { Screens } from "./Screens.tsx"
 
-/** A slider over the reigns. */
+/** The time slider, coloured by host. */
 const TimeLine = ({ player }: WithPlayer): JSX.Element => {
   const [{ goal, outlook: { nowMs }, tape: { fromMs, recording }, untilMs }, palette] = [player, usePalette()]
   const share = (atMs: number) => `${(100 * (atMs - fromMs) / (untilMs - fromMs || 1)).toFixed(1)}%`
@@ -17,7 +17,7 @@ const TimeLine = ({ player }: WithPlayer): JSX.Element => {
     .map(({ atMs, lane }, at, all) => `${colorOf(palette, lane)} ${share(atMs)} ${share(all[at + 1]?.atMs ?? untilMs)}`)
   return (
     <div className="row">
-      <Button className="strong play" shortcut="Space" does={() => player.set({ isPlaying: !player.isPlaying })}>
+      <Button className="strong play" shortcut="Space" onPress={() => player.set({ isPlaying: !player.isPlaying })}>
         {player.isPlaying ? "Pause" : "Play"}
       </Button>
       <input
@@ -64,29 +64,37 @@ export const Stage = ({ player }: WithPlayer): JSX.Element => {
       </div>
       {goal !== null && goal.atMs > untilMs + 200 && (
         <div className="progress">
-          Running: {timeOf(untilMs)}
-          <progress aria-label="How far the run has come" value={untilMs} max={goal.atMs} />
+          Simulating: {timeOf(untilMs)}
+          <progress aria-label="Simulation progress" value={untilMs} max={goal.atMs} />
         </div>
       )}
       <div className="transport">
         <TimeLine player={player} />
         <div className="row">
-          <Button shortcut="ArrowLeft" hint="One tick back." does={() => player.travel(outlook.nowMs - tickMs)}>
+          <Button shortcut="ArrowLeft" hint="Go back one tick." onPress={() => player.travel(outlook.nowMs - tickMs)}>
             ‹ Tick
           </Button>
-          <Button shortcut="ArrowRight" hint="One tick on." does={() => player.travel(outlook.nowMs + tickMs)}>
+          <Button
+            shortcut="ArrowRight"
+            hint="Go forward one tick."
+            onPress={() => player.travel(outlook.nowMs + tickMs)}
+          >
             Tick ›
           </Button>
-          <Button shortcut="M" hint="To the next message that is shown." does={() => player.step("message")}>
+          <Button shortcut="M" hint="Go to the next visible message." onPress={() => player.step("message")}>
             Message ›
           </Button>
-          <Button shortcut="E" hint="To the next new host, within 20 s." does={() => player.step("election")}>
+          <Button
+            shortcut="E"
+            hint="Go to the next host change, up to 20 s ahead."
+            onPress={() => player.step("election")}
+          >
             Election ›
           </Button>
           <Choice
             label="Speed"
             unit="×"
-            among={[0.25, 0.5, 1, 2, 4, 8, 16]}
+            options={[0.25, 0.5, 1, 2, 4, 8, 16]}
             value={player.speed}
             choose={(speed) => player.set({ speed })}
           />
@@ -95,18 +103,18 @@ export const Stage = ({ player }: WithPlayer): JSX.Element => {
               type="checkbox"
               checked={player.lingers}
               onChange={({ target }) => player.set({ lingers: target.checked })}
-            />linger at events
+            />pause at events
           </label>
         </div>
         <div className="row">
-          <Some
+          <Checkboxes
             label="Messages"
-            among={messageKinds}
+            options={messageKinds}
             values={outlook.show}
             colorOf={(kind) => palette[kind]}
             choose={(show) => player.look({ show })}
           />
-          <Choice label="Zoom" among={zooms} value={outlook.zoom} choose={(zoom) => player.look({ zoom })} />
+          <Choice label="Zoom" options={zooms} value={outlook.zoom} choose={(zoom) => player.look({ zoom })} />
         </div>
       </div>
     </section>

@@ -1,22 +1,22 @@
-/** The lab's few kinds of controls. */
+/** The lab's buttons, drop-downs and checkboxes. */
 import type { JSX, ReactNode } from "react"
 
 interface ButtonProps {
-  readonly does: () => unknown
-  /** As `KeyboardEvent.key`, or `Space`: see `pressByKey`. */
+  readonly onPress: () => unknown
+  /** A `KeyboardEvent.key` value, or `Space`. See `pressByKey`. */
   readonly shortcut?: string
   readonly hint?: string
   readonly className?: string
-  readonly isOff?: boolean
+  readonly isDisabled?: boolean
   readonly children: ReactNode
 }
 
-export const Button = ({ does, hint, isOff, shortcut, ...rest }: ButtonProps): JSX.Element => (
+export const Button = ({ onPress, hint, isDisabled, shortcut, ...rest }: ButtonProps): JSX.Element => (
   <button
     type="button"
     {...rest}
-    disabled={isOff}
-    onClick={does}
+    disabled={isDisabled}
+    onClick={onPress}
     aria-keyshortcuts={shortcut}
     title={[hint, shortcut && `Key: ${shortcut}`].join(" ").trim()}
   />
@@ -38,15 +38,15 @@ export const pressByKey = (event: KeyboardEvent): void => {
 interface ChoiceProps<A> {
   readonly label: string
   readonly value: A
-  readonly among: ReadonlyArray<A>
+  readonly options: ReadonlyArray<A>
   readonly unit?: string
   readonly choose: (value: A) => void
 }
 
 export const Choice = <A extends number | string>(
-  { among, choose, label, unit = "", value }: ChoiceProps<A>
+  { options, choose, label, unit = "", value }: ChoiceProps<A>
 ): JSX.Element => {
-  const all = [...new Set([...among, value])]
+  const all = [...new Set([...options, value])]
   return (
     <label>
       <span className="quiet">{label}</span>
@@ -57,21 +57,21 @@ export const Choice = <A extends number | string>(
   )
 }
 
-interface SomeProps<A> {
+interface CheckboxesProps<A> {
   readonly label: string
   readonly values: ReadonlyArray<A>
-  readonly among: ReadonlyArray<A>
+  readonly options: ReadonlyArray<A>
   readonly colorOf?: (value: A) => string
   readonly choose: (values: ReadonlyArray<A>) => void
 }
 
-/** At least one. */
-export const Some = <A extends string>({ among, choose, colorOf, label, values }: SomeProps<A>): JSX.Element => (
+/** A group of checkboxes, at least one of which stays checked. */
+export const Checkboxes = <A extends string>(
+  { options, choose, colorOf, label, values }: CheckboxesProps<A>
+): JSX.Element => (
   <div className="row" role="group" aria-label={label}>
-    {among.map((one) => {
-      const toggled = among.filter((other) =>
-        values.includes(other) !== (other === one)
-      )
+    {options.map((one) => {
+      const toggled = options.filter((other) => values.includes(other) !== (other === one))
       return (
         <label key={one} style={{ accentColor: colorOf?.(one) }}>
           <input

@@ -1,4 +1,4 @@
-/** Where the lab's page begins. */
+/** The entry point of the lab's page. */
 import { createRoot } from "react-dom/client"
 import "../../web/app/styles/base.css"
 import * as Address from "./Address.ts"
@@ -20,5 +20,5 @@ requestAnimationFrame(function frame(nowMs) {
   player.frame(nowMs)
 })
 createRoot(document.getElementById("lab")!).render(<Lab player={player} />)
-// Browsers allow it over TLS and on this machine only; elsewhere the lab works until its tab is closed.
+// Service workers need HTTPS or localhost. Elsewhere the lab still works, but cannot be reloaded offline.
 navigator.serviceWorker?.register("offline.js").catch(() => {})

@@ -1,4 +1,4 @@
-/** What a packet of the virtual network says, read by the program's own decoders. */
+/** Describes packets on the virtual network, using the program's own decoders. */
 import { logsCodec, unpackHeld } from "../../core/codec/Logs.ts"
 import { detailOf, nameOf, tagOf } from "../../core/trace/Words.ts"
 import { Gather } from "../../games/Gather.ts"
@@ -16,7 +16,7 @@ const messageOf = (kind: string, bytes: Uint8Array): readonly [conversation: str
   if (kind === "beat") return ["beat", "beat", decodeBody(bytes.subarray(0, -checksumBytes))]
   if (kind === "announcement") {
     const said = JSON.parse(new TextDecoder().decode(bytes))
-    return ["discovery", said.kind ?? "who serves?", said]
+    return ["discovery", said.kind ?? "server query", said]
   }
   const [conversation, message] = decodeLinkBody(bytes.subarray(lengthBytes)) as [string, { readonly bits: Uint8Array }]
   const tag = tagOf(message)
@@ -32,7 +32,7 @@ const messageOf = (kind: string, bytes: Uint8Array): readonly [conversation: str
 }
 
 export const reader = (names: ReadonlyMap<string, string>) => {
-  /** A broadcast is the same bytes again and again. */
+  /** Caches the last result, because a broadcast sends the same bytes to every peer. */
   let last: { readonly bytes: Uint8Array; readonly read: Read } | undefined
   return (kind: string, from: PeerId, to: PeerId, bytes: Uint8Array): Read => {
     if (last?.bytes === bytes) return last.read

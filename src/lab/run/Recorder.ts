@@ -1,4 +1,4 @@
-/** All that is told of a run: messages, notes, screens, and each node's log for a replay. */
+/** Records a run: its messages, notes and frames, and each node's log for replays. */
 import { Effect, Layer } from "effect"
 import { after } from "../../core/journal/Recorded.ts"
 import * as Replay from "../../core/replay/Replay.ts"
@@ -11,7 +11,7 @@ import { mainRoom, type PeerId } from "../../protocol/Ids.ts"
 import type { Entry } from "../../protocol/Trace.ts"
 import { GameClient } from "../../services/GameClient.ts"
 import { Journal, noJournal } from "../../services/Journal.ts"
-import type { Frame, News } from "../News.ts"
+import type { Frame, Update } from "../Messages.ts"
 import { lanes } from "../Scenario.ts"
 import * as Packets from "./Packets.ts"
 import { squaresOf } from "./Screens.ts"
@@ -28,18 +28,21 @@ function* folded({ events, from }: Log): Generator<Folded> {
 
 const unread = { kind: "log", label: "", detail: "" } as const
 
-/** An entry's place among all, which is final when its moment is over. */
+/** An entry's index in the whole run. It can change until the simulated clock advances. */
 interface Place {
   number: number
 }
 
-/** A node's fibers tell of one moment in any order. People read it so: what it has noticed, that it has no host, what it does about it. */
+/**
+ * A node's fibers report simultaneous events in any order. This ranks them as a reader expects: what the node noticed,
+ * then that it has no host, then its reaction.
+ */
 const rankOf = ({ about, kind, role }: Entry): number =>
   kind !== "state" ? 2 : about !== undefined ? 0 : role === "electing" ? 1 : 2
 
 export class Recorder {
   readonly names = new Map<string, string>()
-  /** Of each lane: the last note that told its role, a stop apart. */
+  /** The last note that set each lane's role, ignoring "stopped". */
   readonly roles = new Map<number, Entry>()
   private readonly entries: Array<Place & { readonly entry: Entry }> = []
   private readonly ends: Array<readonly [Place, endMs: number, isLost: boolean]> = []
@@ -48,10 +51,10 @@ export class Recorder {
   private readonly logs = new Map<number, Log>()
   private readonly read = Packets.reader(this.names)
 
-  /** Of all that happens up to `knownMs` it tells nothing, and only counts the entries. */
+  /** Entries up to `knownMs` are counted but not reported. */
   constructor(private readonly nowMs: () => number, private readonly knownMs: number) {}
 
-  private get isNews(): boolean {
+  private get isNew(): boolean {
     return this.nowMs() > this.knownMs
   }
 
@@ -66,7 +69,10 @@ export class Recorder {
     return placed
   }
 
-  /** The end; or before what its node has told too early. Never before a fault, or before a role that it has had. */
+  /**
+   * Where to insert an entry: at the end, or before its node's simultaneous entries of a later rank. It never moves
+   * before a fault or an earlier role change.
+   */
   private indexFor(entry: Entry): number {
     const [{ entries }, rank] = [this, rankOf(entry)]
     let index = entries.length
@@ -82,18 +88,18 @@ export class Recorder {
   }
 
   show(frame: Omit<Frame, "atMs">): void {
-    if (this.isNews) this.frames.push({ atMs: this.nowMs(), ...frame })
+    if (this.isNew) this.frames.push({ atMs: this.nowMs(), ...frame })
   }
 
   readonly sent = (kind: string, from: PeerId, to: PeerId, bytes: Uint8Array) => {
-    const words = this.isNews ? this.read(kind, from, to, bytes) : unread
+    const words = this.isNew ? this.read(kind, from, to, bytes) : unread
     const place = this.note({ lane: this.laneOf(from), to: this.laneOf(to), ...words })
     return (isLost: boolean): void => {
-      if (this.isNews) this.ends.push([place, this.nowMs(), isLost])
+      if (this.isNew) this.ends.push([place, this.nowMs(), isLost])
     }
   }
 
-  /** What the node of a lane gets for this. */
+  /** The layer and background task that connect a lane's node to this recorder. */
   readonly extras = (lane: number) => {
     const append = (state: RoomState, event: Event | null): void => {
       const log = this.logs.get(lane)
@@ -119,14 +125,14 @@ export class Recorder {
           ({ follow }) =>
             follow(
               mainRoom,
-              ({ view }) => this.isNews && this.show({ lane, clock: view.clock, squares: squaresOf(view) })
+              ({ view }) => this.isNew && this.show({ lane, clock: view.clock, squares: squaresOf(view) })
             )
         )
       )
     }
   }
 
-  take(): News {
+  take(): Update {
     return {
       untilMs: this.nowMs(),
       entries: this.entries.splice(0).map(({ entry }) => entry).filter(({ atMs }) => atMs > this.knownMs),
@@ -135,7 +141,7 @@ export class Recorder {
     }
   }
 
-  /** The longest log that any node has folded in one piece; null before there is one. */
+  /** A replay of the longest contiguous log that any node has applied, or null if there is none yet. */
   replay(): Uint8Array | null {
     const [log] = [...this.logs.values()].sort((a, b) => b.events.length - a.events.length)
     return log?.events.length ? Replay.encode(Gather, Replay.of(Gather, folded(log))) : null

@@ -1,6 +1,7 @@
 /**
- * One run of a scenario: the simulator's own nodes, network and oracles, moved on a little at a time. How far each step goes changes
- * nothing, nor does it whether an action was in the scenario from the start. Synchronous, and one at a time in a thread.
+ * One run of a scenario, which advances the simulator's nodes, network and oracles in small steps. The result does not
+ * depend on the step size, or on whether an action was added later. It is synchronous, and a thread can hold only one
+ * run at a time.
  */
 import { Effect, Scope, Struct } from "effect"
 import { Gather } from "../../games/Gather.ts"
@@ -13,22 +14,22 @@ import { SimulatedCluster } from "../../simulation/SimulatedCluster.ts"
 import { SimulatedNode } from "../../simulation/SimulatedNode.ts"
 import type { SimulatedProcess } from "../../simulation/SimulatedProcess.ts"
 import { Substitutes } from "../../simulation/Substitutes.ts"
-import * as FiberCleanup from "../../simulation/time/FiberCleanup.ts"
 import { Chance } from "../../simulation/time/Chance.ts"
+import * as FiberCleanup from "../../simulation/time/FiberCleanup.ts"
 import { VirtualClock } from "../../simulation/time/VirtualClock.ts"
 import { VirtualScheduler } from "../../simulation/time/VirtualScheduler.ts"
 import { type PromiseName, promises } from "../../simulation/Violation.ts"
-import type { News } from "../News.ts"
+import type { Update } from "../Messages.ts"
 import { type Action, clientLane, type ElectionName, lanes, type Scenario } from "../Scenario.ts"
-import { chaos, Hands } from "./Hands.ts"
+import { chaos, Faults } from "./Faults.ts"
 import { Recorder } from "./Recorder.ts"
 import { ClientScreen } from "./Screens.ts"
 
-/** Slow for a LAN, so that arrows slope. */
+/** High for a LAN, so that the arrows slope visibly. */
 const latencyMs = 2
 const startsApartMs = 20
 
-/** Those that hold whatever is done by hand. The others say how soon things are well again, on a network that allows it. */
+/** The promises that hold under any fault. The others bound recovery time and need a healthy network. */
 const checked: ReadonlyArray<PromiseName> = ["1", "2", "3", "4", "seen", "majority", "alive", "invariant"]
 
 export class Run {
@@ -42,13 +43,13 @@ export class Run {
   private readonly scheduler: VirtualScheduler
   private readonly oracles: Oracles
   private readonly cluster: SimulatedCluster
-  private readonly hands: Hands
+  private readonly faults: Faults
   private readonly living = new Set<SimulatedProcess>()
   private readonly unbroken = new Set(checked)
   private readonly coming: Array<Action> = []
   private client = new ClientScreen()
 
-  /** `knownMs`: up to then it is the same as a run that is on tape already, and has no news. */
+  /** Nothing is reported up to `knownMs`, because an identical run has already been recorded that far. */
   constructor(private readonly scenario: Scenario, by: ElectionName, knownMs = -1) {
     this.recorder = new Recorder(this.nowMs, knownMs)
     const { disturbances, fail, nowMs, recorder, time } = this
@@ -90,14 +91,14 @@ export class Run {
       idOf: peerIdOf,
       extras: recorder.extras
     })
-    this.hands = new Hands(this.cluster, time)
+    this.faults = new Faults(this.cluster, time)
     for (let at = 0; at < scenario.nodes; at++) {
-      this.act({ atMs: at * startsApartMs, verb: "start", whom: [scenario.nodes - 1 - at], amount: 0 })
+      this.act({ atMs: at * startsApartMs, verb: "start", targets: [scenario.nodes - 1 - at], amount: 0 })
     }
     for (const action of scenario.actions) this.act(action)
   }
 
-  /** For a time that has not come yet. */
+  /** Schedules an action, which must be in the future. */
   act(action: Action): void {
     this.coming.push(
       ...action.verb === "chaos"
@@ -107,10 +108,10 @@ export class Run {
     this.coming.sort((a, b) => a.atMs - b.atMs)
   }
 
-  advance(toMs: number): News {
+  advance(toMs: number): Update {
     const substitutes = new Substitutes()
     substitutes.put(crypto, "getRandomValues", (bytes: Uint8Array) => bytes.map(() => this.entropy.uint32()))
-    // `Effect.never` keeps a process alive by a real timer, which would keep every run that is over in memory.
+    // `Effect.never` starts a real timer to keep the process alive, which would keep finished runs in memory.
     substitutes.put(globalThis, "setInterval", () => 0)
     try {
       while (this.coming[0]?.atMs <= toMs) {
@@ -141,25 +142,25 @@ export class Run {
     const { slot: lane, state } = process
     this.living.delete(process)
     if (state === "ended") {
-      this.recorder.note({ lane, kind: "fault", role: "dead", label: "ended", detail: `${lanes[lane]} has ended.` })
+      this.recorder.note({ lane, kind: "fault", role: "dead", label: "exited", detail: `${lanes[lane]} has exited.` })
     }
   }
 
   private perform(action: Action): void {
     const { roles } = this.recorder
     const [host] = [...roles.values()].filter(({ role }) => role === "host").sort((a, b) => b.epoch! - a.epoch!)
-    if (host === undefined && action.whom.includes("host")) return
-    const whom = action.whom.map((one) => one === "host" ? host!.lane : one)
-    const [lane = 0] = whom
+    if (host === undefined && action.targets.includes("host")) return
+    const targets = action.targets.map((one) => one === "host" ? host!.lane : one)
+    const [lane = 0] = targets
     this.disturbances.happen("rest")
-    // Who runs again is what it was.
+    // A resumed node gets its previous role back.
     const before = action.verb === "resume" && roles.has(lane)
       ? Struct.pick(roles.get(lane)!, "role", "epoch", "host")
       : {}
-    this.hands.act(action, whom, (deed) => this.recorder.note({ ...before, ...deed, lane, kind: "fault" }))
+    this.faults.act(action, targets, (note) => this.recorder.note({ ...before, ...note, lane, kind: "fault" }))
   }
 
-  /** Each promise is told once. */
+  /** Reports each broken promise only once. */
   private readonly fail = (promise: PromiseName, detail: string): void => {
     if (!this.unbroken.delete(promise)) return
     const lane = Math.max(0, lanes.indexOf(/\b([A-I])\d/.exec(detail)?.[1] ?? ""))
@@ -189,7 +190,7 @@ export class Run {
           kind: "fault",
           role: lane === clientLane ? "peer" : "electing",
           label: "starts",
-          detail: `${lanes[lane]} is started.`
+          detail: `${lanes[lane]} starts.`
         })
         if (process instanceof SimulatedNode) return oracles.started(process)
         this.client = new ClientScreen()

@@ -1,4 +1,4 @@
-/** What each lane's small screen shows. */
+/** Computes the contents of each lane's miniature game view. */
 import { Prediction } from "../../core/Prediction.ts"
 import { type Points, Smoothing } from "../../core/smoothing/Smoothing.ts"
 import { Gather } from "../../games/Gather.ts"
@@ -6,7 +6,7 @@ import type { GatherInput, GatherView } from "../../games/gather/Schemas.ts"
 import type { BotRecord } from "../../layers/clients/BotsPlaying.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { RoomView } from "../../protocol/View.ts"
-import { type Frame, things } from "../News.ts"
+import { type Frame, things } from "../Messages.ts"
 import { lanes } from "../Scenario.ts"
 
 const placesOf = ({ players }: GatherView): Points =>
@@ -24,7 +24,7 @@ export const squaresOf = ({ game, seats }: RoomView, points = placesOf(game as G
 
 const settings = { tickRate: Gather.tickRate, snapBeyond: 120 }
 
-/** The screen of the player who is no node, drawn as a page does: others smoothed, the own square predicted. */
+/** The thin client's view, drawn as the game page does: other players are smoothed and its own square is predicted. */
 export class ClientScreen {
   private readonly smoothing = new Smoothing(settings)
   private own: { readonly seat: SeatId; readonly prediction: Prediction<GatherView> } | null = null

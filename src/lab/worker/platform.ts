@@ -1,4 +1,4 @@
-/** The little of Node that virtual nodes use too: bin/build-lab.js puts this in its place. Sockets and files are other layers'. */
+/** Browser replacements for the few Node APIs that virtual nodes use. bin/build-lab.js substitutes this module. */
 import { hmac } from "@noble/hashes/hmac"
 import { sha256 } from "@noble/hashes/sha2"
 import { Buffer } from "buffer/index.js"
@@ -14,11 +14,11 @@ const digesting = (hash: (data: Uint8Array | string) => Uint8Array) => ({
 export const createHash = (_: "sha256") => digesting(sha256)
 export const createHmac = (_: "sha256", key: string) => digesting((data) => hmac(sha256, key, data))
 
-/** The virtual network has IPv4 alone. */
+/** The virtual network supports only IPv4. */
 export const isIP = (text: string): number => /^\d+(?:\.\d+){3}$/.test(text) ? 4 : 0
 export const isIPv6 = (): boolean => false
 
-/** Named beside what the lab uses, and never called in it. */
+/** A stub for functions that the lab's modules import but never call. */
 const absent = (): never => {
   throw new Error("The lab has no real network.")
 }

@@ -14,7 +14,7 @@ type NameOf = (peer: PeerId) => string
 
 const ofStanding = (self: string, { reign, role }: Standing, nameOf: NameOf): Words => {
   if (role === "electing" || reign === null) {
-    return { role, label: "no host", detail: `${self} does not know who hosts.` }
+    return { role, label: "no host", detail: `${self} has no host.` }
   }
   const [{ epoch }, does] = [reign, role === "host" ? "hosts" : `follows ${nameOf(reign.host)}`]
   return {
@@ -38,7 +38,7 @@ const ofHealth = (self: string, change: HealthChange, nameOf: NameOf): Words | n
   }
   if (change._tag === "recovered") return { about, label: `hears ${other}`, detail: `${self} hears ${other} again.` }
   return change._tag === "down" && change.reason !== "renewed"
-    ? { about, label: `${other} is gone`, detail: `${self}'s link to ${other} has ended (${change.reason}).` }
+    ? { about, label: `${other} is gone`, detail: `${self}'s link to ${other} is down (${change.reason}).` }
     : null
 }
 

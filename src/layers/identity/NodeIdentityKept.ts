@@ -47,7 +47,7 @@ const attempt = <A>(reason: IdentityError["reason"], detail: string, run: () => 
     }
   })
 
-const writable = "Name a directory that this user may write."
+const writable = "Choose a directory that this user can write to."
 
 /** The stored identity, or null if there is none yet. */
 const read = Effect.fnUntraced(function*(directory: string) {
@@ -64,8 +64,7 @@ const read = Effect.fnUntraced(function*(directory: string) {
   if (Either.isRight(kept)) return kept.right
   return yield* new IdentityError({
     reason: "corrupt",
-    detail:
-      `${path} is not what this program wrote, and is left as it is. Put a good copy in its place, or move it away: ` +
+    detail: `${path} is not a valid identity file and was left unchanged. Restore it from a backup, or move it away: ` +
       "the node then starts with a new id and forgets the votes that it cast under the old one."
   })
 })

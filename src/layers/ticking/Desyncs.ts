@@ -51,7 +51,7 @@ export const make = Effect.fnUntraced(function*(rooms: HeldRooms) {
     agreed: (state: Room.RoomState): void => compared.add(state),
     /** The host has a different state. Returns the hashes to send to it. */
     found: Effect.fnUntraced(function*(state: Room.RoomState) {
-      yield* Effect.logWarning(`room ${state.room} folded to another state than its host's at event ${state.seq}`)
+      yield* Effect.logWarning(`room ${state.room} diverged from the host's state at event ${state.seq}`)
       if (nowMs() - reportedAtMs < reportEveryMs) return {}
       compared.add(state)
       history = compared.history(state.room, 0, state.seq)

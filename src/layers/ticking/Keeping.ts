@@ -29,7 +29,7 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
   const { acceptedBefore, peerId } = yield* NodeIdentity
   const { ends, isWhole, rooms: found } = journal.found
 
-  // A journal whose node has lost its identity is ahead of every reign that the node would claim.
+  // If the node has lost its identity file, its journal has a higher epoch than any that it would claim.
   const isOwn = ({ reign }: Pick<Head, "reign">) => acceptedBefore !== null && compare(reign, acceptedBefore) <= 0
   const rooms = found.filter(isOwn)
   if (rooms.length < found.length) {

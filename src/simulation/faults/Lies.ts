@@ -1,5 +1,5 @@
 /** Replaces the numbers in a peer's messages with impossible ones. The messages still parse. */
-import { stepMax } from "../../core/Believed.ts"
+import { stepMax } from "../../core/EpochLimits.ts"
 import { encodeFrame, lengthBytes } from "../../protocol/Frame.ts"
 import { countMax } from "../../protocol/Ids.ts"
 import { decodeLinkBody } from "../../protocol/LinkBody.ts"

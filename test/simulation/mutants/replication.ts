@@ -34,8 +34,8 @@ export const replication: ReadonlyArray<Mutant<Scenario>> = [
     edits: [
       edit(
         "core/sync/Sync.ts",
-        "for (let next = ahead(now, around); next !== null; next = ahead(now, around)) {",
-        "for (let next = ahead(now, around); next !== null && next.room === next.peer; next = ahead(now, around)) {"
+        "for (let next = ahead(now, context); next !== null; next = ahead(now, context)) {",
+        "for (let next = ahead(now, context); next !== null && next.room === next.peer; next = ahead(now, context)) {"
       )
     ],
     scenario: unevenFollowers,
@@ -46,8 +46,8 @@ export const replication: ReadonlyArray<Mutant<Scenario>> = [
     edits: [
       edit(
         "core/sync/Sync.ts",
-        "const waits = awaited(state, around).some((peer) => counts(state, peer) && !state.answers.has(peer))",
-        "const waits = awaited(state, around).length < 0"
+        "const waits = awaited(state, context).some((peer) => counts(state, peer) && !state.answers.has(peer))",
+        "const waits = awaited(state, context).length < 0"
       )
     ],
     scenario: unevenFollowers,

@@ -1,4 +1,4 @@
-/** Between the lab's page and the worker that has a run. */
+/** The messages between the lab's page and the worker that executes a run. */
 import type { Entry } from "../protocol/Trace.ts"
 import type { Action, ElectionName, Scenario } from "./Scenario.ts"
 
@@ -6,23 +6,23 @@ export interface Frame {
   readonly atMs: number
   readonly lane: number
   readonly clock: number
-  /** Three numbers for each: x, y, and its player's lane, or one of `things`. */
+  /** Three numbers per square: x, y, and either its player's lane or one of `things`. */
   readonly squares: ReadonlyArray<number>
 }
 
-/** `ghost`: where the newest view has a player that is drawn elsewhere. */
+/** Squares that are not players. `ghost` marks the confirmed position of a predicted player. */
 export const things = { gatherable: -1, ghost: -2 }
 
-/** What has happened since the last ones. `ends`: of messages that were told before, by their place among all entries. */
-export interface News {
+/** Everything since the previous update. `ends` records the arrival or loss of messages, by their entry index. */
+export interface Update {
   readonly untilMs: number
   readonly entries: Array<Entry>
   readonly ends: Array<readonly [number: number, endMs: number, isLost: boolean]>
   readonly frames: Array<Frame>
 }
 
-/** `begin` takes the place of the run before, and has no news up to `knownMs`; `act` is for a time that has not come yet. */
-export type Wish =
+/** `begin` replaces the current run and reports nothing up to `knownMs`. `act` schedules a future action. */
+export type Command =
   | {
     readonly _tag: "begin"
     readonly id: number
@@ -34,4 +34,4 @@ export type Wish =
   | { readonly _tag: "act"; readonly action: Action }
   | { readonly _tag: "replay" }
 
-export type Answer = { readonly id: number; readonly news: News } | { readonly replay: Uint8Array | null }
+export type Answer = { readonly id: number; readonly update: Update } | { readonly replay: Uint8Array | null }

@@ -1,9 +1,9 @@
-/** Peers' reports about their groups ("sights"), and the comparison of group weights. */
+/** Peers' reports about their groups, and the comparison of group weights. */
 import type { GroupWeight, Presence } from "../../protocol/Group.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 
 /** Each peer's latest report, or null if it has not sent one. */
-export type Sights = ReadonlyMap<PeerId, Presence | null>
+export type PeerReports = ReadonlyMap<PeerId, Presence | null>
 
 export const weightOf = ({ group, recoveries, seq, voters }: Presence): GroupWeight | null =>
   group === null ? null : { group, recoveries, seq, voters: voters.length }

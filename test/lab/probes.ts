@@ -1,7 +1,7 @@
 /** Checks each tutorial chapter's claim against the scenarios in its text. */
 import assert from "node:assert/strict"
 import { readdirSync, readFileSync } from "node:fs"
-import { things } from "../../src/lab/News.ts"
+import { things } from "../../src/lab/Messages.ts"
 import { Run } from "../../src/lab/run/Run.ts"
 import { clientLane, lanes, parse, type Scenario } from "../../src/lab/Scenario.ts"
 import { Tape } from "../../src/lab/Tape.ts"

@@ -12,7 +12,7 @@
  *
  * On Windows the lock is a named pipe, which is exclusive and ends with its process.
  */
-import { Effect, Schedule, Schema, Scope } from "effect"
+import { Effect, Schema, Scope } from "effect"
 import { createHash, randomBytes } from "node:crypto"
 import * as Fs from "node:fs/promises"
 import type { Server, Socket } from "node:net"
@@ -148,10 +148,11 @@ const lockIn = (sockets: string): Effect.Effect<boolean, LockError, Scope.Scope>
       // Another user must be able to connect, or could not tell a killed process from a running one.
       yield* Effect.ignore(attempt(() => Fs.chmod(join(sockets, first), 0o666)))
       yield* attempt(() => Fs.rename(join(sockets, first), join(sockets, mine)))
-      yield* contendersIn(short, mine).pipe(
-        Effect.repeat({ until: (contenders) => contenders === 0, schedule: Schedule.spaced(askAgainMs) }),
-        Effect.timeoutFail({ duration: contestMs, onTimeout: () => taken })
-      )
+      // Count attempts rather than time, so that a slow disk or a busy machine is not mistaken for a contender.
+      for (let attempts = 1; (yield* contendersIn(short, mine)) > 0; attempts++) {
+        if (attempts * askAgainMs >= contestMs) return yield* taken
+        yield* Effect.sleep(askAgainMs)
+      }
       return holds = true
     })))
 

@@ -1,5 +1,5 @@
 import { assert, describe, it } from "@effect/vitest"
-import { Effect } from "effect"
+import { Effect, Fiber, Option, TestClock } from "effect"
 import { createHash } from "node:crypto"
 import * as Fs from "node:fs"
 import { createServer, Server } from "node:net"
@@ -57,6 +57,16 @@ describe.skipIf(process.platform === "win32")("the lock of a directory", () => {
       Fs.renameSync(directory, renamed)
       assert.strictEqual((yield* refusal(renamed)).reason, "locked")
       assert.strictEqual(Fs.statSync(join(renamed, Fs.readdirSync(renamed)[0]!)).mode & 0o666, 0o666)
+    }))
+
+  it.scoped("is granted however slow the disk is", () =>
+    Effect.gen(function*() {
+      const locking = yield* Effect.fork(DirectoryLock.acquire(scratch()))
+      while (Option.isNone(yield* Fiber.poll(locking))) {
+        yield* Effect.promise(() => new Promise((done) => setImmediate(done)))
+        yield* TestClock.adjust("1 minute")
+      }
+      yield* Fiber.join(locking)
     }))
 
   it.scopedLive("is not held by a file or a folder with a lock's name", () =>

@@ -4,7 +4,7 @@ import * as Delta from "../../src/core/Delta.ts"
 import { decodeBody, encodeBody } from "../../src/protocol/Frame.ts"
 import { fc } from "../setup/chance.ts"
 
-/** Plain data with few keys and values, so that two of them often have much in common. */
+/** Plain data drawn from few keys and values, so that two samples often overlap. */
 const { value: json } = fc.letrec<{ value: unknown }>((tie) => ({
   value: fc.oneof(
     { maxDepth: 5, depthSize: "medium" },
@@ -25,7 +25,7 @@ const nested = (depth: number, inner: unknown): unknown => {
 }
 
 describe("Delta", () => {
-  it("turns any value into any other, and leaves both as they were", () => {
+  it("turns any value into any other without mutating either", () => {
     fc.assert(
       fc.property(json, json, (base, next) => {
         const before = JSON.stringify([base, next])
@@ -36,7 +36,7 @@ describe("Delta", () => {
     )
   })
 
-  it("is the empty patch for equal values, and the empty patch gives the base itself", () => {
+  it("gives the empty patch for equal values, and returns the base itself for the empty patch", () => {
     fc.assert(fc.property(json, (value) => {
       deepStrictEqual(Delta.diff(value, value), Delta.empty)
       deepStrictEqual(Delta.diff(value, structuredClone(value)), Delta.empty)
@@ -44,7 +44,7 @@ describe("Delta", () => {
     }))
   })
 
-  it("survives JSON and MessagePack, and is known for a patch", () => {
+  it("survives JSON and MessagePack as a valid patch", () => {
     fc.assert(
       fc.property(json, json, (base, next) => {
         const patch = Delta.diff(base, next)
@@ -62,7 +62,7 @@ describe("Delta", () => {
     )
   })
 
-  it("refuses or applies, but never breaks, on a base that the patch was not made for", () => {
+  it("rejects or applies a patch made for another base, without throwing", () => {
     fc.assert(
       fc.property(json, json, json, (base, next, other) => {
         const patch = Delta.diff(base, next)
@@ -77,7 +77,7 @@ describe("Delta", () => {
     )
   })
 
-  it("says what changed and no more", () => {
+  it("encodes only what changed", () => {
     const base = { players: { 1: { x: 1, y: 2 }, 2: { x: 3, y: 4 } }, list: [1, 2], gone: { a: 1 } }
     const next = { players: { 1: { x: 1.5, y: 2 }, 2: base.players[2] }, list: [1, 2, 3], come: { b: 1 } }
     deepStrictEqual(Delta.diff(base, next), {
@@ -88,20 +88,20 @@ describe("Delta", () => {
     })
   })
 
-  it("changes an array by index where that is smaller, and whole where it is not", () => {
+  it("patches an array by index or replaces it, whichever is smaller", () => {
     const places = [{ x: 100, y: 200 }, { x: 300, y: 400 }, { x: 500, y: 60 }]
     const moved = places.with(1, { x: 8, y: 9 })
     deepStrictEqual(Delta.diff(places, moved), { 1: { x: 8, y: 9 } })
     deepStrictEqual(Delta.diff([1, 2, 3], [4, 5, 6]), [[4, 5, 6]])
   })
 
-  it("replaces an object of which nothing stays", () => {
+  it("replaces an object that has changed completely", () => {
     deepStrictEqual(Delta.diff({ a: 1, b: 2, c: 3 }, { d: 4 }), [{ d: 4 }])
     deepStrictEqual(Delta.diff({ a: 1 }, {}), [{}])
     deepStrictEqual(Delta.diff({}, []), [[]])
   })
 
-  it("shares with the base what did not change", () => {
+  it("shares unchanged parts with the base", () => {
     const base = { still: { deep: [1, { a: 1 }] }, list: [{ a: 1 }, { b: 2 }, { c: "a long enough text" }], moving: 1 }
     const next = structuredClone(base)
     next.moving = 2
@@ -112,7 +112,7 @@ describe("Delta", () => {
     assert.strictEqual(applied.list[2], base.list[2])
   })
 
-  it("does not look into subtrees that are the same object", () => {
+  it("skips subtrees that are the same object", () => {
     const trap = new Proxy({}, {
       ownKeys: () => {
         throw new Error("looked into")
@@ -121,16 +121,16 @@ describe("Delta", () => {
     deepStrictEqual(Delta.diff({ shared: trap, a: 1 }, { shared: trap, a: 2 }), { a: 2 })
   })
 
-  it("counts a key without a value as absent", () => {
+  it("treats an undefined value as absent", () => {
     deepStrictEqual(Delta.diff({ a: 1, b: 1 }, { a: undefined, b: 1 }), { a: [] })
     deepStrictEqual(Delta.diff({ a: undefined, b: 1 }, { b: 1 }), Delta.empty)
     deepStrictEqual(Delta.diff({ a: undefined, b: 1 }, { a: [1], b: 1 }), { a: [[1]] })
   })
 
-  describe("from outside", () => {
+  describe("an untrusted patch", () => {
     const hostileKeys = ["__proto__", "constructor", "prototype"]
 
-    it("is refused with a key that could reach a prototype, at any depth", () => {
+    it("is rejected if a key at any depth could reach a prototype", () => {
       for (const key of hostileKeys) {
         for (
           const text of [
@@ -144,7 +144,7 @@ describe("Delta", () => {
       }
     })
 
-    it("reaches no prototype even if nobody checked it", () => {
+    it("cannot reach a prototype even without validation", () => {
       for (const key of hostileKeys) {
         const patch = JSON.parse(`{"a":{"${key}":{"polluted":1}}}`)
         assert.throws(() => Delta.apply({ a: { b: 1 } }, patch), Delta.PatchMisfit)
@@ -153,7 +153,7 @@ describe("Delta", () => {
       assert.isUndefined(({} as { polluted?: unknown }).polluted)
     })
 
-    it("is never made with such a key", () => {
+    it("is never generated with such a key", () => {
       for (const key of hostileKeys) {
         const keyed = JSON.parse(`{"${key}":1,"a":1}`)
         assert.throws(() => Delta.diff({ a: 1 }, keyed), TypeError)
@@ -161,7 +161,7 @@ describe("Delta", () => {
       }
     })
 
-    it("is taken up to 32 levels deep and refused beyond", () => {
+    it("is accepted up to 32 levels deep and rejected beyond", () => {
       const deepest = nested(Delta.patchDepthMax, 1)
       for (const next of [nested(Delta.patchDepthMax, 2), nested(Delta.patchDepthMax - 1, {}), { a: 1 }, 5]) {
         const patch = Delta.diff(deepest, next)
@@ -181,7 +181,7 @@ describe("Delta", () => {
       assert.isFalse(Delta.isPatch(array))
     })
 
-    it("is refused unless it is plain data of the right form", () => {
+    it("is rejected unless it is plain data of the right shape", () => {
       const refused: ReadonlyArray<unknown> = [
         undefined,
         [],
@@ -209,7 +209,7 @@ describe("Delta", () => {
       }
     })
 
-    it("does not fit where it removes or changes what is not there", () => {
+    it("does not apply if it removes or changes something missing", () => {
       const misfits: ReadonlyArray<readonly [unknown, Delta.Patch]> = [
         [{ a: 1 }, { b: [] }],
         [{ a: 1 }, { b: { c: 1 } }],

@@ -3,7 +3,7 @@ import * as InputLedger from "../../src/core/InputLedger.ts"
 import { type Acknowledged, chainInput, sendAgainAfterMs, type Verdict } from "../../src/core/InputLedger.ts"
 import { fc } from "../setup/chance.ts"
 
-/** A ledger as time goes on. */
+/** A mutable wrapper around a ledger. */
 class Ledger {
   private now: InputLedger.Ledger
 
@@ -35,7 +35,7 @@ class Ledger {
     return this.now.pending
   }
 
-  /** Whether all of them are. */
+  /** Whether all inputs are acknowledged. */
   isDue(nowMs: number): boolean {
     const due = InputLedger.due(this.now, nowMs)
     assert.isTrue(due === null || due === this.now.pending)
@@ -51,7 +51,7 @@ class Ledger {
   }
 }
 
-/** A seat as a host keeps it: applies each input once, by number. */
+/** The host's side of a seat, which applies each input once, by number. */
 class Seat {
   number = 0
   hash = 0
@@ -75,7 +75,7 @@ class Seat {
 const direction = fc.record({ dx: fc.constantFrom(-1, 0, 1), dy: fc.constantFrom(-1, 0, 1) })
 
 describe("InputLedger", () => {
-  it("gets every input applied once and in order, whatever is lost, doubled or late on the way", () => {
+  it("gets every input applied once and in order despite loss, duplication and delay", () => {
     const step = fc.record({
       input: fc.option(direction, { nil: undefined }),
       sent: fc.boolean(),
@@ -108,7 +108,7 @@ describe("InputLedger", () => {
     }))
   })
 
-  it("finds every input that was left out, doubled, changed or made up", () => {
+  it("detects every omitted, duplicated, altered or invented input", () => {
     fc.assert(
       fc.property(
         fc.array(direction, { minLength: 1, maxLength: 20 }),
@@ -130,7 +130,7 @@ describe("InputLedger", () => {
           if (what === "made up") applied.push({ dx: 0, dy: 0 })
           const hash = applied.reduce<number>((before, input, index) => chainInput(before, index + 1, input), 0)
           const verdict = ledger.acknowledge([applied.length, hash])
-          // Left out at the end, and not yet applied, look the same: rightly.
+          // An input omitted at the end correctly looks the same as one not yet applied.
           const notYet = what === "left out" &&
             inputs.slice(where).every((input) => JSON.stringify(input) === JSON.stringify(inputs[where]))
           assert.strictEqual(verdict, notYet ? "ok" : "disputed")
@@ -139,7 +139,7 @@ describe("InputLedger", () => {
     )
   })
 
-  it("keeps a bounded number, and of what there is no room for the newest only", () => {
+  it("keeps a bounded number of inputs, and only the newest of the overflow", () => {
     const ledger = new Ledger(3)
     assert.deepStrictEqual([1, 2, 3, 4, 5].map((input) => ledger.push(input)), [1, 2, 3, null, null])
     assert.deepStrictEqual(ledger.unacknowledged(), [[1, 1], [2, 2], [3, 3]])
@@ -148,7 +148,7 @@ describe("InputLedger", () => {
     assert.deepStrictEqual(ledger.unacknowledged(), [[2, 2], [3, 3], [4, 5]])
   })
 
-  it("goes on from a seat's own history", () => {
+  it("continues from a seat's existing history", () => {
     const seat = new Seat()
     seat.take([[1, "a"], [2, "b"]])
     const ledger = new Ledger(64, seat.ack)
@@ -158,7 +158,7 @@ describe("InputLedger", () => {
     assert.strictEqual(ledger.acknowledge([2, 1]), "old")
   })
 
-  it("sends new inputs at once, unanswered ones after a while, and all of them to a new host", () => {
+  it("sends new inputs at once, resends unacknowledged ones after a delay, and resends all to a new host", () => {
     const ledger = new Ledger(64)
     assert.isFalse(ledger.isDue(0))
     ledger.push("a")
@@ -171,7 +171,7 @@ describe("InputLedger", () => {
     assert.isTrue(ledger.isDue(sendAgainAfterMs + 1))
   })
 
-  it("after a dispute or in another lineage goes on from there, with what the player wants now", () => {
+  it("rebases on a dispute or another lineage, keeping the player's current input", () => {
     const ledger = new Ledger(64)
     ledger.push("a")
     ledger.push("b")
@@ -183,7 +183,7 @@ describe("InputLedger", () => {
     assert.isTrue(ledger.isDue(1))
   })
 
-  it("of a full ledger, where another lineage goes on, keeps the very newest input, once", () => {
+  it("keeps the newest input exactly once when a full ledger is rebased", () => {
     const ledger = new Ledger(2)
     for (const input of ["a", "b", "c", "d"]) ledger.push(input)
     ledger.rebase([7, 1])
@@ -192,7 +192,7 @@ describe("InputLedger", () => {
     assert.isEmpty(ledger.unacknowledged())
   })
 
-  it("is due at once with an input that was never sent, and again after a while", () => {
+  it("is due at once for an unsent input, and again after a delay", () => {
     const ledger = new Ledger(8)
     assert.isFalse(ledger.isDue(0))
     ledger.push("a")

@@ -24,7 +24,7 @@ interface Wish {
   readonly input: GatherInput
 }
 
-/** How views and inputs travel, and when the host stands still. */
+/** The latency of views and inputs, and when the host stalls. */
 interface Way {
   readonly upMs: number
   readonly downMs: number
@@ -38,7 +38,7 @@ interface Shown {
   readonly truth: { readonly x: number; readonly y: number }
 }
 
-/** A host that ticks, a screen that predicts, and a way between them; what is shown, 144 times a second. */
+/** Simulates a ticking host and a predicting client. Returns what is shown at 144 frames per second. */
 const run = (
   wishes: ReadonlyArray<Wish>,
   { downMs, pause, upMs }: Way,
@@ -95,7 +95,7 @@ const wishes = fc.array(
 ).map((all) => [...all].sort((a, b) => a.atTick - b.atTick))
 
 describe("Prediction", () => {
-  it("answers the hand in the next frame, whatever the way to the host", () => {
+  it("responds to input in the next frame, whatever the latency", () => {
     for (const way of [{ upMs: 1, downMs: 1 }, { upMs: 60, downMs: 60 }]) {
       const shown = run([{ atTick: 60, input: { dx: 1, dy: 0 } }], way, 120)
       const atWish = shown.find(({ nowMs }) => nowMs >= 60 * tickMs)!
@@ -104,7 +104,7 @@ describe("Prediction", () => {
     }
   })
 
-  it("moves without jumps, and ends where the host has it", () => {
+  it("moves without jumps, and ends at the host's position", () => {
     fc.assert(
       fc.property(
         wishes,
@@ -125,7 +125,7 @@ describe("Prediction", () => {
     )
   })
 
-  it("is exact where nothing disturbs: what is shown is where the host will have it", () => {
+  it("exactly predicts the host's position when undisturbed", () => {
     const shown = run([{ atTick: 60, input: { dx: 1, dy: 0 } }, { atTick: 100, input: { dx: 0, dy: 1 } }], {
       upMs: 5,
       downMs: 5
@@ -135,29 +135,30 @@ describe("Prediction", () => {
     for (const { truth, x, y } of shown) assert.isTrue(Math.abs(x - truth.x) <= most && Math.abs(y - truth.y) <= most)
   })
 
-  it("is not behind the host while it runs", () => {
+  it("does not lag behind the host while moving", () => {
     for (const ms of [2, 20, 60]) {
       const shown = run([{ atTick: 60, input: { dx: 1, dy: 0 } }], { upMs: ms, downMs: ms }, 160)
       for (const { nowMs, truth, x } of shown) {
-        // Once it has learned the lead; views come at a tick's end, so that half a tick of error is possible.
+        // Checked once the lead has been learned. Views arrive at the end of a tick, so half a tick of error is
+        // possible.
         if (nowMs < 80 * tickMs) continue
         assert.isAtLeast(x - truth.x, -gatherRules.speed / 60, `${ms} ms each way, at ${nowMs}`)
       }
     }
   })
 
-  it("goes on for as long as it is told, at most", () => {
+  it("predicts no further than the configured limit", () => {
     const screen = prediction({ aheadMsMax: 100 })
     let state = Gather.join(Gather.initial(5), seat, { name: "A", color: "#000000" })
     state = Gather.step(state, [{ seat, input: { dx: 1, dy: 0 } }])
     screen.push(Gather.view(state), 1, 1, 0)
     let x = 0
     for (let now = 0; now < 2000; now += 16) x = screen.sample(now)!.points[seat]![0]!
-    // The lead of two ticks, and six.
+    // Two ticks of lead, plus the limit of six.
     assert.approximately(x - state.players[seat]!.x, (8 * gatherRules.speed) / 60, 0.01)
   })
 
-  it("goes on while there is no host, and glides to what the new one says", () => {
+  it("continues while there is no host, and glides to the new host's position", () => {
     const pause = { fromTick: 120, ms: 350 }
     const shown = run([{ atTick: 90, input: { dx: 1, dy: 0 } }], { upMs: 2, downMs: 2, pause }, 240)
     const at = (ms: number) => shown.find(({ nowMs }) => nowMs >= ms)!
@@ -169,7 +170,7 @@ describe("Prediction", () => {
     assert.isTrue(Math.abs(x - truth.x) < 12)
   })
 
-  it("never goes back after a pause, if it goes on for six ticks at most", () => {
+  it("never moves backwards after a pause when limited to six ticks", () => {
     for (const ms of [60, 150, 350, 1200]) {
       for (const way of [{ upMs: 2, downMs: 2 }, { upMs: 40, downMs: 40 }]) {
         const pause = { fromTick: 100, ms }
@@ -180,8 +181,8 @@ describe("Prediction", () => {
     }
   })
 
-  describe("when the host is back after a pause", () => {
-    /** Two seconds without a view, while the predicted time went on, and then the next; `wish`: of meanwhile. */
+  describe("when the host returns after a pause", () => {
+    /** Predicts for two seconds without a view, then receives one. `wish` is the input made during the gap. */
     const afterPause = (wish?: GatherInput) => {
       const screen = prediction()
       let state = Gather.join(Gather.initial(5), seat, { name: "A", color: "#000000" })
@@ -195,19 +196,19 @@ describe("Prediction", () => {
     }
     const at = (screen: Prediction<GatherView>, nowMs: number) => screen.sample(nowMs)!.view.players[seat]!
 
-    it("is ahead of it by the lead again, at once: those ticks were not played", () => {
+    it("resets to its normal lead at once, because those ticks were never played", () => {
       const { screen, truth } = afterPause()
       assert.approximately(at(screen, 2000).x - truth.x, (screen.lead * gatherRules.speed) / 60, 0.01)
     })
 
-    it("has what was wanted meanwhile count in the next tick, as the host will", () => {
+    it("applies input from the pause in the next tick, as the host will", () => {
       const { screen, truth } = afterPause({ dx: 0, dy: 1 })
       assert.strictEqual(at(screen, 2000).y, truth.y)
       assert.isAbove(at(screen, 2000 + 1.5 * tickMs).y, truth.y)
     })
   })
 
-  it("does not run away when the silence lasts", () => {
+  it("does not run away during a long silence", () => {
     const screen = prediction()
     let state = Gather.join(Gather.initial(5), seat, { name: "A", color: "#000000" })
     state = Gather.step(state, [{ seat, input: { dx: 1, dy: 0 } }])

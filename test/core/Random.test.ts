@@ -18,7 +18,7 @@ const draw = <A>(
 }
 
 describe("Random", () => {
-  it("is sfc32, as computed apart from this code", () => {
+  it("matches independently computed sfc32 values", () => {
     assert.deepEqual(draw(Random.make(0), 4, Random.nextUint32), [1363572419, 145230303, 808754475, 4216505632])
     assert.deepEqual(draw(Random.make(1), 4, Random.nextUint32), [2012149540, 1872316204, 1707632675, 1779833415])
     assert.deepEqual(draw(Random.make(0xdeadbeef), 4, Random.nextUint32), [
@@ -29,7 +29,7 @@ describe("Random", () => {
     ])
   })
 
-  it("goes on the same after its state went over a wire", () => {
+  it("continues the same sequence after its state is serialised", () => {
     fc.assert(fc.property(fc.integer(), fc.nat({ max: 50 }), (seed, before) => {
       let random = Random.make(seed)
       for (let index = 0; index < before; index++) random = Random.nextUint32(random)[1]
@@ -39,13 +39,13 @@ describe("Random", () => {
     }))
   })
 
-  it("never changes a state it was given", () => {
+  it("never mutates the state it is given", () => {
     const random = Object.freeze(Random.make(7))
     assert.deepEqual(Random.nextUint32(random), Random.nextUint32(random))
     assert.deepEqual(Random.nextInt(random, 10), Random.nextInt(random, 10))
   })
 
-  it("gives integers of 0 ≤ n < below", () => {
+  it("returns integers in 0 ≤ n < below", () => {
     fc.assert(fc.property(fc.integer(), fc.integer({ min: 1, max: 0x100000000 }), (seed, below) => {
       for (const value of draw(Random.make(seed), 20, (random) => Random.nextInt(random, below))) {
         assert.isTrue(Number.isInteger(value) && value >= 0 && value < below)
@@ -53,8 +53,8 @@ describe("Random", () => {
     }))
   })
 
-  it("favours no integer where a plain modulo would", () => {
-    // Of 3 × 2^30 the remainder would hit the lower third twice as often.
+  it("has no modulo bias", () => {
+    // With a bound of 3 × 2^30, a plain modulo would hit the lower third twice as often.
     const below = 3 * 0x40000000
     const drawn = draw(Random.make(11), 30_000, (random) => Random.nextInt(random, below))
     const thirds = [0, 0, 0]
@@ -63,7 +63,7 @@ describe("Random", () => {
     for (const count of thirds) assert.isTrue(Math.abs(count - 10_000) < 410, `counts ${thirds}`)
   })
 
-  it("spreads numbers and dice evenly", () => {
+  it("distributes floats and dice rolls evenly", () => {
     const dice = new Array<number>(6).fill(0)
     for (const value of draw(Random.make(5), 60_000, (random) => Random.nextInt(random, 6))) dice[value]!++
     for (const count of dice) assert.isTrue(Math.abs(count - 10_000) < 460, `counts ${dice}`)
@@ -72,7 +72,7 @@ describe("Random", () => {
     assert.isTrue(Math.abs(mean - 0.5) < 0.0145, `mean ${mean}`)
   })
 
-  it("refuses bounds that it could not draw below", () => {
+  it("rejects invalid bounds", () => {
     for (const below of [0, -1, 1.5, 0x100000001, Number.NaN, Infinity]) {
       assert.throws(() => Random.nextInt(Random.make(0), below), RangeError)
     }

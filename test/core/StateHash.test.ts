@@ -26,7 +26,7 @@ const reversed = (value: unknown): unknown =>
 
 const withoutMinusZero = (value: unknown): unknown => JSON.parse(JSON.stringify(value))
 
-/** The value without −0, which isDeepStrictEqual tells from 0. */
+/** Replaces −0 with 0, because isDeepStrictEqual distinguishes them. */
 const isEqual = (a: unknown, b: unknown): boolean => isDeepStrictEqual(withoutMinusZero(a), withoutMinusZero(b))
 
 describe("StateHash", () => {
@@ -49,7 +49,7 @@ describe("StateHash", () => {
     }))
   })
 
-  it("depends neither on the order of keys nor on the way over a wire", () => {
+  it("does not depend on key order or serialisation", () => {
     fc.assert(fc.property(json, (value) => {
       const hash = StateHash.hash(value)
       assert.strictEqual(StateHash.hash(reversed(value)), hash)
@@ -63,7 +63,7 @@ describe("StateHash", () => {
     }
   })
 
-  it("is equal for equal values only", () => {
+  it("is equal only for equal values", () => {
     fc.assert(
       fc.property(json, json, (a, b) => {
         const equal = isEqual(a, b)
@@ -74,7 +74,7 @@ describe("StateHash", () => {
     )
   })
 
-  it("tells apart what looks alike", () => {
+  it("distinguishes similar values", () => {
     const alike: ReadonlyArray<unknown> = [
       null,
       false,
@@ -131,7 +131,7 @@ describe("StateHash", () => {
     assert.strictEqual(new Set(alike.map(StateHash.hash)).size, alike.length)
   })
 
-  it("spreads neighbouring states over all bits", () => {
+  it("spreads similar states over all bits", () => {
     const hashes = new Set<number>()
     const ones = new Array<number>(32).fill(0)
     for (let x = 0; x < 4096; x++) {
@@ -139,12 +139,12 @@ describe("StateHash", () => {
       hashes.add(hash)
       for (let bit = 0; bit < 32; bit++) ones[bit]! += (hash >>> bit) & 1
     }
-    // Two of 4096 collide by chance about once in 500 such runs; none of these do.
+    // Among 4096 random hashes, a collision occurs about once in 500 runs. These have none.
     assert.strictEqual(hashes.size, 4096)
     for (const count of ones) assert.isTrue(Math.abs(count - 2048) < 160, `ones per bit ${ones}`)
   })
 
-  it("takes bytes for what they are, whatever they are a view of, and tells where they differ", () => {
+  it("hashes bytes by content, whatever their buffer, and reports where they differ", () => {
     const bytes = Uint8Array.of(1, 2, 3, 4, 5)
     const view = Buffer.from([0, 1, 2, 3, 4, 5]).subarray(1)
     assert.strictEqual(StateHash.hash({ bytes: view }), StateHash.hash({ bytes }))
@@ -155,7 +155,7 @@ describe("StateHash", () => {
     ])
   })
 
-  it("takes −0 for 0, any NaN for NaN and a key without a value for none", () => {
+  it("treats −0 as 0, all NaNs as equal, and undefined as absent", () => {
     assert.strictEqual(StateHash.hash({ x: -0 }), StateHash.hash({ x: 0 }))
     const otherNaN = new Float64Array(new BigUint64Array([0xfff8000000000001n]).buffer)[0]
     assert.strictEqual(StateHash.hash(otherNaN), StateHash.hash(Number.NaN))
@@ -163,7 +163,7 @@ describe("StateHash", () => {
     deepStrictEqual(StateHash.firstDifferences({ a: -0, b: Number.NaN }, { a: 0, b: Number.NaN, c: undefined }, 9), [])
   })
 
-  it("refuses what is no plain data, or nested without end", () => {
+  it("rejects non-plain data and unbounded nesting", () => {
     for (const value of [undefined, () => 1, Symbol.iterator, 1n, [undefined], { a: () => 1 }]) {
       assert.throws(() => StateHash.hash(value), TypeError)
     }
@@ -177,7 +177,7 @@ describe("StateHash", () => {
     assert.throws(() => StateHash.firstDifferences(nested(100_000), nested(100_000), 1), RangeError)
   })
 
-  it("chains: the same values in the same order, none left out or doubled", () => {
+  it("chains equally only for the same values in the same order", () => {
     const chained = (values: ReadonlyArray<unknown>): number => values.reduce<number>(StateHash.chain, 0)
     fc.assert(
       fc.property(fc.array(json, { maxLength: 5 }), fc.array(json, { maxLength: 5 }), (a, b) => {
@@ -190,7 +190,7 @@ describe("StateHash", () => {
     assert.strictEqual(chained([5]), StateHash.hash(5))
   })
 
-  it("names the first differences, down to the field", () => {
+  it("reports the first differences, down to the field", () => {
     const a = { players: { 1: { x: 1, y: 2 }, 2: { x: 3 } }, list: [1, 2], same: [1], "a/b~c": 1, kind: [] }
     const b = { players: { 1: { x: 1, y: 5 }, 3: { x: 3 } }, list: [1, 4, 5], same: [1], "a/b~c": 2, kind: {} }
     const all = [

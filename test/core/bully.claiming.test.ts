@@ -1,4 +1,4 @@
-/** Claims that meet one another, a live host, or a host that was away. */
+/** Claims that conflict with each other, with a live host, or with a host that was paused. */
 import { assert, describe, it } from "vitest"
 import {
   accepted,
@@ -25,8 +25,8 @@ const claimant = (self: number, peers: ReadonlyArray<number>): Script => {
   return node
 }
 
-describe("two candidates at once", () => {
-  it("for one epoch: the higher refuses, the lower withdraws and follows", () => {
+describe("two simultaneous candidates", () => {
+  it("in the same epoch: the higher refuses, and the lower withdraws and follows", () => {
     const lower = claimant(2, [1, 3])
     const higher = claimant(3, [1, 2])
     same(higher.hears(2, coordinator(reignOf(1, 2))), ["2: refused 1.2 for old none"])
@@ -47,7 +47,7 @@ describe("two candidates at once", () => {
     same([lower.accepted, higher.phase], ["1.3", "claiming"])
   })
 
-  it("for different epochs: the later goes on", () => {
+  it("in different epochs: the later epoch wins", () => {
     const node = claimant(3, [1, 2])
     same(node.hears(2, coordinator(reignOf(2, 2))), [
       "1: withdrawn 1.3",
@@ -57,7 +57,7 @@ describe("two candidates at once", () => {
     ])
   })
 
-  it("who has accepted the lower one's claim refuses the higher one's, who then claims above it", () => {
+  it("a node that accepted the lower one's claim refuses the higher one, which then claims a higher epoch", () => {
     const node = claimant(3, [1, 2])
     node.hears(2, accepted(refOf(1, 3)))
     same(node.hears(1, refused(refOf(1, 3), reignOf(1, 2), true)), [
@@ -67,7 +67,7 @@ describe("two candidates at once", () => {
     ])
   })
 
-  it("the refusal comes first: the claim waits for what the other candidate says itself", () => {
+  it("if the refusal comes first, the claim waits for the other candidate's own answer", () => {
     const node = claimant(3, [1, 2])
     same(node.hears(1, refused(refOf(1, 3), reignOf(1, 2), true)), [])
     same(node.phase, "claiming")
@@ -78,14 +78,14 @@ describe("two candidates at once", () => {
     ])
   })
 
-  it("a follower of one of them asks it before it believes the other", () => {
+  it("a follower of one checks with it before accepting the other", () => {
     const node = follower(1, 2, [2, 3])
     same(node.hears(3, coordinator(reignOf(2, 3))), ["2: probe"])
     node.silentMs = 10
     same(node.timeout("probe"), ["3: refused 2.3 for live 1.2"])
   })
 
-  it("a claim that is said again meanwhile gives the host no more time", () => {
+  it("a repeated claim does not extend the host's deadline", () => {
     const node = follower(1, 2, [2, 3])
     node.hears(3, coordinator(reignOf(2, 3)))
     same(node.hears(3, coordinator(reignOf(2, 3))), [])
@@ -93,7 +93,7 @@ describe("two candidates at once", () => {
     same(node.timeout("probe"), ["accepts 2.3", "3: accepted 2.3"])
   })
 
-  it("a claim of a node that follows a newer reign by now was long on its way", () => {
+  it("a claim from a node that now follows a newer reign is treated as stale", () => {
     const node = follower(1, 2, [2, 3])
     node.beats(3, refOf(5, 4))
     same(node.hears(3, coordinator(reignOf(3, 3))), [])
@@ -108,7 +108,7 @@ describe("two candidates at once", () => {
 })
 
 describe("a claimant that cannot see a live host", () => {
-  it("is refused by who sees it, withdraws, and tries again later", () => {
+  it("is refused by nodes that can, withdraws, and retries later", () => {
     const sees = follower(2, 4, [1, 3, 4])
     sees.hears(3, coordinator(reignOf(2, 3)))
     same(sees.hears(4, { _tag: "probe-answer", nonce: 1 }), ["3: refused 2.3 for live 1.4"])
@@ -124,13 +124,13 @@ describe("a claimant that cannot see a live host", () => {
     same(node.timeout(), ["1: coordinator 3.3 (silence)", "2: coordinator 3.3 (silence)"])
   })
 
-  it("those that accepted wait, and get a newer reign from the host", () => {
+  it("leaves the nodes that accepted it waiting until the host starts a newer reign", () => {
     const node = follower(1, 4, [2, 3, 4])
     node.silent(4)
     node.hears(3, coordinator(reignOf(2, 3)))
     same(node.hears(3, withdrawn(refOf(2, 3))), [])
     same(node.phase, "waiting")
-    // The host's own reign is older than what this node is bound to.
+    // The host's reign is older than the one this node has accepted.
     same(node.hears(4, coordinator(reignOf(1, 4))), ["4: refused 1.4 for old 2.3"])
     const host = hostOf(4, [1, 2, 3])
     same(host.hears(1, refused(refOf(1, 4), reignOf(2, 3), false)), [
@@ -142,12 +142,12 @@ describe("a claimant that cannot see a live host", () => {
     same(node.hears(4, coordinator(reignOf(3, 4), { cause: "heal", over: [refOf(1, 4)] })), [
       "accepts 3.4",
       "4: accepted 3.4",
-      // It was suspected: let us see whether it is there for good.
+      // It was suspected, so wait to see whether it stays up.
       "4: probe"
     ])
   })
 
-  it("the host goes above a claim of its own epoch too, though its id is the higher", () => {
+  it("makes the host outbid a claim in its own epoch, even though the host's id is higher", () => {
     const host = hostOf(4, [1, 2])
     same(host.hears(1, refused(refOf(1, 4), reignOf(1, 3), false)), [
       "accepts 2.4",
@@ -156,7 +156,7 @@ describe("a claimant that cannot see a live host", () => {
     ])
   })
 
-  it("whoever accepts a claim after it came to nothing is told so, whichever way that is heard", () => {
+  it("notifies a node that accepts after the claim has failed, however it learns of that", () => {
     const node = claimant(3, [1, 2])
     node.hears(2, refused(refOf(1, 3), reignOf(1, 4), true))
     same(node.phase, "waiting")
@@ -164,13 +164,13 @@ describe("a claimant that cannot see a live host", () => {
     same(node.beats(1, refOf(1, 3)), ["1: withdrawn 1.3"])
   })
 
-  it("a claim that waits for the host's answer is believed when the host's link closes", () => {
+  it("has its pending claim accepted when the host's link closes", () => {
     const node = follower(1, 4, [2, 3, 4])
     same(node.hears(3, coordinator(reignOf(2, 3))), ["4: probe"])
     same(node.down(4), ["accepts 2.3", "3: accepted 2.3"])
   })
 
-  it("a claim that waits is forgotten with its claimant", () => {
+  it("has its pending claim dropped when it goes away", () => {
     const node = follower(1, 4, [2, 3, 4])
     node.hears(3, coordinator(reignOf(2, 3)))
     node.down(3)
@@ -178,7 +178,7 @@ describe("a claimant that cannot see a live host", () => {
     same([node.phase, node.accepted], ["awaiting", "1.4"])
   })
 
-  it("the refusal of the host itself is the host's word: it is followed where its reign is the newer", () => {
+  it("follows the host if the host itself refuses with a newer reign", () => {
     const node = claimant(3, [1, 2])
     same(node.hears(1, refused(refOf(1, 3), reignOf(5, 1), true)), [
       "1: withdrawn 1.3",
@@ -189,47 +189,47 @@ describe("a claimant that cannot see a live host", () => {
   })
 })
 
-describe("a claim that nobody refuses, and somebody does not answer", () => {
-  it("is said again, to those only", () => {
+describe("an unopposed claim that a peer does not answer", () => {
+  it("is resent only to that peer", () => {
     const node = claimant(3, [1, 2])
     node.hears(1, accepted(refOf(1, 3)))
     same(node.timeout("repeat"), ["2: coordinator 1.3 (start)"])
     same(node.timeout("repeat"), ["2: coordinator 1.3 (start)"])
   })
 
-  it("begins without who is silent", () => {
+  it("proceeds without a silent peer", () => {
     const node = claimant(3, [1, 2])
     node.hears(1, accepted(refOf(1, 3)))
     same(node.silent(2), ["accepts 1.3"])
   })
 
-  it("gives who beats but does not answer up, after the time-out", () => {
+  it("gives up on a peer that sends heartbeats but no answer, after the timeout", () => {
     const node = claimant(3, [1, 2])
     node.hears(1, accepted(refOf(1, 3)))
     same(node.timeout(), ["abandons 2", "accepts 1.3"])
   })
 
-  it("gives a host up that says nothing, and withdraws from who holds to it", () => {
+  it("gives up on a silent host, and is withdrawn if a peer still follows that host", () => {
     const node = claimant(3, [1, 2])
     node.hears(1, refused(refOf(1, 3), reignOf(1, 2), true))
     same(node.timeout(), ["abandons 2", "1: withdrawn 1.3", "2: withdrawn 1.3"])
   })
 
-  it("asks who links up meanwhile, too", () => {
+  it("is also sent to peers that connect meanwhile", () => {
     const node = claimant(3, [1])
     same(node.up(2), ["2: coordinator 1.3 (start)"])
     same(node.hears(1, accepted(refOf(1, 3))), [])
     same(node.hears(2, accepted(refOf(1, 3))), ["accepts 1.3"])
   })
 
-  it("an epoch that somebody has used already is gone above at once", () => {
+  it("immediately outbids an epoch that is already in use", () => {
     const node = claimant(3, [1])
     same(node.hears(1, refused(refOf(1, 3), reignOf(8, 2), false)), ["1: coordinator 9.3 (start)"])
   })
 })
 
-describe("a host that was stopped for a while", () => {
-  it("asks everybody before it goes on", () => {
+describe("a host that was paused", () => {
+  it("asks every peer before it resumes", () => {
     const node = hostOf(3, [1, 2])
     same(node.stalled(), ["1: reign-query", "2: reign-query"])
     assert.isFalse(node.hosts)
@@ -246,13 +246,13 @@ describe("a host that was stopped for a while", () => {
     same(node.phase, "following")
   })
 
-  it("or hears COORDINATOR first, and follows that", () => {
+  it("follows a COORDINATOR that arrives first", () => {
     const node = hostOf(3, [1, 2])
     node.stalled()
     same(node.hears(2, coordinator(reignOf(2, 2))), ["accepts 2.2", "2: accepted 2.2"])
   })
 
-  it("goes on repeating and preempting afterwards", () => {
+  it("resumes its repeats and preemption afterwards", () => {
     const node = hostOf(2, [1, 3])
     node.stalled()
     node.timeout("repeat")
@@ -261,7 +261,7 @@ describe("a host that was stopped for a while", () => {
     assert.isNotNull(node.waits("preempt"))
   })
 
-  it("does not wait for who is gone, nor for ever", () => {
+  it("waits neither for departed peers nor forever", () => {
     const node = hostOf(3, [1, 2])
     node.stalled()
     node.hears(1, { _tag: "reign-answer", nonce: 1, reign: reignOf(1, 3) })
@@ -273,7 +273,7 @@ describe("a host that was stopped for a while", () => {
     assert.isTrue(node.hosts)
   })
 
-  it("listens like one that starts where all are gone, who may play on without it", () => {
+  it("listens like a starting node if all peers are gone, since they may have continued without it", () => {
     const node = hostOf(3, [1])
     node.stalled()
     node.down(1)
@@ -283,7 +283,7 @@ describe("a host that was stopped for a while", () => {
     same(node.hears(1, coordinator(reignOf(2, 1))), ["accepts 2.1", "1: accepted 2.1"])
   })
 
-  it("and hosts again where nobody comes", () => {
+  it("hosts again if no peer appears", () => {
     const node = hostOf(3, [1])
     node.stalled()
     node.down(1)
@@ -291,20 +291,20 @@ describe("a host that was stopped for a while", () => {
     assert.isTrue(node.hosts)
   })
 
-  it("an answer to an earlier question does not count", () => {
+  it("ignores an answer to an earlier query", () => {
     const node = hostOf(3, [1])
     node.stalled()
     node.hears(1, { _tag: "reign-answer", nonce: 0, reign: reignOf(1, 3) })
     assert.isFalse(node.hosts)
   })
 
-  it("alone has nobody to ask", () => {
+  it("resumes without asking when it is alone", () => {
     const node = hostOf(3, [])
     same(node.stalled(), [])
     assert.isTrue(node.hosts)
   })
 
-  it("where the new host is out of sight, gives up and looks for one later", () => {
+  it("steps down and searches later if the new host is unreachable", () => {
     const node = hostOf(3, [1])
     node.stalled()
     node.hears(1, { _tag: "reign-answer", nonce: 1, reign: reignOf(2, 2) })
@@ -312,22 +312,22 @@ describe("a host that was stopped for a while", () => {
     same(node.timeout(), ["1: coordinator 3.3 (start)"])
   })
 
-  it("a claimant that was stopped does not begin what it claimed before", () => {
+  it("does not start a reign that it claimed before the pause", () => {
     const node = claimant(3, [1])
     same(node.stalled(), ["1: withdrawn 1.3"])
     same(node.hears(1, accepted(refOf(1, 3))), ["1: withdrawn 1.3"])
     same(node.phase, "waiting")
   })
 
-  it("a follower that was stopped has nothing to ask", () => {
+  it("has nothing to ask if it was only a follower", () => {
     const node = follower(1, 2, [2])
     same(node.stalled(), [])
     same(node.phase, "following")
   })
 })
 
-describe("what comes from a peer whose link is not up", () => {
-  it("is ignored: it is said again over the next link", () => {
+describe("a message from a peer whose link is not up", () => {
+  it("is ignored, because it is resent on the next link", () => {
     const node = new Script(1)
     same(node.hears(2, coordinator(reignOf(1, 2))), [])
     same(node.hears(2, election), [])
@@ -335,19 +335,19 @@ describe("what comes from a peer whose link is not up", () => {
   })
 })
 
-it("a host says who it is to everybody that does not follow it, until they do", () => {
+it("a host announces itself to every peer until that peer follows it", () => {
   const node = hostOf(3, [1])
   same(node.up(2), ["2: coordinator 1.3 (start)"])
   node.now += defaults.repeatMs
   same(node.timeout("repeat"), ["2: coordinator 1.3 (start)"])
   node.hears(2, accepted(refOf(1, 3)))
   same(node.timeout("repeat"), [])
-  // It strays: its beats say so.
+  // Its heartbeats show that it follows another reign.
   node.now += defaults.repeatMs
   same(node.beats(2, refOf(1, 1)), ["2: coordinator 1.3 (start)"])
 })
 
-it("the stream to who beats and does not answer a host is renewed, again and again", () => {
+it("the link to a peer that sends heartbeats but never answers the host is repeatedly reopened", () => {
   const node = hostOf(3, [1])
   node.up(2)
   const renewed: Array<number> = []

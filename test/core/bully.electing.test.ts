@@ -1,4 +1,4 @@
-/** Who becomes host when there is none: starts, crashes, and every time-out on the way. */
+/** Electing a host when there is none: startup, crashes and every timeout. */
 import { assert, describe, it } from "vitest"
 import {
   accepted,
@@ -16,8 +16,8 @@ import { defaults } from "./bully/Simulation.ts"
 
 const same = assert.deepStrictEqual
 
-describe("a start", () => {
-  it("alone: listens, then hosts", () => {
+describe("a starting node", () => {
+  it("listens and then hosts if it is alone", () => {
     const node = new Script(1)
     same(node.waits(), defaults.listenMs)
     same(node.timeout(), ["accepts 1.1"])
@@ -25,7 +25,7 @@ describe("a start", () => {
     same(node.waits(), null)
   })
 
-  it("with lower nodes: the highest claims, and begins when all have answered", () => {
+  it("claims if it is the highest, and hosts once all have answered", () => {
     const node = new Script(3, { peers: [1, 2] })
     same(node.timeout(), ["1: coordinator 1.3 (start)", "2: coordinator 1.3 (start)"])
     same(node.hears(1, accepted(refOf(1, 3))), [])
@@ -34,13 +34,13 @@ describe("a start", () => {
     assert.isTrue(node.hosts)
   })
 
-  it("with higher nodes: asks all of them, and nobody else", () => {
+  it("sends ELECTION to all higher nodes and no others", () => {
     const node = new Script(2, { peers: [1, 3, 4] })
     same(node.timeout(), ["3: election", "4: election"])
     same(node.waits(), defaults.okMs)
   })
 
-  it("where a host is: follows it at once, and never asks", () => {
+  it("follows an existing host at once, without an election", () => {
     const node = new Script(2)
     node.up(1)
     same(node.hears(1, coordinator(reignOf(7, 1))), ["accepts 7.1", "1: accepted 7.1"])
@@ -48,26 +48,26 @@ describe("a start", () => {
     same(node.waits(), null)
   })
 
-  it("an epoch that was accepted before is not used again", () => {
+  it("does not reuse a previously accepted epoch", () => {
     const node = new Script(1, { acceptedBefore: reignOf(6, 1) })
     same(node.timeout(), ["accepts 7.1"])
   })
 })
 
-describe("no OK", () => {
-  it("in time: claims by itself", () => {
+describe("a node waiting for OK", () => {
+  it("claims when none arrives in time", () => {
     const node = new Script(2, { peers: [1, 3] })
     node.timeout()
     same(node.timeout(), ["1: coordinator 1.2 (start)", "3: coordinator 1.2 (start)"])
   })
 
-  it("from the last higher node, since that died: claims without waiting", () => {
+  it("claims at once when the last higher node dies", () => {
     const node = new Script(2, { peers: [1, 3] })
     node.timeout()
     same(node.down(3), ["1: coordinator 1.2 (start)"])
   })
 
-  it("comes from a lower node: it does not count", () => {
+  it("ignores one from a lower node", () => {
     const node = new Script(2, { peers: [1, 3] })
     node.timeout()
     node.hears(1, ok)
@@ -75,7 +75,7 @@ describe("no OK", () => {
   })
 })
 
-describe("OK, then silence", () => {
+describe("a node that gets OK and then silence", () => {
   const waiting = (): Script => {
     const node = new Script(2, { peers: [1, 3] })
     node.timeout()
@@ -83,7 +83,7 @@ describe("OK, then silence", () => {
     return node
   }
 
-  it("starts again after the second time-out", () => {
+  it("restarts the election after the second timeout", () => {
     const node = waiting()
     same(node.phase, "awaiting")
     same(node.waits(), defaults.coordinatorMs)
@@ -107,11 +107,11 @@ describe("OK, then silence", () => {
     same(node.timeout(), ["3: election"])
   })
 
-  it("until the higher node dies: claims", () => {
+  it("claims when the higher node dies", () => {
     same(waiting().down(3), ["1: coordinator 1.2 (start)"])
   })
 
-  it("a late COORDINATOR is accepted in either phase, and after the node gave up", () => {
+  it("accepts a late COORDINATOR in either phase, and after giving up", () => {
     const electing = waiting()
     electing.timeout()
     for (const node of [waiting(), electing]) {
@@ -131,45 +131,45 @@ describe("OK, then silence", () => {
     ])
   })
 
-  it("a repeated COORDINATOR is answered again, and changes nothing", () => {
+  it("answers a repeated COORDINATOR again without changing state", () => {
     const node = waiting()
     node.hears(3, coordinator(reignOf(1, 3)))
     same(node.hears(3, coordinator(reignOf(1, 3))), ["3: accepted 1.3"])
     same(node.phase, "following")
   })
 
-  it("a COORDINATOR that somebody else passes on is none", () => {
+  it("ignores a COORDINATOR forwarded by another node", () => {
     const node = waiting()
     same(node.hears(1, coordinator(reignOf(1, 3))), [])
     same(node.phase, "awaiting")
   })
 })
 
-describe("being asked", () => {
-  it("a host tells its reign", () => {
+describe("on receiving ELECTION", () => {
+  it("a host replies with its reign", () => {
     same(hostOf(3, [1, 2]).hears(1, election), ["1: coordinator 1.3 (start)"])
   })
 
-  it("a node without a host says OK to lower ones only", () => {
+  it("a node without a host sends OK only to lower nodes", () => {
     const node = new Script(2, { peers: [1, 3] })
     same(node.hears(1, election), ["1: ok"])
     same(node.hears(3, election), [])
   })
 
-  it("a follower says OK and looks whether its host is there", () => {
+  it("a follower sends OK and probes its host", () => {
     const node = follower(2, 3, [1, 3])
     same(node.hears(1, election), ["1: ok", "3: probe"])
     same(node.waits("probe"), defaults.probeMs)
   })
 
-  it("the host answers: all stays as it is", () => {
+  it("nothing changes if the host answers the probe", () => {
     const node = follower(2, 3, [1, 3])
     node.hears(1, election)
     same(node.hears(3, { _tag: "probe-answer", nonce: 1 }), ["1: hosted 1.3"])
     same(node.waits("probe"), null)
   })
 
-  it("who asked goes on waiting for the link with a host that only others see", () => {
+  it("the sender keeps waiting for a link to a host that only others can see", () => {
     const node = new Script(1, { peers: [2] })
     node.timeout()
     node.hears(2, ok)
@@ -177,26 +177,26 @@ describe("being asked", () => {
     same(node.hears(2, hosted), [])
     same(node.phase, "awaiting")
     node.up(3)
-    // Live, and yet it has not been heard: its stream may be stuck.
+    // It is live but has not answered, so its stream may be stuck.
     same(node.hears(2, hosted), ["renews 3"])
     same(node.hears(3, coordinator(reignOf(1, 3))), ["accepts 1.3", "3: accepted 1.3"])
   })
 
-  it("a host that died in the meantime is told to nobody", () => {
+  it("a host that has died meanwhile is not reported to anyone", () => {
     const node = follower(2, 3, [1, 3])
     node.hears(1, election)
     node.down(3)
     same(node.hears(3, { _tag: "probe-answer", nonce: 1 }), [])
   })
 
-  it("the host does not answer and is not heard: it is given up", () => {
+  it("the host is given up if it neither answers nor sends heartbeats", () => {
     const node = follower(3, 2, [1, 2])
     node.hears(1, election)
     node.silentMs = defaults.probeMs
     same(node.timeout("probe"), ["1: coordinator 2.3 (silence)", "2: coordinator 2.3 (silence)"])
   })
 
-  it("the host does not answer but beats: all stays as it is", () => {
+  it("nothing changes if the host does not answer but sends heartbeats", () => {
     const node = follower(2, 3, [1, 3])
     node.hears(1, election)
     node.silentMs = defaults.probeMs - 1
@@ -204,20 +204,20 @@ describe("being asked", () => {
     same(node.phase, "following")
   })
 
-  it("by its own host, which has given its reign up: looks for another", () => {
+  it("from its own host, which has stepped down, a follower looks for a new one", () => {
     const node = follower(2, 1, [1, 3])
     node.hears(1, election)
     same(node.phase, "awaiting")
     same(node.timeout(), ["3: election"])
-    // It does not go back to that reign when it hears of its host again.
+    // It does not return to that reign when it hears from the host again.
     node.silent(1)
     same(node.recovered(1), [])
     same(node.phase, "electing")
   })
 })
 
-describe("the host's process dies", () => {
-  it("the highest that is left claims without waiting, by all that are left", () => {
+describe("when the host's process dies", () => {
+  it("the highest survivor claims at once, to all survivors", () => {
     const node = follower(3, 4, [1, 2, 4])
     same(node.down(4), ["1: coordinator 2.3 (crash)", "2: coordinator 2.3 (crash)"])
     node.hears(1, accepted(refOf(2, 3)))
@@ -225,14 +225,14 @@ describe("the host's process dies", () => {
     assert.isTrue(node.hosts)
   })
 
-  it("one that dies as well meanwhile is not waited for", () => {
+  it("a node that also dies meanwhile is not waited for", () => {
     const node = follower(3, 4, [1, 2, 4])
     node.down(4)
     node.hears(1, accepted(refOf(2, 3)))
     same(node.down(2), ["accepts 2.3"])
   })
 
-  it("a lower node leaves the next one a head start, and follows its claim", () => {
+  it("a lower node gives the successor a head start, and follows its claim", () => {
     const node = follower(2, 4, [1, 3, 4])
     same(node.down(4), [])
     same(node.phase, "awaiting")
@@ -240,26 +240,26 @@ describe("the host's process dies", () => {
     same(node.hears(3, coordinator(reignOf(2, 3))), ["accepts 2.3", "3: accepted 2.3"])
   })
 
-  it("a lower node asks when that does not claim", () => {
+  it("a lower node sends ELECTION if the successor does not claim", () => {
     const node = follower(2, 4, [1, 3, 4])
     node.down(4)
     same(node.timeout(), ["3: election"])
   })
 
-  it("its silence is another cause than its crash", () => {
+  it("the cause is recorded differently from silence", () => {
     const node = follower(3, 4, [1, 4])
     same(node.silent(4), ["1: coordinator 2.3 (silence)"])
   })
 
-  it("a peer's death is nothing to a follower", () => {
+  it("a follower ignores the death of a peer that is not the host", () => {
     const node = follower(2, 4, [1, 3, 4])
     same(node.down(3), [])
     same(node.phase, "following")
   })
 })
 
-describe("a host that comes back into sight", () => {
-  it("is followed again by a node that had looked for another", () => {
+describe("a host that becomes reachable again", () => {
+  it("is followed again by a node that was looking for another", () => {
     const node = follower(2, 4, [1, 3, 4])
     node.silent(4)
     same(node.phase, "awaiting")
@@ -267,7 +267,7 @@ describe("a host that comes back into sight", () => {
     same(node.phase, "following")
   })
 
-  it("is followed again by a node that was refused for its sake", () => {
+  it("is followed again by a node whose claim was refused in its favour", () => {
     const node = follower(3, 4, [1, 4])
     node.silent(4)
     node.hears(1, refused(refOf(2, 3), reignOf(1, 4), true))
@@ -275,7 +275,7 @@ describe("a host that comes back into sight", () => {
     same(node.recovered(4), ["accepts 1.4", "4: accepted 1.4"])
   })
 
-  it("while a claim against it runs: the claim stands until it answers, then the node is back", () => {
+  it("is followed again by a claimant once it answers the claim", () => {
     const node = follower(3, 4, [1, 4])
     node.silent(4)
     same(node.recovered(4), ["4: coordinator 2.3 (silence)"])
@@ -287,7 +287,7 @@ describe("a host that comes back into sight", () => {
     ])
   })
 
-  it("but follows somebody else by now: it is not", () => {
+  it("is not followed if it now follows another node", () => {
     const node = follower(2, 3, [1, 3, 4])
     node.silent(3)
     node.beats(3, refOf(2, 4))
@@ -295,7 +295,7 @@ describe("a host that comes back into sight", () => {
     same(node.phase, "awaiting")
   })
 
-  it("that speaks before it is heard is believed for a moment, then looked for", () => {
+  it("is trusted briefly if its message precedes its heartbeats, then searched for again", () => {
     const node = new Script(1, { peers: [2] })
     node.silent(2)
     same(node.hears(2, coordinator(reignOf(3, 2))), ["accepts 3.2", "2: accepted 3.2", "2: probe"])
@@ -305,14 +305,14 @@ describe("a host that comes back into sight", () => {
   })
 })
 
-describe("what a follower learns of its host by beats", () => {
-  it("asks it whom it follows, and follows that one too", () => {
+describe("a follower whose host's heartbeats show another reign", () => {
+  it("asks the host whom it follows, and follows that node too", () => {
     const node = follower(1, 2, [2, 3])
     same(node.beats(2, refOf(2, 3)), ["2: reign-query"])
     same(node.hears(2, { _tag: "reign-answer", nonce: 1, reign: reignOf(2, 3) }), ["accepts 2.3", "3: accepted 2.3"])
   })
 
-  it("does not stay with it where it cannot see the new host", () => {
+  it("leaves the old host even if it cannot reach the new one", () => {
     const node = follower(1, 2, [2])
     node.beats(2, refOf(2, 3))
     node.hears(2, { _tag: "reign-answer", nonce: 1, reign: reignOf(2, 3) })

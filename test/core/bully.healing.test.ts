@@ -1,4 +1,4 @@
-/** Two hosts that find each other, a host that hands over, and a higher node that preempts. */
+/** Healing between two hosts, handover, and preemption by a higher node. */
 import { assert, describe, it } from "vitest"
 import * as Weight from "../../src/core/bully/Weight.ts"
 import {
@@ -24,7 +24,7 @@ const hostMeeting = (self: number, followers: ReadonlyArray<number>, other: numb
   return node
 }
 
-describe("which reign goes on", () => {
+describe("which reign wins", () => {
   const weigh = (reign: [number, number], seated: boolean, members: number, seq: number) => ({
     reign: refOf(...reign),
     weight: { seated, members, seq: seq as never }
@@ -45,14 +45,14 @@ describe("which reign goes on", () => {
 })
 
 describe("two hosts", () => {
-  it("tell each other, refuse each other, and the lower reign's says what it weighs", () => {
+  it("announce themselves and refuse each other, and the lower reign reports its weight", () => {
     const higher = hostMeeting(4, [1], 2)
     const lower = hostMeeting(2, [3], 4)
     same(higher.hears(2, coordinator(reignOf(1, 2))), ["2: refused 1.2 for live 1.4", "2: heal-offer 1.4 of 2"])
     same(lower.hears(4, refused(refOf(1, 2), reignOf(1, 4), true)), ["4: heal-offer 1.2 of 2"])
   })
 
-  it("the higher reign's compares: it is heavier, the other gives way, it claims over both", () => {
+  it("merge under the higher reign's host if it is heavier", () => {
     const higher = hostMeeting(4, [1], 2)
     const lower = hostMeeting(2, [3], 4)
     same(higher.hears(2, healOffer(refOf(1, 2), { members: 1 })), ["2: heal-offer 1.4 of 2, heavier than 1.2"])
@@ -65,14 +65,14 @@ describe("two hosts", () => {
     ])
     const over = [refOf(1, 4), refOf(1, 2)]
     same(lower.hears(4, coordinator(reignOf(2, 4), { cause: "heal", over })), ["accepts 2.4", "4: accepted 2.4"])
-    // A follower of the one that gave way does not ask it.
+    // A follower of the host that yielded does not check with it.
     same(follower(3, 2, [2, 4]).hears(4, coordinator(reignOf(2, 4), { cause: "heal", over })), [
       "accepts 2.4",
       "4: accepted 2.4"
     ])
   })
 
-  it("the higher reign's compares: it is lighter, gives way, and the other claims over both", () => {
+  it("merge under the lower reign's host if it is heavier", () => {
     const higher = hostMeeting(4, [], 2)
     const lower = hostMeeting(2, [3], 4)
     same(higher.hears(2, healOffer(refOf(1, 2), { members: 2 })), ["2: heal-yield 1.4 to 1.2"])
@@ -83,8 +83,8 @@ describe("two hosts", () => {
     ])
   })
 
-  it("that are equal but for the time that figures travel come to an end all the same", () => {
-    // Each has ordered more since than the other can know; by its own figures, each is the heavier.
+  it("reach a decision even when only message delay separates their weights", () => {
+    // Each has ordered more events than the other knows of, so each considers itself heavier.
     const higher = hostMeeting(4, [], 2)
     const lower = hostMeeting(2, [], 4)
     higher.weight = { seated: true, seq: 110 as never }
@@ -96,14 +96,14 @@ describe("two hosts", () => {
     same(lower.hears(4, healOffer(refOf(1, 4), { seated: true, seq: 105 }, refOf(1, 2))), ["4: heal-yield 1.2 to 1.4"])
   })
 
-  it("weigh those that follow them only, not those that they merely see", () => {
+  it("count only their followers, not all visible peers", () => {
     const node = hostMeeting(4, [1], 2)
     node.up(3)
     node.silent(1)
     same(node.hears(2, healOffer(refOf(1, 2), { members: 1, seq: 1 })), ["2: heal-yield 1.4 to 1.2"])
   })
 
-  it("weigh those whose reign they have just ended, though these have not answered yet", () => {
+  it("count members of a reign that they have just ended, even before those answer", () => {
     const node = hostMeeting(4, [1, 3], 2)
     node.hears(2, healYield(refOf(1, 2), refOf(1, 4)))
     node.up(5)
@@ -111,16 +111,16 @@ describe("two hosts", () => {
     same(node.hears(5, healOffer(refOf(1, 5), { members: 3 })), ["5: heal-offer 2.4 of 3, heavier than 1.5"])
   })
 
-  it("a host that has given way still hosts, to everybody else", () => {
+  it("still appear as hosts to others after yielding", () => {
     const node = hostMeeting(4, [], 2)
     node.up(3)
     node.hears(2, healOffer(refOf(1, 2), { seq: 9 }))
     same(node.hears(3, coordinator(reignOf(1, 3))), ["3: refused 1.3 for live 1.4"])
-    // So that nobody takes its reign for one that came to nothing.
+    // Otherwise a peer could mistake its reign for a failed claim.
     same(hostMeeting(3, [1], 4).hears(4, refused(refOf(1, 3), reignOf(1, 4), true)), ["4: heal-offer 1.3 of 2"])
   })
 
-  it("yields that cross: the higher reign takes it", () => {
+  it("resolve crossing yields in favour of the higher reign", () => {
     const higher = hostMeeting(4, [], 2)
     const lower = hostMeeting(2, [], 4)
     higher.hears(2, healOffer(refOf(1, 2), { seq: 9 }))
@@ -133,14 +133,14 @@ describe("two hosts", () => {
     ])
   })
 
-  it("who has given way to one does not take what another gives up to it", () => {
+  it("do not accept a yield after yielding to a third host", () => {
     const node = hostMeeting(4, [], 2)
     node.up(3)
     node.hears(2, healOffer(refOf(1, 2), { seq: 9 }))
     same(node.hears(3, healYield(refOf(1, 3), refOf(1, 4))), [])
   })
 
-  it("who gave way goes on under a new reign when nobody takes it, or the other is gone", () => {
+  it("start a new reign if their yield is not taken up or the other host is gone", () => {
     for (const end of [(node: Script) => node.timeout(), (node: Script) => node.down(2)]) {
       const node = hostMeeting(4, [1], 2)
       node.hears(2, healOffer(refOf(1, 2), { members: 5 }))
@@ -150,18 +150,18 @@ describe("two hosts", () => {
     }
   })
 
-  it("are told of each other by those in between", () => {
+  it("learn of each other through the nodes in between", () => {
     const node = hostMeeting(2, [1], 4)
     node.up(3)
     same(node.hears(3, refused(refOf(1, 2), reignOf(1, 4), true)), ["4: heal-offer 1.2 of 2"])
   })
 
-  it("who does not host negotiates about nothing", () => {
+  it("do not negotiate once they no longer host", () => {
     same(follower(1, 2, [2, 4]).hears(4, healOffer(refOf(1, 4), { members: 9 })), [])
     same(follower(1, 2, [2, 4]).hears(4, healYield(refOf(1, 4), refOf(1, 2))), [])
   })
 
-  it("who refuses is told again, but more rarely", () => {
+  it("repeat their announcement to a refusing peer, at a lower rate", () => {
     const node = hostMeeting(2, [], 4)
     node.hears(4, refused(refOf(1, 2), reignOf(1, 4), true))
     node.now += defaults.repeatMs
@@ -172,7 +172,7 @@ describe("two hosts", () => {
 })
 
 describe("a handover", () => {
-  it("is offered with the cuts, and the host orders nothing from then on", () => {
+  it("is offered with the cuts, after which the host orders nothing", () => {
     const host = hostOf(2, [1, 3])
     same(host.handOver(3), ["3: hand-over 1.2"])
     assert.isFalse(host.hosts)
@@ -181,7 +181,7 @@ describe("a handover", () => {
     same(heir.hears(2, { _tag: "hand-over", reign: refOf(1, 2), to: heir.state.self, cuts: [] }), ["offered 1.2"])
   })
 
-  it("is taken: the heir begins at once, and all that followed the old host follow without asking it", () => {
+  it("lets the successor start at once, with all followers switching without a check", () => {
     const heir = follower(3, 2, [1, 2])
     same(heir.takeOver(refOf(1, 2)), [
       "accepts 2.3",
@@ -197,7 +197,7 @@ describe("a handover", () => {
     }
   })
 
-  it("is not taken: the host goes on under a higher reign than the heir could have claimed", () => {
+  it("if not taken, makes the host resume above any epoch the successor could have claimed", () => {
     const host = hostOf(2, [1, 3])
     host.handOver(3)
     same(host.timeout(), [
@@ -208,33 +208,33 @@ describe("a handover", () => {
     assert.isTrue(host.hosts)
   })
 
-  it("the heir dies: the host goes on at once", () => {
+  it("makes the host resume at once if the successor dies", () => {
     const host = hostOf(2, [1, 3])
     host.handOver(3)
     same(host.down(3), ["accepts 3.2", "1: coordinator 3.2 (silence over 1.2)"])
   })
 
-  it("the heir is too late: it does not take what was taken back", () => {
+  it("cannot be taken after it was withdrawn", () => {
     const heir = follower(3, 2, [1, 2])
     heir.hears(2, coordinator(reignOf(3, 2), { cause: "handover", over: [refOf(1, 2)] }))
     same(heir.takeOver(refOf(1, 2)), [])
     same(heir.phase, "following")
   })
 
-  it("to a peer that is gone is none: the host goes on as it is", () => {
+  it("to a departed peer changes nothing", () => {
     const host = hostOf(2, [1, 3])
     host.down(3)
     same(host.handOver(3), [])
     assert.isTrue(host.hosts)
   })
 
-  it("from somebody else than the host, or of an older reign, is not one", () => {
+  it("is ignored if it is not from the host or belongs to an older reign", () => {
     const node = follower(3, 2, [1, 2])
     same(node.hears(1, { _tag: "hand-over", reign: refOf(1, 2), to: node.state.self, cuts: [] }), [])
     same(node.hears(2, { _tag: "hand-over", reign: refOf(0, 2), to: node.state.self, cuts: [] }), [])
   })
 
-  it("a host that was stopped after it had offered goes on under a new reign only", () => {
+  it("forces a host that was paused after offering to start a new reign", () => {
     const host = hostOf(2, [1, 3])
     host.handOver(3)
     host.stalled()
@@ -242,7 +242,7 @@ describe("a handover", () => {
     same(host.accepted, "3.2")
   })
 
-  it("the host still answers for itself to who doubts it", () => {
+  it("does not stop the host from answering probes", () => {
     const host = hostOf(2, [1, 3])
     host.handOver(3)
     same(host.hears(1, { _tag: "probe", nonce: 5 }), ["1: probe-answer"])
@@ -250,7 +250,7 @@ describe("a handover", () => {
 })
 
 describe("preemption", () => {
-  /** A host of 2 that a node 3 has just joined. */
+  /** Node 2 hosts, and node 3 has just joined. */
   const joined = (options: { readonly preempt?: boolean; readonly preempts?: boolean } = {}): Script => {
     const host = hostOf(2, [1], options)
     host.now += 60_000
@@ -259,19 +259,19 @@ describe("preemption", () => {
     return host
   }
 
-  it("no sooner than 2 s after the higher node joined", () => {
+  it("happens no sooner than 2 s after the higher node joins", () => {
     const host = joined()
     same(host.waits("preempt"), defaults.preemptAfterMs)
     same(host.timeout("preempt"), ["wishes 3"])
   })
 
-  it("is wished again until it happens", () => {
+  it("is requested repeatedly until it happens", () => {
     const host = joined()
     host.timeout("preempt")
     same(host.timeout("preempt"), ["wishes 3"])
   })
 
-  it("the highest first", () => {
+  it("prefers the highest node", () => {
     const host = joined()
     host.up(5)
     host.up(4)
@@ -279,7 +279,7 @@ describe("preemption", () => {
     same(host.timeout("preempt"), ["wishes 5"])
   })
 
-  it("a node that was out of sight waits anew", () => {
+  it("restarts its delay for a node that was unreachable", () => {
     const host = joined()
     host.now += defaults.preemptAfterMs - 1
     host.silent(3)
@@ -287,7 +287,7 @@ describe("preemption", () => {
     same(host.waits("preempt"), defaults.preemptAfterMs)
   })
 
-  it("not by a node whose machine is too slow, as long as it is", () => {
+  it("skips a node while its machine is too slow", () => {
     const host = joined()
     host.tooSlow = [3]
     same(host.timeout("preempt"), [])
@@ -295,7 +295,7 @@ describe("preemption", () => {
     same(host.timeout("preempt"), ["wishes 3"])
   })
 
-  it("not by who has just handed over to this node, before it is known to be well", () => {
+  it("skips the node that has just handed over, until it is known to be healthy", () => {
     const node = follower(1, 2, [2])
     node.hears(2, { _tag: "hand-over", reign: refOf(1, 2), to: node.state.self, cuts: [] })
     node.take({ _tag: "take-over", over: refOf(1, 2) })
@@ -306,7 +306,7 @@ describe("preemption", () => {
     same(node.timeout("preempt"), ["wishes 2"])
   })
 
-  it("nor within 2 s, for it may be about to end", () => {
+  it("skips that node for 2 s, because it may be shutting down", () => {
     const node = follower(1, 2, [2])
     node.now += 60_000
     node.well = [2]
@@ -316,7 +316,7 @@ describe("preemption", () => {
     same(node.timeout("preempt"), ["wishes 2"])
   })
 
-  it("by a lower one that is well, where the host's own machine is too slow", () => {
+  it("picks a healthy lower node if the host's own machine is too slow", () => {
     const host = hostOf(3, [1, 2])
     host.now += 60_000
     host.tooSlow = [3]
@@ -327,13 +327,13 @@ describe("preemption", () => {
     same(host.timeout("repeat"), ["wishes 2"])
   })
 
-  it("never by a lower node, never with --no-preempt on either side", () => {
+  it("never picks a lower node, and never happens with --no-preempt on either side", () => {
     same(hostOf(2, [1]).waits("preempt"), null)
     same(joined({ preempt: false }).waits("preempt"), null)
     same(joined({ preempts: false }).waits("preempt"), null)
   })
 
-  it("without it a joiner leaves the host in place, however high it is", () => {
+  it("when disabled, leaves the host in place however high a joiner's id is", () => {
     const node = new Script(9, { preempt: false })
     node.up(2)
     node.hears(2, coordinator(reignOf(1, 2)))

@@ -1,4 +1,4 @@
-/** No sequence of a peer's messages makes the others unable to go on, whatever numbers it says. */
+/** No sequence of messages from a peer can block the others, whatever numbers it contains. */
 import { assert, describe, it } from "vitest"
 import { claimMax, stepMax, wordMax } from "../../src/core/EpochLimits.ts"
 import { countMax } from "../../src/protocol/Ids.ts"
@@ -13,8 +13,8 @@ import { Simulation } from "./bully/Simulation.ts"
 
 const same = assert.deepStrictEqual
 
-describe("an epoch that another tells", () => {
-  it("near the end of what can be counted: the next reign begins half-way, and is accepted", () => {
+describe("an epoch reported by a peer", () => {
+  it("near the maximum makes the next reign start halfway, where it is accepted", () => {
     const [next, other] = [new Script(2, { peers: [1, 3] }), new Script(1, { peers: [2, 3] })]
     for (const node of [next, other]) node.hears(3, coordinator(reignOf(7, 3)))
     next.hears(1, refused(refOf(7, 3), reignOf(countMax, 1), false))
@@ -27,7 +27,7 @@ describe("an epoch that another tells", () => {
     same(other.hears(2, coordinator(claimed.reign)).at(-1), `2: accepted ${claimed.reign.epoch}.2`)
   })
 
-  it("beyond all that can be is believed of a claim only where another is in that reign too", () => {
+  it("beyond the limit is accepted in a claim only if another peer is in that reign too", () => {
     const epoch = claimMax(7) + 1
     const node = new Script(1, { peers: [2, 3] })
     node.hears(3, coordinator(reignOf(7, 3)))
@@ -38,24 +38,24 @@ describe("an epoch that another tells", () => {
     same(node.hears(2, coordinator(reignOf(epoch, 2))), [`accepts ${epoch}.2`, `2: accepted ${epoch}.2`])
   })
 
-  it("beyond all that can be is believed of the own host in the end: it is in no other reign any more", () => {
+  it("beyond the limit is eventually accepted from the node's own host, which has left all other reigns", () => {
     const epoch = claimMax(7) + 1
     const node = new Script(1, { peers: [2, 3] })
     node.hears(3, coordinator(reignOf(7, 3)))
     same(node.hears(3, coordinator(reignOf(epoch, 3))), [])
     same(node.hears(3, coordinator(reignOf(epoch, 3))), [`accepts ${epoch}.3`, `3: accepted ${epoch}.3`])
-    // Of another peer it is not, as long as that host is there.
+    // It is not accepted from another peer while that host is up.
     for (let i = 0; i < 5; i++) assert.notInclude(node.hears(2, coordinator(reignOf(2 * epoch, 2))).join(), "accepts")
   })
 
-  it("by a beat alone changes nothing", () => {
+  it("in a heartbeat alone changes nothing", () => {
     const node = new Script(2, { peers: [1] })
     node.timeout()
     node.beats(1, refOf(1_000, 1))
     assert.isBelow(node.state.highest, 1_000)
   })
 
-  it("one claim after the other is heeded ten times a second, after the first ones", () => {
+  it("in repeated claims is limited to ten per second after a burst", () => {
     const node = new Script(1, { peers: [2] })
     let epoch = 0
     for (node.now = 0; node.now < 20_000; node.now++) node.hears(2, coordinator(reignOf(++epoch, 2)))
@@ -69,19 +69,19 @@ describe("an epoch that another tells", () => {
   })
 })
 
-it("what is claimed above others' words is within what they accept, for any reign of before", () => {
+it("is only outbid within the range that peers accept, whatever the previous reign", () => {
   fc.assert(fc.property(fc.nat(countMax - 2 * stepMax), (own) => {
     assert.isBelow(wordMax(own), claimMax(own))
     assert.isAtLeast(claimMax(own) - wordMax(own), stepMax / 2)
   }))
 })
 
-describe("a liar among the nodes", () => {
+describe("a lying node", () => {
   const chance = chanceOf("lies")
   const isElection = (message: Message) => message._tag !== "replicate" && message._tag !== "held"
 
   for (const quorum of [false, true]) {
-    it(`makes nobody unable to go on, ${quorum ? "with" : "without"} a quorum`, () => {
+    it(`cannot block the others, ${quorum ? "with" : "without"} a quorum`, () => {
       fc.assert(
         fc.property(scenario({ preempt: true, quorum, startMsMax: 300, fresh: false }), (scenario) => {
           const simulation = new Simulation({ ...scenario, faults: scenario.faults.slice(0, 6) })

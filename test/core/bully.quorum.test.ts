@@ -1,4 +1,4 @@
-/** With a quorum: nobody hosts, or is followed, without a majority of the members. */
+/** With a quorum, no node hosts or is followed without a majority of the members. */
 import { assert, describe, it } from "vitest"
 import {
   accepted,
@@ -31,7 +31,7 @@ describe("a claim", () => {
     assert.isTrue(node.hosts)
   })
 
-  it("without one comes to nothing, and is tried again", () => {
+  it("fails without a majority, and is retried", () => {
     const node = follower(4, 5, [1, 2, 3, 5], { quorum })
     for (const peer of [5, 3, 2]) node.silent(peer)
     same(node.phase, "claiming")
@@ -39,28 +39,28 @@ describe("a claim", () => {
     same([node.phase, node.waits()], ["waiting", defaults.coordinatorMs])
   })
 
-  it("of two nodes, when one dies, the other waits", () => {
+  it("is not possible when one of two nodes dies", () => {
     const node = follower(1, 2, [2], { quorum })
     node.down(2)
     same([node.phase, node.hosts], ["waiting", false])
     node.timeout()
     same([node.phase, node.hosts], ["waiting", false])
-    // Until it is back, or another in its place.
+    // It waits until the other node returns or is replaced.
     node.up(2)
     same(node.hears(2, coordinator(reignOf(3, 2, [1, 2]), { after: refOf(1, 2) })), ["accepts 3.2", "2: accepted 3.2"])
   })
 
-  it("founds a cluster with those only who have accepted it", () => {
+  it("founds a cluster with only the nodes that accepted it", () => {
     const node = new Script(3, { peers: [1, 2], quorum })
     node.timeout()
     node.hears(1, accepted(refOf(1, 3)))
-    // 2 beats, and does not answer.
+    // Node 2 sends heartbeats but does not answer.
     same(node.timeout(), ["abandons 2", "1: coordinator 2.3 (start)"])
     same(node.hears(1, accepted(refOf(2, 3))), ["accepts 2.3"])
     same(node.state.accepted?.members, reignOf(0, 0, [1, 3]).members)
   })
 
-  it("is made without asking higher nodes of another line, who never will for this one; then the hosts negotiate", () => {
+  it("skips higher nodes of another lineage, and the hosts negotiate afterwards", () => {
     const stranger = { ...reignOf(9, 4, [4]), root: refOf(8, 4) }
     const node = new Script(2, { quorum, acceptedBefore: reignOf(3, 2, [2]), peers: [4] })
     same(node.hears(4, coordinator(stranger, { after: refOf(8, 4) })), ["4: refused 9.4 for old 3.2"])
@@ -72,8 +72,8 @@ describe("a claim", () => {
     assert.isTrue(said.some((one) => one.startsWith("4: heal-offer 10.2")), said.join())
   })
 
-  it("of who is no member yet is counted by those that are; it becomes one as soon as it hosts", () => {
-    // Node 1 founded the cluster alone, and asks for an election before it has taken this one in.
+  it("from a non-member is counted by the members, and makes it a member once it hosts", () => {
+    // Node 1 founded the cluster alone, and calls an election before admitting this node.
     const node = new Script(2, { quorum, peers: [1] })
     same(node.hears(1, coordinator(reignOf(1, 1, [1]), { after: refOf(1, 1) })), ["accepts 1.1", "1: accepted 1.1"])
     node.hears(1, election)
@@ -84,7 +84,7 @@ describe("a claim", () => {
     same(node.state.accepted!.members, reignOf(0, 0, [1, 2]).members)
   })
 
-  it("of another line is followed once a member is seen to have gone there", () => {
+  it("from another lineage is followed once a member is seen to have joined it", () => {
     const other = { ...reignOf(9, 4, [3, 4]), root: refOf(8, 4) }
     const node = new Script(2, { quorum, acceptedBefore: reignOf(3, 3, [2, 3]), peers: [3, 4] })
     same(node.hears(4, coordinator(other, { after: refOf(9, 4) })), ["4: refused 9.4 for old 3.3"])
@@ -92,7 +92,7 @@ describe("a claim", () => {
     same(node.hears(4, coordinator(other, { after: refOf(9, 4) })).slice(0, 2), ["accepts 9.4", "4: accepted 9.4"])
   })
 
-  it("the votes of strangers do not count", () => {
+  it("does not count the votes of non-members", () => {
     const node = follower(2, 3, [1, 3], { quorum })
     node.down(1)
     node.up(9)
@@ -105,14 +105,14 @@ describe("a claim", () => {
     assert.isFalse(node.hosts)
   })
 
-  it("keeps the members, those that are dead included", () => {
+  it("keeps all members, including dead ones", () => {
     const node = follower(3, 4, [1, 2, 4], { quorum })
     node.down(4)
     for (const peer of [1, 2]) node.hears(peer, accepted(refOf(2, 3)))
     same(node.state.accepted?.members, reignOf(0, 0, [1, 2, 3, 4]).members)
   })
 
-  it("counted by members of an older reign than a voter has accepted is refused, and made anew", () => {
+  it("based on an older membership than a voter has accepted is refused and made again", () => {
     const voter = follower(1, 3, [2, 3], { quorum })
     voter.hears(3, coordinator(reignOf(5, 3, [1, 3, 4]), { after: refOf(1, 3) }))
     voter.silent(3)
@@ -127,7 +127,7 @@ describe("a claim", () => {
     ])
   })
 
-  it("a node that was never in the cluster does not lift the quorum", () => {
+  it("from a node that was never in the cluster does not bypass the quorum", () => {
     const member = follower(1, 3, [2, 3], { quorum })
     member.down(3)
     member.down(2)
@@ -142,20 +142,20 @@ describe("a claim", () => {
 })
 
 describe("a host", () => {
-  it("stops when its majority is gone, and goes on when it follows again", () => {
+  it("stops when it loses its majority, and resumes when it regains it", () => {
     const node = host(3, [1, 2])
     node.silent(1)
     assert.isTrue(node.hosts)
     node.silent(2)
     assert.isFalse(node.hosts)
-    // It is there again, but may follow somebody else by now.
+    // It is back, but may follow another host by now.
     node.recovered(2)
     assert.isFalse(node.hosts)
     node.hears(2, accepted(refOf(1, 3)))
     assert.isTrue(node.hosts)
   })
 
-  it("without its majority gives way to any newer reign of its line, without a word", () => {
+  it("without a majority silently yields to any newer reign of its lineage", () => {
     const node = host(3, [1, 2])
     node.silent(1)
     node.silent(2)
@@ -166,7 +166,7 @@ describe("a host", () => {
     ])
   })
 
-  it("without its majority does not follow a reign of another line, however high its epoch", () => {
+  it("without a majority does not follow another lineage, however high its epoch", () => {
     const node = host(3, [1, 2])
     node.silent(1)
     node.silent(2)
@@ -175,14 +175,14 @@ describe("a host", () => {
     same(node.hears(4, coordinator(stranger, { after: refOf(8, 4) })), ["4: refused 9.4 for old 1.3"])
   })
 
-  it("without its majority heals with nobody", () => {
+  it("without a majority does not take part in healing", () => {
     const node = host(3, [1, 2])
     node.silent(1)
     node.silent(2)
     same(node.hears(2, healOffer(refOf(2, 2), { members: 1 })), [])
   })
 
-  it("never gives way to an older reign of the same cluster, however heavy that seems", () => {
+  it("never yields to an older reign of the same cluster, however heavy", () => {
     const node = follower(2, 3, [1, 3], { quorum })
     node.silent(3)
     node.hears(1, accepted(refOf(2, 2)))
@@ -193,7 +193,7 @@ describe("a host", () => {
     ])
   })
 
-  it("takes an offered reign back only by a majority, which may know of an heir", () => {
+  it("needs a majority to take back a handover, because they may know of a successor", () => {
     const node = host(2, [1, 3])
     node.handOver(3)
     same(node.timeout(), ["1: coordinator 3.2 (silence)", "3: coordinator 3.2 (silence)"])
@@ -204,22 +204,22 @@ describe("a host", () => {
   })
 })
 
-describe("an heir", () => {
-  it("begins when a majority has accepted it", () => {
+describe("a successor", () => {
+  it("starts hosting once a majority has accepted it", () => {
     const node = follower(3, 2, [1, 2], { quorum })
     same(node.takeOver(refOf(1, 2)), [
       "1: coordinator 2.3 (handover over 1.2)",
       "2: coordinator 2.3 (handover over 1.2)"
     ])
     assert.isFalse(node.hosts)
-    // The third need not be waited for.
+    // There is no need to wait for the third.
     same(node.hears(2, accepted(refOf(2, 3))), ["accepts 2.3"])
     assert.isTrue(node.hosts)
   })
 })
 
 describe("members", () => {
-  it("join one at a time, and only once a majority follows the last change", () => {
+  it("join one at a time, each after a majority follows the previous change", () => {
     const node = host(3, [1, 2])
     for (const peer of [4, 5]) {
       node.up(peer)
@@ -237,7 +237,7 @@ describe("members", () => {
     same(second, reignOf(0, 0, [1, 2, 3, 4, 5]).members)
   })
 
-  it("leave only when they say so", () => {
+  it("are removed only when they say goodbye", () => {
     const node = host(5, [1, 2, 3, 4])
     node.down(1)
     same(node.timeout("repeat"), [])
@@ -247,17 +247,17 @@ describe("members", () => {
     same(members, reignOf(0, 0, [1, 3, 4, 5]).members)
   })
 
-  it("leave though that leaves no majority: the last one goes on alone", () => {
+  it("can leave one by one until the last continues alone", () => {
     const node = host(2, [1])
     same(node.down(1, true), ["accepts 2.2"])
     same([node.hosts, node.state.accepted?.members], [true, reignOf(0, 0, [2]).members])
-    // Not so when they die.
+    // This does not apply when they crash.
     const other = host(2, [1])
     other.down(1)
     assert.isFalse(other.hosts)
   })
 
-  it("that left and came back are members still", () => {
+  it("that leave and return are still members", () => {
     const node = host(5, [1, 2, 3, 4])
     node.stalled()
     node.down(2, true)
@@ -267,7 +267,7 @@ describe("members", () => {
     assert.notInclude(node.timeout("repeat").join(), "handover")
   })
 
-  it("a host that says goodbye is taken out by the next one", () => {
+  it("include a departing host until the next host removes it", () => {
     const node = follower(3, 4, [1, 2, 4], { quorum })
     node.down(4, true)
     for (const peer of [1, 2]) node.hears(peer, accepted(refOf(2, 3)))

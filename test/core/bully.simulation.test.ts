@@ -1,6 +1,6 @@
 /**
- * The election under random faults: what must hold after every step does, and once the faults are over, one node hosts
- * and all follow it.
+ * The election under random faults. Invariants hold after every step, and once the faults end, one node hosts and all
+ * follow it.
  */
 import { assert, describe, it } from "vitest"
 import { fc } from "../setup/chance.ts"
@@ -8,12 +8,12 @@ import { often } from "../setup/often.ts"
 import { scenario } from "./bully/scenarios.ts"
 import { type Scenario, Simulation } from "./bully/Simulation.ts"
 
-/** From the last fault until one hosts and all follow: links that were given up are dialled again after 1 s. */
+/** The time allowed from the last fault until all follow one host. Dropped links are redialled after 1 s. */
 const settledWithinMs = 6_000
-/** For so long nothing changes any more; with preemption the highest has taken over by then. */
+/** How long the result must then stay stable. With preemption, the highest node has taken over by then. */
 const calmForMs = 6_000
 
-/** Plays a scenario; fails where it breaks an invariant, or does not come to rest. */
+/** Runs a scenario, and fails if it violates an invariant or does not settle. */
 const play = (scenario: Scenario): Simulation => {
   const simulation = new Simulation(scenario)
   if (scenario.quorum) simulation.run(6_000)

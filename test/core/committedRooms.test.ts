@@ -1,4 +1,4 @@
-/** Rooms as a committed log folds them, one after the other of one name. */
+/** Successive rooms with the same name in a committed log. */
 import { assert, it } from "vitest"
 import { CommittedRooms } from "../../src/core/CommittedRooms.ts"
 import * as Room from "../../src/core/Room.ts"
@@ -24,7 +24,7 @@ const make = () => {
   return { ended, rooms, state: () => rooms.rooms.get(mainRoom)! }
 }
 
-it("the next room of a name counts on from the last one, which it tells of, also by a snapshot", () => {
+it("a reopened room continues the numbering and reports its predecessor, including through a snapshot", () => {
   const first = make()
   const { ended, rooms, state } = first
   fold(

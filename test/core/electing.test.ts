@@ -1,4 +1,6 @@
-/** Who hosts by a group's log, as one node sees it: what it notes, accepts, doubts and hands over. */
+/**
+ * One node's view of electing a host through a Raft group: proposing, accepting and verifying reigns, and handing over.
+ */
 import { assert, describe, it } from "vitest"
 import { Electing, noteAgainMs } from "../../src/core/group/Electing.ts"
 import type { Declared, Place } from "../../src/core/group/Reigning.ts"
@@ -30,7 +32,7 @@ const declared = (term: number, one: Reign, more: Partial<Declared> = {}): Decla
   ...more
 })
 
-/** As the layer does: what is newer is kept, then accepted. */
+/** Like the layer, stores a newer reign and then accepts it. */
 const looks = (electing: Electing, at: Place | null, note: Declared | null): void => {
   const newer = electing.look(at, note)
   if (newer !== null) electing.accept(newer)
@@ -51,8 +53,8 @@ const peer = (): Electing => {
   return electing
 }
 
-describe("a node of a group", () => {
-  it("hosts once what it noted is committed, and claims it until then", () => {
+describe("a group member", () => {
+  it("is a claimant until its proposed reign is committed, and then hosts", () => {
     const electing = new Electing(self, null)
     looks(electing, place(3, self), null)
     const next = electing.next(0)!
@@ -69,7 +71,7 @@ describe("a node of a group", () => {
     })
   })
 
-  it("notes again what was not committed for a while, and at once in another term", () => {
+  it("proposes again after a delay if not committed, and at once in a new term", () => {
     const electing = new Electing(self, null)
     looks(electing, place(3, self), null)
     electing.note(electing.next(0)!, 0)
@@ -80,7 +82,7 @@ describe("a node of a group", () => {
     assert.isNotNull(electing.next(1))
   })
 
-  it("accepts nothing older than it has, and then is nobody's peer", () => {
+  it("never accepts an older reign, and then follows nobody", () => {
     const electing = new Electing(self, reign(7, third))
     looks(electing, place(3, other), declared(3, reign(5, other)))
     assert.deepStrictEqual(electing.standing, {
@@ -94,7 +96,7 @@ describe("a node of a group", () => {
     assert.strictEqual(electing.next(0)!.reign.epoch, 8)
   })
 
-  it("hosts no more when another leads, or it is in no group", () => {
+  it("stops hosting when another node leads or it leaves the group", () => {
     const electing = host()
     looks(electing, place(4, other), declared(3, reign(5, self)))
     assert.strictEqual(electing.role, "electing")
@@ -102,7 +104,7 @@ describe("a node of a group", () => {
     assert.strictEqual(electing.role, "electing")
   })
 
-  it("says how its host was lost: closed links are crashes", () => {
+  it("reports how its host was lost, counting a closed link as a crash", () => {
     const electing = peer()
     electing.lost(third)
     looks(electing, place(4, self), declared(3, reign(5, other)))
@@ -111,7 +113,7 @@ describe("a node of a group", () => {
     assert.strictEqual(electing.next(0)!.cause, "crash")
   })
 
-  it("names reigns that ended by consent, and only those", () => {
+  it("lists only the reigns that ended voluntarily", () => {
     const electing = new Electing(self, null)
     const over = [ref(4, other)]
     looks(electing, place(3, self), declared(3, reign(5, self), { cause: "crash", over }))
@@ -121,8 +123,8 @@ describe("a node of a group", () => {
   })
 })
 
-describe("a leader that stood still", () => {
-  it("does not host, and notes nothing, before it is assured", () => {
+describe("a leader that was paused", () => {
+  it("neither hosts nor proposes until its leadership is confirmed", () => {
     const electing = host()
     const doubt = electing.distrust()!
     assert.strictEqual(electing.role, "electing")
@@ -131,7 +133,7 @@ describe("a leader that stood still", () => {
     assert.strictEqual(electing.role, "host")
   })
 
-  it("is assured by the answer to its newest question only", () => {
+  it("is confirmed only by the answer to its latest query", () => {
     const electing = host()
     const first = electing.distrust()!
     const second = electing.distrust()!
@@ -140,7 +142,7 @@ describe("a leader that stood still", () => {
     assert.isTrue(electing.assured(second))
   })
 
-  it("asks nobody where another leads, whose word ends a doubt", () => {
+  it("needs no query once another leader makes itself known", () => {
     assert.isNull(peer().distrust())
     const electing = host()
     const doubt = electing.distrust()!
@@ -149,14 +151,14 @@ describe("a leader that stood still", () => {
   })
 })
 
-describe("handing over", () => {
-  it("is offered to voters, by a host", () => {
+describe("a handover", () => {
+  it("is offered only by a host, and only to voters", () => {
     assert.deepStrictEqual(host().offerable(other), reign(5, self))
     assert.isNull(host().offerable(third))
     assert.isNull(peer().offerable(other))
   })
 
-  it("ends this node's hosting, until it is not taken in time: then it goes on above", () => {
+  it("stops this node hosting, and resumes with a higher epoch if not taken in time", () => {
     const electing = host()
     electing.offered(other, 500)
     assert.strictEqual(electing.role, "electing")
@@ -169,14 +171,14 @@ describe("handing over", () => {
     assert.strictEqual(next.cause, "silence")
   })
 
-  it("is over when the heir is lost", () => {
+  it("ends when the successor is lost", () => {
     const electing = host()
     electing.offered(other, 500)
     electing.lost(other)
     assert.strictEqual(electing.next(0)!.reign.epoch, 6)
   })
 
-  it("heeds an offer of its host, and the answer of its heir, under the accepted reign", () => {
+  it("accepts the host's offer and the successor's answer only in the accepted reign", () => {
     const offer = { _tag: "offer", reign: ref(5, other) } as const
     assert.isTrue(peer().heeds(other, offer))
     assert.isFalse(peer().heeds(third, offer))
@@ -189,7 +191,7 @@ describe("handing over", () => {
     assert.isFalse(electing.heeds(third, taken))
   })
 
-  it("is by consent for the heir, if it takes the reign that it follows", () => {
+  it("counts as voluntary if the successor takes over the reign that it follows", () => {
     const electing = peer()
     assert.isFalse(electing.takeOver(ref(4, other)))
     assert.isTrue(electing.takeOver(ref(5, other)))
@@ -201,14 +203,14 @@ describe("handing over", () => {
   })
 })
 
-describe("who joins", () => {
-  it("may, where it has accepted nothing that this group's reign is not above", () => {
+describe("a joining node", () => {
+  it("is admitted if the group's reign is above anything it has accepted", () => {
     assert.isTrue(host().mayJoin(null, false))
     assert.isTrue(host().mayJoin(ref(4, third), false))
     assert.isTrue(host().mayJoin(ref(5, self), false))
   })
 
-  it("waits until this node reigns above what it has accepted", () => {
+  it("waits until this node's reign is above the one it has accepted", () => {
     const electing = host()
     assert.isFalse(electing.mayJoin(ref(9, third), false))
     const next = electing.next(0)!
@@ -218,7 +220,7 @@ describe("who joins", () => {
     assert.isTrue(electing.mayJoin(ref(9, third), false))
   })
 
-  it("waits until its reign is among those that have ended, where its host gave that up", () => {
+  it("waits until its reign is listed as ended, if its host yielded", () => {
     const electing = host()
     assert.isFalse(electing.mayJoin(ref(2, third), true))
     const before = electing.wants
@@ -230,7 +232,7 @@ describe("who joins", () => {
     assert.isTrue(electing.mayJoin(ref(2, third), true))
   })
 
-  it("changes voters of a leader only, by what a majority holds", () => {
+  it("changes the voters only at a leader, based on what a majority holds", () => {
     const all = [self, other, third]
     const holders = (...ids: ReadonlyArray<PeerId>) => () => new Set(ids)
     assert.isTrue(host().mayChange(all, holders(self, other)))

@@ -1,4 +1,4 @@
-/** How nodes come together in groups: who founds one, who is taken in and out, and which of two groups gives way. */
+/** How nodes form groups: founding, adding and removing members, and which of two groups yields. */
 import { assert, describe, it } from "vitest"
 import * as Changes from "../../src/core/group/Changes.ts"
 import * as Founding from "../../src/core/group/Founding.ts"
@@ -41,24 +41,24 @@ describe("a node without a group", () => {
       forMs
     }, patience)
 
-  it("founds one, once it has listened, if it knows nobody", () => {
+  it("founds one after listening, if it knows no peers", () => {
     assert.strictEqual(next([], 299)._tag, "wait")
     assert.strictEqual(next([], 300)._tag, "found")
   })
 
-  it("leaves that to a higher node, for a while", () => {
+  it("defers to a higher node for a while", () => {
     assert.strictEqual(next([[3, sight(null, null)], [1, sight(null, null)]], 1_499)._tag, "wait")
     assert.strictEqual(next([[3, sight(null, null)]], 1_500)._tag, "found")
     assert.strictEqual(next([[1, sight(null, null)]], 300)._tag, "found")
   })
 
-  it("waits for who has not said yet where it is, and for a group that has no leader at the moment", () => {
+  it("waits for peers that have not reported yet, and for a group that currently has no leader", () => {
     assert.strictEqual(next([[1, null]], 400)._tag, "wait")
     assert.strictEqual(next([[1, sight("a", null)]], 400)._tag, "wait")
     assert.strictEqual(next([[1, sight("a", null)]], 1_500)._tag, "found")
   })
 
-  it("asks the leader of a group at once, of the heaviest if there are several", () => {
+  it("asks a group's leader at once, choosing the heaviest group", () => {
     assert.deepStrictEqual(next([[1, sight("a", 1)]], 0), {
       _tag: "ask",
       group: group("a"),
@@ -72,12 +72,12 @@ describe("a node without a group", () => {
     })
   })
 
-  it("believes the leader itself about who leads", () => {
+  it("trusts only the leader's own report of who leads", () => {
     const step = next([[6, sight("a", 5)], [7, sight("a", 7)], [8, sight("a", 5)]], 0)
     assert.deepStrictEqual(step, { _tag: "ask", group: group("a"), leader: id(7) })
   })
 
-  it("asks nobody to take it into a dissolved group", () => {
+  it("never asks to join a dissolved group", () => {
     assert.strictEqual(next([[1, sight("a", 1)]], 100, ["a"])._tag, "wait")
   })
 })
@@ -106,7 +106,7 @@ describe("a group's leader", () => {
     change: { _tag, node: id(n) }
   })
 
-  it("takes a node in step by step", () => {
+  it("admits a node step by step", () => {
     assert.deepStrictEqual(next({ voters: [1], asks: [[2, "fresh"]] }), { _tag: "welcome", peer: id(2) })
     assert.deepStrictEqual(next({ voters: [1], asks: [[2, "welcomed"]] }), change("learner", 2))
     assert.deepStrictEqual(next({ voters: [1], learners: [2], asks: [[2, "learner"]] }), change("voter", 2))
@@ -114,21 +114,21 @@ describe("a group's leader", () => {
     assert.isNull(next({ voters: [1, 2], asks: [[2, "learner"]] }))
   })
 
-  it("makes no voter of a learner that does not know yet that it is one", () => {
+  it("does not promote a learner that does not yet know it is one", () => {
     assert.isNull(next({ voters: [1], learners: [2], asks: [[2, "welcomed"]] }))
   })
 
-  it("takes a member out that has forgotten what it promised, before it is welcomed", () => {
+  it("removes a member that has lost its state before readmitting it", () => {
     assert.deepStrictEqual(next({ voters: [1, 2, 3], asks: [[2, "fresh"]] }), change("remove", 2))
     assert.deepStrictEqual(next({ voters: [1, 3], learners: [2], asks: [[2, "fresh"]] }), change("remove", 2))
   })
 
-  it("takes out who said goodbye, however few are left", () => {
+  it("removes a member that said goodbye, however few remain", () => {
     assert.deepStrictEqual(next({ voters: [1, 2, 3], absences: [[3, "left", 0]] }), change("remove", 3))
     assert.deepStrictEqual(next({ voters: [1, 2], absences: [[2, "left", 0]] }), change("remove", 2))
   })
 
-  it("takes out who has vanished, the longest first, as long as three are left", () => {
+  it("removes vanished members, longest absent first, while three remain", () => {
     const five = { voters: [1, 2, 3, 4, 5] }
     assert.isNull(next({ ...five, absences: [[4, "ended", 9_999]] }))
     assert.deepStrictEqual(
@@ -143,49 +143,49 @@ describe("a group's leader", () => {
     )
   })
 
-  it("of two goes on alone where the other's process has ended, not where it is only silent", () => {
+  it("continues alone in a group of two if the other process has exited, but not if it is only silent", () => {
     assert.deepStrictEqual(next({ voters: [1, 2], absences: [[2, "ended", 0]] }), change("remove", 2))
     assert.isNull(next({ voters: [1, 2], absences: [[2, "silent", 99_000]] }))
   })
 })
 
-describe("how far a node is in its group", () => {
+describe("a node's membership stage", () => {
   const [self, other] = [id(1), id(2)]
   const at = { configurationIndex: 5, commit: 5, welcomedAt: 3 }
   const voters = initial([self, other])
   const learner = { ...initial([other]), learners: [self] }
 
-  it("follows from its log, as far as that is about this life", () => {
+  it("follows from the log entries about its current incarnation", () => {
     assert.strictEqual(stageOf(self, { ...at, configuration: voters }), "voter")
     assert.strictEqual(stageOf(self, { ...at, configuration: voters, configurationIndex: 3 }), "welcomed")
     assert.strictEqual(stageOf(self, { ...at, configuration: learner }), "learner")
     assert.strictEqual(stageOf(self, { ...at, configuration: initial([other]) }), "welcomed")
   })
 
-  it("is a learner's only once that is committed", () => {
+  it("is learner only once that is committed", () => {
     assert.strictEqual(stageOf(self, { ...at, configuration: learner, commit: 4 }), "welcomed")
   })
 
-  it("is a voter's from the start for who has founded it", () => {
+  it("is voter from the start for the founder", () => {
     const founded = { configuration: initial([self]), configurationIndex: 0, commit: 0, welcomedAt: -1 }
     assert.strictEqual(stageOf(self, founded), "voter")
   })
 })
 
-describe("a group that has lost its majority for good", () => {
+describe("a group that has permanently lost its majority", () => {
   const voters = [1, 2, 3, 4, 5].map(id)
   const holds = (...age: readonly [number, number]) => sight("a", null, { voters, age })
   const successor = (mine: Presence, others: ReadonlyArray<readonly [number, Presence]>) =>
     Recovering.successor({ self: id(1), mine, sights: new Map(others.map(([n, one]) => [id(n), one])) })
 
-  it("goes on from whoever of those who wait holds the newest log", () => {
+  it("recovers from the waiting node with the newest log", () => {
     assert.strictEqual(successor(holds(3, 9), [[2, holds(3, 8)]]), id(1))
     assert.strictEqual(successor(holds(3, 9), [[2, holds(4, 1)]]), id(2))
     assert.strictEqual(successor(holds(3, 9), [[2, holds(3, 9)]]), id(2), "one of two that hold the same")
     assert.strictEqual(successor(holds(3, 9), [[2, holds(3, 10)], [7, sight("b", 7, { age: [9, 9] })]]), id(2))
   })
 
-  it("does not where there is a majority, or somebody leads", () => {
+  it("does not recover while there is a majority or a leader", () => {
     assert.isNull(successor(holds(3, 9), [[2, holds(3, 8)], [3, holds(3, 8)]]))
     assert.isNull(successor(holds(3, 9), [[2, sight("a", 4, { voters })]]))
     assert.isNull(successor(sight(null, null), [[2, holds(3, 8)]]))
@@ -202,14 +202,14 @@ describe("two groups that meet", () => {
   const leads = (n: number, of: string, voters: number, seq: number) =>
     [id(n), sight(of, n, { voters: Array.from({ length: voters }, (_, i) => id(10 + i)), seq })] as const
 
-  it("are weighed by voters, then by the newest event, then by id", () => {
+  it("are compared by voters, then by newest event, then by id", () => {
     assert.isTrue(heavier(weight("a", 2, 0), weight("b", 1, 9)))
     assert.isTrue(heavier(weight("a", 1, 9), weight("b", 1, 8)))
     assert.isTrue(heavier(weight("b", 1, 9), weight("a", 1, 9)))
     assert.isTrue(heavier({ ...weight("a", 1, 0), recoveries: 1 }, weight("b", 5, 9)), "a person has decided for it")
   })
 
-  it("are compared by one of their leaders, whose word goes", () => {
+  it("are compared by one of their leaders, whose decision is final", () => {
     const small = weight("b", 1, 0)
     assert.deepStrictEqual(Meeting.next(small, new Map([leads(5, "a", 3, 10)]), new Set()), [
       { _tag: "dissolve", into: group("a") }
@@ -220,7 +220,7 @@ describe("two groups that meet", () => {
     assert.isEmpty(Meeting.next(weight("a", 1, 0), new Map([leads(5, "b", 3, 10)]), new Set()))
   })
 
-  it("need not meet where one is dissolved, or is only heard of", () => {
+  it("need not merge if one is dissolved or only known indirectly", () => {
     const sights = new Map([leads(5, "a", 3, 10)])
     assert.isEmpty(Meeting.next(weight("b", 1, 0), sights, new Set([group("a")])))
     const follower = new Map([[id(6), sight("a", 5)]])

@@ -1,6 +1,6 @@
 /**
- * Failure detection by script, in the style of etcd's raft: each file is a story, with what is expected after each group
- * of commands. `REWRITE=1` writes down what is so now, to be read before it is believed.
+ * Scripted failure detection tests, in the style of etcd's raft. Each file lists commands and their expected output.
+ * `REWRITE=1` records the current output; review it before committing.
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { assert, describe, it } from "vitest"
@@ -9,7 +9,7 @@ import { Script } from "./health/Script.ts"
 const folder = new URL("./health/", import.meta.url)
 const rewrites = process.env["REWRITE"] === "1"
 
-/** The script with what is said now in place of what is expected. */
+/** The script with the actual output in place of the expected output. */
 const run = (text: string): string => {
   const script = new Script()
   return text.split("\n\n").map((block) => {
@@ -20,7 +20,7 @@ const run = (text: string): string => {
   }).join("\n\n")
 }
 
-describe("failure detection by script", () => {
+describe("scripted failure detection", () => {
   for (const name of readdirSync(folder).filter((file) => file.endsWith(".txt"))) {
     it(name.slice(0, -".txt".length).replaceAll("-", " "), () => {
       const file = new URL(name, folder)

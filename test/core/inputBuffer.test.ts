@@ -1,4 +1,4 @@
-/** Inputs that wait for their tick. */
+/** The host's buffer of inputs for the next tick. */
 import { assert, describe, it } from "vitest"
 import { InputBuffer } from "../../src/core/InputBuffer.ts"
 import { inputsPerTickMax } from "../../src/protocol/Event.ts"
@@ -13,9 +13,9 @@ const seat = (n: number) => n as SeatId
 const numbersOf = (taken: ReturnType<InputBuffer["take"]>, of = 1) =>
   taken.filter(([who]) => who === of).map(([, number]) => number as number)
 
-describe("inputs that wait for their tick", () => {
-  it("come out once each, in order, without gaps, however they are sent", () => {
-    // A screen sends all that is not acknowledged, again and again; messages may come late or be lost.
+describe("buffered inputs", () => {
+  it("come out once each, in order and without gaps, however they are sent", () => {
+    // A client keeps resending all unacknowledged inputs, and messages may be delayed or lost.
     const message = fc.tuple(fc.nat(40), fc.nat(20), fc.boolean())
     fc.assert(fc.property(fc.array(message), fc.integer({ min: 1, max: 4 }), (messages, perSeat) => {
       const buffer = new InputBuffer()
@@ -31,14 +31,14 @@ describe("inputs that wait for their tick", () => {
     }))
   })
 
-  it("are counted as known when they come again", () => {
+  it("are counted as duplicates when resent", () => {
     const buffer = new InputBuffer()
     assert.strictEqual(buffer.offer(seat(1), 3 as InputNumber, numbered(1, 5)), 3)
     assert.strictEqual(buffer.offer(seat(1), 3 as InputNumber, numbered(4, 6)), 2)
     assert.deepStrictEqual(numbersOf(buffer.take(9)), [4, 5, 6])
   })
 
-  it("after a gap are not taken", () => {
+  it("are rejected after a gap", () => {
     const buffer = new InputBuffer()
     buffer.offer(seat(1), none, numbered(2, 4))
     assert.deepStrictEqual(buffer.take(9), [])
@@ -46,7 +46,7 @@ describe("inputs that wait for their tick", () => {
     assert.deepStrictEqual(numbersOf(buffer.take(9)), [1, 2])
   })
 
-  it("of several seats come sorted by seat, a few of each", () => {
+  it("come out sorted by seat, a few per seat", () => {
     const buffer = new InputBuffer()
     for (const n of [11, 2, 1]) buffer.offer(seat(n), none, numbered(1, 5))
     const taken = buffer.take(2)
@@ -56,7 +56,7 @@ describe("inputs that wait for their tick", () => {
     ], [11, 2]])
   })
 
-  it("are never more than a seat may send, nor than a tick holds, and every seat gets its share", () => {
+  it("respect the limits per seat and per tick, with a fair share for each seat", () => {
     const buffer = new InputBuffer()
     for (let n = 1; n <= 256; n++) buffer.offer(seat(n), none, numbered(1, 1_000))
     let ticks = 0
@@ -68,7 +68,7 @@ describe("inputs that wait for their tick", () => {
     assert.strictEqual(ticks, inputsPerMessageMax / 2)
   })
 
-  it("of a seat that has none waiting take no share from the others", () => {
+  it("are not limited by seats that have none", () => {
     const buffer = new InputBuffer()
     for (let n = 1; n <= 256; n++) buffer.offer(seat(n), none, numbered(1, 1))
     buffer.take(4)
@@ -76,7 +76,7 @@ describe("inputs that wait for their tick", () => {
     assert.deepStrictEqual(numbersOf(buffer.take(8)), [2, 3, 4, 5, 6, 7, 8, 9])
   })
 
-  it("are handed over whole, and are gone then", () => {
+  it("can be drained all at once", () => {
     const buffer = new InputBuffer()
     buffer.offer(seat(2), none, numbered(1, 2))
     buffer.offer(seat(1), none, numbered(1, 1))
@@ -85,7 +85,7 @@ describe("inputs that wait for their tick", () => {
     assert.deepStrictEqual(buffer.take(4), [])
   })
 
-  it("of a seat that was given up are forgotten", () => {
+  it("are dropped when their seat is released", () => {
     const buffer = new InputBuffer()
     buffer.offer(seat(1), none, numbered(1, 2))
     buffer.forget(seat(1))

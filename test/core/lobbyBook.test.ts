@@ -15,7 +15,7 @@ const here = (n: number, more: Partial<Here> = {}): Here => ({
 const idsOf = (book: LobbyBook) => book.list().map(({ name, place }) => `${name}:${place.id}`)
 
 describe("a lobby", () => {
-  it("gives each the lowest free id, and that of who left to the next", () => {
+  it("assigns the lowest free id, and reuses the ids of those who left", () => {
     const book = new LobbyBook(2, -listenMs)
     for (const n of [5, 3, 4]) assert.isTrue(book.hear(here(n), 0))
     assert.isFalse(book.hear(here(3), 1))
@@ -25,7 +25,7 @@ describe("a lobby", () => {
     assert.deepEqual(idsOf(book), ["p5:1", "p9:2", "p4:3"])
   })
 
-  it("forgets who is silent, and nobody else", () => {
+  it("drops only silent members", () => {
     const book = new LobbyBook(2, -listenMs)
     book.hear(here(1), 0)
     book.hear(here(2), 1)
@@ -34,7 +34,7 @@ describe("a lobby", () => {
     assert.deepEqual(idsOf(book), ["p2:2"])
   })
 
-  it("started anew leaves everybody the id that they hold, and makes newcomers wait until they have said so", () => {
+  it("after a restart, lets members reclaim their ids before admitting newcomers", () => {
     const book = new LobbyBook(2, 1_000)
     assert.isFalse(book.hear(here(7), 1_000))
     book.hear(here(1, { id: 2 }), 1_100)
@@ -43,20 +43,20 @@ describe("a lobby", () => {
     assert.deepEqual(idsOf(book), ["p2:1", "p1:2", "p7:3"])
   })
 
-  it("gives nobody the id of another, whatever is claimed", () => {
+  it("never assigns an id twice, whatever is claimed", () => {
     const book = new LobbyBook(2, -listenMs)
     book.hear(here(1, { id: 1 }), 0)
     book.hear(here(2, { id: 1 }), 0)
     assert.deepEqual(idsOf(book), ["p1:1", "p2:2"])
   })
 
-  it("is full at its bound", () => {
+  it("is full at its limit", () => {
     const book = new LobbyBook(4, -listenMs)
     for (let n = 0; n < lobbyMembersMax; n++) assert.isTrue(book.hear(here(n), 0))
     assert.isFalse(book.hear(here(lobbyMembersMax), 0))
   })
 
-  it("puts no two of a room at the same place, two at opposite sides, and all on the field", () => {
+  it("gives players distinct positions on the field, with two on opposite sides", () => {
     for (const seats of [1, 2, 3, 4, 5, 9, 16]) {
       const places = Array.from({ length: 3 * seats }, (_, i) => placeOf(i + 1, seats))
       assert.strictEqual(new Set(places.map(({ room, x, y }) => `${room} ${x} ${y}`)).size, places.length)

@@ -1,4 +1,4 @@
-/** Random logs of rooms, as a host orders them: numbered without gaps, over several reigns. */
+/** Random room logs as a host would order them: numbered without gaps, across several reigns. */
 import * as Room from "../../src/core/Room.ts"
 import type { RoomState } from "../../src/core/Room.ts"
 import type { Event } from "../../src/protocol/Event.ts"
@@ -20,7 +20,7 @@ const seat = fc.integer({ min: 1, max: 3 }) as fc.Arbitrary<never>
 const node = reignOf(1).host
 const profile = { name: "Ada", color: "#123456" }
 
-/** Inputs with right and wrong numbers, of seats that are there or not. */
+/** Inputs with valid and invalid numbers, for existing and missing seats. */
 const inputs = fc.array(fc.tuple(seat, fc.integer({ min: 0, max: 5 }), fc.record({ add: fc.integer() })), {
   maxLength: 4
 }) as unknown as fc.Arbitrary<Extract<Event, { _tag: "tick" }>["inputs"]>
@@ -53,7 +53,7 @@ const unnumbered: fc.Arbitrary<Unnumbered> = fc.oneof(
   }
 )
 
-/** A seat is given once only, and each reign is newer than the one before. */
+/** Each seat is assigned only once, and each reign is newer than the last. */
 const lawful = (seed: number, drafts: ReadonlyArray<Unnumbered>): ReadonlyArray<Event> => {
   const events: Array<Event> = [{ _tag: "opened", seq: 1 as Seq, room, seed, moderator: "5".repeat(64) as never }]
   const seats = new Set<number>()
@@ -77,7 +77,7 @@ export const logs: fc.Arbitrary<ReadonlyArray<Event>> = fc
   .tuple(fc.nat(), fc.array(unnumbered, { maxLength: 60, size: "max" }))
   .map(([seed, drafts]) => lawful(seed, drafts))
 
-/** The state that a log folds to, from nothing or from a state. */
+/** The state after applying a log, from scratch or from a given state. */
 export const foldAll = (events: ReadonlyArray<Event>, from: RoomState | null = null): RoomState => {
   let state = from
   for (const event of events) {

@@ -1,4 +1,4 @@
-/** From the lobby to the end of a match and on to the next. */
+/** The lifecycle of a match: lobby, play, end and rematch. */
 import { assert, describe, it } from "vitest"
 import * as Match from "../../src/core/Match.ts"
 import * as Room from "../../src/core/Room.ts"
@@ -12,11 +12,11 @@ interface Race {
   readonly goal: number
   readonly players: ReadonlyArray<number>
   readonly ticks: number
-  /** Who pushed, in order. */
+  /** The seats that pushed, in order. */
   readonly pushed: ReadonlyArray<number>
 }
 
-/** Whoever pushes first so often wins; with fewer than two players it is over. */
+/** The first player to reach the target number of pushes wins. The game ends with fewer than two players. */
 const rules: Room.AnyRules = {
   tickRate: 10,
   match: { players: () => ({ min: 2, max: 3 }) },
@@ -42,7 +42,7 @@ type Draft = Event extends infer E ? E extends Event ? Omit<E, "seq"> : never : 
 
 const node = reignOf(1).host
 
-/** A room, told what happens in it. */
+/** A room that a test applies events to. */
 class Log {
   state: Room.RoomState
 
@@ -102,7 +102,7 @@ class Log {
     return this.add({ _tag: "tick", inputs: [[seat, lastInput + 1, { push: true }] as never] })
   }
 
-  /** All are ready, and have voted. */
+  /** Makes all players ready and casts their votes. */
   start(...seats: ReadonlyArray<number>): this {
     return this.ready(...seats).vote(...seats)
   }
@@ -124,8 +124,8 @@ class Log {
   }
 }
 
-describe("a start", () => {
-  it("is asked for once all are ready, and there are enough of them", () => {
+describe("starting a match", () => {
+  it("is proposed once enough players are all ready", () => {
     assert.strictEqual(new Log(1).ready(1).stage, "lobby")
     const log = new Log(2).ready(1)
     assert.strictEqual(log.stage, "lobby")
@@ -134,7 +134,7 @@ describe("a start", () => {
     assert.deepStrictEqual([...log.match.players], [1, 2])
   })
 
-  it("takes everybody's vote, then a countdown; the game begins for all with the same tick", () => {
+  it("needs every vote and a countdown, and happens on the same tick for all", () => {
     const log = new Log(3).ready(3, 1, 2).vote(1, 3)
     assert.strictEqual(log.stage, "starting")
     log.vote(2)
@@ -148,7 +148,7 @@ describe("a start", () => {
     assert.strictEqual(log.game.ticks, 1)
   })
 
-  it("comes to nothing when somebody does not vote in time, who is named, and the others stay ready", () => {
+  it("fails if a player does not vote in time, names that player, and leaves the others ready", () => {
     const log = new Log(3).ready(1, 2, 3).vote(1, 3).tick(Match.voteSeconds)
     assert.strictEqual(log.stage, "lobby")
     assert.deepStrictEqual([...log.match.absent], [2])
@@ -158,7 +158,7 @@ describe("a start", () => {
     assert.deepStrictEqual([...log.match.absent], [])
   })
 
-  it("takes no vote for an earlier one", () => {
+  it("ignores votes from an earlier ballot", () => {
     const log = new Log(2).ready(1, 2).vote(1)
     const { ballot } = log.match
     log.tick(Match.voteSeconds).ready(2)
@@ -166,7 +166,7 @@ describe("a start", () => {
     assert.strictEqual(log.stage, "starting")
   })
 
-  it("comes to nothing when somebody vanishes or leaves meanwhile", () => {
+  it("fails if a player disappears or leaves meanwhile", () => {
     const vanished = new Log(3).ready(1, 2, 3).vote(1).away(2)
     assert.strictEqual(vanished.stage, "lobby")
     assert.deepStrictEqual([...vanished.match.absent], [2])
@@ -174,14 +174,14 @@ describe("a start", () => {
     assert.strictEqual(left.stage, "lobby")
   })
 
-  it("waits for no one who is not there", () => {
+  it("does not wait for absent players", () => {
     assert.strictEqual(new Log(3).ready(1, 2).away(3).stage, "starting")
     assert.strictEqual(new Log(3).ready(1, 2).add({ _tag: "left", seat: 3 as never }).stage, "starting")
   })
 })
 
-describe("a player who falls silent", () => {
-  it("freezes the game for all; it goes on for all a moment after the player is back", () => {
+describe("a player who goes silent", () => {
+  it("pauses the game for all, until shortly after the player returns", () => {
     const log = new Log(2).play(1, 2).away(2)
     const { ticks } = log.game
     assert.strictEqual(log.stage, "frozen")
@@ -195,14 +195,14 @@ describe("a player who falls silent", () => {
     assert.strictEqual(log.game.ticks, ticks + 1)
   })
 
-  it("is one of several: the game waits for the last", () => {
+  it("keeps the game paused until the last absent player returns", () => {
     const log = new Log(3).play(1, 2, 3).away(2).away(3).back(2)
     assert.strictEqual(log.stage, "frozen")
     assert.strictEqual(log.back(3).stage, "resuming")
     assert.strictEqual(log.away(1).stage, "frozen")
   })
 
-  it("may be played by the program, until it is back", () => {
+  it("can be replaced by a bot until the player returns", () => {
     const log = new Log(2).play(1, 2).away(2).add({ _tag: "substituted", seat: 2 as never })
     assert.strictEqual(log.stage, "resuming")
     log.tick(Match.resumeSeconds)
@@ -212,7 +212,7 @@ describe("a player who falls silent", () => {
     assert.deepStrictEqual([...log.match.substituted], [])
   })
 
-  it("forfeits when it is taken out: the match goes on without it, or is over", () => {
+  it("forfeits when removed, and the match continues or ends", () => {
     const three = new Log(3).play(1, 2, 3).away(3).add({ _tag: "left", seat: 3 as never })
     assert.strictEqual(three.stage, "resuming")
     const two = new Log(2).play(1, 2).away(2).add({ _tag: "left", seat: 2 as never })
@@ -226,8 +226,8 @@ describe("a player who falls silent", () => {
   })
 })
 
-describe("the end", () => {
-  it("comes with the game's; a rematch takes everybody's word, and has a seed of its own", () => {
+describe("the end of a match", () => {
+  it("follows the end of the game; a rematch needs everyone's consent and gets a new seed", () => {
     const log = new Log(2).play(1, 2).push(1).push(2)
     assert.strictEqual(log.stage, "playing")
     log.push(1)
@@ -243,14 +243,14 @@ describe("the end", () => {
     assert.deepStrictEqual(log.game.pushed, [])
   })
 
-  it("leaves room for others, who play the next match", () => {
+  it("lets others join for the next match", () => {
     const log = new Log(2).play(1, 2).push(1).push(1).push(1).add({ _tag: "left", seat: 2 as never }).seat(3)
     assert.deepStrictEqual(log.play(1, 3).game.players, [1, 3])
   })
 })
 
 describe("inputs", () => {
-  it("that come while nothing moves are acknowledged; the last of each seat counts from the first tick on", () => {
+  it("sent during a pause are acknowledged, and each seat's last one applies from the first tick", () => {
     const log = new Log(2).start(1, 2).push(1).push(1).push(2)
     assert.deepStrictEqual(log.state.seats.map(({ lastInput }) => lastInput as number), [2, 1])
     log.tick(Match.countdownSeconds)
@@ -259,7 +259,7 @@ describe("inputs", () => {
     assert.deepStrictEqual(log.game.pushed, [1, 2])
   })
 
-  it("of who does not play this match move nothing in it, whenever they come", () => {
+  it("from a player outside the match never affect it", () => {
     const log = new Log(2).play(1, 2).push(1).push(1).push(1)
     assert.strictEqual(log.stage, "over")
     const next = new Log(2).play(1, 2).seat(3).push(3)
@@ -268,14 +268,14 @@ describe("inputs", () => {
     assert.deepStrictEqual(next.game.pushed, [1, 2])
   })
 
-  it("come in the order of seats, those that were held too", () => {
+  it("are applied in seat order, including held ones", () => {
     const log = new Log(2).start(1, 2).push(2).tick(Match.countdownSeconds - 0.2)
     assert.strictEqual(log.stage, "countdown")
     log.push(1)
     assert.deepStrictEqual(log.game.pushed, [1, 2])
   })
 
-  it("that are held are shown to nobody", () => {
+  it("are hidden while they are held", () => {
     const log = new Log(2).start(1, 2).push(2)
     assert.lengthOf(log.match.held, 1)
     const view = Room.view(rules, log.state)
@@ -288,8 +288,8 @@ describe("inputs", () => {
   })
 })
 
-describe("who leaves", () => {
-  it("takes nothing out of a game that it does not play", () => {
+describe("a player who leaves", () => {
+  it("does not affect a match that the player is not in", () => {
     let asked = 0
     const leaving = {
       ...rules,
@@ -309,7 +309,7 @@ describe("who leaves", () => {
   })
 })
 
-describe("whatever happens in a room", () => {
+describe("for any sequence of events", () => {
   const seat = fc.integer({ min: 1, max: 4 }) as fc.Arbitrary<never>
   const draft: fc.Arbitrary<Draft> = fc.oneof(
     { weight: 6, arbitrary: fc.constant<Draft>({ _tag: "tick", inputs: [] }) },
@@ -328,7 +328,7 @@ describe("whatever happens in a room", () => {
     { weight: 1, arbitrary: seat.map((n) => ({ _tag: "left" as const, seat: n })) }
   )
 
-  it("a game moves only while all who play it are there or played by the program, and a stage always has a way out", () => {
+  it("the game advances only while every player is present or replaced by a bot, and no stage is a dead end", () => {
     fc.assert(
       fc.property(fc.array(draft, { maxLength: 120, size: "max" }), (drafts) => {
         const log = new Log(3)

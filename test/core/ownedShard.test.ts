@@ -3,7 +3,7 @@ import { OwnedShard } from "../../src/core/standby/OwnedShard.ts"
 import type { Epoch } from "../../src/protocol/Ids.ts"
 
 // Found by `npm run bench -- shards --seed 700163`.
-it("nobody becomes the standby by a late word about a copy that it has dropped since", () => {
+it("a late acknowledgement of a dropped copy does not make a runner the standby", () => {
   const lock = { epoch: 1 as Epoch, turn: 1, owner: 1, standby: 2, cause: "start" } as const
   const shard = new OwnedShard(0, lock, new Map())
   assert.equal(shard.towards(3, false), "copy")

@@ -1,4 +1,4 @@
-/** Who counts as whom, and how much each may have. */
+/** How addresses map to sources, and the quota of each. */
 import { assert, describe, it } from "vitest"
 import { Quota } from "../../src/core/admission/Quota.ts"
 import { sourceOf, strangerOf } from "../../src/core/admission/Source.ts"
@@ -6,7 +6,7 @@ import { WaitingRoom } from "../../src/core/admission/WaitingRoom.ts"
 import { fc } from "../setup/chance.ts"
 
 describe("a source", () => {
-  it("is an IPv4 address however it is written, or the /64 of an IPv6 one", () => {
+  it("is an IPv4 address in any notation, or the /64 of an IPv6 address", () => {
     const same = (...all: ReadonlyArray<string>) => new Set(all.map((one) => JSON.stringify(sourceOf(one)))).size === 1
     assert.isTrue(same("10.1.2.3", "::ffff:10.1.2.3", "::ffff:a01:203", "0:0:0:0:0:ffff:10.1.2.3"))
     assert.isTrue(same("2001:db8::1", "2001:db8:0:0:ffff::", "2001:0DB8::2:3%eth0", "2001:db8:0:0:1:2:3:4"))
@@ -15,7 +15,7 @@ describe("a source", () => {
     assert.isFalse(same("::a01:203", "10.1.2.3"))
   })
 
-  it("is this machine for all that is loopback, unless everybody comes from there", () => {
+  it("is this machine for any loopback address, unless all traffic comes from loopback", () => {
     for (const address of ["127.0.0.1", "127.9.8.7", "::ffff:127.0.0.1", "::ffff:7f00:1", "::1"]) {
       assert.isTrue(sourceOf(address).isHere, address)
       assert.isFalse(strangerOf(address).isHere, address)
@@ -29,7 +29,7 @@ describe("a source", () => {
 const sources = ["10.0.0.1", "10.0.0.2", "fd00::1", "127.0.0.1"].map(sourceOf)
 
 describe("a quota", () => {
-  it("holds for each and for all, and keeps places for this machine", () => {
+  it("applies per source and in total, and reserves slots for this machine", () => {
     fc.assert(fc.property(fc.array(fc.tuple(fc.nat({ max: 3 }), fc.boolean()), { maxLength: 60 }), (steps) => {
       const quota = new Quota({ each: 2, strangers: 5, here: 3 })
       const held = [0, 0, 0, 0]
@@ -50,8 +50,8 @@ describe("a quota", () => {
   })
 })
 
-describe("a waiting room", () => {
-  it("has whoever sends most make room, and nobody for a newcomer of another kind", () => {
+describe("the pending connection pool", () => {
+  it("evicts from the busiest source, and never for a newcomer of another kind", () => {
     const room = new WaitingRoom<string>({ each: 3, strangers: 5, here: 5 })
     const [mob, lone, other, here] = sources.map((source) => (guest: string) => room.enter(guest, source))
     assert.isNull(lone!("first of all"))

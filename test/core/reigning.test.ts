@@ -1,4 +1,4 @@
-/** Whose reign a group's log says it is, and who may be voters while it lasts. */
+/** How a group's log determines the reign, and which voter changes are allowed during it. */
 import { assert, describe, it } from "vitest"
 import * as Reigning from "../../src/core/group/Reigning.ts"
 import { type Epoch, PeerId } from "../../src/protocol/Ids.ts"
@@ -32,7 +32,7 @@ describe("a leader", () => {
   const next = (at: Reigning.Place, last: Reigning.Declared | null, wants: Partial<Reigning.Wants> = {}) =>
     Reigning.next(self, at, last, last?.reign ?? null, { ...Reigning.nothing, ...wants })
 
-  it("notes a reign once it knows all that is committed, above all that it knows", () => {
+  it("proposes a reign above all known ones, once it knows the commit index", () => {
     assert.isNull(next(place(2, [1, 2], { isEstablished: false }), null))
     assert.deepStrictEqual(next(place(2, [1, 2]), null), {
       reign: { ...ref(1, 1), members: [id(1), id(2)], root: ref(1, 1) },
@@ -47,13 +47,13 @@ describe("a leader", () => {
     })
   })
 
-  it("goes on from what was offered to it without asking, and from nothing else", () => {
+  it("skips the sync only for a reign that was handed over to it", () => {
     const last = declared(2, reign(7, 2, [1, 2]))
     assert.deepStrictEqual(next(place(3, [1, 2]), last, { offered: ref(7, 2) })?.over, [ref(7, 2)])
     assert.deepStrictEqual(next(place(3, [1, 2]), last, { offered: ref(6, 2) })?.over, [])
   })
 
-  it("says nothing more in its term, unless voters have changed", () => {
+  it("proposes no further reign in its term unless the voters change", () => {
     const last = declared(2, reign(7, 1, [1, 2]))
     assert.isNull(next(place(2, [1, 2]), last))
     assert.isNull(next(place(2, [1, 2, 3], { isSettled: false }), last))
@@ -62,7 +62,7 @@ describe("a leader", () => {
     assert.strictEqual(after?.cause, "handover")
   })
 
-  it("ends the reigns of those who give way, and remembers them all", () => {
+  it("ends and remembers the reigns of hosts that yield", () => {
     const first = next(place(2, [1, 2]), declared(2, reign(7, 1, [1, 2])), { given: [ref(9, 5)], above: 9 })!
     assert.strictEqual(first.cause, "heal")
     assert.strictEqual(first.reign.epoch, 10)
@@ -71,7 +71,7 @@ describe("a leader", () => {
     assert.deepStrictEqual(second.over, [ref(10, 1), ref(8, 5), ref(9, 5)])
   })
 
-  it("asks everybody where its reign was offered to one who did not take it", () => {
+  it("syncs with everyone if its handover was not taken", () => {
     const after = next(place(2, [1, 2]), declared(2, reign(7, 1, [1, 2])), { again: true })
     assert.deepStrictEqual([after?.cause, after?.over, after?.reign.epoch], ["silence", [], 8 as Epoch])
   })
@@ -87,14 +87,14 @@ describe("voters", () => {
   const may = (members: ReadonlyArray<number>, voters: ReadonlyArray<number>, holders: ReadonlyArray<number>) =>
     Reigning.mayReignOver(voters.map(id), reign(7, 1, members), new Set(holders.map(id)))
 
-  it("change by one at a time since the last reign", () => {
+  it("differ by at most one from the last reign", () => {
     assert.isTrue(may([1, 2, 3], [1, 2], [1, 2, 3]))
     assert.isTrue(may([1, 2, 3], [1, 2, 3, 4], [1, 2, 3]))
     assert.isFalse(may([1, 2, 3], [1, 2, 3, 4, 5], [1, 2, 3]))
     assert.isFalse(may([1, 2, 3], [1, 2, 4], [1, 2, 3]))
   })
 
-  it("are such that one of any majority of them holds what was shown before", () => {
+  it("always include, in any majority, a node that holds everything shown so far", () => {
     assert.isTrue(may([1], [1, 2], [1]))
     assert.isFalse(may([1, 2, 3], [1, 2, 3, 4], [1]))
     assert.isTrue(may([1, 2, 3], [1, 2, 3, 4], [1, 2]))

@@ -1,4 +1,4 @@
-/** The fold of a room's log. */
+/** Applying a room's log. */
 import { Either, Schema } from "effect"
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
@@ -26,7 +26,7 @@ const tick = (seq: number, ...inputs: ReadonlyArray<readonly [number, number, nu
 })
 
 describe("a log", () => {
-  it("folds to the same state wherever it is folded, over a wire too", () => {
+  it("gives the same state everywhere, even after serialisation", () => {
     fc.assert(fc.property(logs, (events) => {
       const state = foldAll(events)
       deepStrictEqual(foldAll(JSON.parse(JSON.stringify(events))), state)
@@ -34,7 +34,7 @@ describe("a log", () => {
     }))
   })
 
-  it("folds to the same state from any snapshot of it and the rest", () => {
+  it("gives the same state from any snapshot plus the remaining events", () => {
     fc.assert(fc.property(logs, fc.nat(), (events, at) => {
       const cut = 1 + at % events.length
       const snapshot = Schema.decodeUnknownSync(RoomSnapshot)(JSON.parse(JSON.stringify(foldAll(events.slice(0, cut)))))
@@ -42,7 +42,7 @@ describe("a log", () => {
     }))
   })
 
-  it("is numbered by one with every event, and its clock counts ticks only", () => {
+  it("numbers events consecutively, and its clock counts only ticks", () => {
     fc.assert(fc.property(logs, (events) => {
       let before: RoomState | null = null
       for (const event of events) {
@@ -54,7 +54,7 @@ describe("a log", () => {
     }))
   })
 
-  it("takes no event but the next: what is old, and what leaves a gap, is refused and changes nothing", () => {
+  it("accepts only the next event, and is unchanged by an old one or a gap", () => {
     fc.assert(fc.property(logs, fc.integer({ min: -5, max: 5 }), (events, by) => {
       fc.pre(by !== 1)
       const state = foldAll(events)
@@ -69,28 +69,28 @@ describe("a log", () => {
     assert.strictEqual(Room.apply(rules, null, tick(1), reignOf(1)), "not-open")
   })
 
-  it("ends with its end", () => {
+  it("accepts nothing after the room's end", () => {
     const ended = foldAll([opened, { _tag: "ended", seq: 2 as Seq }])
     assert.strictEqual(Room.apply(rules, ended, tick(3), reignOf(1)), "ended")
   })
 
-  it("always has a reign that began it: a snapshot that remembers none is refused", () => {
+  it("always records the reign that began it, and a snapshot without one is rejected", () => {
     const state = foldAll([opened])
     assert.isTrue(Schema.is(RoomSnapshot)(state))
     assert.isFalse(Schema.is(RoomSnapshot)({ ...state, lineage: [] }))
   })
 
-  it("always folds to what a wire takes", () => {
+  it("always gives a state that can be serialised", () => {
     const decode = Schema.decodeUnknownEither(RoomSnapshot)
     fc.assert(fc.property(logs, (events) => assert.isTrue(Either.isRight(decode(foldAll(events))))))
   })
 })
 
 describe("inputs", () => {
-  it("are applied once, in order, by number, whatever a tick says", () => {
+  it("are applied once and in numeric order, whatever a tick contains", () => {
     fc.assert(
       fc.property(logs, (events) => {
-        // What a seat's inputs must have come to, by the rule alone.
+        // The expected result of a seat's inputs, computed from the rule alone.
         const expected = new Map<number, { number: number; hash: number; count: number; sum: number }>()
         const muted = new Set<number>()
         for (const event of events) {
@@ -126,13 +126,13 @@ describe("inputs", () => {
     )
   })
 
-  it("of one tick come in the order of the tick, several of one seat too", () => {
+  it("within a tick are applied in the tick's order, including several from one seat", () => {
     const state = foldAll([opened, seated(1, 2), tick(3, [1, 1, 10], [1, 2, 20], [1, 2, 99], [1, 4, 99], [1, 3, 30])])
     assert.strictEqual(state.seats[0]!.lastInput, 3)
     assert.deepInclude(state.game as object, { ticks: 1, seats: { 1: { sum: 60, count: 3, away: false } } })
   })
 
-  it("of nobody, or of who left, change nothing", () => {
+  it("from an unknown or departed seat change nothing", () => {
     const nobody = foldAll([opened, tick(2, [5, 1, 1])])
     assert.strictEqual(Room.hash(nobody), Room.hash(foldAll([opened, tick(2)])))
     assert.deepStrictEqual((nobody.game as { seats: object }).seats, {})
@@ -140,7 +140,7 @@ describe("inputs", () => {
 })
 
 describe("seats", () => {
-  it("are never given twice", () => {
+  it("are never assigned twice", () => {
     fc.assert(fc.property(logs, (events) => {
       const state = foldAll(events)
       const given = events.filter((event) => event._tag === "seated").length
@@ -149,7 +149,7 @@ describe("seats", () => {
     }))
   })
 
-  it("left alone are kept, with when that was, until somebody is back, at another node maybe", () => {
+  it("are kept with a timestamp while their player is away, who may return at another node", () => {
     const away = foldAll([opened, seated(1, 2), tick(3), { _tag: "away", seq: 4 as Seq, seat: 1 as never }, tick(5)])
     assert.strictEqual(away.seats[0]!.awaySince, 1 as never)
     const there = reignOf(1, 9).host
@@ -157,7 +157,7 @@ describe("seats", () => {
     assert.deepInclude(back.seats[0]!, { awaySince: null, node: there, seat: 1 as never })
   })
 
-  it("show no token", () => {
+  it("do not reveal their tokens", () => {
     fc.assert(fc.property(logs, (events) => {
       const state = foldAll(events)
       const text = JSON.stringify(Room.view(rules, state))
@@ -167,7 +167,7 @@ describe("seats", () => {
 })
 
 describe("a view", () => {
-  it("is the same whether it is made anew or from the one before, and keeps what stays", () => {
+  it("is the same whether built from scratch or incrementally, and reuses unchanged parts", () => {
     fc.assert(fc.property(logs, (events) => {
       let before: { state: RoomState; view: ReturnType<typeof Room.view> } | undefined
       let state: RoomState | null = null
@@ -182,11 +182,11 @@ describe("a view", () => {
   })
 })
 
-describe("a view that is made from the one before", () => {
+describe("an incrementally built view", () => {
   const shownFrom = (before: RoomState, after: RoomState) =>
     Room.view(rules, after, { state: before, view: Room.view(rules, before) })
 
-  it("shows who plays where by now, also where nobody was away, or the one before was another log's", () => {
+  it("shows each player's current node, even if nobody was away or the previous view was from another log", () => {
     const before = foldAll([opened, seated(1, 2)])
     const moved = foldAll([{ _tag: "back", seq: 3 as Seq, seat: 1 as never, node: reignOf(1, 9).host }], before)
     assert.deepStrictEqual(shownFrom(before, moved), Room.view(rules, moved))
@@ -196,14 +196,14 @@ describe("a view that is made from the one before", () => {
 })
 
 describe("the hash that nodes compare", () => {
-  it("is of the game and its log, not of the reign under which it came here", () => {
+  it("covers the game and its log, not the reign that delivered it", () => {
     const state = foldAll([opened, tick(2)])
     assert.strictEqual(Room.hash({ ...state, reign: reignOf(5) }), Room.hash(state))
     assert.notStrictEqual(Room.hash({ ...state, clock: 7 as RoomState["clock"] }), Room.hash(state))
   })
 })
 
-describe("reigns of a log", () => {
+describe("a log's reigns", () => {
   const reigned = (seq: number, epoch: number): Event => ({
     _tag: "reigned",
     seq: seq as Seq,
@@ -211,14 +211,14 @@ describe("reigns of a log", () => {
     cause: "crash"
   })
 
-  it("are the log's own: whoever passes its events on, they fold to the same", () => {
+  it("are the same whichever node forwards the events", () => {
     const before = foldAll([opened, tick(2)])
     const passedOn = Room.apply(rules, before, tick(3), reignOf(9)) as RoomState
     assert.deepStrictEqual(passedOn.reign, reignOf(1))
     assert.deepStrictEqual((Room.apply(rules, before, reigned(3, 2), reignOf(9)) as RoomState).reign, reignOf(2))
   })
 
-  it("go further by reign first, then by seq", () => {
+  it("order heads by reign first, then by seq", () => {
     const heads = [[1, 1, 5], [1, 1, 6], [1, 2, 1], [2, 1, 1]].map(([epoch, host, seq]) => ({
       reign: reignOf(epoch!, host),
       seq: seq as Seq
@@ -228,7 +228,7 @@ describe("reigns of a log", () => {
     )
   })
 
-  it("tell which heads are part of the log, and where two logs parted", () => {
+  it("determine which heads are part of the log, and where two logs diverged", () => {
     const common = foldAll([opened, tick(2), tick(3)])
     const one = foldAll([reigned(4, 2), tick(5), tick(6)], common)
     const other = foldAll([tick(4), tick(5)], common)
@@ -242,7 +242,7 @@ describe("reigns of a log", () => {
     assert.strictEqual(Room.partedAt(other, one), 2)
   })
 
-  it("a log is part of every log that goes on from it", () => {
+  it("make a log a prefix of every log that continues it", () => {
     fc.assert(fc.property(logs, fc.nat(), (events, at) => {
       const part = foldAll(events.slice(0, 1 + at % events.length))
       const whole = foldAll(events)
@@ -251,7 +251,7 @@ describe("reigns of a log", () => {
     }))
   })
 
-  it("are remembered, the last of them", () => {
+  it("are remembered up to a limit, keeping the newest", () => {
     const events = [opened, ...Array.from({ length: 2 * lineageMax }, (_, i) => reigned(i + 2, i + 2))]
     const whole = foldAll(events)
     const { lineage, reign } = whole

@@ -1,4 +1,4 @@
-/** A node's rooms, the newest events of each, and what of them may be seen. */
+/** A node's rooms, their recent events, and how much of them clients may see. */
 import { assert, describe, it } from "vitest"
 import * as Held from "../../src/core/Held.ts"
 import { RecentEvents } from "../../src/core/RecentEvents.ts"
@@ -12,15 +12,15 @@ import { foldAll, logs, reignOf, room, rules } from "./logs.ts"
 const opened = (name: RoomId): Event => ({ _tag: "opened", seq: 1 as Seq, room: name, seed: 1 })
 const tick = (seq: number): Event => ({ _tag: "tick", seq: seq as Seq, inputs: [] })
 
-/** A store that was given this log. */
+/** A store loaded with this log. */
 const storeOf = (events: ReadonlyArray<Event>, remembered?: number): RoomStore => {
   const store = new RoomStore(rules, remembered)
   for (const event of events) store.append(room, event, reignOf(1))
   return store
 }
 
-describe("the newest events", () => {
-  it("are exactly those after a number, as far as they are kept", () => {
+describe("recent events", () => {
+  it("are returned from a given number on, if still retained", () => {
     fc.assert(fc.property(logs, fc.integer({ min: 1, max: 30 }), fc.nat(70), (events, max, after) => {
       const recent = new RecentEvents(max)
       for (const event of events) recent.push(event, reignOf(1))
@@ -32,7 +32,7 @@ describe("the newest events", () => {
     }))
   })
 
-  it("after a head are there only if that head is part of this log", () => {
+  it("after a head are returned only if that head is part of this log", () => {
     fc.assert(fc.property(logs, fc.integer({ min: 1, max: 30 }), fc.nat(), (events, max, at) => {
       const store = storeOf(events, max)
       const { recent } = store.get(room)!
@@ -44,7 +44,7 @@ describe("the newest events", () => {
     }))
   })
 
-  it("go on from a snapshot: who holds just that gets the events after it", () => {
+  it("continue from a snapshot for a peer that holds exactly that snapshot", () => {
     const store = storeOf([opened(room), tick(2)])
     const snapshot = { ...store.get(room)!.state, seq: 50 as Seq, reign: reignOf(3) }
     store.adopt(snapshot)
@@ -52,7 +52,7 @@ describe("the newest events", () => {
     assert.deepStrictEqual(recent.after(snapshot), [])
     store.append(room, tick(51), reignOf(3))
     assert.deepStrictEqual(recent.after(snapshot), [tick(51)])
-    // What came before is gone, though its numbers may be asked for.
+    // Earlier events are gone, although their numbers can still be requested.
     assert.isNull(recent.after({ seq: 2 as Seq, reign: reignOf(1) }))
     assert.isNull(recent.after({ seq: 49 as Seq, reign: reignOf(3) }))
   })
@@ -66,7 +66,7 @@ describe("the newest events", () => {
 })
 
 describe("a store", () => {
-  it("folds as the log says, and refuses the rest without a trace", () => {
+  it("applies valid events, and rejects others without side effects", () => {
     fc.assert(fc.property(logs, (events) => {
       const store = storeOf(events)
       const state = foldAll(events)
@@ -77,7 +77,7 @@ describe("a store", () => {
     }))
   })
 
-  it("holds rooms by name, in order, and only those that are opened under it", () => {
+  it("keeps opened rooms by name, in order", () => {
     const store = new RoomStore(rules)
     const name = (text: string) => text as RoomId
     store.append(name("b"), opened(name("b")), reignOf(1))
@@ -89,7 +89,7 @@ describe("a store", () => {
     assert.deepStrictEqual(store.ids(), [name("b")])
   })
 
-  it("holds no more rooms than a cluster may have, whichever way they come", () => {
+  it("never exceeds the cluster's room limit, however rooms arrive", () => {
     const store = new RoomStore(rules)
     const nth = (n: number) => `room-${n}` as RoomId
     for (let n = 0; n < roomsMax; n++) store.append(nth(n), opened(nth(n)), reignOf(1))
@@ -99,7 +99,7 @@ describe("a store", () => {
     assert.strictEqual(store.ids().length, roomsMax)
   })
 
-  it("shows the newest state up to an event, each once, never an older one", () => {
+  it("shows the newest state up to an event, once, and never an older one", () => {
     fc.assert(fc.property(logs, fc.array(fc.nat(70)), (events, seqs) => {
       const store = storeOf(events)
       let shown = 0
@@ -115,7 +115,7 @@ describe("a store", () => {
     }))
   })
 
-  it("keeps a bounded number of states to be shown", () => {
+  it("keeps a bounded number of states waiting to be shown", () => {
     const store = storeOf([opened(room)])
     for (let seq = 2; seq <= 2_000; seq++) store.append(room, tick(seq), reignOf(1))
     assert.isNull(store.show(room, 100 as Seq), "the oldest are not shown by themselves any more")
@@ -123,7 +123,7 @@ describe("a store", () => {
   })
 })
 
-describe("what screens may see", () => {
+describe("what clients may see", () => {
   const peer = (n: number) => reignOf(1, n).host
   const holding = (...seqs: ReadonlyArray<number>) =>
     new Map<PeerId, Seq>(seqs.map((seq, i) => [peer(i + 2), seq as Seq]))
@@ -152,7 +152,7 @@ describe("what screens may see", () => {
     assert.strictEqual(shown(9, strangers, members(3)), 0)
   })
 
-  it("never more than there is, and never less when somebody holds more", () => {
+  it("never exceeds the log, and never shrinks when a follower holds more", () => {
     fc.assert(
       fc.property(
         fc.nat(50),
@@ -171,8 +171,8 @@ describe("what screens may see", () => {
   })
 })
 
-describe("a snapshot in place of what was folded", () => {
-  it("leaves what screens were shown as it is, and nothing of the old log is shown any more", () => {
+describe("a snapshot that replaces the log", () => {
+  it("keeps what clients were shown, and shows nothing more of the old log", () => {
     const store = storeOf([opened(room), tick(2), tick(3)])
     store.show(room, 2 as Seq)
     const before = store.get(room)!.shown

@@ -1,4 +1,4 @@
-/** Who gets which seat. */
+/** Seat assignment. */
 import { assert, describe, it } from "vitest"
 import type { Draft, RoomState } from "../../src/core/Room.ts"
 import * as Seats from "../../src/core/Seats.ts"
@@ -14,7 +14,7 @@ const taker = (n: number, node: PeerId = here, color = "#111111") => ({
   node
 })
 
-/** A room in which these seats were taken, each with a colour of its own. */
+/** A room with these seats taken, each in a different colour. */
 const roomOf = (...seats: ReadonlyArray<number>): RoomState =>
   foldAll([
     { _tag: "opened", seq: 1 as Seq, room, seed: 1 },
@@ -28,8 +28,8 @@ const roomOf = (...seats: ReadonlyArray<number>): RoomState =>
 const then = (state: RoomState, event: { readonly _tag: "away" | "left"; readonly seat: number }): RoomState =>
   foldAll([{ ...event, seq: state.seq + 1 } as unknown as Event], state)
 
-describe("who comes with a token", () => {
-  it("gets its own seat back from wherever it was, once; who has none gets none back", () => {
+describe("a player with a token", () => {
+  it("gets the same seat back from any node, once; an unknown token reclaims nothing", () => {
     const state = roomOf(1, 2)
     assert.isNull(Seats.back(state, taker(3)))
     assert.deepStrictEqual(Seats.back(state, taker(2)), [])
@@ -40,7 +40,7 @@ describe("who comes with a token", () => {
   })
 })
 
-/** What comes of one who gets a seat. */
+/** The outcome of a successful seat request. */
 const fresh = (...given: Parameters<typeof Seats.fresh>): ReadonlyArray<Draft> => {
   const drafts = Seats.fresh(...given)
   if (typeof drafts === "string") throw new Error(drafts)
@@ -48,12 +48,12 @@ const fresh = (...given: Parameters<typeof Seats.fresh>): ReadonlyArray<Draft> =
 }
 
 describe("a new seat", () => {
-  it("has a number that nobody ever had", () => {
+  it("has a number that was never used before", () => {
     const state = then(then(roomOf(1, 2, 3), { _tag: "left", seat: 1 }), { _tag: "left", seat: 3 })
     assert.deepInclude(fresh(state, taker(4), 8)[0], { _tag: "seated", seat: 4 as never, node: here })
   })
 
-  it("costs whoever is away its seat where all are taken, and only there", () => {
+  it("evicts an absent player only when the room is full", () => {
     const away = then(roomOf(1, 2), { _tag: "away", seat: 1 })
     assert.deepStrictEqual(fresh(away, taker(3), 3).map(({ _tag }) => _tag), ["seated"])
     assert.deepStrictEqual(fresh(away, taker(3), 2).map(({ _tag }) => _tag), ["left", "seated"])
@@ -62,7 +62,7 @@ describe("a new seat", () => {
     assert.strictEqual(Seats.fresh(away, taker(3), 1), "full")
   })
 
-  it("is made by the program for a person, and for nobody else", () => {
+  it("replaces a bot only for a person", () => {
     const bot = { ...taker(2), profile: { ...taker(2).profile, bot: true as const } }
     const full = foldAll(
       [{ _tag: "seated", seq: 3 as Seq, seat: 2 as never, ...bot }],
@@ -74,7 +74,7 @@ describe("a new seat", () => {
     assert.deepStrictEqual(fresh(full, taker(3), 3).map(({ _tag }) => _tag), ["seated"])
   })
 
-  it("looks unlike all who stay, and may look like who makes room for it", () => {
+  it("gets a look that differs from all remaining players, but may match the evicted one", () => {
     const away = then(roomOf(1, 2), { _tag: "away", seat: 1 })
     const colorOf = (wished: string, seatsMax: number) => {
       const seated = fresh(away, taker(3, here, wished), seatsMax).at(-1)!

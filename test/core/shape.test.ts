@@ -1,4 +1,4 @@
-/** Whether two games' data look alike, as nodes tell each other before they play together. */
+/** The schema fingerprint that nodes compare before they play together. */
 import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import { shapeHash } from "../../src/core/Shape.ts"
@@ -25,7 +25,7 @@ describe("the shape of a schema's data", () => {
     assert.strictEqual(of(tree()), of(tree()))
   })
 
-  it("is another one for other data", () => {
+  it("differs for different data", () => {
     const others = [
       Point,
       Schema.Struct({ x: Schema.Number, z: Schema.Number }),

@@ -1,4 +1,4 @@
-/** The channels' two sides by themselves: every order of arrival, and what a hostile sender may fill. */
+/** Each side of the UDP channels in isolation: all arrival orders, and the memory that a hostile sender can use. */
 import { assert, describe, it } from "vitest"
 import type { Fragment, Segment } from "../../src/core/udp/Chunks.ts"
 import { CongestionWindow, windowMax, windowMin } from "../../src/core/udp/CongestionWindow.ts"
@@ -24,7 +24,7 @@ const segment = (seq: number, bytes: Uint8Array = Uint8Array.of(seq), last = fal
 })
 
 describe("the stream's sender", () => {
-  it("cuts writes of any size into segments that give the same bytes", () => {
+  it("splits writes of any size into segments with the same bytes", () => {
     fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 3_000 }), { maxLength: 30 }), fc.nat(), (writes, seed) => {
         const sender = new StreamSender()
@@ -51,7 +51,7 @@ describe("the stream's sender", () => {
     )
   })
 
-  it("sends again what was lost, lowest first, unless it has arrived since", () => {
+  it("retransmits lost segments, lowest first, unless they have since arrived", () => {
     const sender = new StreamSender()
     sender.write(new Uint8Array(5 * segmentBytesMax))
     const all = Array.from({ length: 5 }, () => sender.take(room)!)
@@ -66,7 +66,7 @@ describe("the stream's sender", () => {
     assert.isFalse(sender.ready)
   })
 
-  it("stops at the window, and where the other end claims what it was not sent", () => {
+  it("stops at the window, and ignores acks for unsent segments", () => {
     const sender = new StreamSender()
     sender.write(new Uint8Array(1_000_000))
     let sent = 0
@@ -81,7 +81,7 @@ describe("the stream's sender", () => {
 })
 
 describe("the stream's receiver", () => {
-  it("gives every byte once and in order, in whatever order and however often segments come", () => {
+  it("delivers every byte once and in order, despite reordering and duplication", () => {
     const count = 40
     const orders = fc.array(fc.nat({ max: count - 1 }), { maxLength: 200 })
     fc.assert(fc.property(orders, (order) => {
@@ -96,7 +96,7 @@ describe("the stream's receiver", () => {
     }))
   })
 
-  it("keeps no more than a window, and copies of that only", () => {
+  it("buffers at most one window, as copies", () => {
     const receiver = new StreamReceiver()
     const { early } = receiver as unknown as { readonly early: Map<number, Segment> }
     const datagram = new Uint8Array(1_200)
@@ -116,7 +116,7 @@ describe("the newest-wins sender", () => {
     return all
   }
 
-  it("sends the newest of what waits, and forgets what one datagram replaces", () => {
+  it("sends the newest pending message, and drops those that a single datagram supersedes", () => {
     const sender = new NewestSender()
     for (const size of [10, 5_000, 20]) posted(sender, 0, size)
     posted(sender, 1, 30)
@@ -127,7 +127,7 @@ describe("the newest-wins sender", () => {
     assert.deepStrictEqual(drain(sender).map(({ bytes }) => bytes.length), [40])
   })
 
-  it("has few large ones under way, and the newest of the others after them", () => {
+  it("limits the large messages in flight, and then sends the newest waiting one", () => {
     const sender = new NewestSender()
     const sent: Array<Fragment> = []
     for (let n = 1; n <= 10; n++) {
@@ -135,7 +135,7 @@ describe("the newest-wins sender", () => {
       sent.push(...drain(sender))
     }
     assert.lengthOf(new Set(sent.map(({ version }) => version)), newestWindow)
-    // The first is complete at the other end: the newest goes.
+    // The first has fully arrived, so the newest is sent.
     for (const fragment of sent.slice(0, sent[0]!.count)) sender.settle(fragment)
     const next = drain(sender)
     assert.strictEqual(next.reduce((bytes, fragment) => bytes + fragment.bytes.length, 0), 5_010)
@@ -147,7 +147,7 @@ describe("the newest-wins sender", () => {
 })
 
 describe("the newest-wins receiver", () => {
-  it("keeps a few incomplete messages a key, whatever is sent", () => {
+  it("keeps only a few incomplete messages per key, whatever is sent", () => {
     const receiver = new NewestReceiver()
     for (let version = 0; version < 20_000; version++) {
       const fragment = { key: version % 256, version, index: version % 20, count: 29, bytes: new Uint8Array(100) }
@@ -164,7 +164,7 @@ describe("the newest-wins receiver", () => {
     assert.isNull(receiver.receive({ ...fragment, count: 1 }))
   })
 
-  it("takes the largest message that a sender takes", () => {
+  it("accepts the largest message that a sender accepts", () => {
     const [sender, receiver] = [new NewestSender(), new NewestReceiver()]
     const message = Uint8Array.from({ length: newestBytesMax }, (_, i) => i * 7)
     sender.post(3, message)
@@ -175,7 +175,7 @@ describe("the newest-wins receiver", () => {
 })
 
 describe("the retransmission timer", () => {
-  it("follows the round trip between its bounds, and doubles", () => {
+  it("tracks the round trip within its bounds, and backs off exponentially", () => {
     const roundTrip = new RoundTrip()
     assert.strictEqual(roundTrip.timeoutMs(0), timeoutMsFirst)
     for (let i = 0; i < 100; i++) roundTrip.sample(0.3)
@@ -187,7 +187,7 @@ describe("the retransmission timer", () => {
     assert.isAbove(roundTrip.reorderingMs, 80)
   })
 
-  it("allows more reordering where there is more, for a while", () => {
+  it("temporarily tolerates more reordering after seeing it", () => {
     const roundTrip = new RoundTrip()
     for (let i = 0; i < 100; i++) roundTrip.sample(10)
     const usual = roundTrip.reorderingMs
@@ -201,7 +201,7 @@ describe("the retransmission timer", () => {
 })
 
 describe("the congestion window", () => {
-  /** Rounds in which a share is lost. */
+  /** Runs rounds with the given loss rate. */
   const after = (rounds: number, share: number, limited = true) => {
     const window = new CongestionWindow()
     let next = 0
@@ -213,12 +213,12 @@ describe("the congestion window", () => {
     return window.size
   }
 
-  it("grows to its bound where nothing is lost, and only where it is in the way", () => {
+  it("grows to its limit without loss, and only while it is the bottleneck", () => {
     assert.strictEqual(after(20, 0), windowMax)
     assert.strictEqual(after(20, 0, false), windowMin)
   })
 
-  it("bears a little loss, but shrinks to its floor with more", () => {
+  it("tolerates a little loss, but shrinks to its minimum with more", () => {
     assert.isAbove(after(100, 0.04), windowMin)
     assert.strictEqual(after(100, 0.3), windowMin)
   })

@@ -1,4 +1,4 @@
-/** Two ends of a UDP connection over channels that do their worst, in virtual time, by seed. */
+/** Both ends of a UDP connection over very bad channels, in seeded virtual time. */
 import { assert, describe, it } from "vitest"
 import { ChunkWriter, parse as parseChunks } from "../../src/core/udp/Chunks.ts"
 import { windowMax } from "../../src/core/udp/CongestionWindow.ts"
@@ -80,19 +80,19 @@ describe("the stream", () => {
     assert.isTrue(Buffer.compare(pair.acceptor.received, bytes) === 0)
   })
 
-  it("keeps to what passes, where that is little", () => {
+  it("adapts to low bandwidth", () => {
     const pair = new Pair(8, { ...whole, latencyMs: 5, bytesPerSecond: 1_000_000, queueMs: 40 })
     const bytes = bytesOf(1_000_000, 1)
     const before = pair.nowMs
     pair.dialer.connection.write(bytes)
     pair.dialer.flush()
     pair.run(30_000, () => pair.acceptor.bytes < bytes.length)
-    // It takes a second; not much more, nor more than a third sent in vain.
+    // It should take little more than a second, with at most a third of the data wasted.
     assert.isBelow(pair.nowMs - before, 2_000)
     assert.isBelow(pair.dialer.datagrams, 1.35 * bytes.length / 1_100 + 300)
   })
 
-  it("has no more than its window under way where nobody answers", () => {
+  it("keeps at most one window in flight without acks", () => {
     const pair = new Pair(9, whole)
     pair.run(100)
     pair.acceptor.isCut = true
@@ -105,7 +105,7 @@ describe("the stream", () => {
     assert.isAbove(pair.dialer.connection.queuedBytes, 2_600_000)
   })
 
-  it("goes on soon after a cut, however long that was", () => {
+  it("resumes soon after a cut of any length", () => {
     for (const cutMs of [300, 3_000, 10_000]) {
       const pair = new Pair(10, whole)
       pair.run(100)
@@ -120,7 +120,7 @@ describe("the stream", () => {
     }
   })
 
-  it("takes a few milliseconds, and at 20 % loss no more than some ticks", () => {
+  it("delivers within a few milliseconds, and within a few ticks at 20 % loss", () => {
     const latencies = (loss: number) => {
       const pair = new Pair(11, { ...whole, jitterMs: 2, loss, duplication: loss / 2 })
       pair.run(100)
@@ -139,7 +139,7 @@ describe("the stream", () => {
       return took
     }
     const [clean, few, lossy] = [latencies(0), latencies(0.05), latencies(0.2)]
-    // What was lost is missed before the next tick.
+    // Loss is detected before the next tick.
     assert.isBelow(quantile(few, 0.99), tickMs)
     assert.lengthOf(lossy, 3_000)
     assert.isAtMost(Math.max(...clean), 3)
@@ -149,7 +149,7 @@ describe("the stream", () => {
 })
 
 describe("newest wins", () => {
-  /** Posts a message every tick for a minute; the ages of the newest there, each millisecond. */
+  /** Posts a message every tick for a minute. Returns the age of the newest received message at each millisecond. */
   const ages = (conditions: Conditions, size: number): ReadonlyArray<number> => {
     const pair = new Pair(21, conditions)
     pair.run(200)
@@ -183,13 +183,13 @@ describe("newest wins", () => {
     ["fifteen datagrams each, on a LAN", { ...lossy, jitterMs: 2 }, 16_000]
   ] as const
   for (const [name, conditions, size] of cases) {
-    it(`at 20 % loss and reordering no older than 3 ticks and a round trip, 99 of 100: ${name}`, () => {
+    it(`at 20 % loss with reordering, the p99 age is at most 3 ticks plus a round trip: ${name}`, () => {
       const roundTripMs = 2 * (conditions.latencyMs + conditions.jitterMs / 2)
       assert.isBelow(quantile(ages(conditions, size), 0.99), 3 * tickMs + roundTripMs)
     })
   }
 
-  it("delivers the last of each key, whole and never after a newer one, whatever the channel does", () => {
+  it("delivers the last message of each key, intact and never after a newer one, whatever the channel does", () => {
     const posts = fc.array(fc.tuple(fc.nat({ max: newestKeys - 1 }), fc.nat({ max: newestBytesMax })), {
       minLength: 1,
       maxLength: 40
@@ -223,13 +223,13 @@ describe("newest wins", () => {
     )
   })
 
-  it("refuses what is too large, and keys that are none", () => {
+  it("rejects oversized messages and invalid keys", () => {
     const { connection } = new Pair(1, whole).dialer
     assert.isFalse(connection.post(0, new Uint8Array(newestBytesMax + 1)))
     assert.isFalse(connection.post(newestKeys, new Uint8Array(1)))
   })
 
-  it("is not held up by the stream", () => {
+  it("is not blocked by the stream", () => {
     const pair = new Pair(22, { ...whole, bytesPerSecond: 2_000_000, queueMs: 100 })
     pair.run(100)
     pair.dialer.connection.write(bytesOf(2_000_000, 1))
@@ -244,8 +244,8 @@ describe("newest wins", () => {
   })
 })
 
-describe("an end", () => {
-  it("makes itself heard every 10 ms, and less to who is silent", () => {
+describe("a connection end", () => {
+  it("sends a keepalive every 10 ms, and less often to a silent peer", () => {
     const pair = new Pair(31, whole)
     pair.run(1_000)
     assert.approximately(pair.dialer.datagrams, 100, 5)
@@ -257,7 +257,7 @@ describe("an end", () => {
     assert.approximately(pair.dialer.datagrams - before, 10, 2)
   })
 
-  it("gives up who is silent for long, but not for what it slept itself", () => {
+  it("times out a silent peer, but does not count its own pauses", () => {
     const pair = new Pair(32, whole)
     pair.run(100)
     pair.acceptor.isCut = true
@@ -269,7 +269,7 @@ describe("an end", () => {
 
     const { connection } = new Pair(33, whole).dialer
     connection.receive({ _tag: "data", id, number: 0, awaited: 0, body: new Uint8Array(0) }, 1_000)
-    // Stopped for a minute, it takes what waits for it before it judges.
+    // After a one-minute pause, it reads queued datagrams before deciding.
     for (const ms of [61_000, 61_500, 61_990]) {
       assert.deepStrictEqual(connection.tick(ms), [])
       assert.isNotNull(connection.transmit(ms))
@@ -277,7 +277,7 @@ describe("an end", () => {
     assert.deepStrictEqual(connection.tick(62_001), [{ _tag: "ended", how: "silent" }])
   })
 
-  it("that was dialled says nothing before it is spoken to, and is given up soon where that does not come", () => {
+  it("that was dialled stays quiet until it receives data, and times out quickly without any", () => {
     const pair = new Pair(34, whole)
     pair.acceptor.isCut = true
     pair.run(5)
@@ -292,7 +292,7 @@ describe("an end", () => {
     assert.deepStrictEqual(pair.acceptor.ended, ["silent"])
   })
 
-  it("does nothing any more when it was aborted or reset", () => {
+  it("does nothing after an abort or reset", () => {
     const pair = new Pair(35, whole)
     pair.run(100)
     const packet = parse(pair.dialer.connection.abort())
@@ -319,7 +319,7 @@ describe("an end", () => {
     assert.approximately(pair.dialer.connection.roundTripMs!, 14, 1)
   })
 
-  it("sends again less and less often to who is silent, but at once often to who is not any more", () => {
+  it("backs off retransmissions to a silent peer, and resets the backoff when it responds", () => {
     const { connection } = new Pair(38, whole).dialer
     connection.write(bytesOf(100, 1))
     let nowMs = 1_000
@@ -344,7 +344,7 @@ describe("an end", () => {
     assert.deepStrictEqual([segmentsAt[0], ...pauses().slice(0, 2)], [3_500, 200, 400])
   })
 
-  it("believes no ack of what it never sent", () => {
+  it("ignores acks for packets that it never sent", () => {
     const { connection } = new Pair(37, whole).dialer
     connection.write(bytesOf(1_000, 3))
     assert.isNotNull(connection.transmit(1_000))

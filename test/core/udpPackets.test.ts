@@ -1,4 +1,4 @@
-/** Bytes of the UDP protocol: what is written is read again, and nothing else is taken for it. */
+/** The UDP wire format: packets round-trip, and anything else is rejected. */
 import { assert, describe, it } from "vitest"
 import { AddressValidation, cookieLifetimeMs } from "../../src/core/udp/AddressValidation.ts"
 import {
@@ -32,7 +32,7 @@ const bytes = (maxLength: number) => fc.uint8Array({ maxLength })
 const cookie = fc.uint8Array({ minLength: cookieBytes, maxLength: cookieBytes })
 const id = fc.record({ dialer: uint32, acceptor: uint32 })
 
-/** A packet that is no data. */
+/** A control packet. */
 const plain: fc.Arbitrary<Exclude<Packet, { _tag: "data" }>> = fc.oneof(
   fc.record({ _tag: fc.constant("hello" as const), dialer: uint32, cookie: fc.option(cookie) }),
   fc.record({ _tag: fc.constant("retry" as const), dialer: uint32, cookie }),
@@ -90,7 +90,7 @@ const write = (chunks: ReadonlyArray<Chunk>): Uint8Array => {
 }
 
 describe("the checksum", () => {
-  it("is CRC-32C, as RFC 3720 has it", () => {
+  it("is CRC-32C as specified in RFC 3720", () => {
     const sum = (bytes: Uint8Array) => crc32c(bytes, bytes.length)
     assert.strictEqual(sum(new TextEncoder().encode("123456789")), 0xe3069283)
     assert.strictEqual(sum(new Uint8Array(32)), 0x8a9136aa)
@@ -100,7 +100,7 @@ describe("the checksum", () => {
 })
 
 describe("packets", () => {
-  it("are read as they were written", () => {
+  it("round-trip", () => {
     fc.assert(fc.property(plain, (packet) => {
       assert.deepStrictEqual(parse(encode(packet)), packet)
     }))
@@ -111,7 +111,7 @@ describe("packets", () => {
     }))
   })
 
-  it("are not taken with any byte changed, cut short or made longer", () => {
+  it("are rejected if altered, truncated or extended", () => {
     fc.assert(
       fc.property(datagram, fc.nat(), fc.integer({ min: 1, max: 255 }), bytes(40), (datagram, at, turned, tail) => {
         const changed = Uint8Array.from(datagram)
@@ -123,15 +123,15 @@ describe("packets", () => {
     )
   })
 
-  it("are no random bytes", () => {
+  it("are never decoded from random bytes", () => {
     fc.assert(fc.property(bytes(datagramBytesMax + 100), (bytes) => assert.isNull(parse(bytes))))
   })
 
-  it("lead to no port 0", () => {
+  it("never redirect to port 0", () => {
     assert.isNull(parse(encode({ _tag: "accept", id: { dialer: 1, acceptor: 2 }, port: 0 })))
   })
 
-  it("of a handshake are answered with nothing larger", () => {
+  it("of a handshake never get a larger reply", () => {
     const hello = encode({ _tag: "hello", dialer: 1, cookie: null })
     const claim = encode({ _tag: "hello", dialer: 1, cookie: new Uint8Array(cookieBytes) })
     const retry = encode({ _tag: "retry", dialer: 1, cookie: new Uint8Array(cookieBytes) })
@@ -145,14 +145,14 @@ describe("packets", () => {
 })
 
 describe("chunks", () => {
-  it("are read as they were written", () => {
+  it("round-trip", () => {
     fc.assert(fc.property(fc.option(ack), fc.array(content(200), { maxLength: 4 }), (ack, contents) => {
       const chunks = ack === null ? contents : [...contents, ack]
       assert.deepStrictEqual(parseChunks(write(chunks)), chunks)
     }))
   })
 
-  it("of any bytes are chunks that a connection takes, or malformed", () => {
+  it("decoded from arbitrary bytes are either valid or reported as malformed", () => {
     const id = { dialer: 1, acceptor: 2 }
     const connection = new Connection({ id, role: "acceptor" }, 0)
     let number = 0
@@ -187,7 +187,7 @@ describe("chunks", () => {
 })
 
 describe("receipts", () => {
-  it("tell exactly which packets came, as far back as they tell", () => {
+  it("list exactly the packets received, within their range", () => {
     const numbers = fc.array(fc.integer({ min: 0, max: 900 }), { minLength: 1, maxLength: 400 })
     fc.assert(fc.property(numbers, fc.integer({ min: 0, max: 64 }), (numbers, rangesMax) => {
       const receipts = new Receipts()
@@ -212,7 +212,7 @@ describe("receipts", () => {
     }))
   })
 
-  it("always fit besides the largest content", () => {
+  it("always fit alongside the largest payload", () => {
     const largest = chunksBytesMax - ackReserveBytes - contentOverheadBytes.segment
     const writer = new ChunkWriter(chunksBytesMax)
     writer.content({ _tag: "segment", seq: 0, last: false, bytes: new Uint8Array(largest) })
@@ -221,7 +221,7 @@ describe("receipts", () => {
 })
 
 describe("address validation", () => {
-  /** FNV-1a, stretched: no hash for anything but tests. */
+  /** A stretched FNV-1a, which is suitable only for tests. */
   const macOf = (key: number) => (bytes: Uint8Array) =>
     Uint8Array.from({ length: 12 }, (_, i) => {
       let hash = 0x811c9dc5 ^ key ^ i
@@ -229,7 +229,7 @@ describe("address validation", () => {
       return hash >>> 24
     })
 
-  it("takes a cookie from where it was issued to, for a while, and no other", () => {
+  it("accepts a cookie only from the address it was issued to, for a limited time", () => {
     const gate = new AddressValidation(macOf(1))
     const issued = gate.issue("10.0.0.1:4000", 7, 123_456.7)
     assert.lengthOf(issued, cookieBytes)
@@ -245,7 +245,7 @@ describe("address validation", () => {
     }))
   })
 
-  it("outlasts the clock's wrap", () => {
+  it("survives clock wraparound", () => {
     const gate = new AddressValidation(macOf(1))
     const wrap = 2 ** 32
     assert.isTrue(gate.check("a", 7, gate.issue("a", 7, wrap - 5), wrap + 5))
@@ -253,7 +253,7 @@ describe("address validation", () => {
 })
 
 describe("a dial", () => {
-  it("says hello until it is answered, then comes back with the cookie until it is accepted", () => {
+  it("repeats its hello until answered, then repeats the cookie until accepted", () => {
     const dial = new Dial(7, 1_000)
     const next = () => {
       const at = dial.timeoutAtMs
@@ -276,7 +276,7 @@ describe("a dial", () => {
     assert.deepStrictEqual(dial.receive({ _tag: "accept", id, port: 6 }, 1_300), { id, port: 6 })
   })
 
-  it("asks for another cookie where the one it has brings nothing", () => {
+  it("requests a new cookie if the current one gets no response", () => {
     const dial = new Dial(7, 0)
     dial.transmit(0)
     dial.receive({ _tag: "retry", dialer: 7, cookie: new Uint8Array(cookieBytes).fill(9) }, 1)

@@ -6,7 +6,7 @@ import { carriersMax } from "../../src/protocol/Relay.ts"
 const idOf = (name: string): PeerId => name as PeerId
 const carriers = (names: string): Carriers => [...names].map(idOf)
 
-/** One node's search, told what happens, as short texts: `D by BC` is a link with D that B and C carry. */
+/** Drives one node's route search and describes it in short strings. `D by BC` is a link to D relayed by B and C. */
 class Script {
   private readonly ways: Ways
   now = 0
@@ -43,7 +43,7 @@ class Script {
     this.ways.settled(idOf(peer), this.now)
   }
 
-  /** What it does within that time, each with its moment. */
+  /** Its actions within that time, with timestamps. */
   passes(ms: number): ReadonlyArray<string> {
     const until = this.now + ms
     const done: Array<string> = []
@@ -69,11 +69,11 @@ const textsOf = ({ dials, over, tell }: Steps): ReadonlyArray<string> => [
     : [`tells ${tell.to.join("")} of ${tell.message.heard.map(({ peerId, via }) => nameOf(peerId, via)).join(", ")}`]
 ]
 
-/** Without what it tells. */
+/** The same, without route advertisements. */
 const dialsOf = (texts: ReadonlyArray<string>) => texts.filter((text) => !text.includes("tells"))
 
-describe("ways by others", () => {
-  it("a peer that only a neighbour hears is dialled by way of that one", () => {
+describe("relayed routes", () => {
+  it("reach a peer through the only neighbour that hears it", () => {
     const node = new Script("A", "B")
     node.tells("B", "A", "C")
     assert.deepStrictEqual(node.passes(1_000), ["50: tells B of B", "100: dials C by B"])
@@ -82,13 +82,13 @@ describe("ways by others", () => {
     assert.deepStrictEqual(node.passes(1_000), ["1050: tells B of C by B, B"])
   })
 
-  it("the node with the higher id waits a little longer for the other one", () => {
+  it("are dialled a little later by the node with the higher id", () => {
     const node = new Script("C", "B")
     node.tells("B", "A", "C")
     assert.deepStrictEqual(dialsOf(node.passes(1_000)), ["200: dials A by B"])
   })
 
-  it("lead on over whoever carries a neighbour's link, the shortest first, and never back", () => {
+  it("extend a neighbour's relayed link, shortest first and without loops", () => {
     const node = new Script("A", "BC")
     node.tells("B", "A", "E by CD", "F by A", "G by CA")
     node.tells("C", "A", "E by D")
@@ -97,14 +97,14 @@ describe("ways by others", () => {
     assert.deepStrictEqual(dialsOf(node.passes(150)), ["250: dials E by BCD"])
   })
 
-  it("are not gone by over more than so many", () => {
+  it("have a limited number of hops", () => {
     const node = new Script("A", "B")
     const long = "CDEFGHIJKLM".slice(0, carriersMax)
     node.tells("B", `X by ${long}`, `Y by ${long.slice(1)}`)
     assert.deepStrictEqual(dialsOf(node.passes(150)), [`100: dials Y by B${long.slice(1)}`])
   })
 
-  it("are looked for to a peer that is not heard any more, but by others, and given up when it is heard again", () => {
+  it("are sought for a peer that only others still hear, and dropped when it is heard again", () => {
     const node = new Script("A", "BC")
     node.tells("B", "A", "C")
     assert.isEmpty(dialsOf(node.passes(1_000)))
@@ -114,7 +114,7 @@ describe("ways by others", () => {
     assert.deepStrictEqual(dialsOf(node.passes(1_000)), ["1300: gives up C"])
   })
 
-  it("are not looked for to whoever is silent for all", () => {
+  it("are not sought for a peer that nobody hears", () => {
     const node = new Script("A", "BC")
     node.tells("B", "A", "C")
     node.hears("C", false)
@@ -123,7 +123,7 @@ describe("ways by others", () => {
     assert.isEmpty(dialsOf(node.passes(1_000)))
   })
 
-  it("change when their first carrier is gone, or does not hear the peer any more", () => {
+  it("change when their first relay goes down or loses the peer", () => {
     const node = new Script("A", "BC")
     node.tells("B", "A", "D")
     node.tells("C", "A", "D")
@@ -138,7 +138,7 @@ describe("ways by others", () => {
     assert.deepStrictEqual(dialsOf(node.passes(150)), ["500: dials D by B"])
   })
 
-  it("a shorter one takes the place of a longer one, and none that of a link without carriers", () => {
+  it("are replaced by shorter ones, and never replace a direct link", () => {
     const node = new Script("A", "BC")
     node.up("E", "BD")
     node.tells("B", "A", "C", "E by D")
@@ -147,7 +147,7 @@ describe("ways by others", () => {
     assert.deepStrictEqual(dialsOf(node.passes(1_000)), ["1030: dials E by C"])
   })
 
-  it("are offered to whoever hosts, and to the next in line, where there are too many for all", () => {
+  it("prefer the host and its successor when there are too many peers", () => {
     const names = Array.from({ length: 63 }, (_, i) => String.fromCharCode(200 + i))
     const node = new Script("A", names.join(""))
     const [host] = names
@@ -157,7 +157,7 @@ describe("ways by others", () => {
     assert.strictEqual(told!.split(" of ")[1], [host, ...names.slice(-3).reverse()].join(", "))
   })
 
-  it("are tried ever more seldom where nothing comes of it", () => {
+  it("are retried with backoff", () => {
     const node = new Script("A", "B")
     node.tells("B", "A", "C")
     let dials = 0

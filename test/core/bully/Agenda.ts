@@ -1,4 +1,4 @@
-/** Virtual time: what is due at the same time happens in the order in which it was asked for. */
+/** A virtual-time scheduler. Tasks due at the same time run in the order in which they were scheduled. */
 export class Agenda {
   now = 0
   private readonly heap: Array<{ readonly at: number; readonly order: number; readonly run: () => void }> = []
@@ -18,7 +18,7 @@ export class Agenda {
     heap[at] = item
   }
 
-  /** Does all that is due up to then. */
+  /** Runs every task that is due up to that time. */
   runUntil(ms: number): void {
     while (this.heap.length > 0 && this.heap[0]!.at <= ms) {
       const { at, run } = this.pop()

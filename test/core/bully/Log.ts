@@ -1,12 +1,12 @@
 /**
- * What the election is for, as far as its safety is concerned: one log that whoever hosts goes on with. A host asks all
- * that follow it for their ends of it, takes the furthest, adds entries and replicates them.
+ * A minimal replicated log, used to check the election's safety. A new host asks its followers for their log heads,
+ * adopts the furthest, then appends and replicates entries.
  */
 import { majority } from "../../../src/core/raft/Quorum.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 import { compare, equals, ref, type Reign, type ReignRef } from "../../../src/protocol/Reign.ts"
 
-/** An end of a log; what comes before it hangs on it. */
+/** A log head, which links to the entries before it. */
 export interface Entry {
   readonly seq: number
   readonly reign: ReignRef
@@ -33,15 +33,15 @@ const furtherThan = (a: Entry | null, b: Entry | null): boolean => {
   return (compare(a.reign, b.reign) || a.seq - b.seq) > 0
 }
 
-/** What the log needs of the node that it lives on. */
+/** What the log needs from its node. */
 export interface LogOwner {
   readonly id: PeerId
   readonly quorum: boolean
   readonly livePeers: () => ReadonlyArray<PeerId>
   readonly send: (to: PeerId, message: LogMessage) => void
-  /** A majority holds this entry, or without a quorum another node. */
+  /** Called when a majority holds this entry or, without a quorum, one other node does. */
   readonly committed: (entry: Entry, reign: ReignRef) => void
-  /** A host goes on from this end. */
+  /** Called when a host continues from this head. */
   readonly began: (reign: Reign, end: Entry | null) => void
 }
 
@@ -50,16 +50,16 @@ export class Log {
   private reign: Reign | null = null
   private role: "host" | "peer" | "electing" = "electing"
   private running = false
-  /** The last reign of its own under which everybody was heard. */
+  /** This node's last reign in which every peer answered. */
   private asked: ReignRef | null = null
   private answers = new Map<PeerId, Entry | null>()
   private held = new Map<PeerId, Entry>()
-  /** A question of a reign that is not accepted here yet. */
+  /** A sync request from a reign that this node has not accepted yet. */
   private early: { readonly from: PeerId; readonly reign: ReignRef } | null = null
 
   constructor(private readonly owner: LogOwner) {}
 
-  /** Peers that have everything, as far as is known. */
+  /** Peers known to be fully caught up. */
   get followers(): ReadonlyArray<PeerId> {
     return this.running ? [...this.answers.keys()] : []
   }
@@ -76,7 +76,7 @@ export class Log {
     }
     if (role !== "host" || this.running || this.reign === null) return
     for (const peer of this.owner.livePeers()) this.ask(peer)
-    // A reign of its own that this one goes on from, but that had not yet heard everybody, leaves that to do.
+    // If this node's previous reign had not heard from every peer, the new reign must still do so.
     const whole = over.every((ended) => ended.host !== this.owner.id || equals(ended, this.asked))
     if (over.length > 0 && whole) this.begin()
     else this.settle()
@@ -106,7 +106,7 @@ export class Log {
     for (const peer of this.answers.keys()) this.replicate(peer)
   }
 
-  /** Whoever has not answered is asked again; one more entry. */
+  /** Asks again any peer that has not answered, and appends one entry. */
   tick(): void {
     if (this.role !== "host") return
     for (const peer of this.owner.livePeers()) if (!this.answers.has(peer)) this.ask(peer)

@@ -1,6 +1,6 @@
 /**
- * Links between simulated processes: reliable, in order, held by a cut, over when a process dies; nothing is lost but by
- * the end of a link.
+ * Reliable, ordered links between simulated processes. A cut delays messages, and they are lost only when a process
+ * dies or a link closes.
  */
 import type { BullyMessage } from "../../../src/protocol/Bully.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
@@ -14,7 +14,7 @@ export interface Endpoint {
   readonly id: PeerId
   alive: boolean
   readonly links: Map<PeerId, Connection>
-  /** Until when it does not link to this peer again. */
+  /** The time until which it does not reconnect to this peer. */
   readonly putOff: Map<PeerId, number>
   readonly linkUp: (connection: Connection, peer: Endpoint) => void
   readonly linkDown: (connection: Connection, peer: Endpoint, left: boolean) => void
@@ -26,7 +26,7 @@ type Item =
   | { readonly _tag: "message"; readonly message: Message }
   | { readonly _tag: "end"; readonly left: boolean }
 
-/** How long a peer that was given up is not linked again. */
+/** The delay before reconnecting to a dropped peer. */
 const putOffMs = 1_000
 const dialEveryMs = 120
 
@@ -58,7 +58,7 @@ export class Connection {
     this.net.agenda.after(at - this.net.agenda.now, () => this.deliver(direction))
   }
 
-  /** What a cut has held goes on. */
+  /** Delivers the messages that a cut was holding. */
   resend(): void {
     for (const direction of this.directions) {
       if (direction.queue.length === 0) continue
@@ -79,7 +79,7 @@ export class Connection {
     }
   }
 
-  /** This side is over. */
+  /** This end is closed. */
   close(side: Endpoint, left: boolean): void {
     if (!this.up.delete(side)) return
     const other = this.other(side)
@@ -101,7 +101,7 @@ export class Network {
     return this.cuts.has(from + to)
   }
 
-  /** What this one says changes on the way; null: no more. */
+  /** Rewrites this node's messages in transit. Pass null to stop. */
   distort(from: PeerId, how: ((message: Message) => Message) | null): void {
     if (how === null) this.distorted.delete(from)
     else this.distorted.set(from, how)
@@ -122,7 +122,7 @@ export class Network {
 
   private resume(connection: Connection): void {
     connection.resend()
-    // A dead process's machine resets what still comes to it.
+    // A dead process's machine answers incoming data with a reset.
     for (const side of connection.up) {
       const other = connection.other(side)
       if (side.alive && !other.alive && !this.isCut(other.id, side.id)) this.reset(connection, side)
@@ -171,7 +171,7 @@ export class Network {
     from.links.get(to)?.push(from, { _tag: "message", message: this.said(from.id, message) })
   }
 
-  /** One side closes the link: the other hears of it after all that was sent before. */
+  /** Closes one end. The other end notices after receiving everything sent earlier. */
   disconnect(from: Endpoint, to: PeerId, left: boolean): void {
     const connection = from.links.get(to)
     if (connection === undefined) return
@@ -180,7 +180,7 @@ export class Network {
     connection.close(from, false)
   }
 
-  /** The process dies: what it had sent and is still on its way may be lost. */
+  /** Kills the process. Its messages in flight may be lost. */
   crash(endpoint: Endpoint): void {
     endpoint.alive = false
     this.endpoints.delete(endpoint)
@@ -190,7 +190,7 @@ export class Network {
     }
   }
 
-  /** Ends a link with a dead process, for the side that is left. */
+  /** Closes the surviving end of a link to a dead process. */
   private reset(connection: Connection, side: Endpoint): void {
     if (!this.isCut(connection.other(side).id, side.id)) connection.close(side, false)
   }

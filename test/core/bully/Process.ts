@@ -11,7 +11,7 @@ const lookEveryMs = 40
 const tickEveryMs = 50
 const suspectAfterMs = 250
 const abandonAfterMs = 10_000
-/** A pause of that length is noticed by the node itself. */
+/** The node itself notices a pause of this length. */
 const stallMs = 150
 
 interface Watched {
@@ -21,13 +21,13 @@ interface Watched {
   reign: ReignRef | null
 }
 
-/** What the world outside is told. */
+/** Callbacks to the simulation. */
 export interface Witness {
   readonly accepted: (process: Process, reign: Reign) => void
   readonly stepped: (process: Process, input: Bully.Input) => void
   readonly committed: (entry: Entry, reign: ReignRef) => void
   readonly began: (process: Process, reign: Reign, end: Entry | null) => void
-  /** How long this node waits before it accepts a handover, or null: it never does. */
+  /** The delay before this node accepts a handover, or null if it never does. */
   readonly takeOverAfterMs: () => number | null
   readonly muted: (from: PeerId, to: PeerId) => boolean
 }
@@ -52,7 +52,7 @@ export class Process implements Endpoint {
     private readonly agenda: Agenda,
     private readonly network: Network,
     private readonly witness: Witness,
-    /** A player sits here: what decides, above all, whose reign goes on when a split heals. */
+    /** Whether a player is seated here. This is the main factor in which reign wins when a split heals. */
     private readonly seated: boolean,
     acceptedBefore: Reign | null
   ) {
@@ -89,7 +89,7 @@ export class Process implements Endpoint {
     this.agenda.after(ms, again)
   }
 
-  /** Does not run until then; what comes meanwhile waits. */
+  /** Pauses the node until that time. Incoming messages are queued. */
   sleep(ms: number): void {
     const until = this.agenda.now + ms
     if (!this.alive || until <= this.asleepUntil) return
@@ -115,7 +115,7 @@ export class Process implements Endpoint {
     else run()
   }
 
-  // -------------------------------------------------------------------- what happens to it
+  // -------------------------------------------------------------------- events
 
   linkUp(_connection: Connection, peer: Endpoint): void {
     this.awake(() => {
@@ -148,7 +148,7 @@ export class Process implements Endpoint {
     })
   }
 
-  /** Beats, as they came in since the last look. */
+  /** Processes the heartbeats received since the last check. */
   private look(): void {
     for (const [id, peer] of this.watched) {
       const other = this.links.get(id)?.other(this) as Process | undefined
@@ -179,7 +179,7 @@ export class Process implements Endpoint {
 
   // -------------------------------------------------------------------- the election
 
-  /** One input after the other, whatever carrying out the one before brought about. */
+  /** Inputs are queued, because handling one can cause further inputs. */
   private feed(input: Bully.Input): void {
     this.inputs.push(input)
     if (this.inputs.length > 1) return
@@ -240,7 +240,7 @@ export class Process implements Endpoint {
     }
   }
 
-  /** As soon as this node has everything up to the cut. */
+  /** Accept once this node has caught up to the cut. */
   private takeOver(over: ReignRef, cut: number, attempts: number): void {
     if ((this.log.end?.seq ?? 0) >= cut) this.feed({ _tag: "take-over", over })
     else if (attempts > 0) this.agenda.after(10, () => this.awake(() => this.takeOver(over, cut, attempts - 1)))

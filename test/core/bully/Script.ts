@@ -1,4 +1,4 @@
-/** One node's election step by step: what happens to it, and what it then says and waits for, as short texts. */
+/** Drives one node's election step by step, and describes its messages and timers as short strings. */
 import { assert } from "vitest"
 import { invariants } from "../../../src/core/bully/Invariants.ts"
 import * as Bully from "../../../src/core/bully/State.ts"
@@ -57,17 +57,17 @@ export interface ScriptOptions extends Partial<Bully.Options> {
 export class Script {
   state: Bully.State
   now = 0
-  /** What its reign weighs now. */
+  /** Its reign's current weight. */
   weight: Bully.Moment["weight"] = { seated: false, seq: 0 as Bully.Moment["weight"]["seq"] }
-  /** How long nothing was heard of anybody. */
+  /** The time since any peer was heard. */
   silentMs = 0
-  /** Whose machines are too slow. */
+  /** Peers whose machines are too slow. */
   tooSlow: ReadonlyArray<number> = []
-  /** Whose are known to be fast enough. */
+  /** Peers whose machines are known to be fast enough. */
   well: ReadonlyArray<number> = []
   private readonly timers = new Map<Bully.TimerName, number>()
 
-  /** Started, with links to these peers. */
+  /** Starts the node with links to these peers. */
   constructor(readonly self: number, private readonly options: ScriptOptions = {}) {
     const { acceptedBefore = null, peers = [], preempts: _, ...rest } = options
     this.state = Bully.initial(idOf(self), { ...defaults, ...rest }, acceptedBefore)
@@ -75,7 +75,7 @@ export class Script {
     for (const peer of peers) this.up(peer)
   }
 
-  /** What it says, in order: `to: message`, and what else it wants done. */
+  /** Its outputs in order: messages as `to: message`, and other effects. */
   take(input: Bully.Input): ReadonlyArray<string> {
     const result = step(this.state, input, {
       now: this.now,
@@ -135,7 +135,7 @@ export class Script {
     return this.take({ _tag: "recovered", peer: idOf(peer) })
   }
 
-  /** The peer's beats tell which reign it has accepted. */
+  /** The peer's heartbeats report the reign that it has accepted. */
   beats(peer: number, reign: ReignRef | null): ReadonlyArray<string> {
     return this.take({ _tag: "reported", peer: idOf(peer), reign })
   }
@@ -156,7 +156,7 @@ export class Script {
     return this.take({ _tag: "take-over", over: reign })
   }
 
-  /** Time passes until this timer, which must have been set. */
+  /** Advances time to this timer, which must be set. */
   timeout(name: Bully.TimerName = "phase"): ReadonlyArray<string> {
     const ms = this.timers.get(name)
     if (ms === undefined) throw new Error(`node ${this.self} does not wait for ${name}`)
@@ -165,7 +165,7 @@ export class Script {
     return this.take({ _tag: "timer", name })
   }
 
-  /** How long the timer runs, or null. */
+  /** The timer's remaining time, or null. */
   waits(name: Bully.TimerName = "phase"): number | null {
     return this.timers.get(name) ?? null
   }

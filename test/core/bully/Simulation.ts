@@ -1,7 +1,4 @@
-/**
- * A cluster of simulated nodes, what can befall it, and what must hold whatever befalls it. Deterministic: the same
- * scenario gives the same run.
- */
+/** A cluster of simulated nodes, its faults and its invariants. The same scenario always gives the same run. */
 import { invariants } from "../../../src/core/bully/Invariants.ts"
 import type * as Bully from "../../../src/core/bully/State.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
@@ -26,19 +23,19 @@ export const defaults: Bully.Options = {
   handoverMs: 500
 }
 
-/** `node` is a place, 0 to n − 1; who lives there may change. */
+/** `node` is a slot from 0 to n − 1, whose occupant may change. */
 export type Fault =
   | { readonly _tag: "crash"; readonly node: number }
-  /** The next one at this place, with the same id and what it had kept, or with a fresh id. */
+  /** Starts a node in this slot, either with the same id and stored state or with a fresh id. */
   | { readonly _tag: "restart"; readonly node: number; readonly kept: boolean; readonly id: number }
   | { readonly _tag: "leave"; readonly node: number }
   | { readonly _tag: "cut"; readonly from: number; readonly to: number; readonly bothWays: boolean }
   | { readonly _tag: "heal"; readonly a: number; readonly b: number }
-  /** Two sides, by bits of the mask. */
+  /** Splits the nodes into two sides by the bits of the mask. */
   | { readonly _tag: "split"; readonly mask: number }
   | { readonly _tag: "heal-all" }
   | { readonly _tag: "sleep"; readonly node: number; readonly ms: number }
-  /** No beats in this direction for a while, though the link is well: a suspicion that is wrong. */
+  /** Drops heartbeats in one direction while the link stays healthy, causing a false suspicion. */
   | { readonly _tag: "mute"; readonly from: number; readonly to: number; readonly ms: number }
   | { readonly _tag: "hand-over"; readonly from: number; readonly to: number }
 
@@ -48,16 +45,16 @@ export interface Scenario {
   readonly seed: number
   readonly latencyMs: number
   readonly jitterMs: number
-  /** Ids by place; whether a player sits there; when it starts. */
+  /** For each slot: its id, whether a player is seated there, and its start time. */
   readonly nodes: ReadonlyArray<{ readonly id: number; readonly seated: boolean; readonly startMs: number }>
   readonly faults: ReadonlyArray<{ readonly afterMs: number; readonly fault: Fault }>
 }
 
-/** How often a handover is accepted late, and never, out of ten. */
+/** How many handovers in ten are accepted late, and how many never. */
 const lateTakeOvers = 2
 const missedTakeOvers = 1
 
-/** Log and election together, of five nodes. */
+/** For log and election combined, with five nodes. */
 const messagesPerSecondMax = 2_000
 
 export class Simulation {
@@ -72,10 +69,10 @@ export class Simulation {
   private calm = false
   /** The newest entry that must not be lost (with a quorum). */
   committed: Entry | null = null
-  /** Somebody lies: what a majority held is no more than what it said to hold. */
+  /** Whether a node lies. If so, a majority's claim to hold an entry proves nothing. */
   hasLiar = false
   steps = 0
-  /** Fresh ids that were given once. */
+  /** Fresh ids that have already been used. */
   private readonly used = new Set<number>()
   private second = 0
   private messagesBefore = 0
@@ -95,7 +92,7 @@ export class Simulation {
 
   // -------------------------------------------------------------------- running
 
-  /** All faults, one after the other; then everything is whole again. */
+  /** Injects all faults in order, then repairs everything. */
   play(): void {
     for (const { afterMs, fault } of this.scenario.faults) {
       this.agenda.runUntil(this.agenda.now + afterMs)
@@ -137,7 +134,7 @@ export class Simulation {
       this.scenario.nodes[place]!.seated,
       acceptedBefore
     )
-    // A node that keeps its id keeps its log as well: what a majority held must outlive a restart of all of it.
+    // A node that keeps its id also keeps its log, because entries held by a majority must survive a full restart.
     const before = this.places[place]
     if (before?.id === id) process.log.end = before.log.end
     this.places[place] = process
@@ -224,7 +221,7 @@ export class Simulation {
     }
   }
 
-  // -------------------------------------------------------------------- what must hold
+  // -------------------------------------------------------------------- invariants
 
   private fail(what: string): never {
     throw new Error(`at ${Math.round(this.agenda.now)} ms: ${what}`)
@@ -234,7 +231,7 @@ export class Simulation {
     if (this.tracing) this.trace.push(`${Math.round(this.agenda.now)} ${what}`)
   }
 
-  /** Promise 1, over restarts with the same id too. */
+  /** Promise 1, including across restarts with the same id. */
   private accepted(by: Process, reign: Reign): void {
     const before = this.kept.get(by.id) ?? null
     if (before !== null && compare(reign, before) < 0) {
@@ -271,7 +268,7 @@ export class Simulation {
     this.committed = entry
   }
 
-  /** With a quorum: whoever hosts goes on from everything that a majority held. */
+  /** With a quorum, every host continues from everything that a majority held. */
   private began(by: Process, reign: Reign, end: Entry | null): void {
     if (this.scenario.quorum && !this.hasLiar && !has(end, this.committed)) {
       this.fail(
@@ -280,7 +277,7 @@ export class Simulation {
     }
   }
 
-  /** Why there is not one host that all follow, or null. */
+  /** Why the cluster has not settled on one host, or null if it has. */
   unsettled(): string | null {
     const hosts = this.living.filter((process) => process.hosts)
     if (hosts.length !== 1) return `${hosts.length} hosts`

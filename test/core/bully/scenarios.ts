@@ -18,7 +18,7 @@ const faults = (kept: fc.Arbitrary<boolean>): fc.Arbitrary<Fault> =>
     fc.record({ _tag: fc.constant("hand-over" as const), from: place, to: place })
   )
 
-/** Mostly in quick succession, so that one fault meets the answer to another. */
+/** Mostly in quick succession, so that a fault hits the recovery from the previous one. */
 const pause = fc.oneof(
   { weight: 3, arbitrary: fc.integer({ min: 0, max: 30 }) },
   { weight: 3, arbitrary: fc.integer({ min: 0, max: 400 }) },

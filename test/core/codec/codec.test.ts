@@ -1,4 +1,4 @@
-/** What the codec makes of single values, and of what our games are made of. */
+/** How the codec encodes individual values and the built-in games' data. */
 import { Schema } from "effect"
 import { isDeepStrictEqual } from "node:util"
 import { assert, describe, it } from "vitest"
@@ -19,13 +19,13 @@ const written = <A>(codec: Codec<A>, value: A, base?: A): Uint8Array => {
   return out.taken()
 }
 
-/** What a reader makes of the value. */
+/** The value after a round trip. */
 const through = <A, I>(schema: Schema.Schema<A, I>, value: A, base?: A): A | Unreadable => {
   const codec = compile(schema)
   return readAll(written(codec, value, base), (from) => codec.read(from, base))
 }
 
-/** How many bits it takes. */
+/** The encoded size in bits. */
 const bitsOf = <A, I>(schema: Schema.Schema<A, I>, value: A, base?: A): number => {
   out.clear()
   compile(schema).write(out, value, base)
@@ -33,7 +33,7 @@ const bitsOf = <A, I>(schema: Schema.Schema<A, I>, value: A, base?: A): number =
 }
 
 describe("a codec", () => {
-  it("keeps every number to the last bit, but for −0, which is 0", () => {
+  it("preserves every number exactly, except that −0 becomes 0", () => {
     const numbers = [
       NaN,
       Infinity,
@@ -56,13 +56,13 @@ describe("a codec", () => {
     }
   })
 
-  it("keeps strings that are no Unicode, and tells long from short", () => {
+  it("preserves invalid Unicode, and both long and short strings", () => {
     for (const value of ["", "\0\0", "a\ud800", "\udfff\ud800", "🎲 Zoë", "x".repeat(5_000)]) {
       assert.strictEqual(through(Schema.String, value), value)
     }
   })
 
-  it("takes a field that is undefined for a missing one, and keeps one that may be undefined", () => {
+  it("treats an undefined field as missing, unless the schema allows undefined", () => {
     const Loose = Schema.Struct({ a: Schema.optional(Schema.Int), b: Schema.Int })
     assert.deepStrictEqual(through(Loose, { a: undefined, b: 1 }), { b: 1 })
     assert.deepStrictEqual(through(Loose, { a: undefined, b: 1 }, { a: 4, b: 1 }), { b: 1 })
@@ -71,13 +71,13 @@ describe("a codec", () => {
     assert.deepStrictEqual(through(Strict, { a: undefined }, { a: 3 }), { a: undefined })
   })
 
-  it("takes and makes no key __proto__, and any other", () => {
+  it("rejects the key __proto__ in both directions, and accepts any other", () => {
     const Scores = Schema.Record({ key: Schema.String, value: Schema.Int })
     const scores = { constructor: 1, toString: 2, "": 3, 7: 4, "07": 5 }
     assert.deepStrictEqual(through(Scores, scores), scores)
     assert.deepStrictEqual(through(Scores, scores, { valueOf: 3 }), scores)
     assert.throws(() => through(Scores, JSON.parse("{\"__proto__\":1}")), TypeError)
-    // The same key with one letter changed, in its bytes.
+    // The same key, with one letter changed in the encoded bytes.
     const bytes = written(compile(Scores), { __prot0__: 1 })
     const codec = compile(Scores)
     const forged = Array.from({ length: bytes.length * 8 }, (_, bit) => {
@@ -88,7 +88,7 @@ describe("a codec", () => {
     for (const made of forged) assert.isTrue(made instanceof Unreadable || !Object.hasOwn(made, "__proto__"))
   })
 
-  it("does not write what it would not read", () => {
+  it("refuses to write what it could not read", () => {
     const wrong: ReadonlyArray<readonly [Schema.Schema.AnyNoContext, unknown]> = [
       [Schema.Int, 0.5],
       [Schema.Int, NaN],
@@ -103,7 +103,7 @@ describe("a codec", () => {
     for (const [schema, value] of wrong) assert.throws(() => through(schema, value), TypeError)
   })
 
-  it("bounds what bytes can make of it: depth, lengths, and what takes no bits", () => {
+  it("limits depth, lengths and zero-bit values when decoding", () => {
     interface Nest {
       readonly inner: Nest | null
     }
@@ -125,7 +125,7 @@ describe("a codec", () => {
     }))
   })
 
-  it("shares what did not change with the base", () => {
+  it("shares unchanged parts with the base", () => {
     const Pair = Schema.Struct({ a: Schema.Array(Schema.Int), b: Schema.Array(Schema.Int) })
     const base = { a: [1], b: [2] }
     const next = through(Pair, { a: [1], b: [3] }, base) as typeof base
@@ -133,7 +133,7 @@ describe("a codec", () => {
     assert.deepStrictEqual(next.b, [3])
   })
 
-  it("says once what several entries have alike, those that come later too", () => {
+  it("encodes a value shared by several entries once, including for later entries", () => {
     const Seats = Schema.Record({
       key: Schema.String,
       value: Schema.Struct({ name: Schema.String, node: Schema.String })
@@ -146,7 +146,7 @@ describe("a codec", () => {
     assert.isBelow(bitsOf(Seats, four, three), 60)
   })
 
-  it("tells a list that moves on by what came", () => {
+  it("encodes a sliding list by its new items", () => {
     const Log = Schema.Array(Schema.Struct({ text: Schema.String }))
     const base = Array.from({ length: 12 }, (_, at) => ({ text: `what happened as number ${at}` }))
     const next = [...base.slice(2), { text: "new" }]
@@ -156,7 +156,7 @@ describe("a codec", () => {
 })
 
 describe("annotations", () => {
-  it("fixed: both ends hold the same nearest step, by any base", () => {
+  it("fixed: both ends hold the same nearest step, whatever the base", () => {
     const Snapped = Schema.Number.pipe(Schema.between(-1, 0.3)).annotations(
       Wire.fixed({ min: -1, max: 0.3, step: 0.1 })
     )
@@ -165,7 +165,7 @@ describe("annotations", () => {
       const whole = through(Snapped, value) as number
       assert.isAtMost(Math.abs(whole - value), 0.05 + 1e-9)
       assert.strictEqual(through(Snapped, whole), whole)
-      // The reader's base is the one that it has read itself.
+      // The reader's base is the value that it decoded itself.
       const codec = compile(Snapped)
       const held = through(Snapped, base) as number
       assert.strictEqual(readAll(written(codec, value, base), (from) => codec.read(from, held)), whole)
@@ -178,7 +178,7 @@ describe("annotations", () => {
     }
   })
 
-  it("angle: the nearest step of a turn, in the field's own range", () => {
+  it("angle: rounds to the nearest step of a turn, within the field's range", () => {
     const angles = fc.double({ min: -50, max: 50, noNaN: true })
     const Heading = Schema.Number.annotations(Wire.angle(10))
     const Bearing = Schema.Number.pipe(Schema.between(0, 2 * Math.PI)).annotations(Wire.angle(10))
@@ -192,7 +192,7 @@ describe("annotations", () => {
     }))
   })
 
-  it("rare: unchanged together, such fields take one bit", () => {
+  it("rare: such fields take one bit together when all are unchanged", () => {
     const names = Array.from({ length: 9 }, (_, at) => `f${at}`)
     const of = (field: Schema.Schema<number>) =>
       Schema.Struct({ x: Schema.Int, ...Object.fromEntries(names.map((name) => [name, field])) })
@@ -207,7 +207,7 @@ describe("annotations", () => {
 describe("a codec's hash", () => {
   const of = <A, I>(schema: Schema.Schema<A, I>): number => compile(schema).hash
 
-  it("is the same for what has the same bits, whatever it is called and however it is filtered", () => {
+  it("is the same for the same encoding, regardless of names and filters", () => {
     const Named = Schema.Struct({ x: Schema.Int }).annotations({ identifier: "Named", description: "…" })
     assert.strictEqual(of(Named), of(Schema.Struct({ x: Schema.Int.pipe(Schema.brand("x")) })))
     assert.strictEqual(
@@ -216,7 +216,7 @@ describe("a codec's hash", () => {
     )
   })
 
-  it("is another one wherever the bits are others", () => {
+  it("differs whenever the encoding differs", () => {
     const all: ReadonlyArray<Schema.Schema.AnyNoContext> = [
       Schema.Int,
       Schema.Number,
@@ -248,11 +248,11 @@ describe("a codec's hash", () => {
   })
 })
 
-describe("our games", () => {
+describe("the built-in games", () => {
   const views: { readonly [name: string]: Schema.Schema.AnyNoContext } = { gather: GatherView, pong: PongView }
 
   for (const [name, game] of Object.entries(games)) {
-    it(`${name}: states, views and inputs arrive as they are, each by the one before or long before`, () => {
+    it(`${name}: states, views and inputs round-trip against a recent or an old base`, () => {
       const { inputs, states } = play(game, 4, 10)
       for (
         const [schema, values] of [
@@ -268,14 +268,14 @@ describe("our games", () => {
           const near = at === 0 ? undefined : values[at - 1]
           held = readAll(written(codec, value, near), (from) => codec.read(from, held))
           const again = readAll(written(codec, value, far), (from) => codec.read(from, far))
-          // Node's own comparison takes a tenth of the time; the other one says what differs.
+          // Node's comparison is ten times faster, but the other one shows the difference.
           for (const got of [held, again]) if (!isDeepStrictEqual(got, value)) assert.deepStrictEqual(got, value)
         })
       }
     })
   }
 
-  it("makes the delta that docs/wire.md shows", () => {
+  it("produce the delta shown in docs/wire.md", () => {
     const still = { scoreboard: {}, gatherables: [], crown: null, phase: { name: "playing" }, round: 1 } as const
     const base: GatherView = {
       ...still,
@@ -296,7 +296,7 @@ describe("our games", () => {
     assert.strictEqual(Buffer.from(written(compile(GatherView), next, base)).toString("hex"), "1b01a04e4a5c8a02")
   })
 
-  it("Gather takes a tenth of what it took as MessagePack", () => {
+  it("Gather takes a tenth of its MessagePack size", () => {
     const { states } = play(games["gather"]!, 8, 20)
     const codec = compile(GatherView)
     let bytes = 0

@@ -1,4 +1,4 @@
-/** A room's log arrives as it is, in bits. */
+/** A room's log survives bit-packing unchanged. */
 import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import { BitWriter, readAll, Unreadable } from "../../../src/core/codec/Bits.ts"
@@ -28,7 +28,7 @@ const written = ({ write }: typeof codec, events: ReadonlyArray<Event>): Uint8Ar
 const read = (bytes: Uint8Array, by = codec, seq = first) => readAll(bytes, (from) => by.read(from, seq))
 const tickWith = (input: unknown) => ({ _tag: "tick", seq: 1, inputs: [[3, 1, input]] }) as unknown as Event
 
-it("counts arrive as they are, up to the highest", () => {
+it("counters round-trip up to their maximum", () => {
   fc.assert(fc.property(fc.nat(48), fc.integer({ min: -2, max: 1_000 }), (power, off) => {
     const count = Math.min(Math.max(0, 2 ** power + off), countMax)
     out.clear()
@@ -38,14 +38,14 @@ it("counts arrive as they are, up to the highest", () => {
 })
 
 describe("events", () => {
-  it("arrive as they are, from any of them on", () => {
+  it("round-trip from any starting event", () => {
     fc.assert(fc.property(logs, fc.nat(), (log, at) => {
       const events = log.slice(at % log.length)
       assert.deepStrictEqual(read(written(codec, events), codec, events[0]!.seq), events)
     }))
   })
 
-  it("make sense by themselves only where they are whole", () => {
+  it("decode without context only if they are self-contained", () => {
     fc.assert(fc.property(logs, fc.uint8Array({ maxLength: 80 }), (log, noise) => {
       assert.instanceOf(read(written(codec, log).subarray(0, -1)), Unreadable)
       const made = read(noise)
@@ -53,7 +53,7 @@ describe("events", () => {
     }))
   })
 
-  it("have the very input that the host has folded, also with a field more, or between two steps", () => {
+  it("carry exactly the input that the host applied, even with an extra field or an unquantised value", () => {
     const stepped = compileEvents(
       Schema.Struct({ x: Schema.Number.annotations(Wire.fixed({ min: 0, max: 9, step: 1 })) })
     )
@@ -62,19 +62,19 @@ describe("events", () => {
     }
   })
 
-  it("have inputs that the game takes, and no others", () => {
+  it("carry only inputs that the game accepts", () => {
     const forged = tickWith({ add: "everything" })
     assert.instanceOf(read(written(codec, [forged])), Unreadable)
     out.clear()
-    // One event, after no idle tick, of another kind than a tick: whoever says so must not get past the game's schema.
+    // One non-tick event with no idle ticks before it. It must not be able to bypass the game's schema.
     out.bits(0b111, 3)
     writeBody(out, forged)
     assert.deepEqual(read(out.taken()), new Unreadable("invalid or out-of-order event"))
   })
 })
 
-describe("what a host replicates", () => {
-  it("arrives as it is, for many rooms at once", () => {
+describe("a replication message", () => {
+  it("round-trips for many rooms at once", () => {
     const { pack, unpack } = logsCodec(rules.Input)
     fc.assert(fc.property(fc.array(logs, { minLength: 1, maxLength: 3 }), fc.nat(), (all, number) => {
       const said = {
@@ -93,7 +93,7 @@ describe("what a host replicates", () => {
     }))
   })
 
-  it("takes no more than 8 bytes a tick with four bots", () => {
+  it("takes at most 8 bytes per tick with four bots", () => {
     const sizes = Array.from(history(Gather, 4, 3_600), ({ event }) => {
       const { seq } = event
       const log = {

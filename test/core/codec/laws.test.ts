@@ -1,4 +1,4 @@
-/** What holds for every schema: what is read is what was written, whatever the base; and no bytes do harm. */
+/** Laws for every schema: values round-trip against any base, and arbitrary bytes are harmless. */
 import { Arbitrary, Schema } from "effect"
 import { isDeepStrictEqual } from "node:util"
 import { assert, describe, it } from "vitest"
@@ -30,7 +30,7 @@ const cases = anySchema.chain((schema) =>
 )
 
 describe("a codec of any schema", () => {
-  it("reads what was written, whole and by any base, and says whether that differs", () => {
+  it("round-trips values with or without a base, and reports whether they changed", () => {
     fc.assert(
       fc.property(cases, ({ schema, values }) => {
         const codec = compile(schema)
@@ -51,7 +51,7 @@ describe("a codec of any schema", () => {
     )
   })
 
-  it("makes values of the schema of any bytes, or says that it cannot", () => {
+  it("decodes arbitrary bytes into a valid value, or reports an error", () => {
     fc.assert(
       fc.property(cases, ({ at, noise, schema, values: [base, value] }) => {
         const codec = compile(schema)

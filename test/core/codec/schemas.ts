@@ -1,4 +1,4 @@
-/** Schemas at random, as a game's author may write them, and what is equal to a codec. */
+/** Random schemas of the kind a game author might write, and the codec's notion of equality. */
 import { Schema } from "effect"
 import * as Wire from "../../../src/protocol/Wire.ts"
 import { FastCheck as fc } from "../../setup/chance.ts"
@@ -99,7 +99,7 @@ export const normal = (value: unknown): unknown => {
   )
 }
 
-/** To JavaScript `__proto__` is no ordinary key, and no wire of ours takes it. */
+/** `__proto__` is special in JavaScript, and none of our formats accepts it as a key. */
 export const isOrdinary = (value: unknown): boolean =>
   typeof value !== "object" || value === null ||
   Object.entries(value).every(([key, inner]) => key !== "__proto__" && isOrdinary(inner))

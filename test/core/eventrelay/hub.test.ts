@@ -1,4 +1,4 @@
-/** The relay's fold as scripts: what happens to connections, and what others see of it. */
+/** Scripted tests of the relay's core: connection events, and what other clients see. */
 import { assert, describe, it } from "vitest"
 import { sourceOf } from "../../../src/core/admission/Source.ts"
 import type { Client } from "../../../src/core/eventrelay/Channel.ts"
@@ -7,7 +7,7 @@ import type { Output } from "../../../src/core/eventrelay/Output.ts"
 import { ClientId, decodeFromRelay } from "../../../src/protocol/EventRelay.ts"
 import { fc } from "../../setup/chance.ts"
 
-/** A hub with clients by name, and what each has got so far: lines, or why it was ended. */
+/** A hub with named clients, and what each has received: lines, or the reason it was disconnected. */
 class Scene {
   readonly hub: Hub
   readonly got = new Map<Client, Array<string>>()
@@ -19,7 +19,7 @@ class Scene {
     this.hub = new Hub({ ...defaultLimits, ...limits })
   }
 
-  /** By default each from an address of its own. */
+  /** By default each client has its own address. */
   arrive(from = `10.0.0.${++this.ids}`): Client {
     const id = ClientId.make(`00000000-0000-4000-8000-${String(++this.ids).padStart(12, "0")}`)
     const { client, outputs } = this.hub.arrive(id, sourceOf(from), this.nowMs)
@@ -47,12 +47,12 @@ class Scene {
     this.do(this.hub.gone(client, "closed", "", this.nowMs))
   }
 
-  /** What a client has got since this was last asked. */
+  /** What a client has received since the last call. */
   heard(client: Client): ReadonlyArray<string> {
     return this.got.get(client)!.splice(0)
   }
 
-  /** Without what changes from run to run. */
+  /** Omits the fields that vary between runs. */
   told(client: Client): ReadonlyArray<unknown> {
     return this.heard(client).map((line) => {
       const { at: _at, ...rest } = JSON.parse(line) as { at: number }
@@ -75,7 +75,7 @@ class Scene {
 }
 
 describe("plain clients", () => {
-  it("get each other's lines as they are, whatever is in them", () => {
+  it("receive each other's lines unchanged, whatever the content", () => {
     fc.assert(fc.property(
       fc.array(fc.string({ unit: "grapheme" }).filter((line) => !line.includes("\n")), { minLength: 1, maxLength: 20 }),
       (lines) => {
@@ -90,7 +90,7 @@ describe("plain clients", () => {
     ))
   })
 
-  it("get every line from their first moment on, once, whatever they turn out to be", () => {
+  it("receive every line once from the moment they connect, whatever kind of client they turn out to be", () => {
     const scene = new Scene()
     const [a, member] = [scene.arrive(), scene.member("Ada")]
     scene.says(a, "before")
@@ -101,7 +101,7 @@ describe("plain clients", () => {
     scene.says(member, { send: 2 })
     scene.says(speaker, "three")
     assert.deepStrictEqual(scene.heard(speaker), ["one", "2"])
-    // Of a kind the second waits for its turn, which comes as the listener is found to be one.
+    // The second event of a kind is held back until the listener is identified as a plain client.
     for (const n of [4, 5]) scene.says(member, { send: n, kind: "n" })
     scene.wait(150)
     assert.deepStrictEqual(scene.heard(listener), ["one", "2", "three", "4", "5"])
@@ -111,7 +111,7 @@ describe("plain clients", () => {
     for (const client of [listener, later]) assert.deepStrictEqual(scene.heard(client), ["six"])
   })
 
-  it("may say hello in their own way", () => {
+  it("may send a hello of their own", () => {
     const scene = new Scene()
     const [a, b] = [scene.arrive(), scene.arrive()]
     scene.says(b, "")
@@ -121,7 +121,7 @@ describe("plain clients", () => {
     assert.deepStrictEqual(scene.heard(b), ["{\"hello\":{\"name\":\"late\"}}"])
   })
 
-  it("exchange events with members of the default channel, digit for digit", () => {
+  it("exchange events with the default channel's members, preserving every digit", () => {
     const scene = new Scene()
     const ada = scene.member("Ada")
     const plain = scene.arrive()
@@ -138,7 +138,7 @@ describe("plain clients", () => {
 })
 
 describe("members", () => {
-  it("are told who is there, comes, leaves and is gone", () => {
+  it("are notified of who is present, joins, leaves or disappears", () => {
     const scene = new Scene()
     const ada = scene.member("Ada", "pong")
     const bo = scene.member("Bo", "pong")
@@ -157,7 +157,7 @@ describe("members", () => {
     ])
   })
 
-  it("of different channels do not hear each other", () => {
+  it("of different channels are isolated", () => {
     const scene = new Scene()
     const [ada, bo] = [scene.member("Ada", "pong"), scene.member("Bo", "chess")]
     const plain = scene.arrive()
@@ -167,7 +167,7 @@ describe("members", () => {
     assert.deepStrictEqual([scene.told(ada), scene.told(plain)], [[], []])
   })
 
-  it("get no more of a kind than its rate, and always the newest in the end", () => {
+  it("receive each kind at no more than its rate, and always get the newest eventually", () => {
     fc.assert(fc.property(fc.array(fc.integer({ min: 0, max: 60 }), { minLength: 1, maxLength: 60 }), (pauses) => {
       const scene = new Scene({ perSecondMax: 20 })
       const [ada, bo] = [scene.member("Ada", "c"), scene.member("Bo", "c")]
@@ -186,7 +186,7 @@ describe("members", () => {
     }))
   })
 
-  it("get each event that has no kind", () => {
+  it("receive every event that has no kind", () => {
     const scene = new Scene()
     const [ada, bo] = [scene.member("Ada", "c"), scene.member("Bo", "c")]
     scene.told(bo)
@@ -196,7 +196,7 @@ describe("members", () => {
     ])
   })
 
-  it("get a channel's last events when they ask, and what they get is as the schemas say", () => {
+  it("receive a channel's history on request, in the form that the schemas describe", () => {
     const scene = new Scene()
     const ada = scene.member("Ada", "c")
     for (let i = 0; i < 300; i++) scene.says(ada, { send: i })
@@ -210,7 +210,7 @@ describe("members", () => {
     assert.deepStrictEqual(history.map(({ event, seq }) => [event, seq]), [[297, 298], [298, 299], [299, 300]])
   })
 
-  it("with a heartbeat are asked, and gone when they do not answer", () => {
+  it("with a heartbeat are pinged, and dropped if they do not answer", () => {
     const scene = new Scene()
     const ada = scene.member("Ada", "c", { heartbeat: true })
     const bo = scene.member("Bo", "c", { heartbeat: true })
@@ -227,8 +227,8 @@ describe("members", () => {
   })
 })
 
-describe("bounds", () => {
-  it("the oldest of too many silent connections makes room, and says so; a blank line is enough to be none", () => {
+describe("limits", () => {
+  it("the oldest silent connection is evicted with a reason, and a blank line counts as not silent", () => {
     const scene = new Scene({ silentMax: 3 })
     const speaker = scene.arrive()
     scene.says(speaker, "")
@@ -244,7 +244,7 @@ describe("bounds", () => {
     assert.include(scene.heard(silent[0]!)[0], "too many silent connections")
   })
 
-  it("channels and clients of a channel; others go on", () => {
+  it("channels and clients per channel are limited without affecting others", () => {
     const scene = new Scene({ channelClientsMax: 2, channelsMax: 2 })
     const [a, b, c] = [scene.member("A", "one"), scene.member("B", "one"), scene.member("C", "one")]
     const [d, e] = [scene.member("D", "two"), scene.member("E", "three")]
@@ -259,7 +259,7 @@ describe("bounds", () => {
     assert.isUndefined(scene.ended.get(scene.member("F", "one")))
   })
 
-  it("a member that says nothing sensible is told why, and ended in the end", () => {
+  it("a member that sends invalid lines gets errors, and is eventually disconnected", () => {
     const scene = new Scene({ refusedLinesMax: 5 })
     const ada = scene.member("Ada", "c")
     scene.told(ada)
@@ -270,7 +270,7 @@ describe("bounds", () => {
     assert.strictEqual(scene.ended.get(ada), "too many refused lines")
   })
 
-  it("whatever comes in which order, nobody is on a channel who is over, and empty channels are gone", () => {
+  it("in any order of events, closed clients leave their channels and empty channels are removed", () => {
     const lines = fc.constantFrom(
       "{}",
       "",
@@ -316,7 +316,7 @@ describe("bounds", () => {
 })
 
 describe("rates", () => {
-  it("fall when many readers or the relay are behind, are told, and rise again; one reader alone slows nobody", () => {
+  it("drop when many readers or the relay lag, are announced, and recover; one slow reader has no effect", () => {
     const scene = new Scene()
     const members = Array.from({ length: 8 }, (_, i) => scene.member(`m${i}`, "c"))
     const channel = members[0]!.channel!

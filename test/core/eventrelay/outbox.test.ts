@@ -1,4 +1,4 @@
-/** What waits for a slow reader: bounded, in order, newest of each key. */
+/** A slow reader's outbox is bounded and ordered, and keeps the newest line for each key. */
 import { assert, it } from "vitest"
 import { Outbox } from "../../../src/core/eventrelay/Outbox.ts"
 import { Recent } from "../../../src/core/eventrelay/Recent.ts"
@@ -6,7 +6,7 @@ import { fc } from "../../setup/chance.ts"
 
 const body = (text: string): Uint8Array => new TextEncoder().encode(text)
 
-it("all that has no key, and the newest of each key, in the order in which they came", () => {
+it("keeps all unkeyed lines and the newest for each key, in arrival order", () => {
   const put = fc.record({ key: fc.option(fc.constantFrom("a", "b", "c")), take: fc.boolean() })
   fc.assert(fc.property(fc.array(put, { maxLength: 60 }), (puts) => {
     const outbox = new Outbox()
@@ -29,7 +29,7 @@ it("all that has no key, and the newest of each key, in the order in which they 
   }))
 })
 
-it("a history is bounded in number and length, and keeps the last", () => {
+it("a history is limited in count and size, and keeps the latest events", () => {
   fc.assert(fc.property(fc.array(fc.nat({ max: 30 })), (lengths) => {
     const recent = new Recent(5, 40)
     const all = lengths.map((length, i) => `${i}:`.padEnd(length, "x"))

@@ -1,20 +1,22 @@
 /**
- * One node's failure detector, by script: commands, and what it then wants done, as lines of text. Node `A` is linked with
- * others that beat as often as it does, 10 ms after it; an echo is 6 ms old when it leaves, so that a round trip takes 4.
+ * Drives one node's failure detector with text commands and prints its outputs. Node `A` is linked to peers that send
+ * heartbeats at the same rate, 10 ms after it. An echo is held for 6 ms, so a round trip takes 4 ms.
  *
- *     up B [via C]        a link is up; again after `renewed`: another connection to the same process
- *     down B [renewed]
- *     way B WAY           what becomes of beats from now on: `well`; `stopped`: it sends and takes none, and counts none;
- *                         `cut`: it sends, and nothing gets through; `mute`: nothing from it; `deaf`: nothing to it;
- *                         `linked`: only what goes over the link, both ways; `unlinked`: only what does not
- *     follow B REIGN      the reign that it says it has accepted, as 3.B, or none
- *     reign REIGN         the reign that A has accepted
- *     hold N              how many events A's logs hold
- *     holds B N [BEHIND]  how many those of B do, and how many it says it is behind, being stalled
- *     forged B N ECHO     a beat with these numbers arrives that is none of B's
- *     run MS              time passes in beats; says what is wanted, but beats only where they take another way than before
- *     beats               one more beat, and what it says
- *     show                what is known of all peers
+ * ```
+ * up B [via C]        a link comes up; after `renewed`, it is a new connection to the same process
+ * down B [renewed]    a link goes down
+ * way B WAY           what happens to heartbeats from now on: `well`; `stopped`: B neither sends, receives nor counts;
+ *                     `cut`: B sends, but nothing passes; `mute`: nothing from B; `deaf`: nothing to B;
+ *                     `linked`: only the link works, in both directions; `unlinked`: everything but the link works
+ * follow B REIGN      the reign that B reports, such as 3.B, or none
+ * reign REIGN         the reign that A has accepted
+ * hold N              the number of events in A's logs
+ * holds B N [BEHIND]  the number in B's logs, and how far behind it reports being while stalled
+ * forged B N ECHO     a forged heartbeat with these numbers arrives in B's name
+ * run MS              advances time and prints outputs, but heartbeats only when their route changes
+ * beats               advances by one heartbeat and prints it
+ * show                prints the state of all peers
+ * ```
  */
 import { type BeatContent, initial, invariants, type Linked, type Output } from "../../../src/core/health/State.ts"
 import { step } from "../../../src/core/health/Step.ts"
@@ -26,20 +28,20 @@ type Way = "well" | "stopped" | "cut" | "mute" | "deaf" | "linked" | "unlinked"
 const answersAfterMs = 10
 const echoAgeMs = 6
 
-/** Another node, as far as it beats. */
+/** A simulated peer that only sends heartbeats. */
 class Other {
   way: Way = "well"
   reign: ReignRef | null = null
   held = 0
   behind: number | null = null
-  /** How many bytes have come from it by the link. */
+  /** The bytes received from it over the link. */
   streamed = 0
   private number = 0
   private heard = 0
   private heardAt = 0
   private passed = 0
 
-  /** Its answer to a beat of that number, which went `by` this way; null: none arrives. */
+  /** Its reply to the heartbeat with this number, sent over the route `by`, or null if none arrives. */
   beat(number: number, now: number, by: string | undefined): BeatContent | null {
     if (this.way === "stopped") return null
     if (this.way !== "cut" && this.way !== "deaf" && (this.way !== "linked" || by !== "datagram")) {
@@ -80,7 +82,7 @@ export class Script {
   private held = 0
   private said: Array<string> = []
 
-  /** What is said to a command. */
+  /** Runs a command and returns its output. */
   take(command: string): ReadonlyArray<string> {
     this.said = []
     const [verb, ...words] = command.split(" ")
@@ -142,7 +144,7 @@ export class Script {
     return this.said
   }
 
-  /** From one beat to the next. */
+  /** Advances by one heartbeat interval. */
   private turn(tells: boolean): void {
     const due = this.now + this.options.beatEveryMs
     const streamed = (peer: PeerId) => this.others.get(peer)?.streamed ?? 0

@@ -1,4 +1,4 @@
-/** Nodes on one desk: messages wait until they are delivered, disks sync at once unless told otherwise. */
+/** An in-memory cluster. Messages are queued until the test delivers them, and disks sync immediately by default. */
 import { initial } from "../../../src/core/raft/Configuration.ts"
 import { type Entry, fresh, type Snapshot, type Stored } from "../../../src/core/raft/Entry.ts"
 import type { Message, MessageOf } from "../../../src/core/raft/Message.ts"
@@ -32,7 +32,7 @@ export class Node {
   /** While false, writes wait for `sync`. */
   syncs = true
   writes: Array<Write> = []
-  /** What the state machine was given: commands as text. */
+  /** The commands applied to the state machine, as text. */
   readonly applied: Array<string> = []
   readonly entries: Array<Entry> = []
   readonly restored: Array<Snapshot> = []
@@ -47,7 +47,7 @@ export class Node {
     return new Raft(this.id, this.disk.stored, Random.make(this.id.charCodeAt(0)), this.cluster.options)
   }
 
-  /** Starts again from what is on disk. */
+  /** Restarts from the state on disk. */
   restart(): void {
     this.writes = []
     this.raft = this.make()
@@ -104,7 +104,7 @@ export class Cluster {
     }
   }
 
-  /** Puts another log in a node's place. */
+  /** Replaces a node's log. */
   seat(id: PeerId, stored: Stored): Node {
     const node = new Node(id, stored, this)
     this.nodes.set(id, node)
@@ -115,7 +115,7 @@ export class Cluster {
     return this.nodes.get(id)!
   }
 
-  /** Delivers all, and what comes of it, but for what `lost` takes out. */
+  /** Delivers messages until none are left, dropping those that `lost` matches. */
   deliver(lost: (sent: Sent) => boolean = () => false): void {
     for (let rounds = 0; this.sent.length > 0; rounds++) {
       if (rounds > 10_000) throw new Error("there is always something more to send")
@@ -128,12 +128,12 @@ export class Cluster {
     }
   }
 
-  /** Nobody but these hear each other. */
+  /** Lets only these nodes communicate. */
   among(...ids: ReadonlyArray<PeerId>): void {
     this.deliver(({ from, to }) => !ids.includes(from) || !ids.includes(to))
   }
 
-  /** A tick of all, and what comes of it. */
+  /** Ticks every node and delivers the resulting messages. */
   round(times = 1, lost?: (sent: Sent) => boolean): void {
     for (let i = 0; i < times; i++) {
       for (const node of this.nodes.values()) node.tick()
@@ -149,7 +149,7 @@ export class Cluster {
     return node
   }
 
-  /** Leads, but none of its entries has arrived anywhere: it does not know what is committed. */
+  /** Elects a leader without delivering any of its entries, so it does not know the commit index. */
   electUnheard(id: PeerId): Node {
     const node = this.node(id)
     node.raft.campaign()
@@ -159,7 +159,7 @@ export class Cluster {
     return node
   }
 
-  /** What waits to be delivered, of one kind. */
+  /** The queued messages of one type. */
   pending<Tag extends Message["_tag"]>(tag: Tag, to?: PeerId): ReadonlyArray<MessageOf<Tag>> {
     return this.sent.filter((sent) => sent.message._tag === tag && (to === undefined || sent.to === to))
       .map(({ message }) => message as MessageOf<Tag>)

@@ -1,7 +1,7 @@
 /**
- * Quorum and configuration arithmetic against the cases of etcd's raft: the index, vote, configuration or refusal is
- * what is compared, and drawings above it are not. Ids are numbers there; 0 stands for no node, and `u` for a change of
- * what is known of a node outside of Raft: neither has a counterpart here.
+ * Checks quorum and configuration arithmetic against etcd's raft test cases. Only the resulting index, vote,
+ * configuration or error is compared, not the diagrams. etcd's ids are numbers; its id 0 (no node) and its `u`
+ * (metadata update) have no equivalent here.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
@@ -19,7 +19,7 @@ const present = existsSync(directory)
 interface Case {
   readonly line: number
   readonly command: string
-  /** `name=value`; of `(1,2)` the parts. */
+  /** Parses `name=value`, splitting a value such as `(1,2)` into its parts. */
   readonly args: ReadonlyMap<string, ReadonlyArray<string>>
   readonly input: ReadonlyArray<string>
   readonly expected: ReadonlyArray<string>
@@ -33,7 +33,7 @@ const argsOf = (text: string): Case["args"] =>
     ])
   )
 
-/** `command args`, input lines, `----`, expected lines up to an empty one. */
+/** Each case is `command args`, input lines, `----`, and expected lines up to a blank line. */
 const casesOf = (text: string): ReadonlyArray<Case> => {
   const cases: Array<Case> = []
   const lines = text.split("\n")
@@ -61,7 +61,7 @@ const files = (folder: string): ReadonlyArray<readonly [file: string, cases: Rea
 const idsOf = (args: Case["args"], name: string): ReadonlyArray<PeerId> =>
   (args.get(name) ?? []).filter((id) => id !== "zero") as ReadonlyArray<string> as ReadonlyArray<PeerId>
 
-/** What the values belong to: the voters of both halves, each once, in order. */
+/** The nodes that the values refer to: the distinct voters of both halves, in order. */
 const valuesOf = (args: Case["args"], name: string): ReadonlyMap<PeerId, string> => {
   const ids = [...new Set([...idsOf(args, "cfg"), ...idsOf(args, "cfgj")])].sort((a, b) => Number(a) - Number(b))
   return new Map(ids.map((id, at) => [id, args.get(name)?.[at] ?? "_"]))
@@ -132,7 +132,7 @@ const show = (configuration: Configuration, table: ReadonlyMap<PeerId, Progress>
   ]
 }
 
-/** Each command is an entry of the log, and newcomers are probed at the last. */
+/** Each command is one log entry, and new nodes are probed at the last index. */
 const checkChanges = (cases: ReadonlyArray<Case>): void => {
   let configuration = initial([])
   const table = new Map<PeerId, Progress>()
@@ -148,9 +148,9 @@ const checkChanges = (cases: ReadonlyArray<Case>): void => {
   }
 }
 
-describe.runIf(present)("as etcd's raft", () => {
+describe.runIf(present)("matches etcd's raft", () => {
   if (!present) return
-  it("there are cases of both kinds", () => {
+  it("has test cases of both kinds", () => {
     for (const folder of ["quorum", "confchange"]) assert.isNotEmpty(files(folder), folder)
   })
   for (const [file, cases] of files("quorum")) {

@@ -6,7 +6,7 @@ import { a, b, c, Cluster, d, e } from "./Cluster.ts"
 const three = [a, b, c]
 
 describe("elections (Raft paper, 5.2)", () => {
-  it("a voter that hears of no leader for one to two time-outs leads if the others want it", () => {
+  it("a voter that hears no leader for one to two timeouts is elected if the others agree", () => {
     const cluster = new Cluster(three)
     const { electionTicks } = cluster.options
     cluster.node(a).tick(electionTicks - 1)
@@ -21,7 +21,7 @@ describe("elections (Raft paper, 5.2)", () => {
     }
   })
 
-  it("time-outs differ by chance", () => {
+  it("timeouts are randomised", () => {
     const cluster = new Cluster(three)
     const ticks = three.map((id) => {
       const node = cluster.node(id)
@@ -33,7 +33,7 @@ describe("elections (Raft paper, 5.2)", () => {
     assert.isAbove(new Set(ticks).size, 1)
   })
 
-  it("a node alone leads as soon as its own vote is on disk", () => {
+  it("a single node leads as soon as its own vote is on disk", () => {
     const cluster = new Cluster([a])
     const node = cluster.node(a)
     node.syncs = false
@@ -47,14 +47,14 @@ describe("elections (Raft paper, 5.2)", () => {
     assert.strictEqual(node.raft.commit, 1)
   })
 
-  it("whoever was not told of any cluster waits", () => {
+  it("a node without a configuration waits", () => {
     const cluster = new Cluster(three, {}, [d])
     cluster.node(d).tick(100)
     assert.strictEqual(cluster.node(d).raft.role, "follower")
     assert.deepEqual(cluster.sent, [])
   })
 
-  it("a log that is behind wins no votes (5.4.1)", () => {
+  it("a node with a stale log wins no votes (5.4.1)", () => {
     const cluster = new Cluster(three)
     cluster.elect(a)
     cluster.node(a).propose("x")
@@ -65,7 +65,7 @@ describe("elections (Raft paper, 5.2)", () => {
     assert.strictEqual(cluster.node(b).raft.role, "leader", "though the other asked first, and has the greater id")
   })
 
-  it("votes for one in a term, also after a restart", () => {
+  it("a node votes once per term, even after a restart", () => {
     const cluster = new Cluster(three)
     const ask = (from: typeof a) => {
       const node = cluster.node(c)
@@ -83,8 +83,8 @@ describe("elections (Raft paper, 5.2)", () => {
   })
 })
 
-describe("pre-votes and loyalty (dissertation, 9.6, 4.2.3)", () => {
-  it("a node that is cut off does not raise the term, and disturbs nobody when it is back", () => {
+describe("pre-votes and leader stickiness (dissertation, 9.6, 4.2.3)", () => {
+  it("an isolated node does not raise the term or disrupt the others when it returns", () => {
     const cluster = new Cluster(three)
     cluster.elect(a)
     const away = ({ from, to }: { readonly from: string; readonly to: string }) => from === c || to === c
@@ -98,7 +98,7 @@ describe("pre-votes and loyalty (dissertation, 9.6, 4.2.3)", () => {
     }
   })
 
-  it("who hears of a leader takes no part in another's election, whatever the term", () => {
+  it("a node with a live leader ignores elections, whatever the term", () => {
     const cluster = new Cluster(three)
     cluster.elect(a)
     const { raft } = cluster.node(b)
@@ -109,7 +109,7 @@ describe("pre-votes and loyalty (dissertation, 9.6, 4.2.3)", () => {
     assert.deepEqual(cluster.sent, [])
   })
 
-  it("of followers whose link to the leader ends at once, one leads, in the next term, without a tick", () => {
+  it("when all followers lose their link to the leader, one leads the next term without a tick", () => {
     const cluster = new Cluster([a, b, c, d, e])
     cluster.elect(a)
     for (const id of [b, c, d, e]) {
@@ -122,7 +122,7 @@ describe("pre-votes and loyalty (dissertation, 9.6, 4.2.3)", () => {
     assert.strictEqual(cluster.node(leaders[0]!).raft.term, 2)
   })
 
-  it("who asked before the others had noticed is asked back", () => {
+  it("a candidate that asked before the others noticed the loss gets another chance", () => {
     const cluster = new Cluster(three)
     cluster.elect(a)
     cluster.node(c).raft.linkEnded(a)
@@ -136,8 +136,8 @@ describe("pre-votes and loyalty (dissertation, 9.6, 4.2.3)", () => {
   })
 })
 
-describe("leaders", () => {
-  it("one that misses a majority for a time-out leads no more (6.2)", () => {
+describe("a leader", () => {
+  it("steps down after a timeout without a majority (6.2)", () => {
     const cluster = new Cluster(three)
     const leader = cluster.elect(a)
     cluster.round(2 * cluster.options.electionTicks, () => true)
@@ -145,7 +145,7 @@ describe("leaders", () => {
     assert.strictEqual(leader.raft.propose(new Uint8Array(1))._tag, "refused")
   })
 
-  it("one of an older term hears that it is over", () => {
+  it("of an older term learns that it was replaced", () => {
     const cluster = new Cluster(three)
     cluster.elect(a)
     for (const id of [b, c]) cluster.node(id).tick(20)
@@ -156,14 +156,14 @@ describe("leaders", () => {
     assert.strictEqual(cluster.node(a).raft.role, "follower")
   })
 
-  it("commits nothing of an older term by counting (5.4.2, figure 8)", () => {
+  it("never commits an older term's entry by counting replicas (5.4.2, figure 8)", () => {
     const cluster = new Cluster(three)
     const stored = fresh(initial(three))
     const old = { _tag: "empty", index: 1, term: 1 } as const
     const leader = cluster.seat(a, { ...stored, hardState: { term: 3, vote: null, commit: 0 }, entries: [old] })
     cluster.elect(a)
     assert.strictEqual(leader.raft.term, 4)
-    // Both entries are everywhere by now, and the second took the first along.
+    // All nodes now have both entries, and committing the second also committed the first.
     assert.strictEqual(leader.raft.commit, 2)
 
     const again = new Cluster(three)
@@ -179,8 +179,8 @@ describe("leaders", () => {
   })
 })
 
-describe("transfer of leadership (3.10)", () => {
-  it("waits until the other has everything, then goes at once", () => {
+describe("leadership transfer (3.10)", () => {
+  it("waits until the target has caught up, then happens at once", () => {
     const cluster = new Cluster(three)
     const leader = cluster.elect(a)
     leader.propose("x")
@@ -195,7 +195,7 @@ describe("transfer of leadership (3.10)", () => {
     assert.deepEqual(cluster.node(c).applied, ["x"])
   })
 
-  it("is given up after a time-out, and is for voters", () => {
+  it("is abandoned after a timeout, and only targets voters", () => {
     const cluster = new Cluster(three)
     const leader = cluster.elect(a)
     leader.raft.transfer(b)

@@ -1,4 +1,4 @@
-/** What no peer can say that goes by the rules: it is refused, and changes nothing. */
+/** Messages that no correct peer could send are rejected and change nothing. */
 import { assert, describe, it } from "vitest"
 import { initial } from "../../../src/core/raft/Configuration.ts"
 import type { Entry } from "../../../src/core/raft/Entry.ts"
@@ -24,7 +24,7 @@ const started = () => {
   return { cluster, leader, term: leader.raft.term }
 }
 
-describe("a leader refuses", () => {
+describe("a leader rejects", () => {
   const forged: Record<string, (term: number, lastIndex: number) => Message> = {
     "a heartbeat of the term that it leads": (term) => ({ _tag: "heartbeat", term, commit: 0, round: 0 }),
     "entries of that term": (term, lastIndex) => ({
@@ -60,7 +60,7 @@ describe("a leader refuses", () => {
   }
 })
 
-describe("whoever it is refuses", () => {
+describe("any node rejects", () => {
   const forged: Record<string, (term: number, lastIndex: number) => Message> = {
     "entries of a later term than their message": (term, lastIndex) => ({
       _tag: "append",

@@ -19,8 +19,8 @@ const change = (node: Node, request: ChangeRequest): string => {
   return result._tag === "refused" ? result.reason : result._tag
 }
 
-describe("membership, one at a time (dissertation, 4.1)", () => {
-  it("a newcomer is sent the log, and counts from the moment that its entry is in it", () => {
+describe("single-node membership changes (dissertation, 4.1)", () => {
+  it("a new node is sent the log, and counts as soon as its entry is appended", () => {
     const cluster = new Cluster(three, {}, [d])
     const leader = cluster.elect(a)
     leader.propose("x")
@@ -35,7 +35,7 @@ describe("membership, one at a time (dissertation, 4.1)", () => {
     assert.deepEqual(cluster.node(d).raft.configuration.voters, [a, b, c, d])
   })
 
-  it("one change at a time, and none before a new leader has committed an entry of its term", () => {
+  it("only one change is pending at a time, and none before a new leader commits an entry of its term", () => {
     const cluster = new Cluster(three)
     const leader = cluster.electUnheard(a)
     assert.strictEqual(change(leader, simple("voter", d)), "not-established")
@@ -46,7 +46,7 @@ describe("membership, one at a time (dissertation, 4.1)", () => {
     assert.strictEqual(change(leader, simple("voter", e)), "accepted")
   })
 
-  it("a configuration goes when its entry is overwritten", () => {
+  it("a configuration is reverted when its entry is overwritten", () => {
     const cluster = new Cluster(three)
     const leader = cluster.elect(a)
     change(leader, simple("remove", c))
@@ -61,7 +61,7 @@ describe("membership, one at a time (dissertation, 4.1)", () => {
     assert.deepEqual(leader.raft.configuration.voters, three)
   })
 
-  it("a leader that is taken out leads until that is committed, and then another does at once (4.2.2)", () => {
+  it("a removed leader leads until the removal commits, then another takes over at once (4.2.2)", () => {
     const cluster = new Cluster(three)
     const leader = cluster.elect(a)
     assert.strictEqual(change(leader, simple("remove", a)), "accepted")
@@ -73,7 +73,7 @@ describe("membership, one at a time (dissertation, 4.1)", () => {
     assert.strictEqual(cluster.node(b).raft.term, 2, "and it disturbs nobody")
   })
 
-  it("one that takes itself out while commands are under way hands over with them", () => {
+  it("a leader that removes itself hands over its pending commands too", () => {
     const cluster = new Cluster(three)
     const leader = cluster.elect(a)
     assert.strictEqual(change(leader, simple("remove", a)), "accepted")
@@ -84,7 +84,7 @@ describe("membership, one at a time (dissertation, 4.1)", () => {
     assert.deepEqual(next?.applied, ["x", "y"])
   })
 
-  it("who is taken out learns it", () => {
+  it("a removed node learns of its removal", () => {
     const cluster = new Cluster(three)
     const leader = cluster.elect(a)
     assert.strictEqual(change(leader, simple("remove", c)), "accepted")
@@ -98,7 +98,7 @@ describe("membership, one at a time (dissertation, 4.1)", () => {
     assert.isEmpty(cluster.node(c).applied, "and hears no more of it")
   })
 
-  it("a node that its own log has taken out still leads if the others need that log (4.2.2)", () => {
+  it("a node removed in its own log can still lead if the others need that log (4.2.2)", () => {
     const cluster = new Cluster([a, b])
     const leader = cluster.elect(a)
     change(leader, simple("remove", a))
@@ -118,7 +118,7 @@ describe("membership, one at a time (dissertation, 4.1)", () => {
 })
 
 describe("learners (4.2.1)", () => {
-  it("one has the log and no vote, until it is made a voter", () => {
+  it("a learner gets the log, but has no vote until it is promoted", () => {
     const cluster = new Cluster(three, {}, [d])
     const leader = cluster.elect(a)
     assert.strictEqual(change(leader, simple("learner", d)), "accepted")
@@ -161,7 +161,7 @@ describe("joint configurations (Raft paper, section 6)", () => {
     assert.deepEqual(leader.applied, [], "one of the old three")
   })
 
-  it("are left by the leader itself, if they say so, and by whoever leads next", () => {
+  it("are left automatically if requested, even by a later leader", () => {
     const { cluster, leader } = enter(true)
     cluster.deliver(({ message }) => message._tag === "append" && message.entries.length === 0)
     cluster.round(30)
@@ -172,7 +172,7 @@ describe("joint configurations (Raft paper, section 6)", () => {
     assert.strictEqual(leader.raft.role, "follower")
   })
 
-  it("are left when the owner says so", () => {
+  it("are left when the caller asks", () => {
     const { cluster, leader } = enter(false)
     cluster.round(4)
     assert.strictEqual(change(leader, simple("learner", a)), "joint")

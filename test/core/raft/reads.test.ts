@@ -8,7 +8,7 @@ const ask = (node: Node, ...ids: ReadonlyArray<number>) => {
 }
 
 describe("linearizable reads (dissertation, 6.4)", () => {
-  it("are answered when a majority has confirmed that their leader leads", () => {
+  it("are answered once a majority has confirmed the leader", () => {
     const cluster = new Cluster(three)
     const leader = cluster.elect(a)
     ask(leader, 1)
@@ -17,7 +17,7 @@ describe("linearizable reads (dissertation, 6.4)", () => {
     assert.deepEqual(leader.reads, [{ _tag: "ready", id: 1, index: 1 }])
   })
 
-  it("any number asked meanwhile goes into one more round", () => {
+  it("that arrive during a round are batched into the next one", () => {
     const cluster = new Cluster(three)
     const leader = cluster.elect(a)
     ask(leader, 1)
@@ -33,7 +33,7 @@ describe("linearizable reads (dissertation, 6.4)", () => {
     assert.strictEqual(heartbeats, 2)
   })
 
-  it("wait until a new leader knows what is committed", () => {
+  it("wait until a new leader knows the commit index", () => {
     const cluster = new Cluster(three)
     const leader = cluster.electUnheard(a)
     ask(leader, 1)
@@ -43,7 +43,7 @@ describe("linearizable reads (dissertation, 6.4)", () => {
     assert.deepEqual(leader.reads, [{ _tag: "ready", id: 1, index: 1 }])
   })
 
-  it("a leader that was replaced answers none, and says that they are lost", () => {
+  it("are reported as lost by a replaced leader", () => {
     const cluster = new Cluster(three)
     const leader = cluster.elect(a)
     for (const id of [b, c]) {
@@ -57,10 +57,10 @@ describe("linearizable reads (dissertation, 6.4)", () => {
     assert.deepEqual(leader.reads, [{ _tag: "lost", id: 1 }])
   })
 
-  it("answers to heartbeats of before they were asked confirm nothing", () => {
+  it("are not confirmed by replies to earlier heartbeats", () => {
     const cluster = new Cluster(three)
     const leader = cluster.elect(a)
-    // Heartbeats that were answered, and whose answers are still on their way when the read is asked for.
+    // Replies to earlier heartbeats are still in flight when the read is requested.
     leader.tick(cluster.options.heartbeatTicks)
     const beats = cluster.sent.splice(0)
     for (const { message, to } of beats) {
@@ -77,7 +77,7 @@ describe("linearizable reads (dissertation, 6.4)", () => {
     cluster.sent = asked
     cluster.deliver()
     assert.deepEqual(leader.reads, [{ _tag: "ready", id: 1, index: 1 }])
-    // The same, word for word, for a later one: this round is over.
+    // The same replies do not confirm a later read, because this round is over.
     ask(leader, 2)
     const last = cluster.sent.splice(0)
     for (const { from, message } of answers) leader.raft.receive(from, message)
@@ -88,7 +88,7 @@ describe("linearizable reads (dissertation, 6.4)", () => {
     assert.deepEqual(leader.reads.at(-1), { _tag: "ready", id: 2, index: 1 })
   })
 
-  it("answers of an older term confirm nothing, whatever round they name", () => {
+  it("are not confirmed by replies from an older term, whatever their round", () => {
     const cluster = new Cluster(three)
     const leader = cluster.elect(a)
     for (const [from, to] of [[a, b], [b, a]] as const) {
@@ -104,7 +104,7 @@ describe("linearizable reads (dissertation, 6.4)", () => {
     assert.isEmpty(leader.reads)
   })
 
-  it("followers ask their leader", () => {
+  it("are forwarded by followers to their leader", () => {
     const cluster = new Cluster(three)
     const leader = cluster.elect(a)
     leader.propose("x")
@@ -114,7 +114,7 @@ describe("linearizable reads (dissertation, 6.4)", () => {
     assert.deepEqual(cluster.node(c).reads, [{ _tag: "ready", id: 7, index: 2 }])
   })
 
-  it("a node alone needs nobody's word", () => {
+  it("need no confirmation on a single node", () => {
     const cluster = new Cluster([a])
     const leader = cluster.elect(a)
     ask(leader, 1)

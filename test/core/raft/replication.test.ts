@@ -7,7 +7,7 @@ const three = [a, b, c]
 const texts = (count: number) => Array.from({ length: count }, (_, at) => `x${at}`)
 
 describe("replication (Raft paper, 5.3)", () => {
-  it("what is proposed is applied by all, in order, and exactly once", () => {
+  it("every node applies proposals in order and exactly once", () => {
     const cluster = new Cluster(three)
     const leader = cluster.elect(b)
     leader.propose("x", "y")
@@ -18,21 +18,21 @@ describe("replication (Raft paper, 5.3)", () => {
     for (const { applied } of cluster.nodes.values()) assert.deepEqual(applied, ["x", "y", "z"])
   })
 
-  it("followers hear that an entry is committed without waiting for a heartbeat", () => {
+  it("followers learn of a commit without waiting for a heartbeat", () => {
     const cluster = new Cluster(three)
     cluster.elect(a).propose("x")
     cluster.deliver()
     assert.deepEqual(cluster.node(c).applied, ["x"])
   })
 
-  it("what is proposed between two outputs goes in one append", () => {
+  it("proposals between two outputs are batched into one append", () => {
     const cluster = new Cluster(three)
     const leader = cluster.elect(a)
     leader.propose("x", "y", "z")
     assert.deepEqual(cluster.pending("append", b).map(({ entries }) => entries.length), [3])
   })
 
-  it("appends follow each other without waiting for answers, up to the window", () => {
+  it("appends are pipelined up to the window", () => {
     const cluster = new Cluster(three, { appendEntriesMax: 2, inFlightMessagesMax: 3 })
     const leader = cluster.elect(a)
     leader.propose(...texts(20))
@@ -41,7 +41,7 @@ describe("replication (Raft paper, 5.3)", () => {
     assert.strictEqual(cluster.node(b).applied.length, 20)
   })
 
-  it("appends and what is in flight are bounded in bytes too, but for one large entry", () => {
+  it("appends and data in flight are also limited in bytes, except for a single large entry", () => {
     const cluster = new Cluster(three, { appendBytesMax: 100, inFlightBytesMax: 150 })
     const leader = cluster.elect(a)
     leader.propose(..."12345".split("").map((one) => one.repeat(30)))
@@ -52,7 +52,7 @@ describe("replication (Raft paper, 5.3)", () => {
     assert.strictEqual(cluster.node(c).applied.length, 6)
   })
 
-  it("a follower whose link ended and came back replicates again, though it lacks nothing and nothing is proposed", () => {
+  it("a reconnected follower resumes replication even when it is up to date and nothing is proposed", () => {
     const cluster = new Cluster(three)
     const { raft } = cluster.elect(a)
     cluster.deliver()
@@ -62,7 +62,7 @@ describe("replication (Raft paper, 5.3)", () => {
     assert.strictEqual(raft.followers.get(c)!.mode, "replicate")
   })
 
-  it("what was lost is sent again when the follower next answers a heartbeat", () => {
+  it("lost entries are resent when the follower next answers a heartbeat", () => {
     const cluster = new Cluster(three, { appendEntriesMax: 1, inFlightMessagesMax: 2 })
     const leader = cluster.elect(a)
     leader.propose(...texts(4))
@@ -73,7 +73,7 @@ describe("replication (Raft paper, 5.3)", () => {
     assert.strictEqual(cluster.node(c).applied.length, 4)
   })
 
-  it("finds where the logs part in a step for each term, not for each entry", () => {
+  it("finds where logs diverge in one step per term, not per entry", () => {
     const cluster = new Cluster(three)
     const long = (terms: ReadonlyArray<number>): ReadonlyArray<Entry> =>
       terms.map((term, at) => ({ _tag: "empty", index: at + 1, term }))
@@ -95,7 +95,7 @@ describe("replication (Raft paper, 5.3)", () => {
     assert.isBelow(probes, 8)
   })
 
-  it("a late append drops nothing that came after it", () => {
+  it("a delayed append does not truncate later entries", () => {
     const cluster = new Cluster(three)
     const leader = cluster.elect(a)
     leader.propose("x")
@@ -109,10 +109,10 @@ describe("replication (Raft paper, 5.3)", () => {
   })
 })
 
-describe("bounds", () => {
+describe("limits", () => {
   const reasonOf = (result: { readonly _tag: string; readonly reason?: string }) => result.reason ?? result._tag
 
-  it("beyond so much that is not committed nothing is taken, until something is", () => {
+  it("proposals are rejected while too many entries are uncommitted", () => {
     const cluster = new Cluster(three, { uncommittedBytesMax: 200, commandBytesMax: 100 })
     const { raft } = cluster.elect(a)
     const large = new Uint8Array(70)
@@ -126,7 +126,7 @@ describe("bounds", () => {
     assert.strictEqual(reasonOf(raft.propose(large)), "accepted")
   })
 
-  it("a log that its owner does not compact is full", () => {
+  it("a log that is never compacted becomes full", () => {
     const cluster = new Cluster([a], { logEntriesMax: 10, trailingEntries: 0 })
     const leader = cluster.elect(a)
     for (let i = 0; i < 9; i++) leader.propose("x")
@@ -135,15 +135,15 @@ describe("bounds", () => {
     assert.strictEqual(reasonOf(leader.raft.propose(bytes("x"))), "accepted")
   })
 
-  it("no more reads wait than allowed", () => {
+  it("the number of pending reads is limited", () => {
     const cluster = new Cluster(three, { readsMax: 2 })
     const { raft } = cluster.elect(a)
     assert.deepEqual([1, 2, 3].map((id) => reasonOf(raft.read(id))), ["accepted", "accepted", "too-many-reads"])
   })
 })
 
-describe("nothing is told before it is on disk (Raft paper, figure 2)", () => {
-  it("a follower's word waits for its write, and the leader's entries do not wait for its own (10.2.1)", () => {
+describe("nothing is acknowledged before it is on disk (Raft paper, figure 2)", () => {
+  it("a follower's reply waits for its write, but the leader sends entries before its own write (10.2.1)", () => {
     const cluster = new Cluster(three)
     const leader = cluster.elect(a)
     const [follower, other] = [cluster.node(b), cluster.node(c)]
@@ -164,7 +164,7 @@ describe("nothing is told before it is on disk (Raft paper, figure 2)", () => {
     assert.deepEqual(leader.applied, ["x"])
   })
 
-  it("several writes may be under way, and be finished together", () => {
+  it("several writes can be pending and complete together", () => {
     const cluster = new Cluster(three)
     const leader = cluster.elect(a)
     const follower = cluster.node(b)
@@ -180,7 +180,7 @@ describe("nothing is told before it is on disk (Raft paper, figure 2)", () => {
     assert.strictEqual(leader.raft.commit, 3)
   })
 
-  it("an answer without anything to write waits for the writes before it", () => {
+  it("a reply with nothing to write waits for earlier writes", () => {
     const cluster = new Cluster(three)
     const leader = cluster.elect(a)
     leader.propose("x")
@@ -194,7 +194,7 @@ describe("nothing is told before it is on disk (Raft paper, figure 2)", () => {
     assert.isEmpty(cluster.sent)
   })
 
-  it("a vote waits for its write, and so does a candidate's own", () => {
+  it("a vote waits for its write, including a candidate's own", () => {
     const cluster = new Cluster(three)
     const [candidate, voter] = [cluster.node(a), cluster.node(b)]
     candidate.syncs = false
@@ -213,7 +213,7 @@ describe("nothing is told before it is on disk (Raft paper, figure 2)", () => {
     assert.strictEqual(candidate.raft.role, "leader")
   })
 
-  it("a write under way that is cut off before it is finished counts no more", () => {
+  it("a pending write no longer counts once it is truncated", () => {
     const cluster = new Cluster(three)
     const follower = cluster.node(b)
     follower.syncs = false

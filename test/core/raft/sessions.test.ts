@@ -5,7 +5,7 @@ import { fc } from "../../setup/chance.ts"
 const one = (number: number, acknowledged = 0, session = "s"): Numbered => ({ session, number, acknowledged })
 
 describe("sessions (dissertation, 6.3)", () => {
-  it("a command is new once, and then its result is told until it is acknowledged", () => {
+  it("a command is applied once, and its result is cached until it is acknowledged", () => {
     const sessions = new Sessions<string>()
     sessions.open("s")
     assert.deepEqual(sessions.admit(one(1)), { _tag: "new" })
@@ -17,7 +17,7 @@ describe("sessions (dissertation, 6.3)", () => {
     assert.deepEqual(sessions.admit(one(2)), { _tag: "repeated", result: "missed" })
   })
 
-  it("of a session that nobody opened, or that was forgotten, nothing is applied", () => {
+  it("commands from an unknown or expired session are not applied", () => {
     const sessions = new Sessions<string>([], { sessionsMax: 2, resultsMax: 4 })
     assert.strictEqual(sessions.admit(one(1))._tag, "unknown-session")
     for (const id of ["s", "t"]) sessions.open(id)
@@ -29,7 +29,7 @@ describe("sessions (dissertation, 6.3)", () => {
     assert.strictEqual(sessions.admit(one(1))._tag, "unknown-session")
   })
 
-  it("no more results are kept than allowed", () => {
+  it("the number of cached results is limited", () => {
     const sessions = new Sessions<number>([], { sessionsMax: 2, resultsMax: 4 })
     sessions.open("s")
     for (let number = 1; number <= 4; number++) {
@@ -40,7 +40,7 @@ describe("sessions (dissertation, 6.3)", () => {
     assert.strictEqual(sessions.admit(one(5, 1))._tag, "new")
   })
 
-  it("a node that begins with a snapshot forgets the same session as those that folded all, whatever was used last", () => {
+  it("a node restored from a snapshot evicts the same session as nodes that applied the whole log", () => {
     const bounds = { sessionsMax: 2, resultsMax: 4 }
     for (const used of ["s", "t"]) {
       const folded = new Sessions<string>([], bounds)
@@ -50,7 +50,7 @@ describe("sessions (dissertation, 6.3)", () => {
       assert.deepEqual(restored.plain(), folded.plain())
       const kept = folded.plain().map(([id]) => id)
       assert.deepEqual(kept, [used, "u"])
-      // Used again without a word to the others in between, it is the last one all the same.
+      // Using it again with no other activity in between still makes it the most recent.
       for (const sessions of [folded, restored]) {
         sessions.admit(one(1, 0, used))
         sessions.close("u")
@@ -62,7 +62,7 @@ describe("sessions (dissertation, 6.3)", () => {
     }
   })
 
-  it("whatever is proposed again, however late and in whatever order, each is applied once, over snapshots too", () => {
+  it("retried commands are applied once, however late or reordered, even across snapshots", () => {
     const command = fc.record({ session: fc.constantFrom("s", "t"), number: fc.integer({ min: 1, max: 12 }) })
     fc.assert(fc.property(fc.array(fc.tuple(command, fc.boolean()), { maxLength: 200 }), (log) => {
       let sessions = new Sessions<string>()
@@ -83,7 +83,7 @@ describe("sessions (dissertation, 6.3)", () => {
           assert.isTrue(applied.has(key), key)
           if (admission._tag === "repeated") assert.strictEqual(admission.result, key)
         }
-        // The proposer hears of every second.
+        // The proposer receives every second result.
         if (snapshot) heard.get(session)!.add(number)
         else sessions = new Sessions(structuredClone(sessions.plain()))
       }

@@ -3,7 +3,7 @@ import { a, b, bytes, c, Cluster } from "./Cluster.ts"
 
 const three = [a, b, c]
 
-/** A cluster whose leader has compacted what the third never got. */
+/** A cluster whose leader has compacted entries that the third node never received. */
 const compacted = () => {
   const cluster = new Cluster(three, { trailingEntries: 0, catchUpEntriesMax: 0 })
   const leader = cluster.elect(a)
@@ -15,7 +15,7 @@ const compacted = () => {
 }
 
 describe("snapshots (Raft paper, section 7)", () => {
-  it("stand for the entries that a follower lacks and the leader has no more", () => {
+  it("replace entries that a follower lacks and the leader has compacted", () => {
     const { cluster, leader } = compacted()
     const late = cluster.node(c)
     assert.isAbove(leader.raft.firstIndex, late.raft.lastIndex)
@@ -28,7 +28,7 @@ describe("snapshots (Raft paper, section 7)", () => {
     assert.deepEqual(late.raft.configuration.voters, three)
   })
 
-  it("are given to the state machine, and told of, when they are on disk", () => {
+  it("are applied and acknowledged once they are on disk", () => {
     const { cluster } = compacted()
     const late = cluster.node(c)
     late.syncs = false
@@ -39,7 +39,7 @@ describe("snapshots (Raft paper, section 7)", () => {
     assert.isNotEmpty(cluster.pending("append-accepted", a))
   })
 
-  it("are sent again when nothing was heard of them for long, and when the owner says that one failed", () => {
+  it("are resent after a timeout, or when the caller reports a failure", () => {
     const { cluster, leader } = compacted()
     const lost = ({ message }: { readonly message: { readonly _tag: string } }) => message._tag === "snapshot"
     let sent = 0
@@ -54,7 +54,7 @@ describe("snapshots (Raft paper, section 7)", () => {
     assert.strictEqual(cluster.node(c).restored.length, 1)
   })
 
-  it("a restart begins with the snapshot and goes on with the entries after it", () => {
+  it("are restored on restart, followed by the later entries", () => {
     const { cluster, leader } = compacted()
     leader.propose("more")
     cluster.among(a, b)
@@ -65,7 +65,7 @@ describe("snapshots (Raft paper, section 7)", () => {
     assert.deepEqual(leader.applied, ["more"])
   })
 
-  it("an old snapshot changes nothing", () => {
+  it("are ignored if they are stale", () => {
     const { cluster, leader } = compacted()
     cluster.round(4)
     const { snapshot } = leader.disk.stored
@@ -79,7 +79,7 @@ describe("snapshots (Raft paper, section 7)", () => {
     assert.strictEqual(node.restored.length, 1)
   })
 
-  it("one of what a follower has committed, and compacted since, does not take it back", () => {
+  it("do not roll back a follower that has committed and compacted further", () => {
     const { cluster, leader } = compacted()
     cluster.round(4)
     const { snapshot: old } = leader.disk.stored
@@ -95,15 +95,15 @@ describe("snapshots (Raft paper, section 7)", () => {
     assert.deepEqual([node.raft.commit, node.raft.lastIndex], [commit, lastIndex])
     assert.lengthOf(node.restored, 1)
     assert.deepEqual(node.disk.stored.snapshot.data, bytes("xyz more and more"))
-    // Its leader is told how far it is, so that it goes on from there.
+    // It reports its position, so that the leader continues from there.
     assert.deepEqual(cluster.pending("append-accepted", a).at(-1)?.match, commit)
   })
 
-  it("one of what a follower has in its log commits that, and drops nothing that comes after", () => {
+  it("commit the matching entries in a follower's log, and keep later ones", () => {
     const cluster = new Cluster(three, { trailingEntries: 0, catchUpEntriesMax: 0 })
     const leader = cluster.elect(a)
     leader.propose("x", "y", "z")
-    // The third has all of it, and does not know that any of it is committed.
+    // The third node has every entry, but does not know that any is committed.
     cluster.deliver(({ message, to }) =>
       to === c && (message._tag === "heartbeat" || (message._tag === "append" && message.entries.length === 0))
     )
@@ -118,7 +118,7 @@ describe("snapshots (Raft paper, section 7)", () => {
     assert.deepEqual(node.applied, ["x", "y"])
   })
 
-  it("some entries before it stay at hand for followers that are a little behind", () => {
+  it("leave some earlier entries for followers that are slightly behind", () => {
     const cluster = new Cluster(three, { trailingEntries: 10 })
     const leader = cluster.elect(a)
     leader.propose("x", "y")
@@ -130,7 +130,7 @@ describe("snapshots (Raft paper, section 7)", () => {
     assert.deepEqual(cluster.node(c).applied, ["x", "y"])
   })
 
-  it("nothing is compacted that was not applied", () => {
+  it("never compact unapplied entries", () => {
     const { leader } = compacted()
     assert.throws(() => leader.raft.compact(leader.raft.commit + 1, bytes("")))
   })

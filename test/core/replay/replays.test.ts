@@ -1,4 +1,4 @@
-/** Replays prove themselves, tell where they part, and can be gone through in any order. */
+/** Replays can be verified, compared and played in any order. */
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { assert, describe, it } from "vitest"
 import { FrameWriter, readFrames } from "../../../src/core/journal/Frames.ts"
@@ -21,7 +21,7 @@ const played = [...history(tally, 1, 2_500)]
 const replay = Replay.of(tally, played)
 const file = Replay.encode(tally, replay)
 
-/** The same rules, but for one tick. */
+/** The same rules, except for one tick. */
 const slipping = (tick: number): AnyGame => ({
   ...tally,
   step: (state: TallyState, inputs) => tally.step(state.ticks + 1 === tick ? { ...state, mark: 0 } : state, inputs)
@@ -33,7 +33,7 @@ describe("frames", () => {
   const each = frames.map((frame) => writer.write([frame]))
   const bytes = Uint8Array.from(Buffer.concat(each))
 
-  it("that are torn at any byte are those before it, also with zeros behind them", () => {
+  it("truncated at any byte yield the frames before it, even when followed by zeros", () => {
     for (let length = 0; length < bytes.length; length++) {
       const whole = each.filter((_, at) => Buffer.concat(each.slice(0, at + 1)).length <= length).length
       assert.notEqual(readFrames(bytes.slice(0, length)).ending, "damaged")
@@ -43,7 +43,7 @@ describe("frames", () => {
     }
   })
 
-  it("are damaged by any bit that flips, and by one of them that is lost", () => {
+  it("are reported as damaged by any flipped bit or missing frame", () => {
     for (let bit = 0; bit < bytes.length * 8; bit++) {
       assert.equal(readFrames(bytes.with(bit >> 3, bytes[bit >> 3]! ^ 1 << bit % 8)).ending, "damaged")
     }
@@ -52,7 +52,7 @@ describe("frames", () => {
 })
 
 describe("verify", () => {
-  it("finds nothing in what was played, which holds no secret", () => {
+  it("accepts a real recording, which contains no secrets", () => {
     assert.isNull(verify(tally, file, { twice: true }))
     assert.notInclude(
       JSON.stringify([replay.segments.map(({ from }) => from), [...Replay.folded(tally, replay.segments)][0]]),
@@ -60,7 +60,7 @@ describe("verify", () => {
     )
   })
 
-  it("names the first tick that a flipped bit has spoilt", () => {
+  it("reports the first tick that a flipped bit has corrupted", () => {
     fc.assert(
       fc.property(fc.nat(file.length - 1), fc.nat(7), (at, bit) => {
         const sound = Replay.decode(tally, file.subarray(0, at))
@@ -74,13 +74,13 @@ describe("verify", () => {
     )
   })
 
-  it("names the very tick at which a changed rule first shows", () => {
+  it("reports the exact tick at which a changed rule first matters", () => {
     for (const tick of [1, 1_234, 2_500]) assert.include(verify(slipping(tick), file), { kind: "rules", tick })
     assert.include(verify({ ...tally, initial: () => tally.initial(1) }, file), { kind: "rules", tick: 0 })
     assert.match(verify({ ...tally, version: 2 }, file)!.detail, /version 1 of tally, but this is version 2/)
   })
 
-  it("finds a forged outcome, and a forged snapshot, though their checksums are right", () => {
+  it("detects a forged outcome or snapshot despite valid checksums", () => {
     const trailer = { ...replay.trailer!, outcome: { ...replay.trailer!.outcome, winner: SeatId.make(1) } }
     assert.include(verify(tally, Replay.encode(tally, { ...replay, trailer })), { kind: "outcome", tick: 2_500 })
     const other = Replay.of(tally, history(slipping(5), 1, 2_500))
@@ -89,7 +89,7 @@ describe("verify", () => {
     assert.isNull(verify(tally, spliced, { allowGaps: true }))
   })
 
-  it("finds, twice, rules that go by what no snapshot holds", () => {
+  it("detects, on repeated runs, rules that depend on state outside the snapshot", () => {
     const made = new WeakSet<object>()
     const game: AnyGame = {
       ...tally,
@@ -103,7 +103,7 @@ describe("verify", () => {
     assert.include(verify(game, file, { twice: true }), { kind: "saving", tick: 1_200 })
   })
 
-  it("throws at no file, whatever its frames hold", () => {
+  it("never throws, whatever the frames contain", () => {
     const { frames } = readFrames(Replay.encode(tally, Replay.of(tally, played.slice(0, 70))))
     fc.assert(fc.property(fc.nat(frames.length - 1), fc.nat(), fc.nat(255), (which, at, byte) => {
       const { body, kind } = frames[which]!
@@ -113,18 +113,18 @@ describe("verify", () => {
 })
 
 describe("diff", () => {
-  it("finds none where a node has joined later", () => {
+  it("finds no difference for a node that joined later", () => {
     assert.equal(diff(tally, replay, Replay.of(tally, played.slice(777))), "same")
   })
 
-  it("names the tick at which a machine has computed otherwise, and the field", () => {
+  it("reports the tick and field at which a machine diverged", () => {
     const { fields, tick } = diff(tally, replay, Replay.of(tally, history(slipping(1_500), 1, 2_500))) as Parting
     assert.deepEqual([tick, fields.map(({ path }) => path)], [1_500, ["/game/mark"]])
   })
 })
 
-describe("watching", () => {
-  it("comes to the same state at a tick by whichever jumps, with snapshots or without", () => {
+describe("playback", () => {
+  it("reaches the same state at a tick by any sequence of jumps, with or without snapshots", () => {
     const bare = replay.segments.map((segment, at) => at === 0 ? segment : { ...segment, from: null })
     fc.assert(
       fc.property(fc.array(fc.nat(2_600), { maxLength: 4 }), fc.boolean(), (ticks, isBare) => {
@@ -139,7 +139,7 @@ describe("watching", () => {
 
   const gathered = Replay.of(Gather, history(Gather, 2, 600))
 
-  it("has marks at joins, points and changes of host", () => {
+  it("has marks at joins, points and host changes", () => {
     assert.sameMembers([...new Set([...marksOf(Gather, gathered)].flatMap((mark) => mark?.kind ?? []))], [
       "joined",
       "point",
@@ -147,7 +147,7 @@ describe("watching", () => {
     ])
   })
 
-  it("goes at its speed, stops at the end, and lets a person play on among bots", () => {
+  it("runs at the set speed, stops at the end, and lets a person continue against bots", () => {
     const playback = new Playback(Gather, gathered, mainRoom)
     playback.steer({ to: 100, speed: 4 })
     playback.pass(1_000)
@@ -167,7 +167,7 @@ describe("watching", () => {
 
 describe("the corpus", () => {
   for (const game of Object.values(games).filter(({ ordering }) => ordering === "tick")) {
-    it(`of ${game.name} is what its rules come to: other rules need another version`, () => {
+    it(`of ${game.name} matches its rules; changed rules need a new version`, () => {
       const path = new URL(`corpus/${game.name}-${game.version}${Replay.extension}`, import.meta.url)
       if (!existsSync(path)) {
         writeFileSync(path, Replay.encode(game, Replay.of(game, history(game, 4, 12_000))))

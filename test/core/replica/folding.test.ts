@@ -1,4 +1,4 @@
-/** A node's copy of all logs: who appends, what follows, what is shown, and what is lost. */
+/** A node's replica of all logs: appending, following, showing and losing events. */
 import { assert, describe, it } from "vitest"
 import { type End, Folding, shownAs } from "../../../src/core/replica/Folding.ts"
 import * as Room from "../../../src/core/Room.ts"
@@ -48,7 +48,7 @@ const make = () => {
   return { folding, told, state: () => folding.rooms.get(room)!.state }
 }
 
-/** A log as it is replicated. */
+/** A log in its replicated form. */
 const logOf = (events: ReadonlyArray<Event>, after: ReignRef | null = null): LogEvents => ({
   room,
   after,
@@ -58,7 +58,7 @@ const logOf = (events: ReadonlyArray<Event>, after: ReignRef | null = null): Log
 })
 
 describe("a host", () => {
-  it("numbers what it appends, and folds, counts and tells of each event", () => {
+  it("numbers, applies, counts and reports each event that it appends", () => {
     const { folding, state, told } = make()
     const events = folding.append(room, [opened, seated, add(1, 2), tick], reignOf(1))
     assert.deepStrictEqual(events.map(({ seq }) => seq as number), [1, 2, 3, 4])
@@ -68,7 +68,7 @@ describe("a host", () => {
     assert.strictEqual(Room.hash(state()), Room.hash(foldAll([...events, { ...tick, seq: 5 } as Event])))
   })
 
-  it("appends nothing after what does not follow", () => {
+  it("stops appending at an event that does not follow", () => {
     const { folding, told } = make()
     assert.deepStrictEqual(folding.append(room, [tick, opened], reignOf(1)), [])
     const events = folding.append(room, [opened, { _tag: "ended" }, tick], reignOf(1))
@@ -78,7 +78,7 @@ describe("a host", () => {
 })
 
 describe("a peer", () => {
-  it("holds what its host has ordered, however it is cut into messages, and whatever of it comes again", () => {
+  it("holds what its host ordered, however it is batched or duplicated", () => {
     fc.assert(
       fc.property(logs, fc.array(fc.tuple(fc.nat(60), fc.nat(60)), { maxLength: 20 }), (events, cuts) => {
         const { folding, state, told } = make()
@@ -100,20 +100,20 @@ describe("a peer", () => {
     )
   })
 
-  it("does not fold onto another lineage's log, whatever its numbers say", () => {
+  it("does not apply events onto another lineage's log, even if the numbers match", () => {
     const { folding, state } = make()
     folding.append(room, [opened, tick], reignOf(1))
     folding.append(room, [reigned(reignOf(2)), tick], reignOf(2))
     const before = state()
     const next = [{ ...tick, seq: 5 } as Event]
-    // The other one's third and fourth event are of reign 3, which took over after the second.
+    // The other log's third and fourth events belong to reign 3, which took over after the second.
     assert.strictEqual(folding.follow(reignOf(3), logOf(next)), "missing")
     assert.strictEqual(folding.follow(reignOf(4), logOf(next, reignOf(3))), "missing")
     assert.strictEqual(state(), before)
     assert.strictEqual(folding.follow(reignOf(4), logOf(next, reignOf(2))), "held")
   })
 
-  it("folds no input that its game refuses, nor what comes after it", () => {
+  it("applies neither an input that its game rejects nor anything after it", () => {
     const { folding, state } = make()
     folding.append(room, [opened, seated], reignOf(1))
     const events = [tick, add(1, "two"), tick].map((draft, i) => ({ ...draft, seq: i + 3 }) as Event)
@@ -122,8 +122,8 @@ describe("a peer", () => {
   })
 })
 
-describe("what screens see", () => {
-  it("carries the epoch in which its last event was ordered, whoever hosts by now", () => {
+describe("what clients see", () => {
+  it("carries the epoch of its last event, regardless of the current host", () => {
     const { folding, told } = make()
     folding.append(room, [opened, tick, reigned(reignOf(2)), tick], reignOf(1))
     folding.show(room, 2 as Seq)
@@ -131,7 +131,7 @@ describe("what screens see", () => {
     assert.deepStrictEqual(told.shown.map(shownAs).map(({ epoch }) => epoch as number), [1, 2])
   })
 
-  it("is each state once, up to where they may see; an ended room is forgotten by it", () => {
+  it("is each state once, up to the visible limit, after which an ended room is dropped", () => {
     const { folding, told } = make()
     folding.append(room, [opened, tick, { _tag: "ended" }], reignOf(1))
     folding.show(room, 2 as Seq)
@@ -144,7 +144,7 @@ describe("what screens see", () => {
 })
 
 describe("a snapshot", () => {
-  /** Seat 1 has scored 5 by the fourth event; another lineage parted after the third. */
+  /** Seat 1 has scored 5 by the fourth event. Another lineage diverged after the third. */
   const parting = () => {
     const { folding, state, told } = make()
     folding.append(room, [opened, seated, tick], reignOf(1))
@@ -157,7 +157,7 @@ describe("a snapshot", () => {
     return { folding, told, other, state }
   }
 
-  it("of another lineage: screens are told what they lose, and their clock may go back", () => {
+  it("of another lineage notifies clients of their loss, and may move their clock back", () => {
     const { folding, other, state, told } = parting()
     folding.show(room, 5 as Seq)
     assert.isTrue(folding.adopt(other, reignOf(2)))
@@ -174,7 +174,7 @@ describe("a snapshot", () => {
     assert.deepStrictEqual(folding.counters, { inputsApplied: 1, regressions: 0, lossesTold: 1 })
   })
 
-  it("of another lineage takes from nobody what was not shown", () => {
+  it("of another lineage reports no loss for events that were never shown", () => {
     const { folding, other, told } = parting()
     folding.show(room, 3 as Seq)
     folding.adopt(other, reignOf(2))
@@ -182,14 +182,14 @@ describe("a snapshot", () => {
     assert.strictEqual(folding.counters.lossesTold, 0)
   })
 
-  it("of the same log takes nothing", () => {
+  it("of the same log loses nothing", () => {
     const { folding, state, told } = parting()
     folding.show(room, 4 as Seq)
     folding.adopt({ ...state() }, reignOf(1))
     assert.deepStrictEqual(told.lost, [])
   })
 
-  it("that takes a clock back untold is counted", () => {
+  it("that moves a clock back without a notice is counted", () => {
     const { folding, state, told } = parting()
     folding.show(room, 5 as Seq)
     folding.adopt({ ...state(), seq: 6 as Seq, clock: 1 as RoomState["clock"] }, reignOf(1))
@@ -198,7 +198,7 @@ describe("a snapshot", () => {
     assert.strictEqual(folding.counters.regressions, 1)
   })
 
-  it("of a room that has ended while people played in it tells so, once", () => {
+  it("of a room that ended during play reports that once", () => {
     const { folding, state, told } = parting()
     folding.show(room, 5 as Seq)
     const end = { ...state(), seq: 6 as Seq, ended: true }
@@ -207,7 +207,7 @@ describe("a snapshot", () => {
     assert.deepStrictEqual(told.ended, [{ room, why: "elsewhere", fault: null }])
   })
 
-  it("of the next room of that name tells that the one before has ended, and why, and of no loss", () => {
+  it("of a reopened room reports why its predecessor ended, and no loss", () => {
     const { folding, told } = parting()
     folding.show(room, 5 as Seq)
     const host = make()
@@ -218,7 +218,7 @@ describe("a snapshot", () => {
   })
 })
 
-it("nothing is lost with a room whose end screens had yet to see when later ones came", () => {
+it("reports no loss for a room whose end was not yet visible when later rooms arrived", () => {
   const { folding, told } = make()
   folding.append(room, [opened, seated, tick, { _tag: "ended", why: "rules" }], reignOf(1))
   folding.show(room, 3 as Seq)
@@ -231,7 +231,7 @@ it("nothing is lost with a room whose end screens had yet to see when later ones
   assert.isEmpty(told.lost)
 })
 
-it("who only watches is told too that the rules have ended a room elsewhere", () => {
+it("also notifies spectators that the rules ended a room on another node", () => {
   const host = make()
   host.folding.append(room, [opened, tick, { _tag: "ended", why: "rules" }], reignOf(1))
   const ways = [
@@ -246,7 +246,7 @@ it("who only watches is told too that the rules have ended a room elsewhere", ()
   }
 })
 
-it("who has slept through two ends of its room under one host is told of an end, not of a loss", () => {
+it("reports an end, not a loss, to a node that missed two ends of its room under one host", () => {
   const { folding, told } = make()
   folding.append(room, [opened, seated, tick], reignOf(1))
   folding.show(room, 3 as Seq)

@@ -1,4 +1,4 @@
-/** How long changes of host took, as nodes know it. */
+/** How nodes measure failover time. */
 import { assert, describe, it } from "vitest"
 import { CommittedReigns } from "../../../src/core/replica/CommittedReigns.ts"
 import { Interregna } from "../../../src/core/replica/Interregna.ts"
@@ -11,8 +11,8 @@ import { foldAll, logs, reignOf, room } from "../logs.ts"
 const other = "other" as RoomId
 const clock = (n: number) => n as Clock
 
-describe("a history of reigns", () => {
-  it("knows the last 64", () => {
+describe("the reign history", () => {
+  it("keeps the last 64", () => {
     const history = new ReignHistory()
     for (let epoch = 1; epoch <= 70; epoch++) history.add(reignOf(epoch), "crash", epoch)
     assert.lengthOf(history.statuses, 64)
@@ -25,7 +25,7 @@ describe("a history of reigns", () => {
   })
 })
 
-describe("an interregnum", () => {
+describe("a failover", () => {
   const make = () => {
     const changes: Array<ReignChange> = []
     const interregna = new Interregna((change) => changes.push(change))
@@ -43,7 +43,7 @@ describe("an interregnum", () => {
     nothingLost: true
   }
 
-  it("lasts from the last event of one reign to the first of the next that raises the clock", () => {
+  it("lasts from one reign's last event to the next reign's first event that advances the clock", () => {
     const { changes, interregna } = make()
     interregna.folded(room, reignOf(1), clock(1), 130)
     interregna.folded(room, reignOf(2, 2), clock(1), 140)
@@ -55,7 +55,7 @@ describe("an interregnum", () => {
     assert.deepStrictEqual(interregna.statuses.map(({ interregnumMs }) => interregnumMs), [null, 50])
   })
 
-  it("is told once, of the first room that goes on", () => {
+  it("is reported once, for the first room that resumes", () => {
     const { changes, interregna } = make()
     interregna.folded(other, reignOf(1), clock(5), 120)
     interregna.folded(other, reignOf(2, 2), clock(6), 170)
@@ -64,7 +64,7 @@ describe("an interregnum", () => {
     assert.deepStrictEqual(changes, [change])
   })
 
-  it("lost something where the clock went back, or the log parted", () => {
+  it("counts as a loss if the clock went back or the log diverged", () => {
     const back = make()
     back.interregna.folded(room, reignOf(2, 2), clock(0), 150)
     const parted = make()
@@ -76,15 +76,15 @@ describe("an interregnum", () => {
     }]])
   })
 
-  it("before a reign that was not accepted here is nothing to tell of", () => {
+  it("is not reported for a reign that this node did not accept", () => {
     const { changes, interregna } = make()
     interregna.folded(room, reignOf(7), clock(9), 150)
     assert.deepStrictEqual(changes, [])
   })
 })
 
-describe("a committed game's interregnum", () => {
-  it("lasts from when nothing was heard of the leader to the next one's first entry", () => {
+describe("a committed game's failover", () => {
+  it("lasts from the leader's last message to its successor's first entry", () => {
     const reigns = new CommittedReigns()
     assert.isNull(reigns.began(reignOf(1), "start", 0))
     reigns.lost(100)
@@ -104,8 +104,8 @@ describe("a committed game's interregnum", () => {
   })
 })
 
-describe("what rooms weigh", () => {
-  it("is whether somebody plays in any, and the longest log", () => {
+describe("the weight of a node's rooms", () => {
+  it("is whether anyone is playing, and the longest log", () => {
     assert.deepStrictEqual(weigh([]), { seated: false, seq: 0 as never })
     fc.assert(
       fc.property(logs, logs, (one, two) => {

@@ -1,9 +1,9 @@
-/** What thin clients tell of what is taken back on their screens. */
+/** How thin clients report rollbacks. */
 import { assert, describe, it } from "vitest"
 import * as Losses from "../../../src/core/screen/Losses.ts"
 import { lossToldWithinMs } from "../../../src/core/screen/Losses.ts"
 
-/** A screen whose clock is moved by hand. */
+/** A client with a manually advanced clock. */
 const scene = () => {
   let nowMs = 0
   let losses = Losses.none
@@ -24,8 +24,8 @@ const scene = () => {
   }
 }
 
-describe("what is taken back", () => {
-  it("is told by the client where no server tells it in time, once", () => {
+describe("a rollback", () => {
+  it("is reported once by the client if no server reports it in time", () => {
     const { losses, pass, told } = scene()
     losses.setBack(100)
     pass(lossToldWithinMs - 1)
@@ -35,7 +35,7 @@ describe("what is taken back", () => {
     assert.deepEqual(told, [100])
   })
 
-  it("is left to the server that tells it, before or after it is seen", () => {
+  it("is left to a server that reports it, before or after the client sees it", () => {
     const { losses, pass, told } = scene()
     losses.told()
     losses.setBack(100)
@@ -46,7 +46,7 @@ describe("what is taken back", () => {
     assert.isEmpty(told)
   })
 
-  it("is told each time: a word for what was seen before is none for what comes after", () => {
+  it("is reported each time, because a notice does not cover later rollbacks", () => {
     const { losses, pass, told } = scene()
     losses.setBack(100)
     pass(400)
@@ -56,7 +56,7 @@ describe("what is taken back", () => {
     assert.deepEqual(told, [80])
   })
 
-  it("is no matter any more when another room is watched", () => {
+  it("is forgotten when the client switches rooms", () => {
     const { losses, pass, told } = scene()
     losses.setBack(100)
     losses.reset()

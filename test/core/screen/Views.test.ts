@@ -33,18 +33,18 @@ const delta = (epoch: number, number: number, base: RoomView, next: RoomView): V
   patch: diff(base, next)
 })
 
-/** Of a cluster that was started anew: another node hosts it. */
+/** From a restarted cluster with a different host. */
 const anew = (seq: number, clock: number) => ({
   ...view(seq, clock),
   lineage: [{ reign: { epoch: 1, host: host.replace(/1$/, "2") }, seq: 1, clock: 0 }] as never
 })
 
-describe("whether a view goes on from another one's log", () => {
+describe("whether a view continues another view's log", () => {
   const entry = (epoch: number, seq: number) => ({ reign: { epoch, host }, seq, clock: 0 })
   const of = (seq: number, ...lineage: ReadonlyArray<object>) => ({ ...view(seq, 0), lineage }) as unknown as RoomView
   const before = of(20, entry(1, 1), entry(2, 10))
 
-  it("is told by their lineages", () => {
+  it("is determined by their lineages", () => {
     for (const after of [before, of(21, entry(1, 1), entry(2, 10)), of(50, entry(2, 10), entry(5, 21))]) {
       assert.isTrue(goesOn(before, after))
     }
@@ -59,8 +59,8 @@ describe("whether a view goes on from another one's log", () => {
   })
 })
 
-describe("the views of a room", () => {
-  it("ends at the newest view whatever is lost on the way, when snapshots answer its requests", () => {
+describe("a room's view receiver", () => {
+  it("converges on the newest view despite loss, if its snapshot requests are answered", () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(fc.boolean(), fc.integer({ min: 0, max: 3 })), { maxLength: 60 }), (script) => {
         const receiver = new ViewReceiver()
@@ -86,7 +86,7 @@ describe("the views of a room", () => {
     )
   })
 
-  it("never goes back in events within an epoch, nor to an older epoch, in whatever order things come", () => {
+  it("never goes back to an older event or epoch, whatever the arrival order", () => {
     const message = fc.record({
       epoch: fc.integer({ min: 1, max: 4 }),
       number: fc.integer({ min: 1, max: 40 }),
@@ -111,7 +111,7 @@ describe("the views of a room", () => {
     }))
   })
 
-  it("takes no patch for the truth that does not lead to a view", () => {
+  it("rejects a patch that does not produce a valid view", () => {
     fc.assert(fc.property(fc.anything(), (patch) => {
       const receiver = new ViewReceiver()
       const first = view(1, 0)
@@ -127,7 +127,7 @@ describe("the views of a room", () => {
     assert.strictEqual(receiver.receive(snapshot(1, 3, view(2, 1)), 1), "shown")
   })
 
-  it("takes no change for one of another view than its own, even where it would fit", () => {
+  it("rejects a delta against a different base, even if it would apply", () => {
     const [first, second, third] = [1, 2, 3].map((n) => view(n, n, { left: n, right: Math.min(n, 2) })) as [
       RoomView,
       RoomView,
@@ -135,17 +135,17 @@ describe("the views of a room", () => {
     ]
     const receiver = new ViewReceiver()
     receiver.receive(snapshot(1, 1, first), 0)
-    // The second was lost, and the third does not say what it has changed.
+    // The second was lost, and the third does not include its changes.
     assert.strictEqual(receiver.receive(delta(1, 3, second, third), 0), "resync")
     assert.deepStrictEqual(receiver.shown?.view, first)
-    // Nor is a change of an older view than the one that is held.
+    // A delta against an older view is rejected too.
     assert.strictEqual(receiver.receive(snapshot(1, 4, third), 0), "shown")
     const late = { ...delta(1, 5, second, view(5, 5, { left: 5, right: 2 })), base: 2 } as ViewMessage
     assert.strictEqual(receiver.receive(late, 0), "resync")
     assert.deepStrictEqual(receiver.shown?.view, third)
   })
 
-  it("asks for a snapshot once, and again when none comes", () => {
+  it("requests a snapshot once, and again if none arrives", () => {
     const receiver = new ViewReceiver()
     const lacking = delta(1, 5, view(4, 4), view(5, 5))
     assert.strictEqual(receiver.receive(lacking, 0), "resync")
@@ -162,7 +162,7 @@ describe("the views of a room", () => {
     assert.strictEqual(receiver.shown?.epoch, 2)
   })
 
-  it("goes on with the room that comes after one that has ended, and shows nothing more of that", () => {
+  it("moves on to the room that follows an ended one, and shows no more of the old room", () => {
     const next = {
       ...view(103, 1),
       lineage: [{ reign: { epoch: 1, host }, seq: 102, clock: 0 }]
@@ -173,13 +173,13 @@ describe("the views of a room", () => {
     assert.strictEqual(receiver.receive(snapshot(1, 2, view(101, 91)), 0), "kept")
     assert.strictEqual(receiver.receive(snapshot(1, 3, next), 0), "shown")
     assert.strictEqual(receiver.regressions, 0)
-    // Also where it was told nothing.
+    // Even without a notice.
     const other = new ViewReceiver()
     other.receive(snapshot(1, 1, view(100, 90)), 0)
     assert.strictEqual(other.receive(snapshot(1, 2, next), 0), "shown")
   })
 
-  it("counts an acknowledgement that is taken back, unless somebody else has the seat", () => {
+  it("counts a rolled-back acknowledgement, unless the seat has changed hands", () => {
     const seated = (clock: number, number: number, name: string): RoomView =>
       ({ ...view(clock, clock), seats: { 1: { profile: { name } } }, acks: { 1: [number, 7] } }) as unknown as RoomView
     const before = seated(100, 42, "Mia")
@@ -189,7 +189,7 @@ describe("the views of a room", () => {
     assert.isTrue(isSetBack(before, seated(99, 42, "Mia")))
   })
 
-  it("at another node that is a little behind, keeps what it shows until there is something newer", () => {
+  it("keeps its view at a node that lags slightly, until a newer one arrives", () => {
     const receiver = new ViewReceiver()
     receiver.receive(snapshot(3, 900, view(100, 90)), 0)
     receiver.reconnect()
@@ -200,7 +200,7 @@ describe("the views of a room", () => {
     assert.strictEqual(receiver.regressions, 0)
   })
 
-  it("drops what is no newer than what it holds, word for word", () => {
+  it("drops an identical view that is not newer", () => {
     const receiver = new ViewReceiver()
     receiver.receive(snapshot(1, 5, view(5, 5)), 0)
     for (const number of [4, 5]) {
@@ -210,7 +210,7 @@ describe("the views of a room", () => {
     assert.strictEqual(receiver.receive(snapshot(1, 7, view(6, 6)), 0), "shown")
   })
 
-  it("takes nothing for a view, or for a patch, that is none", () => {
+  it("rejects malformed views and patches", () => {
     const receiver = new ViewReceiver()
     receiver.receive(snapshot(1, 1, view(1, 0)), 0)
     const patches = [{ clock: -1 }, { seats: [7] }, { game: [new Date(0)] }, [], { ["__proto__"]: { clock: 9 } }]
@@ -221,14 +221,14 @@ describe("the views of a room", () => {
     }
   })
 
-  it("at another connection asks anew at once, and is patient anew", () => {
+  it("requests again at once on a new connection, and restarts its timeout", () => {
     const receiver = new ViewReceiver()
     receiver.receive(snapshot(3, 900, view(100, 90)), 0)
     const lacking = delta(3, 905, view(103, 93), view(104, 94))
     assert.strictEqual(receiver.receive(lacking, 0), "resync")
     receiver.reconnect()
     assert.strictEqual(receiver.receive(lacking, 1), "resync")
-    // Older views, for a while; then another connection, which has its own while.
+    // Older views arrive for a while. Then a new connection starts its own timeout.
     assert.strictEqual(receiver.receive(snapshot(1, 1, anew(1, 0)), 10), "kept")
     receiver.reconnect()
     assert.strictEqual(receiver.receive(snapshot(1, 1, anew(2, 1)), 10 + startedAnewAfterMs), "kept")
@@ -236,13 +236,13 @@ describe("the views of a room", () => {
     assert.strictEqual(receiver.regressions, 0, "only a new epoch that takes something back is counted")
   })
 
-  it("on one connection never shows what is older, however long it goes on", () => {
+  it("never shows an older view on the same connection, however long that lasts", () => {
     const receiver = new ViewReceiver()
     receiver.receive(snapshot(3, 1, view(100, 90)), 0)
     for (let i = 0; i < 4; i++) {
       assert.strictEqual(receiver.receive(snapshot(2, 2 + i, view(1 + i, i)), i * startedAnewAfterMs), "kept")
     }
-    // Nor where it has shown something on this one.
+    // The same applies once it has shown a view from this connection.
     receiver.reconnect()
     assert.strictEqual(receiver.receive(snapshot(3, 1, view(101, 91)), 0), "shown")
     for (let i = 0; i < 4; i++) {
@@ -250,7 +250,7 @@ describe("the views of a room", () => {
     }
   })
 
-  it("waits for a node that only lags, however long", () => {
+  it("waits indefinitely for a node that is only lagging", () => {
     const receiver = new ViewReceiver()
     receiver.receive(snapshot(1, 900, view(100, 90)), 0)
     receiver.reconnect()
@@ -259,7 +259,7 @@ describe("the views of a room", () => {
     }
   })
 
-  it("sees in the end that a cluster was started anew", () => {
+  it("eventually detects that the cluster was restarted", () => {
     const receiver = new ViewReceiver()
     receiver.receive(snapshot(3, 900, view(100, 90)), 0)
     receiver.reconnect()

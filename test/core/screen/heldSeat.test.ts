@@ -1,4 +1,4 @@
-/** A held seat by script: how the token stands, and what is wanted then. */
+/** Scripted tests of a held seat: the token's status, and the resulting actions. */
 import { assert, describe, it } from "vitest"
 import * as HeldSeat from "../../../src/core/screen/HeldSeat.ts"
 import type { SeatId } from "../../../src/protocol/Ids.ts"
@@ -7,7 +7,7 @@ const seat = (number: number) => number as SeatId
 const missing: HeldSeat.Standing = { _tag: "missing" }
 const stands = (_tag: "here" | "away" | "elsewhere", number = 3): HeldSeat.Standing => ({ _tag, seat: seat(number) })
 
-/** Looks once a second; what was wanted each time. */
+/** Checks once per second, and returns the action each time. */
 const looks = (standings: ReadonlyArray<HeldSeat.Standing>, patienceMs = 0, from = HeldSeat.asked) => {
   let held = from
   const wanted = standings.map((standing, second) => {
@@ -35,12 +35,12 @@ describe("a held seat", () => {
     it(what, () => assert.deepStrictEqual(looks(standings).wanted, wanted))
   }
 
-  it("is asked for again only when it has been missing for some time, each time", () => {
+  it("is requested again only after it has been missing for a while, each time", () => {
     const standings = [stands("here"), missing, missing, stands("here"), missing, missing, missing, missing, missing]
     assert.deepStrictEqual(looks(standings, 2_000).wanted, ["tell", null, null, null, null, null, "ask", null, null])
   })
 
-  it("is away as long as its player cannot be heard", () => {
+  it("is marked away while its player is silent", () => {
     const { held } = looks([stands("here")])
     const [silent, quit] = HeldSeat.present(held, false)
     assert.strictEqual(quit, "quit")
@@ -51,7 +51,7 @@ describe("a held seat", () => {
     assert.deepStrictEqual(looks([stands("here")], 0, heard).wanted, [null])
   })
 
-  it("is asked for where its player speaks, though it is played elsewhere", () => {
+  it("is requested where its player is active, even if it is held elsewhere", () => {
     const { held } = looks([stands("here"), stands("elsewhere")])
     const [spoken, wanted] = HeldSeat.spoke(held, stands("elsewhere"), 5_000, 100)
     assert.strictEqual(wanted, "ask")
@@ -60,7 +60,7 @@ describe("a held seat", () => {
     assert.isNull(HeldSeat.spoke(HeldSeat.left(held), stands("elsewhere"), 5_000, 100)[1])
   })
 
-  it("ends when there is none any more, or when it is left; a late refusal ends nothing", () => {
+  it("ends when it is gone or left, but not on a late refusal", () => {
     const { held } = looks([stands("here")])
     assert.isNull(HeldSeat.refused(held, stands("here")).end)
     for (const ended of [HeldSeat.refused(held, missing), HeldSeat.left(held)]) {

@@ -19,7 +19,7 @@ const view = (seats: { readonly [seat: number]: readonly [name: string, away: bo
   }) as unknown as RoomView
 
 describe("the seats that a browser remembers", () => {
-  it("are offered while their room keeps them for who is away", () => {
+  it("are offered while their room still reserves them", () => {
     const all = [kept(1), kept(2), kept(3), kept(4), kept(5, "player 5", "garden")]
     const shown = view({
       1: ["player 1", true],
@@ -30,7 +30,7 @@ describe("the seats that a browser remembers", () => {
     assert.deepStrictEqual(offered(all, shown), [kept(1)])
   })
 
-  it("are one for each token, the newest first, and not too many", () => {
+  it("are unique per token, newest first, and limited in number", () => {
     const many = Array.from({ length: keptMax + 2 }, (_, n) => kept(n + 1)).reduce(
       including,
       [] as ReadonlyArray<KeptSeat>

@@ -5,7 +5,7 @@ const broke: NodeLink.Input = { _tag: "broke", left: false }
 const failed: NodeLink.Input = { _tag: "failed" }
 const alone = (door: NodeLink.Door | null): NodeLink.Input => ({ _tag: "alone", door })
 
-/** What it says after these, one every half second. */
+/** The outputs for these inputs, applied every half second. */
 const after = (...inputs: ReadonlyArray<NodeLink.Input>): NodeLink.NodeLink =>
   inputs.reduce((link, input, i) => NodeLink.step(link, input, 500 * (i + 1)), NodeLink.initial(0))
 
@@ -17,7 +17,7 @@ const say = (...inputs: ReadonlyArray<NodeLink.Input>): string => {
 const open: NodeLink.Input = { _tag: "opened" }
 
 describe("a page's link to its node", () => {
-  it("is opened again when it breaks, and another node is asked for after two attempts", () => {
+  it("reconnects when it breaks, and looks for another node after two attempts", () => {
     assert.strictEqual(say(), "connecting")
     assert.strictEqual(say(open), "open")
     assert.strictEqual(say(open, broke), "lost")
@@ -27,7 +27,7 @@ describe("a page's link to its node", () => {
     assert.strictEqual(say(open, broke, failed, failed, alone(null), open), "open")
   })
 
-  it("ends at once where the node has said that it ends, and nobody else answers", () => {
+  it("ends at once if the node announced its shutdown and no other node answers", () => {
     const left: NodeLink.Input = { _tag: "broke", left: true }
     assert.isTrue(NodeLink.seeks(after(open, left)))
     assert.strictEqual(say(open, left, alone(null)), "left")
@@ -35,7 +35,7 @@ describe("a page's link to its node", () => {
     assert.strictEqual(say(open, left, alone(null), failed, alone("key")), "renewed", "somebody has started it since")
   })
 
-  it("ends when nothing has answered for a while, and goes on should something answer again", () => {
+  it("ends after a period without answers, and resumes if one arrives", () => {
     const tries = (times: number) => Array.from({ length: times }, () => [failed, alone(null)]).flat()
     const spentMs = (attempts: number) => 500 * (2 * attempts)
     const attempts = Math.ceil(NodeLink.goneAfterMs / 1_000)
@@ -46,12 +46,12 @@ describe("a page's link to its node", () => {
     assert.strictEqual(say(open, broke, ...tries(attempts + 1), open), "open")
   })
 
-  it("tells a key that was never taken from one that no longer is", () => {
+  it("distinguishes a key that never worked from one that has expired", () => {
     assert.strictEqual(say(failed, failed, alone("key")), "key")
     assert.strictEqual(say(open, broke, failed, failed, alone("key")), "renewed")
   })
 
-  it("says what is in the way of a node that answers", () => {
+  it("reports why it cannot connect to a node that answers", () => {
     assert.strictEqual(say(failed, failed, alone("full")), "full")
     assert.strictEqual(say(failed, failed, alone("full"), failed, alone("open")), "connecting", "there is room again")
     assert.strictEqual(say(failed, failed, alone("open"), failed, alone("open"), failed, alone("open")), "walled")

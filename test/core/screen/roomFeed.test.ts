@@ -1,4 +1,4 @@
-/** From a room's fold to a screen: what the rules foresee is not sent, and what the screen has confirmed is exact. */
+/** Sending a room's views to a client: predictable ticks are skipped, and confirmed views are exact. */
 import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import * as Room from "../../../src/core/Room.ts"
@@ -19,7 +19,7 @@ const reign = { epoch: 1, host: idOf(1) } as Room.RoomState["reign"]
 const seat = 1 as SeatId
 const isView = Schema.is(RoomView)
 
-/** One player's room, and its screen. `theirs`: the game as the screen computes it. */
+/** One player's room and client. `theirs` is the game as the client computes it. */
 const roomOf = (game: AnyGame, { foresees = true, isLossy = false, theirs = game } = {}) => {
   const feed = new RoomFeed(viewCodec(game), game.tickRate, { encoded: 0 })
   const sender = Object.assign(new ViewSender(isLossy), { readsBits: true, foresees })
@@ -52,7 +52,7 @@ const roomOf = (game: AnyGame, { foresees = true, isLossy = false, theirs = game
   }
 }
 
-/** The clocks of which the screen is told. */
+/** The clocks of the views sent to the client. */
 const toldOf = (room: ReturnType<typeof roomOf>, ticks: number, inputs: Record<number, GatherInput>) =>
   Array.from({ length: ticks }, (_, at) => at + 1).filter((clock) => {
     room.tick(inputs[clock])
@@ -66,18 +66,18 @@ const right: GatherInput = { dx: 1, dy: 0 }
 const lying: AnyGame = { ...Gather, ahead: (view) => ({ ...view, players: {} }) }
 const throwing: AnyGame = { ...Gather, ahead: () => assert.fail("no foresight") }
 
-describe("a screen that foresees", () => {
-  it("is told of an input at once, though it changes nothing, and else ten times a second", () => {
+describe("a predicting client", () => {
+  it("gets a view at once for an input, even one with no effect, and otherwise ten per second", () => {
     assert.deepStrictEqual(toldOf(roomOf(Gather), 22, { 1: right, 15: right }), [1, 7, 13, 15, 21])
   })
 
-  it("is told each tick where `ahead` lies or throws, as one is that does not foresee", () => {
+  it("gets every tick if `ahead` is wrong or throws, like a client that does not predict", () => {
     for (const room of [roomOf(lying), roomOf(throwing), roomOf(Gather, { foresees: false })]) {
       assert.lengthOf(toldOf(room, 70, { 1: right }), 70)
     }
   })
 
-  it("asks for the whole view after 64 ticks where it computes otherwise than its node", () => {
+  it("requests a full view after 64 ticks if it diverges from its node", () => {
     const room = roomOf(Gather, { theirs: { ...Gather, ahead: (view) => view } })
     const receptions = Array.from({ length: 70 }, (_, at) => {
       room.tick(at === 0 ? right : undefined)
@@ -88,8 +88,8 @@ describe("a screen that foresees", () => {
   })
 })
 
-describe("where views get lost", () => {
-  it("they are whole until the screen has said what it holds, and then changes of that", () => {
+describe("when views can be lost", () => {
+  it("they are sent in full until the client acknowledges one, and then as deltas against it", () => {
     const room = roomOf(Gather, { isLossy: true, foresees: false })
     const bases = [false, true, false].map((confirms) => {
       if (confirms) room.confirm()
@@ -99,7 +99,7 @@ describe("where views get lost", () => {
     assert.deepStrictEqual(bases, [null, 2, 2])
   })
 
-  it("what comes is exact, whatever is spared, lost or late, and nothing has to be asked for", () => {
+  it("received views are exact despite skips, loss and delay, with no requests needed", () => {
     const direction = FastCheck.constantFrom<GatherInput["dx"]>(-1, 0, 1)
     const step = FastCheck.record({
       input: FastCheck.option(FastCheck.record({ dx: direction, dy: direction }), { freq: 2, nil: undefined }),

@@ -1,4 +1,4 @@
-/** A screen's session at nodes whose messages, and its own, take their time and come in order. */
+/** A client's session over a connection with latency and in-order delivery. */
 import { assert, describe, it } from "vitest"
 import { diff } from "../../../src/core/Delta.ts"
 import * as Session from "../../../src/core/screen/State.ts"
@@ -17,7 +17,7 @@ const node = "00000001-0000-4000-8000-000000000000"
 const profile = { name: "Mia", color: "#112233" }
 const player = (digit: number): Session.Player => ({ token: String(digit).repeat(32) as SeatToken, profile })
 
-/** A node with its rooms, and the way to it and back; `delayMs` each. */
+/** A node with its rooms, and a connection with `delayMs` of latency each way. */
 class World {
   session = Session.initial({ version: 1, isView })
   nowMs = 0
@@ -61,7 +61,7 @@ class World {
     this.way(() => this.put({ _tag: "received", message: message as NodeMessage }))
   }
 
-  /** All that was under way is lost; another connection, on which views are numbered anew. */
+  /** Drops everything in flight and opens a new connection, which restarts view numbering. */
   connect(game = "gather"): void {
     this.under.length = 0
     this.joined = this.base = null
@@ -102,7 +102,7 @@ class World {
     } as unknown as RoomView
   }
 
-  /** An event of a room, and its view on the way to a screen that watches; `lost`: not this one. */
+  /** Applies an event and sends its view to a watching client, unless `lost` is set. */
   event(room: Room, ticks: number, lost = false): void {
     this.clocks[room].seq += 1
     this.clocks[room].clock += ticks
@@ -183,7 +183,7 @@ const apply = (world: World, command: typeof commands extends fc.Arbitrary<infer
     case "lose":
       return world.event(command.room, 1, true)
     case "change":
-      // Another side's game goes on, some ticks behind.
+      // Another partition's game wins, a few ticks behind.
       world.epoch++
       for (const room of rooms) world.clocks[room].clock = Math.max(0, world.clocks[room].clock - command.back)
       return
@@ -197,8 +197,8 @@ const apply = (world: World, command: typeof commands extends fc.Arbitrary<infer
   }
 }
 
-describe("a screen's session", () => {
-  it("ends in the room that was chosen last, at its newest view, with the seat that was wanted", () => {
+describe("a client's session", () => {
+  it("ends up in the last chosen room, at its newest view, with the requested seat", () => {
     fc.assert(
       fc.property(
         fc.array(commands, { maxLength: 40 }),
@@ -224,7 +224,7 @@ describe("a screen's session", () => {
     )
   })
 
-  it("takes no late view, seat or refusal of a room that was left for those of the room it shows", () => {
+  it("ignores late views, seats and refusals from a room that it has left", () => {
     const world = started()
     world.enter("full", player(1))
     world.pass(40)
@@ -239,7 +239,7 @@ describe("a screen's session", () => {
     assert.strictEqual(world.count("seated"), 1)
   })
 
-  it("asks for its seat again when the room has it no more, and takes the new one", () => {
+  it("requests its seat again when the room has dropped it, and takes the new one", () => {
     const world = started()
     world.enter("young", player(1))
     world.run(30)
@@ -252,7 +252,7 @@ describe("a screen's session", () => {
     assert.strictEqual(Session.seatIn(world.session, world.session.views.shown!.view), 2 as SeatId)
   })
 
-  it("tells what was taken back, unless the node does", () => {
+  it("reports a rollback, unless the node does", () => {
     for (const told of [false, true]) {
       const world = started()
       world.enter("young")
@@ -265,7 +265,7 @@ describe("a screen's session", () => {
     }
   })
 
-  it("joins no node that plays another game", () => {
+  it("does not join a node that runs another game", () => {
     const world = started()
     world.enter("young")
     world.run(10)
@@ -275,7 +275,7 @@ describe("a screen's session", () => {
     assert.deepStrictEqual(world.outputs, [{ _tag: "stranger", game: "pong" }])
   })
 
-  it("shows no room that it did not ask for", () => {
+  it("does not show a room that it did not ask for", () => {
     const world = started()
     world.enter("young")
     world.run(10)

@@ -1,4 +1,4 @@
-/** What a screen makes of bits is what the host's fold was, whatever a game expects of its views. */
+/** A client decodes exactly the host's views, whatever the game predicts. */
 import { Arbitrary, Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import { BitWriter, readAll } from "../../../src/core/codec/Bits.ts"
@@ -15,7 +15,7 @@ import { FastCheck, testSeed } from "../../setup/chance.ts"
 const reign = { epoch: 1, host: "11111111-0000-4000-8000-000000000000" as PeerId } as Room.RoomState["reign"]
 const seats = [1, 2, 3]
 
-/** Events of a room in which everybody does something now and then, and somebody leaves. */
+/** The events of a room in which everyone acts occasionally and one player leaves. */
 const eventsOf = ({ Input, match }: AnyGame, ticks: number): ReadonlyArray<Room.Draft> => {
   const inputs = FastCheck.sample(Arbitrary.make(Input), { numRuns: ticks, seed: testSeed })
   const numbers = new Map(seats.map((seat) => [seat, 0]))
@@ -43,7 +43,7 @@ const eventsOf = ({ Input, match }: AnyGame, ticks: number): ReadonlyArray<Room.
   ]
 }
 
-/** Bytes of all that came, each read by what the reader made of the one before. */
+/** Decodes each view against the previous decoded one, and returns the total bytes. */
 const told = (game: AnyGame, ticks = 600): number => {
   const codec = viewCodec(game)
   const out = new BitWriter()
@@ -68,7 +68,7 @@ const told = (game: AnyGame, ticks = 600): number => {
   return bytes
 }
 
-/** Runs by steps that no screen is told exactly. */
+/** Moves in steps that are quantised on the wire. */
 const Slope = Schema.Struct({
   x: Schema.Number.annotations(Wire.fixed({ min: 0, max: 1_000, step: 1 / 8 })),
   speed: Schema.Number
@@ -94,20 +94,20 @@ const slope = define({
   outcome: () => ({ standings: [], winner: null, over: false })
 })
 
-describe("views as bits", () => {
+describe("bit-packed views", () => {
   for (const game of [Gather, Pong, slope] as ReadonlyArray<AnyGame>) {
-    it(`of ${game.name} are read as they were, in fewer bytes where it says what to expect`, () => {
+    it(`of ${game.name} round-trip, in fewer bytes if the game predicts them`, () => {
       const { ahead: _ahead, predict: _predict, ...silent } = game
       assert.isBelow(told(game), told(silent))
     })
   }
 
-  it("are read as they were where a game expects what never comes", () => {
+  it("round-trip even when the game's prediction is always wrong", () => {
     told({ ...Gather, ahead: (view) => ({ ...view, round: view.round + 1, players: {} }) })
   })
 })
 
-it("a player is told of its inputs though nothing else is new", () => {
+it("acknowledge a player's inputs even when nothing else changed", () => {
   const codec = viewCodec(Gather)
   const isView = Schema.is(RoomView)
   const out = new BitWriter()

@@ -1,4 +1,4 @@
-/** `Views` of one room as they come, for tests. */
+/** A mutable wrapper around one room's `Views`, for tests. */
 import { Schema } from "effect"
 import * as Views from "../../../src/core/screen/Views.ts"
 import { RoomView } from "../../../src/protocol/View.ts"

@@ -1,4 +1,4 @@
-/** A property for each claim of the smoothing of remote objects. */
+/** One property test for each claim about smoothing remote objects. */
 import { assert, describe, it } from "vitest"
 import * as Course from "../../../src/core/smoothing/Course.ts"
 import { type Method, RemoteObject } from "../../../src/core/smoothing/RemoteObject.ts"
@@ -8,10 +8,10 @@ import { fc } from "../../setup/chance.ts"
 
 const frameMs = 1000 / 60
 
-/** Arrivals of updates made every 100 ms: each late by so much, or never. */
+/** The delay of each update, sent every 100 ms. Some never arrive. */
 const arrivals = fc.array(fc.option(fc.integer({ min: 0, max: 90 }), { freq: 6 }), { minLength: 20, maxLength: 80 })
 
-/** Shows an object at 60 frames a second whose updates come like that; `at` is its place by its sender's clock. */
+/** Draws an object at 60 frames per second with these arrivals. `at` is its position by the sender's clock. */
 const watch = (
   method: Method,
   lates: ReadonlyArray<number | null>,
@@ -46,11 +46,11 @@ const bouncing = (vx: number, vy: number) => (ms: number) => {
 
 const distance = (a: Point, b: Point): number => Math.sqrt((a[0]! - b[0]!) ** 2 + (a[1]! - b[1]!) ** 2)
 
-/** The course that figures are told of. */
+/** The path used for the reported figures. */
 const usual = { seconds: 120, updatesPerSecond: 10, lagMs: 100, jitterMs: 50, loss: 0.05, warmUpSeconds: 10 }
 
 describe("interpolation", () => {
-  it("shows only places where the object was, one after the other, and never hurries by more than a third", () => {
+  it("shows only past positions, in order, and never speeds up by more than a third", () => {
     fc.assert(fc.property(arrivals, (lates) => {
       let before: { readonly x: number; readonly nowMs: number } | null = null
       watch("interpolation", lates, straight, ([x, y], nowMs) => {
@@ -65,7 +65,7 @@ describe("interpolation", () => {
     }))
   })
 
-  it("waits for longer where jitter is larger, within bounds, and for less when that is over", () => {
+  it("increases its delay with jitter, within limits, and reduces it afterwards", () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 300 }), fc.infiniteStream(fc.nat({ max: 1000 })), (jitter, chance) => {
         const clock = new SharedClock()
@@ -89,21 +89,21 @@ describe("interpolation", () => {
 })
 
 describe("extrapolation", () => {
-  it("is right for what moves straight on, however late and rare its news, for as long as it is foreseen", () => {
+  it("is exact for straight motion up to its horizon, however late or rare the updates", () => {
     fc.assert(fc.property(arrivals, (some) => {
-      // The first, on time, tells how the clocks differ.
+      // The first update is on time, and gives the clock offset.
       const lates = [0, ...some]
       watch("extrapolation", lates, straight, (shown, nowMs) => {
         const isKnown = lates.some((late, i) => late !== null && i * 100 + late <= nowMs && i * 100 > nowMs - 900)
-        // Between two that are on time the clocks may drift apart by a thousandth.
+        // Between two on-time updates, the clocks may drift by a thousandth.
         if (isKnown) assert.isAtMost(distance(shown, straight(nowMs).point), 0.32 * (1 + nowMs / 1000))
       })
     }))
   })
 })
 
-describe("prediction by history", () => {
-  it("knows walls after it has seen an object bounce twice, and is right until the next lost update", () => {
+describe("history-based prediction", () => {
+  it("learns walls after two bounces, and is exact until the next lost update", () => {
     fc.assert(
       fc.property(fc.integer({ min: 250, max: 500 }), fc.integer({ min: 150, max: 400 }), (vx, vy) => {
         const at = bouncing(vx, vy)
@@ -123,7 +123,7 @@ describe("prediction by history", () => {
     )
   })
 
-  it("learns no walls from what turns anywhere", () => {
+  it("learns no walls from an object that turns at random positions", () => {
     for (const seed of [1, 2, 3]) {
       const figures = (method: Method) => Course.run({ ...usual, motion: "walker", method, seed })
       assert.isAtMost(figures("history").meanError, figures("extrapolation").meanError)
@@ -145,13 +145,13 @@ describe("both combined", () => {
     return most
   }
 
-  it("never jumps by more than 3 a frame beyond the object's own speed, whatever comes when", () => {
+  it("never moves more than 3 per frame beyond the object's own speed, for any arrivals", () => {
     fc.assert(fc.property(arrivals, (lates) => {
       assert.isAtMost(jumps(lates), 3)
     }))
   })
 
-  it("nor when its sender's clock is another one from some moment on, and it is right again soon", () => {
+  it("stays smooth when the sender's clock jumps, and soon recovers", () => {
     fc.assert(fc.property(fc.integer({ min: -1e9, max: 1e9 }), fc.integer({ min: 20, max: 40 }), (shift, from) => {
       const lates = Array.from({ length: 80 }, () => 0)
       const stampOf = (ms: number): number => ms < from * 100 ? ms : ms + shift

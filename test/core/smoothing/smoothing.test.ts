@@ -11,7 +11,7 @@ import { fc } from "../../setup/chance.ts"
 const tickMs = 1000 / 60
 const speed = 2.5
 
-/** An object that runs to and fro along x: clock → place. */
+/** The position, by clock, of an object that moves back and forth along x. */
 const truth = (clock: number): number => {
   const phase = (clock * speed) % 1000
   return phase < 500 ? phase : 1000 - phase
@@ -22,7 +22,7 @@ interface Arrival {
   readonly atMs: number
 }
 
-/** Plays arrivals at 144 frames a second; calls back per frame. */
+/** Replays arrivals at 144 frames per second, with a callback for each frame. */
 const play = (
   arrivals: ReadonlyArray<Arrival>,
   untilMs: number,
@@ -47,7 +47,7 @@ const jittered = fc.array(fc.record({ late: fc.integer({ min: 0, max: 40 }), los
 })
 
 describe("Smoothing", () => {
-  it("moves without jumps and never ahead of time, however views jitter and get lost", () => {
+  it("moves without jumps and never runs ahead, despite jitter and loss", () => {
     fc.assert(
       fc.property(jittered, (script) => {
         const arrivals = script.flatMap(({ late, lost }, clock) =>
@@ -60,7 +60,7 @@ describe("Smoothing", () => {
           const shown = smoothing.clock!
           assert.isTrue(shown >= clockBefore, "the shown time went back")
           clockBefore = shown
-          // At full speed it runs 1.05 a frame at 144 frames a second; hurrying and the fading of errors come on top.
+          // At full speed it moves 1.05 per frame at 144 frames per second. Catching up and error fading add to that.
           if (before !== null && nowMs > 500) assert.isTrue(Math.abs(x - before) < 9, `jumped from ${before} to ${x}`)
           before = x
         })
@@ -69,7 +69,7 @@ describe("Smoothing", () => {
     )
   })
 
-  it("shows steady views with the least delay, and follows the truth at that distance", () => {
+  it("follows steady views at the minimum delay", () => {
     const arrivals = Array.from({ length: 240 }, (_, clock) => ({ clock, atMs: clock * tickMs }))
     const smoothing = play(arrivals, 190 * tickMs, (x, nowMs, { clock }) => {
       if (nowMs > 1000) assert.approximately(x, truth(clock!), 1)
@@ -78,8 +78,8 @@ describe("Smoothing", () => {
     assert.approximately(smoothing.delayTicks, delayTicksMin, 0.5)
   })
 
-  it("waits longer where views jitter more, and less again when they do not", () => {
-    // On one connection nothing overtakes: what is late holds up the rest.
+  it("increases its delay with jitter, and reduces it afterwards", () => {
+    // A connection delivers in order, so a late view delays the rest.
     let latest = 0
     const arrivals = Array.from({ length: 1200 }, (_, clock) => {
       latest = Math.max(latest, clock * tickMs + (clock < 400 && clock % 7 === 0 ? 60 : 0))
@@ -93,7 +93,7 @@ describe("Smoothing", () => {
     assert.isTrue(smoothing.delayTicks < rough / 2, `still ${smoothing.delayTicks} ticks`)
   })
 
-  it("goes on for a bounded while without views, and glides on when a new host goes on from the same clock", () => {
+  it("extrapolates for a limited time, and glides when a new host resumes from the same clock", () => {
     const pauseMs = 350
     const arrivals = Array.from({ length: 240 }, (_, clock) => ({
       clock,
@@ -119,7 +119,7 @@ describe("Smoothing", () => {
     })
   })
 
-  it("puts what the rules moved far away there at once, and drops what is gone", () => {
+  it("snaps objects that the rules moved far, and drops removed ones", () => {
     const smoothing = new Smoothing({ tickRate: 60, snapBeyond: 100 })
     for (let clock = 0; clock < 30; clock++) {
       smoothing.push(clock, clock < 20 ? { a: [0], b: [5] } : { a: [500] }, clock * tickMs)
@@ -129,7 +129,7 @@ describe("Smoothing", () => {
     }
   })
 
-  it("passes over views that are not newer", () => {
+  it("ignores views that are not newer", () => {
     const smoothing = new Smoothing({ tickRate: 60, snapBeyond: 100 })
     smoothing.push(10, { a: [1] }, 0)
     smoothing.push(10, { a: [50] }, 1)
@@ -139,7 +139,7 @@ describe("Smoothing", () => {
 })
 
 describe("FadingErrors", () => {
-  it("keep what is shown where it was, and fade to nothing", () => {
+  it("preserve the displayed position, and fade to zero", () => {
     fc.assert(
       fc.property(fc.tuple(fc.integer({ min: -90, max: 90 }), fc.integer({ min: -90, max: 90 })), ([from, to]) => {
         const errors = new FadingErrors(200)

@@ -1,4 +1,4 @@
-/** How far a host's followers hold its rooms' logs. */
+/** How a host tracks its followers' progress. */
 import { assert, describe, it } from "vitest"
 import { RoomStore } from "../../../src/core/RoomStore.ts"
 import { Followers } from "../../../src/core/sync/Followers.ts"
@@ -16,8 +16,8 @@ const following = (followers: Followers, held: ReadonlyArray<readonly [PeerId, n
   return followers
 }
 
-describe("screens of the host", () => {
-  it("see nothing while a live peer that was asked may still follow, for a second at most", () => {
+describe("the host's clients", () => {
+  it("see nothing for up to a second while a live peer may still follow", () => {
     const followers = new Followers(null)
     assert.strictEqual(followers.shownSeq(room, seq(9), 0), seq(9), "alone")
     followers.expect(b, 0)
@@ -35,15 +35,15 @@ describe("screens of the host", () => {
     assert.strictEqual(followers.shownSeq(other, seq(9), 0), seq(0))
   })
 
-  it("see with a quorum what a majority holds, whoever may still follow", () => {
+  it("with a quorum see what a majority holds, regardless of pending followers", () => {
     const followers = following(new Followers({ members: [self, b, c], self }), [[b, 5]])
     followers.expect(c, 0)
     assert.strictEqual(followers.shownSeq(room, seq(9), 0), seq(5))
   })
 })
 
-describe("screens of a follower", () => {
-  it("see all that it holds, and with a quorum what a majority does", () => {
+describe("a follower's clients", () => {
+  it("see all that it holds or, with a quorum, what a majority holds", () => {
     assert.strictEqual(following(new Followers(null), [[b, 5]]).shownThere(room, seq(9), 0), seq(9))
     const quorum = new Followers({ members: [self, b, c], self })
     assert.strictEqual(following(quorum, [[b, 5]]).shownThere(room, seq(9), 0), seq(5))
@@ -51,7 +51,7 @@ describe("screens of a follower", () => {
 })
 
 describe("a host", () => {
-  it("takes no follower's word back, and none of those who do not follow", () => {
+  it("never lowers a follower's progress, and ignores non-followers", () => {
     const followers = following(new Followers(null), [[b, 7]])
     followers.holds(b, room, seq(3))
     followers.holds(c, room, seq(8))
@@ -60,7 +60,7 @@ describe("a host", () => {
     assert.isFalse(followers.has(c))
   })
 
-  it("knows who holds all that was shown before its reign", () => {
+  it("knows which peers hold everything shown before its reign", () => {
     const followers = following(new Followers(null), [[b, 5], [c, 4], [d, 9]])
     followers.holds(b, other, seq(2))
     followers.holds(c, other, seq(2))
@@ -69,7 +69,7 @@ describe("a host", () => {
     assert.deepStrictEqual(followers.holders, [b])
   })
 
-  it("hands over to none that lacks more than a second of events, in any room", () => {
+  it("does not hand over to a peer that is more than a second behind in any room", () => {
     const store = new RoomStore(rules)
     store.append(room, { _tag: "opened", seq: seq(1), room, seed: 1 }, reignOf(1))
     store.append(other, { _tag: "opened", seq: seq(1), room: other, seed: 1 }, reignOf(1))

@@ -1,4 +1,4 @@
-/** How a new host brings all logs to the same end. */
+/** How a new host synchronises all logs. */
 import { assert, describe, it } from "vitest"
 import { compareHeads } from "../../../src/core/Room.ts"
 import * as Sync from "../../../src/core/sync/Sync.ts"
@@ -13,7 +13,7 @@ const side = "side" as RoomId
 const head = (epoch: number, seq: number, room = main): Head =>
   ({ room, seq, reign: { epoch, host: id(1 + epoch % 5) } }) as Head
 
-/** A's sync, driven by hand; what can never be so is looked for after every step. */
+/** Drives node A's sync manually, and checks its invariants after every step. */
 class Host {
   state: Sync.State
   nowMs = 0
@@ -56,7 +56,7 @@ class Host {
     return this.step({ _tag: "answered", from, heads, forgot })
   }
 
-  /** The room has come, and is folded where it goes further. */
+  /** Delivers a fetched room, which is adopted if it is further ahead. */
   taken(one: Head, from = this.state.fetching!.peer) {
     const own = this.heads.get(one.room)
     if (own === undefined || compareHeads(one, own) > 0) this.heads.set(one.room, one)
@@ -76,7 +76,7 @@ const ask = (...peers: ReadonlyArray<PeerId>): ReadonlyArray<Sync.Output> => [{ 
 const fetch = (peer: PeerId, room = main): ReadonlyArray<Sync.Output> => [{ _tag: "fetch", peer, room }]
 
 describe("a new host asks", () => {
-  it("every live peer, and again whoever has not answered", () => {
+  it("every live peer, and repeats for those that have not answered", () => {
     const host = new Host([b, c])
     assert.deepStrictEqual(host.step({ _tag: "ask" }), ask(b, c))
     host.answered(b, [])
@@ -84,7 +84,7 @@ describe("a new host asks", () => {
     assert.deepStrictEqual(host.step({ _tag: "there", peer: d }), ask(d))
   })
 
-  it("a suspected peer too, but not for long, and not the host that fell silent", () => {
+  it("a suspected peer briefly, but not the host that went silent", () => {
     const host = new Host([b], [], { deposed: c })
     host.health.set(c, { state: "suspect" }).set(d, { state: "suspect" })
     assert.deepStrictEqual(host.step({ _tag: "ask" }), ask(b, d))
@@ -92,32 +92,32 @@ describe("a new host asks", () => {
     assert.deepStrictEqual(host.step({ _tag: "ask" }), ask(b))
   })
 
-  it("the host that it deposes, too, where that can be reached", () => {
+  it("the deposed host too, if it is reachable", () => {
     assert.deepStrictEqual(new Host([b, c], [], { deposed: c }).step({ _tag: "ask" }), ask(b, c))
   })
 })
 
-describe("it goes on", () => {
-  it("at once where there is nobody to ask", () => assert.deepStrictEqual(new Host([]).accepted(), begin))
+describe("the sync completes", () => {
+  it("at once if there is nobody to ask", () => assert.deepStrictEqual(new Host([]).accepted(), begin))
 
-  it("when every live peer has answered and nobody's log is ahead", () => {
+  it("when every live peer has answered and none is ahead", () => {
     const host = new Host([b, c], [head(6, 88)])
     assert.deepStrictEqual(host.accepted(), nothing)
     assert.deepStrictEqual(host.answered(b, [head(6, 88)]), nothing)
     assert.deepStrictEqual(host.answered(c, []), begin)
   })
 
-  it("not before its reign has begun, and then with the answers that are there", () => {
+  it("only after the reign has begun, using the answers received so far", () => {
     const host = new Host([b], [head(6, 88)])
     assert.deepStrictEqual(host.answered(b, [head(6, 90)]), nothing)
     assert.deepStrictEqual(host.accepted(), fetch(b))
   })
 
-  it("without any answer where nobody's log goes before its own", () => {
+  it("without answers if no peer's log can be ahead", () => {
     assert.deepStrictEqual(new Host([b, c], [head(6, 88)]).accepted(true), begin)
   })
 
-  it("without a peer that is found down, or was only suspected for too long", () => {
+  it("without a peer that is down or has been suspected for too long", () => {
     const host = new Host([b, c, d])
     host.accepted()
     host.answered(b, [])
@@ -127,7 +127,7 @@ describe("it goes on", () => {
     assert.deepStrictEqual(host.step({ _tag: "ask" }), begin)
   })
 
-  it("once only; who answers later follows from its heads on", () => {
+  it("only once, and a peer that answers later follows from its own heads", () => {
     const host = new Host([b])
     host.accepted()
     assert.deepStrictEqual(host.answered(b, []), begin)
@@ -139,7 +139,7 @@ describe("it goes on", () => {
     assert.deepStrictEqual([...host.state.answers.keys()], [b])
   })
 
-  it("after a handover that came to nothing, and orders nothing while it hands over", () => {
+  it("after a failed handover, having ordered nothing during it", () => {
     const host = new Host([])
     host.accepted()
     host.step({ _tag: "suspended" })
@@ -149,8 +149,8 @@ describe("it goes on", () => {
   })
 })
 
-describe("the log that it goes on from", () => {
-  it("is the one of the highest reign, and of those the longest", () => {
+describe("the adopted log", () => {
+  it("is the longest one of the highest reign", () => {
     const host = new Host([b, c], [head(6, 88)])
     host.accepted()
     host.answered(b, [head(6, 90)])
@@ -158,7 +158,7 @@ describe("the log that it goes on from", () => {
     assert.deepStrictEqual(host.taken(head(6, 90)), begin)
   })
 
-  it("is found room by room", () => {
+  it("is chosen per room", () => {
     const host = new Host([b, c], [head(6, 88)])
     host.accepted()
     host.answered(b, [head(6, 89), head(4, 5, side)])
@@ -167,7 +167,7 @@ describe("the log that it goes on from", () => {
     assert.deepStrictEqual(host.taken(head(4, 6, side)), begin)
   })
 
-  it("is the next one's where its holder is gone by then", () => {
+  it("is the next best if its holder has gone", () => {
     const host = new Host([b, c], [head(6, 1)])
     host.accepted()
     host.answered(b, [head(6, 2)])
@@ -176,7 +176,7 @@ describe("the log that it goes on from", () => {
     assert.deepStrictEqual(host.gone(b, "down"), begin)
   })
 
-  it("is not one that the game does not take; its holder is asked again", () => {
+  it("is never one that the game rejects, whose holder is asked again", () => {
     const host = new Host([b], [head(6, 1)])
     host.accepted()
     assert.deepStrictEqual(host.answered(b, [head(6, 2)]), fetch(b))
@@ -186,8 +186,8 @@ describe("the log that it goes on from", () => {
   })
 })
 
-describe("a peer that is there", () => {
-  it("and never answers is waited for no longer than this", () => {
+describe("a live peer", () => {
+  it("that never answers is waited for only until the timeout", () => {
     const host = new Host([b, c], [head(6, 1)])
     host.accepted()
     host.answered(c, [head(6, 1)])
@@ -197,7 +197,7 @@ describe("a peer that is there", () => {
     assert.deepStrictEqual(host.step({ _tag: "ask" }), [...ask(b), ...begin])
   })
 
-  it("and never sends the log that it boasts of, neither; the next one's is taken", () => {
+  it("that never sends its advertised log times out, and the next best is adopted", () => {
     const host = new Host([b, c], [head(6, 1)])
     host.accepted()
     host.answered(c, [head(6, 3)])
@@ -210,7 +210,7 @@ describe("a peer that is there", () => {
     assert.deepStrictEqual(host.taken(head(6, 3)), begin)
   })
 
-  it("and sends less than it said is taken by what it sent", () => {
+  it("that sends less than it advertised is judged by what it sent", () => {
     const host = new Host([b, c], [head(6, 5)])
     host.accepted()
     host.answered(c, [head(6, 7)])
@@ -220,16 +220,16 @@ describe("a peer that is there", () => {
   })
 })
 
-describe("with a quorum it goes on", () => {
+describe("with a quorum, the sync completes", () => {
   const members = [a, b, c, d, e]
-  it("when it has heard so many that one of them is in every majority", () => {
+  it("once the answers intersect every majority", () => {
     const host = new Host([b], [], { members })
     host.accepted()
     assert.deepStrictEqual(host.answered(b, []), nothing, "two of five")
     assert.deepStrictEqual(host.answered(c, []), begin)
   })
 
-  it("not on the word of those who forgot", () => {
+  it("without counting peers that lost their logs", () => {
     const host = new Host([b, c, d, e], [], { members })
     host.accepted()
     host.answered(b, [], true)
@@ -239,21 +239,21 @@ describe("with a quorum it goes on", () => {
     assert.deepStrictEqual(host.answered(e, []), begin)
   })
 
-  it("when all have spoken, whatever they forgot", () => {
+  it("once all have answered, even if they lost their logs", () => {
     const host = new Host([b, c], [], { members: [a, b, c], forgot: true })
     host.accepted()
     assert.deepStrictEqual(host.answered(b, [], true), nothing)
     assert.deepStrictEqual(host.answered(c, [], true), begin)
   })
 
-  it("without waiting for strangers, nor from their logs", () => {
+  it("without waiting for non-members or using their logs", () => {
     const host = new Host([b, d], [head(6, 1)], { members: [a, b, c] })
     host.accepted()
     host.answered(d, [head(9, 9)])
     assert.deepStrictEqual(host.answered(b, [head(6, 1)]), begin)
   })
 
-  it("from a stranger's log where all members have forgotten theirs", () => {
+  it("from a non-member's log if all members have lost theirs", () => {
     const host = new Host([b, d], [], { members: [a, b], forgot: true })
     host.accepted()
     host.answered(d, [head(9, 9)])
@@ -261,7 +261,7 @@ describe("with a quorum it goes on", () => {
   })
 })
 
-describe("in any order of things", () => {
+describe("for any order of events", () => {
   const anyHead = fc.tuple(fc.integer({ min: 1, max: 3 }), fc.integer({ min: 1, max: 4 })).map(([epoch, seq]) =>
     head(epoch, seq)
   )
@@ -279,7 +279,7 @@ describe("in any order of things", () => {
   })
   const everyone = [a, b, c, d, e]
 
-  /** Plays it; afterwards all are up, and answer whatever they are asked. */
+  /** Runs the events. Afterwards every peer is up and answers all requests. */
   const play = ({ forgot, heads, quorum, steps }: typeof world extends fc.Arbitrary<infer W> ? W : never) => {
     const held = everyone.map((_, i) => quorum && forgot[i] ? null : heads[i] ?? null)
     const host = new Host(everyone.slice(1), held[0] ? [held[0]] : [], {
@@ -324,7 +324,7 @@ describe("in any order of things", () => {
     return { host, held, began: began(), early }
   }
 
-  it("it goes on in the end, once, and nobody who answered is further", () => {
+  it("the sync eventually completes, once, and no peer that answered is ahead", () => {
     fc.assert(
       fc.property(world, (given) => {
         const { began, held, host } = play(given)
@@ -339,7 +339,7 @@ describe("in any order of things", () => {
     )
   })
 
-  it("with a quorum nothing is lost that a majority held, unless it has asked all and they forgot", () => {
+  it("with a quorum, nothing that a majority held is lost unless all were asked and had lost it", () => {
     let early = 0
     fc.assert(
       fc.property(world, (given) => {
@@ -357,7 +357,7 @@ describe("in any order of things", () => {
     assert.isAbove(early, 20, "it often went on without all of them")
   })
 
-  it("does not bring back a room whose end it has missed, nor one whose end others have missed", () => {
+  it("does not revive a room whose end it or its peers missed", () => {
     const end = { ...head(3, 9), seed: 1, ended: true as const }
     const open = (seq: number, seed = 1): Head => ({ ...head(3, seq), seed })
     const host = new Host([b, c], [open(7)])
@@ -372,7 +372,7 @@ describe("in any order of things", () => {
     newcomer.accepted()
     newcomer.answered(b, [end])
     assert.deepStrictEqual(newcomer.answered(c, [open(8)]), begin)
-    // The next room of that name is another one.
+    // A reopened room with that name is a different room.
     const next = new Host([b, c], [open(10, 2)])
     next.accepted()
     next.answered(b, [end])

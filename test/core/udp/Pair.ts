@@ -1,4 +1,6 @@
-/** Both ends of a connection over a channel that loses, doubles, reorders and corrupts datagrams, in virtual time. */
+/**
+ * Both ends of a connection, in virtual time, over a channel that drops, duplicates, reorders and corrupts datagrams.
+ */
 import { Connection, type Delivery } from "../../../src/core/udp/Connection.ts"
 import { datagramBytesMax, parse } from "../../../src/core/udp/Packet.ts"
 import { type Conditions as Cable, wholeCable } from "../../../src/layers/virtual/VirtualNetwork.ts"
@@ -6,7 +8,7 @@ import { Chance } from "../../../src/simulation/time/Chance.ts"
 import { Timers } from "../../../src/simulation/time/Timers.ts"
 
 export interface Conditions extends Cable {
-  /** Of what has to wait for longer to pass, the last is lost. */
+  /** The maximum queueing delay. Datagrams that would wait longer are dropped. */
   readonly queueMs: number
 }
 
@@ -16,7 +18,7 @@ export const id = { dialer: 0x12345678, acceptor: 0x9abcdef0 }
 
 export class End {
   readonly connection: Connection
-  /** Whether datagrams reach it, and its own go out. */
+  /** Whether it can send and receive datagrams. */
   isCut = false
   readonly chunks: Array<Uint8Array> = []
   bytes = 0
@@ -33,7 +35,7 @@ export class End {
     this.connection = new Connection({ id, role }, pair.nowMs)
   }
 
-  /** Sends what is to be sent, and sets the next wake. */
+  /** Sends pending datagrams and schedules the next wake-up. */
   flush(): void {
     const { pair } = this
     for (;;) {
@@ -69,7 +71,7 @@ export class End {
     return Buffer.concat(this.chunks)
   }
 
-  /** As the channel does. */
+  /** Sends a datagram through the lossy channel. */
   private send(datagram: Uint8Array): void {
     const { chance, conditions, nowMs } = this.pair
     const { bytesPerSecond, corruption, duplication, jitterMs, latencyMs, loss, queueMs } = conditions
@@ -93,7 +95,7 @@ export class End {
   }
 }
 
-/** One to eight bits turned. */
+/** Flips one to eight bits. */
 const corrupted = (datagram: Uint8Array, chance: Chance): Uint8Array => {
   const bytes = Uint8Array.from(datagram)
   for (let bits = 1 + chance.below(8); bits > 0; bits--) bytes[chance.below(bytes.length)]! ^= 1 << chance.below(8)
@@ -121,13 +123,13 @@ export class Pair {
     this.timers.add(ms, run)
   }
 
-  /** Calls back every so often, from now on, so many times. */
+  /** Runs a callback a given number of times at a fixed interval. */
   every(ms: number, times: number, run: (n: number) => void): void {
     const from = this.nowMs
     for (let n = 0; n < times; n++) this.at(from + n * ms, () => run(n))
   }
 
-  /** Lets time pass, as long as `going`. */
+  /** Advances time while `going` holds. */
   run(ms: number, going: () => boolean = () => true): void {
     const until = this.nowMs + ms
     for (;;) {
@@ -140,7 +142,7 @@ export class Pair {
   }
 }
 
-/** The value that so great a share is not above. */
+/** The given quantile. */
 export const quantile = (values: ReadonlyArray<number>, share: number): number => {
   const sorted = values.toSorted((a, b) => a - b)
   return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))]!

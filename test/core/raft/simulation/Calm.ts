@@ -1,6 +1,6 @@
 /**
- * When the faults are over: the cluster goes on, all have the same, and a node that was away disturbs nobody when it
- * comes back (dissertation, 6.4.1, 9.6 and 4.2.3).
+ * Checks after the faults end: the cluster makes progress, all nodes converge, and a returning node causes no
+ * disruption (dissertation, 6.4.1, 9.6 and 4.2.3).
  */
 import { isJoint, members } from "../../../../src/core/raft/Configuration.ts"
 import type { Raft } from "../../../../src/core/raft/Raft.ts"
@@ -8,12 +8,12 @@ import type { Machine } from "./Machine.ts"
 import { options, type Schedule } from "./Schedule.ts"
 import { Violation } from "./Violation.ts"
 
-/** In rounds: a tick of all nodes, and all messages and writes that come of it. */
+/** In rounds. A round ticks every node and completes all resulting messages and writes. */
 const settledWithin = 30 * options.electionTicks
 const awayFor = 3 * options.electionTicks
-/** Messages of one round. */
+/** The message limit for one round. */
 const messagesMax = 20_000
-/** Logs are compacted when they are so long. */
+/** Logs are compacted at this length. */
 const logMax = 20
 
 const round = (schedule: Schedule): void => {
@@ -46,7 +46,7 @@ const syncAll = (schedule: Schedule): boolean => {
   return wrote
 }
 
-/** The leader of all members, when each has applied what it has. */
+/** The leader, once every member follows it and has applied its whole log. */
 const settled = (schedule: Schedule): Machine | null => {
   let leader: Machine | null = null
   for (const machine of schedule.machines.values()) {
@@ -85,7 +85,7 @@ const describe = (schedule: Schedule): string =>
       + ` ${JSON.stringify(raft.configuration)}`
   ).join("; ")
 
-/** Whoever was away, or was removed and does not know, must not end a term that goes well. */
+/** A returning node, or one that does not know it was removed, must not end a healthy term. */
 const returns = (schedule: Schedule, leader: Raft): void => {
   const { term } = leader
   const { voters } = leader.configuration
@@ -103,7 +103,7 @@ const returns = (schedule: Schedule, leader: Raft): void => {
   check("before")
 }
 
-/** A leader that reaches nobody leads no more, and where the others are enough, one of them does. */
+/** An isolated leader steps down, and another is elected if the rest form a majority. */
 const succeeds = (schedule: Schedule, leader: Raft): void => {
   const { term } = leader
   const { voters } = leader.configuration
@@ -122,12 +122,12 @@ const succeeds = (schedule: Schedule, leader: Raft): void => {
   if (!successor()) throw new Violation("without faults the cluster goes on", describe(schedule))
 }
 
-/** Ends all faults, and sees what becomes of the cluster. */
+/** Ends all faults and checks that the cluster recovers. */
 export const calm = (schedule: Schedule): void => {
   schedule.network.heal()
   for (const machine of schedule.machines.values()) machine.start()
   settle(schedule)
-  // A transfer that is under way ends, or is given up.
+  // Let any pending transfer complete or time out.
   for (let rounds = 0; rounds <= options.electionTicks; rounds++) round(schedule)
   const leader = settle(schedule)
   if (!leader.raft!.configuration.voters.includes(leader.id)) {

@@ -1,4 +1,4 @@
-/** A node's disk: what is synced survives, and of what is under way any part from the first write on. */
+/** A node's disk. Synced writes survive a crash, as does an arbitrary prefix of the pending ones. */
 import type { Entry, HardState, Stored } from "../../../../src/core/raft/Entry.ts"
 import type { Write } from "../../../../src/core/raft/Output.ts"
 import { Violation } from "./Violation.ts"
@@ -18,7 +18,7 @@ export class Disk {
     return { hardState: this.hardState, snapshot: this.snapshot, entries: [...this.entries] }
   }
 
-  /** Whether the entry, or a snapshot after it, is here. */
+  /** Whether the disk holds the entry, or a snapshot that covers it. */
   holds(index: number, term: number): boolean {
     if (index <= this.snapshot.index) return true
     const [first] = this.entries

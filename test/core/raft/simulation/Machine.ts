@@ -1,4 +1,4 @@
-/** A node's process and its disk: what the core's owner does, and what can befall it. */
+/** A node's process and disk: drives the Raft core and is the target of faults. */
 import type { Configuration } from "../../../../src/core/raft/Configuration.ts"
 import { fresh } from "../../../../src/core/raft/Entry.ts"
 import type { Options } from "../../../../src/core/raft/Options.ts"
@@ -10,7 +10,7 @@ import { Disk } from "./Disk.ts"
 import type { Oracle, Seen } from "./Oracle.ts"
 import { Violation } from "./Violation.ts"
 
-/** Outputs in a row that have more to apply. */
+/** The limit on consecutive outputs that have more entries to apply. */
 const takesMax = 1_000
 
 export interface World {
@@ -22,7 +22,7 @@ export interface World {
   readonly counts: Counts
 }
 
-/** What a schedule has brought about: a simulation in which something never happens shows nothing. */
+/** Coverage counters. A simulation proves nothing about events that never occur in it. */
 export interface Counts {
   commits: number
   elections: number
@@ -68,7 +68,7 @@ export class Machine {
     this.raft = new Raft(this.id, stored, Random.make(world.chance() * 0x100000000), world.options)
     this.applied = 0
     this.state = 0
-    // It starts with no more than it had on disk.
+    // It starts with only what was on disk.
     this.seen = {
       term: stored.hardState.term,
       commit: 0,
@@ -90,7 +90,7 @@ export class Machine {
     this.raft = null
   }
 
-  /** The first so many writes are synced, together. */
+  /** Syncs the given number of pending writes together. */
   sync(count: number): void {
     if (this.raft === null || this.underWay.length === 0) return
     const done = this.underWay.splice(0, count)
@@ -116,7 +116,7 @@ export class Machine {
     this.settle()
   }
 
-  /** Something was put in: does what the node wants done, and checks what it is by now. */
+  /** After an input, carries out the node's outputs and checks its state. */
   settle(): void {
     const { raft, world } = this
     if (raft === null) return

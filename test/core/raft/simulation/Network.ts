@@ -1,4 +1,4 @@
-/** Messages on their way: they may be lost, come twice, late and in any order, and links may be cut one way. */
+/** Messages in flight. They may be lost, duplicated, delayed or reordered, and links may be cut in one direction. */
 import type { Message } from "../../../../src/core/raft/Message.ts"
 import type { PeerId } from "../../../../src/protocol/Ids.ts"
 
@@ -8,7 +8,7 @@ export interface Sent {
   readonly message: Message
 }
 
-/** What is on its way at most: of more, the oldest are lost. */
+/** The maximum number of messages in flight. Beyond it, the oldest are dropped. */
 const sentMax = 100
 
 export class Network {
@@ -24,7 +24,7 @@ export class Network {
     this.sent.push(sent)
   }
 
-  /** Takes out one: the oldest, or any. Undefined: its link is cut, or there is none. */
+  /** Removes the oldest or a random message. Returns undefined if there is none or its link is cut. */
   take(chance: number, inOrder: boolean): Sent | undefined {
     const { sent } = this
     if (sent.length === 0) return undefined

@@ -1,6 +1,6 @@
 /**
- * What must hold after every step, whatever befalls the nodes (Raft paper, figure 3; dissertation, 6.4). It sees all
- * nodes at once, as none of them can.
+ * The invariants that hold after every step under any fault (Raft paper, figure 3; dissertation, 6.4). The oracle has a
+ * global view of all nodes.
  */
 import type { Configuration } from "../../../../src/core/raft/Configuration.ts"
 import type { Entry, Snapshot } from "../../../../src/core/raft/Entry.ts"
@@ -12,7 +12,7 @@ import type { PeerId } from "../../../../src/protocol/Ids.ts"
 import type { Disk } from "./Disk.ts"
 import { Violation } from "./Violation.ts"
 
-/** What a node was after its last step. */
+/** A node's state after its last step. */
 export interface Seen {
   term: number
   commit: number
@@ -22,7 +22,7 @@ export interface Seen {
   configuration: Configuration
 }
 
-/** What an entry does to a state, in one number. */
+/** Mixes an entry into a state, which is a single number. */
 export const fold = (hash: number, entry: Entry): number =>
   (Math.imul(hash ^ entry.index, 0x01000193) + Math.imul(entry.term, 0x9e3779b1)) | 0
 
@@ -34,12 +34,12 @@ interface Known {
 export class Oracle {
   /** The highest index that was ever committed. */
   committed = 0
-  /** Of each index: the term of the committed entry, and of the leader that committed it. */
+  /** For each index, the term of the committed entry and of the leader that committed it. */
   private readonly terms: Array<number> = [0]
   private readonly committedIn: Array<number> = [0]
   /** The state after each index. */
   private readonly states: Array<number> = [0]
-  /** All entries that ever were in a log, by index and term. */
+  /** Every entry that was ever in a log, by index and term. */
   private readonly known: Array<Map<number, Known>> = []
   private readonly leaders = new Map<number, PeerId>()
   private readonly votes = new Map<string, PeerId>()
@@ -52,7 +52,7 @@ export class Oracle {
     return this.leaders.size
   }
 
-  /** A node has made a step. `others` are up. */
+  /** Checks a node after its step. `others` are the nodes that are up. */
   stepped(raft: Raft, seen: Seen, others: Iterable<Raft>): void {
     const { commit, term } = raft
     if (term < seen.term) throw new Violation("terms do not fall", `${raft.self}: ${seen.term}, then ${term}`)
@@ -78,7 +78,8 @@ export class Oracle {
     const other = this.leaders.get(term)
     if (other !== undefined) throw new Violation("election safety", `${other} and ${self} lead in term ${term}`)
     this.leaders.set(term, self)
-    // With log matching the last says all. What a later leader has committed already is not for this one to have.
+    // By log matching, checking the last entry suffices. This leader need not have entries that a later leader
+    // committed.
     let index = this.committed
     while (index > 0 && this.committedIn[index]! >= term) index--
     this.checkHas(raft, index, "leader completeness")
@@ -89,7 +90,7 @@ export class Oracle {
     const term = raft.termAt(commit)!
     const held = ({ configuration }: Pick<Raft, "configuration">): boolean =>
       verdict(configuration, (voter) => this.disks.get(voter)!.holds(commit, term)) === "won"
-    // As soon as a joint configuration is committed, its leader may be in the next.
+    // Once a joint configuration is committed, its leader may already be in the next one.
     if (!held(raft) && !held(seen)) {
       throw new Violation("what is committed is on a majority's disks", `${raft.self}: ${commit} of term ${term}`)
     }
@@ -111,7 +112,7 @@ export class Oracle {
     )
   }
 
-  /** What a node is about to write was in its log. */
+  /** Records the entries that a node is about to write as having been in its log. */
   logged(raft: Raft, { entries }: Write): void {
     let prevTerm = entries.length === 0 ? 0 : raft.termAt(entries[0]!.index - 1)!
     for (const entry of entries) {
@@ -138,7 +139,7 @@ export class Oracle {
     this.votes.set(key, candidate)
   }
 
-  /** A state machine applies an entry. Gives its new state. */
+  /** Checks an applied entry and returns the state machine's new state. */
   applied(node: PeerId, state: number, entry: Entry): number {
     const { index, term } = entry
     if (index > this.committed || this.terms[index] !== term) {

@@ -1,6 +1,6 @@
 /**
- * A cluster under a random schedule of steps and faults, drawn from a seed alone: the same seed gives the same run.
- * Each seed draws how often what befalls the nodes, some of it never, so that seeds differ more than their steps do.
+ * A cluster under a random schedule of steps and faults, determined by a seed. Each seed also picks its own fault
+ * rates, some of them zero, which makes the runs more varied (swarm testing).
  */
 import { initial } from "../../../../src/core/raft/Configuration.ts"
 import type { Change, ChangeRequest } from "../../../../src/core/raft/ConfigurationChange.ts"
@@ -11,7 +11,7 @@ import { type Counts, Machine, type World } from "./Machine.ts"
 import { Network } from "./Network.ts"
 import { Oracle } from "./Oracle.ts"
 
-/** Small, so that every bound is met. */
+/** Small, so that every limit is reached. */
 export const options: Options = {
   electionTicks: 6,
   heartbeatTicks: 2,
@@ -31,7 +31,7 @@ export const options: Options = {
   snapshotTicks: 10
 }
 
-/** So long links stay cut at most. */
+/** The maximum duration of a cut. */
 const troubleSteps = 150
 
 const nodesMin = 3
@@ -57,7 +57,7 @@ type Step =
   | "split"
   | "depose"
 
-/** How often, as a share of all, when it happens at all. */
+/** The relative frequency of each action, when it is enabled. */
 const shares: Readonly<Record<Step, number>> = {
   deliver: 400,
   tick: 250,
@@ -80,8 +80,7 @@ const shares: Readonly<Record<Step, number>> = {
 }
 
 /**
- * Some schedules are about one thing: leaders that come and go, or with them configurations. How much more often things
- * happen.
+ * Some schedules focus on leader changes, optionally with configuration changes. These are the frequency multipliers.
  */
 const turmoil: Partial<Record<Step, number>> = { depose: 3, split: 6, restart: 3, cut: 0, isolate: 0 }
 const themes: ReadonlyArray<Partial<Record<Step, number>>> = [
@@ -117,17 +116,17 @@ export class Schedule {
   readonly oracle: Oracle
   readonly chance: () => number
   private readonly steps: Array<Step> = []
-  /** Leaders want other configurations as soon as they lead, and just before they are cut off. */
+  /** Leaders propose configuration changes right after election, and just before they are cut off. */
   private readonly restless: boolean
-  /** The terms in which they have. */
+  /** The terms in which they have done so. */
   private readonly wanted = new Set<number>()
   private readonly disorder: number
   private readonly promptness: number
   private whole = true
   private healsAt = 0
-  /** The longest that all links are whole, in steps. */
+  /** The maximum number of steps between cuts. */
   private readonly pause: number
-  /** Messages of one step. */
+  /** The message limit for one step. */
   private readonly deliveries: number
   private commands = 0
 
@@ -183,7 +182,7 @@ export class Schedule {
     return these[this.below(these.length)]
   }
 
-  /** Any that leads, or thinks so; else any. */
+  /** A node that believes it leads, or otherwise any node. */
   leading(): Machine {
     const leader = this.anyThat(({ raft }) => raft?.role === "leader")
     return leader !== undefined && this.chance() < 0.9 ? leader : this.any()
@@ -199,7 +198,7 @@ export class Schedule {
     this.counts.elections = this.oracle.elections
   }
 
-  /** Cuts last for a while, and then all links are whole for a while. */
+  /** Periods with cuts alternate with periods without. */
   private heal(at: number): void {
     this.network.heal()
     this.whole = !this.whole
@@ -212,7 +211,7 @@ export class Schedule {
         for (let i = this.below(this.deliveries); i >= 0; i--) this.deliver(this.chance() >= this.disorder)
         return
       case "tick":
-        // Clocks go nearly alike.
+        // Clocks run at nearly the same rate.
         for (const machine of this.machines.values()) if (this.chance() < 0.8) this.tick(machine)
         return
       case "sync":
@@ -268,7 +267,7 @@ export class Schedule {
     }
   }
 
-  /** Mostly so that a majority of the nodes goes on. */
+  /** Usually leaves a majority of the nodes running. */
   private crash(machine: Machine): void {
     let up = 0
     for (const { isUp } of this.machines.values()) if (isUp) up++
@@ -284,7 +283,7 @@ export class Schedule {
     }
   }
 
-  /** One voter more, or less, or several at once. */
+  /** Adds or removes one voter, or changes several at once. */
   private exchange(machine: Machine): void {
     const joint = this.chance() < 0.3
     const nodes = joint ? [this.any().id, this.any().id, this.any().id] : [this.any().id]
@@ -295,9 +294,9 @@ export class Schedule {
     })
   }
 
-  /** A leader is gone, and the others hear of it at once. */
+  /** Removes a leader, and the others notice immediately. */
   private depose(machine: Machine): void {
-    // Where nobody leads there is trouble enough.
+    // With no leader, the cluster is already under enough stress.
     if (machine.raft?.role !== "leader") return
     if (this.restless && this.chance() < 0.5) this.exchange(machine)
     if (this.chance() < 0.5) this.crash(machine)
@@ -307,7 +306,7 @@ export class Schedule {
     }
   }
 
-  /** Two sides do not hear each other, and whose leader is on the other one knows at once, or not. */
+  /** Partitions the cluster. Nodes separated from their leader may or may not notice immediately. */
   private split(): void {
     const here = new Set(this.ids.filter(() => this.chance() < 0.5))
     this.network.heal()
@@ -328,7 +327,7 @@ export class Schedule {
     machine.settle()
   }
 
-  /** Ticks do not stop a node's disk: those whose disks are quick have synced by then. */
+  /** Disks keep working during ticks, so fast disks have synced by then. */
   tick(machine: Machine): void {
     this.act(machine, ({ raft }) => raft!.tick())
     if (this.chance() < this.promptness) machine.sync(1)
@@ -347,7 +346,7 @@ export class Schedule {
 
   propose(machine: Machine): void {
     this.act(machine, ({ raft }) => {
-      // Some at once go into one append.
+      // Several at once are batched into one append.
       for (let i = this.below(4); i >= 0; i--) {
         const { _tag } = raft!.propose(new Uint8Array(1 + this.commands++ % 9))
         if (_tag === "refused") this.counts.refusals++
@@ -380,5 +379,5 @@ export class Schedule {
   }
 }
 
-/** Of all schedules: a number is never used twice. */
+/** Shared by all schedules, so that no number is used twice. */
 let reads = 0

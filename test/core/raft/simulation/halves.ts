@@ -1,7 +1,7 @@
 /**
- * The Raft core under random schedules: what must hold after every step does, and once the faults are over, the cluster
- * goes on. Two files play half of the seeds each, beside each other. `RAFT_SCHEDULES=100000` plays more than the usual
- * number, `RAFT_FIRST=5000` begins at another seed.
+ * The Raft core under random schedules. Invariants hold after every step, and the cluster recovers once the faults end.
+ * Two files each run half of the seeds, in parallel. `RAFT_SCHEDULES=100000` runs more seeds, and `RAFT_FIRST=5000`
+ * changes the first one.
  */
 import { assert, describe, it } from "vitest"
 import { often } from "../../../setup/often.ts"
@@ -11,7 +11,7 @@ import { run } from "./run.ts"
 const schedules = Number(process.env["RAFT_SCHEDULES"] ?? often(3_000, 20_000))
 const first = Number(process.env["RAFT_FIRST"] ?? 1)
 const halves = 2
-/** Each in a test of its own, so that a worker answers in between. */
+/** Each batch is a separate test, so that the worker can respond to Vitest in between. */
 const parts = 10
 
 const kinds: ReadonlyArray<keyof Counts> = [
@@ -27,7 +27,7 @@ const kinds: ReadonlyArray<keyof Counts> = [
   "refusals"
 ]
 
-/** Called where tests are described. `half`: 0 or 1. */
+/** Defines the tests for one half, 0 or 1. */
 export const playHalf = (half: number): void => {
   describe(`the Raft core under random schedules, half ${half + 1} of ${halves}`, () => {
     const totals = new Map<string, number>()
@@ -42,11 +42,11 @@ export const playHalf = (half: number): void => {
       })
     }
 
-    it("has met all that it is about", () => {
+    it("has covered every kind of event", () => {
       for (const kind of kinds) assert.isAbove(totals.get(kind) ?? 0, 0, kind)
     })
 
-    it("plays a seed the same way each time", () => {
+    it("is deterministic for a seed", () => {
       for (let seed = seedOf(0); seed < seedOf(0) + 10; seed++) assert.deepEqual(run(seed), run(seed))
     })
   })

@@ -1,4 +1,4 @@
-/** One schedule from its seed to its end. */
+/** Runs the schedule of one seed to its end. */
 import { calm } from "./Calm.ts"
 import type { Counts } from "./Machine.ts"
 import { Schedule } from "./Schedule.ts"

@@ -47,7 +47,9 @@ const sources = (root: string, folder: string): ReadonlyArray<string> =>
     .map((path) => readFileSync(join(root, "dist", folder, path), "utf8").replace(/^\s*(?:\/\/|\/?\*).*$/gm, ""))
 
 const routes = (root: string): ReadonlyArray<string> =>
-  sources(root, "layers").flatMap((text) => [...text.matchAll(/HttpRouter\.(get|post|put|patch|del)\(\s*"(.+?)"/g)])
+  sources(root, "layers").flatMap((
+    text
+  ) => [...text.matchAll(/HttpRouter\.(get|post|put|patch|del)\(\s*(?:[\w.]+,\s*)?"(.+?)"/g)])
     .map(([, method, path]) => `${method === "del" ? "DELETE" : method!.toUpperCase()} ${path}`)
 
 /** Most metrics appear in `/metrics` only after their first event, so their names are read from the code. */

@@ -27,6 +27,8 @@ const seconds = {
   "test/browser/site.long.test.ts": 60,
   "test/cluster/blackout-cause.long.test.ts": 5,
   "test/cluster/bridges.long.test.ts": 70,
+  "test/cluster/stored-matches.long.test.ts": 20,
+  "test/process/twins.long.test.ts": 30,
   "test/cluster/coarse-timers.long.test.ts": 5,
   "test/fuzz/fuzz.long.test.ts": 80,
   "test/lan/lan.long.test.ts": 220,

@@ -57,7 +57,7 @@ test("a second process on one directory is refused, and the first plays on", asy
   assert.equal(second.stdout, "")
   assert.match(
     second.stderr,
-    /^hostless: .* is in use by another node that is running\. Stop that one, or give this one/
+    /^hostless: .* is in use by another node\. Stop that node, or give this one/
   )
   await untilAll("the first to play on", [node], (status) => status.clock > before!.clock + 30)
   assert.equal(keptIn(directory).incarnation, 1)

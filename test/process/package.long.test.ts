@@ -322,7 +322,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
     nodes.push(start(1))
     for (const page of pages) await page.getByText("This game's rules have failed").waitFor()
     const told =
-      /room main has ended: the rules of taps, version 1, have failed\n +RangeError: Nobody taps so often\.\n +at /
+      /room main has ended: the rules of taps, version 1, failed\n +RangeError: Nobody taps so often\.\n +at /
     for (const node of nodes) {
       // Effect's own logger, which this program has, writes to standard output.
       assert.match(node.stdout, told)

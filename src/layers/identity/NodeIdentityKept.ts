@@ -79,8 +79,7 @@ const make = Effect.fnUntraced(function*(
       reason === "locked"
         ? new IdentityError({
           reason: "locked",
-          detail:
-            `${directory} is in use by another node that is running. Stop that one, or give this one a directory ` +
+          detail: `${directory} is in use by another node. Stop that node, or give this one a directory ` +
             "of its own."
         })
         : new IdentityError({ reason: "unwritable", detail: `${directory} cannot be locked (${detail}). ${writable}` })

@@ -15,7 +15,7 @@ export const make = Effect.fnUntraced(
     return ({ fault, room, why }: End): void => {
       notices.unsafeOffer({ _tag: "ended", room, why })
       const what = {
-        rules: `the rules of ${name}, version ${version}, have failed`,
+        rules: `the rules of ${name}, version ${version}, failed`,
         numbers: "its counters were about to overflow",
         elsewhere: "it ended while this node was disconnected",
         closed: "the moderator closed it"

@@ -33,7 +33,10 @@ export class LogOracle {
     // The winning side of a partition may have ordered nothing since the split. Its log still replaces the other
     // side's.
     const gaveWay = standing?.role === "peer" && standing.over.some((over) => equals(over, before?.reign ?? null))
-    if (before !== null && Room.compareHeads(state, before) < 0 && !dropped && !isAnother && !gaveWay) {
+    // Without a quorum, a longer stored log wins over another match, or over a log that is also fresh from a journal.
+    const isLonger = !quorum && before !== null && state.seq > before.seq
+    const storedWins = isLonger && (known.shown === null || state.seed !== before.seed)
+    if (before !== null && Room.compareHeads(state, before) < 0 && !dropped && !isAnother && !gaveWay && !storedWins) {
       this.world.fail(
         "4",
         `the log of ${node.name} went back from ${headOf(before)} to ${headOf(state)}`

@@ -144,7 +144,7 @@ export class Draft {
 
   elect(): void {
     const higher = livePeers(this.state).filter((id) => id > this.state.self && !this.isForeign(id))
-    const isOverdue = !this.state.options.quorum && this.state.deferrals >= deferralsMax
+    const isOverdue = !this.state.options.quorum && (this.state.deferrals ?? 0) >= deferralsMax
     if (higher.length === 0 || isOverdue) return this.claim(this.state.lossCause)
     this.withdraw()
     for (const id of higher) this.send(id, { _tag: "election", epoch: this.state.highest })

@@ -20,7 +20,7 @@ export const onMessage = (draft: Draft, from: PeerId, message: BullyMessage): vo
       return onHosted(draft, message.reign)
     case "ok":
       if (phase._tag === "electing" && from > self) {
-        draft.set({ deferrals: draft.state.deferrals + 1 })
+        draft.set({ deferrals: (draft.state.deferrals ?? 0) + 1 })
         draft.enter({ _tag: "awaiting" }, draft.state.options.coordinatorMs)
       }
       return

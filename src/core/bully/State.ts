@@ -134,7 +134,7 @@ export interface State extends Grounds {
   /** Why the host was lost, for the next claim. */
   readonly lossCause: ReignCause
   /** Elections that a higher node has answered with OK since this node last claimed or followed a reign. */
-  readonly deferrals: number
+  readonly deferrals?: number
   readonly pending: PendingClaim | null
   /** Peers that asked for an election while this node had a host. They wait for the result of a probe. */
   readonly askers: ReadonlySet<PeerId>

@@ -30,7 +30,7 @@ export const Story = (
         <h2>{picked ? "Why?" : "What happened"}</h2>
         {picked
           ? <button type="button" onClick={() => onPick(undefined)}>Show all</button>
-          : <span className="quiet">Click an event to see its cause</span>}
+          : <span className="quiet">Click for cause</span>}
       </header>
       <ol ref={list}>
         {lines.map((entry) => (

@@ -213,7 +213,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     fixture.game.succeed(nodes[2].peerId, { cause: "handover", nothingLost: true, interregnumMs: 0 }, nodes[1])
     await until(page, ({ banner }) => banner === "This machine took over as host without interruption.")
     fixture.game.lose("main" as RoomId, { ticks: 150, scores: [{ name: "Cleo", before: 3, after: 1 }] })
-    await until(page, ({ banner }) => banner?.includes("continues from the other side's state"))
+    await until(page, ({ banner }) => banner?.includes("continues from another node's state"))
     await page.getByText("3 → 1").waitFor()
     await page.getByText(/The last [23] seconds/).waitFor()
     assert.isBelow(await page.evaluate(() => Reflect.get(window, "shifts")), 0.02)

@@ -278,7 +278,7 @@ export const english = {
     silent: (from: string, to: string) => `${from} stopped responding. ${to} is now the host.`,
     crashed: (from: string, to: string) => `${from} went offline. ${to} is now the host.`,
     nothingLost: "Nothing was lost.",
-    otherSide: "The network has reconnected. The game continues from the other side's state.",
+    otherSide: "The game continues from another node's state.",
     undone: (seconds: number) =>
       seconds < 1.5
         ? "The last second of play here was undone."

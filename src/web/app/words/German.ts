@@ -283,7 +283,7 @@ export const german: Words = {
     silent: (from, to) => `${from} antwortet nicht mehr. ${to} ist jetzt der Host.`,
     crashed: (from, to) => `${from} ist ausgefallen. ${to} ist jetzt der Host.`,
     nothingLost: "Es ist nichts verloren gegangen.",
-    otherSide: "Das Netzwerk ist wieder verbunden. Es geht mit dem Spielstand der anderen Seite weiter.",
+    otherSide: "Es geht mit dem Spielstand eines anderen Knotens weiter.",
     undone: (seconds) =>
       seconds < 1.5
         ? "Die letzte hier gespielte Sekunde wurde verworfen."

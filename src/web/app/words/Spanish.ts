@@ -279,7 +279,7 @@ export const spanish: Words = {
     silent: (from, to) => `${from} dejó de responder. ${to} es ahora el anfitrión.`,
     crashed: (from, to) => `${from} se desconectó. ${to} es ahora el anfitrión.`,
     nothingLost: "No se perdió nada.",
-    otherSide: "La red se ha reconectado. La partida continúa con el estado del otro lado.",
+    otherSide: "La partida continúa con el estado de otro nodo.",
     undone: (seconds) =>
       seconds < 1.5
         ? "Se ha deshecho el último segundo jugado aquí."

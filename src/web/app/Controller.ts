@@ -220,7 +220,7 @@ export class Controller {
 
   private async loadScene(game: string, tickRate: number): Promise<void> {
     const scene = await this.field.load(game, () => this.ask("game"))
-    if (scene === null) return
+    if (scene === null) return this.abandonMove()
     this.put({ _tag: "reads", codec: this.play.use(scene, tickRate) })
     this.describe()
     this.updatePlayers()
@@ -300,6 +300,12 @@ export class Controller {
     this.set(state.evening, carried.evening)
     Place.rememberEvening(Evening.toText(carried.evening))
     if (carried.isMuted) this.setMuted(true)
+  }
+
+  /** The game may never appear after a move, so the page stops showing the old one. */
+  private abandonMove(): void {
+    this.unexplained = this.moved = null
+    this.set(state.lastFrame, null)
   }
 
   /** The host change that made this page move was announced before it arrived, so the page asks for it. */
@@ -401,6 +407,7 @@ export class Controller {
 
   private refused(reason: keyof typeof words.refusals): void {
     const detail = words.refusals[reason]
+    this.abandonMove()
     this.play.unseat()
     if (reason === "started") return this.set(state.presence, { stance: "watching", room: this.room, refusal: detail })
     if (reason === "ended" || reason === "closed") this.play.enter()

@@ -98,7 +98,7 @@ export const bannerOf = (situation: Situation, nowMs: number): Banner | null => 
   if (link._tag === "lost") {
     return wait(words.banner.lost, words.banner.seatKept)
   }
-  if (moved === "arriving") return wait(words.banner.rejoining, words.banner.seatComes)
+  if (moved === "arriving") return wait(words.banner.rejoining)
   if (link._tag !== "open" || silentMs === null) return null
   if (silentMs > waitingAfterMs || (told && host === null)) {
     return host === null || !told

@@ -35,7 +35,7 @@ export const english = {
     speed: "Speed",
     playOn: "Play from here",
     return: "Back to the replay",
-    keys: "Space: pause · ← →: 5 s · , .: one tick · ↑ ↓: speed · P N: markers",
+    keys: "Space to pause · ← → to skip · , and . to step · ↑ ↓ for speed · P N for markers",
     of: (room: string) => `replay of ${room}`,
     tick: (tick: number) => `tick ${tick}`,
     as: (name: string) => `as ${name}`,

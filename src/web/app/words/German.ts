@@ -32,7 +32,7 @@ export const german: Words = {
     speed: "Tempo",
     playOn: "Ab hier selbst spielen",
     return: "Zurück zur Aufzeichnung",
-    keys: "Leertaste: Pause · ← →: 5 s · , .: ein Tick · ↑ ↓: Tempo · P N: Markierungen",
+    keys: "Leertaste: Pause · ← →: 5 s · Komma, Punkt: ein Tick · ↑ ↓: Tempo · P N: Markierungen",
     of: (room) => `Aufzeichnung von ${room}`,
     tick: (tick) => `Tick ${tick}`,
     as: (name) => `als ${name}`,

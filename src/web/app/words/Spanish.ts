@@ -32,7 +32,7 @@ export const spanish: Words = {
     speed: "Velocidad",
     playOn: "Jugar desde aquí",
     return: "Volver a la repetición",
-    keys: "Espacio: pausa · ← →: 5 s · , .: un tick · ↑ ↓: velocidad · P N: marcas",
+    keys: "Espacio: pausa · ← →: 5 s · coma, punto: un tick · ↑ ↓: velocidad · P N: marcas",
     of: (room) => `repetición de ${room}`,
     tick: (tick) => `tick ${tick}`,
     as: (name) => `como ${name}`,

@@ -1,4 +1,4 @@
-/** Networks on which some reach others only by way of a third: everybody plays, whatever the order of their ids. */
+/** Networks where some nodes reach others only through a relay. Everyone can play, whatever the order of the ids. */
 import { describe } from "vitest"
 import { sliceOf } from "../setup/slice.ts"
 import { inTime } from "./checks.ts"
@@ -10,23 +10,23 @@ const elections = {
   "Raft": { election: "raft" }
 } as const
 
-describe("two sides that only one node reaches both of start", () => {
+describe("two sides joined by a single node from the start", () => {
   for (const order of sliceOf(orders, 4)) inTime(order.join(""), () => startsOn("bridge", order))
 })
 
-describe("a network is cut during play to", () => {
+describe("a network that is cut during play into", () => {
   const cases = Object.entries(elections).flatMap(([by, options]) =>
     (Object.keys(shapes) as ReadonlyArray<Shape>).map((shape) => ({ by, options, shape }))
   )
   for (const [i, { by, options, shape }] of cases.entries()) {
-    // Another three each time: of 120 none is in two lists.
+    // A different three each time, so that none of the 120 orders is in two lists.
     for (const order of sliceOf([i, i + 40, i + 80], 3).map((at) => orders[at]!)) {
       inTime(`a ${shape} of ${order.join("")}, by ${by}`, () => cutDuringPlay(shape, order, options))
     }
   }
 })
 
-describe("another bridge follows", () => {
+describe("a bridge that is replaced by another", () => {
   const pairs = Array.from({ length: 40 }, (_, i) => [orders[3 * i]!, orders[(21 * i + 31) % orders.length]!] as const)
   for (const [first, second] of sliceOf(pairs, 4)) {
     for (const wholeForMs of [150, 400]) {

@@ -1,4 +1,4 @@
-/** What must hold of every node that lived through something. */
+/** Assertions for every node that survives a scenario. */
 import { Effect, type Scope } from "effect"
 import { assert, it } from "vitest"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
@@ -15,13 +15,13 @@ import {
   unlawfulReigns
 } from "./cluster.ts"
 
-/** A test in virtual time, of which it takes so many hours at most. */
+/** A test in virtual time, limited to the given number of virtual hours. */
 export const inTime = <E>(name: string, body: () => Effect.Effect<void, E, Scope.Scope>, hours = 1): void =>
   it(name, () => VirtualTime.runSync(body(), { timeLimit: `${hours} hours` }), hours * 600_000)
 
 /**
- * No promise was broken on these nodes: for those whose lineage went on. `rejects`: whether somebody told them nonsense;
- * null: either way.
+ * Asserts that no promise was broken on nodes whose lineage survived. `rejects` says whether they should have rejected
+ * invalid messages; null accepts either.
  */
 export const unbroken = (nodes: ReadonlyArray<TestNode>, rejects: boolean | null = false) =>
   Effect.gen(function*() {
@@ -38,7 +38,7 @@ export const unbroken = (nodes: ReadonlyArray<TestNode>, rejects: boolean | null
     }
   })
 
-/** They all follow this one, hold the same state, and play goes on. */
+/** Asserts that all follow this host, hold the same state, and keep playing. */
 export const settledOn = (cluster: Cluster, host: number) =>
   Effect.gen(function*() {
     const nodes = cluster.live()

@@ -34,7 +34,7 @@ export interface TestNode {
   readonly context: Context.Context<Services>
   readonly scope: Scope.CloseableScope
   readonly process: VirtualProcess
-  /** What its main room's screens were shown, in order. */
+  /** The states shown to its main room's clients, in order. */
   readonly views: Array<ShownView>
   readonly notices: Array<Notice>
   readonly standings: Array<Standing>
@@ -45,19 +45,19 @@ export interface NodeOptions {
   /** How many bots play in the main room. */
   readonly bots?: number
   readonly settings?: Partial<ClusterSettings>
-  /** The reign that it had accepted before it starts, as if it had been kept. */
+  /** The reign that it has accepted at startup, as if restored from disk. */
   readonly acceptedBefore?: Reign
-  /** What it keeps of a committed game's log. */
+  /** Its storage for a committed game's log. */
   readonly disk?: GroupDisk
   /** Where it keeps its journal. */
   readonly journal?: JournalMemory.MemoryDisk
   /** Rules that only this node has. */
   readonly rules?: AnyGame
-  /** By which its people are in charge of what it begins. Default: nobody is. */
+  /** The secret that makes its players moderators of the rooms it opens. By default there are none. */
   readonly moderator?: TokenHash
 }
 
-/** The id of a node, 1 to 15, in their order. */
+/** The id of node 1 to 15, in ascending order. */
 export const idOf = (n: number): PeerId => PeerId.make(`${n.toString(16).repeat(8)}-0000-4000-8000-000000000000`)
 
 export const advance = (ms: number): Effect.Effect<void> => Effect.sleep(ms)
@@ -80,9 +80,9 @@ export const makeCluster = (
     readonly settings?: Partial<ClusterSettings>
     readonly election?: ElectionBy
     readonly latencyMs?: number
-    /** Whether streams go on as late after a cut as TCP's do. */
+    /** Whether streams back off after a cut, as TCP does. */
     readonly backsOff?: boolean
-    /** How the groups of committed games behave. */
+    /** Options for the Raft groups of committed games. */
     readonly log?: VirtualNode.Options["log"]
   } = {}
 ) =>
@@ -136,7 +136,7 @@ export const makeCluster = (
         return node
       }).pipe(Effect.supervised(fibers))
 
-    /** Runs something at a node, as long as that lives. */
+    /** Runs an effect on a node for as long as the node lives. */
     const inside = <A, E>(node: TestNode, effect: Effect.Effect<A, E, Services>) =>
       Effect.forkIn(Effect.withScheduler(Effect.provide(effect, node.context), node.process), node.scope)
 
@@ -164,11 +164,11 @@ export const makeCluster = (
       start,
       addBot,
       inside,
-      /** How many fibers of nodes there are. */
+      /** The total number of the nodes' fibers. */
       fibers: fibers.value,
       live: (): ReadonlyArray<TestNode> => [...nodes.values()],
       node: (n: number): TestNode => nodes.get(idOf(n))!,
-      /** Starts these nodes, lowest first unless told otherwise, and waits until the highest hosts. */
+      /** Starts these nodes, lowest first by default, and waits until the highest hosts. */
       startAll: Effect.fnUntraced(function*(ns: ReadonlyArray<number>, each: NodeOptions = {}) {
         for (const n of ns) yield* start(n, each)
         yield* advance(4_000)
@@ -179,15 +179,15 @@ export const makeCluster = (
           yield* lan.crash(node.peerId)
           yield* Effect.forkDaemon(end(node))
         }),
-      /** Closes it without a word to anybody: no handover, but its links say goodbye. */
+      /** Shuts a node down without a handover. Its links still say goodbye. */
       end,
-      /** The process is stopped: it does nothing, and what comes waits. */
+      /** Pauses the process. Incoming data is queued. */
       freeze: (node: TestNode) =>
         Effect.sync(() => {
           node.process.pause()
           lan.network.pause(node.peerId)
         }),
-      /** It goes on with what it had begun before it looks at what has come. */
+      /** It finishes its pending work before it reads queued data. */
       thaw: (node: TestNode) =>
         Effect.sync(() => node.process.resume()).pipe(
           Effect.zipRight(advance(0.001)),
@@ -219,7 +219,7 @@ export const stateOf = (node: TestNode, room: RoomId = mainRoom) =>
     return state
   })
 
-/** The one host that all these nodes agree on, or null. */
+/** The host that all these nodes agree on, or null. */
 export const agreedHost = (nodes: ReadonlyArray<TestNode>) =>
   Effect.map(Effect.forEach(nodes, statusOf), (all) => {
     const [first] = all
@@ -228,7 +228,7 @@ export const agreedHost = (nodes: ReadonlyArray<TestNode>) =>
     return agreed ? first!.host : null
   })
 
-/** The nodes' states of the main room, by seq and hash: as many as there are different ones. */
+/** The distinct states of the main room across the nodes, by seq and hash. */
 export const differentStates = (nodes: ReadonlyArray<TestNode>) =>
   Effect.map(Effect.forEach(nodes, (node) => stateOf(node)), (all) => {
     const bySeq = new Map<number, Set<number>>()
@@ -239,7 +239,7 @@ export const differentStates = (nodes: ReadonlyArray<TestNode>) =>
 export const lostOf = (node: TestNode): ReadonlyArray<Lost> =>
   node.notices.flatMap((notice) => "lost" in notice ? [notice.lost] : [])
 
-/** Where a screen's clock, or a seat's acknowledgement or score, ever went back; empty where it never did. */
+/** Lists every case where a client's clock, or a seat's acknowledgement or score, went backwards. */
 export const setbacks = (views: ReadonlyArray<ShownView>): ReadonlyArray<string> =>
   views.flatMap(({ view }, i) => {
     const before = views[i - 1]?.view
@@ -253,15 +253,15 @@ export const setbacks = (views: ReadonlyArray<ShownView>): ReadonlyArray<string>
   })
 
 /**
- * What is wrong with a bot's account, given the state in the end: acknowledged inputs must have been applied exactly
- * once, in order, and nothing but what was sent.
+ * Checks a bot's records against the final state. Acknowledged inputs must have been applied exactly once and in order,
+ * and nothing else than what was sent.
  */
 export const mistakes = (account: Account, state: Room.RoomState): ReadonlyArray<string> => {
   const found: Array<string> = []
   let sent: Array<readonly [number, unknown]> = []
   let acknowledged = 0
   let seat = 0
-  /** The number and hash that what was sent follows on. */
+  /** The number and hash that the sent inputs continue from. */
   let rebased: readonly [number, number] = [0, 0]
   for (const entry of account) {
     if (entry._tag === "seated") {
@@ -291,7 +291,7 @@ export const mistakes = (account: Account, state: Room.RoomState): ReadonlyArray
   return found
 }
 
-/** What a node accepted, in order; and what is wrong with that. */
+/** The reigns that a node accepted, in order, and any violations among them. */
 export const unlawfulReigns = (node: TestNode): ReadonlyArray<string> => {
   const found: Array<string> = []
   let before: Reign | null = null

@@ -1,4 +1,4 @@
-/** Everybody down, everybody back. */
+/** Restarting after every node was down. */
 import { Effect, Logger, LogLevel } from "effect"
 import { assert, describe, it } from "vitest"
 import * as Room from "../../src/core/Room.ts"
@@ -6,7 +6,7 @@ import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
 import { advance, agreedHost, lostOf, makeCluster, mistakes, stateOf } from "./cluster.ts"
 
-/** Three nodes with a bot each. `down` kills one, and gives what starts it again. */
+/** Three nodes with one bot each. `down` kills a node and returns an effect that restarts it. */
 const three = Effect.fnUntraced(function*(quorum: boolean) {
   const cluster = yield* makeCluster({ settings: { quorum } })
   const disks = [1, 2, 3].map(() => new MemoryDisk())
@@ -24,8 +24,8 @@ const three = Effect.fnUntraced(function*(quorum: boolean) {
   return { cluster, down }
 })
 
-describe("after everybody was down", () => {
-  it("the first node waits for the others, the newest log goes on, and seats are kept for those who boot slowly", () =>
+describe("after all nodes were down", () => {
+  it("the first node waits for the others, the newest log wins, and seats are kept for slow starters", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const { down } = yield* three(false)
       const stale = yield* down(3)
@@ -43,7 +43,7 @@ describe("after everybody was down", () => {
     })))
 
   for (const [aheadMs, wins] of [[9_000, true], [200, false]] as const) {
-    it(`a log that comes late and is ${aheadMs} ms ahead ${wins ? "wins, and who loses is told" : "gives way"}`, () =>
+    it(`a late log that is ${aheadMs} ms ahead ${wins ? "wins, and the losers are notified" : "yields"}`, () =>
       VirtualTime.runSync(Effect.gen(function*() {
         const { cluster, down } = yield* three(false)
         const stale = yield* down(1)
@@ -61,7 +61,7 @@ describe("after everybody was down", () => {
       })))
   }
 
-  it("a majority goes on without the last host, with all that was acknowledged (quorum)", () =>
+  it("a majority resumes without the last host, and keeps everything acknowledged (quorum)", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const { down } = yield* three(true)
       const all = [yield* down(1), yield* down(2), yield* down(3)]

@@ -1,10 +1,10 @@
-/** Networks that let streams pass, and no datagrams: between some, in some directions. */
+/** Networks that pass streams but block datagrams, between some nodes and in some directions. */
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
 import { inTime, settledOn, unbroken } from "./checks.ts"
 import { advance, idOf, makeCluster, statusOf } from "./cluster.ts"
 
-describe("where datagrams do not pass, and links do, nobody is deposed", () => {
+describe("no host is deposed when datagrams are blocked but links work", () => {
   const ways = {
     "from the host to one": [[3, 1]],
     "from one to the host": [[1, 3]],

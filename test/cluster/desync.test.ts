@@ -1,4 +1,4 @@
-/** A node that computes otherwise than its host finds out where. */
+/** A node that diverges from its host finds out where. */
 import { Effect, Logger, LogLevel } from "effect"
 import { assert, it } from "vitest"
 import { ofDesync } from "../../src/core/replay/Diff.ts"
@@ -8,7 +8,7 @@ import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
 import { advance, differentStates, makeCluster, statusOf } from "./cluster.ts"
 import { tallyOf } from "./tally.ts"
 
-it("writes both states of the very tick into one file, says so, and goes on with the host's", () =>
+it("writes both states of the diverging tick to a file, logs it, and adopts the host's state", () =>
   VirtualTime.runSync(Effect.gen(function*() {
     const tally = tallyOf()
     const step: typeof tally.step = (state, inputs) =>

@@ -1,4 +1,4 @@
-/** Rooms that end though people play in them: because the game's rules throw, or because somebody lied in their numbers. */
+/** Rooms that end during play, because the game's rules throw or a peer forged their counters. */
 import { Effect, Logger, LogLevel } from "effect"
 import { assert, describe } from "vitest"
 import type * as Room from "../../src/core/Room.ts"
@@ -48,7 +48,7 @@ describe("a room whose rules throw", () => {
           yield* advance(200)
           assert.isAbove((yield* stateOf(node)).clock, clock)
         }
-        // Whoever wants to plays there.
+        // Players can join the new room.
         yield* cluster.addBot(cluster.node(2))
         yield* advance(500)
         assert.lengthOf((yield* stateOf(cluster.node(1))).seats, 1)
@@ -56,7 +56,7 @@ describe("a room whose rules throw", () => {
   }
 })
 
-describe("a match whose game fails to say what becomes of absent players", () => {
+describe("a match whose game throws when handling absent players", () => {
   inTime("ends on all nodes, which live on", () =>
     Effect.gen(function*() {
       const race = raceOf({ goal: 5_000, absence: "bot" })
@@ -73,7 +73,7 @@ describe("a match whose game fails to say what becomes of absent players", () =>
     }).pipe(quiet))
 })
 
-describe("a room with numbers near the end of what can be counted", () => {
+describe("a room with counters near their maximum", () => {
   const reign: Reign = {
     epoch: 5 as Reign["epoch"],
     host: idOf(3),

@@ -1,6 +1,6 @@
 /**
- * Three voters of a Raft group, a newcomer, and the deaths of the leader and of another voter at any moment of its coming:
- * nobody ever goes on from an older state than a living node holds.
+ * A newcomer joins three Raft voters, and the leader and another voter die at an arbitrary moment. No node ever
+ * continues from a state older than one that a live node holds.
  */
 import { Context, Effect } from "effect"
 import { assert, describe, it } from "vitest"
@@ -13,12 +13,12 @@ import { advance, agreedHost, lostOf, makeCluster, setbacks, stateOf, statusOf, 
 import { tallyOf } from "./tally.ts"
 
 const schedules = Number(process.env["SCHEDULES"] ?? often(8, 60))
-/** `SEED=…`: the first one. */
+/** `SEED=…` sets the first seed. */
 const first = Number(process.env["SEED"] ?? 1)
 
 const game = tallyOf({ tickRate: 5 })
 
-/** One schedule; gives how it ended, for the record. */
+/** Runs one schedule and returns its outcome, for the statistics. */
 const run = Effect.fnUntraced(function*(chance: Chance) {
   const cluster = yield* makeCluster({ election: "raft", game })
   const comer = 1 + chance.below(4)
@@ -31,7 +31,7 @@ const run = Effect.fnUntraced(function*(chance: Chance) {
   const [gone, left] = chance.shuffled(voters.filter((node) => node !== leader))
   const { seed } = yield* stateOf(leader!)
 
-  // A newcomer is taken in within a few milliseconds, and votes a little later.
+  // A newcomer is admitted within a few milliseconds, and becomes a voter a little later.
   const spanMs = chance.pick([20, 100, 500, 2_000])
   const deaths = [leader!, gone!].map((node) => ({ node, atMs: chance.float() * spanMs }))
   deaths.sort((a, b) => a.atMs - b.atMs)
@@ -66,10 +66,10 @@ const run = Effect.fnUntraced(function*(chance: Chance) {
   return "both play on"
 })
 
-describe("a newcomer, two of whose three voters die", () => {
-  it(`goes on from no older state, in ${schedules} schedules`, { timeout: schedules * 60_000 }, () => {
+describe("a newcomer to a group that loses two of its three voters", () => {
+  it(`never continues from an older state, in ${schedules} schedules`, { timeout: schedules * 60_000 }, () => {
     const ends = new Map<string, number>()
-    // In the first one the host has events for the newcomer, and no majority any more.
+    // In the first schedule, the host has events for the newcomer but has lost its majority.
     for (const seed of [1_026, ...Array.from({ length: schedules }, (_, i) => first + i)]) {
       try {
         const end = VirtualTime.runSync(Effect.scoped(run(new Chance(BigInt(seed)))), { seed })

@@ -18,7 +18,7 @@ describe("a handover", () => {
       const { reigns } = yield* statusOf(cluster.node(1))
       assert.strictEqual(reigns.at(-1)!.cause, "handover")
       assert.isBelow(reigns.at(-1)!.interregnumMs!, 2 * 1000 / 60)
-      // 500 ms are 30 ticks, those of settledOn included; one may be under way at either end.
+      // 500 ms is 30 ticks, including those during settledOn. One may be in progress at either end.
       assert.isAtLeast(after.clock - before.clock, 29)
       assert.isFalse(after.seats.some((seat) => seat.node === idOf(3)), "who quits leaves the game")
       yield* unbroken(cluster.live())
@@ -168,7 +168,7 @@ describe("preemption", () => {
       yield* cluster.startAll([1, 2], { bots: 1 })
       yield* cluster.start(3)
       yield* advance(1_000)
-      // Beats go on, but nothing else comes through to it.
+      // Heartbeats still reach it, but nothing else does.
       yield* cluster.freeze(cluster.node(3))
       yield* advance(3_000)
       assert.strictEqual(yield* agreedHost([cluster.node(1), cluster.node(2)]), idOf(2))

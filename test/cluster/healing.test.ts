@@ -31,11 +31,11 @@ describe("a split network", () => {
         for (const n of few) {
           const lost = lostOf(cluster.node(n))
           assert.lengthOf(lost, 1, `node ${n}`)
-          // What the screens had seen since the split, to the tick or two that were on their way.
+          // What the clients had seen since the split, give or take the tick or two in flight.
           assert.approximately(lost[0]!.ticks, loser.clock - parted, 6)
           assert.lengthOf(lost[0]!.scores, 5)
         }
-        // A node that hears of the reign from another knows no more than that its host fell silent.
+        // A node that learns of the reign second-hand knows only that its host went silent.
         assert.include(["heal", "silence"], (yield* statusOf(cluster.node(4))).reigns.at(-1)!.cause)
         yield* unbroken(many.map(cluster.node))
       })
@@ -137,7 +137,7 @@ describe("a split network", () => {
             yield* cluster.rejoin([1, 2, 3], [4, 5])
             yield* advance(2_000)
             yield* settledOn(cluster, 3)
-            // One step up for the healing; nobody else took a hand in it.
+            // Healing raises the epoch by one, so no other node interfered.
             const after = (yield* statusOf(cluster.node(1))).epoch!
             assert.isAtMost(after, epoch + (quorum ? 0 : 2))
             yield* unbroken([1, 2, 3].map(cluster.node))

@@ -1,4 +1,4 @@
-/** A host that is real, beside a member that a test moves by hand. */
+/** A real host with a member that the test controls. */
 import { Effect } from "effect"
 import type { AnyGame } from "../../src/games/Game.ts"
 import type { Head } from "../../src/protocol/Event.ts"
@@ -7,7 +7,7 @@ import type { ClusterSettings } from "../../src/services/ClusterConfig.ts"
 import { advance, makeCluster } from "./cluster.ts"
 import * as Puppet from "./puppet.ts"
 
-/** A real host 2, and a puppet 1 that has accepted its reign and told where its logs end. */
+/** A real host 2, and a puppet 1 that has accepted its reign and reported its log heads. */
 export const hostAndPuppet = (
   heads: ReadonlyArray<Head> = [],
   options: { readonly game?: AnyGame; readonly settings?: Partial<ClusterSettings> } = {}

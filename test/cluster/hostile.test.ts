@@ -1,7 +1,7 @@
 /**
- * A peer that says whatever parses, of all conversations, in any state of the others, and of numbers as high as there are. What
- * it is believed while it is there may cost a game (docs/guarantees.md); but no part of another node ends by it, and
- * when it is gone the others go on by themselves.
+ * A peer sends arbitrary well-formed messages in every conversation, with numbers up to their maximum. While it is
+ * connected it can ruin a game (docs/guarantees.md), but it cannot crash any part of another node, and the others
+ * recover once it is gone.
  */
 import { Context, Effect, Schema } from "effect"
 import { assert, describe } from "vitest"
@@ -24,7 +24,7 @@ const liar = 1
 const others = [2, 3, 4]
 const perTurn = 12
 
-/** What is said of links is the links' own business, and tried where they are. */
+/** Link-level messages are tested with the links. */
 const said = (Object.keys(conversations) as ReadonlyArray<Conversation>).filter((name) => name !== "handshake")
 const messages = said.flatMap((name) =>
   valuesOf(conversations[name].schema, often(16, 300)).map((message) =>
@@ -35,14 +35,14 @@ const messages = said.flatMap((name) =>
 interface Around {
   readonly reign: Reign
   readonly chance: () => number
-  /** Inputs and states that the game takes. */
+  /** Inputs and states that the game accepts. */
   readonly inputs: ReadonlyArray<unknown>
   readonly states: ReadonlyArray<unknown>
 }
 
 const oneOf = <A>(all: ReadonlyArray<A>, { chance }: Around): A => all[Math.floor(chance() * all.length)]!
 
-/** About the reign and the room that there are, a few seats, and the game that is played, or else nobody listens. */
+/** Messages must refer to the current reign, room and game and to a few seats, or they would be ignored. */
 const timely = (value: unknown, around: Around): unknown => {
   const { chance, inputs, reign, states } = around
   if (typeof value !== "object" || value === null || value instanceof Uint8Array) return value
@@ -55,7 +55,7 @@ const timely = (value: unknown, around: Around): unknown => {
   const said = (key: string, inner: unknown): unknown => {
     if (key === "room" && typeof inner === "string") return mainRoom
     if (key === "seat" && typeof inner === "number") return 1 + Math.floor(chance() * 4)
-    // So it has seats of its own.
+    // Give it seats of its own.
     if (key === "node" && typeof inner === "string") return idOf(liar)
     if (key === "game") return oneOf(states, around)
     if (key !== "inputs" || !Array.isArray(inner)) return timely(inner, around)
@@ -65,7 +65,7 @@ const timely = (value: unknown, around: Around): unknown => {
 }
 
 interface Scene {
-  /** How often each message is said, at least. */
+  /** The minimum number of times that each message is sent. */
   readonly times?: number
   readonly dying?: ReadonlyArray<number>
   readonly options?: Omit<NonNullable<Parameters<typeof makeCluster>[0]>, "game">
@@ -85,7 +85,7 @@ const moreScenes: typeof scenes = {
 
 const takenBy = ({ Input, State }: AnyGame) => ({ inputs: valuesOf(Input, 40), states: valuesOf(State, 40) })
 
-/** What ended of the nodes that were told all messages, and the cluster when whoever said them is gone. */
+/** Sends all messages. Returns the components that failed, and the cluster after the sender has gone. */
 const afterAll = (
   state: string,
   { dying = [], game = tally, options = {}, times = often(1, 8) }: Scene,
@@ -126,7 +126,7 @@ const afterAll = (
     return { cluster, ended, turns }
   })
 
-describe("a peer that says whatever parses", () => {
+describe("a peer that sends arbitrary well-formed messages", () => {
   for (const [state, scene] of Object.entries(often(scenes, { ...scenes, ...moreScenes }))) {
     inTime(`ends no part of another node, and leaves the others able to play: ${state}`, () =>
       Effect.gen(function*() {

@@ -1,4 +1,4 @@
-/** A node that keeps what it accepts says nothing of it before it is kept. */
+/** A node with persistent state announces nothing that it has accepted until that is stored. */
 import { Context, Effect, Layer } from "effect"
 import { assert, describe } from "vitest"
 import * as NodeIdentityFixed from "../../src/layers/identity/NodeIdentityFixed.ts"
@@ -39,7 +39,7 @@ describe("a reign", () => {
       yield* advance(500)
       assert.notStrictEqual(election.now().role, "host")
       assert.isNull(election.now().reign)
-      // That it claims it, it has said; that it reigns, it has not: what its claim follows on was nothing.
+      // It has announced its claim but not its reign, because the claim had no predecessor.
       for (const { after } of Puppet.ofKind(puppet.heard.bully, "coordinator")) assert.isNull(after)
       assert.isEmpty(kept)
       yield* disk.open

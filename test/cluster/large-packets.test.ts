@@ -1,4 +1,4 @@
-/** Networks on which small packets pass, and large ones vanish: beats come, events do not. */
+/** Networks that drop large packets, so heartbeats arrive but events do not. */
 import { Context, Effect, Stream } from "effect"
 import { assert, describe } from "vitest"
 import { GameClient } from "../../src/services/GameClient.ts"
@@ -7,7 +7,7 @@ import { inTime, settledOn, unbroken } from "./checks.ts"
 import { advance, agreedHost, type Cluster, idOf, makeCluster, stateOf, statusOf, type TestNode } from "./cluster.ts"
 import { tallyOf } from "./tally.ts"
 
-/** What a packet of 576 bytes holds. */
+/** The payload of a 576-byte packet. */
 const passingBytes = 524
 const holeMs = 10_000
 
@@ -22,7 +22,7 @@ const narrow = (cluster: Cluster, ways: Ways): void => {
 
 const clockOf = (node: TestNode) => Effect.map(stateOf(node), ({ clock }) => clock)
 
-/** Milliseconds until the node's clock goes on. */
+/** The milliseconds until the node's clock advances. */
 const untilItPlays = Effect.fnUntraced(function*(node: TestNode) {
   const before = yield* clockOf(node)
   for (let ms = 0; ms <= 60_000; ms += 50) {
@@ -38,7 +38,7 @@ const viaOf = (node: TestNode, other: number) =>
     (peers) => peers.find((peer) => peer.peerId === idOf(other))?.via
   )
 
-describe("where large packets vanish", () => {
+describe("when large packets are dropped", () => {
   inTime("a follower that gets no events says so, and plays on by way of another", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ game })
@@ -63,7 +63,7 @@ describe("where large packets vanish", () => {
       assert.deepStrictEqual(yield* viaOf(one, 3), [], "directly again, once that can be")
       yield* settledOn(cluster, 3)
       yield* unbroken([cluster.node(2)])
-      // Whose handshakes came to nothing.
+      // The peers whose handshakes failed.
       yield* unbroken([one, cluster.node(3)], true)
     }))
 
@@ -87,7 +87,7 @@ describe("where large packets vanish", () => {
         yield* advance(12_000)
         assert.notStrictEqual(yield* agreedHost(cluster.live()), null)
         for (const node of cluster.live()) assert.isBelow(yield* untilItPlays(node), 200, `node ${node.n}`)
-        // Handshakes may have come to nothing there, too.
+        // Handshakes may have failed there too.
         yield* unbroken(others, null)
       }))
   }

@@ -1,4 +1,4 @@
-/** A leader makes a learner a voter, and needs its vote from then on, before the learner hears of it. */
+/** A leader promotes a learner, and needs its vote before the learner knows of the promotion. */
 import { Context, Effect } from "effect"
 import { assert, describe } from "vitest"
 import { Election } from "../../src/services/Election.ts"
@@ -18,12 +18,12 @@ const cutOffUnawares = Effect.gen(function*() {
   while ((yield* votersAt(leader)) < 2) yield* advance(0.5)
   yield* cluster.split([1], [2])
   assert.strictEqual(yield* votersAt(learner), 1)
-  // Their link is given up meanwhile.
+  // Their link times out meanwhile.
   yield* advance(15_000)
   return { cluster, leader, learner, seed }
 })
 
-describe("a learner that is cut off just when it is made a voter", () => {
+describe("a learner that is cut off just as it is promoted", () => {
   inTime("stays in its group, which goes on when they meet again", () =>
     Effect.gen(function*() {
       const { cluster, leader, learner, seed } = yield* cutOffUnawares

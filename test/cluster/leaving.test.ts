@@ -1,4 +1,4 @@
-/** Where a host needs a majority, nodes may end one after the other: whoever is left plays on, the last one too. */
+/** With a quorum, nodes can shut down one after another, and the rest keep playing down to the last one. */
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
 import * as Random from "../../src/core/Random.ts"
@@ -20,7 +20,7 @@ const untilHosted = Effect.fnUntraced(function*(cluster: Cluster, what: string) 
   assert.fail(`nobody hosts after ${what}: in reign ${epoch}, ${waitsFor} is waited for`)
 })
 
-describe("who ends leaves the others able to go on", () => {
+describe("a clean shutdown lets the other nodes continue", () => {
   for (const [name, group] of Object.entries(groups)) {
     inTime(`${name}: two of three that end at the same time`, () =>
       Effect.gen(function*() {

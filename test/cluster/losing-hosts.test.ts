@@ -33,7 +33,7 @@ describe("when the host's process dies", () => {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([1, 2, 3, 4, 5, 6], { bots: 1 })
       for (const n of [6, 5, 4, 3, 2]) {
-        // Not always at the same point of a tick.
+        // Vary the point within the tick.
         yield* advance(290 + 7 * n)
         yield* cluster.kill(cluster.node(n))
       }
@@ -105,7 +105,7 @@ describe("when the host's process dies", () => {
     }))
 })
 
-describe("when the host falls silent", () => {
+describe("when the host goes silent", () => {
   inTime(
     "since its cable is out: found out within 0.7 s; when it is back, it follows and is told what it lost",
     () =>
@@ -132,7 +132,7 @@ describe("when the host falls silent", () => {
         assert.isAbove(lostOf(host)[0]!.ticks, 10)
         for (const node of others) assert.isEmpty(lostOf(node))
         yield* unbroken(others)
-        // No more than 2 s later the highest hosts again.
+        // Within 2 s, the highest node hosts again.
         yield* advance(2_000)
         yield* settledOn(cluster, 3)
       })

@@ -1,7 +1,9 @@
 /**
- * A peer that lies as often, and of numbers as high, as others listen to: they play on as if it had said nothing. What
- * anybody has to take a host's word for is not among it (docs/guarantees.md). For a whole day: `LIAR_HOURS=24 npx vitest run
- * --dangerouslyIgnoreUnhandledErrors test/cluster/lying.test.ts`; vitest takes a process that is busy for so long for lost.
+ * A peer lies at the highest rate and with the highest numbers that others accept, and they play on unaffected. Lies
+ * that only a host can make are out of scope (docs/guarantees.md).
+ *
+ * To run a whole day: `LIAR_HOURS=24 npx vitest run --dangerouslyIgnoreUnhandledErrors test/cluster/lying.test.ts`. The
+ * flag is needed because Vitest treats a worker that is busy for so long as lost.
  */
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
@@ -16,10 +18,10 @@ import { tallyOf } from "./tally.ts"
 
 const hours = Number(process.env["LIAR_HOURS"] ?? 1 / 120)
 
-describe("a liar at the limit of every rate", () => {
+describe("a liar that stays just within every rate limit", () => {
   const liar = idOf(1)
 
-  /** Of a reign that is not there, by a member of the one that is. */
+  /** A member of the real reign reports one that does not exist. */
   const lies = (known: Reign) => {
     const claimed = { epoch: claimMax(known.epoch) as Epoch, host: liar }
     const reign: Reign = { ...claimed, members: [liar, idOf(2)], root: known.root }

@@ -12,7 +12,7 @@ import { raceOf } from "./race.ts"
 
 const settings = { preempt: false }
 
-/** Time passes until all nodes that are named show this stage. */
+/** Waits until all the given nodes show this stage. */
 const until = (nodes: ReadonlyArray<TestNode>, stage: Stage, withinMs: number) =>
   Effect.gen(function*() {
     for (let ms = 0; ms <= withinMs; ms += 5) {
@@ -24,7 +24,7 @@ const until = (nodes: ReadonlyArray<TestNode>, stage: Stage, withinMs: number) =
     )
   })
 
-/** The stages that a node's screens were shown, without repetitions. */
+/** The stages shown to a node's clients, without repeats. */
 const stagesOf = (node: TestNode): ReadonlyArray<Stage> =>
   node.views.map(({ view }) => view.match!.stage).filter((stage, i, all) => stage !== all[i - 1])
 
@@ -86,7 +86,7 @@ describe("a match", () => {
       const before = yield* pushes()
       yield* advance(1_000)
       assert.isAbove(yield* pushes(), before + 10)
-      // The host's bot is the host's: the next one has its own.
+      // The substitute bot runs on the host, so the next host starts its own.
       yield* cluster.kill(cluster.node(3))
       yield* advance(10)
       yield* until(cluster.live(), "frozen", 1_000)
@@ -129,7 +129,7 @@ describe("a match", () => {
       yield* advance(500)
       assert.strictEqual(watched, 1)
       assert.lengthOf((yield* stateOf(cluster.node(1))).seats, 2)
-      // Whoever is left without an opponent has won, and cannot begin again alone.
+      // A player left without an opponent wins, and cannot start again alone.
       yield* cluster.kill(cluster.node(1))
       yield* advance(10)
       yield* until(cluster.live(), "over", 18_000)
@@ -150,7 +150,7 @@ describe("a match", () => {
         Effect.gen(function*() {
           const cluster = yield* makeCluster({ game: raceOf({ goal: 60, absence: "forfeit" }), settings })
           yield* cluster.startAll([3, 1, 2], {})
-          // The host plays nowhere, so that only the start is disturbed.
+          // The host has no player, so that only the start is disturbed.
           for (const n of [1, 2]) yield* cluster.addBot(cluster.node(n))
           yield* advance(at)
           yield* cluster.kill(cluster.node(3))
@@ -159,7 +159,8 @@ describe("a match", () => {
           const [one, other] = cluster.live().map((node) => node.views)
           const stages = new Map(one!.map(({ view }) => [view.clock, view.match!.stage]))
           for (const { view } of other!) {
-            // Two votes may come between two ticks, so stages of one clock may differ; but nobody plays before all do.
+            // Two votes can arrive between ticks, so stages may differ at the same clock. Still, all start playing
+            // together.
             if (view.match!.stage === "playing") assert.include([undefined, "playing"], stages.get(view.clock))
           }
           for (const node of cluster.live()) assert.deepStrictEqual(setbacks(node.views), [])

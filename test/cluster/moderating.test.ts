@@ -1,4 +1,4 @@
-/** Whoever began a game is in charge of it, whoever hosts; nobody else is. */
+/** Only the player who started a game can moderate it, whichever node hosts. */
 import { Context, Effect, Either, Fiber, Scope, Stream } from "effect"
 import { assert, describe } from "vitest"
 import { Raftian } from "../../src/games/index.ts"
@@ -11,7 +11,7 @@ import type { TallyState } from "./tally.ts"
 
 const keyOf = (n: number) => `${n}`.repeat(64) as TokenHash
 
-/** What is in the way of a measure, or null. */
+/** Why a moderation action was refused, or null. */
 const moderate = (cluster: Cluster, node: TestNode, measure: Measure, room: RoomId = mainRoom) =>
   Effect.gen(function*() {
     const taking = yield* cluster.inside(
@@ -21,7 +21,7 @@ const moderate = (cluster: Cluster, node: TestNode, measure: Measure, room: Room
     return Either.match(yield* Fiber.join(taking), { onLeft: ({ detail }) => detail, onRight: () => null })
   })
 
-/** Why a player gets no seat at a node, or the seat. */
+/** The seat that a player gets at a node, or the reason for the refusal. */
 const take = (cluster: Cluster, node: TestNode, n: number) =>
   Effect.gen(function*() {
     const scope = yield* Scope.make()
@@ -37,7 +37,7 @@ const take = (cluster: Cluster, node: TestNode, n: number) =>
 const reasonOf = (taken: Effect.Effect.Success<ReturnType<typeof take>>): string | null =>
   Either.match(taken, { onLeft: ({ reason }) => reason, onRight: () => null })
 
-describe("whoever began the game", () => {
+describe("the player who started the game", () => {
   inTime(
     "has players pause, renames and removes them, and shuts the door, whoever hosts",
     () =>
@@ -47,7 +47,7 @@ describe("whoever began the game", () => {
         yield* advance(1_000)
         for (const n of [2, 3]) yield* cluster.start(n, { moderator: keyOf(n), bots: 1 })
         yield* advance(4_000)
-        // Whose machine stays.
+        // This player's machine stays up.
         const first = (yield* stateOf(founder)).seats.find(({ node }) => node === cluster.node(2).peerId)?.seat
         const applied = Effect.map(stateOf(founder), ({ game, seats }) => ({
           sum: (game as TallyState).seats[first!]!.sum,

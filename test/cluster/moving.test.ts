@@ -3,7 +3,7 @@ import { assert, describe } from "vitest"
 import { inTime, settledOn, unbroken } from "./checks.ts"
 import { advance, makeCluster, statusOf } from "./cluster.ts"
 
-describe("a machine that gets another address", () => {
+describe("a machine whose address changes", () => {
   for (const [who, n] of [["a follower's", 1], ["the host's", 3]] as const) {
     inTime(`is ${who}: nobody takes over, and all play on`, () =>
       Effect.gen(function*() {

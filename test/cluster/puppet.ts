@@ -1,4 +1,7 @@
-/** A member of a virtual LAN that a test moves by hand: it links and beats like a node, and says only what it is told to. */
+/**
+ * A test-controlled member of a virtual LAN. It links and sends heartbeats like a node, but sends other messages only
+ * on request.
+ */
 import { Context, Effect, Layer, type Scope } from "effect"
 import type { AnyGame } from "../../src/games/Game.ts"
 import * as FailureDetectorBeats from "../../src/layers/health/FailureDetectorBeats.ts"
@@ -22,14 +25,14 @@ type Heard = (typeof heardConversations)[number]
 
 export interface Puppet {
   readonly peerId: PeerId
-  /** Everything that was said to it, in order, per conversation. */
+  /** Every message it has received, in order, by conversation. */
   readonly heard: { readonly [C in Heard]: Array<MessageOf<C>> }
   readonly say: <C extends Heard>(to: number, conversation: C, message: MessageOf<C>) => Effect.Effect<boolean>
-  /** What its beats say. */
+  /** The content of its heartbeats. */
   readonly follow: (reign: ReignRef | null) => Effect.Effect<void>
 }
 
-/** The messages of one kind among those that were heard. */
+/** The received messages of one type. */
 export const ofKind = <M extends { readonly _tag: string }, T extends M["_tag"]>(
   messages: ReadonlyArray<M>,
   tag: T

@@ -62,7 +62,7 @@ describe("with a quorum", () => {
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ settings: { ...settings, preempt: false } })
       yield* cluster.startAll([5, 4, 3, 2, 1], { bots: 1 })
-      // The host and one more can go on ordering for a moment; nobody may see it.
+      // The host and one follower can keep ordering briefly, but no client may see it.
       yield* cluster.split([4, 5], [1, 2, 3])
       yield* advance(150)
       const held = (yield* stateOf(cluster.node(1))).seq

@@ -1,4 +1,4 @@
-/** The smallest game of matches: whoever has pushed so often has won. */
+/** A minimal game with matches: the first player to reach the target number of pushes wins. */
 import { Schema } from "effect"
 import { define } from "../../src/games/Game.ts"
 import type { SeatId } from "../../src/protocol/Ids.ts"

@@ -25,7 +25,7 @@ const hostOf = (cluster: Cluster, nodes: ReadonlyArray<TestNode> = cluster.live(
     return node
   })
 
-/** All these are voters, and every node knows it. */
+/** Waits until all these nodes are voters and every node knows it. */
 const allVote = (cluster: Cluster) =>
   Effect.gen(function*() {
     const ids = cluster.live().map(({ peerId }) => peerId).sort()
@@ -36,7 +36,7 @@ const allVote = (cluster: Cluster) =>
     }
   })
 
-/** Nobody is elected, and nothing is noted, where there is nothing to be decided. */
+/** Asserts that an idle cluster holds no elections and appends no entries. */
 const reignsOn = Effect.fnUntraced(function*(cluster: Cluster) {
   const reigns = Effect.forEach(
     cluster.live(),
@@ -47,7 +47,7 @@ const reignsOn = Effect.fnUntraced(function*(cluster: Cluster) {
   assert.deepStrictEqual(yield* reigns, before)
 })
 
-/** Nodes that all play, vote, and follow one. */
+/** Nodes that all play and vote, and follow one leader. */
 const together = Effect.fnUntraced(function*(ns: ReadonlyArray<number>, options: { readonly backsOff?: boolean } = {}) {
   const cluster = yield* makeCluster({ ...raft, ...options })
   yield* cluster.startAll(ns, { bots: 1 })

@@ -1,4 +1,4 @@
-/** Most members are gone for good, and a person decides to go on without them. */
+/** Most members are gone for good, and a person decides to continue without them. */
 import { Context, Effect } from "effect"
 import { assert, describe } from "vitest"
 import { Election } from "../../src/services/Election.ts"
@@ -8,7 +8,7 @@ import { advance, agreedHost, makeCluster, stateOf, statusOf, type TestNode } fr
 const recover = (node: TestNode) => Context.get(node.context, Election).recover
 
 for (const election of ["bully", "raft"] as const) {
-  describe(`four voters by ${election}, two of whom are gone for good,`, () => {
+  describe(`a cluster using ${election} that permanently loses two of four voters`, () => {
     const waiting = Effect.gen(function*() {
       const cluster = yield* makeCluster({ election, settings: { quorum: true } })
       yield* cluster.startAll([1, 2, 3, 4], { bots: 1 })

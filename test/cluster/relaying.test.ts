@@ -5,7 +5,7 @@ import { PeerLinks } from "../../src/services/PeerLinks.ts"
 import { inTime, settledOn, unbroken } from "./checks.ts"
 import { advance, idOf, makeCluster, setbacks, stateOf, statusOf, type TestNode } from "./cluster.ts"
 
-/** Who carries a node's link with another; null where there is no link. */
+/** The relays of a node's link to another, or null if there is no link. */
 const viaOf = (node: TestNode, other: number) =>
   Effect.map(
     Context.get(node.context, PeerLinks).peers,
@@ -18,7 +18,7 @@ const lastInputOf = (node: TestNode, of: TestNode) =>
     (state) => state.seats.filter((seat) => seat.node === of.peerId).map((seat) => seat.lastInput)
   )
 
-describe("a node that cannot reach the host, though another can", () => {
+describe("a node that can reach the host only through another", () => {
   inTime("plays by way of that one", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
@@ -90,7 +90,7 @@ describe("a node that cannot reach the host, though another can", () => {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([1, 2, 3], { bots: 1 })
       yield* advance(3_000)
-      // To node 3, which never hears its goodbye, the link is only renewed.
+      // Node 3 never receives its goodbye, so it only sees the link being reopened.
       yield* cluster.split([1], [3])
       yield* Context.get(cluster.node(1).context, PeerLinks).reach(idOf(3), [idOf(2)])
       for (let elapsedMs = 0; elapsedMs < 1_500; elapsedMs += 50) {

@@ -1,4 +1,4 @@
-/** How a log gets from its host to a follower: one side real, the other moved by hand. */
+/** Replication from a host to a follower, with one side real and the other controlled by the test. */
 import { Context, Effect, Stream } from "effect"
 import { assert, describe } from "vitest"
 import { logsCodec } from "../../src/core/codec/Logs.ts"
@@ -190,7 +190,7 @@ const give = (
     advance(10)
   )
 
-/** Brings node 1 under a newer reign of the puppet's, whose log it has not seen yet. */
+/** Moves node 1 to a newer reign of the puppet, whose log it has not seen yet. */
 const healedOver = Effect.fnUntraced(function*(puppet: Puppet.Puppet) {
   const next: Reign = { ...reign, epoch: 6 as Reign["epoch"] }
   yield* puppet.say(1, "bully", {
@@ -260,7 +260,7 @@ describe("a follower", () => {
         yield* give(puppet, [opened, tick(2), tick(3)])
         const hash = Room.hash(yield* stateOf(node))
         const next = yield* healedOver(puppet)
-        // The host's log has another event 3, which it has shown to be so by an event 4 that follows on that.
+        // The host's log has a different event 3, as shown by the event 4 that follows it.
         const reigned: Event = { _tag: "reigned", seq: 3 as Seq, reign: ref(next), cause: "heal" }
         yield* give(puppet, [tick(4)], { under: next })
         yield* give(puppet, [tick(3)], { under: next })
@@ -269,7 +269,7 @@ describe("a follower", () => {
         const head = { reign: ref(reign), seq: 3 as Seq }
         const missing = { _tag: "missing" as const, reign: ref(next), room: mainRoom, head }
         assert.deepStrictEqual(Puppet.ofKind(puppet.heard.progress, "missing"), [missing, missing])
-        // What follows on its own log is folded.
+        // Events that continue its own log are applied.
         yield* give(puppet, [{ ...reigned, seq: 4 as Seq }], { under: next, after: ref(reign) })
         assert.strictEqual((yield* stateOf(node)).reign.epoch, next.epoch)
         assert.strictEqual(yield* clockOf(cluster), 2)
@@ -385,7 +385,7 @@ describe("a follower", () => {
       const reigned: Event = { _tag: "reigned", seq: 6 as Seq, reign: ref(next), cause: "heal" }
       yield* give(puppet, [tick(5), reigned], { after: ref(reign), under: next, shown: 3 })
       assert.deepStrictEqual(epochs(), [[2, 5], [3, 5]])
-      // Who begins to watch is told no other epoch.
+      // A new spectator gets the same epoch.
       const [late] = yield* Stream.runCollect(Stream.take(Context.get(node.context, Replica).shown(mainRoom), 1))
       assert.strictEqual(late!.epoch as number, 5)
       yield* puppet.say(1, "replication", {
@@ -419,7 +419,7 @@ describe("a follower that was cut off", () => {
           const after = yield* sentBy(3)
           assert.strictEqual(after.snapshotsSent - before.snapshotsSent, whole ? 1 : 0)
           const resent = after.eventsResent - before.eventsResent
-          // Those, and what was ordered until it was heard again.
+          // Those, plus the events ordered until it was heard again.
           if (whole) assert.strictEqual(resent, 0)
           else assert.isTrue(resent >= lacks && resent <= lacks + 60, `${resent} events for ${lacks}`)
           const head = (yield* stateOf(cluster.node(3))).seq

@@ -1,10 +1,10 @@
-/** Followers of a large cluster leave each other alone, and lose nothing by it. */
+/** In a large cluster, followers send each other fewer heartbeats without slowing failover. */
 import { Effect } from "effect"
 import { assert, it } from "vitest"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
 import { advance, agreedHost, idOf, makeCluster, statusOf } from "./cluster.ts"
 
-it("eight nodes beat a third as often as all to all, and miss a silent host as soon as ever", () =>
+it("eight nodes send a third of all-to-all heartbeats, and detect a silent host just as fast", () =>
   VirtualTime.runSync(Effect.gen(function*() {
     const cluster = yield* makeCluster()
     yield* cluster.startAll([8, 7, 6, 5, 4, 3, 2, 1])

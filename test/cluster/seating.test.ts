@@ -1,4 +1,4 @@
-/** What a host makes of what other nodes want of it: a real host, and a puppet that says what it likes. */
+/** How a real host handles seat requests from a test-controlled peer. */
 import { Context, Effect } from "effect"
 import { assert, describe } from "vitest"
 import type { AnyGame } from "../../src/games/Game.ts"
@@ -45,14 +45,14 @@ const inputsOf = (reign: ReignRef, seat: SeatId, ...inputs: ReadonlyArray<readon
 const quitting = (reign: ReignRef, seat: SeatId, how: "away" | "leave") =>
   ({ _tag: "quit-seat", reign, room: mainRoom, seat, for: how }) as const
 
-/** Says these to the host, one after the other, and waits until they have been seen to. */
+/** Sends these to the host in order, and waits until they have been handled. */
 const sayer = (puppet: Puppet.Puppet) => (...messages: ReadonlyArray<InputMessage>) =>
   Effect.zipRight(
     Effect.forEach(messages, (message) => puppet.say(2, "input", message), { discard: true }),
     advance(tickMs)
   )
 
-/** The puppet has a seat, and the host's own screens another one. */
+/** The puppet has one seat, and the host's own clients have another. */
 const seated = (options: Parameters<typeof hostAndPuppet>[1] = {}) =>
   Effect.gen(function*() {
     const beside = yield* hostAndPuppet([], options)
@@ -76,7 +76,7 @@ describe("a host", () => {
       yield* puppet.say(2, "input", taking(reign, 7))
       yield* advance(tickMs)
       assert.deepStrictEqual((yield* seatsAt(cluster)).map(({ node }) => node), [idOf(1)])
-      // Nor does it bring a seat back to another one.
+      // Nor can it move a seat to another node.
       yield* puppet.say(2, "input", taking(reign, 7, idOf(3)))
       yield* advance(tickMs)
       assert.deepStrictEqual((yield* seatsAt(cluster)).map(({ node }) => node), [idOf(1)])
@@ -107,7 +107,7 @@ describe("a host", () => {
       yield* say(quitting(reign, theirs.seat, "away"), quitting(reign, 99 as SeatId, "leave"))
       const [, other] = yield* seatsAt(cluster)
       assert.deepStrictEqual(other, theirs)
-      // Played at another node now: what its old one says of it does not count, and what waited there is gone.
+      // The seat has moved, so messages from its old node are ignored and its queued inputs are dropped.
       yield* host.submit((present) => taking(present, 1, idOf(2)))
       assert.deepInclude((yield* seatsAt(cluster))[0], { seat: mine.seat, node: idOf(2) })
       yield* say(inputsOf(reign, mine.seat, [1, { add: 9 }]), quitting(reign, mine.seat, "leave"))

@@ -42,7 +42,7 @@ describe("a seat", () => {
       Effect.gen(function*() {
         const cluster = yield* makeCluster()
         yield* cluster.startAll([1, 2, 3])
-        // Nobody tells this node that its player has gone.
+        // This node is not notified that its player has gone.
         yield* take(cluster, cluster.node(3), 7)
         yield* cluster.split([1], [2, 3])
         yield* advance(1_000)
@@ -284,7 +284,7 @@ describe("a room", () => {
       assert.lengthOf(yield* statesOf(cluster.node(1)), 2)
       yield* advance(3_000)
       for (const node of cluster.live()) assert.deepStrictEqual((yield* statesOf(node)).map(({ room }) => room), [main])
-      // It may be opened anew, and is another one then.
+      // It can be reopened, as a different room.
       yield* take(cluster, cluster.node(2), 7, blue)
       yield* advance(500)
       for (const node of cluster.live()) assert.isBelow((yield* stateOf(node, blue)).clock, 20)

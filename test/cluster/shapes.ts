@@ -1,4 +1,4 @@
-/** Networks on which not all nodes reach each other, by the shape of what is left, in any order of ids. */
+/** Partially connected network topologies, with any order of ids. */
 import { Effect } from "effect"
 import { assert } from "vitest"
 import { settledOn, unbroken } from "./checks.ts"
@@ -6,24 +6,24 @@ import { advance, agreedHost, type Cluster, lostOf, makeCluster, statusOf } from
 
 export type Shape = "bridge" | "chain" | "star"
 
-/** Which of five places, 0 to 4, reach each other. */
+/** Which of the five positions, 0 to 4, can reach each other. */
 export const shapes: Readonly<Record<Shape, ReadonlyArray<readonly [number, number]>>> = {
-  /** Two sides that only the middle one reaches both of. */
+  /** Two sides joined only by the middle node. */
   bridge: [[0, 1], [0, 2], [1, 2], [2, 3], [2, 4], [3, 4]],
-  /** Everybody reaches two neighbours at most. */
+  /** Each node reaches at most two neighbours. */
   chain: [[0, 1], [1, 2], [2, 3], [3, 4]],
-  /** Nobody reaches another but by way of the middle one. */
+  /** All traffic passes through the middle node. */
   star: [[0, 2], [1, 2], [2, 3], [2, 4]]
 }
 
-/** All orders of the ids 1 to 5, each a list of who is at which place. */
+/** All permutations of the ids 1 to 5, listed by position. */
 export const orders: ReadonlyArray<ReadonlyArray<number>> = (() => {
   const all = (ids: ReadonlyArray<number>): ReadonlyArray<ReadonlyArray<number>> =>
     ids.length === 0 ? [[]] : ids.flatMap((id) => all(ids.filter((other) => other !== id)).map((rest) => [id, ...rest]))
   return all([1, 2, 3, 4, 5])
 })()
 
-/** Cuts, both ways, whatever the shape leaves out. */
+/** Cuts every link that is not in the topology, in both directions. */
 const cutTo = (cluster: Cluster, shape: Shape, order: ReadonlyArray<number>) =>
   Effect.forEach(
     order,
@@ -34,11 +34,11 @@ const cutTo = (cluster: Cluster, shape: Shape, order: ReadonlyArray<number>) =>
           : cluster.split([one], [other]))
   )
 
-/** How long nobody may be without a tick, in milliseconds, who has a way to the host. */
+/** The longest that a node with a route to the host may go without a tick, in milliseconds. */
 const tickWithinMs = 2_000
 const lookEveryMs = 100
 
-/** Looks on for so long. Every node folds a tick within the bound, over and over. */
+/** Watches for the given time, and asserts that every node keeps applying ticks within the limit. */
 export const ticking = (cluster: Cluster, forMs: number) =>
   Effect.gen(function*() {
     const since = new Map<number, readonly [clock: number, forMs: number]>()
@@ -64,7 +64,7 @@ const settled = (cluster: Cluster) =>
     yield* unbroken(cluster.live())
   })
 
-/** They start on such a network. */
+/** The nodes start in this topology. */
 export const startsOn = (shape: Shape, order: ReadonlyArray<number>, options: ClusterOptions = {}) =>
   Effect.gen(function*() {
     const cluster = yield* makeCluster(options)
@@ -76,11 +76,11 @@ export const startsOn = (shape: Shape, order: ReadonlyArray<number>, options: Cl
     yield* settled(cluster)
   })
 
-/** The network becomes such during play, and is whole again after that. */
+/** The network changes to this topology during play, and heals afterwards. */
 export const cutDuringPlay = (shape: Shape, order: ReadonlyArray<number>, options: ClusterOptions = {}) =>
   Effect.gen(function*() {
     const cluster = yield* makeCluster(options)
-    // The highest first, so that nobody takes over from anybody.
+    // Start the highest first, so that there is no preemption.
     for (const n of [5, 4, 3, 2, 1]) yield* cluster.start(n, { bots: 1 })
     yield* advance(1_500)
     yield* cutTo(cluster, shape, order)
@@ -91,7 +91,7 @@ export const cutDuringPlay = (shape: Shape, order: ReadonlyArray<number>, option
     yield* settled(cluster)
   })
 
-/** Another bridge follows so soon that nodes are still linked by way of the first one's middle. */
+/** The bridge changes while nodes are still relayed through the first one. */
 export const oneAfterAnother = (
   first: ReadonlyArray<number>,
   second: ReadonlyArray<number>,

@@ -3,7 +3,7 @@ import { assert, describe } from "vitest"
 import { inTime, settledOn, unbroken } from "./checks.ts"
 import { advance, agreedHost, idOf, makeCluster, stateOf, statusOf } from "./cluster.ts"
 
-describe("nodes that start", () => {
+describe("starting nodes", () => {
   for (const order of [[1, 2, 3], [1, 3, 2], [2, 1, 3], [2, 3, 1], [3, 1, 2], [3, 2, 1]]) {
     for (const pauseMs of [0, 150, 333]) {
       inTime(

@@ -1,4 +1,4 @@
-/** Nodes whose machines hardly let them run: each does for a few milliseconds at a time. */
+/** CPU-starved nodes, which run for only a few milliseconds at a time. */
 import { Effect, Random } from "effect"
 import { assert, describe } from "vitest"
 import { inTime, unbroken } from "./checks.ts"
@@ -6,7 +6,7 @@ import { advance, agreedHost, type Cluster, idOf, makeCluster, statusOf, type Te
 
 const runMs = 10
 
-/** Waits for its turn again and again, mostly for 0.1 s, at times for 0.5 s; as long as the scope is open. */
+/** Repeatedly pauses a node until the scope closes, usually for 0.1 s and sometimes for 0.5 s. */
 const starve = (cluster: Cluster, node: TestNode) =>
   Effect.forkScoped(Effect.forever(Effect.gen(function*() {
     yield* cluster.freeze(node)
@@ -15,7 +15,7 @@ const starve = (cluster: Cluster, node: TestNode) =>
     yield* advance(runMs)
   })))
 
-describe("machines that have far too much to do", () => {
+describe("overloaded machines", () => {
   inTime("keep their host, all of them", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()

@@ -1,12 +1,12 @@
 /**
- * The smallest game that tells whether a log was folded right: every tick and every input leaves its mark in the state,
- * and their order too.
+ * A minimal game that shows whether a log was applied correctly. Every tick and input affects the state, as does their
+ * order.
  */
 import { Schema } from "effect"
 import { define } from "../../src/games/Game.ts"
 
 export interface TallyState {
-  /** Mixed anew by every tick. */
+  /** Remixed on every tick. */
   readonly mark: number
   readonly ticks: number
   readonly seats: { readonly [seat: string]: { readonly sum: number; readonly count: number; readonly away: boolean } }
@@ -14,7 +14,7 @@ export interface TallyState {
 
 export interface TallyInput {
   readonly add: number
-  /** Changes nothing: it makes an input, and so a tick, as large as it is to be. */
+  /** Padding, which sets the size of an input and therefore of a tick. */
   readonly pad?: string
 }
 
@@ -22,7 +22,7 @@ const Seat = Schema.Struct({ sum: Schema.Int, count: Schema.NonNegativeInt, away
 
 const mix = (mark: number, value: number): number => (Math.imul(mark ^ value, 0x01000193) + 0x9e3779b9) | 0
 
-/** A tally that ticks so often, and whose bots' inputs have about so many bytes more. */
+/** A tally with the given tick rate, whose bots pad their inputs by about this many bytes. */
 export const tallyOf = (
   { inputBytes = 0, seatsMax = 8, tickRate = 20 }: {
     readonly inputBytes?: number

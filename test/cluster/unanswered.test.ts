@@ -4,7 +4,7 @@ import { ofUnanswered } from "../../src/core/Advice.ts"
 import { inTime, settledOn } from "./checks.ts"
 import { advance, idOf, makeCluster, statusOf } from "./cluster.ts"
 
-describe("a node that is announced and does not answer", () => {
+describe("an announced node that does not answer", () => {
   inTime("is named, with what to do, until it does; one that is gone is not", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()

@@ -1,4 +1,4 @@
-/** What a session promises while its connection dies: nobody waits in a way that keeps it from being noticed. */
+/** A broker session notices a dying connection, whatever its callers are waiting for. */
 import { assert, it } from "@effect/vitest"
 import { Effect, Fiber } from "effect"
 import { type BrokerDriver, type DriverEvents, lost } from "../../../src/layers/broker/BrokerDriver.ts"
@@ -6,10 +6,10 @@ import * as BrokerSession from "../../../src/layers/broker/BrokerSession.ts"
 
 const turn = Effect.async<void>((resume) => void setImmediate(() => resume(Effect.void)))
 
-/** Far more than anybody needs; without end this test would have none. */
+/** A generous timeout, so that a deadlock fails the test instead of hanging it. */
 const attemptsMax = 1_000
 
-it.scopedLive("whoever subscribes while a connection ends waits for the next one, and lets it come", () =>
+it.scopedLive("a subscription during a disconnect waits for the next connection without blocking it", () =>
   Effect.gen(function*() {
     let attempts = 0
     const connections: Array<{ readonly events: DriverEvents; dead: boolean }> = []
@@ -18,7 +18,7 @@ it.scopedLive("whoever subscribes while a connection ends waits for the next one
       connect: Effect.fnUntraced(function*(events) {
         const connection = { events, dead: false }
         connections.push(connection)
-        // As a real one: what was published last is written before it closes.
+        // Like a real connection, it flushes published messages before closing.
         yield* Effect.addFinalizer(() => turn)
         return {
           publish: (to, datagram, from) => {
@@ -43,18 +43,18 @@ it.scopedLive("whoever subscribes while a connection ends waits for the next one
     first!.events.lost(lost("closed"))
     yield* Fiber.join(subscriber)
     assert.lengthOf(connections, 2)
-    // What the first one says late is of no account.
+    // Late events from the first connection are ignored.
     first!.events.lost(lost("closed, too"))
     yield* broker.subscribe("y", { receive: () => {}, undelivered: () => {} })
     assert.lengthOf(connections, 2)
     assert.isBelow(attempts, 10)
   }))
 
-it.scopedLive("what a library throws at once costs a datagram or another attempt, and ends nobody", () =>
+it.scopedLive("a synchronous throw from the library costs one datagram or attempt, and crashes nothing", () =>
   Effect.gen(function*() {
     const heard: Array<string> = []
     const refused = new Set<string>()
-    /** The first time for each. */
+    /** Each call throws the first time. */
     const refuse = (what: string): void => {
       if (refused.has(what)) return
       refused.add(what)

@@ -3,13 +3,13 @@ import { Redacted } from "effect"
 import { parse } from "../../../src/layers/broker/BrokerUrl.ts"
 
 describe("a broker's address", () => {
-  it("has a protocol, a host, and what else it needs by default", () => {
+  it("needs a protocol and a host, and has defaults for the rest", () => {
     assert.deepInclude(parse("nats://10.0.0.1"), { protocol: "nats", host: "10.0.0.1", port: 4_222, user: null })
     assert.deepInclude(parse("amqp://rabbit.lan"), { port: 5_672, vhost: "/", name: "amqp://rabbit.lan:5672" })
     assert.deepInclude(parse("amqp://a:b@[::1]:99/games%2Fone"), { host: "::1", port: 99, vhost: "games/one" })
   })
 
-  it("keeps its password to itself", () => {
+  it("does not reveal its password", () => {
     const url = parse("amqp://ada:s3cret%2Fpass%40@host:1")!
     assert.strictEqual(Redacted.value(url.password!), "s3cret/pass@")
     assert.strictEqual(url.user, "ada")
@@ -18,7 +18,7 @@ describe("a broker's address", () => {
     assert.strictEqual(url.name, "amqp://host:1")
   })
 
-  it("is refused where it is none", () => {
+  it("is rejected if it is invalid", () => {
     const wrong = [
       "",
       "tcp",

@@ -4,8 +4,8 @@ import { HeldTimers } from "../../../src/layers/broker/HeldTimers.ts"
 
 const due = (timers: HeldTimers, ms: number) => Effect.async<void>((done) => timers.after(ms, () => done(Effect.void)))
 
-describe("time that can stand still", () => {
-  it.live("goes on from where it stood, and runs what was due meanwhile", () =>
+describe("a pausable clock", () => {
+  it.live("resumes where it paused, and runs the timers that became due", () =>
     Effect.gen(function*() {
       const timers = new HeldTimers()
       assert.strictEqual(timers.nowMs(), timers.nowMs(), "it stands still at first")

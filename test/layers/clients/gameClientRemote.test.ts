@@ -1,4 +1,4 @@
-/** Thin clients over real datagrams, at servers over a game in memory. */
+/** Thin clients over real datagrams, connected to servers with an in-memory game. */
 import { assert, describe, it } from "@effect/vitest"
 import { Context, Effect, ExecutionStrategy, Exit, Fiber, Layer, Scope, Stream } from "effect"
 import { Gather } from "../../../src/games/Gather.ts"
@@ -27,7 +27,7 @@ const player = (digit: number) => ({
 })
 const input = (number: number, dx: -1 | 0 | 1): NumberedInput => [number, { dx, dy: 0 }] as unknown as NumberedInput
 
-/** A server of the game, and what becomes of it. */
+/** A game server, with controls for stopping it. */
 const serve = Effect.fnUntraced(function*(game: MemoryGame, address: string) {
   const scope = yield* Scope.fork(yield* Effect.scope, ExecutionStrategy.sequential)
   const mortal = UdpRaw.mortal(yield* DatagramsDgram.make)
@@ -69,7 +69,7 @@ const connect = (servers: ReadonlyArray<{ readonly address: string; readonly por
     }
   })
 
-/** What comes takes so long, in the order in which it was sent. */
+/** Delays incoming messages by this long, preserving their order. */
 const delayed = (datagrams: Datagrams, ms: number): Datagrams => ({
   ...datagrams,
   bind: (place, events, done) =>
@@ -91,7 +91,7 @@ const watched = (client: GameClient["Type"], room = main) =>
   })
 
 describe("GameClientRemote", () => {
-  it.scopedLive("is told what is played, watches, takes a seat, and its inputs count once", () =>
+  it.scopedLive("learns the game, watches, takes a seat, and has its inputs applied once", () =>
     Effect.gen(function*() {
       const game = new MemoryGame({ game: Gather })
       const server = yield* serve(game, "127.0.8.1")
@@ -115,7 +115,7 @@ describe("GameClientRemote", () => {
       yield* eventually(() => game.rooms.get("main")!.seats.size === 0)
     }))
 
-  it.scopedLive("keeps the seat when it only goes away", () =>
+  it.scopedLive("keeps its seat when it only disconnects", () =>
     Effect.gen(function*() {
       const game = new MemoryGame({ game: Gather })
       const server = yield* serve(game, "127.0.8.2")
@@ -137,13 +137,13 @@ describe("GameClientRemote", () => {
       readonly [string, (server: Effect.Effect.Success<ReturnType<typeof serve>>) => Effect.Effect<void>]
     >
   ) {
-    it.scopedLive(`goes on with its seat at another server when its own ${what}`, () =>
+    it.scopedLive(`continues with its seat at another server when its own ${what}`, () =>
       Effect.gen(function*() {
         const game = new MemoryGame({ game: Gather, nodes: [1, 2].map((n) => ({ peerId: peer(n), name: `S${n}` })) })
         const first = yield* serve(game, "127.0.8.3")
         const second = yield* serve(game, "127.0.8.4")
         game.nodes = game.nodes.map((node, i) => ({ ...node, clients: [first, second][i]!.place }))
-        // It is told of the second by the first.
+        // It learns of the second server from the first.
         const { client } = yield* connect([first.place])
         const views = yield* watched(client)
         const held: HeldSeat = yield* client.take(main, player(1))
@@ -166,7 +166,7 @@ describe("GameClientRemote", () => {
       }))
   }
 
-  it.scopedLive("is told why it has no seat", () =>
+  it.scopedLive("learns why it got no seat", () =>
     Effect.gen(function*() {
       const game = new MemoryGame({ game: Gather })
       for (let i = 0; i < Gather.seats.max; i++) game.seat(game.rooms.get("main")!, String(i), player(1).profile)
@@ -175,7 +175,7 @@ describe("GameClientRemote", () => {
       assert.strictEqual((yield* Effect.flip(client.take(main, player(1)))).reason, "full")
     }))
 
-  it.scopedLive("is told when its seat is gone and there is none for it any more", () =>
+  it.scopedLive("is notified when its seat is gone and no other is free", () =>
     Effect.gen(function*() {
       const game = new MemoryGame({ game: Gather, nodes: [1, 2].map((n) => ({ peerId: peer(n), name: `S${n}` })) })
       const full = new MemoryGame({ game: Gather })
@@ -190,7 +190,7 @@ describe("GameClientRemote", () => {
       assert.strictEqual((yield* Fiber.join(told)).reason, "full")
     }))
 
-  it.scopedLive("opens rooms, and hears of the cluster and of hosts", () =>
+  it.scopedLive("opens rooms, and receives cluster and host updates", () =>
     Effect.gen(function*() {
       const game = new MemoryGame({ game: Gather, nodes: [1, 2].map((n) => ({ peerId: peer(n), name: `S${n}` })) })
       const server = yield* serve(game, "127.0.8.6")
@@ -208,11 +208,11 @@ describe("GameClientRemote", () => {
     }))
 
   it.scopedLive(
-    "shows the room that was chosen last, though views of the one before it are still under way",
+    "shows the last chosen room while views of the previous one are still in flight",
     () =>
       Effect.gen(function*() {
         const game = new MemoryGame({ game: Gather, rooms: ["first", "old", "young"] })
-        // A view of this room looks newer than all of the other's for hours.
+        // This room's views look newer than the other's for hours.
         const old = game.rooms.get("old")!
         old.clock = old.seq = 1_000_000
         const server = yield* serve(game, "127.0.8.10")
@@ -246,7 +246,7 @@ describe("GameClientRemote", () => {
       })
   )
 
-  it.scopedLive("says which game it does not know", () =>
+  it.scopedLive("names a game that it does not know", () =>
     Effect.gen(function*() {
       const server = yield* serve(new MemoryGame({ game: { ...Gather, name: "other" } }), "127.0.8.7")
       const error = yield* Effect.flip(connect([server.place]))

@@ -13,10 +13,10 @@ const player = (n: number): Player => ({
   profile: { name: `player ${n}`, color: "#abcdef" }
 })
 
-/** The number of a process that is no more. */
+/** The pid of a process that has exited. */
 const gone = (): number => spawnSync(process.execPath, ["--version"]).pid
 
-describe("a seat's file", () => {
+describe("a seat file", () => {
   let directory = ""
   beforeEach(() => {
     directory = join(mkdtempSync(join(tmpdir(), "hostless-test-")), "seats")
@@ -30,14 +30,14 @@ describe("a seat's file", () => {
     )
     return { held, end: () => Effect.runPromise(Scope.close(scope, Exit.void)) }
   }
-  /** As if the process that holds all files had been killed, as number `pid`. */
+  /** Pretends that all files belong to a killed process with this pid. */
   const killed = (pid = gone()): void => {
     for (const name of readdirSync(directory)) {
       renameSync(join(directory, name), join(directory, name.replace(/-\d+\.json$/, `-${pid}.json`)))
     }
   }
 
-  it("gives it back to whoever is started anew after a kill, and to nobody else", async () => {
+  it("returns the seat to a process restarted after a kill, and to no other", async () => {
     assert.deepStrictEqual(await hold(["lan", "main"], 1).held, player(1))
     const [name] = readdirSync(directory)
     assert.strictEqual(statSync(join(directory, name!)).mode & 0o777, 0o600)
@@ -46,14 +46,14 @@ describe("a seat's file", () => {
     assert.deepStrictEqual(await hold(["lan", "main"], 3).held, player(1))
   })
 
-  it("is not taken from a player who still plays", async () => {
+  it("is not taken from a player who is still running", async () => {
     await hold(["lan", "main"], 1).held
     killed(process.ppid)
     assert.deepStrictEqual(await hold(["lan", "main"], 2).held, player(2))
     assert.lengthOf(readdirSync(directory), 2)
   })
 
-  it("is free when another process has the number of the one that was killed", async () => {
+  it("is free when the killed process's pid has been reused", async () => {
     await hold(["lan", "main"], 1).held
     killed(process.ppid)
     const before = new Date(Date.now() - 60_000)
@@ -61,7 +61,7 @@ describe("a seat's file", () => {
     assert.deepStrictEqual(await hold(["lan", "main"], 2).held, player(1))
   })
 
-  it("ends with a player who leaves, and after a day", async () => {
+  it("is removed when the player leaves, and expires after a day", async () => {
     const { end, held } = hold(["lan", "main"], 1)
     await held
     await end()
@@ -75,7 +75,7 @@ describe("a seat's file", () => {
     assert.lengthOf(readdirSync(directory), 1)
   })
 
-  it("costs nothing but the seat where it is nonsense, or cannot be written", async () => {
+  it("costs only the seat if it is corrupt or unwritable", async () => {
     await hold(["lan", "main"], 1).held
     for (const name of readdirSync(directory)) writeFileSync(join(directory, name), "{")
     killed()

@@ -41,7 +41,7 @@ const announcement = (n: number, other: Partial<Announcement> = {}): Announcemen
   ...other
 })
 
-/** A UDP socket of a program that is none of ours. */
+/** An unrelated program's UDP socket. */
 const foreign = (address: string, port = 0, shared = true): Effect.Effect<Socket, never, Scope.Scope> =>
   Effect.acquireRelease(
     Effect.async<Socket>((resume) => {
@@ -54,7 +54,7 @@ const foreign = (address: string, port = 0, shared = true): Effect.Effect<Socket
     (socket) => Effect.async<void>((resume) => void socket.close(() => resume(Effect.void)))
   )
 
-/** A port that nobody has just now. */
+/** A port that is currently free. */
 const freePort = Effect.scoped(Effect.map(foreign("127.0.0.1"), (socket) => socket.address().port))
 
 const start = Effect.fnUntraced(function*(
@@ -83,7 +83,7 @@ type NodeIdentityFixedOut = Layer.Layer.Success<ReturnType<typeof NodeIdentityFi
 
 const udp = (n: number, port: number) => DiscoveryUdp.layer({ address: `127.0.2.${n}`, port })
 
-/** Waits until the node has heard of another. */
+/** Waits until the node has discovered another. */
 const hears = (discovery: DiscoveryService, n: number, kind?: Announcement["kind"]) =>
   discovery.announcements.pipe(
     Stream.filter((heard) => heard.peerId === idOf(n) && (kind === undefined || heard.kind === kind)),
@@ -97,15 +97,15 @@ const udpSockets = (): ReadonlyArray<Socket> =>
     (handle) => handle instanceof Socket
   ) as ReadonlyArray<Socket>
 
-/** Waits until a look at something gives what is wanted. */
+/** Polls until the result is the expected one. */
 const eventually = <A>(look: Effect.Effect<A>, wanted: (a: A) => boolean): Effect.Effect<A> =>
   Effect.repeat(look, { until: wanted, schedule: Schedule.spaced(5) }).pipe(Effect.zipRight(look))
 
 describe("discovery by broadcast", () => {
-  it.scopedLive("lets nodes on one port find each other, whoever starts first, at once", () =>
+  it.scopedLive("lets nodes on one port find each other at once, whichever starts first", () =>
     Effect.gen(function*() {
       const port = yield* freePort
-      // One slow beat would come an hour later.
+      // The next periodic announcement would come an hour later.
       const layers = (n: number) => start(n, udp(n, port), "test", 3_600_000)
       const nodes = yield* Effect.forEach([1, 2, 3], (n) => Effect.tap(layers(n), (node) => node.announce))
       for (const [i, node] of nodes.entries()) {
@@ -113,7 +113,7 @@ describe("discovery by broadcast", () => {
       }
     }))
 
-  it.scopedLive("lets all nodes of one machine and address find each other, more than are taken at their word", () =>
+  it.scopedLive("lets all nodes at one address find each other, even beyond the limit for unverified nodes", () =>
     Effect.gen(function*() {
       const port = yield* freePort
       const all = Array.from({ length: 2 * DiscoveryTable.peerLimits.unproven.each }, (_, i) => i + 1)
@@ -123,7 +123,7 @@ describe("discovery by broadcast", () => {
       }
     }))
 
-  it.scopedLive("tells a late subscriber the newest of each that is there, and never of the node itself", () =>
+  it.scopedLive("gives a late subscriber each node's latest announcement, excluding its own", () =>
     Effect.gen(function*() {
       const port = yield* freePort
       const [a, b, c] = yield* Effect.forEach([1, 2, 3], (n) => Effect.tap(start(n, udp(n, port)), (n) => n.announce))
@@ -137,7 +137,7 @@ describe("discovery by broadcast", () => {
       yield* b!.stop
     }))
 
-  it.scopedLive("says bye", () =>
+  it.scopedLive("announces its departure", () =>
     Effect.gen(function*() {
       const port = yield* freePort
       const [a, b] = yield* Effect.forEach([1, 2], (n) => Effect.tap(start(n, udp(n, port)), (node) => node.announce))
@@ -148,7 +148,7 @@ describe("discovery by broadcast", () => {
       assert.deepInclude(yield* bye, place(2))
     }))
 
-  it.scopedLive("announces itself again and again", () =>
+  it.scopedLive("announces itself periodically", () =>
     Effect.gen(function*() {
       const port = yield* freePort
       const listener = yield* foreign("0.0.0.0", port)
@@ -162,11 +162,11 @@ describe("discovery by broadcast", () => {
       const node = yield* start(1, udp(1, port))
       yield* node.announce
       yield* Deferred.await(enough)
-      // At once, after 50, 150 and 400 ms, then every 300 ms or so; later where the machine is busy.
+      // At once, after 50, 150 and 400 ms, then about every 300 ms. Later on a busy machine.
       for (const [i, ms] of [0, 50, 150, 400, 640, 880, 1_120].entries()) assert.isAtLeast(heard[i]!, ms - 20)
     }))
 
-  it.scopedLive("answers whoever announces itself directly, and not too often", () =>
+  it.scopedLive("answers announcements directly, with a rate limit", () =>
     Effect.gen(function*() {
       const port = yield* freePort
       const node = yield* start(1, udp(1, port))
@@ -209,14 +209,14 @@ describe("discovery by broadcast", () => {
       ])
       yield* others[0]!.stop
       yield* eventually(a.discovery.otherGames, (games) => games.every(({ nodes }) => nodes === 1))
-      // Had it told of them, it would have done so by now.
+      // If it were going to report them, it would have by now.
       const own = yield* start(4, udp(4, port))
       yield* own.announce
       const first = yield* a.discovery.announcements.pipe(Stream.runHead)
       assert.strictEqual(first._tag === "Some" ? first.value.peerId : "", idOf(4))
     }))
 
-  it.scopedLive("counts what is no announcement, and goes on", () =>
+  it.scopedLive("counts invalid datagrams and continues", () =>
     Effect.gen(function*() {
       const port = yield* freePort
       const node = yield* start(1, udp(1, port))
@@ -237,7 +237,7 @@ describe("discovery by broadcast", () => {
       assert.strictEqual(yield* node.discovery.rejected, wrong.length)
     }))
 
-  it.scopedLive("opens its sockets anew when they break", () =>
+  it.scopedLive("reopens its sockets when they fail", () =>
     Effect.gen(function*() {
       const port = yield* freePort
       const [a, b] = yield* Effect.forEach([1, 2], (n) => Effect.tap(start(n, udp(n, port)), (node) => node.announce))
@@ -257,7 +257,7 @@ describe("discovery by broadcast", () => {
       }
     }).pipe(Logger.withMinimumLogLevel(LogLevel.None)))
 
-  it.scopedLive("says which port is taken by another program, and what to do", () =>
+  it.scopedLive("reports a port that another program is using, with advice", () =>
     Effect.gen(function*() {
       const port = yield* freePort
       yield* foreign("0.0.0.0", port, false)
@@ -267,7 +267,7 @@ describe("discovery by broadcast", () => {
       assert.include(error.detail, "Choose another")
     }))
 
-  it.scopedLive("says which address is not this machine's", () =>
+  it.scopedLive("reports an address that is not this machine's", () =>
     Effect.gen(function*() {
       const error = yield* Effect.flip(start(1, DiscoveryUdp.layer({ address: "203.0.113.7", port: yield* freePort })))
       assert.strictEqual(error.reason, "address")
@@ -275,27 +275,27 @@ describe("discovery by broadcast", () => {
     }))
 })
 
-describe("static places", () => {
+describe("static addresses", () => {
   const firstPlaces = (peers: ReadonlyArray<string>, count: number) =>
     Effect.flatMap(
       start(1, DiscoveryStatic.layer({ peers })),
       ({ discovery }) => discovery.places.pipe(Stream.take(count), Stream.runCollect, Effect.map(Chunk.toArray))
     )
 
-  it.scopedLive("are told at once, names resolved, and again and again", () =>
+  it.scopedLive("are resolved and reported at once, then periodically", () =>
     Effect.gen(function*() {
       const twice = yield* firstPlaces(["127.0.0.5:4000", "localhost"], 4)
       const expected = [{ address: "127.0.0.5", port: 4000 }, { address: "127.0.0.1", port: 43234 }]
       assert.deepStrictEqual(twice, [...expected, ...expected])
     }))
 
-  it.scopedLive("may be of IPv6, with a port in brackets", () =>
+  it.scopedLive("may be IPv6 addresses in brackets, with a port", () =>
     Effect.gen(function*() {
       const expected = [{ address: "::1", port: 4000 }, { address: "fd00::2", port: 43234 }]
       assert.deepStrictEqual(yield* firstPlaces(["[::1]:4000", "fd00::2"], 2), expected)
     }))
 
-  it.scopedLive("whose name is not known do not keep the others away", () =>
+  it.scopedLive("that cannot be resolved do not block the others", () =>
     Effect.gen(function*() {
       const one = yield* firstPlaces(["no-such-name.invalid:1", "127.0.0.5:4000"], 1)
       assert.deepStrictEqual(one, [{ address: "127.0.0.5", port: 4000 }])
@@ -315,7 +315,7 @@ describe("static places", () => {
       "::1:x"
     ]
   ) {
-    it.scopedLive(`that say ${JSON.stringify(wrong)} are an error`, () =>
+    it.scopedLive(`such as ${JSON.stringify(wrong)} are an error`, () =>
       Effect.gen(function*() {
         const error = yield* Effect.flip(start(1, DiscoveryStatic.layer({ peers: ["127.0.0.1:1", wrong] })))
         assert.strictEqual(error.reason, "address")
@@ -323,7 +323,7 @@ describe("static places", () => {
       }))
   }
 
-  it.scopedLive("go together with broadcast", () =>
+  it.scopedLive("can be combined with broadcast", () =>
     Effect.gen(function*() {
       const port = yield* freePort
       const a = yield* start(1, DiscoveryStatic.layerWithUdp({ address: "127.0.2.1", port, peers: ["127.0.0.5:4000"] }))
@@ -350,16 +350,16 @@ describe("the table", () => {
   }
 
   const { peerLimits: { proven, unproven }, otherLimits, otherGamesMax } = DiscoveryTable
-  /** The i-th of a network. */
+  /** The i-th node of a network. */
   const address = (i: number) => `10.1.${i >> 8}.${i & 255}`
 
-  it("takes a few nodes of each address at its word, and asks the others for a proof", () => {
+  it("accepts a few unverified nodes per address, and challenges the rest", () => {
     const { hear, pass, table } = tableAt()
     for (let n = 1; n <= unproven.each; n++) assert.isNotNull(hear(n).announcement)
     const next = hear(unproven.each + 1)
     assert.isNull(next.announcement)
     const proof = next.question!.cookie
-    // Neither a proof that nobody was sent, nor that of another address.
+    // A proof that was never issued fails, as does another address's.
     assert.isNull(hear(unproven.each + 1, { proof: "0".repeat(32) }).announcement)
     assert.isNull(hear(unproven.each + 1, { address: address(1), proof }, "10.0.0.2").announcement)
     const heard = hear(unproven.each + 1, { proof }).announcement
@@ -371,11 +371,11 @@ describe("the table", () => {
     assert.lengthOf(table.newest(), 1)
   })
 
-  it("holds no more nodes than it may, whoever says that they are there, and always takes one that proves itself", () => {
+  it("never exceeds its size limit, and always admits a verified node", () => {
     const { hear, pass, table } = tableAt()
     for (let i = 0; i < 4 * unproven.all; i++) hear(1_000 + i, { address: address(i) })
     assert.lengthOf(table.newest(), unproven.all)
-    // In one window addresses that share a slot take each other's words.
+    // Within one window, addresses that share a slot share its allowance.
     pass(AddressProofs.windowMs)
     for (let i = 0; i < 2 * proven.all; i++) {
       pass(1)
@@ -386,7 +386,7 @@ describe("the table", () => {
     }
   })
 
-  it("lets nobody take the place of a node, or its leave, from elsewhere", () => {
+  it("does not let another address replace or remove a node", () => {
     const { hear, table } = tableAt()
     hear(1)
     hear(1, { address: address(1) })
@@ -396,7 +396,7 @@ describe("the table", () => {
     assert.deepStrictEqual(table.newest(), [announcement(1, { address: "10.0.0.2" })])
   })
 
-  it("says little to who may not be there", () => {
+  it("sends little to unverified addresses", () => {
     const { table } = tableAt()
     const prove = DiscoveryTable.encode({ hostless: protocolVersion, kind: "prove", cookie: "0".repeat(32) })
     const answers = (placeOf: (i: number) => string) =>
@@ -406,7 +406,7 @@ describe("the table", () => {
     assert.isAtMost(answers((i) => `10.0.0.9:${i}`), AddressProofs.wordsPerAddress)
   })
 
-  it("lists no more other games than it may, and forgets them", () => {
+  it("limits the list of other games, and expires them", () => {
     const { hear, pass, table } = tableAt()
     for (let n = 1; n <= 2 * otherGamesMax; n++) hear(n, { cluster: `c${n}`, address: address(n) })
     assert.lengthOf(table.otherGames(), otherGamesMax)
@@ -418,14 +418,14 @@ describe("the table", () => {
     assert.deepStrictEqual(table.otherGames(), [{ cluster: "new", game: "none", nodes: 1 }])
   })
 
-  it("has loopback nodes heard by loopback nodes only", () => {
+  it("shows loopback nodes only to loopback nodes", () => {
     const { hear } = tableAt()
     assert.isNull(hear(1, { address: "127.0.0.1" }).announcement)
     assert.isNotNull(hear(2, { address: "10.9.9.9" }).announcement)
     assert.isNull(hear(3, {}, "127.0.0.1").announcement)
   })
 
-  it("has a node at the address that it was heard from, whatever it says", () => {
+  it("records a node at its source address, whatever it claims", () => {
     const { hear, table } = tableAt()
     assert.strictEqual(hear(1, { address: "10.8.0.2" }, "10.0.0.3").announcement?.address, "10.0.0.3")
     assert.strictEqual(table.newest()[0]!.address, "10.0.0.3")
@@ -434,7 +434,7 @@ describe("the table", () => {
   const seek = (pad: number, cluster = "test") =>
     DiscoveryTable.encode({ hostless: protocolVersion, kind: "seek", cluster, pad: ".".repeat(pad) })
 
-  it("answers a program that looks for servers of its cluster, at no greater length, and not without end", () => {
+  it("answers server queries for its cluster, without amplification and with a rate limit", () => {
     const { pass, table } = tableAt()
     let asked = 0
     const ask = (question: Uint8Array) => table.receive(question, "10.0.0.3", `10.0.0.3:${++asked}`)
@@ -452,7 +452,7 @@ describe("the table", () => {
     assert.strictEqual(table.rejected, 0)
   })
 
-  it("answers nobody who looks for servers where no thin clients are taken", () => {
+  it("ignores server queries if it does not accept thin clients", () => {
     const me = { cluster: "test", game: "none", peerId: idOf(0), name: "me", clientPort: null }
     const table = new DiscoveryTable.DiscoveryTable(me, () => "10.0.0.1", () => 0n, freshMac())
     assert.isFalse(table.receive(seek(300), "10.0.0.3", "10.0.0.3:1").answer)

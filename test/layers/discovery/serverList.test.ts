@@ -6,10 +6,10 @@ import { freshMac } from "../../../src/layers/udp/DatagramsDgram.ts"
 import { protocolVersion } from "../../../src/protocol/Discovery.ts"
 import { idOf } from "../../../src/testing/LinkNodes.ts"
 
-it.scoped("servers that have proved to be there come before any number of those that have not", () =>
+it.scoped("verified servers take precedence over any number of unverified ones", () =>
   Effect.gen(function*() {
     const { given, receive, service } = yield* ServerListCore.make("test", freshMac(), () => {})
-    /** What is asked back. */
+    /** The challenges sent back. */
     const hear = (address: string, clientPort: number, proof?: string): string | null => {
       const answer = {
         hostless: protocolVersion,

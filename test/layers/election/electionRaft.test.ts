@@ -1,4 +1,4 @@
-/** A leader that stood still, and whose log has been closed meanwhile: its group has given way to another one. */
+/** A leader was paused, and its log was closed meanwhile because its group merged into another. */
 import { Effect, Layer, Stream } from "effect"
 import { assert, it } from "vitest"
 import * as ElectionRaft from "../../../src/layers/election/ElectionRaft.ts"
@@ -16,7 +16,7 @@ import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import { idOf } from "../../cluster/cluster.ts"
 import { tallyOf } from "../../cluster/tally.ts"
 
-it("asks it with pauses whether it leads, so that it can learn why", () =>
+it("pauses between leadership checks, so that it can learn why they fail", () =>
   VirtualTime.runSync(Effect.scoped(Effect.gen(function*() {
     const self = idOf(1)
     let asked = 0
@@ -29,7 +29,7 @@ it("asks it with pauses whether it leads, so that it can learn why", () =>
       voters: [self],
       learners: [],
       note: null,
-      // Silent at last, so that this test fails instead of going on for ever.
+      // Stop answering eventually, so that this test fails instead of looping forever.
       log: { read: () => Effect.suspend(() => ++asked > 100 ? Effect.never : Effect.fail(closed)) }
     } as unknown as GroupStanding
     const group: RaftGroupService = {

@@ -1,4 +1,4 @@
-/** What operators see of nodes: metrics and log lines by node, and a change of host as one trace. */
+/** What operators see: per-node metrics and log lines, and a host change as a single trace. */
 import { Context, Effect, Exit, Layer, Logger, LogLevel, Metric, MetricState, Option, Scope, Tracer } from "effect"
 import type { Mutable } from "effect/Types"
 import { assert, describe, it } from "vitest"
@@ -16,7 +16,7 @@ import { Replica } from "../../../src/services/Replica.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import { tallyOf } from "../../cluster/tally.ts"
 
-/** The program's own parts, on a LAN in memory. */
+/** The program's own layers, on an in-memory LAN. */
 const nodeOn = (lan: VirtualLan.VirtualLan, rank: number, name: string) =>
   Engine.layer.pipe(
     Layer.provideMerge(labelled(lan.links)),
@@ -30,7 +30,7 @@ const nodeOn = (lan: VirtualLan.VirtualLan, rank: number, name: string) =>
   )
 
 describe("an operator", () => {
-  it("sees links, hosts and queues of two nodes of one process apart, and a takeover as one trace", () => {
+  it("sees separate links, hosts and queues for two nodes in one process, and a failover as one trace", () => {
     const lines: Array<string> = []
     const spans: Array<Tracer.Span> = []
     const logger = Logger.make<unknown, void>(({ annotations, message }) => {

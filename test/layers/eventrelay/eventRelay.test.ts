@@ -1,4 +1,4 @@
-/** The event relay on real sockets: plain ones, WebSockets and the package's own client, and whatever misbehaves. */
+/** The event relay on real sockets: plain TCP, WebSockets, the package's own client, and misbehaving clients. */
 import { Effect, Exit, Layer, Logger, LogLevel, ManagedRuntime, Stream } from "effect"
 import { connect as dial, createServer, type Socket } from "node:net"
 import { assert, describe, it, onTestFinished } from "vitest"
@@ -10,7 +10,7 @@ import { EventRelayClient } from "../../../src/services/EventRelayClient.ts"
 
 const host = "127.41.7.1"
 
-/** What `look` finds, as soon as that is not null. */
+/** Polls `look` until it returns something other than null. */
 const eventually = async <A>(what: string, look: () => A | null | Promise<A | null>): Promise<A> => {
   const until = performance.now() + 100_000
   for (;;) {
@@ -42,7 +42,7 @@ const start = async (options: EventRelayTcp.EventRelayOptions = {}): Promise<Sta
   return { port: place.port, standing: () => Effect.runPromise(standing), stop }
 }
 
-/** A socket like any program's, and the lines that came. */
+/** A plain socket, and the lines it has received. */
 class Plain {
   readonly lines: Array<string> = []
   ended = false
@@ -86,7 +86,7 @@ const member = async (port: number, name: string, channel?: string): Promise<Pla
   return plain
 }
 
-/** Two plain clients that hear each other; the answer checks that they still do. */
+/** Connects two plain clients, and returns a check that they can still hear each other. */
 const bystanders = async (port: number): Promise<() => Promise<void>> => {
   const [a, b] = [new Plain(port), new Plain(port)]
   b.says("")
@@ -111,7 +111,7 @@ const open = (port: number, name: string, channel?: string): EventRelayClientTcp
 }
 
 describe("the package's client", () => {
-  it("exchanges events with a plain one, and is told of others", async () => {
+  it("exchanges events with a plain client, and is notified of other members", async () => {
     const { port } = await start()
     const plain = new Plain(port)
     plain.says("")
@@ -134,7 +134,7 @@ describe("the package's client", () => {
     assert.strictEqual(ada.send(1), "closed")
   })
 
-  it("sends no more of a kind than the relay takes, and the newest last", async () => {
+  it("respects the relay's rate for each kind, and sends the newest last", async () => {
     const { port } = await start({ channels: { perSecondMax: 10 } })
     const [ada, bo] = [open(port, "Ada"), open(port, "Bo")]
     await eventually("connections", () => (ada.id() && bo.id()) || null)
@@ -153,7 +153,7 @@ describe("the package's client", () => {
     assert.isAtMost(values.length, 2 + ((performance.now() - began) / 1000) * 10)
   })
 
-  it("sends less often when its readers are behind, and more often again when they are not (E10)", async () => {
+  it("slows down when its readers lag, and speeds up when they catch up (E10)", async () => {
     const { port } = await start({
       channels: { perSecondMax: 500 },
       connections: { linesPerSecond: 1e6, linesAtOnce: 1e6, bytesPerSecond: 1e9 }
@@ -173,7 +173,7 @@ describe("the package's client", () => {
     assert.isFalse(slow.ended)
   })
 
-  it("connects anew when the relay comes back, and tells of it", async () => {
+  it("reconnects when the relay returns, and reports it", async () => {
     const first = await start()
     const ada = open(first.port, "Ada", "c")
     await eventually("a connection", () => ada.id())
@@ -187,7 +187,7 @@ describe("the package's client", () => {
     assert.isNotNull(ada.id())
   })
 
-  it("as a service is a stream, fails where there is no relay, and says bye when its scope ends", async () => {
+  it("as a service gives a stream, fails without a relay, and says bye when its scope closes", async () => {
     const { port } = await start()
     const bo = await member(port, "Bo", "c")
     const program = Effect.gen(function*() {
@@ -214,7 +214,7 @@ describe("the package's client", () => {
 })
 
 describe("WebSockets on the same port", () => {
-  it("are clients like the others; pages of other places are refused", async () => {
+  it("work like other clients, but pages from other origins are refused", async () => {
     const { port } = await start({ origins: ["https://game.example"] })
     const plain = new Plain(port)
     plain.says("")
@@ -250,7 +250,7 @@ describe("WebSockets on the same port", () => {
     )
   })
 
-  it("HTTP is no line: it is answered or ended, and nobody hears it", async () => {
+  it("an HTTP request is answered or closed, and never relayed", async () => {
     const { port } = await start()
     const plain = new Plain(port)
     plain.says("")
@@ -264,7 +264,7 @@ describe("WebSockets on the same port", () => {
 })
 
 describe("bad input", () => {
-  it("garbage, binary and huge lines are refused with a reason, and others do not notice", async () => {
+  it("garbage, binary and huge lines are refused with a reason, without affecting others", async () => {
     const { port, standing } = await start()
     const check = await bystanders(port)
     const huge = new Plain(port)
@@ -293,7 +293,7 @@ describe("bad input", () => {
     }
   })
 
-  it("2,000 silent connections cost the last speakers nothing", async () => {
+  it("2,000 silent connections do not affect active clients", async () => {
     const { port, standing } = await start({ perAddressMax: 4_000 })
     const check = await bystanders(port)
     const silent = Array.from({ length: 2_000 }, () => new Plain(port))
@@ -305,7 +305,7 @@ describe("bad input", () => {
     await check()
   })
 
-  it("connections in all are bounded, with a reason", async () => {
+  it("the total number of connections is limited, with a reason", async () => {
     const { port, standing } = await start({ perAddressMax: 1, connectionsMax: 4 })
     const check = await bystanders(port)
     const [a, b, c] = [new Plain(port), new Plain(port), new Plain(port)]
@@ -318,7 +318,7 @@ describe("bad input", () => {
     await check()
   })
 
-  it("a flooding sender is read no faster than it may send, and others go on", async () => {
+  it("a flooding sender is throttled without affecting others", async () => {
     const { port, standing } = await start()
     const check = await bystanders(port)
     const flood = new Plain(port)
@@ -336,7 +336,7 @@ describe("bad input", () => {
     assert.isAbove(flood.socket.writableLength, 0, "the sender feels it")
   })
 
-  it("a reader that reads nothing is spared, then ended as slow; others get all", async () => {
+  it("a client that never reads is skipped, then disconnected as slow, while others get everything", async () => {
     const { port, standing } = await start({
       connections: { waitingBytesMax: 64 * 1024, linesPerSecond: 1e6, linesAtOnce: 1e6, bytesPerSecond: 1e9 }
     })
@@ -378,7 +378,7 @@ describe("bad input", () => {
     assert.isFalse(slow.ended)
   })
 
-  it("a member that is gone without a word is ended, and others are told", async () => {
+  it("a member that disappears is disconnected, and others are notified", async () => {
     const { port } = await start({ channels: { askAfterMs: 300, silentAfterMs: 900 } })
     const bo = await member(port, "Bo", "c")
     const silent = new Plain(port)
@@ -389,8 +389,8 @@ describe("bad input", () => {
   })
 })
 
-describe("the end", () => {
-  it("is told to all, and closes all", async () => {
+describe("starting and stopping", () => {
+  it("shutdown is announced to all clients, and closes them", async () => {
     const { port, stop } = await start()
     const [plain, ada] = [new Plain(port), await member(port, "Ada")]
     plain.says("1")
@@ -401,7 +401,7 @@ describe("the end", () => {
     await Promise.all([plain.end(), ada.end()])
   })
 
-  it("a port that is taken is told", async () => {
+  it("a port in use is reported", async () => {
     const server = createServer()
     await new Promise<void>((done) => server.listen(0, host, done))
     onTestFinished(() => void server.close())

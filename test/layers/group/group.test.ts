@@ -1,4 +1,4 @@
-/** How nodes that nobody has configured become the voters of one Raft log, and stay it. */
+/** How unconfigured nodes become, and remain, the voters of one Raft log. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, type Scope } from "effect"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
@@ -12,7 +12,7 @@ const inTime = <E>(name: string, body: () => Effect.Effect<void, E, Scope.Scope>
 const startAll = (groups: Effect.Effect.Success<ReturnType<typeof Groups.make>>, ns: ReadonlyArray<number>) =>
   Effect.zipRight(Effect.forEach(ns, groups.start), groups.together(ns))
 
-describe("nodes that start", () => {
+describe("starting nodes", () => {
   inTime("alone: found a group once they have listened", () =>
     Effect.gen(function*() {
       const groups = yield* Groups.make()
@@ -195,7 +195,7 @@ describe("a group", () => {
       yield* groups.split([leader.n], [one!, two!])
       yield* Effect.sleep(1_500)
       yield* say(leader, "with two others")
-      // Who cannot reach it hears from it by way of those.
+      // Nodes that cannot reach it directly hear from it through those.
       yield* say(groups.node(one!), "by way of another")
       yield* groups.split([leader.n], [three!, four!])
       yield* groups.until("another leader", () => others.find((node) => standingOf(node).isEstablished), 1_500)

@@ -1,4 +1,4 @@
-/** What a node's group in a directory promises: it is there after a restart, and damage is told. */
+/** A group stored in a directory survives restarts, and damage is reported. */
 import { Context, Effect, Layer, Scope } from "effect"
 import { existsSync, readdirSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
@@ -18,7 +18,7 @@ const begun = fresh(initial([self]))
 describe("a group in a directory", () => {
   const thread = children()("storageThread")
 
-  /** One life of a node. */
+  /** One run of a node. */
   const life = <A, E>(directory: string, use: (storage: RaftGroupStorage["Type"]) => Effect.Effect<A, E>) =>
     Effect.runPromise(Effect.scoped(Effect.gen(function*() {
       const context = yield* Layer.buildWithScope(
@@ -28,7 +28,7 @@ describe("a group in a directory", () => {
       return yield* use(Context.get(context, RaftGroupStorage))
     })))
 
-  it("is there after a restart, with its log", () =>
+  it("survives a restart, with its log", () =>
     inDirectory(async (directory) => {
       assert.isNull(await life(directory, (storage) => storage.last))
       await life(directory, (storage) =>
@@ -46,7 +46,7 @@ describe("a group in a directory", () => {
       assert.deepStrictEqual(last?.stored?.hardState, { term: 3, vote: self, commit: 0 })
     }))
 
-  it("is forgotten for the next one, also if that is the same anew", () =>
+  it("is discarded for the next group, even one with the same id", () =>
     inDirectory(async (directory) => {
       await life(directory, (storage) =>
         Effect.gen(function*() {
@@ -55,7 +55,7 @@ describe("a group in a directory", () => {
       assert.deepStrictEqual(readdirSync(directory).sort(), ["group.json", `log-${second}`])
     }))
 
-  it("that is damaged is told, and left as it is", () =>
+  it("is reported and left unchanged if it is damaged", () =>
     inDirectory(async (directory) => {
       writeFileSync(join(directory, RaftGroupStorageKept.fileName), "{")
       const detail = await life(directory, () => Effect.succeed("nothing was wrong")).catch((cause: unknown) =>

@@ -20,7 +20,7 @@ export interface Node {
   readonly n: number
   readonly id: PeerId
   readonly group: RaftGroupService
-  /** The state machines of the groups that it has been in. */
+  /** The state machines of all groups that it has joined. */
   readonly machines: Map<GroupId, Texts>
   readonly process: VirtualProcess
   readonly scope: Scope.CloseableScope
@@ -73,7 +73,7 @@ export const make = Effect.fnUntraced(function*(
     yield* lan.crash(node.id)
   })
 
-  /** Ends as a program does, and says goodbye. */
+  /** Shuts down cleanly, with a goodbye. */
   const end = (node: Node) => {
     nodes.delete(node.n)
     node.process.resume()
@@ -83,7 +83,7 @@ export const make = Effect.fnUntraced(function*(
 
   const live = (): ReadonlyArray<Node> => [...nodes.values()]
 
-  /** Waits until something is so, at most so long. */
+  /** Waits for a condition, with a timeout. */
   const until = <A>(what: string, look: () => A | null | undefined | false, withinMs = 10_000): Effect.Effect<A> =>
     Effect.suspend(() => {
       const found = look()
@@ -92,7 +92,7 @@ export const make = Effect.fnUntraced(function*(
       return Effect.zipRight(Effect.sleep(5), until(what, look, withinMs - 5))
     })
 
-  /** Waits until these, and no others, are the voters of one group that all of them are in; gives its leader. */
+  /** Waits until exactly these nodes are the voters of one group, and returns its leader. */
   const together = (ns: ReadonlyArray<number>, withinMs?: number) =>
     until(`${ns.join(", ")} to be together`, () => {
       const all = ns.map((n) => nodes.get(n)?.group.now() ?? null)
@@ -141,11 +141,11 @@ export const standingOf = (node: Node): GroupStanding => {
   return standing
 }
 
-/** Proposes a text, and gives how many there are then. */
+/** Proposes a text, and returns the resulting number of texts. */
 export const say = (node: Node, text: string) =>
   Effect.map(Effect.suspend(() => standingOf(node).log.propose(Texts.command(text))), Texts.result)
 
-/** What the node's group has been told. */
+/** The texts that the node's group has applied. */
 export const textsOf = (node: Node): ReadonlyArray<string> => node.machines.get(standingOf(node).group)!.all
 
 /** Now, in virtual milliseconds. */

@@ -43,7 +43,7 @@ const file = (directory: string) => join(directory, NodeIdentityKept.fileName)
 
 const script = children()("identityChild")
 
-/** A process that has the identity, or tries to; its lines as they come. */
+/** A process that tries to take the identity, with its output lines. */
 const child = (directory: string, ...rest: ReadonlyArray<string>) =>
   Effect.map(
     Effect.acquireRelease(
@@ -69,7 +69,7 @@ const child = (directory: string, ...rest: ReadonlyArray<string>) =>
       const exited = new Promise<void>((resolve) => process.once("exit", () => resolve()))
       return {
         lines,
-        /** Waits for so many lines. */
+        /** Waits for the given number of lines. */
         said: (count: number) =>
           Effect.async<ReadonlyArray<string>>((resume) => {
             changed = () => {
@@ -86,7 +86,7 @@ const child = (directory: string, ...rest: ReadonlyArray<string>) =>
   )
 
 describe("a fresh identity", () => {
-  it.scoped("is another each time, with a name that may be said", () =>
+  it.scoped("is different each time, and has a valid name", () =>
     Effect.gen(function*() {
       const [a, b] = [yield* build(NodeIdentityFresh.layer()), yield* build(NodeIdentityFresh.layer({ name: "Ana" }))]
       assert.notStrictEqual(a.peerId, b.peerId)
@@ -97,14 +97,14 @@ describe("a fresh identity", () => {
 })
 
 describe("a fixed identity", () => {
-  it.scoped("is what it was told", () =>
+  it.scoped("has the given values", () =>
     Effect.gen(function*() {
       const node = yield* build(NodeIdentityFixed.layer({ peerId: idOf(7), incarnation: 3, acceptedBefore: reign(2) }))
       assert.deepInclude(node, { peerId: idOf(7), incarnation: 3, acceptedBefore: reign(2) })
     }))
 })
 
-describe("a kept identity", () => {
+describe("a stored identity", () => {
   it.scopedLive("keeps its id, counts its starts, and remembers the newest reign", () =>
     Effect.gen(function*() {
       const path = join(yield* directory, "made", "anew")
@@ -119,7 +119,7 @@ describe("a kept identity", () => {
       assert.deepStrictEqual([third.incarnation, third.acceptedBefore], [3, reign(3)])
     }))
 
-  it.scopedLive("has the reign on disk when accept returns, and never an older one", () =>
+  it.scopedLive("has the reign on disk when accept returns, and never regresses", () =>
     Effect.gen(function*() {
       const path = yield* directory
       const node = yield* start(path)
@@ -154,7 +154,7 @@ describe("a kept identity", () => {
       })
   )
 
-  it.scopedLive("is one process's only: a second one is told so, and what to do", () =>
+  it.scopedLive("belongs to one process, and a second gets an error with advice", () =>
     Effect.gen(function*() {
       const path = yield* directory
       const first = yield* start(path)
@@ -179,7 +179,7 @@ describe("a kept identity", () => {
       assert.strictEqual((yield* start(path)).incarnation, 2)
     }))
 
-  it.scopedLive("may lie at a path too long for a socket", () =>
+  it.scopedLive("can be at a path too long for a socket", () =>
     Effect.gen(function*() {
       const path = join(yield* directory, "x".repeat(120))
       yield* start(path)
@@ -203,7 +203,7 @@ describe("a kept identity", () => {
         assert.strictEqual(error.reason, "corrupt")
         assert.include(error.detail, file(path))
         assert.strictEqual(Fs.readFileSync(file(path), "utf8"), content)
-        // The lock is given back too.
+        // The lock is released too.
         Fs.rmSync(file(path))
         yield* start(path)
       }))
@@ -220,7 +220,7 @@ describe("a kept identity", () => {
 })
 
 describe("a directory's lock", () => {
-  /** Many at once: who gets it. */
+  /** Many contenders at once. Returns which of them get the lock. */
   const contest = (path: string, count: number) =>
     Effect.scoped(
       Effect.map(
@@ -239,7 +239,7 @@ describe("a directory's lock", () => {
       )
     )
 
-  it.scopedLive("goes to one of many that start at once, and is free after that", () =>
+  it.scopedLive("goes to one of many simultaneous contenders, and is free afterwards", () =>
     Effect.gen(function*() {
       const path = yield* directory
       for (let round = 0; round < often(2, 20); round++) assert.strictEqual(yield* contest(path, 4), 1)
@@ -255,7 +255,7 @@ describe("a directory's lock", () => {
       assert.lengthOf(words.filter(([word]) => word === "failed locked"), 3)
     }))
 
-  it.scopedLive("is not held by what killed processes left behind", () =>
+  it.scopedLive("is not held by files left by killed processes", () =>
     Effect.gen(function*() {
       const path = yield* directory
       for (let i = 0; i < 3; i++) {

@@ -13,7 +13,7 @@ const program = Effect.gen(function*() {
   const { accept, incarnation, peerId } = yield* NodeIdentity
   yield* say(`got ${incarnation}`)
   if (what !== "accept") return yield* Effect.never
-  // Until it is killed: says each reign only after it is kept.
+  // Runs until it is killed, printing each reign only after it is stored.
   for (let epoch = 1;; epoch++) {
     const root = { epoch: Epoch.make(1), host: peerId }
     yield* accept({ epoch: Epoch.make(epoch), host: peerId, members: Array.from({ length: 64 }, () => peerId), root })
@@ -24,5 +24,5 @@ const program = Effect.gen(function*() {
   Effect.catchAll((error) => say(`failed ${error.reason}`))
 )
 
-// A program of its own, for its test only.
+// This is a standalone program, used only by its test.
 void Effect.runPromise(program)

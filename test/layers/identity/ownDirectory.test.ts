@@ -1,4 +1,4 @@
-/** Who may look into what a node keeps. As root, another user is one that owns nothing else. */
+/** Access to a node's data. When run as root, the tests use another user that owns nothing else. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import * as Fs from "node:fs"
@@ -18,15 +18,15 @@ const rights = (path: string) => Fs.statSync(path).mode & 0o777
 const refused = (path: string) =>
   Effect.promise(() => OwnDirectory.make(path).then(() => null, (error: Error) => error.message))
 
-describe.runIf(knowsRights)("a directory of a node's own", () => {
-  it.scopedLive("is made for this user alone, and so are those that it is in", () =>
+describe.runIf(knowsRights)("a node's data directory", () => {
+  it.scopedLive("is created private to this user, as are its parents", () =>
     Effect.gen(function*() {
       const parent = join(yield* scratch, "made")
       assert.isNull(yield* Effect.promise(() => OwnDirectory.make(join(parent, "anew"))))
       assert.deepStrictEqual([rights(parent), rights(join(parent, "anew"))], [0o700, 0o700])
     }))
 
-  it.scopedLive("is closed to others if it was open, and has nothing in it that is not the node's", () =>
+  it.scopedLive("is made private if it was open and contains only the node's files", () =>
     Effect.gen(function*() {
       const path = join(yield* scratch, "open")
       for (const mode of [0o755, 0o777, 0o750]) {
@@ -40,7 +40,7 @@ describe.runIf(knowsRights)("a directory of a node's own", () => {
       }
     }))
 
-  it.scopedLive("is left as it is, and told of, if a person keeps other things there; refused if all may write there", () =>
+  it.scopedLive("is left unchanged with a warning if it holds other files, and refused if it is world-writable", () =>
     Effect.gen(function*() {
       const path = yield* scratch
       Fs.writeFileSync(join(path, "holiday.jpg"), "")

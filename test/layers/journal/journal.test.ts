@@ -1,4 +1,4 @@
-/** What a journal gives back after its process, its power or its disk has failed. */
+/** What a journal recovers after a process crash, power failure or disk failure. */
 import { Effect, Layer, Logger, LogLevel } from "effect"
 import { assert, describe, it } from "vitest"
 import { FrameWriter } from "../../../src/core/journal/Frames.ts"
@@ -27,7 +27,7 @@ const open = (disk: MemoryDisk, options: JournalOver.Options = {}) =>
     Logger.withMinimumLogLevel(LogLevel.None)
   )
 
-/** As a process finds it that starts after this one was killed now. */
+/** What a new process would find if this one were killed now. */
 const copyOf = ({ files }: MemoryDisk): MemoryDisk => {
   const copy = new MemoryDisk()
   for (const [name, file] of files) copy.files.set(name, { ...file, writes: [...file.writes] })
@@ -51,12 +51,12 @@ const logOf = ({ files }: MemoryDisk) => [...files].find(([name]) => name.endsWi
 
 describe("a journal", () => {
   for (const [sync, lostMsMax] of [["ack", 0], ["100ms", 100]] as const) {
-    it(`with ${sync} loses nothing with its process, and ${lostMsMax} ms at most with its power, before each write and sync`, () =>
+    it(`with ${sync} loses nothing in a crash and at most ${lostMsMax} ms in a power failure, before each write and sync`, () =>
       VirtualTime.runSync(Effect.gen(function*() {
         const cuts: Array<{ readonly left: MemoryDisk; readonly acknowledged: number }> = []
         let newest = 0
         const cut = Effect.sync(() => {
-          // A checkpoint is at 500.
+          // There is a checkpoint at 500.
           if (newest === 0 || (newest > often(20, 500) && newest < 497) || newest > 515) return
           cuts.push({ left: copyOf(disk), acknowledged: Math.min(newest, journal.keptUpTo(mainRoom)) })
         })
@@ -80,7 +80,7 @@ describe("a journal", () => {
       })))
   }
 
-  it("is taken up to a flipped bit, and says that it is not whole until it has been written to again", () =>
+  it("is read up to a flipped bit, and reports being incomplete until it is written again", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const disk = new MemoryDisk()
       yield* play(yield* open(disk), 0, 30)
@@ -94,7 +94,7 @@ describe("a journal", () => {
       assert.deepInclude(yield* foundOn(copyOf(after)), { isWhole: true, rooms: [stateAt(13)] })
     })))
 
-  it("stops on a full disk, says so, lets screens go on, and knows at the next start", () =>
+  it("stops and reports a full disk, lets clients continue, and remembers it at the next start", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       let isFull = false
       const write = Effect.suspend(() =>
@@ -141,7 +141,7 @@ describe("a journal", () => {
       assert.equal((yield* journal.read("main-00000007")).at(-1)!.last, 321)
     })))
 
-  it("on a disk that hangs keeps screens waiting for a moment, sheds what is too much, and has a gap there", () =>
+  it("on a hanging disk briefly delays clients, then drops its backlog and records a gap", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const running = yield* Effect.makeLatch(true)
       const journal = yield* open(new MemoryDisk({ write: running.await, sync: Effect.void }))
@@ -158,7 +158,7 @@ describe("a journal", () => {
       assert.include(verify(tally, Replay.seal(tally, yield* journal.read("main-00000007"))), { kind: "gap", tick: 11 })
     })))
 
-  it("has one replay of a match across kills, up to its last event, and no more than it is to keep", () =>
+  it("keeps one replay of a match across kills, up to its last event and within its size limit", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const disk = new MemoryDisk()
       yield* play(yield* open(disk), 0, 700)
@@ -173,7 +173,7 @@ describe("a journal", () => {
       assert.deepEqual(thrifty.found.rooms, [stateAt(1_401)])
     })))
 
-  it("that ends in the middle of a checkpoint archives everything all the same", () =>
+  it("still archives everything when it stops during a checkpoint", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const disk = new MemoryDisk({ write: Effect.void, sync: Effect.sleep(100) })
       const journal = yield* Effect.scoped(Effect.tap(open(disk), (opened) => play(opened, 0, 498)))
@@ -193,7 +193,7 @@ describe("a journal", () => {
     })))
 })
 
-it("a checkpoint that is torn at any byte takes nothing away, though it begins with the end of an earlier room of that name", () =>
+it("loses nothing to a checkpoint torn at any byte, even one that starts with the end of an earlier room of that name", () =>
   VirtualTime.runSync(Effect.gen(function*() {
     const disk = new MemoryDisk()
     const journal = yield* open(disk)

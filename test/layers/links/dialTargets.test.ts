@@ -20,7 +20,7 @@ const make = () => {
 }
 const victim = "10.0.0.9"
 
-it("an address where nobody takes part is dialled again at a steady rate, however many nodes are announced there", () => {
+it("an unresponsive address is redialled at a steady rate, however many nodes are announced there", () => {
   const { pass, targets } = make()
   let dials = 0
   const seconds = 50
@@ -29,13 +29,13 @@ it("an address where nobody takes part is dialled again at a steady rate, howeve
       const [target] = targets.hear({ address: victim, port: 80 }, idOf(n), "")
       if (targets.mayDial(target)) dials += 1
       target.hasFailed = true
-      // Coming and going is of no use.
+      // Leaving and announcing again does not help.
       if (turn % 2 === 0) targets.left(target.place, idOf(n))
     }
     pass(0.1)
   }
   assert.isAtMost(dials, 8 + againAtOnce + seconds * againPerSecond)
-  // Nobody else is dialled less for it, nor a place that a person has named, nor one there that was not tried yet.
+  // This does not slow dials to other addresses, to configured addresses, or to untried ports.
   assert.isTrue(targets.mayDial(targets.hear({ address: "10.0.0.8", port: 80 }, idOf(9), "")[0]))
   assert.isTrue(targets.mayDial(targets.hear({ address: victim, port: 81 }, idOf(9), "")[0]))
   const [given] = targets.hear({ address: victim, port: 80 }, null, "")
@@ -43,7 +43,7 @@ it("an address where nobody takes part is dialled again at a steady rate, howeve
   assert.isTrue(targets.mayDial(given))
 })
 
-it("of too many places those go first where nobody was met, and never those of linked nodes", () => {
+it("when there are too many addresses, unresponsive ones are evicted first and linked ones never", () => {
   const { linked, targets } = make()
   const [friend] = targets.hear({ address: "10.0.0.1", port: 1 }, idOf(1), "")
   linked.add(friend)

@@ -1,7 +1,4 @@
-/**
- * Garbage on every port: all of it is turned away and counted, a link that stands does not notice, and nothing of it
- * stays in memory.
- */
+/** Garbage on every port is rejected and counted, does not affect an established link, and leaks no memory. */
 import { assert, describe, it } from "@effect/vitest"
 import { Context, Effect, Layer, Logger, LogLevel, type Scope, Stream } from "effect"
 import { createSocket, type Socket } from "node:dgram"
@@ -73,7 +70,7 @@ const udpSocket: Effect.Effect<Socket, never, Scope.Scope> = Effect.acquireRelea
   (socket) => Effect.async<void>((resume) => void socket.close(() => resume(Effect.void)))
 )
 
-/** Two linked nodes, and a look at how they fare. */
+/** Two linked nodes, and a health check for them. */
 const linkedPair = Effect.gen(function*() {
   const discoveryPort = yield* Effect.scoped(Effect.map(udpSocket, (socket) => socket.address().port))
   const target = yield* node(1, discoveryPort)
@@ -97,14 +94,14 @@ const linkedPair = Effect.gen(function*() {
   return { target, other, discoveryPort, exchange }
 })
 
-/** Waits until all that was sent so far was counted. */
+/** Waits until everything sent so far has been counted. */
 const counted = (counter: Effect.Effect<number>, expected: number) =>
   Effect.gen(function*() {
     while ((yield* counter) < expected) yield* turn
     assert.strictEqual(yield* counter, expected)
   })
 
-/** Few enough datagrams at a time for a socket's buffer. */
+/** Batches must be small enough for a socket's buffer. */
 const batch = 40
 
 const flood = Effect.fnUntraced(function*(
@@ -120,7 +117,7 @@ const flood = Effect.fnUntraced(function*(
   }
 })
 
-/** One connection that says this, and nothing else. */
+/** Opens a connection that sends only this. */
 const connection = (place: { readonly address: string; readonly port: number }, bytes: Uint8Array, from: string) =>
   Effect.async<void>((resume) => {
     const socket = Net.connect({ host: place.address, port: place.port, localAddress: from }, () => {
@@ -131,17 +128,17 @@ const connection = (place: { readonly address: string; readonly port: number }, 
     socket.on("close", () => resume(Effect.void))
   })
 
-/** What two measures of the same may differ by: under 1 KB for each input. */
+/** The measurement tolerance, which is under 1 KB per input. */
 const memoryBound = 16 * 1024 * 1024
 
-/** The heap is back near where it was, as soon as what closes has closed. */
+/** Waits until pending closes have finished and the heap is back near its baseline. */
 const backNear = (before: number) =>
   Effect.gen(function*() {
     for (let tries = 0; tries < 20 && heapBytes() - before >= memoryBound; tries++) yield* Effect.sleep(50)
     assert.isBelow(heapBytes() - before, memoryBound)
   })
 
-describe("garbage on the port for links", () => {
+describe("garbage on the link port", () => {
   const hello = (other: object) =>
     encodeMessage("handshake", { _tag: "hello", me: introductionOf(9, other) }, "msgpack")
   const good = hello({})
@@ -175,7 +172,7 @@ describe("garbage on the port for links", () => {
       }).pipe(Logger.withMinimumLogLevel(LogLevel.None)))
   }
 
-  it.scopedLive("an established link's oversized frame costs that link only", () =>
+  it.scopedLive("an oversized frame on an established link closes only that link", () =>
     Effect.gen(function*() {
       const { exchange, target } = yield* linkedPair
       const length = Buffer.alloc(4)
@@ -185,7 +182,7 @@ describe("garbage on the port for links", () => {
     }))
 })
 
-describe("garbage on the port for beats", () => {
+describe("garbage on the heartbeat port", () => {
   const beat = (other: Partial<Beat> = {}) =>
     BeatIntake.encode({
       hostless: protocolVersion,
@@ -225,7 +222,7 @@ describe("garbage on the port for beats", () => {
         yield* flood(make, to, target.beats.rejected)
         yield* exchange
         yield* backNear(before)
-        // A true one still arrives, and it is the first.
+        // A valid one still arrives, and is the first to be delivered.
         const peer = (yield* other.links.peers)[0]!
         const mine = { hostless: protocolVersion, cluster: "test", from: idOf(2), to: idOf(1), number: 7 } as const
         yield* other.beats.send(peer, { ...mine, echo: 0, echoAgeMs: 0, passed: 0, reign: null, mac: null })
@@ -234,7 +231,7 @@ describe("garbage on the port for beats", () => {
   }
 })
 
-describe("garbage on the port for discovery", () => {
+describe("garbage on the discovery port", () => {
   const announcement = (other: object = {}) => {
     const whole: Announcement = {
       hostless: protocolVersion,
@@ -258,7 +255,7 @@ describe("garbage on the port for discovery", () => {
     "another version": () => announcement({ hostless: protocolVersion + 1 + random(1_000) }),
     "deep nesting": () => nested(1, 100 + random(announcementBytesMax - 101)).subarray(1)
   }
-  /** A node that is alone at its port, since a datagram to one of several goes to any of them. */
+  /** The node has the port to itself, because a datagram to a shared port reaches only one of its sockets. */
   const alone = Effect.gen(function*() {
     const pair = yield* linkedPair
     const port = yield* Effect.scoped(Effect.map(udpSocket, (socket) => socket.address().port))
@@ -277,7 +274,7 @@ describe("garbage on the port for discovery", () => {
   }
 
   it.scopedLive(
-    "other clusters, one each: listed as far as there is room, and told to nobody",
+    "announcements of many other clusters are listed up to the limit, and not reported as peers",
     () =>
       Effect.gen(function*() {
         const { discovery, exchange, to } = yield* alone
@@ -287,7 +284,7 @@ describe("garbage on the port for discovery", () => {
           for (let i = 1; i < batch; i++) {
             socket.send(announcement({ cluster: `c${sent + i}`, peerId: idOf(100 + sent + i) }), to.port, to.address)
           }
-          // Garbage last in each batch: what was sent before it has been read once it is counted.
+          // Garbage goes last in each batch, so once it is counted everything before it has been read.
           socket.send("x", to.port, to.address)
           yield* counted(discovery.rejected, sent / batch + 1)
         }

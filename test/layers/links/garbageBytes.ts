@@ -1,4 +1,4 @@
-/** Bytes by chance, the same in every run, and what stays in memory of them. */
+/** Seeded random bytes, and a measure of retained memory. */
 import { setFlagsFromString } from "node:v8"
 import { runInNewContext } from "node:vm"
 import { source } from "../../../src/core/Random.ts"
@@ -6,7 +6,7 @@ import { source } from "../../../src/core/Random.ts"
 setFlagsFromString("--expose-gc")
 const collect = runInNewContext("gc") as () => void
 
-/** What is in use once all that can be collected is. */
+/** The memory in use after a full garbage collection. */
 export const heapBytes = (): number => {
   collect()
   const { arrayBuffers, heapUsed } = process.memoryUsage()
@@ -15,6 +15,6 @@ export const heapBytes = (): number => {
 
 const chance = source(0x1234567)
 
-/** A whole number below. */
+/** A random integer below the bound. */
 export const random = (below: number): number => Math.floor(chance() * below)
 export const randomBytes = (length: number): Uint8Array => Uint8Array.from({ length }, () => random(256))

@@ -1,6 +1,6 @@
 /**
- * Garbage and floods on the port for links over UDP: all of it is counted, a link that stands does not notice, nothing of
- * it stays in memory, and no answer is larger than what it answers.
+ * Garbage and floods on the UDP link port are counted, do not affect an established link, leak no memory, and never get
+ * a larger reply.
  */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, Logger, LogLevel, type Scope } from "effect"
@@ -17,9 +17,9 @@ import { turn } from "./realLinks.ts"
 
 /** How many of each kind. */
 const count = 4_000
-/** Few enough datagrams at a time for a socket's buffer. */
+/** Batches must be small enough for a socket's buffer. */
 const batch = 40
-/** What two measures of the same may differ by. */
+/** The measurement tolerance. */
 const memoryBound = 8 * 1024 * 1024
 
 const uint32 = () => random(0xffffffff)
@@ -32,7 +32,7 @@ const udpSocket: Effect.Effect<Socket, never, Scope.Scope> = Effect.acquireRelea
   (socket) => Effect.async<void>((resume) => void socket.close(() => resume(Effect.void)))
 )
 
-/** Two linked nodes, and a look at how they fare. */
+/** Two linked nodes, and a health check for them. */
 const linkedPair = Effect.gen(function*() {
   const world = new World(wiringOf(PeerLinksUdp.layer)(({ n }) => ({ address: `127.0.7.${n}`, port: 0 })))
   const [target, other] = [yield* world.node({ n: 1 }), yield* world.node({ n: 2 })] as [TestNode, TestNode]
@@ -54,7 +54,7 @@ const linkedPair = Effect.gen(function*() {
   return { target, exchange, rejected }
 })
 
-describe("garbage on the port for links", () => {
+describe("garbage on the link port", () => {
   const hello = encode({ _tag: "hello", dialer: 7, cookie: null })
   const id = () => ({ dialer: uint32(), acceptor: uint32() })
   const data = () => encodeData(id(), uint32(), random(100), randomBytes(random(1_000)))
@@ -94,18 +94,18 @@ describe("garbage on the port for links", () => {
           assert.strictEqual(yield* rejected, start + count)
           yield* exchange
         })
-        // The first time something is done it is compiled, which stays.
+        // The first run compiles code, which stays in memory.
         yield* flood
         const before = heapBytes()
         yield* flood
-        // What the sockets have been given is freed a little later.
+        // Buffers passed to sockets are freed a little later.
         for (let tries = 0; tries < 20 && heapBytes() - before >= memoryBound; tries++) yield* Effect.sleep(50)
         assert.isBelow(heapBytes() - before, memoryBound)
       }).pipe(Logger.withMinimumLogLevel(LogLevel.None)))
   }
 })
 
-/** An endpoint that is told what came, and by whom; what it sends is counted. */
+/** An endpoint that is fed datagrams directly, and whose output is counted. */
 const endpointOf = (connected: boolean) => {
   const sent = { datagrams: 0, bytes: 0, sockets: 0 }
   const last: { datagram: Uint8Array | null } = { datagram: null }
@@ -152,7 +152,7 @@ const endpointOf = (connected: boolean) => {
 const anywhere = (): Place => ({ address: `10.${random(256)}.${random(256)}.${random(256)}`, port: random(65_536) })
 
 describe("a flood of hellos", () => {
-  it("from forged addresses is answered with no more than it says, and nothing is kept of it", () => {
+  it("from forged addresses is not amplified, and leaves no state", () => {
     const { endpoint, kept, pass, sent } = endpointOf(true)
     let bytes = 0
     const before = heapBytes()
@@ -183,7 +183,7 @@ describe("a flood of hellos", () => {
           const cookie = last.datagram!.slice(10, 10 + cookieBytes)
           const claim = encode({ _tag: "hello", dialer, cookie })
           const before = sent.bytes
-          // Again and again: that is one connection, too.
+          // Repeats still count as one connection.
           for (let times = 0; times < 3; times++) endpoint.receive(claim, from)
           assert.isAtMost(sent.bytes - before, 3 * claim.length)
           pass(2.5)
@@ -197,7 +197,7 @@ describe("a flood of hellos", () => {
     )
   }
 
-  it("is looked at no more often than the port can bear, and keeps nobody else out", () => {
+  it("is rate limited without locking others out", () => {
     const { endpoint, pass, sent } = endpointOf(false)
     const hello = encode({ _tag: "hello", dialer: 7, cookie: null })
     const mob = anywhere()
@@ -213,7 +213,7 @@ describe("a flood of hellos", () => {
     assert.isBelow(sent.datagrams, 4_100)
   })
 
-  it("does not open again what was open and is over, while its cookie counts", () => {
+  it("does not reopen a closed connection while its cookie is valid", () => {
     const { endpoint, kept, last, pass } = endpointOf(false)
     const from = anywhere()
     endpoint.receive(encode({ _tag: "hello", dialer: 7, cookie: null }), from)
@@ -223,7 +223,7 @@ describe("a flood of hellos", () => {
     for (const connection of kept.all) (connection as { destroy: () => void }).destroy()
     endpoint.receive(claim, from)
     assert.strictEqual(kept.all.size, 0)
-    // Then it is too old.
+    // After that, the cookie has expired.
     pass(5_000)
     endpoint.receive(claim, from)
     assert.strictEqual(kept.all.size, 0)

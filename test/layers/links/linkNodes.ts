@@ -1,4 +1,4 @@
-/** Nodes of this machine, and of a virtual LAN, for the suites of links. */
+/** Real and virtual nodes for the link test suites. */
 import { Effect, Layer } from "effect"
 import type * as Net from "node:net"
 import * as BeatChannelNone from "../../../src/layers/health/BeatChannelNone.ts"
@@ -12,7 +12,7 @@ import { idOf, type NodeOptions, RawConnection, type Wiring } from "../../../src
 
 export type WiringOf = (options: (node: NodeOptions) => LinkOptions) => Wiring
 
-/** Links of this machine: nodes that find and dial each other by themselves. */
+/** Real links between nodes that discover and dial each other. */
 export const wiringOf = (layer: (options: LinkOptions) => LinksLayer): WiringOf => (options) => ({
   links: (node) => Layer.provideMerge(layer(options(node)), BeatChannelNone.layer),
   dial: () => Effect.never,

@@ -7,7 +7,7 @@ import { idOf } from "../../../src/testing/LinkNodes.ts"
 const [asks, carries, other, last] = [1, 2, 3, 4].map(idOf) as [PeerId, PeerId, PeerId, PeerId]
 const mebi = 1024 * 1024
 
-/** The relay of a node that is linked with `asks` and `other`, and what it sends them. */
+/** The relay of a node linked to `asks` and `other`, and the messages it sends them. */
 const carrier = () => {
   const sent: Array<readonly [PeerId, RelayMessage]> = []
   const clock = { nowMs: 0 }
@@ -19,13 +19,13 @@ const carrier = () => {
     connected: () => assert.fail("nothing is for this node"),
     later: () => {}
   })
-  /** What comes of a frame, by whom it then goes to. */
+  /** Passes in a frame, and returns the resulting messages by recipient. */
   const carry = (way: ReadonlyArray<PeerId>, bytes = 1): string => {
     sent.length = 0
     relay.take(asks, { _tag: "carry", way, dialled: true, channel: 1, frame: new Uint8Array(bytes) })
     return sent.map(([to, { _tag }]) => `${_tag} to ${to.slice(7, 8)}`).join()
   }
-  /** Where it says that the sender is. */
+  /** The sender's address as the relay reports it. */
   const seenOf = (way: ReadonlyArray<PeerId>): unknown => {
     relay.take(asks, { _tag: "carry", way, dialled: true, channel: 1, frame: new Uint8Array(1), seen: "203.0.113.7" })
     return (sent.at(-1)![1] as { readonly seen?: string }).seen
@@ -33,28 +33,28 @@ const carrier = () => {
   return { carry, clock, seenOf }
 }
 
-describe("who carries others' links", () => {
-  it("hands frames on to whoever is next, and tells where the way ends", () => {
+describe("a link relay", () => {
+  it("forwards frames to the next hop, and reports a broken route", () => {
     const { carry } = carrier()
     assert.strictEqual(carry([asks, carries, other]), "carry to 3")
     assert.strictEqual(carry([asks, carries, other, last]), "carry to 3")
     assert.strictEqual(carry([asks, carries, last]), "closed to 1")
   })
 
-  it("carries nothing that did not come as its way says", () => {
+  it("drops frames that did not arrive along their route", () => {
     const { carry } = carrier()
     assert.strictEqual(carry([last, carries, other]), "")
     assert.strictEqual(carry([carries, asks, other]), "")
     assert.strictEqual(carry([asks, last, other]), "")
   })
 
-  it("says where it sees the sender, to who knows this node, whatever the sender says", () => {
+  it("reports the sender's observed address to peers that know this node, whatever the sender claims", () => {
     const { seenOf } = carrier()
     assert.strictEqual(seenOf([asks, carries, other]), "10.0.0.1")
     assert.isUndefined(seenOf([asks, carries, other, last]))
   })
 
-  it("carries so much for each neighbour, and no more", () => {
+  it("limits the traffic that it relays for each neighbour", () => {
     const { carry, clock } = carrier()
     const way = [asks, carries, other]
     const carried = (most: number): number => {

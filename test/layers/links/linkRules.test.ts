@@ -20,7 +20,7 @@ const base = {
   dialling: false,
   dialled: false
 }
-/** The low node (1) dials the high one (2), or the other way round; seen from either side. */
+/** The low node (1) dials the high one (2), or vice versa, as seen from either side. */
 const low = { ...base, me: idOf(1), other: introductionOf(2) }
 const high = { ...base, me: idOf(2), other: introductionOf(1) }
 const reason = (situation: Situation) => judge(situation)?.reason ?? null
@@ -28,7 +28,7 @@ const reason = (situation: Situation) => judge(situation)?.reason ?? null
 describe("which connection becomes the link", () => {
   for (const dialer of ["low", "high"] as const) {
     const [from, to] = dialer === "low" ? [low, high] : [high, low]
-    it(`the ${dialer} node's, where it is the only one`, () => {
+    it(`the ${dialer} node's, if it is the only one`, () => {
       assert.isNull(reason({ ...to, role: "acceptor", stage: "hello" }))
       assert.isNull(reason({ ...from, role: "dialer", stage: "welcome" }))
       assert.isNull(reason({ ...to, role: "acceptor", stage: "confirm" }))
@@ -37,7 +37,7 @@ describe("which connection becomes the link", () => {
       const existing = introductionOf(dialer === "low" ? 2 : 1)
       assert.strictEqual(reason({ ...from, role: "dialer", stage: "welcome", existing }), "duplicate")
     })
-    it(`the ${dialer} node's, over a link that only the acceptor believes in`, () => {
+    it(`the ${dialer} node's, replacing a link that only the acceptor still considers up`, () => {
       const existing = introductionOf(dialer === "low" ? 1 : 2)
       assert.isNull(reason({ ...to, role: "acceptor", stage: "hello", existing }))
       assert.isNull(reason({ ...to, role: "acceptor", stage: "confirm", existing }))
@@ -45,7 +45,7 @@ describe("which connection becomes the link", () => {
   }
 
   it("the low node's, when both dial at once", () => {
-    // The high node's hello comes while the low one's is under way.
+    // The high node's hello arrives while the low node's is in flight.
     assert.strictEqual(reason({ ...low, role: "acceptor", stage: "hello", dialling: true }), "direction")
     assert.isNull(reason({ ...high, role: "acceptor", stage: "hello", dialling: true }))
     // Both have welcomed each other.
@@ -57,7 +57,7 @@ describe("which connection becomes the link", () => {
     assert.isNull(reason({ ...high, ...newer, existing: introductionOf(1) }))
   })
 
-  it("a later start's, but not an earlier one's, nor another process's with the same id; wherever they are", () => {
+  it("a later incarnation's, but not an earlier one's or another process's with the same id, at any address", () => {
     const hello = { ...high, role: "acceptor", stage: "hello" } as const
     const another = nonce.replace("0", "f")
     const at = (incarnation: number, process = nonce) =>
@@ -77,14 +77,14 @@ describe("which connection becomes the link", () => {
     assert.strictEqual(reason({ ...welcome, other: introductionOf(2, { incarnation: 5 }) }), "duplicate")
   })
 
-  it("none, where there are as many members as may be; but a member's own anew", () => {
+  it("none when the cluster is full, unless a member is reconnecting", () => {
     const hello = { ...high, role: "acceptor", stage: "hello", links: membersMax - 1 } as const
     assert.strictEqual(reason(hello), "full")
     assert.isNull(reason({ ...hello, existing: introductionOf(1) }))
     assert.isNull(reason({ ...hello, links: membersMax - 2 }))
   })
 
-  it("none, for a while after the peer was given up", () => {
+  it("none for a while after the peer was dropped", () => {
     for (const stage of ["hello", "welcome", "confirm"] as const) {
       const role = stage === "welcome" ? "dialer" : "acceptor"
       assert.strictEqual(reason({ ...high, role, stage, putOff: true }), "later")
@@ -94,7 +94,7 @@ describe("which connection becomes the link", () => {
 
 describe("introductions", () => {
   const me = introductionOf(1)
-  it("that differ in what must be equal are refused with that as the reason, the version first", () => {
+  it("with mismatched fields are refused with that reason, checking the version first", () => {
     const wrong = { version: protocolVersion + 1, cluster: "x", game: "x", gameVersion: 2, peerId: idOf(1) }
     const { gameVersion, cluster, game, peerId } = wrong
     const reasons = [wrong, { peerId, game, cluster }, { peerId, game }, { peerId, gameVersion }, { peerId }]
@@ -108,7 +108,7 @@ describe("introductions", () => {
 
 describe("invalid messages", () => {
   const atMs = (ms: number) => BigInt(ms) * 1_000_000n
-  it("are one too many only when they come within the window", () => {
+  it("exceed the limit only if they arrive within the window", () => {
     const fast = new InvalidGauge()
     const results = Array.from({ length: invalidMax + 1 }, (_, i) => fast.count(atMs(i)))
     assert.deepStrictEqual(results, [...Array.from({ length: invalidMax }, () => false), true])
@@ -118,7 +118,7 @@ describe("invalid messages", () => {
   })
 })
 
-it("a dialer that is linked with a place's node already learns whose place it is, and so need not dial it for ever", () => {
+it("a dialer learns when an address belongs to an already linked node, and stops dialling it", () => {
   const handshake = new Handshake("dialer", introductionOf(1), () => ({ reason: "duplicate", detail: "linked" }))
   assert.strictEqual(handshake.receive({ _tag: "welcome", me: introductionOf(2), nonce, proof: null })._tag, "refuse")
   assert.strictEqual(handshake.other?.peerId, idOf(2))

@@ -35,7 +35,7 @@ const tcp: Wiring = {
   drive: (effect) => effect
 }
 
-/** Refusals are told aloud, once; not here. */
+/** Silence the warnings about refusals. */
 const quiet = <A, E, R>(effect: Effect.Effect<A, E, R>) => Logger.withMinimumLogLevel(effect, LogLevel.None)
 
 suite(

@@ -1,4 +1,4 @@
-/** What is TCP's own: ports, addresses, processes, handles. */
+/** TCP-specific behaviour: ports, addresses, processes and handles. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { spawn } from "node:child_process"
@@ -13,7 +13,7 @@ import { describeLinksOf } from "./realLinks.ts"
 
 const wiring = wiringOf(PeerLinksTcp.layer)
 
-/** A program that is not ours, at a port. */
+/** An unrelated program that occupies a port. */
 const listener = (host: string, port = 0) =>
   Effect.map(
     Effect.acquireRelease(
@@ -27,7 +27,7 @@ const listener = (host: string, port = 0) =>
     (server) => (server.address() as Net.AddressInfo).port
   )
 
-/** A peer in a process of its own: makes its handshake, and then nothing but wait for its end. */
+/** A peer in its own process, which completes the handshake and then idles. */
 const foreignPeer = (place: { readonly address: string; readonly port: number }) => `
   const net = require("node:net")
   const frame = (value) => {
@@ -52,7 +52,7 @@ const foreignPeer = (place: { readonly address: string; readonly port: number })
 `
 
 describe("a port", () => {
-  it.scopedLive("that is asked for and taken is an error that says so", () =>
+  it.scopedLive("that was requested and is in use gives a clear error", () =>
     Effect.gen(function*() {
       const port = yield* listener("127.0.0.1")
       const error = yield* Effect.flip(new World(wiring(() => ({ address: "127.0.0.1", port }))).node({ n: 1 }))
@@ -61,9 +61,9 @@ describe("a port", () => {
       assert.include(error.detail, "Choose another")
     }))
 
-  it.scopedLive("that is taken matters not where none is asked for", () =>
+  it.scopedLive("in use does not matter if none was requested", () =>
     Effect.gen(function*() {
-      // Taken by this test, unless another program has it anyway.
+      // This test occupies it, unless another program already has.
       yield* Effect.ignore(listener("127.0.0.77", usualPorts.linksTcp))
       const world = new World(wiring(() => ({ address: "127.0.0.77" })))
       const node = yield* world.node({ n: 1 })
@@ -93,7 +93,7 @@ describe("a process", () => {
       watching.within("noticing the crash", performance.now() - before, 2_000)
     }))
 
-  it.scopedLive("stops soon, though a peer neither reads nor closes", () =>
+  it.scopedLive("stops promptly even if a peer neither reads nor closes", () =>
     Effect.gen(function*() {
       const world = new World(wiring(() => ({ address: "127.0.0.1", port: 0 })))
       const node = yield* world.node({ n: 9 })

@@ -1,7 +1,4 @@
-/**
- * The suite of links over UDP: over this machine's loopback, and over a virtual LAN that loses, doubles and reorders
- * datagrams, in virtual time.
- */
+/** The link suite over UDP: on loopback, and in virtual time on a LAN that drops, duplicates and reorders datagrams. */
 import { describe, it } from "@effect/vitest"
 import { Effect, Layer, Logger, LogLevel } from "effect"
 import * as BeatChannelNone from "../../../src/layers/health/BeatChannelNone.ts"
@@ -16,7 +13,7 @@ import { idOf, type Wiring } from "../../../src/testing/LinkNodes.ts"
 import { suite } from "../../../src/testing/PeerLinksSuite.ts"
 import { often } from "../../setup/often.ts"
 
-/** Refusals are told aloud, once; not here. */
+/** Silence the warnings about refusals. */
 const quiet = <A, E, R>(effect: Effect.Effect<A, E, R>) => Logger.withMinimumLogLevel(effect, LogLevel.None)
 
 const udp: Wiring = {
@@ -67,7 +64,7 @@ const virtual = (conditions: Partial<Conditions>) =>
     return wiring
   })
 
-/** Other seeds give other runs: UDP_SEEDS=20 for so many. */
+/** Set UDP_SEEDS=20 to run 20 different seeds. */
 const seeds = Number(process.env["UDP_SEEDS"] ?? 1)
 for (const loss of often([0.05], [0, 0.05, 0.2])) {
   const conditions = { latencyMs: 1, jitterMs: loss === 0 ? 0 : 3, loss, duplication: loss / 2 }

@@ -1,4 +1,4 @@
-/** What is UDP's own: ports, addresses, processes, handles. */
+/** UDP-specific behaviour: ports, addresses, processes and handles. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { spawn } from "node:child_process"
@@ -18,7 +18,7 @@ import { describeLinksOf } from "./realLinks.ts"
 
 const wiring = wiringOf(PeerLinksUdp.layer)
 
-/** A program that is not ours, at a port. */
+/** An unrelated program that occupies a port. */
 const listener = (address: string, port = 0) =>
   Effect.map(
     Effect.acquireRelease(
@@ -34,7 +34,7 @@ const listener = (address: string, port = 0) =>
 
 const script = children()("udpLinkChild")
 
-/** A node in a process of its own; its port, as soon as it has one. */
+/** Starts a node in its own process, and returns its port. */
 const child = (...rest: ReadonlyArray<string>) =>
   Effect.gen(function*() {
     const process = yield* Effect.acquireRelease(
@@ -54,7 +54,7 @@ const child = (...rest: ReadonlyArray<string>) =>
   })
 
 describe("a port", () => {
-  it.scopedLive("that is asked for and taken is an error that says so", () =>
+  it.scopedLive("that was requested and is in use gives a clear error", () =>
     Effect.gen(function*() {
       const port = yield* listener("127.0.5.1")
       const error = yield* Effect.flip(new World(wiring(() => ({ address: "127.0.5.1", port }))).node({ n: 1 }))
@@ -63,7 +63,7 @@ describe("a port", () => {
       assert.include(error.detail, "Choose another")
     }))
 
-  it.scopedLive("that is taken matters not where none is asked for: the others learn of the one that it has", () =>
+  it.scopedLive("in use does not matter if none was requested, because peers learn the actual port", () =>
     Effect.gen(function*() {
       const world = new World(wiring(() => ({ address: "127.0.5.2" })))
       const nodes = yield* Effect.forEach([1, 2, 3], (n) => world.node({ n }))
@@ -77,7 +77,7 @@ describe("a port", () => {
 describeLinksOf(wiring, "127.0.6")
 
 describe("the newest-wins channel", () => {
-  it.scopedLive("carries hints on links that are up, and nothing else", () =>
+  it.scopedLive("carries only hints, and only on links that are up", () =>
     Effect.gen(function*() {
       const node = yield* new World(wiring(() => ({ address: "127.0.5.11", port: 0 }))).node({ n: 9 })
       const mortal = UdpRaw.mortal(yield* DatagramsDgram.make)
@@ -91,7 +91,7 @@ describe("the newest-wins channel", () => {
       connection.post(0, hint)
       yield* shake(raw, introductionOf(1))
       yield* linkedTo(node, 1)
-      // Each of its own key, so that all of them come.
+      // Each has its own key, so that all of them arrive.
       for (const [key, body] of [encodeBody(["bully", probe(1)], "msgpack"), bytes(7, 7), bytes(), hint].entries()) {
         connection.post(key, body)
       }
@@ -131,7 +131,7 @@ describe("a process", () => {
       }
     }))
 
-  it.scopedLive("stops soon, though a peer takes nothing", () =>
+  it.scopedLive("stops promptly even if a peer reads nothing", () =>
     Effect.gen(function*() {
       const node = yield* new World(wiring(() => ({ address: "127.0.5.6", port: 0 }))).node({ n: 9 })
       const mortal = UdpRaw.mortal(yield* DatagramsDgram.make)
@@ -145,7 +145,7 @@ describe("a process", () => {
       watching.within("stopping", performance.now() - before, 3_000)
     }))
 
-  it.scopedLive("that is not there is found out without a wait", () =>
+  it.scopedLive("that is not running is detected without a timeout", () =>
     Effect.gen(function*() {
       const closed = yield* Effect.scoped(listener("127.0.5.9"))
       const mortal = UdpRaw.mortal(yield* DatagramsDgram.make)

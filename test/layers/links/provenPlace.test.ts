@@ -7,8 +7,8 @@ const key = `#key=${"0a".repeat(16)}`
 const seen = "192.0.2.7"
 const behindProxy = `https://game.example/pong/${key}`
 
-describe("the page that a peer names", () => {
-  it("is where the peer is seen, by whichever of its addresses it names it", () => {
+describe("a peer's advertised page", () => {
+  it("is at the peer's observed address, whichever of its addresses it names", () => {
     const pages = {
       [`http://10.0.0.1:8080/${key}`]: `http://192.0.2.7:8080/${key}`,
       [`http://[fd00::1]:8080/${key}`]: `http://192.0.2.7:8080/${key}`,
@@ -19,7 +19,7 @@ describe("the page that a peer names", () => {
     assert.strictEqual(pageAt(`http://10.0.0.1:8080/${key}`, "fd00::2", null), `http://[fd00::2]:8080/${key}`)
   })
 
-  it("is none where it is anybody else's, or no page of a node", () => {
+  it("is rejected if it is on another host or is not a node's page", () => {
     const lies = [
       `http://evil.example/${key}`,
       `http://localhost/${key}`,
@@ -43,13 +43,13 @@ describe("the page that a peer names", () => {
     for (const lie of lies) assert.isNull(pageAt(lie, seen, behindProxy), lie)
   })
 
-  it("may be at a name that stands before this node's own page", () => {
+  it("may use a host name that also fronts this node's page", () => {
     const beside = `https://game.example/other/${key}`
     assert.strictEqual(pageAt(beside, seen, behindProxy), beside)
     assert.isNull(pageAt(beside, seen, null))
   })
 
-  it("leads to where the peer is seen, or nowhere, whatever is named", () => {
+  it("leads either to the peer's observed address or nowhere", () => {
     const piece = fc.constantFrom(
       "http:",
       "//",
@@ -73,7 +73,7 @@ describe("the page that a peer names", () => {
   })
 })
 
-it("a peer that nobody sees is nowhere, whatever it says: nothing is sent there", () => {
+it("a peer with no observed address gets no traffic, whatever it claims", () => {
   const said = introductionOf(1, {
     address: "203.0.113.7",
     beatPort: 53,

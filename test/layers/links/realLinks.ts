@@ -1,4 +1,4 @@
-/** What links over each protocol of this machine promise alike: addresses, and handles. */
+/** Tests shared by the real link transports: addresses and handles. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { linkedTo, World } from "../../../src/testing/LinkNodes.ts"
@@ -9,10 +9,10 @@ const handles = () => process.getActiveResourcesInfo().filter((name) => /TCP|Pip
 /** One turn of the event loop. */
 export const turn = Effect.async<void>((resume) => void setImmediate(() => resume(Effect.void)))
 
-/** The addresses begin with `network`, three numbers of 127.0.0.0/8. */
+/** `network` is the first three octets of the addresses, within 127.0.0.0/8. */
 export const describeLinksOf = (wiring: WiringOf, network: string): void => {
   describe("an address", () => {
-    it.scopedLive("that is not this machine's is an error that says so", () =>
+    it.scopedLive("that is not this machine's gives a clear error", () =>
       Effect.gen(function*() {
         const error = yield* Effect.flip(new World(wiring(() => ({ address: "203.0.113.7", port: 0 }))).node({ n: 1 }))
         assert.strictEqual(error.reason, "address")
@@ -20,7 +20,7 @@ export const describeLinksOf = (wiring: WiringOf, network: string): void => {
         assert.include(error.detail, "127.0.0.1")
       }))
 
-    it.scopedLive("of its own is what a node dials from", () =>
+    it.scopedLive("that a node is bound to is also its source address", () =>
       Effect.gen(function*() {
         const world = new World(wiring(({ n }) => ({ address: `${network}.${n}`, port: 0 })))
         const [a, b] = [yield* world.node({ n: 1 }), yield* world.node({ n: 2 })]
@@ -30,7 +30,7 @@ export const describeLinksOf = (wiring: WiringOf, network: string): void => {
       }))
   })
 
-  it.scopedLive("links that are closed leave no handles", () =>
+  it.scopedLive("closed links leave no handles", () =>
     Effect.gen(function*() {
       const before = handles()
       const world = new World(wiring(() => ({ address: `${network}.9`, port: 0 })))
@@ -39,7 +39,7 @@ export const describeLinksOf = (wiring: WiringOf, network: string): void => {
         yield* linkedTo(nodes[0]!, 2, 3, 4)
         yield* Effect.forEach(nodes, (node) => node.stop, { concurrency: "unbounded" })
       }
-      // A closed handle leaves the list with the next turns of the event loop.
+      // A closed handle disappears from the list within a few event loop turns.
       yield* Effect.iterate(0, {
         while: (turns) => handles() > before && turns < 100,
         body: (turns) => Effect.as(turn, turns + 1)

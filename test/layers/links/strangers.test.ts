@@ -1,4 +1,4 @@
-/** What strangers announce: nodes that are not there, in the names of others. Two honest ones meet, and nobody else is flooded. */
+/** Forged announcements of nodes that do not exist. Two honest nodes still connect, and no third party is flooded. */
 import { assert, it } from "@effect/vitest"
 import { Context, Effect, Layer, Logger, LogLevel, type Scope, Stream } from "effect"
 import { createSocket, type Socket } from "node:dgram"
@@ -33,7 +33,7 @@ const node = Effect.fnUntraced(function*(n: 1 | 2, discoveryPort: number, cluste
   return Context.get(context, PeerLinks)
 })
 
-/** Shares its port: others test beside this. */
+/** Shares its port, because other tests run in parallel. */
 const socketAt = (address: string, port = 0): Effect.Effect<Socket, never, Scope.Scope> =>
   Effect.acquireRelease(
     Effect.async<Socket>((resume) => {
@@ -46,7 +46,7 @@ const socketAt = (address: string, port = 0): Effect.Effect<Socket, never, Scope
     (socket) => Effect.async<void>((resume) => void socket.close(() => resume(Effect.void)))
   )
 
-/** Somebody who has nothing to do with all this, and counts who calls. */
+/** An uninvolved third party that counts incoming connections. */
 const bystander = Effect.gen(function*() {
   let dials = 0
   const server = createServer((socket) => {
@@ -60,7 +60,7 @@ const bystander = Effect.gen(function*() {
   return { port: (server.address() as AddressInfo).port, dials: () => dials }
 })
 
-/** The i-th datagram of a flood, and the address that it comes from, of which there are `addresses`. */
+/** The i-th datagram of a flood, and its source among `addresses` addresses. */
 interface Flood {
   readonly addresses: ReadonlyArray<string>
   readonly say: (i: number, port: number) => Partial<Announcement>
@@ -89,10 +89,10 @@ const floods: Readonly<Record<string, Flood>> = {
   "other clusters": { addresses: [thirdParty, ...many], say: (i) => ({ ...invented(i), cluster: `c${i}` }) }
 }
 
-/** How many datagrams a flood has before the second node comes, and how many come in a turn of 5 ms. */
+/** The number of datagrams sent before the second node starts, and per 5 ms interval. */
 const [before, perTurn] = [600, 4]
 
-/** Two honest nodes of a cluster of their own meet while this goes on, and nobody else is dialled much. */
+/** Asserts that two honest nodes connect during the flood, and that the third party is rarely dialled. */
 const meet = Effect.fnUntraced(function*(name: string, cluster: string, { addresses, say }: Flood) {
   const portOf = Effect.scoped(Effect.map(socketAt(honest[0]), (socket) => socket.address().port))
   const [discoveryPort, theirs] = [yield* portOf, yield* portOf]
@@ -131,8 +131,8 @@ const meet = Effect.fnUntraced(function*(name: string, cluster: string, { addres
   assert.isAtMost(dials(), 100, name)
 })
 
-// Most of it is waiting: so all of them at once.
-it.scopedLive("whatever strangers announce, two nodes meet, and nobody else is flooded", () =>
+// Each case mostly waits, so they run concurrently.
+it.scopedLive("two nodes connect despite forged announcements, and no third party is flooded", () =>
   Effect.forEach(
     Object.entries(floods),
     ([name, flood], i) => Effect.scoped(meet(name, `flood-${i}`, flood)),

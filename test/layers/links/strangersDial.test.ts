@@ -12,7 +12,7 @@ import { Application } from "../../../src/services/Application.ts"
 import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
 import { idOf, introductionOf, nonce } from "../../../src/testing/LinkNodes.ts"
 
-/** A node at 10.0.0.1 and what a connection to it says, from an address, as the nth node. */
+/** A node at 10.0.0.1, and a way to connect to it from any address as node n. */
 const house = Effect.gen(function*() {
   const { mesh } = yield* LinkMesh.make({
     place: { address: "10.0.0.1", port: 1 },
@@ -42,7 +42,7 @@ const alone = BeatChannelNone.layer.pipe(Layer.provideMerge(Layer.mergeAll(
   Application.layer({ name: "none", version: 1 })
 )))
 
-it.scoped("half a handshake in the name of a peer keeps nobody from dialling it where it is", () =>
+it.scoped("a partial handshake in a peer's name does not block dialling the real peer", () =>
   Effect.gen(function*() {
     const { begin, mesh } = yield* house
     begin("10.0.0.99", 2)
@@ -51,7 +51,7 @@ it.scoped("half a handshake in the name of a peer keeps nobody from dialling it 
     assert.isTrue(mesh.beingDialledBy(idOf(2), "10.0.0.2"))
   }).pipe(Effect.provide(alone)))
 
-it.scoped("who links a hundred invented nodes leaves places for the others, and keeps his own", () =>
+it.scoped("an address that links a hundred fake nodes keeps its share, and leaves room for others", () =>
   Effect.gen(function*() {
     const { link, mesh } = yield* house
     const linked = (from: number, to: number) =>
@@ -60,10 +60,10 @@ it.scoped("who links a hundred invented nodes leaves places for the others, and 
     assert.strictEqual(linked(100, 200), usual.links)
     link("10.0.0.2", 2)
     link("::ffff:10.0.0.3", 3)
-    // This machine's own, of which there may be any number.
+    // Nodes on this machine are not limited.
     for (let n = 10; n < 10 + membersMax - 1 - usual.links - 2; n++) link("127.0.0.1", n)
     assert.strictEqual(linked(2, 99), membersMax - 1 - usual.links)
-    // One that was there is taken back.
+    // A node that was linked before is readmitted.
     link("10.0.0.99", 100)
     assert.strictEqual(linked(100, 200), usual.links)
   }).pipe(Effect.provide(alone)))

@@ -16,5 +16,5 @@ const program = Effect.gen(function*() {
   return yield* Effect.never
 })
 
-// A program of its own, for its test only.
+// This is a standalone program, used only by its test.
 void Effect.runPromise(Effect.scoped(program))

@@ -4,7 +4,7 @@ import { ofUnanswered } from "../../../src/core/Advice.ts"
 import * as Unanswered from "../../../src/layers/links/Unanswered.ts"
 import { idOf } from "../../../src/testing/LinkNodes.ts"
 
-it("a dial that fails while there is another link is no silence; one that goes on failing is", () => {
+it("a failed dial is not reported while another link exists, but repeated failures are", () => {
   let seconds = 0
   let linked = true
   const nowNanos = () => BigInt(seconds) * 1_000_000_000n
@@ -31,7 +31,7 @@ it("a dial that fails while there is another link is no silence; one that goes o
   assert.deepStrictEqual(fails(26), [{ name: "Ada", address: "127.0.0.2", here: "127.0.0.1:43234", connects: false }])
   unanswered.answered(idOf(2))
   assert.isEmpty(unanswered.all())
-  // Connections are made, so no firewall is in the way: it is busy, unless that goes on and on.
+  // Connections succeed, so there is no firewall. The peer is assumed busy unless this persists.
   assert.isEmpty(fails(100, true))
   assert.isEmpty(fails(120, true))
   assert.deepStrictEqual(fails(131, true).map(ofUnanswered), [

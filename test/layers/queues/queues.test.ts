@@ -15,7 +15,7 @@ const probe = (n: number, nonce: number): Envelope<"bully"> => ({ from: idOf(n),
 const nonces = (envelopes: ReadonlyArray<Envelope<"bully">>) =>
   envelopes.map(({ message }) => (message as { nonce: number }).nonce)
 
-/** Offers the same message over and over until it is not accepted. */
+/** Offers the same message until it is rejected. */
 const fill = (queues: Queues, conversation: "bully" | "replication" | "input" | "beat", n: number, bytes?: number) => {
   for (let accepted = 0;; accepted++) {
     const offered = queues.offer(conversation, { from: idOf(n), message: {} as never }, bytes)
@@ -23,8 +23,8 @@ const fill = (queues: Queues, conversation: "bully" | "replication" | "input" | 
   }
 }
 
-describe("queues inwards", () => {
-  it.effect("give all that waits, in order, and wait where nothing does", () =>
+describe("inbound queues", () => {
+  it.effect("return all queued messages in order, and wait when empty", () =>
     Effect.gen(function*() {
       const queues = yield* MessageQueues
       const waiting = yield* Effect.fork(queues.take("bully"))
@@ -57,7 +57,7 @@ describe("queues inwards", () => {
     "dropped"
   ]] as const
   for (const [conversation, full] of classes) {
-    it.effect(`${conversation}: one peer fills its share only, all together the queue`, () =>
+    it.effect(`${conversation}: one peer can fill only its quota, and all together the queue`, () =>
       Effect.gen(function*() {
         const queues = yield* MessageQueues
         assert.deepStrictEqual(fill(queues, conversation, 1), [4, full])
@@ -69,7 +69,7 @@ describe("queues inwards", () => {
       }).pipe(Effect.provide(layer)))
   }
 
-  it.effect("count bytes where they are told", () =>
+  it.effect("count bytes when sizes are given", () =>
     Effect.gen(function*() {
       const queues = yield* MessageQueues
       assert.deepStrictEqual(fill(queues, "replication", 1, 400), [2, "overflow"])
@@ -101,10 +101,10 @@ describe("an outbox", () => {
       assert.deepStrictEqual(yield* offerAll("control", 1), [10, "overflow", 10])
     }))
 
-  it.effect("takes a single frame of any size", () =>
+  it.effect("accepts a single frame of any size", () =>
     Effect.map(offerAll("hint", 9_000), (result) => assert.deepStrictEqual(result, [1, "dropped", 9_000])))
 
-  it.effect("is empty after all was taken, in order", () =>
+  it.effect("is drained in order, and is then empty", () =>
     Effect.gen(function*() {
       const outbox = (yield* MessageQueues).outbox()
       for (const byte of [1, 2, 3]) outbox.offer(Uint8Array.of(byte), "control")
@@ -112,7 +112,7 @@ describe("an outbox", () => {
       assert.deepStrictEqual([outbox.takeAll().length, outbox.bytes()], [0, 0])
     }).pipe(Effect.provide(layer)))
 
-  it.effect("gives hints by themselves", () =>
+  it.effect("returns hints separately", () =>
     Effect.gen(function*() {
       const outbox = (yield* MessageQueues).outbox()
       const classes = ["control", "hint", "replication", "hint", "input"] as const

@@ -62,7 +62,7 @@ export const make = Effect.fnUntraced(function*<M extends StateMachineService>(
     return node
   })
 
-  /** Its process dies, and of the writes that are not synced some first ones are kept. */
+  /** Kills its process. A prefix of its unsynced writes survives. */
   const kill = Effect.fnUntraced(function*(n: number) {
     const node = nodes.get(n)
     if (node === undefined) return
@@ -73,7 +73,7 @@ export const make = Effect.fnUntraced(function*<M extends StateMachineService>(
     yield* lan.crash(node.id)
   })
 
-  /** Ends as a program does, and says goodbye. */
+  /** Shuts down cleanly, with a goodbye. */
   const end = (node: Node<M>) => {
     nodes.delete(node.n)
     return Scope.close(node.scope, Exit.void)
@@ -82,7 +82,7 @@ export const make = Effect.fnUntraced(function*<M extends StateMachineService>(
 
   const live = (): ReadonlyArray<Node<M>> => [...nodes.values()]
 
-  /** Waits until something is so, and gives it. */
+  /** Waits for a condition, and returns its value. */
   const until = <A>(look: () => Effect.Effect<A | null | undefined | false>): Effect.Effect<A> =>
     Effect.flatMap(
       Effect.suspend(look),
@@ -92,7 +92,7 @@ export const make = Effect.fnUntraced(function*<M extends StateMachineService>(
           : Effect.succeed(found)
     )
 
-  /** The node that leads, once a majority of those given follows one. */
+  /** The leader, once a majority of the given nodes follows it. */
   const leader = (among: () => ReadonlyArray<Node<M>> = live): Effect.Effect<Node<M>> =>
     until(() =>
       Effect.gen(function*() {

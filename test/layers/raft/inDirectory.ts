@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 
-/** Runs with a directory that is gone afterwards. */
+/** Runs with a temporary directory. */
 export const inDirectory = <A>(use: (directory: string) => A): A => {
   const directory = mkdtempSync(join(tmpdir(), "hostless-test-"))
   const tidy = () => rmSync(directory, { recursive: true, force: true })

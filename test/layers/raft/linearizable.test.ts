@@ -1,4 +1,4 @@
-/** A register over a Raft log is linearizable, whatever crashes, is cut off, or loses what was not synced. */
+/** A register on a Raft log is linearizable despite crashes, partitions and lost unsynced writes. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, Fiber, Random } from "effect"
 import { defaults } from "../../../src/layers/raft/RaftLogOptions.ts"
@@ -89,7 +89,7 @@ const run = (seed: number) =>
       yield* Fiber.join(faulty)
       const verdict = check(model, recorder.operations())
       assert.strictEqual(verdict._tag, "linearizable", `seed ${seed}: ${describeVerdict(model, verdict)}`)
-      // With faults over all nodes are the same again.
+      // Once the faults end, all nodes converge.
       yield* Effect.sleep(2_000)
       const leader = yield* cluster.leader()
       const value = yield* Effect.timeout(leader.log.read(() => leader.machine.value), 2_000)

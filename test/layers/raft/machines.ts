@@ -1,4 +1,4 @@
-/** State machines for tests: a store of texts that can be appended to, and a register. */
+/** State machines for tests: an append-only list of texts, and a register. */
 import type { StateMachineService } from "../../../src/services/StateMachine.ts"
 import type { Input, Output } from "../../linearizability/Register.ts"
 
@@ -24,7 +24,7 @@ export class Texts implements StateMachineService {
   static readonly result = (bytes: Uint8Array): number => decode(bytes) as number
 }
 
-/** As `linearizability/Register`. */
+/** Matches `linearizability/Register`. */
 export class Register implements StateMachineService {
   value: number | null = null
 

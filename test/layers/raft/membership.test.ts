@@ -1,4 +1,4 @@
-/** How nodes come and go, and how leadership is handed over. */
+/** Adding and removing nodes, and transferring leadership. */
 import { assert, describe, it } from "@effect/vitest"
 import { Chunk, Context, Effect, Fiber, Layer, Logger, LogLevel, Option, Stream } from "effect"
 import { defaults } from "../../../src/layers/raft/RaftLogOptions.ts"
@@ -13,7 +13,7 @@ const three = { machine: () => new Texts(), voters: [1, 2, 3] }
 const say = (node: Cluster.Node<Texts>, text: string) => Effect.map(node.log.propose(Texts.command(text)), Texts.result)
 
 describe("the membership", () => {
-  it("takes a node in, which learns the log before it votes", () =>
+  it("admits a node, which catches up before it votes", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const cluster = yield* Cluster.make(three)
       yield* cluster.startAll
@@ -28,12 +28,12 @@ describe("the membership", () => {
       assert.deepStrictEqual(yield* leader.log.members, { voters: [1, 2, 3, 4].map(idOf), learners: [] })
       assert.strictEqual(yield* say(fourth, "from the fourth"), 51)
       assert.deepStrictEqual(fourth.machine.all, leader.machine.all)
-      // Three of four are needed now: without it and one other nothing goes on.
+      // Three of four are now needed, so losing it and one other stops progress.
       yield* leader.log.addMember(fourth.id)
       assert.strictEqual((yield* leader.log.members).voters.length, 4)
     })))
 
-  it("leaves a node that does not come a learner, who hinders nobody", () =>
+  it("leaves an absent node as a learner, which blocks nothing", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const cluster = yield* Cluster.make({ ...three, options: { timeoutTicks: 40 } })
       yield* cluster.startAll
@@ -45,7 +45,7 @@ describe("the membership", () => {
       assert.strictEqual(yield* say(leader, "after"), 2)
     })))
 
-  it("lets a node go, the leader too", () =>
+  it("removes a node, including the leader", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const cluster = yield* Cluster.make(three)
       yield* cluster.startAll
@@ -60,7 +60,7 @@ describe("the membership", () => {
       assert.deepStrictEqual(leader.machine.all, ["before"])
     })))
 
-  it("is the leader's to change, who is named", () =>
+  it("can be changed only by the leader, which the error names", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const cluster = yield* Cluster.make(three)
       yield* cluster.startAll
@@ -76,7 +76,7 @@ describe("the membership", () => {
 })
 
 describe("leadership", () => {
-  it("is not shaken by who claims it for the same term: that one is disconnected", () =>
+  it("is unaffected by a rival claim for the same term, whose sender is disconnected", () =>
     VirtualTime.runSync(
       Effect.gen(function*() {
         const cluster = yield* Cluster.make(three)
@@ -96,7 +96,7 @@ describe("leadership", () => {
       }).pipe(Effect.scoped, Logger.withMinimumLogLevel(LogLevel.None))
     ))
 
-  it("is handed over, without a pause that anybody notices", () =>
+  it("is transferred without a noticeable pause", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const cluster = yield* Cluster.make(three)
       yield* cluster.startAll
@@ -110,7 +110,7 @@ describe("leadership", () => {
       assert.isAtMost((yield* Cluster.nowMs) - before, 50)
     })))
 
-  it("is told as it changes", () =>
+  it("changes are reported", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const cluster = yield* Cluster.make(three)
       yield* cluster.startAll

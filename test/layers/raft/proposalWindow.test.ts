@@ -1,4 +1,4 @@
-/** What becomes of a proposer's commands when its session is forgotten: none is carried out twice. */
+/** When a proposer's session expires, none of its commands is applied twice. */
 import { Effect, Either } from "effect"
 import { assert, describe, it } from "vitest"
 import * as Command from "../../../src/layers/raft/Command.ts"
@@ -7,7 +7,7 @@ import type { RaftLogError } from "../../../src/services/RaftLog.ts"
 
 const body = (n: number) => Uint8Array.of(n)
 
-/** A window whose session, 7, is open, and what its commands came to. */
+/** A window with session 7 open, and the outcomes of its commands. */
 const opened = (windowMax = 4) => {
   const window = new ProposalWindow({
     waitingMax: 8,
@@ -32,7 +32,7 @@ const bodiesOf = (window: ProposalWindow) =>
   })
 
 describe("a proposer's window", () => {
-  it("goes on by as much as is known to be settled", () => {
+  it("advances past settled commands", () => {
     const { add, results, window } = opened(2)
     for (const n of [2, 3]) add(n)
     assert.deepStrictEqual(bodiesOf(window), [[7, 1, [1]], [7, 2, [2]]])
@@ -44,7 +44,7 @@ describe("a proposer's window", () => {
     assert.deepStrictEqual(results.map((result) => Either.getOrThrow(result)[0]), [20, 10])
   })
 
-  it("proposes in a new session what was sent once and found no session", () => {
+  it("retries in a new session a command that was sent once and found no session", () => {
     const { results, window } = opened()
     window.next()
     window.sent(1)
@@ -56,7 +56,7 @@ describe("a proposer's window", () => {
     assert.deepStrictEqual(results, [])
   })
 
-  it("does not know what became of what was sent twice", () => {
+  it("reports an unknown outcome for a command that was sent twice", () => {
     const { results, window } = opened()
     window.next()
     window.sent(1)
@@ -67,7 +67,7 @@ describe("a proposer's window", () => {
     assert.deepStrictEqual(bodiesOf(window), [])
   })
 
-  it("does not know what a snapshot without its session stands for, and proposes none of it again", () => {
+  it("reports unknown outcomes after a snapshot without its session, and retries nothing", () => {
     const { results, window } = opened()
     window.next()
     window.sent(1)
@@ -84,7 +84,7 @@ describe("a proposer's window", () => {
     assert.deepStrictEqual(results.map(Either.getOrThrow), [body(10)])
   })
 
-  it("sends again what is declined, and what has no answer for long", () => {
+  it("resends commands that are declined or time out", () => {
     const { window } = opened()
     window.next()
     window.sent(1)
@@ -96,7 +96,7 @@ describe("a proposer's window", () => {
     assert.deepStrictEqual(bodiesOf(window), [[7, 1, [1]]])
   })
 
-  it("goes on with what nobody waits for any more", () => {
+  it("keeps proposing commands whose callers have stopped waiting", () => {
     const { results, window } = opened()
     window.next()
     window.sent(1)

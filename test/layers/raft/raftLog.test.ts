@@ -12,7 +12,7 @@ const sorted = (texts: Iterable<string>) => [...texts].sort()
 
 describe("a Raft log", () => {
   for (const format of ["msgpack", "json"] as const) {
-    it(`elects a leader and carries out what any node proposes (${format})`, () =>
+    it(`elects a leader and applies proposals from any node (${format})`, () =>
       VirtualTime.runSync(Effect.gen(function*() {
         const cluster = yield* Cluster.make({ ...three, format })
         const nodes = yield* cluster.startAll
@@ -28,7 +28,7 @@ describe("a Raft log", () => {
       })))
   }
 
-  it("tells what is committed, from any index on", () =>
+  it("streams committed entries from any index", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const cluster = yield* Cluster.make(three)
       const [a, b] = yield* cluster.startAll
@@ -47,7 +47,7 @@ describe("a Raft log", () => {
       assert.isTrue(next._tag === "Some" && next.value._tag === "command" && next.value.index > items[2]!.index)
     })))
 
-  describe("whose disks take their time", () => {
+  describe("with slow disks", () => {
     /** Each node's disk syncs while its latch is open. */
     const slow = Effect.gen(function*() {
       const disks = new Map(three.voters.map((n) => [n, Effect.unsafeMakeLatch(true)]))
@@ -62,7 +62,7 @@ describe("a Raft log", () => {
       return { cluster, stopAllBut, goOn }
     })
 
-    it("commits nothing that a majority has not synced: nobody says that it holds an entry before", () =>
+    it("commits nothing until a majority has synced it", () =>
       VirtualTime.runSync(Effect.gen(function*() {
         const { cluster, goOn, stopAllBut } = yield* slow
         const leader = yield* cluster.leader()
@@ -88,7 +88,7 @@ describe("a Raft log", () => {
       })))
   })
 
-  it("has a new leader well within 100 ms of a leader's death, and loses nothing that was answered", () =>
+  it("has a new leader well within 100 ms of a leader's crash, and loses nothing acknowledged", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const cluster = yield* Cluster.make(three)
       yield* cluster.startAll
@@ -104,14 +104,14 @@ describe("a Raft log", () => {
       }
     })))
 
-  it("sends what a dead leader took with it to the next at once", () =>
+  it("immediately resends to the new leader what the dead one had not committed", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const cluster = yield* Cluster.make(three)
       yield* cluster.startAll
       const leader = yield* cluster.leader()
       const survivor = cluster.live().find((node) => node !== leader)!
       yield* say(survivor, "before")
-      // One hop takes 1 ms: it is on the way, or just there.
+      // One hop takes 1 ms, so it is in flight or has just arrived.
       const proposing = yield* Effect.fork(say(survivor, "on its way"))
       yield* Effect.sleep(0.9)
       const before = yield* Cluster.nowMs
@@ -142,7 +142,7 @@ describe("a Raft log", () => {
     assert.isAtMost(times[10]!, 350, times.join(" "))
   })
 
-  it("carries out each command once, whoever leads and dies meanwhile", () => {
+  it("applies each command once across leader changes and crashes", () => {
     for (let seed = 1; seed <= 5; seed++) {
       VirtualTime.runSync(
         Effect.gen(function*() {
@@ -185,7 +185,7 @@ describe("a Raft log", () => {
     }
   })
 
-  it("carries out each command once even if sessions are forgotten as soon as others are used", () =>
+  it("applies each command once even if sessions are evicted immediately", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const cluster = yield* Cluster.make({ ...three, options: { sessions: { sessionsMax: 1, resultsMax: 256 } } })
       const nodes = yield* cluster.startAll
@@ -194,7 +194,7 @@ describe("a Raft log", () => {
       }
     })))
 
-  it("answers reads with what was committed before, at any node", () =>
+  it("answers reads at any node with everything committed before", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const cluster = yield* Cluster.make({ ...three, latencyMs: 5 })
       const nodes = yield* cluster.startAll
@@ -211,7 +211,7 @@ describe("a Raft log", () => {
       }
     })))
 
-  it("on the smaller side of a split answers nothing, and takes over what the larger did", () =>
+  it("answers nothing on the minority side of a split, and adopts the majority's log", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const cluster = yield* Cluster.make({ ...three, options: { timeoutTicks: 100 } })
       yield* cluster.startAll
@@ -229,14 +229,14 @@ describe("a Raft log", () => {
       yield* cluster.rejoin([old.n], others.map(({ n }) => n))
       yield* Effect.sleep(2_000)
       for (const { machine } of cluster.live()) {
-        // What nobody waits for any more is carried out none the less, once.
+        // A command whose caller stopped waiting is still applied once.
         assert.deepStrictEqual(machine.all, ["before", "meanwhile", "alone"])
       }
     })))
 })
 
-describe("bounds", () => {
-  it("refuses what is too large or too much, without effect", () =>
+describe("limits", () => {
+  it("rejects commands that are too large or too many, without effect", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const cluster = yield* Cluster.make({ ...three, options: { waitingMax: 4 } })
       const [a] = yield* cluster.startAll
@@ -252,7 +252,7 @@ describe("bounds", () => {
       assert.strictEqual(a!.machine.all.length, 4)
     })))
 
-  it("takes commands as large as they may be, from a follower too", () =>
+  it("accepts commands of the maximum size, including from a follower", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const cluster = yield* Cluster.make(three)
       yield* cluster.startAll
@@ -263,7 +263,7 @@ describe("bounds", () => {
       assert.strictEqual(leader.machine.all[0], text)
     })))
 
-  it("without a leader gives up in time, without effect where nothing was sent", () =>
+  it("times out without a leader, with no effect if nothing was sent", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const cluster = yield* Cluster.make({ ...three, options: { timeoutTicks: 20 } })
       const alone = yield* cluster.start(1)

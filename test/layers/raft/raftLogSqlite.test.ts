@@ -1,4 +1,4 @@
-/** Raft logs on real disks: what was answered is there when the nodes come back, all of them at once too. */
+/** Raft logs on real disks keep everything acknowledged across restarts, even of all nodes at once. */
 import { assert, describe, it } from "@effect/vitest"
 import { Context, Effect, Exit, Layer, Schedule, Scope } from "effect"
 import * as Fs from "node:fs"
@@ -42,7 +42,7 @@ const makeCluster = Effect.gen(function*() {
 
 type Node = Effect.Effect.Success<ReturnType<Effect.Effect.Success<typeof makeCluster>["start"]>>
 
-/** Answered: it is committed. Asked again while there is no leader, under a name of its own. */
+/** Proposes until committed. While there is no leader, it retries under a new name. */
 const say = ({ log }: Node, text: string) =>
   Effect.retry(log.propose(Texts.command(text)), {
     while: ({ reason }) => reason === "unavailable",
@@ -53,7 +53,7 @@ const contents = ({ log, machine }: Node) => log.read(() => [...machine.all])
 
 describe("a Raft log on a disk", () => {
   it.scopedLive(
-    "has all that was answered after all nodes have ended at once, by snapshot and by log",
+    "keeps everything acknowledged after all nodes stop at once, in the snapshot and the log",
     () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster
@@ -71,7 +71,7 @@ describe("a Raft log on a disk", () => {
   )
 
   it.scopedLive(
-    "goes on without a node that has ended, which catches up when it is back",
+    "continues without a stopped node, which catches up when it returns",
     () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster

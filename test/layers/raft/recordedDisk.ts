@@ -1,7 +1,6 @@
 /**
- * Writes down what is done to the files of a directory, call by call, and lays out what a disk could hold after any of
- * them: when the process is killed there, everything so far; when the power fails, whatever was synced, and of the rest
- * any part.
+ * Records the file system calls in a directory, and reconstructs the disk after any of them. A process kill keeps
+ * everything so far. A power failure keeps what was synced, plus an arbitrary part of the rest.
  */
 import Fs from "node:fs"
 import { syncBuiltinESMExports } from "node:module"
@@ -14,10 +13,10 @@ type Call =
   | { readonly _tag: "truncate"; readonly file: number; readonly size: number }
   | { readonly _tag: "sync"; readonly file: number }
   | { readonly _tag: "syncNames" }
-  /** So many groups of writes are acknowledged. */
+  /** Marks that this many groups of writes have been acknowledged. */
   | { readonly _tag: "told"; readonly groups: number }
 
-/** Everything that `use` does in a directory. It says how many groups of writes it was told are on disk. */
+/** Records everything that `use` does in a directory. `use` reports how many groups of writes were acknowledged. */
 export const record = (directory: string, use: (tell: (groups: number) => void) => void): ReadonlyArray<Call> => {
   const { fsyncSync, ftruncateSync, openSync, renameSync, rmSync, unlinkSync, writeSync } = Fs
   const calls: Array<Call> = []
@@ -85,11 +84,11 @@ export const record = (directory: string, use: (tell: (groups: number) => void) 
     Object.assign(Fs, { fsyncSync, ftruncateSync, openSync, renameSync, rmSync, unlinkSync, writeSync })
     syncBuiltinESMExports()
   }
-  // Node itself can have taken a recording function for its own, and goes on calling it.
+  // Node may have cached a recording function, and keep calling it.
   return calls.slice()
 }
 
-/** Runs without waiting for a disk: what is tried on copies of files need not outlast the machine. */
+/** Runs without real syncs, because throwaway copies need not be durable. */
 export const withoutSyncs = <A>(use: () => A): A => {
   const { fsyncSync } = Fs
   Fs.fsyncSync = () => {}
@@ -116,12 +115,12 @@ const changed = (content: Buffer, call: Call, keep: number): Buffer => {
   return next
 }
 
-/** A disk's sectors are written whole, in bytes. */
+/** The sector size in bytes. Sectors are written atomically. */
 const sector = 512
 
 /**
- * The files after the first `count` calls. `chance`: from 0 to 1, for each thing that was not synced, of what is left of
- * it; without it, all is. Names change in their order, as they do in the log of a file system.
+ * The files after the first `count` calls. `chance` returns a number from 0 to 1 that decides how much of each unsynced
+ * write survives; without it, all do. Directory changes keep their order, as in a journalling file system.
  */
 export const filesAfter = (
   calls: ReadonlyArray<Call>,
@@ -143,7 +142,7 @@ export const filesAfter = (
     if (call._tag === "write" || call._tag === "truncate") {
       const luck = isSafe ? 1 : chance()
       const size = call._tag === "write" ? call.bytes.length : 0
-      // Lost, whole, or cut off somewhere.
+      // Lost, complete, or truncated.
       const keep = luck > 0.6 ? size : luck > 0.4 ? Math.floor(size * luck / sector) * sector : 0
       if (isSafe || luck > 0.4) contents.set(call.file, changed(contents.get(call.file) ?? Buffer.alloc(0), call, keep))
     } else if (call._tag === "make" || call._tag === "unlink" || call._tag === "rename") {

@@ -1,4 +1,4 @@
-/** What outlives a node: its log on disk, and snapshots in place of it. */
+/** A node's persistent state: its log and snapshots. */
 import { assert, describe, it } from "@effect/vitest"
 import { Chunk, Effect, Fiber, Logger, LogLevel, Stream } from "effect"
 import { defaults } from "../../../src/layers/raft/RaftLogOptions.ts"
@@ -13,12 +13,12 @@ const sayAll = (node: Cluster.Node<Texts>, texts: ReadonlyArray<string>) =>
   Effect.forEach(texts, (text) => say(node, text), { concurrency: "unbounded" })
 const texts = (count: number, width = 4) => Array.from({ length: count }, (_, at) => String(at).padStart(width, "0"))
 
-describe("what is stored", () => {
-  it("is there again when all nodes were dead at once", () => {
+describe("the stored log", () => {
+  it("survives a simultaneous crash of all nodes", () => {
     for (let seed = 1; seed <= 5; seed++) {
       VirtualTime.runSync(
         Effect.gen(function*() {
-          // Far slower than the network: what was told before it was synced would be gone.
+          // The disk is far slower than the network, so anything acknowledged before its sync would be lost.
           const cluster = yield* Cluster.make({ ...three, disk: () => ({ sync: Effect.sleep(20) }) })
           const [a] = yield* cluster.startAll
           const answered: Array<string> = []
@@ -43,7 +43,7 @@ describe("what is stored", () => {
     }
   })
 
-  it("becomes a snapshot, from which a node starts again", () =>
+  it("is compacted into a snapshot, from which a node restarts", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const options = { snapshotEvery: 40, core: { ...defaults.core, trailingEntries: 5, catchUpEntriesMax: 5 } }
       const cluster = yield* Cluster.make({ ...three, options })
@@ -61,12 +61,12 @@ describe("what is stored", () => {
       assert.deepStrictEqual(again.machine.all, leader.machine.all)
       assert.strictEqual(again.machine.restores, 1)
       assert.strictEqual(yield* say(again, "more"), 101)
-      // What the snapshot stands for is not told one by one.
+      // Entries covered by the snapshot are not reported individually.
       const first = yield* Stream.runHead(again.log.committed(0))
       assert.strictEqual(first._tag === "Some" && first.value._tag, "snapshot")
     })))
 
-  it("reaches a node that lacks what is compacted, in as many parts as it takes", () =>
+  it("reaches a lagging node as a snapshot in several chunks", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const options = { snapshotEvery: 40, core: { ...defaults.core, trailingEntries: 5, catchUpEntriesMax: 5 } }
       const cluster = yield* Cluster.make({ ...three, options })
@@ -74,7 +74,7 @@ describe("what is stored", () => {
       const leader = yield* cluster.leader()
       const laggard = cluster.live().find((node) => node !== leader)!
       yield* cluster.kill(laggard.n)
-      // 2.4 MB: a dozen parts and more, three windows.
+      // 2.4 MB is over a dozen chunks, or three windows.
       yield* sayAll(leader, texts(80, 30_000))
       const again = yield* cluster.start(laggard.n)
       assert.strictEqual(yield* again.log.read(() => again.machine.all.length), 80)
@@ -83,7 +83,7 @@ describe("what is stored", () => {
       assert.strictEqual(yield* say(again, "more"), 81)
     })))
 
-  it("takes what a proposer waits for out of a snapshot", () =>
+  it("gives a waiting proposer its result from a snapshot", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const options = { snapshotEvery: 20, core: { ...defaults.core, trailingEntries: 2, catchUpEntriesMax: 2 } }
       const cluster = yield* Cluster.make({ ...three, options })
@@ -91,7 +91,7 @@ describe("what is stored", () => {
       const leader = yield* cluster.leader()
       const [cut, other] = cluster.live().filter((node) => node !== leader)
       yield* say(cut!, "first")
-      // What it proposes arrives; what comes of it does not.
+      // Its proposals arrive, but the results do not.
       yield* cluster.lan.cutOneWay(leader.id, cut!.id)
       yield* cluster.lan.cutOneWay(other!.id, cut!.id)
       const proposing = yield* Effect.fork(say(cut!, "second"))
@@ -104,7 +104,7 @@ describe("what is stored", () => {
       assert.deepStrictEqual(cut!.machine.all, (yield* cluster.leader()).machine.all)
     })))
 
-  it("is no more once the disk refuses: the node stops, and the others go on", () =>
+  it("stops its node when the disk fails, while the others continue", () =>
     VirtualTime.runSync(
       Effect.gen(function*() {
         let broken = 0
@@ -132,7 +132,7 @@ describe("what is stored", () => {
       }).pipe(Logger.withMinimumLogLevel(LogLevel.None))
     ))
 
-  it("lets a reader of what is committed lag so far, and tells one that is too late", () =>
+  it("lets a reader of committed entries lag up to a limit, and then fails it", () =>
     VirtualTime.runSync(Effect.gen(function*() {
       const cluster = yield* Cluster.make({ ...three, options: { committedMax: 32 } })
       const [a] = yield* cluster.startAll

@@ -1,6 +1,6 @@
 /**
- * A process with a storage: `storageChild.js THREAD DIRECTORY GROUPS`. Goes on with the history from where its disk has
- * it, and says what is on disk: one line each time, before it goes on.
+ * A process that writes to a storage: `storageChild.js THREAD DIRECTORY GROUPS`. It resumes the history from what is on
+ * disk, and prints a line after each synced group.
  */
 import { writeSync } from "node:fs"
 import { Worker } from "node:worker_threads"

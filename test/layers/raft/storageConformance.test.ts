@@ -1,4 +1,4 @@
-/** The suite itself, over a disk that nothing happens to. */
+/** Runs the storage suite on a disk without faults. */
 import { Effect, Layer } from "effect"
 import type { Stored } from "../../../src/core/raft/Entry.ts"
 import { RaftStorage } from "../../../src/services/RaftStorage.ts"

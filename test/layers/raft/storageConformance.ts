@@ -12,10 +12,10 @@ import {
 import { fc } from "../../setup/chance.ts"
 import { bytesOf, historyOf, idOf, statesOf } from "./storageModel.ts"
 
-/** A disk, for as long as the scope is open: each time that its layer is built is a new life on it. */
+/** A disk that lasts until the scope closes. Each build of its layer is a new run on it. */
 export type Disk = Effect.Effect<Layer.Layer<RaftStorage, RaftStorageError>, never, Scope.Scope>
 
-/** One life, which ends when the effect does. */
+/** One run, which ends with the effect. */
 export const life = <A, E>(
   layer: Layer.Layer<RaftStorage, RaftStorageError>,
   use: (storage: RaftStorageService) => Effect.Effect<A, E>
@@ -32,7 +32,7 @@ export const life = <A, E>(
 
 const load = ({ load }: RaftStorageService) => load
 
-/** As Node's own equality has it, so that a Buffer is none of the bytes that it stands for. */
+/** Uses Node's strict equality, under which a Buffer differs from a Uint8Array with the same bytes. */
 export const equal = (actual: Stored | null, expected: Stored | null): void => assert.deepStrictEqual(actual, expected)
 
 const hard = (term: number, vote: number | null, commit = 0) => ({
@@ -49,7 +49,7 @@ const write = (part: Partial<StoredWrite>): StoredWrite => ({
   ...part
 })
 
-/** Runs in as many lives as there are lists, and gives what the last one leaves. */
+/** Writes each list in a separate run, and returns the final contents. */
 const left = (disk: Disk, ...lives: ReadonlyArray<ReadonlyArray<StoredWrite>>) =>
   Effect.gen(function*() {
     const layer = yield* disk
@@ -61,14 +61,14 @@ const left = (disk: Disk, ...lives: ReadonlyArray<ReadonlyArray<StoredWrite>>) =
 
 export const conformance = (name: string, disk: Disk): void => {
   describe(`${name} as a Raft storage`, () => {
-    it.scoped("has nothing before the first write, however often it is started", () =>
+    it.scoped("is empty before the first write, however often it is opened", () =>
       Effect.gen(function*() {
         const layer = yield* disk
         equal(yield* life(layer, load), null)
         equal(yield* life(layer, (storage) => Effect.zipRight(storage.write([]), storage.load)), null)
       }))
 
-    it.scoped("keeps a term and a vote, and the newer ones", () =>
+    it.scoped("stores a term and a vote, and their updates", () =>
       Effect.gen(function*() {
         const one = yield* left(disk, [write({ hardState: hard(4, 2) })])
         assert.deepStrictEqual(one?.hardState, hard(4, 2))
@@ -78,7 +78,7 @@ export const conformance = (name: string, disk: Disk): void => {
         assert.deepStrictEqual(three?.hardState, hard(4, 2))
       }))
 
-    it.scoped("gives back every kind of entry", () =>
+    it.scoped("returns every kind of entry", () =>
       Effect.gen(function*() {
         const configuration = {
           voters: [1, 2, 3].map(idOf),
@@ -97,7 +97,7 @@ export const conformance = (name: string, disk: Disk): void => {
         assert.deepStrictEqual((yield* left(disk, [write({ entries })]))?.entries, entries)
       }))
 
-    it.scoped("drops what is cut off, and adds in its place", () =>
+    it.scoped("drops truncated entries and appends in their place", () =>
       Effect.gen(function*() {
         const first = write({ entries: [1, 2, 3, 4].map((index) => command(index, 1)) })
         const second = write({ hardState: hard(2, null), keepTo: 2, entries: [command(3, 2)] })
@@ -106,7 +106,7 @@ export const conformance = (name: string, disk: Disk): void => {
         assert.deepStrictEqual((yield* left(disk, [first, second]))?.entries, expected)
       }))
 
-    it.scoped("puts a snapshot in place of what it stands for", () =>
+    it.scoped("replaces entries with a snapshot", () =>
       Effect.gen(function*() {
         const first = write({ entries: [1, 2, 3, 4].map((index) => command(index, 1)) })
         const own = { index: 3, term: 1, configuration: initial([idOf(1)]), data: bytesOf(100_000, 3) }
@@ -119,7 +119,7 @@ export const conformance = (name: string, disk: Disk): void => {
         assert.deepStrictEqual(restored?.entries, [command(91, 1)])
       }))
 
-    it.effect("leaves what the writes add up to, whichever lives they come in", () =>
+    it.effect("holds the result of all writes, however they are split across restarts", () =>
       Effect.promise(() =>
         fc.assert(
           fc.asyncProperty(

@@ -1,6 +1,6 @@
 /**
- * What a Raft storage has after a fall: all that was acknowledged, and of the rest a first part, each write whole. So no
- * node votes twice in a term.
+ * After a crash, a Raft storage has every acknowledged write plus a prefix of the rest, each write complete. So no node
+ * votes twice in a term.
  */
 import { strict as assert } from "node:assert"
 import { spawn } from "node:child_process"
@@ -19,7 +19,7 @@ const [child, falling, thread] = [built("storageChild"), built("storageFalling")
 const groups = someHistory(often(4, 9))
 const states = statesOf(groups)
 
-/** What a new life finds, after one more write and in the life after that too. */
+/** The contents after a restart, and again after one more write and restart. */
 const found = (directory: string): Stored | null => {
   const one = new StorageDatabase(directory)
   const stored = one.load()
@@ -32,7 +32,7 @@ const found = (directory: string): Stored | null => {
   return stored
 }
 
-/** `told`: so many groups were acknowledged. One more can have been under way. */
+/** `told` is the number of acknowledged groups. One more may have been in progress. */
 const check = (directory: string, told: number, where: string): void => {
   const stored = withoutSyncs(() => found(directory))
   const possible = states.slice(told, told + 2)
@@ -51,7 +51,7 @@ const isSame = (a: Stored | null, b: Stored | null): boolean => {
   }
 }
 
-/** The same numbers each time. */
+/** A seeded random generator. */
 const chances = (seed: number): () => number => {
   let state = seed * 2_654_435_761 % 2_147_483_647 || 1
   return () => (state = state * 48_271 % 2_147_483_647) / 2_147_483_647
@@ -71,8 +71,8 @@ const calls = inDirectory((directory) =>
 const toldAfter = (count: number): number =>
   calls.slice(0, count).reduce((told, call) => call._tag === "told" ? call.groups : told, 0)
 
-describe("a Raft storage after a fall", () => {
-  test("at any of its calls to the system: has what was acknowledged", () => {
+describe("a Raft storage keeps acknowledged writes", () => {
+  test("after a crash at any system call", () => {
     for (let count = 0; count <= calls.length; count++) {
       inDirectory((directory) => {
         layOut(directory, filesAfter(calls, count))
@@ -81,7 +81,7 @@ describe("a Raft storage after a fall", () => {
     }
   })
 
-  test("of the power at any of its calls: has what was acknowledged", () => {
+  test("after a power failure at any system call", () => {
     for (let count = 0; count <= calls.length; count++) {
       inDirectory((directory) => {
         layOut(directory, filesAfter(calls, count, chances(count + 1)))
@@ -93,7 +93,7 @@ describe("a Raft storage after a fall", () => {
   /** Each start takes a while. */
   const few = often(1, 2)
 
-  /** A process that falls as told, on a disk; its lines, and how it ended. */
+  /** Runs a process that crashes as instructed, and returns its output and exit status. */
   const run = (directory: string, fall: string): Promise<{ lines: ReadonlyArray<string>; signal: string | null }> =>
     new Promise((resolve, reject) => {
       const process_ = spawn(
@@ -110,7 +110,7 @@ describe("a Raft storage after a fall", () => {
   const toldIn = (lines: ReadonlyArray<string>): number =>
     lines.reduce((told, line) => line.startsWith("written ") ? Number(line.slice(8)) : told, 0)
 
-  test("of a real process, killed before and after its syncs: has what was acknowledged", async () => {
+  test("when a real process is killed before or after its syncs", async () => {
     const every = often(3, 1)
     let falls = 0
     const next = async (how: string, at: number): Promise<void> => {
@@ -127,7 +127,7 @@ describe("a Raft storage after a fall", () => {
     assert.ok(falls * every > 4 * few, `${falls} falls`)
   })
 
-  test("of a disk that is full: says so, writes no more, and has what was acknowledged", async () => {
+  test("on a full disk, where it reports the error and stops writing", async () => {
     for (const at of [1, 10]) {
       await inDirectory(async (directory) => {
         const { lines } = await run(directory, `full ${at}`)

@@ -1,6 +1,6 @@
 /**
- * Makes a process fall, or its disk fail, at one of its storage thread's syncs: `FALL` is `before N`, `after N` or
- * `full N`, counted from 1. Loaded ahead of the process's own modules, in each of its threads.
+ * Crashes a process, or fails its disk, at one of its storage thread's syncs. `FALL` is `before N`, `after N` or `full
+ * N`, counting from 1. Preloaded in every thread of the process.
  */
 import Fs from "node:fs"
 import { syncBuiltinESMExports } from "node:module"
@@ -10,7 +10,7 @@ const [how, at] = (process.env["FALL"] ?? "").split(" ")
 
 const fall = (): void => {
   process.kill(process.pid, "SIGKILL")
-  // Until the system has done it.
+  // Block until the kill takes effect.
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0)
 }
 

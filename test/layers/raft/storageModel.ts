@@ -1,16 +1,19 @@
-/** What a storage has to give back; and histories of writes to try it with. Without Effect: children load it too. */
+/**
+ * A reference model of a storage, and write histories to test with. It avoids Effect, because child processes load it
+ * too.
+ */
 import { initial } from "../../../src/core/raft/Configuration.ts"
 import type { Entry, Snapshot, Stored } from "../../../src/core/raft/Entry.ts"
 import type { PeerId } from "../../../src/protocol/Ids.ts"
 import type { StoredWrite } from "../../../src/services/RaftStorage.ts"
 
-/** A node's id of a small number. */
+/** The node id for a small number. */
 export const idOf = (n: number): PeerId => `00000000-0000-4000-8000-${String(n).padStart(12, "0")}` as PeerId
 
 const noSnapshot: Snapshot = { index: 0, term: 0, configuration: initial([]), data: new Uint8Array(0) }
 const nothing: Stored = { hardState: { term: 0, vote: null, commit: 0 }, snapshot: noSnapshot, entries: [] }
 
-/** What is there after one more write. */
+/** The contents after one more write. */
 export const applied = (stored: Stored | null, write: StoredWrite): Stored => {
   const before = stored ?? nothing
   const snapshot = write.snapshot ?? before.snapshot
@@ -18,7 +21,7 @@ export const applied = (stored: Stored | null, write: StoredWrite): Stored => {
   return { hardState: write.hardState ?? before.hardState, snapshot, entries: [...kept, ...write.entries] }
 }
 
-/** After each number of groups of writes, from none on. */
+/** The contents after each number of write groups, starting with none. */
 export const statesOf = (groups: ReadonlyArray<ReadonlyArray<StoredWrite>>): ReadonlyArray<Stored | null> => {
   const states: Array<Stored | null> = [null]
   for (const group of groups) states.push(group.reduce(applied, states[states.length - 1]!))
@@ -28,7 +31,7 @@ export const statesOf = (groups: ReadonlyArray<ReadonlyArray<StoredWrite>>): Rea
 export const lastIndexOf = (stored: Stored | null): number =>
   stored === null ? 0 : stored.entries[stored.entries.length - 1]?.index ?? stored.snapshot.index
 
-/** Bytes that tell where they belong, part of a larger memory as those of a frame are. */
+/** Bytes that identify their entry. Like a frame's, they are a view into a larger buffer. */
 export const bytesOf = (length: number, seed: number): Uint8Array =>
   Uint8Array.from({ length: length + 7 }, (_, i) => i * 31 + seed * 17).subarray(5, 5 + length)
 
@@ -38,7 +41,7 @@ const entryOf = (index: number, term: number, choice: number): Entry => {
   return { _tag: "command", index, term, data: bytesOf(choice % 13 === 0 ? 9_000 : choice % 90, index + term) }
 }
 
-/** The write that a number stands for: entries, a new term with a vote, a cut-off end, or a snapshot. */
+/** Maps a number to a write: entries, a new term with a vote, a truncation or a snapshot. */
 export const writeOf = (stored: Stored | null, choice: number): StoredWrite => {
   const { hardState, snapshot } = stored ?? nothing
   const last = lastIndexOf(stored)
@@ -57,7 +60,7 @@ export const writeOf = (stored: Stored | null, choice: number): StoredWrite => {
       return { hardState, snapshot: null, keepTo, entries: some(keepTo, term + 1) }
     }
     case 2: {
-      // Often one of this node's own state; sometimes a leader's, past all that is here.
+      // Usually a snapshot of this node's own state, and sometimes a leader's that is beyond the whole log.
       const index = choice % 4 === 0 ? last + 3 : Math.min(last, snapshot.index + choice % 8)
       const configuration = initial([1, 2, 3].map(idOf))
       const data = bytesOf(choice % 3 === 0 ? 20_000 : choice % 50, index)
@@ -73,7 +76,7 @@ export const writeOf = (stored: Stored | null, choice: number): StoredWrite => {
   }
 }
 
-/** Groups of writes, each of which follows on those before. */
+/** A valid sequence of write groups. */
 export const historyOf = (
   choices: ReadonlyArray<ReadonlyArray<number>>
 ): ReadonlyArray<ReadonlyArray<StoredWrite>> => {
@@ -87,6 +90,6 @@ export const historyOf = (
   )
 }
 
-/** One that has everything in it. */
+/** A history with every kind of write. */
 export const someHistory = (groups: number): ReadonlyArray<ReadonlyArray<StoredWrite>> =>
   historyOf(Array.from({ length: groups }, (_, i) => Array.from({ length: 1 + i % 3 }, (_, k) => 4 + i * 29 + k * 7)))

@@ -28,7 +28,7 @@ conformance("Sqlite", Effect.map(directory, layerIn))
 const groups = someHistory(9)
 const [whole] = statesOf(groups).slice(-1)
 
-/** The files of a storage that was closed, or, `open`, killed. */
+/** The files of a storage that was closed or, with `open`, killed. */
 const filesOf = (open: boolean): ReadonlyMap<string, Buffer> =>
   inDirectory((directory) => {
     const database = new StorageDatabase(directory)
@@ -40,7 +40,7 @@ const filesOf = (open: boolean): ReadonlyMap<string, Buffer> =>
     return files
   })
 
-/** What a storage of these files says: the reason of its refusal, or that it has everything. Nothing else passes. */
+/** Opens these files. Returns the reason if they are refused, and otherwise asserts that nothing is missing. */
 const verdict = (files: ReadonlyMap<string, Buffer>): string =>
   inDirectory((directory) =>
     withoutSyncs(() => {
@@ -61,10 +61,10 @@ const verdict = (files: ReadonlyMap<string, Buffer>): string =>
     })
   )
 
-/** In so many places a file is cut off. */
+/** The number of positions at which each file is truncated. */
 const cuts = often(8, 40)
 
-/** SQLite repeats a commit's last page until a sector of the log is full, in bytes. */
+/** The sector size in bytes. SQLite repeats a commit's last page to fill a sector of its log. */
 const paddingMax = 2 * (4096 + 24)
 
 const changedIn = (files: ReadonlyMap<string, Buffer>, name: string, change: (content: Buffer) => Buffer) =>
@@ -75,13 +75,13 @@ describe("a Raft storage in SQLite", () => {
     const state = open ? "killed" : "closed"
     const files = filesOf(open)
 
-    it(`that was ${state} is refused when any of its files is cut off anywhere, or gone`, () => {
+    it(`that was ${state} is refused if any of its files is truncated or missing`, () => {
       assert.strictEqual(verdict(files), "whole")
       for (const [name, { length }] of files) {
         const sizes = Array.from({ length: cuts }, (_, i) => Math.floor(length * i / cuts)).concat(length - 1)
         for (const size of new Set(sizes)) {
           const cut = changedIn(files, name, (content) => content.subarray(0, size))
-          // What is cut off the database itself can be in the log beside it as a whole, and that one ends with padding.
+          // Pages cut from the database may be intact in the write-ahead log, which itself ends with padding.
           const isSpare = open && (name === "raft.sqlite" || (name === "raft.sqlite-wal" && size > length - paddingMax))
           const allowed = isSpare ? ["corrupt", "whole"] : ["corrupt"]
           assert.include(allowed, verdict(cut), `${name} of ${size} bytes`)
@@ -91,11 +91,11 @@ describe("a Raft storage in SQLite", () => {
       }
     })
 
-    it(`that was ${state} is refused, or read as it was, with any byte of its files changed`, () => {
+    it(`that was ${state} is refused or read correctly if any byte of its files changes`, () => {
       const tally = new Map<string, number>()
       for (const [name, { length }] of files) {
         for (let i = 0; i < Math.min(length, 180); i++) {
-          // The heads of the files byte by byte, and the rest here and there.
+          // Every byte of the file headers, and a sample of the rest.
           const at = i < 110 ? i : 110 + Math.floor((length - 110) * (i - 110) / 70)
           if (at >= length) continue
           const said = verdict(changedIn(files, name, (content) => {
@@ -110,7 +110,7 @@ describe("a Raft storage in SQLite", () => {
     })
   }
 
-  it("is refused where another program's file or something else stands in its place", () => {
+  it("is refused if it was replaced by another program's file or something else", () => {
     const files = filesOf(false)
     assert.strictEqual(
       verdict(changedIn(files, "raft.sqlite", () => Buffer.from("my shopping list".repeat(99)))),
@@ -125,7 +125,7 @@ describe("a Raft storage in SQLite", () => {
     assert.strictEqual(verdict(changedIn(files, "raft.sqlite", () => other)), "corrupt")
   })
 
-  it("is refused by a program that is older than its format", () => {
+  it("is refused by a program older than its format", () => {
     const files = filesOf(false)
     const newer = changedIn(files, "raft.sqlite", (content) => {
       content.writeUInt32BE(2, 60)
@@ -134,7 +134,7 @@ describe("a Raft storage in SQLite", () => {
     assert.strictEqual(verdict(newer), "version")
   })
 
-  it("is refused when a good copy from before is put in its place", () => {
+  it("is refused if it was replaced by an older valid copy", () => {
     const before = inDirectory((directory) => {
       const database = new StorageDatabase(directory)
       for (const group of groups.slice(0, 5)) database.write(group)
@@ -144,7 +144,7 @@ describe("a Raft storage in SQLite", () => {
     assert.strictEqual(verdict(changedIn(filesOf(false), "raft.sqlite", () => before)), "corrupt")
   })
 
-  it.scoped("belongs to one at a time, and to the next one afterwards", () =>
+  it.scoped("is opened by one owner at a time", () =>
     Effect.gen(function*() {
       const path = yield* directory
       yield* life(layerIn(path), (storage) =>
@@ -157,7 +157,7 @@ describe("a Raft storage in SQLite", () => {
       equal(yield* life(layerIn(path), ({ load }) => load), null)
     }))
 
-  it.scoped("says what is wrong: damaged, of a newer format, no directory", () =>
+  it.scoped("reports the problem: damage, a newer format, or not a directory", () =>
     Effect.gen(function*() {
       const path = yield* directory
       layOut(path, changedIn(filesOf(false), "raft.sqlite", (content) => content.subarray(0, 5_000)))
@@ -168,7 +168,7 @@ describe("a Raft storage in SQLite", () => {
       assert.strictEqual(file.reason, "io")
     }))
 
-  it.scoped("takes no write that does not follow, nor any after it", () =>
+  it.scoped("rejects an out-of-order write, and all writes after it", () =>
     Effect.gen(function*() {
       const path = yield* directory
       const hardState = { term: 1, vote: idOf(1), commit: 0 }
@@ -184,7 +184,7 @@ describe("a Raft storage in SQLite", () => {
       assert.deepStrictEqual((yield* life(layerIn(path), ({ load }) => load))?.hardState, hardState)
     }))
 
-  it.scoped("says so when its thread cannot run, and does not hang", () =>
+  it.scoped("reports a thread that cannot start, instead of hanging", () =>
     Effect.gen(function*() {
       const path = yield* directory
       const layer = RaftStorageSqlite.layer({ directory: path, thread: `${thread}.none` })

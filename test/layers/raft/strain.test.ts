@@ -1,4 +1,4 @@
-/** A follower that was away comes back under load, over links that are narrow, and lose packets or whole messages. */
+/** A follower catches up under load, over slow links that lose packets or whole messages. */
 import { assert, describe, it } from "vitest"
 import { initial } from "../../../src/core/raft/Configuration.ts"
 import { fresh } from "../../../src/core/raft/Entry.ts"
@@ -39,13 +39,13 @@ interface Sent {
   readonly atMs: number
 }
 
-/** What share gets lost for good, or are sent again by the link, in order. */
+/** The fractions that are lost for good, or retransmitted in order by the link. */
 interface Loss {
   readonly messages: number
   readonly packets: number
 }
 
-/** Three nodes whose state is so large, on a clock of their own. */
+/** Three nodes with a state of the given size, on their own clock. */
 class Desk {
   nowMs = 0
   readonly nodes: ReadonlyArray<RaftNode>
@@ -141,7 +141,7 @@ class Desk {
   }
 }
 
-describe("a follower that needs a snapshot of 20 MB, while 12,000 commands a second go through", () => {
+describe("a follower that needs a 20 MB snapshot under 12,000 commands per second", () => {
   for (
     const [what, loss, withinMs] of [
       ["over 100 Mbit/s, is back within 5 s", { messages: 0, packets: 0 }, 5_000],

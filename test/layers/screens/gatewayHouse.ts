@@ -1,4 +1,4 @@
-/** What the tests of the gateway are made of: a gateway over a game in memory, and who asks it. */
+/** Fixtures for the gateway tests: a gateway over an in-memory game, and clients for it. */
 import { Effect, Layer, type Scope } from "effect"
 import { request } from "node:http"
 import { connect } from "node:net"
@@ -15,7 +15,7 @@ export interface House {
   readonly gateway: Gateway
   readonly page: string
   readonly port: number
-  /** Of who started the node. */
+  /** The key of the person who started the node. */
   readonly key: string
   readonly open: Effect.Effect<ScreenClient, never, Scope.Scope>
 }
@@ -66,7 +66,7 @@ export const get = (port: number, path: string, headers: Record<string, string> 
     })
   )
 
-/** The status line that a WebSocket request gets. */
+/** The status line of the response to a WebSocket request. */
 export const upgrade = (port: number, path: string, headers: Record<string, string>) =>
   Effect.promise<number>(() =>
     new Promise((resolve, reject) => {
@@ -92,7 +92,7 @@ export const upgrade = (port: number, path: string, headers: Record<string, stri
 export const ticks = (game: MemoryGame, count: number): Effect.Effect<void> =>
   Effect.sync(() => game.tick()).pipe(Effect.zipRight(Effect.yieldNow()), Effect.repeatN(count - 1))
 
-/** Waits, in real time, until something is so. */
+/** Waits for a condition, in real time. */
 export const eventually = (test: () => boolean): Effect.Effect<void> =>
   Effect.promise(async () => {
     for (

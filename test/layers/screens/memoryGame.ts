@@ -1,6 +1,6 @@
 /**
- * A GameClient without a cluster: one process folds its rooms by itself, tick by tick, with the promises of the real one.
- * It can lose its host, change it and lose a split, so that gateways and pages can be looked at alone.
+ * A GameClient without a cluster, which runs its rooms in one process with the same guarantees as the real one. It can
+ * simulate losing its host, a host change and a lost split, so that gateways and pages can be tested alone.
  */
 import { Effect, Layer, Schema, Stream } from "effect"
 import { createHash } from "node:crypto"
@@ -53,7 +53,7 @@ interface Room {
 export interface MemoryNode {
   readonly peerId: PeerId
   readonly name: string
-  /** Where it takes thin clients, if it does. */
+  /** Its address for thin clients, if any. */
   readonly clients?: Place
 }
 
@@ -61,28 +61,28 @@ export interface MemoryGameOptions {
   readonly game: AnyGame
   readonly rooms?: ReadonlyArray<string>
   readonly nodes?: ReadonlyArray<MemoryNode>
-  /** The first of the nodes, unless told. */
+  /** Defaults to the first node. */
   readonly self?: PeerId
   readonly pages?: ReadonlyArray<{ readonly name: string; readonly page: string }>
 }
 
 const hash = (token: string): string => createHash("sha256").update(token).digest("hex")
 
-/** Everything is plain and synchronous; time passes by `tick`. */
+/** Everything is synchronous, and time advances only through `tick`. */
 export class MemoryGame {
   readonly rooms = new Map<string, Room>()
   readonly disputes: Array<string> = []
   missing: ReadonlyArray<string> = []
-  /** The broker that carries everything is away. */
+  /** Whether the broker is down. */
   isCutOff = false
   epoch = 1
-  /** Which lineage goes on: as many as there were before. */
+  /** The current lineage, numbered by how many preceded it. */
   line = 1
   host: MemoryNode | null
   nodes: Array<MemoryNode & { state: NodeView["state"] }>
   pages: ReadonlyArray<{ readonly name: string; readonly page: string }>
   readonly self: PeerId
-  /** While false, `tick` does nothing: an interregnum. */
+  /** While false, `tick` does nothing, as during a failover. */
   running = true
   inputsApplied = 0
   inputsDuplicate = 0
@@ -121,7 +121,7 @@ export class MemoryGame {
     for (const room of this.rooms.values()) this.tickRoom(room, random)
   }
 
-  /** Time passes that no screen sees, until this holds. */
+  /** Advances time, without showing views, until the condition holds. */
   skipUntil(holds: () => boolean, ticksMax: number): void {
     const watched = [...this.rooms.values()].map((room) => [room, [...room.watchers]] as const)
     for (const [room] of watched) room.watchers.clear()
@@ -150,21 +150,21 @@ export class MemoryGame {
         this.inputsApplied++
       }
     }
-    // A committed game has no ticks: nothing happens unless somebody says something.
+    // A committed game has no ticks, so it advances only on input.
     if (game.ordering === "committed" && inputs.length === 0) return
     room.state = game.step(room.state, inputs)
     room.clock++
     this.happened(room)
   }
 
-  /** Another event of the room: numbers it and shows the view after it. */
+  /** Numbers and applies an event, and shows the resulting view. */
   happened(room: Room): void {
     room.seq++
     const shown = this.shown(room)
     for (const watcher of room.watchers) watcher(shown)
   }
 
-  /** What views say of a match: nothing comes of it here. */
+  /** The match state in views. It has no effect here. */
   match: RoomView["match"] = null
 
   shown(room: Room): ShownView {
@@ -236,7 +236,7 @@ export class MemoryGame {
     this.tellCluster()
   }
 
-  /** The host is gone: no tick until `succeed`. */
+  /** Loses the host. There are no ticks until `succeed`. */
   interrupt(state: NodeView["state"] = "down"): void {
     this.running = false
     this.nodes = this.nodes.map((node) => node.peerId === this.host?.peerId ? { ...node, state } : node)
@@ -244,7 +244,7 @@ export class MemoryGame {
     this.tellCluster()
   }
 
-  /** Another node hosts, and goes on from the same state. */
+  /** Another node takes over from the same state. */
   succeed(
     to: PeerId,
     change: Pick<HostChanged, "cause" | "nothingLost" | "interregnumMs">,
@@ -282,7 +282,7 @@ export class MemoryGame {
     for (const listener of this.clusters) listener(view)
   }
 
-  /** Without these members nobody hosts. */
+  /** Hosting is blocked until these members return. */
   misses(missing: ReadonlyArray<string>): void {
     this.missing = missing
     this.tellCluster()
@@ -445,7 +445,7 @@ export class MemoryGame {
     return isNeeded
   })
 
-  /** Everything that a gateway asks for. */
+  /** All the services that a gateway needs. */
   readonly layer: Layer.Layer<GameClient | NodeStatus | Election | CurrentGame | ClusterConfig | NodeIdentity> = Layer
     .suspend(
       () =>

@@ -1,4 +1,4 @@
-/** What the page tells to whom. */
+/** Access control for the page's endpoints. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, TestClock } from "effect"
 import { join } from "node:path"
@@ -7,10 +7,10 @@ import { get, house, token } from "./gatewayHouse.ts"
 import { shelf } from "./sceneShelf.ts"
 import { keyOf } from "./screenClient.ts"
 
-describe("what tells of a node", () => {
+describe("access to a node's information", () => {
   const paths = ["/api/status", "/metrics", "/game", "/scene.js", "/scene/coins.js", "/scene/coins/coin.png"]
 
-  it.scoped("is for who has the key, or sits at its machine", () =>
+  it.scoped("needs the key, or a request from the same machine", () =>
     Effect.gen(function*() {
       const { gateway, key, port } = yield* house({}, { share: true, scene: join(yield* shelf, "coins.js") })
       const host = `127.0.0.1:${port}`
@@ -30,13 +30,13 @@ describe("what tells of a node", () => {
       }
     }))
 
-  it.scoped("is for nobody without the key where a proxy makes all seem to be at this machine; nor are decisions", () =>
+  it.scoped("always needs the key behind a proxy that makes all requests look local, as do actions", () =>
     Effect.gen(function*() {
       const origin = "https://game.example/pong/"
       const { gateway, key, port } = yield* house({}, { origin, scene: join(yield* shelf, "coins.js") })
       const guest = keyOf(gateway.sharedPages[0]!)
       assert.notStrictEqual(guest, key)
-      // As nginx asks, if nobody tells it more.
+      // The request that nginx sends by default.
       const host = `127.0.0.1:${port}`
       for (const path of paths) {
         assert.strictEqual((yield* get(port, path, { host })).status, 401, path)
@@ -49,7 +49,7 @@ describe("what tells of a node", () => {
       assert.strictEqual(yield* recover({ "hostless-key": key }), 409, "nobody is waited for")
     }))
 
-  it.scoped("opens a scene's files to the browser that was let in, and nothing more", () =>
+  it.scoped("lets an admitted browser load a scene's files, and nothing more", () =>
     Effect.gen(function*() {
       const { key, port } = yield* house({}, { share: true, scene: join(yield* shelf, "coins.js") })
       const away = { host: `127.0.0.1:${port}`, "x-forwarded-for": "203.0.113.5" }
@@ -64,10 +64,10 @@ describe("what tells of a node", () => {
     }))
 })
 
-describe("a page that comes from another node", () => {
+describe("a page that moves from another node", () => {
   const seat = { room: "main", token: token(7), profile: { name: "Mia", color: "#3355aa" } }
 
-  it.scoped("leaves its seat there before, and finds it once, by a ticket", () =>
+  it.scoped("deposits its seat in advance, and retrieves it once with a ticket", () =>
     Effect.gen(function*() {
       const { gateway, port } = yield* house({}, { share: true })
       const post = (path: string, said: unknown) =>
@@ -88,7 +88,7 @@ describe("a page that comes from another node", () => {
         { key, seat }
       )
       assert.strictEqual((yield* post("arrive", said)).status, 404)
-      // A body that is too long is not even read to its end.
+      // An oversized body is not read to its end.
       const long = post("move", { key, seat, more: "x".repeat(10_000) })
       assert.notStrictEqual(
         yield* Effect.catchAllCause(Effect.map(long, ({ status }) => status), () => Effect.succeed(0)),
@@ -99,7 +99,7 @@ describe("a page that comes from another node", () => {
       }
     }))
 
-  it.effect("has its ticket for a while, and there are so many", () =>
+  it.effect("gets a ticket that expires, from a limited supply", () =>
     Effect.gen(function*() {
       const { collect, keep } = Tickets.make()
       const luggage = { key: token(1), seat: null }

@@ -1,4 +1,4 @@
-/** What of a user's own files the page gives away. */
+/** Which of a user's files the page serves. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { symlinkSync } from "node:fs"
@@ -6,8 +6,8 @@ import { join } from "node:path"
 import { get, house } from "./gatewayHouse.ts"
 import { shelf } from "./sceneShelf.ts"
 
-describe("a scene of a user's own", () => {
-  it.scoped("is served with the directory that has its name, and with nothing else that lies there", () =>
+describe("a user's scene", () => {
+  it.scoped("is served with the directory of the same name, and no other neighbouring files", () =>
     Effect.gen(function*() {
       const directory = yield* shelf
       const { port } = yield* house({}, { scene: join(directory, "coins.js") })
@@ -31,7 +31,7 @@ describe("a scene of a user's own", () => {
       }
     }))
 
-  it.scoped("brings no directory that is a link to another place", () =>
+  it.scoped("is not served with a directory that is a symbolic link", () =>
     Effect.gen(function*() {
       const directory = yield* shelf
       symlinkSync("letters", join(directory, "other"))

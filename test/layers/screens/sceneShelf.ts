@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 
-/** Somebody keeps other things there, too. Each file holds its own name. */
+/** The directory also has unrelated files. Each file contains its own name. */
 export const shelf = Effect.acquireRelease(
   Effect.sync(() => {
     const directory = mkdtempSync(join(tmpdir(), "hostless-scene-"))

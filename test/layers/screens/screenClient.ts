@@ -1,6 +1,4 @@
-/**
- * A screen without a page: a bare WebSocket with the page's own receiver, for tests.
- */
+/** A test client without a page: a bare WebSocket with the page's own view receiver. */
 import { Schema } from "effect"
 import { once } from "node:events"
 import { WebSocket } from "ws"
@@ -15,14 +13,14 @@ export const giveUpAfterMs = 100_000
 
 const decodeMessage = Schema.decodeUnknownSync(NodeMessage)
 
-/** The key that a page's address has behind its `#`. */
+/** The key in a page URL's fragment. */
 export const keyOf = (page: string): string => /#key=([0-9a-f]{32})$/.exec(page)![1]!
 
-/** Where a page opens its WebSocket, and with what. */
+/** The URL and options with which a page opens its WebSocket. */
 export const sessionOf = (page: string) =>
   [new URL("session", page.replace("http://", "ws://")), { headers: { "hostless-key": keyOf(page) } }] as const
 
-/** What a screen may say, without the brands that tests would have to earn. */
+/** Client messages without branded types, for convenience. */
 export type Saying = { readonly _tag: ScreenMessage["_tag"]; readonly [key: string]: unknown }
 
 export class ScreenClient {

@@ -1,4 +1,4 @@
-/** Screens without a transport, over a game in memory: what each is sent, and what it says, all in the test's own time. */
+/** Clients without a transport, over an in-memory game, in the test's virtual time. */
 import { Context, Effect, Layer, type Scope } from "effect"
 import { sourceOf } from "../../../src/core/admission/Source.ts"
 import { Gather } from "../../../src/games/Gather.ts"
@@ -23,14 +23,14 @@ export const joining = (room: string, token: string | null = null, version: numb
   seat: token === null ? null : { token, profile: { name: "Ada", color: "#3355aa" } }
 })
 
-/** Lets every fiber do what it can do now. */
+/** Runs every fiber until it blocks. */
 export const settle = Effect.repeatN(Effect.yieldNow(), 40)
 
 export class DeskScreen {
   readonly messages: Array<FromNode> = []
-  /** Those that came by the newest-wins channel. */
+  /** The messages received on the newest-wins channel. */
   readonly newest: Array<FromNode> = []
-  /** Why it was ended, as often as it was. */
+  /** The reason for each disconnect. */
   readonly ends: Array<ScreenEnd> = []
   asked = 0
   buffered = 0
@@ -49,7 +49,7 @@ export class DeskScreen {
     this.attached = screens.attach(socket, sourceOf(from))
   }
 
-  /** Says these, one after the other, and waits until they are seen to. */
+  /** Sends these in order, and waits until they have been handled. */
   say(...messages: ReadonlyArray<Saying>): Effect.Effect<void> {
     return Effect.suspend(() => {
       this.tell(...messages)
@@ -57,7 +57,7 @@ export class DeskScreen {
     })
   }
 
-  /** Says these, and waits for nothing. */
+  /** Sends these without waiting. */
   tell(...messages: ReadonlyArray<Saying>): void {
     for (const message of messages) this.attached.receive(encodeBody(message, "msgpack"))
   }
@@ -66,7 +66,7 @@ export class DeskScreen {
     return this.say(joining(room, token, version))
   }
 
-  /** What no schema takes. */
+  /** Sends a message that matches no schema. */
   babble(times: number): void {
     for (let i = 0; i < times; i++) this.attached.receive(i % 2 === 0 ? null : new Uint8Array([1, 2, 3]))
   }
@@ -95,7 +95,7 @@ export class DeskScreen {
   }
 }
 
-/** `client`: the game's own, changed. */
+/** `client` modifies the game's own client. */
 export const house = (
   options: Partial<MemoryGameOptions> & { readonly client?: (client: Client) => Client } = {},
   game: MemoryGame = new MemoryGame({ game: Gather, ...options })

@@ -1,4 +1,4 @@
-/** Seats at the screens of one node: whose they are, and who is told that somebody cannot be heard. */
+/** The seats of one node's clients: ownership, and reporting silent players. */
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
 import { opened } from "../../../src/core/Match.ts"
@@ -62,7 +62,7 @@ describe("Screens: seats", () => {
         assert.deepStrictEqual([...seats.values()].map(({ away }) => away), [true, true])
         yield* screen.say(input(1))
         assert.deepStrictEqual([...seats.values()].map(({ waiting }) => waiting.size), [0, 0])
-        // And another screen that comes with the first token takes nothing from this one.
+        // Another client that presents the first token does not affect this one.
         const other = open()
         yield* other.join("main", token(1))
         assert.isEmpty(screen.all("refused"))
@@ -82,7 +82,7 @@ describe("Screens: seats", () => {
         assert.deepStrictEqual(here(), [screen.last("seated")!.seat as number])
         yield* screen.say(input(1))
         assert.strictEqual(seats.get(here()[0]!)!.waiting.size, 1)
-        // That one has the last token, so another screen takes it away by that.
+        // That client holds the last token, so another client can take its seat with it.
         const other = open()
         yield* other.join("main", token(3))
         assert.strictEqual(screen.last("refused")?.reason, "token")
@@ -140,13 +140,13 @@ describe("Screens: seats", () => {
       assert.strictEqual(game.rooms.get("main")!.seats.size, 1)
       yield* player.say({ _tag: "leave" }, input(1), { _tag: "leave" })
       assert.strictEqual(game.rooms.get("main")!.seats.size, 0)
-      // Its token is free: whoever comes with it is refused nothing, and refuses nobody.
+      // Its token is free, so a client that presents it is accepted and displaces nobody.
       yield* watcher.join("main", token(1))
       assert.isEmpty([...player.all("refused"), ...watcher.all("refused")])
     }))
 })
 
-describe("Screens: what becomes of inputs", () => {
+describe("Screens: inputs", () => {
   inTime("what a split has cost is told in its room only, and is no dispute", () =>
     Effect.gen(function*() {
       const { game, open, tick } = yield* house({ rooms: ["main", "other"] })
@@ -158,7 +158,7 @@ describe("Screens: what becomes of inputs", () => {
       const seat = game.rooms.get("main")!.seats.get(1)!
       game.lose(main, { ticks: 1, scores: [] })
       yield* settle
-      // The other side has applied something else under these numbers.
+      // The other partition applied different inputs under these numbers.
       Object.assign(seat, { lastInput: 1, inputHash: 77 })
       yield* tick
       assert.lengthOf(here.all("lost"), 1)
@@ -278,7 +278,7 @@ describe("Screens: silence", () => {
         yield* first.say({ _tag: "add-bot", level: "easy" }, { _tag: "add-bot", level: "hard" })
         yield* pass
         assert.strictEqual(bots(), 2)
-        // Its page is loaded again.
+        // Its page is reloaded.
         yield* first.gone
         yield* pass
         const again = open()

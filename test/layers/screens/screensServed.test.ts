@@ -1,4 +1,4 @@
-/** What a node lets its screens do, and what it shows them, whatever carries them. */
+/** What a node allows and shows its clients, on any transport. */
 import { Effect, Schema } from "effect"
 import { assert, describe } from "vitest"
 import { sourceOf } from "../../../src/core/admission/Source.ts"
@@ -49,7 +49,7 @@ describe("Screens: views", () => {
         }
         const before = views(screen).at(-1)!.number
         yield* screen.join("lone")
-        // The room of which less was sent is closed last.
+        // The room with less traffic is closed last.
         yield* beside.join("main")
         yield* screen.join("main")
         assert.isAbove(views(screen).at(-1)!.number, before)
@@ -61,7 +61,7 @@ describe("Screens: views", () => {
       const { game, open, tick } = yield* house()
       const screen = open()
       yield* screen.join("main")
-      // Seats of three, one after the other, each a change of its own.
+      // Three players take seats in turn, each as a separate change.
       for (const digit of [1, 2, 3]) {
         game.seat(game.rooms.get("main")!, token(digit), { name: `P${digit}`, color: "#123456" })
       }
@@ -156,7 +156,7 @@ describe("Screens: views", () => {
           game.happened(game.rooms.get(room)!)
           yield* settle
         }
-        // The other room's newest view is one above what this screen holds.
+        // The other room's newest view is numbered one above this client's.
         assert.strictEqual(views(beside).at(-1)!.number, views(screen).at(-1)!.number + 1)
         yield* screen.join("other")
         assert.strictEqual(views(screen).at(-1)?._tag, "snapshot")
@@ -231,7 +231,7 @@ describe("Screens: views", () => {
     }))
 })
 
-describe("Screens: who is ended", () => {
+describe("Screens: disconnecting", () => {
   inTime("who takes nothing for ten seconds, or has far too much on its way", () =>
     Effect.gen(function*() {
       const { open, tick } = yield* house()
@@ -252,7 +252,7 @@ describe("Screens: who is ended", () => {
       yield* tick
       assert.strictEqual(late.ends[0], "slow")
       assert.isEmpty(fine.ends)
-      // Who was busy, was not, and is again, has its ten seconds anew.
+      // A client that recovers and becomes busy again gets a fresh ten seconds.
       fine.buffered = 64 * 1024 + 1
       yield* tick
       yield* Effect.sleep(6_000)
@@ -315,7 +315,7 @@ describe("Screens: who is ended", () => {
       open(false, "10.9.9.8")
       assert.isTrue(screens.isFull(next))
       assert.strictEqual(yield* screens.count, ofPlayer.screens)
-      // Of this machine 1,000 more.
+      // This machine may open 1,000 more.
       for (let i = 0; i < 1_000; i++) {
         assert.isFalse(screens.isFull(sourceOf("127.0.0.1")))
         open()
@@ -335,7 +335,7 @@ describe("Screens: who is ended", () => {
         assert.isTrue(screens.isFull(sourceOf("2001:db8:1:2:ffff::1")), "the same /64")
         assert.isFalse(screens.isFull(sourceOf("2001:db8:1:3::1")))
         const token = (i: number) => i.toString(16).padStart(32, "0")
-        // Seats: eight at a time, those included that it left by vanishing.
+        // At most eight seats at a time, including those that it abandoned.
         for (const [i, screen] of mob.entries()) yield* screen.join("main", token(i))
         const seated = () => mob.filter((screen) => screen.last("seated") !== undefined)
         assert.lengthOf(seated(), 8)
@@ -346,7 +346,7 @@ describe("Screens: who is ended", () => {
         yield* Effect.sleep("12 seconds")
         yield* mob[8]!.join("main", token(99))
         assert.isDefined(mob[8]!.last("seated"))
-        // Rooms: by saying so, or by going there.
+        // Rooms can be opened explicitly or by visiting them.
         for (let i = 0; i < 6; i++) yield* mob[9]!.say({ _tag: "open", room: `opened-${i}`, options: {} })
         assert.deepStrictEqual([...game.rooms.keys()].slice(1), ["opened-0", "opened-1", "opened-2", "opened-3"])
         yield* mob[10]!.join("opened-5", token(200))
@@ -371,7 +371,7 @@ describe("Screens: who is ended", () => {
     }))
 })
 
-describe("Screens: what they may say", () => {
+describe("Screens: allowed messages", () => {
   const says: Readonly<
     Record<string, readonly [most: number, message: (i: number) => Saying]>
   > = {
@@ -445,7 +445,7 @@ describe("Screens: what they may say", () => {
         yield* screen.say(inputs(3, 1, 2))
         assert.deepStrictEqual([...seat.waiting.keys()], [1, 2])
         assert.strictEqual(yield* rejected, 0)
-        // Nor is an older epoch's content looked at.
+        // Content from an older epoch is not checked either.
         yield* screen.say({ _tag: "inputs", epoch: 1, inputs: [[3, "nonsense"]] })
         assert.strictEqual(yield* rejected, 0)
       })

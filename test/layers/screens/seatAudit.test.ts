@@ -1,4 +1,4 @@
-/** Whether what a screen has sent for its seat was applied once and in order, as far as the views tell. */
+/** Checks from views that a client's inputs were applied once and in order. */
 import { assert, describe, it } from "vitest"
 import { type Acknowledged, chainInput, type Numbered } from "../../../src/core/InputLedger.ts"
 import { SeatAudit } from "../../../src/layers/screens/SeatAudit.ts"
@@ -9,13 +9,13 @@ import type { RoomView } from "../../../src/protocol/View.ts"
 const input = (number: number) => ({ dx: number % 2 })
 const numbered = (from: number, to: number): ReadonlyArray<Numbered> =>
   Array.from({ length: to - from + 1 }, (_, i) => [from + i, input(from + i)] as const)
-/** What a view says when the inputs up to a number were applied, each once. */
+/** A view's acknowledgement after the inputs up to a number were each applied once. */
 const applied = (to: number): Acknowledged => [
   to,
   numbered(1, to).reduce((hash, [number, input]) => chainInput(hash, number, input), 0)
 ]
 
-/** An audit that hears views of a reign, one after the other. */
+/** An audit that receives a reign's views in order. */
 const begin = () => {
   const audit = new SeatAudit(1, "A" as PeerId)
   let seq = 10
@@ -29,12 +29,12 @@ const begin = () => {
 }
 
 describe("a seat's audit", () => {
-  it("agrees as long as what was sent is what was applied, however it is sent again and acknowledged", () => {
+  it("agrees while the applied inputs match the sent ones, however they are resent and acknowledged", () => {
     const audit = begin()
     assert.isTrue(audit.viewed(applied(0)))
     assert.isTrue(audit.sent(numbered(1, 3)))
     assert.isTrue(audit.viewed(applied(2)))
-    // Again, with what is acknowledged by now.
+    // Resent, including inputs that have been acknowledged since.
     assert.isTrue(audit.sent(numbered(1, 5)))
     assert.isTrue(audit.viewed(applied(4)))
     assert.isTrue(audit.viewed(applied(4)))
@@ -44,14 +44,14 @@ describe("a seat's audit", () => {
     assert.isTrue(audit.viewed(applied(7)))
   })
 
-  it("begins with the first view, whatever was applied before it watched", () => {
+  it("starts from the first view, whatever was applied earlier", () => {
     const audit = begin()
     assert.isTrue(audit.sent(numbered(4, 5)))
     assert.isTrue(audit.viewed([4, 77]))
     assert.isTrue(audit.viewed([5, chainInput(77, 5, input(5))]))
   })
 
-  it("disagrees where an input was lost, doubled or changed, and goes on from there", () => {
+  it("disputes a lost, duplicated or altered input, and continues from there", () => {
     const wrong: ReadonlyArray<Acknowledged> = [
       [2, applied(1)[1]],
       [1, applied(2)[1]],
@@ -67,7 +67,7 @@ describe("a seat's audit", () => {
     }
   })
 
-  it("disagrees where the hash changes under the same number", () => {
+  it("disputes a changed hash for the same number", () => {
     const audit = begin()
     audit.viewed(applied(0))
     audit.sent(numbered(1, 1))
@@ -75,7 +75,7 @@ describe("a seat's audit", () => {
     assert.isFalse(audit.viewed([1, 5]))
   })
 
-  it("takes no word of an older view for a dispute", () => {
+  it("does not dispute an older view", () => {
     const audit = begin()
     audit.viewed(applied(0))
     audit.sent(numbered(1, 2))
@@ -83,7 +83,7 @@ describe("a seat's audit", () => {
     assert.isTrue(audit.viewed(applied(1)))
   })
 
-  it("disagrees where more was applied than was sent, or what was sent does not follow on", () => {
+  it("disputes more inputs than were sent, or a gap before the sent ones", () => {
     const audit = begin()
     audit.viewed(applied(0))
     audit.sent(numbered(1, 1))
@@ -94,7 +94,7 @@ describe("a seat's audit", () => {
     assert.isFalse(late.viewed([2, numbered(2, 3).reduce((hash, [n, one]) => chainInput(hash, n, one), 0)]))
   })
 
-  it("lets nothing through that contradicts what was sent under its number, nor what leaves a gap", () => {
+  it("blocks inputs that contradict an earlier one with the same number, or leave a gap", () => {
     const audit = begin()
     audit.viewed(applied(3))
     assert.isTrue(audit.sent(numbered(4, 6)))
@@ -102,21 +102,21 @@ describe("a seat's audit", () => {
     assert.isFalse(audit.sent([[6, input(6)], [7, input(7)], [5, { dx: 9 }]]))
     assert.isFalse(audit.sent(numbered(8, 9)))
     assert.isTrue(audit.sent(numbered(6, 8)))
-    // What is acknowledged is nobody's contradiction any more.
+    // Acknowledged inputs can no longer be contradicted.
     assert.isTrue(audit.sent([[3, { dx: 9 }], [4, input(4)]]))
   })
 
-  it("keeps no more than one message may carry", () => {
+  it("keeps at most one message's worth of inputs", () => {
     const audit = begin()
     audit.viewed(applied(0))
     audit.sent(numbered(1, inputsPerMessageMax))
     audit.sent([[inputsPerMessageMax + 1, input(1)]])
-    // What was not kept can be anything.
+    // Inputs that were not kept cannot be checked.
     assert.isTrue(audit.sent([[inputsPerMessageMax + 1, input(2)]]))
     assert.isFalse(audit.sent([[inputsPerMessageMax, { dx: 9 }]]))
   })
 
-  it("counts nothing that the screen had numbered before it saw another lineage, since the host drops it", () => {
+  it("ignores inputs numbered before the client saw a new lineage, since the host drops them", () => {
     const audit = begin()
     audit.viewed(applied(9))
     assert.isTrue(audit.viewed([2, 123], 2))
@@ -125,7 +125,7 @@ describe("a seat's audit", () => {
     assert.isTrue(audit.viewed([3, chainInput(123, 3, input(3))], 2))
   })
 
-  it("answers for nothing that was sent by way of another node, before or after", () => {
+  it("does not audit inputs sent through another node, before or after", () => {
     const audit = begin()
     audit.viewed(applied(0))
     assert.isTrue(audit.viewed(applied(2)))
@@ -136,7 +136,7 @@ describe("a seat's audit", () => {
     assert.isTrue(audit.viewed(applied(9), 1, "B"))
   })
 
-  it("begins anew where another lineage goes on", () => {
+  it("restarts when another lineage takes over", () => {
     const audit = begin()
     audit.viewed(applied(0))
     audit.sent(numbered(1, 3))

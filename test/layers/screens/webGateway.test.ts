@@ -11,7 +11,7 @@ import { SharedPage } from "../../../src/services/SharedPage.ts"
 import { get, house, upgrade } from "./gatewayHouse.ts"
 import { keyOf, sessionOf } from "./screenClient.ts"
 
-describe("WebGateway: who is let in", () => {
+describe("WebGateway: access", () => {
   it.scoped("requests for other hosts are refused", () =>
     Effect.gen(function*() {
       const { port } = yield* house()
@@ -23,7 +23,7 @@ describe("WebGateway: who is let in", () => {
       }
     }))
 
-  it.scoped("a WebSocket needs an own origin, an own host and the key", () =>
+  it.scoped("a WebSocket needs the node's origin, its host and the key", () =>
     Effect.gen(function*() {
       const { gateway, key, port } = yield* house()
       const own = `http://127.0.0.1:${port}`
@@ -49,7 +49,7 @@ describe("WebGateway: who is let in", () => {
       assert.strictEqual(yield* gateway.rejected, 0)
     }))
 
-  it.scoped("only who is at this machine decides to go on without those who are gone", () =>
+  it.scoped("only a local user can decide to continue without missing nodes", () =>
     Effect.gen(function*() {
       const { game, port } = yield* house()
       const decide = (headers: Record<string, string>) =>
@@ -66,7 +66,7 @@ describe("WebGateway: who is let in", () => {
       assert.strictEqual((yield* get(port, "/api/recover", { host: `127.0.0.1:${port}` })).status, 404)
     }))
 
-  it.scoped("a person at the machine itself invites others, and nobody else does", () =>
+  it.scoped("only a local user can invite others", () =>
     Effect.gen(function*() {
       const { gateway, key, port } = yield* house()
       const host = `127.0.0.1:${port}`
@@ -83,7 +83,7 @@ describe("WebGateway: who is let in", () => {
       assert.deepStrictEqual(JSON.parse((yield* get(port, "/api/page", { host })).body), { shared: true, pages: [] })
     }))
 
-  it.scoped("a page says what is in the way of its WebSocket", () =>
+  it.scoped("a page can find out why its WebSocket is refused", () =>
     Effect.gen(function*() {
       const { key, port } = yield* house()
       const door = (given: string) =>
@@ -94,7 +94,7 @@ describe("WebGateway: who is let in", () => {
       assert.deepStrictEqual([yield* door(key), yield* door("old")], ["open", "key"])
     }))
 
-  it.scoped("a proxy's address is one of its own, with its path or without", () =>
+  it.scoped("a proxy's address is accepted as the node's own, with or without its path", () =>
     Effect.gen(function*() {
       const { gateway, port } = yield* house({}, { origin: "https://game.example/pong" })
       const key = keyOf(gateway.sharedPages[0]!)
@@ -109,7 +109,7 @@ describe("WebGateway: who is let in", () => {
       assert.include((yield* get(none.port, "/", { host })).body, "--origin")
     }))
 
-  it.scoped("behind a proxy that is trusted each client has an address, and nobody is at this machine", () =>
+  it.scoped("behind a trusted proxy each client has its own address, and none is local", () =>
     Effect.gen(function*() {
       const opened = (page: string, forwarded: string) =>
         Effect.acquireRelease(
@@ -129,7 +129,7 @@ describe("WebGateway: who is let in", () => {
         )
       const { page, port } = yield* house({}, { proxies: ["10.0.0.2"] })
       assert.strictEqual(yield* letIn(page, ...Array.from({ length: 30 }, (_, i) => `192.0.2.${i + 1}`)), 30, "a class")
-      // What the client says of itself stands before what the proxies say.
+      // Addresses supplied by the client come before those added by proxies.
       const invented = Array.from({ length: 20 }, (_, i) => `198.51.100.${i}, 203.0.113.5, 10.0.0.2, 127.0.0.1`)
       assert.strictEqual(yield* letIn(page, ...invented), 16, "one address")
       assert.strictEqual(yield* letIn(page, "203.0.113.5:4711"), 0, "the same with its port")
@@ -139,7 +139,7 @@ describe("WebGateway: who is let in", () => {
       assert.strictEqual(yield* letIn(none.page, ...invented), 20, "without the option nobody reads that")
     }))
 
-  it.scoped("who asks for a thousand things in one breath gets four of them, and holds up nobody", () =>
+  it.scoped("a thousand pipelined requests get four responses, and delay no other client", () =>
     Effect.gen(function*() {
       const { port } = yield* house()
       const answers = yield* Effect.promise(() =>
@@ -156,7 +156,7 @@ describe("WebGateway: who is let in", () => {
       assert.strictEqual((yield* get(port, "/alive", { host: `127.0.0.1:${port}` })).status, 204)
     }))
 
-  it.effect("a taken port is named, with what to do", () =>
+  it.effect("a port in use is reported, with advice", () =>
     Effect.gen(function*() {
       const taken = createServer()
       yield* Effect.promise(() => new Promise<void>((resolve) => taken.listen(0, "127.0.0.1", resolve)))
@@ -170,7 +170,7 @@ describe("WebGateway: who is let in", () => {
       assert.include(error.detail, "Choose another")
     }))
 
-  it.scoped("without a port the first free one from 8080 is taken, and a second server gets another", () =>
+  it.scoped("by default the first free port from 8080 is used, so a second server gets another", () =>
     Effect.gen(function*() {
       const first = yield* house({}, { port: undefined, address: "127.0.0.77" })
       const second = yield* house({}, { port: undefined, address: "127.0.0.77" })
@@ -180,7 +180,7 @@ describe("WebGateway: who is let in", () => {
       assert.notStrictEqual(first.key, second.key)
     }))
 
-  it.scoped("peers are told of a shared page only", () =>
+  it.scoped("a page is advertised to peers only if it is shared", () =>
     Effect.gen(function*() {
       const pageOf = (share: boolean) =>
         Effect.provide(SharedPage, PageServerHttp.layer({ address: "127.0.0.78", port: 0, share }))
@@ -190,7 +190,7 @@ describe("WebGateway: who is let in", () => {
 })
 
 describe("WebGateway: HTTP", () => {
-  it.scoped("the status fits its schema", () =>
+  it.scoped("the status matches its schema", () =>
     Effect.gen(function*() {
       const { port } = yield* house()
       const { body, headers } = yield* get(port, "/api/status", { host: `127.0.0.1:${port}` })
@@ -199,7 +199,7 @@ describe("WebGateway: HTTP", () => {
       assert.strictEqual(status.name, "Ada")
     }))
 
-  it.scoped("the metrics are what Prometheus reads", () =>
+  it.scoped("the metrics are in Prometheus format", () =>
     Effect.gen(function*() {
       const { port } = yield* house()
       const { MetricBoundaries } = yield* Effect.promise(() => import("effect"))
@@ -225,19 +225,21 @@ describe("WebGateway: HTTP", () => {
       assert.include(body, "# TYPE hostless_screens gauge")
     }))
 
-  it.scoped("no answer is older than its question, however soon somebody asks again", () =>
+  it.scoped("a response is never older than its request, however quickly requests repeat", () =>
     Effect.gen(function*() {
       const { port } = yield* house()
       const asked = Metric.counter("test_asked")
-      const ask = Effect.map(get(port, "/metrics", { host: `127.0.0.1:${port}` }), ({ body }) =>
-        Number(/^test_asked (\d+)$/m.exec(body)?.[1]))
+      const ask = Effect.map(
+        get(port, "/metrics", { host: `127.0.0.1:${port}` }),
+        ({ body }) => Number(/^test_asked (\d+)$/m.exec(body)?.[1])
+      )
       for (let times = 1; times <= 5; times++) {
         yield* Metric.increment(asked)
         assert.deepStrictEqual(yield* Effect.all([ask, ask], { concurrency: 2 }), [times, times])
       }
     }))
 
-  it.scoped("pages may load nothing from elsewhere, and files outside are not served", () =>
+  it.scoped("pages cannot load from other origins, and files outside the root are not served", () =>
     Effect.gen(function*() {
       const webRoot = yield* Effect.acquireRelease(
         Effect.promise(() => mkdtemp(join(tmpdir(), "hostless-web-"))),
@@ -259,7 +261,7 @@ describe("WebGateway: HTTP", () => {
       for (const path of outside) assert.strictEqual((yield* get(port, path, { host })).status, 404, path)
     }))
 
-  it.scoped("the shared page's code is shown to those who have the key", () =>
+  it.scoped("the shared page's QR code needs the key", () =>
     Effect.gen(function*() {
       const { key, port } = yield* house({}, { share: true })
       const host = `127.0.0.1:${port}`

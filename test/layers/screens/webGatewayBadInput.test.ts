@@ -22,7 +22,7 @@ const withServerSocket = <R>(open: Effect.Effect<ScreenClient, never, R>) =>
 
 describe("WebGateway: bad input", () => {
   it.scoped(
-    "20,000 garbage messages are counted, cost their senders the connection and nobody else anything",
+    "20,000 garbage messages are counted, and disconnect only their senders",
     () =>
       Effect.gen(function*() {
         const { game, gateway, open } = yield* house()
@@ -48,7 +48,7 @@ describe("WebGateway: bad input", () => {
           assert.isTrue(code === 1008 || code === 1006, `closed with ${code}`)
           yield* ticks(game, 1)
         }
-        // At least so many were decoded of each vandal before its connection was closed.
+        // The minimum number decoded from each sender before it was disconnected.
         assert.isTrue((yield* gateway.rejected) >= (20_000 / 500) * invalidMessagesMax)
         const room = game.rooms.get("main")!
         yield* ticks(game, 1)
@@ -57,7 +57,7 @@ describe("WebGateway: bad input", () => {
       })
   )
 
-  it.scoped("a message that is too long, or an input that the game does not know, changes nothing", () =>
+  it.scoped("an oversized message or an invalid input changes nothing", () =>
     Effect.gen(function*() {
       const { game, gateway, open } = yield* house()
       const screen = yield* open
@@ -81,7 +81,7 @@ describe("WebGateway: bad input", () => {
       assert.strictEqual((yield* gone(screen)).code, 1009)
     }))
 
-  it.scoped("inputs beyond the allowance are dropped", () =>
+  it.scoped("inputs beyond the rate limit are dropped", () =>
     Effect.gen(function*() {
       const { game, open } = yield* house()
       const screen = yield* open
@@ -138,7 +138,7 @@ describe("WebGateway: bad input", () => {
       })
   )
 
-  it.scoped("a page that stops takes its screens' connections with it", () =>
+  it.scoped("stopping the page server closes its clients' connections", () =>
     Effect.gen(function*() {
       const screen = yield* Effect.scoped(Effect.gen(function*() {
         const { page } = yield* house()

@@ -8,7 +8,7 @@ import { peer } from "./memoryGame.ts"
 import type { ScreenClient } from "./screenClient.ts"
 
 describe("WebGateway: sessions", () => {
-  it.scoped("a screen is welcomed, told of the cluster, seated and shown views that its inputs move", () =>
+  it.scoped("a client gets a welcome, the cluster, a seat, and views that reflect its inputs", () =>
     Effect.gen(function*() {
       const pages = [{ name: "Bo", page: "http://127.0.0.2:8080/#key=00" }]
       const { game, open } = yield* house({ pages })
@@ -37,7 +37,7 @@ describe("WebGateway: sessions", () => {
     }))
 
   it.scoped(
-    "two screens get the very same bytes, and what they hold is what the game shows",
+    "two clients get identical bytes, and their views match the game's",
     () =>
       Effect.gen(function*() {
         const { game, open } = yield* house()
@@ -68,14 +68,14 @@ describe("WebGateway: sessions", () => {
       })
   )
 
-  it.scoped("a screen that lacks a base asks, and gets a whole view", () =>
+  it.scoped("a client without a base requests and gets a full view", () =>
     Effect.gen(function*() {
       const { game, open } = yield* house()
       const screen = yield* open
       screen.join("main")
       yield* Effect.promise(() => screen.message("snapshot"))
       const snapshots = () => screen.messages.filter(({ _tag }) => _tag === "snapshot").length
-      // As if the next delta had been lost on the way.
+      // Simulate losing the next delta.
       screen.receiver.reconnect()
       yield* ticks(game, 1)
       yield* Effect.promise(() => screen.until("the snapshot", () => snapshots() === 2))
@@ -85,7 +85,7 @@ describe("WebGateway: sessions", () => {
       assert.strictEqual(screen.receptions.at(-1), "shown")
     }))
 
-  it.scoped("changes of host and losses reach the screens that they concern", () =>
+  it.scoped("host changes and losses reach the affected clients", () =>
     Effect.gen(function*() {
       const nodes = [{ peerId: peer(1), name: "Ada" }, { peerId: peer(2), name: "Bo" }]
       const { game, open } = yield* house({ nodes, rooms: ["main", "other"] })
@@ -108,7 +108,7 @@ describe("WebGateway: sessions", () => {
       yield* Effect.promise(() => here.until("its epoch", () => here.receiver.shown?.epoch === 2))
     }))
 
-  it.scoped("a seat is kept when its screen goes, and is one screen's at a time", () =>
+  it.scoped("a seat is kept when its client disconnects, and belongs to one client at a time", () =>
     Effect.gen(function*() {
       const { game, open } = yield* house()
       const first = yield* open
@@ -120,7 +120,7 @@ describe("WebGateway: sessions", () => {
       assert.strictEqual((yield* Effect.promise(() => first.message("refused"))).reason, "token")
       const kept = game.rooms.get("main")!.seats.get(seat)!
       assert.isFalse(kept.away)
-      // The first one has lost it: its inputs and its end change nothing.
+      // The first client has lost the seat, so its inputs and its disconnect have no effect.
       first.say({ _tag: "inputs", epoch: 1, inputs: [[1, { dx: 1, dy: 0 }]] })
       first.close()
       yield* gone(first)
@@ -134,7 +134,7 @@ describe("WebGateway: sessions", () => {
       yield* eventually(() => game.rooms.get("main")!.seats.size === 0)
     }))
 
-  it.scoped("a room that is full says so, and can still be watched", () =>
+  it.scoped("a full room reports that, and can still be watched", () =>
     Effect.gen(function*() {
       const { game, open } = yield* house()
       const room = game.rooms.get("main")!
@@ -145,7 +145,7 @@ describe("WebGateway: sessions", () => {
       yield* Effect.promise(() => screen.message("snapshot"))
     }))
 
-  it.scoped("inputs that were lost or doubled are found out", () =>
+  it.scoped("lost or duplicated inputs are detected", () =>
     Effect.gen(function*() {
       const { game, open } = yield* house()
       const screen = yield* open

@@ -1,4 +1,7 @@
-/** Who comes faster than a server can bear waits outside, where it costs no socket, and is let in as the pace allows. */
+/**
+ * Connections that arrive faster than a server can handle are queued without a socket object, and admitted at a limited
+ * rate.
+ */
 import { strict as assert } from "node:assert"
 import { once } from "node:events"
 import { type AddressInfo, connect, type Server, type Socket } from "node:net"
@@ -20,7 +23,7 @@ const closed = async (socket: Socket): Promise<void> => {
   if (!socket.closed) await once(socket, "close")
 }
 
-test("all who come at once are let in, a few at a time, and what they said meanwhile is heard", async () => {
+test("a burst is admitted a few at a time, without losing data sent meanwhile", async () => {
   const rates = { each: 50, all: 50, burst: 0.2, outside: 100 }
   const heard = new Set<string>()
   const { dial, server } = await start(rates, (socket) => {
@@ -39,7 +42,7 @@ test("all who come at once are let in, a few at a time, and what they said meanw
   assert.equal(heard.size, 30)
 })
 
-test("where too many wait, the oldest has to go, and all of them when the server closes", async () => {
+test("a full queue drops its oldest connection, and closing the server drops all", async () => {
   const gone: Array<string> = []
   const rates = { each: 0.001, all: 0.001, burst: 1_000, outside: 3 }
   const { dial, server } = await start(rates, (socket) => void socket.end(), (address) => gone.push(address))

@@ -1,4 +1,4 @@
-/** What a listener throws costs a connection, and never the process. */
+/** An exception in a listener closes one connection, and never crashes the process. */
 import { strict as assert } from "node:assert"
 import { once } from "node:events"
 import type { AddressInfo } from "node:net"
@@ -17,7 +17,7 @@ const listening = async (server: ReturnType<typeof Guarded.server>): Promise<num
   return (server.address() as AddressInfo).port
 }
 
-/** What a client hears until its connection ends. */
+/** Everything that a client receives until its connection closes. */
 const heard = async (port: number, says: string): Promise<string> => {
   const socket = connect({ host: "127.0.0.1", port })
   let text = ""
@@ -27,7 +27,7 @@ const heard = async (port: number, says: string): Promise<string> => {
 }
 
 describe("a guarded server", () => {
-  it("closes the connection whose words its listeners cannot take, and serves the next", async () => {
+  it("closes a connection whose data makes a listener throw, and serves the next", async () => {
     const port = await listening(
       Guarded.server({}).on("connection", (socket) =>
         socket.on("data", (chunk) => {
@@ -39,7 +39,7 @@ describe("a guarded server", () => {
     assert.equal(await heard(port, "even"), "well")
   })
 
-  it("closes the connection whose request throws, or asks for what throws", async () => {
+  it("closes a connection whose request or its handler throws", async () => {
     const server = Guarded.httpServer(({ url }, response) => {
       if (url === "/odd") throw new RangeError("odd request")
       response.end("well")
@@ -55,7 +55,7 @@ describe("a guarded server", () => {
     assert.match(await heard(port, get("/")), /well/)
   })
 
-  it("outlives connections that are reset while it answers", async () => {
+  it("survives connections that are reset during a response", async () => {
     const port = await listening(
       Guarded.server({}).on("connection", (socket) => socket.write(Buffer.alloc(1024 * 1024)))
     )
@@ -70,7 +70,7 @@ describe("a guarded server", () => {
   })
 })
 
-it("a guarded datagram socket outlives what its listeners throw", async () => {
+it("a guarded datagram socket survives exceptions in its listeners", async () => {
   const socket = Guarded.datagramSocket({ type: "udp4" })
   closing.push(() => socket.close())
   await once(socket.bind(0, "127.0.0.1"), "listening")

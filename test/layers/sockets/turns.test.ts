@@ -1,4 +1,4 @@
-/** Who sends much waits for the others, and for whatever else the process has to do; nothing of it is lost. */
+/** A busy sender yields to other senders and other work, without losing data. */
 import { strict as assert } from "node:assert"
 import { once } from "node:events"
 import { type AddressInfo, connect } from "node:net"
@@ -15,7 +15,7 @@ const busyFor = (ms: number): void => {
   for (const until = performance.now() + ms; performance.now() < until;);
 }
 
-it("a flood is handled in small portions, everything else between them, and all of it in the end", async () => {
+it("a flood is handled completely, in small batches with other work in between", async () => {
   let thisTurn = 0
   let most = 0
   let isOver = false

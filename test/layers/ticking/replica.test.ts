@@ -1,4 +1,4 @@
-/** A replica whose election goes on while it is at work. */
+/** A replica whose reign changes while it is working. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, Layer, Option, Stream } from "effect"
 import * as StallsWatch from "../../../src/layers/health/StallsWatch.ts"
@@ -37,7 +37,7 @@ describe("a replica", () => {
       "lets them see nothing more"
     ]] as const
   ) {
-    it.scoped(`${what}${isOver ? " under a reign that is over by the time it has folded" : ""}`, () =>
+    it.scoped(`${what}${isOver ? " under a reign that ends while it applies the events" : ""}`, () =>
       Effect.gen(function*() {
         let hasAcknowledged = false
         const election = {

@@ -1,4 +1,4 @@
-/** The program plays for whoever stays away. */
+/** Bots play for absent players. */
 import { afterEach, assert, it } from "vitest"
 import type { RoomState } from "../../../src/core/Room.ts"
 import { Substitutes } from "../../../src/layers/ticking/Substitutes.ts"
@@ -9,7 +9,7 @@ afterEach(() => {
   Math.random = real
 })
 
-/** Says what chance told it. */
+/** A bot whose input is a random number. */
 const game = {
   ...raceOf({ goal: 10, absence: "bot" }),
   bot: {
@@ -32,7 +32,7 @@ const played = (seed: number, clock = 100) => {
   return [0, 1, 2].map((tick) => substitutes.inputs(stateOf(seed, clock + tick), []).map(([, , input]) => input))
 }
 
-it("bots take their chances from the room: the same room gives the same, and no other source is asked", () => {
+it("bots draw randomness only from the room, so the same room gives the same inputs", () => {
   Math.random = () => assert.fail("Math.random was asked")
   assert.deepStrictEqual(played(7), played(7))
   assert.notDeepEqual(played(7), played(8))

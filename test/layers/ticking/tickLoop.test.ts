@@ -1,11 +1,11 @@
-/** A host that has more to do than it can still hears its players: whatever comes to the process has a go between its ticks. */
+/** An overloaded host still hears its players, because I/O runs between its ticks. */
 import { it } from "@effect/vitest"
 import { Effect } from "effect"
 import { strict as assert } from "node:assert"
 import type { HostContext } from "../../../src/layers/ticking/HostContext.ts"
 import * as TickLoop from "../../../src/layers/ticking/TickLoop.ts"
 
-it.live("ticks that take longer than their period do not shut out all else", () =>
+it.live("ticks that overrun their period do not starve other work", () =>
   Effect.gen(function*() {
     const nowMs = () => performance.now()
     const hosting = { running: true, nextTickAt: nowMs(), knownStall: 0 }

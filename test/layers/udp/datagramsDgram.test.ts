@@ -1,4 +1,4 @@
-/** This machine's datagram sockets. */
+/** Real datagram sockets. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect } from "effect"
 import { Worker } from "node:worker_threads"
@@ -24,7 +24,7 @@ const connected = (socket: DatagramSocket, to: Place) =>
     socket.connect(to, (error) => resume(error === null ? Effect.void : Effect.fail(error)))
   )
 
-/** Binds the port again and again, until it has it. */
+/** Keeps trying to bind the port until it succeeds. */
 const rival = `
   const { parentPort, workerData } = require("node:worker_threads")
   const { createSocket } = require("node:dgram")
@@ -40,8 +40,8 @@ const rival = `
   parentPort.postMessage("tries")
 `
 
-describe("a socket that is connected anew", () => {
-  it.scopedLive("keeps its port, whoever else wants it", () =>
+describe("a reconnected socket", () => {
+  it.scopedLive("keeps its port, even if another socket is trying to take it", () =>
     Effect.gen(function*() {
       const datagrams = yield* DatagramsDgram.make
       const others = [yield* bound(datagrams), yield* bound(datagrams)]
@@ -61,7 +61,7 @@ describe("a socket that is connected anew", () => {
       assert.deepStrictEqual(said, ["tries"])
     }))
 
-  it.scopedLive("takes datagrams from there only", () =>
+  it.scopedLive("receives datagrams only from its peer", () =>
     Effect.gen(function*() {
       const datagrams = yield* DatagramsDgram.make
       const [before, after] = [yield* bound(datagrams), yield* bound(datagrams)]

@@ -1,6 +1,6 @@
 /**
- * A clock for whole suites in memory: as soon as nothing else is to be done, it jumps to the next timer. Unlike a
- * TestClock it needs no real time between two of them.
+ * A virtual clock for in-memory suites, which jumps to the next timer whenever everything is idle. Unlike TestClock, it
+ * needs no real time between timers.
  */
 import { Clock, Duration, Effect, Fiber } from "effect"
 
@@ -32,7 +32,7 @@ export class JumpingClock implements Clock.Clock {
     })
   }
 
-  /** Runs an effect on this clock; dies where it waits for what no timer will bring. */
+  /** Runs an effect on this clock, and dies if it blocks with no timer pending. */
   drive<A, E, R>(effect: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> {
     return Effect.gen(this, function*() {
       const fiber = yield* Effect.fork(Effect.withClock(effect, this))

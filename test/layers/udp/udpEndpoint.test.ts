@@ -1,4 +1,4 @@
-/** Endpoints that take and dial connections over datagrams, on a virtual network. */
+/** Endpoints that accept and dial connections over datagrams, on a virtual network. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, type Scope } from "effect"
 import { idleMs } from "../../../src/core/udp/Connection.ts"
@@ -10,7 +10,7 @@ import * as VirtualLan from "../../../src/layers/virtual/VirtualLan.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import { idOf } from "../../../src/testing/LinkNodes.ts"
 
-/** A connection, and everything that its handler was told. */
+/** A connection, and every event that its handler received. */
 class Peer implements ConnectionHandler {
   readonly told: Array<string> = []
   text = ""
@@ -104,7 +104,7 @@ for (const connected of [false, true]) {
         assert.strictEqual(ports.size, connected ? 3 : 1)
       }))
 
-    test("are full when much waits, and tell when they are not", () =>
+    test("signal backpressure, and report when it ends", () =>
       Effect.gen(function*() {
         const { dial, endpoint } = yield* network()
         const [server, client] = [yield* endpoint(1, { connected }), yield* endpoint(2)]
@@ -117,7 +117,7 @@ for (const connected of [false, true]) {
         assert.lengthOf(server.taken[0]!.text, 1_000_000)
       }))
 
-    test("close when all that was written is there", () =>
+    test("close once all written data has arrived", () =>
       Effect.gen(function*() {
         const { dial, endpoint } = yield* network({ loss: 0.2 })
         const [server, client] = [yield* endpoint(1, { connected }), yield* endpoint(2)]
@@ -146,7 +146,7 @@ for (const connected of [false, true]) {
         assert.deepStrictEqual([server.taken[0]!.told, two.told], [[], []])
       }))
 
-    test("of who dies are reset at once where its port tells, otherwise when it has been silent for long", () =>
+    test("to a dead peer reset at once on a port error, and otherwise after a timeout", () =>
       Effect.gen(function*() {
         const { dial, endpoint, lan } = yield* network()
         const [server, client, other] = [yield* endpoint(1, { connected }), yield* endpoint(2), yield* endpoint(3)]
@@ -162,7 +162,7 @@ for (const connected of [false, true]) {
         assert.deepStrictEqual(peer.told, ["reset"])
       }))
 
-    test("are over with the endpoint's scope, which sends what waits first", () =>
+    test("close with the endpoint's scope, after flushing pending data", () =>
       Effect.gen(function*() {
         const { dial, endpoint } = yield* network({ loss: 0.1 })
         const server = yield* endpoint(1, { connected })
@@ -182,7 +182,7 @@ for (const connected of [false, true]) {
 }
 
 describe("a dial", () => {
-  test("to a port where nobody is fails at once", () =>
+  test("to a closed port fails at once", () =>
     Effect.gen(function*() {
       const { dial, endpoint } = yield* network()
       const [server, client] = [yield* endpoint(1), yield* endpoint(2)]
@@ -190,7 +190,7 @@ describe("a dial", () => {
       assert.strictEqual(yield* Effect.flip(dial(client, nowhere)), "connection refused")
     }))
 
-  test("waits for an answer until it is given up", () =>
+  test("waits for an answer until it is cancelled", () =>
     Effect.gen(function*() {
       const { endpoint, lan } = yield* network({ loss: 1 })
       const [server, client] = [yield* endpoint(1), yield* endpoint(2)]
@@ -204,7 +204,7 @@ describe("a dial", () => {
       assert.isTrue([...client.machine.ports.keys()].every((port) => port === client.place.port))
     }))
 
-  test("reaches its endpoint's own port, too", () =>
+  test("can reach its own endpoint's port", () =>
     Effect.gen(function*() {
       const { dial, endpoint } = yield* network()
       const own = yield* endpoint(1, { connected: true })
@@ -216,7 +216,7 @@ describe("a dial", () => {
 })
 
 describe("an endpoint", () => {
-  test("takes another port where the usual one is taken, but not instead of one that was asked for", () =>
+  test("falls back to another port if the default is in use, but not if the port was requested", () =>
     Effect.gen(function*() {
       const { endpoint } = yield* network()
       const [one, two] = [yield* endpoint(1), yield* endpoint(1)]
@@ -226,7 +226,7 @@ describe("an endpoint", () => {
       assert.strictEqual(error.code, "EADDRINUSE")
     }))
 
-  test("says of what it does not know that it does not, in fewer bytes, and answers no reset", () =>
+  test("answers an unknown connection with a smaller reset, and never answers a reset", () =>
     Effect.gen(function*() {
       const { endpoint, lan } = yield* network()
       const server = yield* endpoint(1)
@@ -245,7 +245,7 @@ describe("an endpoint", () => {
       assert.strictEqual(server.endpoint.rejectedCount, 3)
     }))
 
-  test("does not take a connection's datagrams from another address", () =>
+  test("ignores a connection's datagrams from another address", () =>
     Effect.gen(function*() {
       const { dial, endpoint, lan } = yield* network()
       const [server, client] = [yield* endpoint(1), yield* endpoint(2)]
@@ -272,7 +272,7 @@ describe("an endpoint", () => {
       assert.strictEqual(server.endpoint.rejectedCount, 2)
     }))
 
-  test("says less the more connections it has", () =>
+  test("sends keepalives less often the more connections it has", () =>
     Effect.gen(function*() {
       const { dial, endpoint, lan } = yield* network()
       const [server, client] = [yield* endpoint(1, { perAddressMax: 40 }), yield* endpoint(2)]
@@ -280,7 +280,7 @@ describe("an endpoint", () => {
       yield* Effect.sleep(1_000)
       const before = (yield* lan.stats).datagrams
       yield* Effect.sleep(1_000)
-      // Two endpoints, 500 a second each.
+      // Two endpoints, at 500 per second each.
       assert.approximately((yield* lan.stats).datagrams - before, 1_000, 120)
     }))
 })

@@ -1,4 +1,4 @@
-/** What the virtual LAN itself promises: cables, crashes, and time that a TestClock governs. */
+/** The virtual LAN itself: cables, crashes, and time under a TestClock. */
 import { assert, describe, it } from "@effect/vitest"
 import { Context, Effect, ExecutionStrategy, Exit, Layer, Scope, Stream, TestClock } from "effect"
 import * as VirtualLan from "../../../src/layers/virtual/VirtualLan.ts"
@@ -39,7 +39,7 @@ const join = Effect.fnUntraced(function*(lan: VirtualLan.VirtualLan, n: number, 
 
 const numberOf = (peerId: PeerId) => Number.parseInt(peerId.slice(0, 8), 16)
 const probe = (nonce: number) => ({ _tag: "probe" as const, nonce })
-/** More than a packet of 576 bytes holds. */
+/** Too large for a 576-byte packet. */
 const large: MessageOf<"bully"> = {
   _tag: "hand-over",
   reign: { epoch: Epoch.make(1), host: idOf(1) },
@@ -58,7 +58,7 @@ const two = Effect.gen(function*() {
 })
 
 describe("a virtual LAN", () => {
-  it.scoped("finds and links nodes in a few times its latency", () =>
+  it.scoped("discovers and links nodes within a few multiples of its latency", () =>
     Effect.gen(function*() {
       const lan = yield* VirtualLan.make({ latencyMs: 10 })
       const nodes = yield* Effect.forEach([1, 2, 3], (n) => join(lan, n))
@@ -81,7 +81,7 @@ describe("a virtual LAN", () => {
       assert.deepStrictEqual(yield* a.discovery.otherGames, [])
     }))
 
-  it.scoped("takes its latency, which can be changed", () =>
+  it.scoped("applies its latency, which can be changed", () =>
     Effect.gen(function*() {
       const { a, b, lan, waiting } = yield* two
       yield* lan.setConditions({ latencyMs: 30 })
@@ -92,7 +92,7 @@ describe("a virtual LAN", () => {
       assert.strictEqual(yield* waiting, 1)
     }))
 
-  it.scoped("holds frames in a cut cable, in flight and later, and delivers them in order when it heals", () =>
+  it.scoped("holds frames while a cable is cut, including those in flight, and delivers them in order when it heals", () =>
     Effect.gen(function*() {
       const { a, b, lan, waiting } = yield* two
       yield* a.links.send(b.id, "bully", probe(1))
@@ -109,7 +109,7 @@ describe("a virtual LAN", () => {
       assert.deepStrictEqual(got.map(({ message }) => message), [1, 2, 3].map(probe))
     }))
 
-  it.scoped("may be cut one way only", () =>
+  it.scoped("can be cut in one direction", () =>
     Effect.gen(function*() {
       const { a, b, lan, waiting } = yield* two
       yield* lan.cutOneWay(a.id, b.id)
@@ -120,7 +120,7 @@ describe("a virtual LAN", () => {
       assert.deepStrictEqual((yield* a.queues.take("bully"))[0]!.message, probe(2))
     }))
 
-  it.scoped("may let small packets pass only: a stream waits for a large one, with all that comes after it", () =>
+  it.scoped("can pass only small packets, which stalls a stream at its first large one", () =>
     Effect.gen(function*() {
       const { a, b, lan, waiting } = yield* two
       lan.network.narrow(a.id, b.id, 524, 3_000)
@@ -136,7 +136,7 @@ describe("a virtual LAN", () => {
     }))
 
   for (const [from, to] of [[1, 2], [2, 1]] as const) {
-    it.scoped(`makes no link where large packets vanish from ${from} to ${to}`, () =>
+    it.scoped(`forms no link if large packets are dropped from ${from} to ${to}`, () =>
       Effect.gen(function*() {
         const lan = yield* VirtualLan.make()
         lan.network.narrow(idOf(from), idOf(to), 524, 10_000)
@@ -148,7 +148,7 @@ describe("a virtual LAN", () => {
       }))
   }
 
-  it.scoped("loses beats in a cut cable, and some where told to", () =>
+  it.scoped("drops heartbeats on a cut cable, and at the configured loss rate", () =>
     Effect.gen(function*() {
       const { a, b, lan } = yield* two
       const peer = (yield* a.links.peers)[0]!
@@ -181,7 +181,7 @@ describe("a virtual LAN", () => {
       assert.isBelow(got, 350)
     }))
 
-  it.scoped("resets the links of a crashed node at once, and hears nothing of it any more", () =>
+  it.scoped("resets a crashed node's links at once, and delivers nothing more from it", () =>
     Effect.gen(function*() {
       const { a, b, lan, waiting } = yield* two
       yield* a.links.send(b.id, "bully", probe(1))
@@ -197,7 +197,7 @@ describe("a virtual LAN", () => {
       assert.deepStrictEqual([b.told, again.told], [["up 1", "reset 1", "up 1"], ["up 2"]])
     }))
 
-  it.scoped("leaves a crash behind a cut unnoticed until the node is back", () =>
+  it.scoped("hides a crash behind a cut until the node is reachable again", () =>
     Effect.gen(function*() {
       const { a, b, lan } = yield* two
       yield* lan.cut(a.id, b.id)
@@ -227,12 +227,12 @@ describe("a virtual LAN", () => {
       assert.sameMembers(a.told, ["up 2", "abandoned 2", "up 2", "up 3"])
     }))
 
-  it.scoped("a dial into a cut cable waits, and is given up after two seconds", () =>
+  it.scoped("holds a dial into a cut cable, which times out after two seconds", () =>
     Effect.gen(function*() {
       const lan = yield* VirtualLan.make()
       const a = yield* join(lan, 1)
       const b = yield* join(lan, 2)
-      // The announcements are on their way, the dial is not.
+      // The announcements are already in flight, but the dial is not.
       yield* TestClock.adjust("1 millis")
       yield* lan.cut(a.id, b.id)
       yield* TestClock.adjust("5 seconds")
@@ -242,7 +242,7 @@ describe("a virtual LAN", () => {
       assert.deepStrictEqual([a.told, b.told], [["up 2"], ["up 1"]])
     }))
 
-  it.scoped("does the same again", () =>
+  it.scoped("is deterministic", () =>
     Effect.gen(function*() {
       const run = Effect.scoped(Effect.gen(function*() {
         const lan = yield* VirtualLan.make()

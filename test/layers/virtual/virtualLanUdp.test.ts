@@ -1,4 +1,4 @@
-/** Links over UDP on a virtual LAN: what its cables and crashes do to them, and that a run is the same again. */
+/** UDP links on a virtual LAN: the effects of cuts and crashes, and determinism. */
 import { assert, describe, it } from "@effect/vitest"
 import { Context, Effect, ExecutionStrategy, Exit, Layer, Scope, Stream } from "effect"
 import * as VirtualLan from "../../../src/layers/virtual/VirtualLan.ts"
@@ -52,7 +52,7 @@ const test = <E>(name: string, body: () => Effect.Effect<void, E, Scope.Scope>) 
   it(name, () => VirtualTime.runSync(body() as Effect.Effect<void, never, Scope.Scope>))
 
 describe("links over UDP on a virtual LAN", () => {
-  test("of a crashed node are reset within 20 ms, whichever side dialled, and come again with it", () =>
+  test("to a crashed node reset within 20 ms, whichever side dialled, and return when it restarts", () =>
     Effect.gen(function*() {
       for (const [dead, alive] of [["a", "b"], ["b", "a"]] as const) {
         const { lan, ...nodes } = yield* two
@@ -66,7 +66,7 @@ describe("links over UDP on a virtual LAN", () => {
       }
     }))
 
-  test("go on where a cut held them, soon after it", () =>
+  test("resume soon after a cut heals", () =>
     Effect.gen(function*() {
       const { a, b, lan } = yield* two
       yield* a.links.send(b.id, "bully", probe(1))
@@ -81,7 +81,7 @@ describe("links over UDP on a virtual LAN", () => {
       assert.deepStrictEqual(got.map(({ message }) => message), [1, 2, 3].map(probe))
     }))
 
-  test("are abandoned after 12 s without a word", () =>
+  test("time out after 12 s of silence", () =>
     Effect.gen(function*() {
       const { a, b, lan } = yield* two
       yield* lan.cut(a.id, b.id)
@@ -91,7 +91,7 @@ describe("links over UDP on a virtual LAN", () => {
       assert.deepStrictEqual([a.told, b.told], [["up", "abandoned"], ["up", "abandoned"]])
     }))
 
-  test("outlast a process that is stopped for longer than that", () =>
+  test("survive a process that is paused for longer than that", () =>
     Effect.gen(function*() {
       const { a, b, lan } = yield* two
       for (let i = 0; i < 20; i++) {
@@ -105,7 +105,7 @@ describe("links over UDP on a virtual LAN", () => {
       assert.deepStrictEqual([a.told, b.told], [["up"], ["up"]])
     }))
 
-  test("carry hints past a stream that is stuck, the newest last", () =>
+  test("carry hints past a stalled stream, newest last", () =>
     Effect.gen(function*() {
       const { a, b, lan } = yield* two
       yield* lan.setConditions({ bytesPerSecond: 500_000, loss: 0.1, jitterMs: 5 })
@@ -122,7 +122,7 @@ describe("links over UDP on a virtual LAN", () => {
       yield* b.queues.take("replication")
     }))
 
-  it("are the same again", () => {
+  it("are deterministic", () => {
     const run = () =>
       VirtualTime.runSync(Effect.gen(function*() {
         const lan = yield* VirtualLan.make({ transport: "udp" })

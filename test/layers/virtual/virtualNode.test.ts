@@ -1,4 +1,4 @@
-/** Whole nodes by the handful: what a test of one's own game stands on. */
+/** Virtual nodes, which users build their own game tests on. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, TestClock } from "effect"
 import { Gather } from "../../../src/games/Gather.ts"
@@ -10,7 +10,7 @@ import { NodeStatus } from "../../../src/services/NodeStatus.ts"
 
 const status = Effect.flatMap(NodeStatus, (node) => node.status)
 
-/** Two nodes with a player at the lower one, two seconds and a handover later. */
+/** Two nodes with a player at the lower one, after two seconds and a handover. */
 const play = Effect.gen(function*() {
   const lan = yield* VirtualLan.make()
   const high = yield* VirtualNode.start(lan, { game: Gather, rank: 2, name: "high" })
@@ -37,7 +37,7 @@ describe("virtual nodes", () => {
       assert.isAbove(before.clock, 30)
     }))
 
-  it.scoped("go on when one is killed, which may join again", () =>
+  it.scoped("continue when one is killed, and let it rejoin", () =>
     Effect.gen(function*() {
       const { before, high, lan, low } = yield* play
       yield* high.kill

@@ -8,7 +8,7 @@ import { test } from "vitest"
 const docs = fileURLToPath(new URL("../docs/", import.meta.url))
 const examples = join(docs, "examples")
 
-test("the pages show the examples as they are", () => {
+test("the docs show the examples verbatim", () => {
   const text = [
     "../README.md",
     "write-your-own-game.md",

@@ -1,6 +1,4 @@
-/**
- * Every rule of the house catches what it is there for, and lets pass what only looks like it.
- */
+/** Every architecture rule catches its violations, and allows code that only looks similar. */
 import { spawnSync } from "node:child_process"
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
@@ -23,7 +21,7 @@ const write = (files: Record<string, string>): void => {
   }
 }
 
-/** What the check says of such a tree: its exit code, and `path:line rule` per violation. */
+/** Runs the check on a file tree. Returns its exit code, and `path:line rule` for each violation. */
 const check = (files: Record<string, string>) => {
   write(files)
   const { status, stderr, stdout } = spawnSync(
@@ -43,13 +41,13 @@ const expectTold = (files: Record<string, string>, told: ReadonlyArray<string>):
   assert.strictEqual(result.status, told.length === 0 ? 0 : 1)
 }
 
-describe("who may import whom", () => {
+describe("import rules", () => {
   const order = ["protocol", "core", "games", "services", "layers", "programs"]
-  /** Of the layers, one that stands on the ground. */
+  /** Use a folder from the lowest level of src/layers. */
   const homeOf = (room: string): string => room === "layers" ? "layers/queues" : `${room}/any`
   const each = Object.fromEntries([...order, "web"].map((room) => [`src/${homeOf(room)}/A.ts`, "export const a = 1\n"]))
 
-  it("downwards, and nothing else", () => {
+  it("imports go only downwards", () => {
     const files = { ...each }
     const told: Array<string> = []
     for (const [above, importer] of order.entries()) {
@@ -62,7 +60,7 @@ describe("who may import whom", () => {
     expectTold(files, told.sort())
   })
 
-  it("web takes protocol, core, games and services; index.ts takes all", () => {
+  it("web may import protocol, core, games and services, and index.ts may import anything", () => {
     const all = [...order, "web"]
     expectTold({
       ...each,
@@ -72,7 +70,7 @@ describe("who may import whom", () => {
     }, ["src/layers/queues/C.ts:1 imports", "src/web/app/B.tsx:5 imports", "src/web/app/B.tsx:6 imports"])
   })
 
-  it("layers downwards by floors, each in a folder that has one", () => {
+  it("layers import only lower levels, and every folder has a level", () => {
     expectTold({
       "src/layers/index.ts": "export * as A from \"./udp/A.ts\"\n",
       "src/layers/udp/A.ts": "export const a = 1\n",
@@ -94,7 +92,7 @@ describe("who may import whom", () => {
     ])
   })
 
-  it("in whatever way it is written", () => {
+  it("every import syntax is checked", () => {
     expectTold({
       "src/core/B.ts": [
         "import \"../layers/A.ts\"",
@@ -112,7 +110,7 @@ describe("who may import whom", () => {
     }, [1, 4, 5, 6, 7, 8, 9, 10, 11].map((line) => `src/core/B.ts:${line} imports`))
   })
 
-  it("not in comments, strings, templates and regular expressions", () => {
+  it("comments, strings, templates and regular expressions are ignored", () => {
     expectTold({
       "src/core/B.ts": [
         "// import \"../layers/A.ts\"",
@@ -125,12 +123,12 @@ describe("who may import whom", () => {
     }, ["src/core/B.ts:6 imports"])
   })
 
-  it("and src has these rooms only", () => {
+  it("src has only the listed folders", () => {
     expectTold({ "src/extra/A.ts": "", "src/main.ts": "" }, ["src/extra/A.ts:1 imports", "src/main.ts:1 imports"])
   })
 })
 
-it("layers fork nothing by themselves", () => {
+it("layers do not fork unsupervised fibers", () => {
   const text = "// forkScoped\nyield* Effect.forkScoped(effect)\nEffect.fork(effect)\nfork(effect)\n"
   expectTold({ "src/layers/queues/A.ts": text, "src/services/A.ts": text }, [
     "src/layers/queues/A.ts:2 organs",
@@ -138,7 +136,7 @@ it("layers fork nothing by themselves", () => {
   ])
 })
 
-it("sockets of Node are guarded", () => {
+it("Node's sockets are used only through guards", () => {
   const text = [
     "import type { Socket } from \"node:net\"",
     "import { isIPv4 } from \"node:net\"",
@@ -154,17 +152,17 @@ it("sockets of Node are guarded", () => {
   ])
 })
 
-it("no test is tried again", () => {
+it("tests are never retried", () => {
   const text = "describe(\"it\", { retry: 2, timeout: 1 }, () => {})\n// retry: 2\nconst Retry = { retry: 0 }\n"
   expectTold({ "test/A.test.ts": text, "src/core/A.ts": text }, ["test/A.test.ts:1 retries"])
 })
 
-it("no test has less time than its project gives", () => {
+it("no test sets a shorter timeout than its project's", () => {
   const text = "it(\"a\", { timeout: 30_000 }, () => {})\nit(\"b\", { timeout: 600_000 }, () => {})\n"
   expectTold({ "test/A.test.ts": text }, ["test/A.test.ts:1 hurries"])
 })
 
-it("bench takes anything of src, and src nothing of bench", () => {
+it("bench may import src, but not the reverse", () => {
   expectTold({
     "bench/Study.ts": "import * as main from \"../src/programs/main.ts\"\nimport { a } from \"../src/core/A.ts\"\n",
     "src/core/A.ts": "export const a = 1\n",
@@ -172,7 +170,7 @@ it("bench takes anything of src, and src nothing of bench", () => {
   }, ["src/programs/main.ts:1 imports"])
 })
 
-it("node: only where there is a Node, Effect not in core", () => {
+it("node: modules are used only in Node code, and Effect is not used in core", () => {
   const text = [
     "import * as fs from \"node:fs\"",
     "import { Effect } from \"effect\"",
@@ -193,7 +191,7 @@ it("node: only where there is a Node, Effect not in core", () => {
   ])
 })
 
-it("no names that say nothing", () => {
+it("vague file names are rejected", () => {
   expectTold({
     "src/core/utils/A.ts": "",
     "src/core/utils/B.ts": "",
@@ -217,12 +215,12 @@ it("no file over 600 lines", () => {
   }, ["bench/C.ts:601 length", "src/core/B.ts:601 length"])
 })
 
-it("runMain in programs only", () => {
+it("runMain is used only in programs", () => {
   const text = "// runMain is for programs\nNodeRuntime.runMain(program)\n"
   expectTold({ "src/programs/main.ts": text, "src/layers/queues/A.ts": text }, ["src/layers/queues/A.ts:2 run-main"])
 })
 
-it("barrels at the doors only", () => {
+it("barrel files exist only at entry points", () => {
   const text = "export * from \"./A.ts\"\nexport * as A from \"./A.ts\"\nexport { a } from \"./A.ts\"\n"
   expectTold({
     "src/index.ts": text,
@@ -256,12 +254,12 @@ it("no marks of unfinished work", () => {
   ])
 })
 
-it("games multiply", () => {
+it("games use multiplication instead of the power operator", () => {
   const text = "/** x ** 2 */\nexport const square = (x: number) => x ** 2\n"
   expectTold({ "src/games/A.ts": text, "src/web/A.ts": text }, ["src/games/A.ts:2 arithmetic"])
 })
 
-it("whoever switches a lint or type rule off says why", () => {
+it("disabling a lint or type rule needs a reason", () => {
   const text = [
     "// oxlint-disable-next-line no-console",
     "export const a = 1",
@@ -284,7 +282,7 @@ describe("the lock file", () => {
     "package-lock.json": `${JSON.stringify({ lockfileVersion: 3, packages }, null, 2)}\n`
   })
 
-  it("has one copy of what is compared by reference, and no addresses", () => {
+  it("has one copy of packages compared by reference, and no registry URLs", () => {
     expectTold(
       lock({ "": {}, "node_modules/effect": {}, "node_modules/b": {}, "node_modules/a/node_modules/b": {} }),
       []
@@ -298,7 +296,7 @@ describe("the lock file", () => {
     )
   })
 
-  it("has the packages of all platforms: complete-lock.js adds what is missing", () => {
+  it("has the packages for all platforms, which complete-lock.js adds", () => {
     const version = "1.2.3"
     const names = ["@a/a-linux-arm64-musl", "@a/a-darwin-x64", "@a/a-linux-x64-gnu", "@a/a-win32-x64-msvc"]
     const before = {
@@ -349,7 +347,7 @@ describe("the lock file", () => {
   })
 })
 
-it("the linter keeps clocks, chance and output out of what runs in virtual time", () => {
+it("the linter bans global clocks, randomness and output in code that runs in virtual time", () => {
   const banned = [
     "Date.now()",
     "new Date()",
@@ -384,7 +382,7 @@ it("the linter keeps clocks, chance and output out of what runs in virtual time"
 describe("documents", () => {
   const there = { "src/core/A.ts": "", "test/core/A.test.ts": "" }
 
-  it("name files and folders that are there, in code and in links", () => {
+  it("mention only existing files and folders, in code and in links", () => {
     expectTold({
       ...there,
       "README.md":
@@ -411,7 +409,7 @@ describe("documents", () => {
     ])
   })
 
-  it("have diagrams that are drawn from the imports, without arrows that others imply", () => {
+  it("have diagrams generated from the imports, without transitive arrows", () => {
     const page = "docs/architecture/floors.md"
     write({
       [page]: "# House\n\n<!-- drawn: rooms -->\n<!-- end -->\n\n<!-- drawn: layers -->\nold\n<!-- end -->\n\nEnd.\n",
@@ -445,7 +443,7 @@ describe("documents", () => {
   })
 })
 
-it("does not guess at what it is asked", () => {
+it("rejects unknown arguments", () => {
   const { status, stderr } = spawnSync(process.execPath, [join(project, "bin/check-house.js"), "--roof", root], {
     encoding: "utf8"
   })

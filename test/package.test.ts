@@ -1,4 +1,4 @@
-/** What the packages say of themselves. `process/package.long.test.ts` installs them. */
+/** The packages' manifests. `process/package.long.test.ts` installs the packages. */
 import { readFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"
 import { assert, describe, it } from "vitest"
@@ -9,14 +9,14 @@ const library = JSON.parse(read("package.json"))
 const program = JSON.parse(read("program/package.json"))
 
 describe("the packages", () => {
-  it("have a path of its own for each layer", () => {
+  it("export each layer under its own path", () => {
     const layers = [...read("src/layers/index.ts").matchAll(/export \* as (\w+) from "\.\/(.+)\.ts"/g)]
     const wanted = layers.map(([, name, path]): [string, unknown] => [`./layers/${name}`, `./dist/layers/${path}.js`])
     const exported = Object.entries(library.exports).filter(([path]) => path.startsWith("./layers/"))
     assert.deepStrictEqual(exported.sort(), wanted.sort())
   })
 
-  it("leave Effect, and whatever only some need, to the program that they are installed in", () => {
+  it("declare Effect and optional integrations as peer dependencies", () => {
     assert.deepStrictEqual(Object.keys(library.dependencies), ["fflate", "msgpackr", "node-sqlite3-wasm", "ws"])
     for (const [name, range] of Object.entries(library.peerDependencies)) {
       assert.strictEqual(library.devDependencies[name], range, `${name} is what it is tested with`)
@@ -30,7 +30,7 @@ describe("the packages", () => {
     }
   })
 
-  it("begin a new game with what they are tested with", () => {
+  it("scaffold a new game with the versions that they are tested with", () => {
     const { dependencies, devDependencies } = JSON.parse(read("program/templates/all/package.json"))
     for (const [name, range] of Object.entries({ ...dependencies, ...devDependencies })) {
       assert.strictEqual(range, name === "hostless" ? "file:vendor/hostless.tgz" : library.devDependencies[name], name)

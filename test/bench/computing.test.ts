@@ -7,8 +7,8 @@ import { games } from "../../src/games/index.ts"
 const calm = { lagMs: 10, jitterMs: 0, loss: 0 }
 const periodMs = 1_000 / 60
 
-describe("who computes", () => {
-  it("over a network without jitter: to the host, to its next tick, and back", () => {
+describe("the architecture comparison", () => {
+  it("without jitter, latency is the round trip plus the wait for the host's next tick", () => {
     for (const inOrder of [true, false]) {
       const { latePercent, latencyMs } = Network.hosted(calm, 600, periodMs, inOrder)
       assert.strictEqual(latePercent, 0)
@@ -16,20 +16,20 @@ describe("who computes", () => {
     }
   })
 
-  it("in lockstep: as many ticks later as the network needs, one more as slack", () => {
+  it("lockstep latency is the network delay in ticks, plus one of slack", () => {
     const { latePercent, latencyMs } = Network.lockstep(calm, 600, periodMs, 4)
     assert.strictEqual(latePercent, 0)
     assert.closeTo(latencyMs.p50!, 2 * periodMs, 0.1)
   })
 
-  it("in lockstep everybody waits for who is late", () => {
+  it("in lockstep, everyone waits for the latest player", () => {
     const lossy = { ...calm, loss: 0.05 }
     const four = Network.lockstep(lossy, 6_000, periodMs, 4)
     const two = Network.lockstep(lossy, 6_000, periodMs, 2)
     assert.isAbove(four.latePercent, two.latePercent)
   })
 
-  it("finds a node that computes otherwise by the hash of its state", () => {
+  it("detects a diverging node by its state hash", () => {
     for (const name of ["gather", "pong"]) {
       const found = Played.divergence(Played.play(games[name]!, 4, 10), 60)
       assert.isAbove(found.differing, 0)
@@ -37,7 +37,7 @@ describe("who computes", () => {
     }
   })
 
-  it("plays on where a match is over, and counts bytes of all three ways", () => {
+  it("keeps playing after a match ends, and counts bytes for all three architectures", () => {
     const played = Played.play(games["pong"]!, 4, 10)
     assert.lengthOf(played.states, 600)
     const { lockstep, ordered, views } = bytes(played.game, 4, 10)

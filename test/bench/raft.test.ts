@@ -8,13 +8,13 @@ import * as Protocol from "../../bench/raft/Protocol.ts"
 import { fc } from "../setup/chance.ts"
 
 describe("the load", () => {
-  it("is commands of 64 bytes, no two of them the same", () => {
+  it("consists of unique 64-byte commands", () => {
     const all = [0, 1, 127].flatMap((proposer) => [0, 1, 2, 65_536].map((number) => commandOf(proposer, number)))
     assert.ok(all.every(({ length }) => length === payloadBytes && payloadBytes === 64))
     assert.equal(new Set(all.map((bytes) => Buffer.from(bytes).toString("hex"))).size, all.length)
   })
 
-  it("is told by commits a second and nearest-rank percentiles", () => {
+  it("is reported as commits per second and nearest-rank percentiles", () => {
     const latenciesMs = Array.from({ length: 200 }, (_, i) => (200 - i) / 8)
     assert.deepEqual(measuredOf(16, latenciesMs, 500), {
       proposers: 16,
@@ -26,8 +26,8 @@ describe("the load", () => {
   })
 })
 
-describe("commands on their way", () => {
-  it("come whole, however the stream is cut", () => {
+describe("commands on the wire", () => {
+  it("arrive intact, however the stream is split", () => {
     fc.assert(fc.property(
       fc.array(fc.nat(0xffff_ffff), { maxLength: 20 }),
       fc.infiniteStream(fc.integer({ min: 1, max: 150 })),
@@ -48,7 +48,7 @@ describe("commands on their way", () => {
     ))
   })
 
-  it("are answered by their number", () => {
+  it("are matched to replies by number", () => {
     for (const committed of [true, false]) {
       const bytes = Protocol.answerOf(0xffff_fffe, committed)
       assert.equal(bytes.length, Protocol.answerBytes)
@@ -58,19 +58,19 @@ describe("commands on their way", () => {
 })
 
 describe("etcd", () => {
-  it("is told a put as protocol buffers have it, in a frame of gRPC", () => {
+  it("gets a put as Protocol Buffers in a gRPC frame", () => {
     const put = putRequest(Buffer.from("k1"), Buffer.from("value"))
     assert.equal(put.toString("hex"), `0a026b311205${Buffer.from("value").toString("hex")}`)
     assert.equal(framed(put).toString("hex"), `000000000b${put.toString("hex")}`)
     assert.throws(() => putRequest(Buffer.alloc(128), Buffer.alloc(1)), /too long/)
   })
 
-  it("says its version", () => {
+  it("reports its version", () => {
     assert.equal(Etcd.parseVersion("etcd Version: 3.4.23\nGit SHA: Not provided\n"), "3.4.23")
     assert.equal(Etcd.parseVersion("something else"), null)
   })
 
-  it("is started as one of a cluster", () => {
+  it("is started as a cluster member", () => {
     const args = Etcd.argsOf(1, ["127.9.9.1", "127.9.9.2"], 2_000, "/place")
     const told = (name: string) => args[args.indexOf(`--${name}`) + 1]
     assert.equal(told("data-dir"), "/place/1")
@@ -80,7 +80,7 @@ describe("etcd", () => {
   })
 })
 
-it("the report is a table of all that was measured", () => {
+it("the report is a table of all measurements", () => {
   const row = { kind: "durable" as const, nodes: 3, ...measuredOf(128, [1, 2, 3], 0.1) }
   const lines = Raft.describe({ etcd: "3.4.23", seconds: 5, payloadBytes, rows: [row] }).split("\n")
   assert.match(lines[0]!, /64 bytes, 5 s each, beside etcd 3\.4\.23/)

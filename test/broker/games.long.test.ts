@@ -1,4 +1,4 @@
-/** What `games.test.ts` leaves out: each kind of game through each other kind of broker. */
+/** The combinations of game and broker that `games.test.ts` leaves out. */
 import { byRaft, gather, pong, through } from "./gamesPlayed.ts"
 
 through({ NATS: [byRaft, pong], RabbitMQ: [gather, pong] })

@@ -1,4 +1,4 @@
-/** Whole games through real brokers: hosts are killed, brokers stopped and started again, nodes started before them. */
+/** Full games through real brokers, with killed hosts, restarted brokers, and nodes that start before the broker. */
 import { Effect } from "effect"
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
@@ -25,7 +25,7 @@ import { kinds, serverFor } from "./servers.ts"
 /** Defines the test of a game. */
 type Play = (server: () => BrokerServer) => void
 
-/** Play goes on so soon after a broker's return, on a machine that has time. */
+/** How soon play must resume after a broker returns, on an idle machine. */
 const returnMsMax = 2_000
 
 /** Asserts that no input was disputed, no view went back and no loss was reported between the two statuses. */
@@ -42,7 +42,7 @@ const assertNothingLost = (
   assert.deepEqual(found, found.map(({ name }) => ({ name, inputsDisputed: 0, regressions: 0, lossesTold: 0 })), said)
 }
 
-/** What the bots sent and were acknowledged is what was applied. */
+/** Asserts that the bots' acknowledged inputs match those applied. */
 const assertInputs = async (logs: ReadonlyMap<string, string>, nodes: ReadonlyArray<RealNode>): Promise<void> => {
   for (const node of nodes) {
     const read = () => BotAccounts.read(logs.get(node.name)!)
@@ -59,7 +59,7 @@ const assertInputs = async (logs: ReadonlyMap<string, string>, nodes: ReadonlyAr
   }
 }
 
-/** Takes the broker away for a while; how long after its return all play on, in milliseconds. */
+/** Stops the broker for a while. Returns the milliseconds from its restart until all play again. */
 const away = async (server: BrokerServer, nodes: ReadonlyArray<RealNode>, ms: number): Promise<number> => {
   await Effect.runPromise(server.kill)
   await eventually(
@@ -67,7 +67,7 @@ const away = async (server: BrokerServer, nodes: ReadonlyArray<RealNode>, ms: nu
     async () => nodes.every(({ stderr }) => stderr.includes("the broker is unavailable")) || null
   )
   let stopped = await untilAll("the statuses", nodes, () => true)
-  // What was on its way when the last one noticed has come by then.
+  // Allow messages still in flight to arrive.
   await eventually("the game to stand still", async () => {
     const before = stopped
     stopped = await untilAll("the statuses", nodes, () => true)
@@ -86,7 +86,7 @@ const away = async (server: BrokerServer, nodes: ReadonlyArray<RealNode>, ms: nu
 }
 
 export const gather: Play = (server) => {
-  test("Gather: started before its broker, whose loss it waits out; its host is killed", async () => {
+  test("Gather starts before its broker, survives a broker outage, and survives its host being killed", async () => {
     const lan = new Lan()
     const env = { ...relaxed(), GAME_TRANSPORT: server().url }
     const directory = temporaryDirectory()
@@ -140,9 +140,9 @@ export const gather: Play = (server) => {
   })
 }
 
-/** Raft's leader leads by a majority that hears it: none does while the broker is away, so another term may follow. */
+/** A Raft leader needs to reach a majority, which none can during the outage, so a new term may follow. */
 export const byRaft: Play = (server) => {
-  test("Gather by Raft, whose broker goes and comes, and whose leader is killed", async () => {
+  test("Gather with Raft survives a broker restart and its leader being killed", async () => {
     const lan = new Lan()
     const directory = temporaryDirectory()
     const logs = new Map(["n1", "n2", "n3"].map((name) => [name, `${directory}/${name}.jsonl`]))
@@ -195,7 +195,7 @@ const toldBy = ({ stdout }: Run): ReadonlyArray<Told> =>
   stdout.split("\n").slice(0, -1).map((line) => JSON.parse(line) as Told)
 
 export const pong: Play = (server) => {
-  test("Pong: four at three servers, whose broker goes and comes, and whose leader is killed", async () => {
+  test("four Pong players on three servers survive a broker restart and the leader being killed", async () => {
     const lan = new Lan()
     const servers: Array<RealNode> = []
     for (let n = 0; n < 3; n++) {
@@ -243,7 +243,7 @@ export const pong: Play = (server) => {
   })
 }
 
-/** At a real broker of each kind, or told why not: what is played there. */
+/** Runs the tests against each kind of real broker, or skips them with a reason. */
 export const through = (played: Readonly<Record<string, ReadonlyArray<Play>>>): void => {
   for (const { make, missing, name } of kinds) {
     describe.skipIf(missing !== null)(missing === null ? `through ${name}` : `${name}: ${missing}`, () => {

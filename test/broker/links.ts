@@ -1,25 +1,25 @@
-/** The suites of links and discovery through real brokers, by the package's own export. */
+/** Runs the package's exported link and discovery suites through real brokers. */
 import { describe, test } from "vitest"
 import type * as BrokerTransport from "../../src/layers/broker/BrokerTransport.ts"
 import type * as Testing from "../../src/testing/index.ts"
 import { kinds, serverFor } from "./servers.ts"
 
-/** As other packages import it: what was built. */
+/** Import the built package, as other packages would. */
 const exported: string = "hostless/testing"
 const { brokerSuite } = await import(exported) as typeof Testing
 const { BrokerTransport: Built } = await import("hostless/layers" as string) as {
   readonly BrokerTransport: typeof BrokerTransport
 }
 
-/** Tests of hundreds of connections, each of them one to the broker, too. */
+/** Tests with hundreds of connections, each of which also connects to the broker. */
 export const isLarge = (name: string): boolean => name.startsWith("full:")
 
-/** The suites through a real broker of each kind: those of their tests that are taken. */
+/** Runs the selected tests of the suites through each kind of real broker. */
 export const links = (takes: (name: string) => boolean): void => {
   for (const { make, missing, name } of kinds) {
     describe.skipIf(missing !== null)(missing === null ? `through ${name}` : `${name}: ${missing}`, () => {
       const server = serverFor(make)
-      // Suites without any of those would count as broken, so their names are the tests'.
+      // A suite with no selected tests would count as failed, so suite names become part of the test names.
       const within: Array<string> = []
       const inSuite: Testing.Harness["describe"] = (name, body) => {
         within.push(name)

@@ -1,4 +1,4 @@
-/** A lobby through real brokers: started after its members, and started anew. */
+/** A lobby through real brokers, started after its members and then restarted. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import type { Told } from "../../src/layers/broker/Lobby.ts"
@@ -13,7 +13,7 @@ for (const { make, missing, name } of kinds) {
     const server = serverFor(make)
 
     test(
-      "a lobby gives places to who was there before, and leaves them their places when it is started anew",
+      "a lobby assigns positions to members that started first, and keeps them across its restart",
       async () => {
         const env = { GAME_TRANSPORT: server().url }
         const member = (as: string) => new Run(["lobby", "--as", as], env)

@@ -1,4 +1,4 @@
-/** What links promise where there are hundreds of them, through real brokers. */
+/** The link tests with hundreds of connections, through real brokers. */
 import { isLarge, links } from "./links.ts"
 
 links(isLarge)

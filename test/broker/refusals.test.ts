@@ -1,4 +1,4 @@
-/** What a broker does not allow, said plainly, with nothing of the password. */
+/** A broker's refusals give clear errors that never include the password. */
 import { NodeContext } from "@effect/platform-node"
 import { Effect, Exit, Scope } from "effect"
 import { strict as assert } from "node:assert"
@@ -18,7 +18,7 @@ const natsWith = async (options: NatsServer.Options) => {
   return Effect.runPromise(NatsServer.make(options).pipe(Scope.extend(scope), Effect.provide(NodeContext.layer)))
 }
 
-test("an address that is none is not repeated", async () => {
+test("an invalid address is not echoed", async () => {
   const { code, stderr, stdout } = await play("amqp://ada:s3cret@host:99999", "127.42.9.1")
   assert.equal(code, 1)
   assert.match(`${stdout}${stderr}`, /--transport takes tcp, udp, amqp:/)
@@ -26,7 +26,7 @@ test("an address that is none is not repeated", async () => {
 })
 
 describe.skipIf(nats.missing !== null)(nats.missing === null ? "NATS" : `NATS: ${nats.missing}`, () => {
-  test("refuses a password", async () => {
+  test("rejects the password", async () => {
     const { url } = await natsWith({ user: "ada", password: "right" })
     const { code, stderr } = await play(url.replace("right", "s3cret"), "127.42.9.2")
     assert.equal(code, 1)
@@ -34,7 +34,7 @@ describe.skipIf(nats.missing !== null)(nats.missing === null ? "NATS" : `NATS: $
     assert.ok(!stderr.includes("s3cret"))
   })
 
-  test("takes smaller messages than a node sends", async () => {
+  test("has a message size limit that is too low", async () => {
     const { url } = await natsWith({ configuration: "max_payload: 1024" })
     const { code, stderr } = await play(url, "127.42.9.6")
     assert.equal(code, 1)
@@ -42,7 +42,7 @@ describe.skipIf(nats.missing !== null)(nats.missing === null ? "NATS" : `NATS: $
     assert.equal(stderr.trim().split("\n").length, 1, stderr)
   })
 
-  test("lets a user do less than a node must", async () => {
+  test("gives the user too few permissions", async () => {
     const { url } = await natsWith({
       configuration:
         "authorization { users: [{ user: ada, password: right, permissions: { subscribe: [\"_INBOX.>\"] } }] }"
@@ -57,7 +57,7 @@ describe.skipIf(nats.missing !== null)(nats.missing === null ? "NATS" : `NATS: $
 describe.skipIf(rabbit.missing !== null)(rabbit.missing === null ? "RabbitMQ" : `RabbitMQ: ${rabbit.missing}`, () => {
   const server = serverFor(rabbit.make)
 
-  test("refuses a password", async () => {
+  test("rejects the password", async () => {
     const url = new URL(server().url)
     url.password = "wrong-one"
     const { code, stderr } = await play(url.href, "127.42.9.4")

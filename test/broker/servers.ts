@@ -13,7 +13,7 @@ type Make = Effect.Effect<BrokerServer, BenchError, Scope.Scope | FileSystem.Fil
 export interface Kind {
   readonly name: string
   readonly make: Make
-  /** Why it cannot be had here, or null. */
+  /** Why it is unavailable here, or null. */
   readonly missing: string | null
 }
 
@@ -29,7 +29,7 @@ export const kinds: ReadonlyArray<Kind> = [
   }
 ]
 
-/** A server that runs from before the first of the tests around it to after the last. */
+/** A server that runs for the duration of the enclosing suite. */
 export const serverFor = (make: Make): () => BrokerServer => {
   let server: BrokerServer | null = null
   const scope = Effect.runSync(Scope.make())

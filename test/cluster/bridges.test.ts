@@ -9,7 +9,7 @@ describe("two sides joined by a single node", () => {
 
   // Node 2, the former bridge, is now on one of the sides.
   inTime(
-    "play on, though another bridge follows 150 ms after the first one",
+    "keep playing when the bridge changes after 150 ms",
     () => oneAfterAnother([1, 4, 2, 5, 3], [1, 2, 4, 3, 5], 150)
   )
 })

@@ -33,7 +33,7 @@ describe("a room whose rules throw", () => {
     }
   }
   for (const [when, game] of Object.entries(games)) {
-    inTime(`${when} ends on all nodes, which live on, and there is a new one`, () =>
+    inTime(`${when} ends on all nodes without crashing them, and is reopened`, () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster({ game })
         yield* cluster.startAll([1, 2, 3])
@@ -57,7 +57,7 @@ describe("a room whose rules throw", () => {
 })
 
 describe("a match whose game throws when handling absent players", () => {
-  inTime("ends on all nodes, which live on", () =>
+  inTime("ends on all nodes without crashing them", () =>
     Effect.gen(function*() {
       const race = raceOf({ goal: 5_000, absence: "bot" })
       const absence = () => assert.fail("the rules of this test")
@@ -121,7 +121,7 @@ describe("a room with counters near their maximum", () => {
       assert.isAbove(clock, 10)
     }).pipe(quiet))
 
-  inTime("is not taken where it could not be gone on with", () =>
+  inTime("is rejected if it could not be continued", () =>
     Effect.gen(function*() {
       const { node } = yield* given(0.9)
       assert.strictEqual((yield* statusOf(node)).counters.framesRejected, 1)

@@ -24,7 +24,7 @@ describe("a handover", () => {
       yield* unbroken(cluster.live())
     }))
 
-  inTime("of one host after the other loses nothing", () =>
+  inTime("through several hosts in a row loses nothing", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([1, 2, 3, 4, 5], { bots: 1 })
@@ -39,7 +39,7 @@ describe("a handover", () => {
     }))
 
   inTime(
-    "to a node that does not answer: the host goes on within a second, under a newer reign",
+    "to an unresponsive node lets the host resume within a second, in a newer reign",
     () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster({ settings: { suspectAfterMs: 2_000 } })
@@ -60,7 +60,7 @@ describe("a handover", () => {
       })
   )
 
-  inTime("to a node that has just died is none, and the host goes on", () =>
+  inTime("to a node that has just died is abandoned, and the host continues", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([1, 2, 3], { bots: 1 })
@@ -71,7 +71,7 @@ describe("a handover", () => {
       yield* settledOn(cluster, 3)
     }))
 
-  inTime("while the heir dies: the host takes the reign back", () =>
+  inTime("is taken back if the successor dies", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ latencyMs: 20 })
       yield* cluster.startAll([1, 2, 3], { bots: 1 })
@@ -84,7 +84,7 @@ describe("a handover", () => {
       yield* unbroken(cluster.live())
     }))
 
-  inTime("waits a moment for a peer that is out of sight just then", () =>
+  inTime("briefly waits for a peer that is temporarily unreachable", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([1, 2, 3], { bots: 1 })
@@ -104,7 +104,7 @@ describe("a handover", () => {
 
   for (const election of ["bully", "raft"] as const) {
     inTime(
-      `by a host that has just stood still, and does not know yet whether it is the host: by ${election}`,
+      `works from a host that was just paused and has not yet confirmed its role (${election})`,
       () =>
         Effect.gen(function*() {
           const cluster = yield* makeCluster({ election, latencyMs: 20 })
@@ -126,7 +126,7 @@ describe("a handover", () => {
     )
   }
 
-  inTime("alone there is nobody to hand over to: it quits at once", () =>
+  inTime("is skipped by a lone node, which quits at once", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([1], { bots: 1 })
@@ -136,7 +136,7 @@ describe("a handover", () => {
 })
 
 describe("preemption", () => {
-  inTime("goes to the highest of those that joined, once", () =>
+  inTime("happens once, to the highest of the new nodes", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([1], { bots: 1 })

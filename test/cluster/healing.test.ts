@@ -8,7 +8,7 @@ import { advance, agreedHost, idOf, lostOf, makeCluster, stateOf, statusOf } fro
 
 describe("a split network", () => {
   inTime(
-    "plays on both sides; when it heals, the side with more members goes on, and only the others are told",
+    "plays on both sides; on healing the larger side wins, and only the other is notified",
     () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster({ settings: { preempt: false } })
@@ -41,7 +41,7 @@ describe("a split network", () => {
       })
   )
 
-  inTime("whose smaller side has opened a room of its own: it goes on, for everybody", () =>
+  inTime("keeps a room opened by the smaller side, for everyone", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ settings: { preempt: false } })
       yield* cluster.startAll([5, 4, 3, 2, 1], { bots: 1 })
@@ -64,7 +64,7 @@ describe("a split network", () => {
     }))
 
   inTime(
-    "into halves where one has no player: the one with players goes on, though it is smaller",
+    "is won by the side with players, even if it is smaller",
     () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster({ settings: { preempt: false } })
@@ -82,7 +82,7 @@ describe("a split network", () => {
       })
   )
 
-  inTime("into three parts, each of which hosts, comes together again", () =>
+  inTime("into three parts, each with a host, merges again", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ settings: { preempt: false } })
       yield* cluster.startAll([1, 2, 3, 4, 5], { bots: 1 })
@@ -97,7 +97,7 @@ describe("a split network", () => {
       yield* unbroken([1, 2, 3].map(cluster.node))
     }))
 
-  inTime("of two equal hosts, that tick in step, ends all the same", () =>
+  inTime("heals even with two equal hosts that tick in step", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ latencyMs: 60, settings: { preempt: false } })
       yield* cluster.split([1], [2])
@@ -108,7 +108,7 @@ describe("a split network", () => {
       assert.isNotNull(yield* agreedHost(cluster.live()))
     }))
 
-  inTime("that heals and breaks again before it is settled settles the next time", () =>
+  inTime("that breaks again while healing settles the next time", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ settings: { preempt: false } })
       yield* cluster.startAll([1, 2, 3, 4], { bots: 1 })
@@ -126,7 +126,7 @@ describe("a split network", () => {
   for (const quorum of [false, true]) {
     for (const cutMs of often([700, 9_000], [700, 1_500, 3_100, 6_300, 9_000, 15_000])) {
       inTime(
-        `is one again within 2 s of a cut of ${cutMs} ms, ${quorum ? "with" : "without"} a quorum`,
+        `heals within 2 s after a cut of ${cutMs} ms, ${quorum ? "with" : "without"} a quorum`,
         () =>
           Effect.gen(function*() {
             const cluster = yield* makeCluster({ settings: { preempt: false, quorum }, backsOff: true })
@@ -148,7 +148,7 @@ describe("a split network", () => {
 
   for (const [deaf, unheard] of [[[1, 2, 3], [4, 5]], [[4, 5], [1, 2, 3]]] as const) {
     inTime(
-      `into ${deaf} that do not hear ${unheard}, who hear them, plays on both sides and heals`,
+      `where ${deaf} cannot hear ${unheard}, in one direction only, plays on both sides and heals`,
       () =>
         Effect.gen(function*() {
           const cluster = yield* makeCluster({ settings: { preempt: false }, backsOff: true })
@@ -169,7 +169,7 @@ describe("a split network", () => {
     )
   }
 
-  inTime("renews its links when it heals, which a node that was stopped does not", () =>
+  inTime("reopens its links on healing, unlike a node that was paused", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ settings: { preempt: false }, backsOff: true })
       yield* cluster.startAll([4, 3, 2, 1])
@@ -227,7 +227,7 @@ describe("a split network", () => {
   }
 
   inTime(
-    "that was short leaves the losers their seats, and what they do there counts again",
+    "that was short lets the losers keep their seats and continue playing",
     () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster({ settings: { preempt: false } })
@@ -252,7 +252,7 @@ describe("a split network", () => {
       })
   )
 
-  inTime("keeps the seats: who was on the losing side has a seat again", () =>
+  inTime("gives the losing side's players seats again", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ settings: { preempt: false, seatKeptMs: 1_000 } })
       yield* cluster.startAll([1, 2, 3], { bots: 1 })

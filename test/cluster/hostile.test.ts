@@ -128,19 +128,22 @@ const afterAll = (
 
 describe("a peer that sends arbitrary well-formed messages", () => {
   for (const [state, scene] of Object.entries(often(scenes, { ...scenes, ...moreScenes }))) {
-    inTime(`ends no part of another node, and leaves the others able to play: ${state}`, () =>
-      Effect.gen(function*() {
-        const { cluster, ended, turns } = yield* afterAll(state, scene)
-        assert.deepStrictEqual(ended, [])
-        const rest = cluster.live()
-        if (scene.options === undefined && scene.game === undefined) {
-          yield* settledOn(cluster, Math.max(...rest.map(({ n }) => n)))
-        } else yield* goesOn(rest)
-        for (const node of rest) assert.isAbove((yield* statusOf(node)).counters.framesIn, turns)
-      }))
+    inTime(
+      `crashes no part of another node, and leaves the others able to play: ${state}`,
+      () =>
+        Effect.gen(function*() {
+          const { cluster, ended, turns } = yield* afterAll(state, scene)
+          assert.deepStrictEqual(ended, [])
+          const rest = cluster.live()
+          if (scene.options === undefined && scene.game === undefined) {
+            yield* settledOn(cluster, Math.max(...rest.map(({ n }) => n)))
+          } else yield* goesOn(rest)
+          for (const node of rest) assert.isAbove((yield* statusOf(node)).counters.framesIn, turns)
+        })
+    )
   }
 
-  inTime("would find a part that some message ends", () =>
+  inTime("would be caught if a message crashed a component", () =>
     Effect.gen(function*() {
       const isRight = ({ add }: { readonly add: number }): boolean => {
         if (add < 0) throw new Error("planted")

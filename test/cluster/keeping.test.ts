@@ -28,7 +28,7 @@ const node = Effect.gen(function*() {
 })
 
 describe("a reign", () => {
-  inTime("of its own is neither hosted under nor told to anybody before it is kept", () =>
+  inTime("of the node's own is neither started nor announced until it is stored", () =>
     Effect.gen(function*() {
       const { disk, election, kept, lan } = yield* node
       yield* disk.close
@@ -48,7 +48,7 @@ describe("a reign", () => {
       assert.deepStrictEqual(kept.map(ref), [ref(election.now().reign!)])
     }))
 
-  inTime("of another is not followed, nor its host told so, before it is kept", () =>
+  inTime("of another node is neither followed nor acknowledged until it is stored", () =>
     Effect.gen(function*() {
       const { disk, election, kept, lan } = yield* node
       const puppet = yield* Puppet.make(lan, 3)

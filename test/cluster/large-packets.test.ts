@@ -39,7 +39,7 @@ const viaOf = (node: TestNode, other: number) =>
   )
 
 describe("when large packets are dropped", () => {
-  inTime("a follower that gets no events says so, and plays on by way of another", () =>
+  inTime("a follower that gets no events reports it, and continues through a relay", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ game })
       yield* cluster.startAll([1, 2, 3], { bots: 1 })
@@ -68,7 +68,7 @@ describe("when large packets are dropped", () => {
     }))
 
   for (const election of ["bully", "raft"] as const) {
-    inTime(`a host whose events reach nobody is succeeded (${election})`, () =>
+    inTime(`a host whose events reach nobody is replaced (${election})`, () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster({ game, election })
         yield* cluster.startAll([1, 2, 3], { bots: 1 })
@@ -92,7 +92,7 @@ describe("when large packets are dropped", () => {
       }))
   }
 
-  inTime("between all, play goes on within 3 s of the end of that", () =>
+  inTime("on all links, play resumes within 3 s after the fault ends", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ game, backsOff: true })
       const all = [1, 2, 3]
@@ -106,7 +106,7 @@ describe("when large packets are dropped", () => {
       yield* settledOn(cluster, 3)
     }))
 
-  inTime("whoever comes while that is so plays by way of another", () =>
+  inTime("a node that joins meanwhile plays through a relay", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([2, 3], { bots: 1 })
@@ -118,7 +118,7 @@ describe("when large packets are dropped", () => {
       yield* unbroken([one, cluster.node(2)])
     }))
 
-  inTime("the page is told that its node is stalled", () =>
+  inTime("the page learns that its node is stalled", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ game })
       yield* cluster.startAll([1, 2], { bots: 1 })

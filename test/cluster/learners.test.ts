@@ -24,7 +24,7 @@ const cutOffUnawares = Effect.gen(function*() {
 })
 
 describe("a learner that is cut off just as it is promoted", () => {
-  inTime("stays in its group, which goes on when they meet again", () =>
+  inTime("stays in its group, which resumes when they reconnect", () =>
     Effect.gen(function*() {
       const { cluster, leader, learner, seed } = yield* cutOffUnawares
       yield* cluster.lan.heal(leader.peerId, learner.peerId)
@@ -33,7 +33,7 @@ describe("a learner that is cut off just as it is promoted", () => {
       assert.strictEqual((yield* stateOf(learner)).seed, seed)
     }))
 
-  inTime("goes on without the others when a person decides so", () =>
+  inTime("continues without the others when a person decides to", () =>
     Effect.gen(function*() {
       const { learner } = yield* cutOffUnawares
       assert.isTrue(yield* Context.get(learner.context, Election).recover)

@@ -22,7 +22,7 @@ const untilHosted = Effect.fnUntraced(function*(cluster: Cluster, what: string) 
 
 describe("a clean shutdown lets the other nodes continue", () => {
   for (const [name, group] of Object.entries(groups)) {
-    inTime(`${name}: two of three that end at the same time`, () =>
+    inTime(`${name}: two of three shut down at the same time`, () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster(group)
         yield* cluster.startAll([1, 2, 3], { bots: 1 })
@@ -36,7 +36,7 @@ describe("a clean shutdown lets the other nodes continue", () => {
       }))
 
     for (const seed of often([3, 6], Array.from({ length: 100 }, (_, i) => i))) {
-      inTime(`${name}: one after the other, while others stand still, by chance ${seed}`, () =>
+      inTime(`${name}: one after another while others are paused, seed ${seed}`, () =>
         Effect.gen(function*() {
           const random = Random.source(seed)
           const below = (n: number): number => Math.floor(random() * n)

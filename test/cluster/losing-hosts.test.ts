@@ -5,7 +5,7 @@ import { advance, agreedHost, idOf, lostOf, makeCluster, stateOf, statusOf } fro
 
 describe("when the host's process dies", () => {
   inTime(
-    "the next one goes on from the same state, within two ticks, and every seat stays a seat",
+    "the successor continues from the same state within two ticks, and keeps every seat",
     () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster()
@@ -28,7 +28,7 @@ describe("when the host's process dies", () => {
       })
   )
 
-  inTime("five times in a row: nothing that a surviving screen saw is taken back", () =>
+  inTime("five times in a row, nothing that a surviving client saw is rolled back", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([1, 2, 3, 4, 5, 6], { bots: 1 })
@@ -42,7 +42,7 @@ describe("when the host's process dies", () => {
       yield* unbroken(cluster.live())
     }))
 
-  inTime("and the next one lacks the last events: it gets them from who has them", () =>
+  inTime("a successor that lacks the last events fetches them from a peer", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([1, 2, 3], { bots: 1 })
@@ -60,7 +60,7 @@ describe("when the host's process dies", () => {
       yield* unbroken(cluster.live())
     }))
 
-  inTime("at any point of a tick: a page of its own has seen nothing that is taken back", () =>
+  inTime("at any point in a tick, nothing that its own page saw is rolled back", () =>
     Effect.gen(function*() {
       for (let ms = 0; ms < 60; ms += 7) {
         const cluster = yield* makeCluster({ latencyMs: 15 })
@@ -77,7 +77,7 @@ describe("when the host's process dies", () => {
       }
     }))
 
-  inTime("together with the next one, the third goes on", () =>
+  inTime("together with its successor, the third node takes over", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([1, 2, 3, 4], { bots: 1 })
@@ -89,7 +89,7 @@ describe("when the host's process dies", () => {
       yield* unbroken(cluster.live())
     }))
 
-  inTime("and comes back under the same id, it follows, and preempts later", () =>
+  inTime("and restarts with the same id, it follows and later preempts", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([1, 2, 3], { bots: 1 })
@@ -107,7 +107,7 @@ describe("when the host's process dies", () => {
 
 describe("when the host goes silent", () => {
   inTime(
-    "since its cable is out: found out within 0.7 s; when it is back, it follows and is told what it lost",
+    "from a pulled cable, this is detected within 0.7 s; on return it follows and learns what it lost",
     () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster()
@@ -139,7 +139,7 @@ describe("when the host goes silent", () => {
   )
 
   inTime(
-    "since it was stopped: it asks when it goes on, follows, and has shown nothing that is not so",
+    "from a pause, it checks on resuming, follows, and has shown nothing invalid",
     () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster()
@@ -158,7 +158,7 @@ describe("when the host goes silent", () => {
       })
   )
 
-  inTime("for less than the suspicion time: nothing happens", () =>
+  inTime("for less than the suspicion timeout, nothing happens", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([1, 2, 3], { bots: 1 })
@@ -174,7 +174,7 @@ describe("when the host goes silent", () => {
       yield* unbroken(cluster.live())
     }))
 
-  inTime("to one node only: the others keep it, and that node plays on by way of them", () =>
+  inTime("to one node only, the others keep it and that node plays through them", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([1, 2, 3], { bots: 1 })
@@ -193,7 +193,7 @@ describe("when the host goes silent", () => {
       yield* unbroken(cluster.live())
     }))
 
-  inTime("in one direction only: there is one host all the same", () =>
+  inTime("in one direction only, there is still one host", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([1, 2, 3], { bots: 1 })
@@ -210,7 +210,7 @@ describe("when the host goes silent", () => {
 
 describe("a follower", () => {
   inTime(
-    "that dies is away from the game at once, and gone when its seat is not kept any longer",
+    "that dies is marked away at once, and removed when its seat expires",
     () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster({ settings: { seatKeptMs: 2_000 } })
@@ -228,7 +228,7 @@ describe("a follower", () => {
       })
   )
 
-  inTime("that was stopped catches up, and has its seat", () =>
+  inTime("that was paused catches up and keeps its seat", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([1, 2, 3], { bots: 1 })

@@ -29,26 +29,29 @@ const stagesOf = (node: TestNode): ReadonlyArray<Stage> =>
   node.views.map(({ view }) => view.match!.stage).filter((stage, i, all) => stage !== all[i - 1])
 
 describe("a match", () => {
-  inTime("begins for all with the same tick, ends for all, and is played again", () =>
-    Effect.gen(function*() {
-      const cluster = yield* makeCluster({ game: raceOf({ goal: 40, absence: "forfeit" }), settings })
-      yield* cluster.startAll([3, 1, 2], { bots: 1 })
-      yield* until(cluster.live(), "playing", 3_000)
-      const first = cluster.live().map(({ views }) =>
-        views.find(({ view }) => view.match!.stage === "playing")!.view.clock
-      )
-      assert.strictEqual(new Set(first).size, 1)
-      yield* until(cluster.live(), "over", 4_000)
-      for (const node of cluster.live()) {
-        assert.deepStrictEqual(stagesOf(node).slice(-4), ["starting", "countdown", "playing", "over"])
-      }
-      yield* until(cluster.live(), "playing", 6_000)
-      assert.strictEqual((yield* stateOf(cluster.node(1))).match!.round, 2)
-      yield* unbroken(cluster.live())
-    }))
+  inTime(
+    "starts on the same tick for all, ends for all, and can be replayed as a rematch",
+    () =>
+      Effect.gen(function*() {
+        const cluster = yield* makeCluster({ game: raceOf({ goal: 40, absence: "forfeit" }), settings })
+        yield* cluster.startAll([3, 1, 2], { bots: 1 })
+        yield* until(cluster.live(), "playing", 3_000)
+        const first = cluster.live().map(({ views }) =>
+          views.find(({ view }) => view.match!.stage === "playing")!.view.clock
+        )
+        assert.strictEqual(new Set(first).size, 1)
+        yield* until(cluster.live(), "over", 4_000)
+        for (const node of cluster.live()) {
+          assert.deepStrictEqual(stagesOf(node).slice(-4), ["starting", "countdown", "playing", "over"])
+        }
+        yield* until(cluster.live(), "playing", 6_000)
+        assert.strictEqual((yield* stateOf(cluster.node(1))).match!.round, 2)
+        yield* unbroken(cluster.live())
+      })
+  )
 
   inTime(
-    "is frozen when a player's node dies, names who is waited for, and goes on without it after the stated time",
+    "pauses when a player's node dies, names that player, and continues after the stated time",
     () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster({ game: raceOf({ goal: 500, absence: "forfeit" }), settings })
@@ -69,7 +72,7 @@ describe("a match", () => {
       })
   )
 
-  inTime("may be played on by the program for who stays away", () =>
+  inTime("can continue with a bot in place of an absent player", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ game: raceOf({ goal: 400, absence: "bot" }), settings })
       yield* cluster.startAll([3, 1, 2], { bots: 1 })
@@ -92,7 +95,7 @@ describe("a match", () => {
       yield* until(cluster.live(), "frozen", 1_000)
     }))
 
-  inTime("is given back by the program at once when its player returns", () =>
+  inTime("returns control from the bot as soon as the player is back", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ game: raceOf({ goal: 800, absence: "bot" }), settings })
       yield* cluster.startAll([3, 1, 2])
@@ -116,7 +119,7 @@ describe("a match", () => {
       assert.strictEqual(yield* pushes(), before, "who is back wants nothing so far")
     }))
 
-  inTime("is watched by who comes while it is on, who plays from the next one on", () =>
+  inTime("lets a latecomer watch, and play from the next match", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ game: raceOf({ goal: 60, absence: "forfeit" }), settings })
       yield* cluster.startAll([3, 1], { bots: 1 })
@@ -145,7 +148,7 @@ describe("a match", () => {
 
   for (const at of [0, 700, 1_400, 2_100, 2_800, 3_500, 4_200]) {
     inTime(
-      `whose host dies ${at} ms after players have come begins for all, or for nobody`,
+      `whose host dies ${at} ms after the players arrive starts for all or for none`,
       () =>
         Effect.gen(function*() {
           const cluster = yield* makeCluster({ game: raceOf({ goal: 60, absence: "forfeit" }), settings })

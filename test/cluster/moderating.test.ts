@@ -39,7 +39,7 @@ const reasonOf = (taken: Effect.Effect.Success<ReturnType<typeof take>>): string
 
 describe("the player who started the game", () => {
   inTime(
-    "has players pause, renames and removes them, and shuts the door, whoever hosts",
+    "can pause, rename and remove players and lock the room, whichever node hosts",
     () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster()
@@ -86,7 +86,7 @@ describe("the player who started the game", () => {
   )
 
   inTime(
-    "closes a room for all, and is in charge of the one that comes after it; nobody else may",
+    "alone can close a room, and also moderates the reopened one",
     () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster()
@@ -104,7 +104,7 @@ describe("the player who started the game", () => {
       })
   )
 
-  inTime("is so in a game whose events Raft commits, too", () =>
+  inTime("also moderates a game committed by Raft", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ game: Raftian })
       const founder = yield* cluster.start(1, { moderator: keyOf(1) })

@@ -5,7 +5,7 @@ import { advance, makeCluster, statusOf } from "./cluster.ts"
 
 describe("a machine whose address changes", () => {
   for (const [who, n] of [["a follower's", 1], ["the host's", 3]] as const) {
-    inTime(`is ${who}: nobody takes over, and all play on`, () =>
+    inTime(`is ${who}: the host stays, and all keep playing`, () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster()
         yield* cluster.startAll([1, 2, 3], { bots: 1 })

@@ -14,7 +14,7 @@ describe("with a quorum", () => {
       yield* unbroken(cluster.live())
     }))
 
-  inTime("of two nodes, when one dies, the other waits, and shows nothing new", () =>
+  inTime("when one of two nodes dies, the other waits and shows nothing new", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ settings })
       yield* cluster.startAll([1, 2], { bots: 1 })
@@ -28,7 +28,7 @@ describe("with a quorum", () => {
       yield* unbroken(cluster.live())
     }))
 
-  inTime("of three nodes, when the host dies, the two others go on", () =>
+  inTime("when the host of three nodes dies, the other two continue", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ settings })
       yield* cluster.startAll([1, 2, 3], { bots: 1 })
@@ -58,7 +58,7 @@ describe("with a quorum", () => {
       yield* unbroken(cluster.live())
     }))
 
-  inTime("a tick is shown when a majority holds it, on every screen", () =>
+  inTime("a tick is shown to any client only once a majority holds it", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ settings: { ...settings, preempt: false } })
       yield* cluster.startAll([5, 4, 3, 2, 1], { bots: 1 })
@@ -70,7 +70,7 @@ describe("with a quorum", () => {
       assert.isAbove((yield* stateOf(cluster.node(5))).seq, held)
     }))
 
-  inTime("joiners become members one after the other, without disturbing play", () =>
+  inTime("new nodes become members one at a time, without disturbing play", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ settings: { ...settings, preempt: false } })
       yield* cluster.startAll([5, 4, 3], { bots: 1 })
@@ -87,7 +87,7 @@ describe("with a quorum", () => {
       yield* unbroken(cluster.live())
     }))
 
-  inTime("who quits is no member any more: the last one goes on alone", () =>
+  inTime("a node that quits stops being a member, so the last one continues alone", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ settings })
       yield* cluster.startAll([1, 2, 3], { bots: 1 })
@@ -100,7 +100,7 @@ describe("with a quorum", () => {
     }))
 
   inTime(
-    "once all members have forgotten everything, they go on from what a joiner holds",
+    "if all members have lost their state, they continue from a new node's",
     () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster({ settings, latencyMs: 20 })
@@ -120,7 +120,7 @@ describe("with a quorum", () => {
       })
   )
 
-  inTime("a stranger does not make a majority", () =>
+  inTime("a non-member does not count towards a majority", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ settings })
       yield* cluster.startAll([1, 2, 3], { bots: 1 })
@@ -131,7 +131,7 @@ describe("with a quorum", () => {
     }))
 
   inTime(
-    "what any screen was shown is never taken back, whoever dies and whatever is cut",
+    "nothing shown to a client is ever rolled back, under any crashes and cuts",
     () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster({ settings: { ...settings, preempt: false } })

@@ -69,7 +69,7 @@ describe("with Raft", () => {
       }))
   }
 
-  inTime("a node alone plays at once", () =>
+  inTime("a lone node plays at once", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster(raft)
       const node = yield* cluster.start(1, { bots: 1 })
@@ -79,7 +79,7 @@ describe("with Raft", () => {
       yield* unbroken([node])
     }))
 
-  inTime("a joiner has its first view within half a second, and nobody misses a tick", () =>
+  inTime("a new node gets its first view within half a second, and nobody misses a tick", () =>
     Effect.gen(function*() {
       const cluster = yield* together([2, 3])
       const host = yield* hostOf(cluster)
@@ -94,7 +94,7 @@ describe("with Raft", () => {
       yield* unbroken(cluster.live())
     }))
 
-  inTime("when the host is killed the others go on, from what was shown", () =>
+  inTime("when the host is killed, the others continue from what was shown", () =>
     Effect.gen(function*() {
       const cluster = yield* together([1, 2, 3])
       const host = yield* hostOf(cluster)
@@ -108,7 +108,7 @@ describe("with Raft", () => {
       yield* unbroken(cluster.live())
     }))
 
-  inTime("when the host falls silent the others go on, and it follows when it is back", () =>
+  inTime("when the host goes silent, the others continue and it follows on its return", () =>
     Effect.gen(function*() {
       const cluster = yield* together([1, 2, 3])
       const host = yield* hostOf(cluster)
@@ -124,7 +124,7 @@ describe("with Raft", () => {
       yield* unbroken(cluster.live())
     }))
 
-  inTime("a host that is cut off stops, and nobody loses what was shown", () =>
+  inTime("an isolated host stops, and nothing shown is lost", () =>
     Effect.gen(function*() {
       const cluster = yield* together([1, 2, 3, 4, 5], { backsOff: true })
       const host = yield* hostOf(cluster)
@@ -147,7 +147,7 @@ describe("with Raft", () => {
 
   for (const flaps of often([17], [8, 17, 30])) {
     inTime(
-      `a host whose network came and went ${flaps} times plays again soon after it stays`,
+      `a host whose network flapped ${flaps} times plays again soon after it stabilises`,
       () =>
         Effect.gen(function*() {
           const cluster = yield* together([1, 2, 3, 4, 5], { backsOff: true })
@@ -166,7 +166,7 @@ describe("with Raft", () => {
     )
   }
 
-  inTime("whoever cannot reach the host plays on by way of others", () =>
+  inTime("a node that cannot reach the host plays through relays", () =>
     Effect.gen(function*() {
       const cluster = yield* together([1, 2, 3, 4, 5])
       const host = yield* hostOf(cluster)
@@ -178,7 +178,7 @@ describe("with Raft", () => {
     }))
 
   inTime(
-    "by whatever way that is: also while the host's own old word would be the first to be asked",
+    "this works over any route, even when the host's stale report would be tried first",
     () =>
       Effect.gen(function*() {
         const cluster = yield* together([1, 2, 3, 4, 5])
@@ -194,7 +194,7 @@ describe("with Raft", () => {
   )
 
   inTime(
-    "a host that leaves hands over, and no tick is missed; the last one goes on alone",
+    "a departing host hands over without a missed tick, and the last node continues alone",
     () =>
       Effect.gen(function*() {
         const cluster = yield* together([1, 2, 3])
@@ -214,7 +214,7 @@ describe("with Raft", () => {
   )
 
   inTime(
-    "five that lose two at once go on; those who are back after long are voters again",
+    "five nodes survive losing two at once, which become voters again after a long absence",
     () =>
       Effect.gen(function*() {
         const cluster = yield* together([1, 2, 3, 4, 5])
@@ -236,7 +236,7 @@ describe("with Raft", () => {
   )
 
   inTime(
-    "two clusters that were founded apart become one, and the smaller one's players are told",
+    "two separately founded clusters merge, and the smaller one's players are notified",
     () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster(raft)
@@ -258,7 +258,7 @@ describe("with Raft", () => {
       })
   )
 
-  inTime("of two nodes, when the host is killed, the other waits, and shows nothing new", () =>
+  inTime("when the host of two nodes is killed, the other waits and shows nothing new", () =>
     Effect.gen(function*() {
       const cluster = yield* together([1, 2])
       const host = yield* hostOf(cluster)
@@ -272,7 +272,7 @@ describe("with Raft", () => {
       yield* unbroken(cluster.live())
     }))
 
-  inTime("of two nodes, when the other is killed, the host goes on alone", () =>
+  inTime("when the follower of two nodes is killed, the host continues alone", () =>
     Effect.gen(function*() {
       const cluster = yield* together([1, 2])
       const host = yield* hostOf(cluster)
@@ -283,7 +283,7 @@ describe("with Raft", () => {
       yield* unbroken(cluster.live())
     }))
 
-  inTime("what any screen was shown is never taken back, whatever is cut", () =>
+  inTime("nothing shown to a client is ever rolled back, under any cuts", () =>
     Effect.gen(function*() {
       const cluster = yield* together([1, 2, 3, 4, 5])
       const sides: ReadonlyArray<readonly [ReadonlyArray<number>, ReadonlyArray<number>]> = [

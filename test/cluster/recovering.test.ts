@@ -20,7 +20,7 @@ for (const election of ["bully", "raft"] as const) {
       return cluster
     })
 
-    inTime("wait, and go on from what they hold when a person says so", () =>
+    inTime("waits, and continues from its own state when a person confirms", () =>
       Effect.gen(function*() {
         const cluster = yield* waiting
         const left = cluster.live()
@@ -42,7 +42,7 @@ for (const election of ["bully", "raft"] as const) {
       }))
 
     inTime(
-      "take those in who were started anew, whoever is asked, and whatever these have played",
+      "admits restarted nodes, whichever node is asked and whatever they have played since",
       () =>
         Effect.gen(function*() {
           const cluster = yield* waiting

@@ -19,7 +19,7 @@ const lastInputOf = (node: TestNode, of: TestNode) =>
   )
 
 describe("a node that can reach the host only through another", () => {
-  inTime("plays by way of that one", () =>
+  inTime("plays through that relay", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.split([1], [3])
@@ -36,7 +36,7 @@ describe("a node that can reach the host only through another", () => {
       yield* unbroken(cluster.live())
     }))
 
-  inTime("does not depose the host, though its own id is the highest", () =>
+  inTime("does not depose the host, even with the highest id", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ settings: { preempt: false } })
       yield* cluster.split([3], [2])
@@ -50,7 +50,7 @@ describe("a node that can reach the host only through another", () => {
     }))
 
   inTime(
-    "plays on when its cable to the host breaks during play, and links it directly once it can",
+    "keeps playing when its cable to the host breaks, and returns to a direct link when it can",
     () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster()
@@ -68,7 +68,7 @@ describe("a node that can reach the host only through another", () => {
       })
   )
 
-  inTime("is carried by another when the one that carried it dies", () =>
+  inTime("switches to another relay when its relay dies", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.split([1], [4])
@@ -85,7 +85,7 @@ describe("a node that can reach the host only through another", () => {
       yield* unbroken(cluster.live())
     }))
 
-  inTime("is heard on whatever link, though only one side took the last one for lost", () =>
+  inTime("is heard on any link, even if only one side considered the last one lost", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([1, 2, 3], { bots: 1 })
@@ -108,7 +108,7 @@ describe("a node that can reach the host only through another", () => {
       yield* unbroken(cluster.live())
     }))
 
-  inTime("says goodbye by way of that one, too", () =>
+  inTime("also says goodbye through the relay", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.split([1], [3])
@@ -127,7 +127,7 @@ describe("a node that can reach the host only through another", () => {
       assert.deepStrictEqual(ends, ["left"])
     }))
 
-  inTime("goes on under the next host when the one it could not reach dies", () =>
+  inTime("follows the next host when the unreachable one dies", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.split([1], [3])

@@ -26,7 +26,7 @@ const eventsOf = (puppet: Puppet.Puppet): ReadonlyArray<Event> => logsOf(puppet)
 
 describe("a host", () => {
   inTime(
-    "asks whoever is new where its logs end, and brings it there with a snapshot, then with each event",
+    "asks a new peer for its log heads, then sends a snapshot followed by each event",
     () =>
       Effect.gen(function*() {
         const { puppet, reign } = yield* hostAndPuppet()
@@ -44,7 +44,7 @@ describe("a host", () => {
       })
   )
 
-  inTime("gives who lacks some events exactly those", () =>
+  inTime("sends a lagging peer exactly the events that it lacks", () =>
     Effect.gen(function*() {
       const { cluster, puppet, reign } = yield* hostAndPuppet()
       yield* advance(500)
@@ -68,7 +68,7 @@ describe("a host", () => {
       assert.isEmpty(Puppet.ofKind(puppet.heard.replication, "snapshot"))
     }))
 
-  inTime("gives a snapshot where the events are gone, and where states differ", () =>
+  inTime("sends a snapshot if the events are gone or the states differ", () =>
     Effect.gen(function*() {
       const { cluster, puppet, reign } = yield* hostAndPuppet()
       yield* advance(1_200 * 50 + 2_000)
@@ -84,7 +84,7 @@ describe("a host", () => {
 
   for (const other of [false, true]) {
     inTime(
-      `gives who comes back with ${other ? "another log the whole state" : "a part of the log the rest"}`,
+      `sends a returning peer ${other ? "with another log the whole state" : "with a prefix of the log the rest"}`,
       () =>
         Effect.gen(function*() {
           const { cluster, puppet, reign } = yield* hostAndPuppet()
@@ -106,7 +106,7 @@ describe("a host", () => {
     )
   }
 
-  inTime("shows its own screens nothing that nobody else holds", () =>
+  inTime("shows its own clients nothing that only it holds", () =>
     Effect.gen(function*() {
       const { cluster, puppet, reign } = yield* hostAndPuppet()
       const host = cluster.node(2)
@@ -119,7 +119,7 @@ describe("a host", () => {
       assert.strictEqual(host.views.at(-1)!.view.seq, first!.seq)
     }))
 
-  inTime("hears nothing that is said under another reign", () =>
+  inTime("ignores messages from another reign", () =>
     Effect.gen(function*() {
       const { cluster, puppet, reign } = yield* hostAndPuppet()
       yield* advance(200)
@@ -208,7 +208,7 @@ const healedOver = Effect.fnUntraced(function*(puppet: Puppet.Puppet) {
 const clockOf = (cluster: Cluster) => Effect.map(stateOf(cluster.node(1)), (state) => state.clock as number)
 
 describe("a follower", () => {
-  inTime("says where its logs end when it has accepted the reign, and not before", () =>
+  inTime("reports its log heads only after accepting the reign", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       const puppet = yield* Puppet.make(cluster.lan, 3)
@@ -228,7 +228,7 @@ describe("a follower", () => {
       }])
     }))
 
-  inTime("folds events in order, says what it holds, and takes none twice", () =>
+  inTime("applies events in order and only once, and acknowledges them", () =>
     Effect.gen(function*() {
       const { cluster, puppet } = yield* followerAndPuppet
       yield* give(puppet, [opened, tick(2), tick(3)])
@@ -239,7 +239,7 @@ describe("a follower", () => {
       assert.isEmpty(Puppet.ofKind(puppet.heard.progress, "missing"))
     }))
 
-  inTime("that missed some asks for those after the last it has, and for no others", () =>
+  inTime("that missed events requests only those after its last one", () =>
     Effect.gen(function*() {
       const { cluster, puppet } = yield* followerAndPuppet
       yield* give(puppet, [opened, tick(2)])
@@ -253,7 +253,7 @@ describe("a follower", () => {
     }))
 
   inTime(
-    "folds nothing onto another log, though its numbers fit, but says where its own ends",
+    "reports its own head instead of applying another log's events with matching numbers",
     () =>
       Effect.gen(function*() {
         const { cluster, node, puppet } = yield* followerAndPuppet
@@ -277,7 +277,7 @@ describe("a follower", () => {
   )
 
   inTime(
-    "shows nothing of its own log that the host of a newer reign lets screens see of another",
+    "does not apply a newer host's visibility limit to its own diverged log",
     () =>
       Effect.gen(function*() {
         const { node, puppet } = yield* followerAndPuppet
@@ -293,7 +293,7 @@ describe("a follower", () => {
       })
   )
 
-  inTime("whose state differs says so, takes the host's, and holds that from then on", () =>
+  inTime("whose state differs reports it, and adopts the host's", () =>
     Effect.gen(function*() {
       const { cluster, puppet } = yield* followerAndPuppet
       const log = [opened, tick(2)]
@@ -314,7 +314,7 @@ describe("a follower", () => {
       assert.isEmpty(cluster.node(1).notices.filter((notice) => "lost" in notice), "it is the same log")
     }))
 
-  inTime("takes no state, and no input, that the game's schema refuses", () =>
+  inTime("rejects states and inputs that fail the game's schema", () =>
     Effect.gen(function*() {
       const { cluster, node, puppet } = yield* followerAndPuppet
       yield* give(puppet, [opened, tick(2)])
@@ -330,7 +330,7 @@ describe("a follower", () => {
       assert.strictEqual((yield* statusOf(node)).counters.framesRejected, 2)
     }))
 
-  inTime("lets an older reign's frames, and those of who is no host, change nothing", () =>
+  inTime("ignores frames from an older reign or from a node that is not the host", () =>
     Effect.gen(function*() {
       const { cluster, node, puppet } = yield* followerAndPuppet
       yield* give(puppet, [opened, tick(2)])
@@ -356,7 +356,7 @@ describe("a follower", () => {
       assert.strictEqual(yield* clockOf(cluster), 1)
     }))
 
-  inTime("shows its screens no more than the host lets it", () =>
+  inTime("shows its clients no more than the host allows", () =>
     Effect.gen(function*() {
       const { node, puppet } = yield* followerAndPuppet
       yield* give(puppet, [opened])
@@ -376,7 +376,7 @@ describe("a follower", () => {
       assert.strictEqual(node.views.at(-1)!.view.seq, 4 as Seq)
     }))
 
-  inTime("shows what was ordered under an older reign as that reign's, whoever lets it", () =>
+  inTime("shows events under the reign that ordered them, whichever host releases them", () =>
     Effect.gen(function*() {
       const { node, puppet } = yield* followerAndPuppet
       yield* give(puppet, [opened, tick(2), tick(3), tick(4)], { shown: 2 })

@@ -67,7 +67,7 @@ const seated = (options: Parameters<typeof hostAndPuppet>[1] = {}) =>
   })
 
 describe("a host", () => {
-  inTime("seats nobody in another node's name", () =>
+  inTime("does not seat a player on behalf of another node", () =>
     Effect.gen(function*() {
       const { cluster, puppet, reign } = yield* hostAndPuppet()
       for (const other of [idOf(2), idOf(3)]) yield* puppet.say(2, "input", taking(reign, 7, other))
@@ -83,7 +83,7 @@ describe("a host", () => {
     }))
 
   inTime(
-    "applies a seat's inputs of the present reign, and none of an older one or of another host's",
+    "applies only inputs of the current reign, not of an older one or another host's",
     () =>
       Effect.gen(function*() {
         const { cluster, mine, reign, say } = yield* seated()
@@ -100,7 +100,7 @@ describe("a host", () => {
       })
   )
 
-  inTime("takes inputs, acts and goodbyes of who serves the seat only", () =>
+  inTime("accepts inputs, actions and goodbyes only from the seat's node", () =>
     Effect.gen(function*() {
       const { cluster, host, mine, reign, say, theirs } = yield* seated()
       yield* say(inputsOf(reign, theirs.seat, [1, { add: 9 }]), quitting(reign, theirs.seat, "leave"))
@@ -114,7 +114,7 @@ describe("a host", () => {
       assert.deepInclude((yield* seatsAt(cluster))[0], { node: idOf(2), lastInput: 0 as InputNumber, awaySince: null })
     }))
 
-  inTime("applies none of a message's inputs where the game takes one of them for none", () =>
+  inTime("drops a whole message if the game rejects one of its inputs", () =>
     Effect.gen(function*() {
       const { cluster, mine, reign, say } = yield* seated()
       yield* say(inputsOf(reign, mine.seat, [1, { add: 1 }], [2, { add: "two" }]))
@@ -124,7 +124,7 @@ describe("a host", () => {
     }))
 
   inTime(
-    "forgets the inputs of a seat that goes away or comes back, and notes neither twice",
+    "drops a seat's inputs when it goes away or returns, and logs each change once",
     () =>
       Effect.gen(function*() {
         const { cluster, mine, puppet, reign, say } = yield* seated()
@@ -149,7 +149,7 @@ describe("a host", () => {
       })
   )
 
-  inTime("says to whom it refuses a seat, under which reign and why", () =>
+  inTime("includes the player, reign and reason in a seat refusal", () =>
     Effect.gen(function*() {
       const { cluster, puppet, reign, say } = yield* seated({ game: tallyOf({ seatsMax: 2 }) })
       yield* say(taking(reign, 3))
@@ -159,7 +159,7 @@ describe("a host", () => {
       assert.lengthOf(yield* seatsAt(cluster), 2)
     }))
 
-  inTime("opens a room once, for whoever asks first", () =>
+  inTime("opens a room once, for the first request", () =>
     Effect.gen(function*() {
       const { cluster, reign, say } = yield* seated()
       const blue = RoomId.make("blue")
@@ -178,7 +178,7 @@ describe("a host of matches", () => {
   const act = (reign: ReignRef, seat: SeatId, what: "ready" | "vote", ballot = 0) =>
     ({ _tag: "act", reign, room: mainRoom, seat, act: what, ballot }) as const
 
-  inTime("opens no room with options that its game does not take", () =>
+  inTime("does not open a room with invalid options", () =>
     Effect.gen(function*() {
       const { cluster, reign, say } = yield* seated({ game })
       const room = (name: string, options: { readonly [key: string]: string | number }) =>
@@ -196,7 +196,7 @@ describe("a host of matches", () => {
     }))
 
   inTime(
-    "takes no seat's act from a node that does not serve it, and notes only what changes something",
+    "accepts actions only from the seat's node, and logs only those that change something",
     () =>
       Effect.gen(function*() {
         const { cluster, mine, puppet, reign, say, theirs } = yield* seated({ game })
@@ -211,16 +211,19 @@ describe("a host of matches", () => {
       })
   )
 
-  inTime("gives as many seats as a match has players, though the game has more", () =>
-    Effect.gen(function*() {
-      const two = { ...game, match: { ...game.match!, players: () => ({ min: 2, max: 2 }) } } as AnyGame
-      const { cluster, puppet, reign, say } = yield* seated({ game: two })
-      yield* say(taking(reign, 3))
-      assert.lengthOf(yield* seatsAt(cluster), 2)
-      assert.strictEqual(Puppet.ofKind(puppet.heard.input, "seat-refused").at(-1)?.reason, "full")
-    }))
+  inTime(
+    "assigns only as many seats as the match has players, even if the game allows more",
+    () =>
+      Effect.gen(function*() {
+        const two = { ...game, match: { ...game.match!, players: () => ({ min: 2, max: 2 }) } } as AnyGame
+        const { cluster, puppet, reign, say } = yield* seated({ game: two })
+        yield* say(taking(reign, 3))
+        assert.lengthOf(yield* seatsAt(cluster), 2)
+        assert.strictEqual(Puppet.ofKind(puppet.heard.input, "seat-refused").at(-1)?.reason, "full")
+      })
+  )
 
-  inTime("lets nobody new into a match that is played, and whoever has a seat back", () =>
+  inTime("admits returning players to a running match, but no new ones", () =>
     Effect.gen(function*() {
       const { cluster, puppet, reign } = yield* hostAndPuppet([], { game })
       const say = sayer(puppet)

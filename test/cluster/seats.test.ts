@@ -22,7 +22,7 @@ const take = (cluster: Cluster, node: TestNode, n: number, room = main) =>
   })
 
 describe("a seat", () => {
-  inTime("is got at any node, and is the same seat for whoever comes with its token", () =>
+  inTime("can be taken at any node, and its token always gives the same seat", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([1, 2])
@@ -37,7 +37,7 @@ describe("a seat", () => {
     }))
 
   inTime(
-    "follows its player, whose going to another node a split has kept from the others",
+    "follows a player who moved to another node during a split",
     () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster()
@@ -59,7 +59,7 @@ describe("a seat", () => {
       })
   )
 
-  inTime("looks unlike the others of its room, whatever colours were wished for", () =>
+  inTime("looks different from the others in its room, whatever colours were requested", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([1, 2])
@@ -69,7 +69,7 @@ describe("a seat", () => {
       assert.strictEqual(new Set(colors).size, 3)
     }))
 
-  inTime("is valid at the successor, at whatever node its screen comes back", () =>
+  inTime("stays valid under the next host, at whichever node its client reconnects", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([1, 2, 3])
@@ -89,7 +89,7 @@ describe("a seat", () => {
       assert.deepInclude(state.game as object, { seats: { [seat!.seat]: { sum: 11, count: 2, away: false } } })
     }))
 
-  inTime("is kept for a while for who has gone away, and then given up", () =>
+  inTime("is kept for a while for an absent player, and then released", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ settings: { seatKeptMs: 3_000 } })
       yield* cluster.startAll([1, 2])
@@ -102,7 +102,7 @@ describe("a seat", () => {
       assert.isEmpty(((yield* stateOf(cluster.node(1))).game as { seats: object[] }).seats)
     }))
 
-  inTime("is away though its host had fallen silent when its player left", () =>
+  inTime("is marked away even if the host was silent when its player left", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ settings: { seatKeptMs: 60_000 } })
       yield* cluster.startAll([1, 2, 3])
@@ -118,7 +118,7 @@ describe("a seat", () => {
       assert.deepInclude(seat, { seat: again.held.seat, node: idOf(2), awaySince: null })
     }))
 
-  inTime("is given up at once by who leaves for good", () =>
+  inTime("is released at once when its player leaves for good", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([1, 2])
@@ -128,7 +128,7 @@ describe("a seat", () => {
       assert.isEmpty((yield* stateOf(cluster.node(2))).seats)
     }))
 
-  inTime("is refused where the room is full, unless somebody is away", () =>
+  inTime("is refused in a full room, unless a player is away", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ game: tallyOf({ seatsMax: 2 }) })
       yield* cluster.startAll([1, 2])
@@ -144,7 +144,7 @@ describe("a seat", () => {
       assert.deepStrictEqual(names, ["player 6", "player 7"])
     }))
 
-  inTime("is refused at once to all of a crowd that comes to a full room, at any node", () =>
+  inTime("is refused at once to a whole crowd arriving at a full room, at any node", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ game: tallyOf({ seatsMax: 2 }) })
       yield* cluster.startAll([1, 2])
@@ -170,7 +170,7 @@ describe("a seat", () => {
       }
     }))
 
-  inTime("that a split has cost, in a room that is full by now, is said to be gone", () =>
+  inTime("lost in a split is reported as gone if the room has since filled up", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({
         game: tallyOf({ seatsMax: 2 }),
@@ -193,7 +193,7 @@ describe("a seat", () => {
       assert.deepStrictEqual(players, [{ away: false, name: "player 5" }, { away: false, name: "player 7" }])
     }))
 
-  inTime("is nobody else's to play or to leave", () =>
+  inTime("cannot be played or released by anyone else", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([1, 2, 3])
@@ -221,7 +221,7 @@ describe("a seat", () => {
       assert.isDefined(other)
     }))
 
-  inTime("waits for a host as long as it takes", () =>
+  inTime("waits indefinitely for a host", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ settings: { quorum: true } })
       yield* cluster.startAll([1, 2])
@@ -235,7 +235,7 @@ describe("a seat", () => {
 })
 
 describe("a room", () => {
-  inTime("is opened by whoever asks for a seat in it, and is there on every node", () =>
+  inTime("is opened by the first seat request, and exists on every node", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([1, 2])
@@ -251,7 +251,7 @@ describe("a room", () => {
       assert.isEmpty((yield* stateOf(cluster.node(2))).seats, "who plays in one room has no seat in another")
     }))
 
-  inTime("goes on with its host's successor, each by itself", () =>
+  inTime("continues under the next host, independently of other rooms", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([1, 2, 3], { bots: 1 })
@@ -270,29 +270,34 @@ describe("a room", () => {
       }
     }))
 
-  inTime("is closed on every node when it was empty for a minute; the main room never", () =>
-    Effect.gen(function*() {
-      const cluster = yield* makeCluster({
-        settings: { beatEveryMs: 100, stallMs: 1_000 },
-        game: tallyOf({ tickRate: 4 })
+  inTime(
+    "closes on every node after being empty for a minute, unless it is the main room",
+    () =>
+      Effect.gen(function*() {
+        const cluster = yield* makeCluster({
+          settings: { beatEveryMs: 100, stallMs: 1_000 },
+          game: tallyOf({ tickRate: 4 })
+        })
+        yield* cluster.startAll([1, 2])
+        const blue = RoomId.make("blue")
+        const { held } = yield* take(cluster, cluster.node(1), 7, blue)
+        yield* cluster.inside(cluster.node(1), held.leave)
+        yield* advance(59_000)
+        assert.lengthOf(yield* statesOf(cluster.node(1)), 2)
+        yield* advance(3_000)
+        for (const node of cluster.live()) {
+          assert.deepStrictEqual((yield* statesOf(node)).map(({ room }) => room), [main])
+        }
+        // It can be reopened, as a different room.
+        yield* take(cluster, cluster.node(2), 7, blue)
+        yield* advance(500)
+        for (const node of cluster.live()) assert.isBelow((yield* stateOf(node, blue)).clock, 20)
+        yield* advance(300)
+        assert.isEmpty((yield* stateOf(cluster.node(1))).seats)
       })
-      yield* cluster.startAll([1, 2])
-      const blue = RoomId.make("blue")
-      const { held } = yield* take(cluster, cluster.node(1), 7, blue)
-      yield* cluster.inside(cluster.node(1), held.leave)
-      yield* advance(59_000)
-      assert.lengthOf(yield* statesOf(cluster.node(1)), 2)
-      yield* advance(3_000)
-      for (const node of cluster.live()) assert.deepStrictEqual((yield* statesOf(node)).map(({ room }) => room), [main])
-      // It can be reopened, as a different room.
-      yield* take(cluster, cluster.node(2), 7, blue)
-      yield* advance(500)
-      for (const node of cluster.live()) assert.isBelow((yield* stateOf(node, blue)).clock, 20)
-      yield* advance(300)
-      assert.isEmpty((yield* stateOf(cluster.node(1))).seats)
-    }))
+  )
 
-  inTime("shows each of its screens every state in order, never one twice", () =>
+  inTime("shows each client every state once and in order", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([1, 2], { bots: 1 })

@@ -29,7 +29,7 @@ describe("starting nodes", () => {
     }
   }
 
-  inTime("alone plays at once", () =>
+  inTime("play at once when alone", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       const node = yield* cluster.start(1, { bots: 1 })
@@ -40,25 +40,28 @@ describe("starting nodes", () => {
       yield* unbroken([node])
     }))
 
-  inTime("where a host is: has its first view within half a second, and disturbs nobody", () =>
-    Effect.gen(function*() {
-      const cluster = yield* makeCluster({ settings: { preempt: false } })
-      yield* cluster.startAll([2, 3], { bots: 1 })
-      const { epoch } = yield* statusOf(cluster.node(2))
-      const clock = (yield* stateOf(cluster.node(2))).clock
-      for (const n of [1, 4]) yield* cluster.start(n, { bots: 1 })
-      yield* advance(500)
-      assert.isNotEmpty(cluster.node(1).views)
-      assert.isNotEmpty(cluster.node(4).views)
-      yield* advance(3_500)
-      yield* settledOn(cluster, 3)
-      for (const node of cluster.live()) assert.strictEqual((yield* statusOf(node)).epoch, epoch)
-      assert.isAtLeast((yield* stateOf(cluster.node(2))).clock, clock + 80, "4 s are 80 ticks")
-      yield* unbroken(cluster.live())
-    }))
+  inTime(
+    "get their first view within half a second of joining a host, and disturb nobody",
+    () =>
+      Effect.gen(function*() {
+        const cluster = yield* makeCluster({ settings: { preempt: false } })
+        yield* cluster.startAll([2, 3], { bots: 1 })
+        const { epoch } = yield* statusOf(cluster.node(2))
+        const clock = (yield* stateOf(cluster.node(2))).clock
+        for (const n of [1, 4]) yield* cluster.start(n, { bots: 1 })
+        yield* advance(500)
+        assert.isNotEmpty(cluster.node(1).views)
+        assert.isNotEmpty(cluster.node(4).views)
+        yield* advance(3_500)
+        yield* settledOn(cluster, 3)
+        for (const node of cluster.live()) assert.strictEqual((yield* statusOf(node)).epoch, epoch)
+        assert.isAtLeast((yield* stateOf(cluster.node(2))).clock, clock + 80, "4 s are 80 ticks")
+        yield* unbroken(cluster.live())
+      })
+  )
 
   inTime(
-    "higher than the host: takes over, no sooner than 2 s after it joined, and nobody misses a tick",
+    "with a higher id take over no sooner than 2 s after joining, without a missed tick",
     () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster()

@@ -16,7 +16,7 @@ const starve = (cluster: Cluster, node: TestNode) =>
   })))
 
 describe("overloaded machines", () => {
-  inTime("keep their host, all of them", () =>
+  inTime("keep their host if all are overloaded", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([1, 2, 3])
@@ -30,7 +30,7 @@ describe("overloaded machines", () => {
       assert.sameMembers([...tooSlow], ["node 1", "node 2", "node 3"])
     }))
 
-  inTime("do not host where others are well, and are named to them", () =>
+  inTime("do not host while others are healthy, and are reported to them", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([1, 2, 3])

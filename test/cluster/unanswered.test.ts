@@ -5,7 +5,7 @@ import { inTime, settledOn } from "./checks.ts"
 import { advance, idOf, makeCluster, statusOf } from "./cluster.ts"
 
 describe("an announced node that does not answer", () => {
-  inTime("is named, with what to do, until it does; one that is gone is not", () =>
+  inTime("is reported with advice until it answers, unlike one that has left", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.lan.cutOneWay(idOf(1), idOf(2))

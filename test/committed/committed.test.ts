@@ -1,4 +1,4 @@
-/** What a committed game promises on real nodes, on a virtual LAN, in virtual time. */
+/** The guarantees of a committed game, with real nodes on a virtual LAN in virtual time. */
 import { Context, Effect, Fiber, Option } from "effect"
 import { assert, describe } from "vitest"
 import { Raftian } from "../../src/games/Raftian.ts"
@@ -12,7 +12,7 @@ import { agree, awayAt, founded, goesOn, make, together, unbroken, until } from 
 
 describe("a committed game", () => {
   for (const ns of [[1], [1, 2, 3], [1, 2, 3, 4, 5]]) {
-    inTime(`is played on ${ns.length} nodes, and all fold the same`, () =>
+    inTime(`reaches the same state on all of ${ns.length} nodes`, () =>
       Effect.gen(function*() {
         const cluster = yield* make()
         yield* founded(cluster, ns, { bots: 1 })
@@ -24,7 +24,7 @@ describe("a committed game", () => {
       }))
   }
 
-  inTime("has easy bots that are slow, and do play", () =>
+  inTime("has easy bots that play, but slowly", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ game: Raftian })
       const node = yield* cluster.start(1)
@@ -40,7 +40,7 @@ describe("a committed game", () => {
       assert.isAbove((yield* stateOf(node)).clock, 2)
     }))
 
-  inTime("nothing happens by itself: without inputs its clock stands still", () =>
+  inTime("does not advance its clock without inputs", () =>
     Effect.gen(function*() {
       const cluster = yield* make()
       const leader = yield* founded(cluster, [1, 2, 3])
@@ -54,7 +54,7 @@ describe("a committed game", () => {
 
   for (const ns of [[1, 2, 3], [1, 2, 3, 4, 5]]) {
     inTime(
-      `of ${ns.length} nodes goes on when its leader is killed in the middle of it, and nothing committed is lost`,
+      `on ${ns.length} nodes survives its leader being killed during play, and loses nothing committed`,
       () =>
         Effect.gen(function*() {
           const cluster = yield* make()
@@ -81,7 +81,7 @@ describe("a committed game", () => {
   }
 
   inTime(
-    "goes on without a leader that is cut off, which shows nothing that is not committed",
+    "continues without an isolated leader, which shows nothing uncommitted",
     () =>
       Effect.gen(function*() {
         const cluster = yield* make()
@@ -106,7 +106,7 @@ describe("a committed game", () => {
       })
   )
 
-  inTime("is handed over when its leader ends", () =>
+  inTime("is handed over when its leader shuts down", () =>
     Effect.gen(function*() {
       const cluster = yield* make()
       const leader = yield* founded(cluster, [1, 2, 3], { bots: 1 })
@@ -121,12 +121,12 @@ describe("a committed game", () => {
       )
     }))
 
-  inTime("a leader that ends while nobody can take over does not wait for ever", () =>
+  inTime("does not delay a leader's shutdown forever when nobody can take over", () =>
     Effect.gen(function*() {
       const cluster = yield* make()
       const leader = yield* founded(cluster, [1, 2, 3], { bots: 1 })
       yield* cluster.split([leader.n], cluster.live().filter((node) => node !== leader).map(({ n }) => n))
-      // As its last act: nothing interrupts that.
+      // This runs as a finalizer, which cannot be interrupted.
       const ended = yield* Effect.fork(Effect.uninterruptible(Context.get(leader.context, GameServer).retire))
       yield* advance(5_000)
       assert.isTrue(Option.isSome(yield* Fiber.poll(ended)))
@@ -134,7 +134,7 @@ describe("a committed game", () => {
 
   for (const snapshotEvery of [undefined, 20]) {
     const how = snapshotEvery === undefined ? "by the log" : "by a snapshot"
-    inTime(`a killed node comes back with what it kept, and is caught up ${how}`, () =>
+    inTime(`restores a killed node from its stored state, and catches it up ${how}`, () =>
       Effect.gen(function*() {
         const cluster = yield* make(snapshotEvery === undefined ? {} : { log: { raft: { snapshotEvery } } })
         const disks = new Map<number, GroupDisk>()

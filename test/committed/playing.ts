@@ -1,4 +1,4 @@
-/** Clusters that play a committed game, and what must hold of every node that lived through something. */
+/** Clusters that play a committed game, and assertions for the nodes that survive a scenario. */
 import { Context, Effect } from "effect"
 import { assert } from "vitest"
 import * as Room from "../../src/core/Room.ts"
@@ -19,13 +19,13 @@ import {
 } from "../cluster/cluster.ts"
 import { tallyOf, type TallyState } from "../cluster/tally.ts"
 
-/** Every input leaves its mark, and so does their order. */
+/** Every input affects the state, as does their order. */
 export const game = { ...tallyOf({ seatsMax: 16 }), name: "committed-tally", ordering: "committed" as const }
 
 export const make = (options: Omit<NonNullable<Parameters<typeof makeCluster>[0]>, "game"> = {}) =>
   makeCluster({ ...options, game })
 
-/** Waits until something is so, and gives it. */
+/** Waits for a condition, and returns its value. */
 export const until = <A>(
   what: string,
   look: Effect.Effect<A | null | undefined | false>,
@@ -40,7 +40,7 @@ export const until = <A>(
 const votersOf = (node: TestNode) =>
   Effect.map(Context.get(node.context, NodeStatus).status, ({ election }) => election.voters)
 
-/** Waits until these follow one of them, and all of them vote; gives the node that leads. */
+/** Waits until these nodes all vote and follow one of them, and returns the leader. */
 export const together = (cluster: Cluster, ns: ReadonlyArray<number>) =>
   until(
     `${ns.join(", ")} to be together`,
@@ -54,7 +54,7 @@ export const together = (cluster: Cluster, ns: ReadonlyArray<number>) =>
     })
   )
 
-/** Starts these one after the other, with disks if they are to come back, and waits until they are together. */
+/** Starts these nodes in order, with disks if they will restart, and waits until they form a group. */
 export const founded = Effect.fnUntraced(function*(
   cluster: Cluster,
   ns: ReadonlyArray<number>,
@@ -74,7 +74,7 @@ export const founded = Effect.fnUntraced(function*(
   return leader
 })
 
-/** How many inputs were ever applied. */
+/** The total number of inputs applied. */
 export const countOf = (state: Room.RoomState): number =>
   Object.values((state.game as TallyState).seats).reduce((sum, { count }) => sum + count, 0)
 
@@ -83,7 +83,7 @@ export const awayAt = (state: Room.RoomState, node: TestNode | number): Readonly
   return state.seats.filter((record) => record.node === id && record.awaySince !== null).map(({ seat }) => seat)
 }
 
-/** More was committed everywhere than now, of everybody who is there. */
+/** Waits until every node has committed further inputs from every player present. */
 export const goesOn = (nodes: ReadonlyArray<TestNode>) =>
   Effect.gen(function*() {
     const before = yield* Effect.forEach(nodes, (node) => Effect.map(stateOf(node), ({ clock }) => clock))
@@ -99,7 +99,7 @@ export const goesOn = (nodes: ReadonlyArray<TestNode>) =>
     )
   })
 
-/** Nobody plays any more, and all nodes have folded the same. */
+/** Stops play, and waits until all nodes have the same state. */
 export const same = (nodes: ReadonlyArray<TestNode>) =>
   until(
     "the same state everywhere",
@@ -109,7 +109,7 @@ export const same = (nodes: ReadonlyArray<TestNode>) =>
     )
   )
 
-/** At any moment: nodes that have folded as many events have folded the same. */
+/** Holds at any moment: nodes that have applied the same number of events have the same state. */
 export const agree = (nodes: ReadonlyArray<TestNode>) =>
   Effect.map(Effect.forEach(nodes, (node) => stateOf(node)), (all) => {
     const bySeq = new Map<number, number>()
@@ -120,7 +120,7 @@ export const agree = (nodes: ReadonlyArray<TestNode>) =>
     }
   })
 
-/** No promise was broken on these nodes, and nothing was undone. */
+/** Asserts that no promise was broken on these nodes, and nothing was rolled back. */
 export const unbroken = (nodes: ReadonlyArray<TestNode>) =>
   Effect.gen(function*() {
     yield* agree(nodes)

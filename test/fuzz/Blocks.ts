@@ -1,10 +1,11 @@
 /**
- * Makes the product's code count its blocks while it is loaded, for fuzzing only. V8 counts them too, but takes longer to tell than a
- * hundred inputs take, and leaves code slow; so its counts are the judge (`Coverage.ts`), and these are the guide.
+ * Instruments the source with block counters as it loads, for fuzzing only. V8's own coverage takes longer to read than
+ * a hundred inputs take to run, and slows the code. So these counters guide the fuzzer, and V8's (`Coverage.ts`)
+ * measure the result.
  */
 import { parseAst, type Plugin } from "vite"
 
-/** What of an ESTree node concerns blocks. */
+/** The parts of an ESTree node that matter for blocks. */
 interface Syntax {
   readonly type: string
   readonly start: number
@@ -17,7 +18,7 @@ const isSyntax = (value: unknown): value is Syntax =>
 
 const innerOf = (node: Syntax): ReadonlyArray<Syntax> => Object.values(node).flat().filter(isSyntax)
 
-/** What may be executed or not while what it is in is executed, by the type of what it is in. */
+/** The conditionally executed children of each node type. */
 const branches: Readonly<Record<string, ReadonlyArray<string>>> = {
   ArrowFunctionExpression: ["body"],
   AssignmentPattern: ["right"],
@@ -34,13 +35,13 @@ const branches: Readonly<Record<string, ReadonlyArray<string>>> = {
   WhileStatement: ["body"]
 }
 
-/** Texts that code compares with, or says, are what inputs are made of. */
+/** String literals in the code serve as the fuzzer's dictionary. */
 const isWord = (value: unknown): value is string => typeof value === "string" && value.length > 0 && value.length <= 32
 
-/** There are some 6,000 in all that targets load. */
+/** The targets load about 6,000 blocks in total. */
 const blocksMax = 2 ** 14
 
-/** The same code, with `$blocks[n]++` at the beginning of each block, from `n = first` on. */
+/** Inserts `$blocks[n]++` at the start of each block, numbering from `first`. */
 export const counting = (
   code: string,
   first: number
@@ -54,7 +55,7 @@ export const counting = (
     const isStatement = node.type.endsWith("Statement")
     const [open, close] = isStatement ? [`{${count()};`, "}"] : [`(${count()},`, ")"]
     pieces.push({ at: node.start, text: open })
-    // Before those of what is around, which may end there too.
+    // Insert before the enclosing block's text, which may end at the same position.
     const later = pieces.findIndex(({ at }) => at === node.end)
     pieces.splice(later === -1 ? pieces.length : later, 0, { at: node.end, text: close })
   }

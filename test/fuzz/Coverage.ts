@@ -1,10 +1,10 @@
 /**
- * Which blocks of this program's code were executed, as V8 counts them for its debugger: the judge of what fuzzing reaches. It takes too long
- * to tell to be asked about each input; `Blocks.ts` is for that.
+ * V8's block coverage, which measures what fuzzing reached. It is too slow to read after each input; `Blocks.ts` does
+ * that.
  */
 import { type Profiler, Session } from "node:inspector"
 
-/** What has been executed of each script, as characters of its source, and where blocks begin and end. */
+/** For each script, the executed source characters and the block boundaries. */
 export class Reached {
   private readonly scripts = new Map<string, { readonly executed: Uint8Array; readonly borders: Set<number> }>()
 
@@ -19,7 +19,7 @@ export class Reached {
     for (const { ranges } of functions) this.paint(script, ranges)
   }
 
-  /** How many blocks, split where any of these has a border. */
+  /** The number of blocks, split at every boundary in any of these. */
   edges(all: ReadonlyArray<Reached> = [this]): number {
     let edges = 0
     for (const [url, { executed }] of this.scripts) {
@@ -36,7 +36,7 @@ export class Reached {
     const [whole] = ranges
     if (whole === undefined || whole.count === 0) return
     const now = new Uint8Array(whole.endOffset - whole.startOffset)
-    // Inner blocks come after those that they are in.
+    // Inner blocks come after their enclosing blocks.
     for (const { count, endOffset, startOffset } of ranges) {
       now.fill(count > 0 ? 1 : 0, startOffset - whole.startOffset, endOffset - whole.startOffset)
       borders.add(startOffset).add(endOffset)
@@ -47,7 +47,7 @@ export class Reached {
 
 const isOurs = (url: string): boolean => url.includes("/src/") && !url.includes("/node_modules/")
 
-/** To be begun before what it looks at is loaded: V8 counts no blocks of functions that were compiled before. */
+/** Start this before loading the code, because V8 has no block counts for functions that are already compiled. */
 export class Coverage {
   private readonly session = new Session()
 
@@ -57,7 +57,7 @@ export class Coverage {
     this.session.post("Profiler.startPreciseCoverage", { callCount: true, detailed: true })
   }
 
-  /** What has run since the last look. A session with its own thread answers at once. */
+  /** The coverage since the last call. A same-thread inspector session answers synchronously. */
   take(): Reached {
     const reached = new Reached()
     this.session.post("Profiler.takePreciseCoverage", (error, { result }) => {

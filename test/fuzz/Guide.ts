@@ -1,13 +1,13 @@
 /**
- * What inputs made the code do, and which of them to go on from. The code counts its blocks (`Blocks.ts`), and a look at them takes
- * microseconds. A block that runs twice, or a hundred times, is something else than one that runs once.
+ * Tracks each input's coverage and picks inputs to mutate. Reading the block counters (`Blocks.ts`) takes microseconds.
+ * Hit counts matter, so running a block twice or a hundred times differs from running it once.
  */
 import type { Chance } from "./Mutation.ts"
 
 declare global {
   /** How often each block ran, modulo 256. */
   var $blocks: Uint8Array | undefined
-  /** Texts in the code. */
+  /** The string literals in the code. */
   var $words: ReadonlyArray<string> | undefined
 }
 
@@ -18,26 +18,26 @@ const often = Uint8Array.from(
 )
 const kinds = 9
 
-/** Of so many things that were reached, the one that the fewest inputs reached is gone on from. */
+/** The sample size. Of the sampled features, the rarest is chosen. */
 const drawn = 4
 
 export class Guide {
   private readonly blocks = globalThis.$blocks!
-  /** The same, four at a time: most do not run. */
+  /** The same counters, four at a time, because most are zero. */
   private readonly fours = new Uint32Array(this.blocks.buffer)
-  /** By how many inputs each block ran so often. */
+  /** How many inputs reached each combination of block and hit count. */
   private readonly inputs = new Uint32Array(this.blocks.length * kinds)
   private readonly reached: Array<number> = []
   /** The shortest input for each of these. */
   private readonly shortest = new Map<number, Uint8Array>()
   private readonly lengths = new Uint32Array(this.inputs.length)
 
-  /** What runs from now on is of the next input. */
+  /** Starts recording the next input. */
   begin(): void {
     this.blocks.fill(0)
   }
 
-  /** Whether the input that ran since `begin` did what none did before. */
+  /** Whether the input run since `begin` reached new coverage. */
   learn(input: Uint8Array): boolean {
     const { blocks, fours } = this
     let isNew = false
@@ -62,7 +62,7 @@ export class Guide {
     return before === 0
   }
 
-  /** An input to go on from: rather one that does what is rarely done. */
+  /** Picks an input to mutate, favouring rare coverage. */
   pick(chance: Chance): Uint8Array {
     let rarest = this.reached[Math.floor(chance() * this.reached.length)]!
     for (let i = 1; i < drawn; i++) {
@@ -77,7 +77,7 @@ export class Guide {
     return new Set(this.reached.map((what) => Math.floor(what / kinds))).size
   }
 
-  /** Inputs that together do all that was done. */
+  /** A set of inputs that covers everything reached. */
   kept(): ReadonlyArray<Uint8Array> {
     return [...new Set(this.shortest.values())]
   }

@@ -1,6 +1,6 @@
 /**
- * Changes inputs: their bytes, and what they say. An input is a stream of frames, so that it can be a conversation: messages are
- * changed where they are data, left out, doubled, put elsewhere, or taken from other inputs.
+ * Mutates inputs, both as bytes and as data. An input is a stream of frames, so it can hold a conversation. Messages
+ * are edited, dropped, duplicated, moved, or spliced in from other inputs.
  */
 import { decodeBody, encodeFrame, lengthBytes } from "../../src/protocol/Frame.ts"
 import { countMax } from "../../src/protocol/Ids.ts"
@@ -11,13 +11,13 @@ export type Chance = () => number
 const below = (chance: Chance, n: number): number => Math.floor(chance() * n)
 const oneOf = <A>(chance: Chance, all: ReadonlyArray<A>): A => all[below(chance, all.length)]!
 
-/** What the code compares texts with (`Blocks.ts`). */
+/** The string literals in the code (`Blocks.ts`). */
 const wordOf = (chance: Chance): string => {
   const words = globalThis.$words ?? []
   return words.length === 0 ? "" : oneOf(chance, words)
 }
 
-/** Around the ends of what is counted, and of what numbers can tell apart. */
+/** Values near counter limits and the limits of floating-point precision. */
 const numbers = [
   0,
   1,
@@ -51,7 +51,7 @@ const oddities: ReadonlyArray<unknown> = [
   new Uint8Array(3)
 ]
 
-/** The bodies of all frames; the last one is shorter where the stream ends before it does. */
+/** The bodies of all frames. The last is cut short if the stream ends early. */
 export const bodiesOf = (input: Uint8Array): ReadonlyArray<Uint8Array> => {
   const bodies: Array<Uint8Array> = []
   const view = new DataView(input.buffer, input.byteOffset, input.length)
@@ -103,7 +103,7 @@ const bytesChanged = (chance: Chance, input: Uint8Array): Uint8Array => {
   }
 }
 
-/** A value anywhere within another one. */
+/** A random value nested in another. */
 const partOf = (chance: Chance, value: unknown): unknown => {
   if (typeof value !== "object" || value === null || value instanceof Uint8Array || chance() < 0.3) return value
   const inner = Object.values(value)
@@ -170,7 +170,7 @@ const messagesChanged = (chance: Chance, input: Uint8Array, other: Uint8Array): 
 
 const bytesMax = 64 * 1024
 
-/** Another input, made of this one and of `other`. */
+/** A new input, derived from this one and `other`. */
 export const mutated = (chance: Chance, input: Uint8Array, other: Uint8Array): Uint8Array => {
   let made = input
   for (let times = 1 + below(chance, 4); times > 0; times--) {

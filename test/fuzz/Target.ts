@@ -1,12 +1,12 @@
-/** Something that reads what others say. */
+/** A fuzz target: code that parses untrusted input. */
 export interface Target {
   readonly name: string
-  /** What changes begin with. */
+  /** The seed inputs. */
   readonly seeds: () => ReadonlyArray<Uint8Array>
-  /** Rejects, or throws, where the reader has a fault. */
+  /** Rejects or throws if the parser has a bug. */
   readonly run: (input: Uint8Array) => void | Promise<void>
-  /** The most inputs, where each leaves something behind. */
+  /** A limit on the number of inputs, for targets that leak a little with each. */
   readonly runsMax?: number
-  /** Ends what a target has begun for all its runs. */
+  /** Releases the resources shared by all of the target's runs. */
   readonly close?: () => Promise<void>
 }

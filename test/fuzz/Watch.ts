@@ -1,11 +1,10 @@
 /**
- * Nothing can stop a loop that has no end but another thread. It keeps an eye on whether inputs go on, and ends the process with
- * the one that does not.
+ * A watchdog thread, since nothing else can stop an infinite loop. It ends the process and reports the input that hung.
  */
 import { Worker } from "node:worker_threads"
 
 const inputBytesMax = 64 * 1024 + 8
-/** No input takes so long, on the slowest of machines, in milliseconds. */
+/** The time limit for one input, in milliseconds. It is generous enough for the slowest machine. */
 const stuckMs = 60_000
 
 const source = `
@@ -24,7 +23,7 @@ setInterval(() => {
 
 export class Watch {
   private readonly shared = new SharedArrayBuffer(inputBytesMax)
-  /** How many inputs there were, and the length of this one; -1: there is none. */
+  /** The number of inputs so far, and the current input's length or -1 if there is none. */
   private readonly turn = new Int32Array(this.shared, 0, 2)
   private readonly bytes = new Uint8Array(this.shared, 8)
   private readonly worker = new Worker(source, { eval: true, workerData: { shared: this.shared, stuckMs } })
@@ -40,7 +39,7 @@ export class Watch {
     this.turn[0]! += 1
   }
 
-  /** What is done now is no input. */
+  /** Marks that no input is running. */
   rest(): void {
     this.turn[1] = -1
   }

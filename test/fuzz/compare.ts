@@ -1,7 +1,6 @@
 /**
- * `npm run fuzz:compare -- [--seconds N] [--seeds N] [--only NAME]`: how much of the code guided fuzzing reaches, and changes by chance
- * alone, from the same inputs and in the same time of the processor. V8 counts the blocks afterwards, in a process that knows nothing
- * of who was guided.
+ * `npm run fuzz:compare -- [--seconds N] [--seeds N] [--only NAME]`: compares the coverage of guided and random
+ * fuzzing, with the same seeds and CPU time. V8 counts the blocks afterwards, in a separate process.
  */
 import { execFileSync } from "node:child_process"
 import { mkdtempSync, rmSync } from "node:fs"
@@ -29,7 +28,7 @@ const directories = turns.flatMap((turn) => ways.map((way) => join(scratch, `${w
 const inputs = new Map<string, number>()
 
 for (const target of chosen) {
-  // Once for nobody, since code is slow before it is compiled.
+  // Warm up first, because code is slow until it is compiled.
   await fuzz(target, { seconds: 1, guided: true })
   for (const turn of turns) {
     for (const way of turn % 2 === 0 ? ways : ways.toReversed()) {

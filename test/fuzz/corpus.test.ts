@@ -1,4 +1,4 @@
-/** What fuzzing has found to reach new code is refused, or taken, and never throws. `npm run fuzz` looks for more. */
+/** Every input in the fuzzing corpus is accepted or rejected without throwing. `npm run fuzz` looks for more. */
 import { afterAll, assert, describe, it } from "vitest"
 import * as Corpus from "./corpus.ts"
 import { targets } from "./targets.ts"

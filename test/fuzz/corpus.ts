@@ -1,11 +1,11 @@
-/** Inputs that are kept in a directory: one a line, in base64, in a file for each target. */
+/** A corpus directory has one file per target, with one base64 input per line. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { Guide } from "./Guide.ts"
 import type { Target } from "./Target.ts"
 
-/** What is part of the repository: few, and each reaches what none before it does. */
+/** The committed corpus. It is small, and each input adds coverage. */
 export const small = fileURLToPath(new URL("corpus", import.meta.url))
 
 const pathOf = (directory: string, { name }: Target): string => join(directory, `${name.replaceAll(" ", "-")}.txt`)
@@ -24,7 +24,7 @@ export const write = (directory: string, target: Target, inputs: ReadonlyArray<U
 const fewMax = 100
 const shortBytesMax = 1_500
 
-/** Of these, the short ones first, what it takes to run all blocks that they run and that the target's seeds do not. */
+/** Picks inputs, shortest first, that cover all the blocks that these reach beyond the target's seeds. */
 export const fewest = async (target: Target, inputs: ReadonlyArray<Uint8Array>): Promise<ReadonlyArray<Uint8Array>> => {
   const guide = new Guide()
   const runsMore = async (input: Uint8Array): Promise<boolean> => {

@@ -1,6 +1,6 @@
 /**
- * `vite-node test/fuzz/count.ts -- DIRECTORY...`: how many blocks V8 counts while targets take what is kept in each directory, as JSON:
- * for each target a number for each directory.
+ * `vite-node test/fuzz/count.ts -- DIRECTORY...`: prints V8's block coverage for each target and corpus directory, as
+ * JSON.
  */
 import * as Corpus from "./corpus.ts"
 import { Coverage, type Reached } from "./Coverage.ts"

@@ -1,4 +1,4 @@
-/** The port that takes connections over datagrams: strangers, dialers with cookies, and what they say from then on. */
+/** Fuzzes the UDP endpoint: unknown senders, dialers with cookies, and their later traffic. */
 import { strict as assert } from "node:assert"
 import { createHash } from "node:crypto"
 import { crc32c } from "../../src/core/udp/Crc32c.ts"
@@ -11,7 +11,7 @@ import type { Target } from "./Target.ts"
 const sumBytes = 4
 const port = 50_020
 
-/** A machine's sockets and timers, by hand. `sent`: told of each datagram that leaves. */
+/** Fake sockets and timers. `sent` is called for each outgoing datagram. */
 class Machine {
   nowMs = 0
   private readonly timers: Array<{ readonly atMs: number; readonly run: () => void }> = []
@@ -48,7 +48,7 @@ class Machine {
     }
   }
 
-  /** To the listening socket, or to the one that was bound last. */
+  /** Delivers to the listening socket, or to the most recently bound one. */
   receive(datagram: Uint8Array, from: Place, isDialer = false): void {
     if (isDialer) this.events?.receive(datagram, from)
     else this.endpoint.receive(datagram, from)
@@ -76,11 +76,13 @@ class Machine {
 const dialers = [1, 2, 3, 4].map((n): Place => ({ address: `10.0.0.${1 + n}`, port: 4_000 + n }))
 const handler = { receive: () => {}, message: () => {}, drained: () => {}, ended: () => {} }
 
-/** Of what comes: who sends it (2 bits) and how many milliseconds after the one before (6 bits), then the datagram without its sum. */
+/**
+ * Each frame has the sender (2 bits) and the delay in milliseconds (6 bits), then the datagram without its checksum.
+ */
 const said = (dialer: number, ms: number, datagram: Uint8Array): Uint8Array =>
   Buffer.concat([Uint8Array.of(dialer | Math.min(ms, 63) << 2), datagram.subarray(0, -sumBytes)])
 
-/** What a dialer says to a port that answers, and both for some time after. */
+/** A dialer's datagrams during a handshake, and for some time after it. */
 const recorded = (dialer: number, finishes: boolean): ReadonlyArray<Uint8Array> => {
   const bodies: Array<Uint8Array> = []
   const waiting: Array<() => void> = []

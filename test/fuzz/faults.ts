@@ -1,4 +1,4 @@
-/** What a handler of connections throws ends no process: it is told by a warning of Node's (`src/layers/sockets/Guarded.ts`). */
+/** Exceptions in connection handlers become Node warnings instead of crashes (`src/layers/sockets/Guarded.ts`). */
 export const listenForFaults = (): { readonly told: ReadonlyArray<unknown>; readonly stop: () => void } => {
   const { emitWarning } = process
   const told: Array<unknown> = []

@@ -1,4 +1,4 @@
-/** A minute of fuzzing, with chance that nobody had before. */
+/** A minute of fuzzing with a fresh seed. */
 import { execFile } from "node:child_process"
 import { fileURLToPath } from "node:url"
 import { promisify } from "node:util"
@@ -14,7 +14,7 @@ interface Row {
 const [viteNode, config, main] = ["../../node_modules/vite-node/vite-node.mjs", "vite.config.ts", "main.ts"]
   .map((path) => fileURLToPath(new URL(path, import.meta.url))) as [string, string, string]
 
-test("fuzzing finds no fault, and reaches into everything that it tries", async () => {
+test("fuzzing finds no bug, and gets coverage in every target", async () => {
   const { stdout } = await promisify(execFile)(
     process.execPath,
     [viteNode, "--config", config, main, "--seconds", "4", "--json"],

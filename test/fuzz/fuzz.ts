@@ -1,6 +1,6 @@
 /**
- * Throws changed inputs at a target. Guided, it goes on from those that made the target do what others did not; at
- * random it only ever changes those that it began with.
+ * Feeds mutated inputs to a target. Guided mode also mutates inputs that reached new coverage; random mode mutates only
+ * the seeds.
  */
 import { chanceOf } from "../setup/chance.ts"
 import { Guide } from "./Guide.ts"
@@ -8,14 +8,14 @@ import { mutated } from "./Mutation.ts"
 import type { Target } from "./Target.ts"
 
 export interface Options {
-  /** Of the processor's time, not of the clock's, so that other processes change nothing. */
+  /** CPU time rather than wall time, so that other processes have no effect. */
   readonly seconds: number
   readonly guided: boolean
-  /** Another one has other changes made. */
+  /** A different seed gives different mutations. */
   readonly turn?: number
-  /** Besides those that the target begins with. */
+  /** Inputs in addition to the target's seeds. */
   readonly corpus?: ReadonlyArray<Uint8Array>
-  /** Called with each input before it is thrown: a process that never comes back was given that one. */
+  /** Called before each input runs, so that the cause of a hang is known. */
   readonly trying?: (input: Uint8Array) => void
 }
 
@@ -25,20 +25,20 @@ export interface Outcome {
   readonly slowestMs: number
 }
 
-/** The target threw what is no refusal of its own. `input`: by which it does so again. */
+/** The target threw an unexpected error. `input` reproduces it. */
 export class Fault extends Error {
   constructor(target: string, readonly input: Uint8Array, thrown: unknown) {
     super(`${target}: ${thrown instanceof Error ? thrown.stack : String(thrown)}`)
   }
 }
 
-/** So many inputs between two looks at the clock. */
+/** The number of inputs between clock checks. */
 const batch = 32
 
-/** How often what is mixed into an input is one of those that the target began with: messages as their schemas give them. */
+/** How often a splice draws on the target's seeds, which are valid messages. */
 const freshShare = 0.3
 
-/** The processor's time that this process took, in seconds. */
+/** This process's CPU time, in seconds. */
 export const processorSeconds = (): number => {
   const { system, user } = process.cpuUsage()
   return (user + system) / 1e6

@@ -1,7 +1,7 @@
 /**
- * `npm run fuzz -- [--seconds N] [--only NAME] [--rounds N --in DIRECTORY] [--keep] [--json]`: throws changed inputs at everything that reads
- * what others say, for so many seconds of the processor each, and tells how many blocks of the code they reached. Ends with exit code
- * 1, and the input, where something throws that must not, does not come to its end, or keeps memory.
+ * `npm run fuzz -- [--seconds N] [--only NAME] [--rounds N --in DIRECTORY] [--keep] [--json]`: fuzzes every parser of
+ * untrusted input for N CPU seconds each, and reports the blocks reached. Prints the input and exits with code 1 if a
+ * target throws unexpectedly, hangs or leaks memory.
  */
 import { appendFileSync, existsSync, readFileSync } from "node:fs"
 import { join } from "node:path"
@@ -14,17 +14,17 @@ const { values } = parseArgs({
   options: {
     seconds: { type: "string", default: "10" },
     only: { type: "string", default: "" },
-    /** Everything is tried so many times, each time on from what the one before found. */
+    /** The number of rounds over all targets, each continuing from the previous one's corpus. */
     rounds: { type: "string", default: "1" },
-    /** Goes on from what is kept in this directory, and keeps there what it finds, and a line for each try. */
+    /** Resumes from the corpus in this directory, and saves new inputs there with a log line per run. */
     in: { type: "string" },
-    /** Writes the fewest inputs that run all that was run to `test/fuzz/corpus`, for `npm test`. */
+    /** Writes a minimal corpus with the same coverage to `test/fuzz/corpus`, for `npm test`. */
     keep: { type: "boolean", default: false },
     json: { type: "boolean", default: false }
   }
 })
 
-/** What a target may keep of all that it was given, in bytes: caches that are bounded, and code. */
+/** The memory that a target may retain for bounded caches and compiled code, in bytes. */
 const keptBytesMax = 48 * 1024 * 1024
 
 const watch = new Watch()

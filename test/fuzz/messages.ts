@@ -1,4 +1,4 @@
-/** Messages by their schemas, about a few nodes only, so that they have to do with one another. */
+/** Generates messages from schemas. They mention only a few nodes, so that they relate to each other. */
 import { Arbitrary, Schema } from "effect"
 import { encodeFrame } from "../../src/protocol/Frame.ts"
 import type { PeerId } from "../../src/protocol/Ids.ts"
@@ -8,7 +8,7 @@ import { FastCheck, testSeed } from "../setup/chance.ts"
 
 const uuid = /^[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}$/
 
-/** The same with ids of these nodes in place of all others. */
+/** Replaces every id with the id of one of these nodes. */
 export const about = (ids: ReadonlyArray<PeerId>, value: unknown): unknown => {
   if (typeof value === "string") return uuid.test(value) ? ids[parseInt(value.slice(0, 8), 16) % ids.length] : value
   if (typeof value !== "object" || value === null || value instanceof Uint8Array) return value
@@ -16,14 +16,14 @@ export const about = (ids: ReadonlyArray<PeerId>, value: unknown): unknown => {
   return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, about(ids, inner)]))
 }
 
-/** Each kind of message that a schema takes, as a schema of its own. */
+/** Splits a schema into one schema per message type. */
 const kindsOf = (schema: Schema.Schema.AnyNoContext): ReadonlyArray<Schema.Schema.AnyNoContext> =>
   schema.ast._tag === "Union" ? schema.ast.types.flatMap((ast) => kindsOf(Schema.make(ast))) : [schema]
 
-/** The fewest of a kind, however many kinds there are. */
+/** The minimum number of samples per type. */
 const ofKindMin = 3
 
-/** About so many of what the schema takes, and some of each kind: of a new one too. */
+/** Roughly the given number of samples, including some of every type. */
 export const valuesOf = (
   schema: Schema.Schema.AnyNoContext,
   many: number,
@@ -38,7 +38,7 @@ export const valuesOf = (
 
 const nodes = [1, 2, 3].map(idOf)
 
-/** Streams of a message each, and one of all of them. `frameOf`: what stands in the frame. */
+/** One stream per message, plus one with all of them. `frameOf` builds each frame's content. */
 export const streamsOf = (
   schema: Schema.Schema.AnyNoContext,
   frameOf: (message: unknown) => unknown = (message) => message,

@@ -1,4 +1,4 @@
-/** The page's port, over real connections: requests from the first byte on, and what screens say by a WebSocket. */
+/** Fuzzes the page's port over real connections, with raw HTTP requests and WebSocket messages. */
 import { Effect, Exit, Scope } from "effect"
 import { strict as assert } from "node:assert"
 import { connect } from "node:net"
@@ -16,7 +16,7 @@ import type { Target } from "./Target.ts"
 const scope = Effect.runSync(Scope.make())
 let house: Promise<GatewayHouse.House> | null = null
 
-/** `$host` and `$key` are put in when it is sent: they differ with each start. */
+/** `$host` and `$key` are substituted when sending, because they change with each start. */
 const request = (method: string, path: string, headers: ReadonlyArray<string> = [], body = ""): Uint8Array =>
   Buffer.from([`${method} ${path} HTTP/1.1`, "Host: $host", ...headers, "", body].join("\r\n"))
 
@@ -32,7 +32,7 @@ const paths = ["/", "/api/page", "/game", "/api/door", "/alive", "/api/status", 
   .concat(["/scene/a.js", "/index.html", "/%41", "/%", "//x:80", "/../.."])
 const posted = ["/move", "/arrive", "/api/share", "/api/recover", "/api/moderate"]
 
-/** A client's frame: whole, binary, masked with zeros (RFC 6455, section 5.2). */
+/** An unfragmented binary client frame with an all-zero mask (RFC 6455, section 5.2). */
 const framed = (body: Uint8Array): Uint8Array => {
   const length = body.length < 126
     ? Buffer.of(0x80 | body.length)
@@ -40,9 +40,9 @@ const framed = (body: Uint8Array): Uint8Array => {
   return Buffer.concat([Buffer.of(0x82), length, Buffer.alloc(4), body])
 }
 
-/** So long a port may think before it answers, in milliseconds; who asked for nothing whole gets no answer. */
+/** How long to wait for a response, in milliseconds. An incomplete request gets none. */
 const patienceMs = 20
-/** The limits of one address are not what is tried here. */
+/** Per-address limits are not under test here. */
 let asked = 0
 
 const joining = encodeBody({
@@ -92,7 +92,7 @@ export const page: Target = {
       const closed = new Promise((resolve) => socket.on("close", resolve).on("error", () => {}))
       socket.write(Buffer.concat([Buffer.from(text, "latin1"), ...isScreen ? rest.map(framed) : rest]))
       await Promise.race([answered, after(patienceMs)])
-      // What was said with it is seen to meanwhile.
+      // Give the server time to handle the accompanying messages.
       for (let turns = 0; turns < 5; turns++) await new Promise((resolve) => setImmediate(resolve))
       socket.destroy()
       await closed

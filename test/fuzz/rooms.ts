@@ -1,4 +1,4 @@
-/** The logs of rooms: what a host replicates to a node that follows it, and what anybody may have put into the log of a committed game. */
+/** Fuzzes room logs: replication from a host to a follower, and arbitrary entries in a committed game's log. */
 import { strict as assert } from "node:assert"
 import { Unreadable } from "../../src/core/codec/Bits.ts"
 import { logsCodec } from "../../src/core/codec/Logs.ts"
@@ -26,7 +26,7 @@ const profile = { name: "Ada", color: "#123456" }
 const stream = (messages: ReadonlyArray<unknown>): Uint8Array =>
   Buffer.concat(messages.map((message) => encodeFrame(message, "msgpack")))
 
-/** A room's first events, of each kind that there is. */
+/** A room's first events, including every kind. */
 const played = [
   { _tag: "opened", room: mainRoom, seed: 7, moderator: "5".repeat(64) },
   ...[1, 2].map((seat) => ({ _tag: "seated", seat, tokenHash: `${seat}`.repeat(64), profile, node: idOf(seat) })),
@@ -46,7 +46,7 @@ const played = [
 const readReplication = bodyReader(ReplicationMessage)
 const [isInput, isState] = [guard(Gather.Input), guard(Gather.State)]
 
-/** As screens see it, one state after the other. */
+/** Builds the view of each state in turn, as for clients. */
 const seeing = (): Observer => {
   let previous: Parameters<typeof Room.view>[2]
   return {
@@ -151,7 +151,7 @@ export const committed: Target = {
       const snapshot = command === null ? readSnapshot(body) : null
       if (snapshot?.rooms.every(({ game }) => isCity(game)) === true) rooms.restore(snapshot)
     }
-    // What a node keeps of it is what its own reader takes.
+    // The state that a node stores must be accepted by its own parser.
     const kept = encodeFrame(rooms.snapshot(), "msgpack").subarray(4)
     assert.notEqual(readSnapshot(kept), null, "it writes what it does not read")
   }

@@ -1,6 +1,6 @@
 /**
- * Everything that reads what others say. Each target takes a stream of frames, gives what is in them to the reader, and throws
- * only where the reader has a fault: a refusal is none.
+ * Every parser of untrusted input. Each target feeds it a stream of frames, and throws only on a bug, not on a
+ * rejection.
  */
 import { Effect, Layer } from "effect"
 import { strict as assert } from "node:assert"
@@ -64,7 +64,7 @@ import { committed, followed } from "./rooms.ts"
 import type { Target } from "./Target.ts"
 import { codec, viewStream } from "./views.ts"
 
-/** What the data of a frame is, or null. */
+/** A frame's decoded data, or null. */
 const dataOf = (body: Uint8Array): unknown => {
   try {
     return decodeBody(body)
@@ -81,7 +81,7 @@ const everyMessage = (): ReadonlyArray<Uint8Array> =>
 
 const queues = Effect.runSync(Effect.scoped(Effect.provide(MessageQueues, MessageQueuesBounded.layer)))
 
-/** A connection to a node, by which it is told all this. */
+/** Sends all of this to a node over one connection. */
 const tellLink = (role: "acceptor" | "dialer", input: Uint8Array): void => {
   const faults = listenForFaults()
   try {
@@ -103,7 +103,7 @@ const tellLink = (role: "acceptor" | "dialer", input: Uint8Array): void => {
       (...begun) => mesh.begin(...begun)
     )
     const link = mesh.begin(role, null, wire, null)
-    // Cut into pieces, as a stream is.
+    // Split into chunks, as a real stream would be.
     for (let at = 0, piece = 1; at < input.length; at += piece, piece = piece * 7 % 1_009) {
       link.receive(input.subarray(at, at + piece))
     }
@@ -285,7 +285,7 @@ const eventRelay: Target = {
 
 const timers = ["phase", "repeat", "probe", "preempt"] as const
 
-/** What is no message is what happens between them: a number of a timer, or a peer that comes and goes. */
+/** Values that are not messages stand for events: a timer firing, or a peer connecting or disconnecting. */
 const election: Target = {
   name: "election",
   seeds: () => {
@@ -396,7 +396,7 @@ const storage: Target = {
 const pieceNames = ["raft.sqlite", "raft.mark"] as const
 let whole: ReadonlyMap<string, Buffer> | null = null
 
-/** A storage's files, with other bytes here and there: `[file, at, bytes]`. Refused ones leave a little memory behind. */
+/** Patches a storage's files with `[file, at, bytes]` edits. Refused files leak a little memory. */
 const pages: Target = {
   name: "storage pages",
   runsMax: 400,
@@ -436,7 +436,7 @@ const pages: Target = {
   }
 }
 
-/** A body as any conversation's message, without a node. */
+/** Validates a body as a message of any conversation, without a node. */
 const frames: Target = {
   name: "frames",
   seeds: everyMessage,

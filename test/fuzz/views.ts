@@ -1,4 +1,4 @@
-/** A room's views as bits, as a screen is sent them: a whole one, then what changed. */
+/** A room's bit-packed views as a client receives them: a full view, then deltas. */
 import { BitWriter } from "../../src/core/codec/Bits.ts"
 import * as Room from "../../src/core/Room.ts"
 import { viewCodec } from "../../src/core/screen/ViewCodec.ts"

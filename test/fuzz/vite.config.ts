@@ -1,5 +1,5 @@
 import { defineConfig } from "vite"
 import { plugin } from "./Blocks.ts"
 
-/** What `npm run fuzz` loads the product's code with. */
+/** The configuration with which `npm run fuzz` loads the source. */
 export default defineConfig({ plugins: [plugin()] })

@@ -1,4 +1,4 @@
-/** Games that bots play, each in its seat, as on a network: their inputs come a while after the view that they saw. */
+/** Runs games with a bot in each seat. Inputs arrive some time after the view they respond to, as on a network. */
 import * as Random from "../../src/core/Random.ts"
 import type { Game, SeatInput } from "../../src/games/index.ts"
 import type { SeatId } from "../../src/protocol/Ids.ts"
@@ -11,7 +11,7 @@ export interface Playing<State, Input> {
   readonly seen?: (state: State, before: State, inputs: ReadonlyArray<SeatInput<Input>>) => void
 }
 
-/** Until the game is over or the time is. */
+/** Plays until the game ends or time runs out. */
 export const botsPlay = <State, Input, View>(
   game: Game<State, Input, View>,
   seats: (state: State) => ReadonlyArray<string>,

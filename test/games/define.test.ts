@@ -1,4 +1,4 @@
-/** What no room could play is refused where it is written. */
+/** Invalid game definitions are rejected when they are defined. */
 import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import { type AnyGame, define, games, Pong } from "../../src/games/index.ts"
@@ -34,12 +34,12 @@ const refusals: ReadonlyArray<readonly [what: string, change: Partial<AnyGame>, 
 
 describe("define", () => {
   for (const [what, change, says] of refusals) {
-    it(`refuses ${what}, and says so`, () => {
+    it(`rejects ${what} with a clear message`, () => {
       assert.throws(() => define({ ...Pong, ...change }), TypeError, says)
     })
   }
 
-  it("gives the game back as it is, at the bounds too", () => {
+  it("returns a valid game unchanged, even at the limits", () => {
     for (const game of Object.values(games)) assert.strictEqual(define(game), game)
     const { match: _match, ...unmatched } = Pong
     for (const change of [{ tickRate: 1 }, { tickRate: 240 }, { seats: { min: 1, max: 1 } }] as const) {

@@ -4,7 +4,7 @@ import { Gather, type GatherInput, type GatherState } from "../../src/games/inde
 import { botsPlay } from "./bots.ts"
 import { input, type Inputs, joined, scene, seatOf } from "./gatherScenes.ts"
 
-/** Bots in every seat for so many ticks, their inputs coming `lag` ticks after the view that they saw. */
+/** Plays with bots in every seat, whose inputs arrive `lag` ticks after the view they respond to. */
 const playBots = (
   start: GatherState,
   ticksMax: number,
@@ -15,7 +15,7 @@ const playBots = (
     .state
 
 describe("GatherBot", () => {
-  it("finish a round within two minutes, alone or 16 of them, on stale views too", () => {
+  it("1 or 16 bots finish a round within two minutes, even with stale views", () => {
     for (const seats of [1, 2, 4, 16]) {
       for (const lag of [0, 3, 8]) {
         for (let seed = 0; seed < 3; seed++) {
@@ -27,12 +27,12 @@ describe("GatherBot", () => {
     }
   })
 
-  it("all win now and then", () => {
+  it("every bot wins sometimes", () => {
     const end = playBots(joined(5, 1, 2, 3, 4), 60 * 1200, 2)
     for (const { gamesWon } of Object.values(end.scoreboard)) assert.isAtLeast(gamesWon, 1)
   })
 
-  it("do not tremble: few inputs, and hardly any that turns straight back", () => {
+  it("does not jitter: it sends few inputs and rarely reverses", () => {
     for (const lag of [0, 3, 8]) {
       const last = new Map<number, { readonly input: GatherInput; readonly tick: number }>()
       let tick = 0
@@ -50,14 +50,14 @@ describe("GatherBot", () => {
           last.set(seat, { input: next, tick })
         }
       })
-      // Four bots in 60 s: a choice each second or so, and four or five inputs for each.
+      // Four bots for 60 s, making about one decision per second with four or five inputs each.
       assert.isBelow(asked, 4 * 60 * 5, `lag ${lag}`)
-      // Whom it is after turns, too.
+      // The player it chases also turns.
       assert.isAtMost(turnedBack, 20, `lag ${lag}`)
     }
   })
 
-  it("take a human's time to react: 150 to 350 ms", () => {
+  it("has a human reaction time of 150 to 350 ms", () => {
     const { start: memoryAtStart, think } = Gather.bot!
     const waited = new Set<number>()
     for (let draw = 0; draw < 1; draw += 0.01) {
@@ -75,7 +75,7 @@ describe("GatherBot", () => {
     deepStrictEqual([Math.min(...waited), Math.max(...waited)], [9, 21])
   })
 
-  /** What the bot in seat 1 asks for first. */
+  /** The first input of the bot in seat 1. */
   const firstInput = (state: GatherState, random: () => number): GatherInput | null => {
     let memory: unknown = Gather.bot!.start
     for (let tick = 0; tick < 60; tick++) {
@@ -86,20 +86,20 @@ describe("GatherBot", () => {
     return null
   }
 
-  it("run for what they reach first rather than for what is near to another", () => {
+  it("goes for a target that it can reach first, not one that is nearer to an opponent", () => {
     const places = [{ x: 420, y: 200 }, { x: 100, y: 200 }, { x: 580, y: 380 }]
     const state = scene({ 1: { x: 300, y: 200 }, 2: { x: 380, y: 200 } }, places)
     deepStrictEqual(firstInput(state, () => 0.5), { dx: -1, dy: 0 })
     deepStrictEqual(firstInput(Gather.away!(state, seatOf(2)), () => 0.5), { dx: 1, dy: 0 })
   })
 
-  it("are wrong about it once in twelve times", () => {
+  it("misjudges that one time in twelve", () => {
     const state = scene({ 1: { x: 300, y: 200 } }, [{ x: 420, y: 200 }, { x: 100, y: 200 }, { x: 0, y: 0 }])
     deepStrictEqual(firstInput(state, () => 0.084), { dx: 1, dy: 0 })
     deepStrictEqual(firstInput(state, () => 0.083), { dx: -1, dy: 0 })
   })
 
-  it("stop when there is nothing to gather, rest while away, and ask again when they were not heard", () => {
+  it("stops when there is nothing to gather, idles while away, and resends an input that had no effect", () => {
     const { start: memoryAtStart, think } = Gather.bot!
     const start = scene({ 1: { x: 300, y: 200 } }, [{ x: 500, y: 200 }])
     let memory: unknown = memoryAtStart

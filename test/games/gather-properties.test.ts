@@ -10,7 +10,7 @@ import { beforeWin, input, joined, line, overlap, play, scene, scoresOf, scripts
 
 describe("Gather", () => {
   describe("is deterministic", () => {
-    it("the same seed and inputs give the same states, over a wire in mid-game too", () => {
+    it("the same seed and inputs give the same states, even when serialised mid-game", () => {
       fc.assert(fc.property(fc.integer(), scripts, scripts, (seed, first, second) => {
         const hashes: Array<number> = []
         const note = (state: GatherState) => void hashes.push(StateHash.hash(state))
@@ -25,12 +25,12 @@ describe("Gather", () => {
       }))
     })
 
-    it("another seed gives another game", () => {
+    it("a different seed gives a different game", () => {
       const places = new Set(Array.from({ length: 100 }, (_, seed) => JSON.stringify(Gather.initial(seed).gatherables)))
       assert.strictEqual(places.size, 100)
     })
 
-    it("plays this game so in every release (else count up `version`)", () => {
+    it("plays this game identically in every release (otherwise increase `version`)", () => {
       let chance = Random.make(7)
       const below = (bound: number): number => {
         const [value, next] = Random.nextInt(chance, bound)
@@ -48,7 +48,7 @@ describe("Gather", () => {
     })
   })
 
-  it("never changes a state, and keeps the identity of what stays", () => {
+  it("never mutates a state, and reuses unchanged parts", () => {
     const freeze = <A>(value: A): A => {
       if (typeof value === "object" && value !== null && !Object.isFrozen(value)) {
         Object.freeze(value)
@@ -59,7 +59,7 @@ describe("Gather", () => {
     fc.assert(fc.property(fc.integer(), scripts, (seed, script) => {
       play(freeze(joined(seed, 1, 2)), script, (state, before) => {
         freeze(state)
-        // A new round sets all points anew.
+        // A new round resets all points.
         if (state.round !== before.round) return
         for (const key of Object.keys(state) as ReadonlyArray<keyof GatherState>) {
           const equal = StateHash.hash(state[key]) === StateHash.hash(before[key])
@@ -100,7 +100,7 @@ describe("Gather", () => {
   })
 
   describe("view", () => {
-    it("changes by its players alone while nobody scores, and by nothing else but what changed", () => {
+    it("changes only in its players while nobody scores, and only where the state changed", () => {
       const start = scene({ 1: { x: 100, y: 100 }, 2: { x: 300, y: 300 } }, [])
       const next = Gather.step(start, [input(1, 1, 0)])
       deepStrictEqual(Delta.diff(Gather.view(start), Gather.view(next)), { players: { 1: { x: 102.5, dx: 1 } } })
@@ -114,7 +114,7 @@ describe("Gather", () => {
       })
     })
 
-    it("does not tell what comes next", () => {
+    it("does not reveal the future", () => {
       deepStrictEqual(Object.keys(Gather.view(joined(1, 1))).sort(), [
         "crown",
         "gatherables",
@@ -125,11 +125,11 @@ describe("Gather", () => {
       ])
     })
 
-    it("is predicted exactly, over a wire too", () => {
+    it("is predicted exactly, even after serialisation", () => {
       fc.assert(fc.property(fc.integer(), scripts, (seed, script) => {
         play(joined(seed, 1, 2), script, (state, before, inputs) => {
           if (state === before || Object.keys(state.players).length !== Object.keys(before.players).length) return
-          // `away` and `back` are no ticks.
+          // `away` and `back` are not ticks.
           if (Object.keys(state.players).some((seat) => state.players[seat]!.away !== before.players[seat]!.away)) {
             return
           }
@@ -137,7 +137,7 @@ describe("Gather", () => {
             const own = inputs.filter((each) => each.seat === Number(seat)).map((each) => each.input)
             const view = JSON.parse(JSON.stringify(Gather.view(before)))
             const predicted = Gather.predict!(view, seatOf(Number(seat)), own)
-            // Whom another dashes into is out of breath, as is who has met another.
+            // Both players in a dash collision are out of breath.
             if (state.players[seat]!.rest === gatherRules.breathTicks) continue
             deepStrictEqual(predicted.players[seat], state.players[seat])
           }
@@ -153,14 +153,14 @@ describe("Gather", () => {
     })
   })
 
-  describe("lets in", () => {
+  describe("accepts", () => {
     const accepts = <A>(schema: Schema.Schema<A>, value: unknown): boolean => {
       const decoded = Schema.decodeUnknownEither(schema)(value)
       if (Either.isRight(decoded)) deepStrictEqual(Schema.encodeSync(schema)(decoded.right), value)
       return Either.isRight(decoded)
     }
 
-    it("directions only", () => {
+    it("only directions", () => {
       for (const dx of [-1, 0, 1]) for (const dy of [-1, 0, 1]) assert.isTrue(accepts(Gather.Input, { dx, dy }))
       for (
         const value of [
@@ -175,7 +175,7 @@ describe("Gather", () => {
       ) assert.isFalse(accepts(Gather.Input, value), JSON.stringify(value))
     })
 
-    it("states that the rules can have brought about", () => {
+    it("only states that the rules can produce", () => {
       const state = Gather.away!(joined(1, 1, 2), seatOf(2))
       const celebrating = Gather.step(beforeWin, [input(1, 1, 0)])
       for (const good of [Gather.initial(1), state, celebrating]) assert.isTrue(accepts(Gather.State, good))

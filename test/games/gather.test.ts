@@ -45,20 +45,20 @@ describe("Gather", () => {
       deepStrictEqual(at(-1, -1), [0, 0])
     })
 
-    it("takes a seat's last input of a tick, and none of a seat that is not there", () => {
+    it("uses a seat's last input in a tick, and ignores unknown seats", () => {
       const start = scene({ 1: { x: 300, y: 200 } }, [])
       const moved = Gather.step(start, [input(1, 1, 0), input(1, 0, -1), input(9, 1, 1)])
       deepStrictEqual(moved.players, { 1: { x: 300, y: 197.5, dx: 0, dy: -1 } })
     })
 
-    it("is the same state when nobody runs", () => {
+    it("returns the same state when nobody moves", () => {
       const start = joined(3, 1, 2)
       assert.strictEqual(Gather.step(start, []), start)
       assert.strictEqual(Gather.step(start, [input(1, 0, 0)]), start)
     })
   })
 
-  describe("appearing", () => {
+  describe("spawning", () => {
     it("spreads 16 players, the same way each time", () => {
       const seats = Array.from({ length: 16 }, (_, index) => index + 1)
       const { players } = joined(1, ...seats)
@@ -70,7 +70,7 @@ describe("Gather", () => {
       assert.isTrue(Either.isRight(Schema.decodeUnknownEither(Gather.State)(joined(1, ...seats))))
     })
 
-    it("keeps 50 px to every other player, wherever they have run to", () => {
+    it("keeps 50 px from every other player, wherever they are", () => {
       const place = fc.record({
         x: fc.oneof(fc.integer({ min: 0, max: 580 }), fc.constantFrom(65, 215, 365, 515)),
         y: fc.oneof(fc.integer({ min: 0, max: 380 }), fc.constantFrom(40, 90, 140, 190, 240, 290, 340))
@@ -84,7 +84,7 @@ describe("Gather", () => {
       }))
     })
 
-    it("scores nothing by appearing: what lies there goes elsewhere", () => {
+    it("scores nothing, and moves any gatherable at that position", () => {
       const empty = scene({}, [])
       const { x, y } = Gather.join(empty, seatOf(1), profile).players[1]!
       const under = { x: x + 5, y: y + 5 }
@@ -94,12 +94,12 @@ describe("Gather", () => {
       deepStrictEqual(scoresOf(Gather.step(state, [])), [0])
     })
 
-    it("leaves a seat that is there as it is", () => {
+    it("leaves an existing seat unchanged", () => {
       const state = joined(1, 1)
       assert.strictEqual(Gather.join(state, seatOf(1), profile), state)
     })
 
-    it("finds a place for a gatherable even when the generator finds none", () => {
+    it("finds a position for a gatherable even when random draws fail", () => {
       // sfc32 started in this state gives 0 forever: every draw is the corner, which is taken.
       const stuck = scene({ 1: { x: 20, y: 0, dx: -1 }, 2: { x: 0, y: 20 } }, [{ x: 0, y: 0 }])
       const state = Gather.step({ ...stuck, random: [0, 0, 0, 0] }, [])
@@ -109,7 +109,7 @@ describe("Gather", () => {
   })
 
   describe("scoring", () => {
-    it("gives one point for a touch, and something else to gather", () => {
+    it("gives one point for a touch, and spawns a new gatherable", () => {
       const start = scene({ 1: { x: 100, y: 100 } }, [{ x: 122.5, y: 100 }])
       const beside = Gather.step(start, [input(1, 1, 0)])
       deepStrictEqual(scoresOf(beside), [0], "edge to edge is no touch")
@@ -133,7 +133,7 @@ describe("Gather", () => {
       }
     })
 
-    it("gives what two touch to the nearer one, and to the lower seat if they are as near", () => {
+    it("awards a contested gatherable to the nearer player, or the lower seat in a tie", () => {
       const at = (x1: number, x2: number) =>
         scoresOf(Gather.step(scene({ 1: { x: x1, y: 100 }, 2: { x: x2, y: 100 } }, [{ x: 100, y: 100 }]), []))
       deepStrictEqual(at(85, 110), [0, 1])
@@ -147,7 +147,7 @@ describe("Gather", () => {
       deepStrictEqual(scoresOf(Gather.step(start, [])), [2])
     })
 
-    it("gives the round to the nearer of two who take their last point in one tick, and the other no point", () => {
+    it("gives the round and the point to the nearer of two players about to win in the same tick", () => {
       const start = (x1: number, x2: number) =>
         Gather.step(
           scene(
@@ -167,7 +167,7 @@ describe("Gather", () => {
   describe("winning", () => {
     const won = Gather.step(beforeWin, [input(1, 1, 0)])
 
-    it("takes fifty points: the winner is named and has a round more", () => {
+    it("takes fifty points, and credits the winner with a round", () => {
       assert.strictEqual(Gather.outcome(beforeWin).winner, null)
       deepStrictEqual(won.phase, { name: "celebrating", winner: 1, of: "round" })
       deepStrictEqual(won.scoreboard, { 1: line(50, { held: 1, rounds: 1, gamesWon: 1 }), 2: line(3) })
@@ -194,7 +194,7 @@ describe("Gather", () => {
       deepStrictEqual([after.phase, after.round], [{ name: "playing" }, 2])
     })
 
-    it("then sets all points back, keeps the rounds won and puts everything to gather elsewhere", () => {
+    it("then resets points, keeps the rounds won and moves all gatherables", () => {
       const next = steps({ ...won, gatherables: [{ x: 300, y: 300 }, ...won.gatherables.slice(1)] }, 180)
       deepStrictEqual(next.scoreboard, { 1: line(0, { rounds: 1, gamesWon: 1 }), 2: line(0) })
       deepStrictEqual(Gather.outcome(next).winner, null)
@@ -221,7 +221,7 @@ describe("Gather", () => {
   describe("dashing", () => {
     const start = scene({ 1: { x: 100, y: 100 } }, [])
 
-    it("is three times as fast for nine ticks, and once in two seconds", () => {
+    it("triples speed for nine ticks, once every two seconds", () => {
       const dashed = steps(start, 9, [input(1, 1, 0, dash)]).players[1]!
       assert.strictEqual(dashed.x, 100 + 9 * 7.5)
       const out = steps({ ...start, players: { 1: dashed } }, 10, [input(1, 1, 0, dash)])
@@ -231,33 +231,33 @@ describe("Gather", () => {
       assert.strictEqual(Gather.step(rested, [input(1, 1, 0, dash)]).players[1]!.x, 107.5)
     })
 
-    it("is for those who run, and not for who wears the crown", () => {
+    it("needs the player to be moving and not wearing the crown", () => {
       assert.strictEqual(Gather.step(start, [input(1, 0, 0, dash)]), start)
       const crowned = { ...start, crown: seatOf(1), scoreboard: { 1: line(9, { held: 5 }) } }
       assert.strictEqual(Gather.step(crowned, [input(1, 1, 0, dash)]).players[1]!.x, 102.25)
     })
 
-    /** Seat 1 dashes into seat 2, which stands 22 px away and has so many gatherables. */
+    /** Seat 1 dashes into seat 2, which stands 22 px away with the given number of gatherables. */
     const dashInto = (held: number, own = 0) => {
       const both = scene({ 1: { x: 100, y: 100 }, 2: { x: 122, y: 100 } }, [])
       const scoreboard = { 1: line(10, { held: own }), 2: line(10, { held }) }
       return { ...both, crown: held === 5 ? seatOf(2) : null, scoreboard }
     }
 
-    it("takes a gatherable from whom it meets, and no point; both are out of breath", () => {
+    it("steals a gatherable but no point, and leaves both players out of breath", () => {
       const robbed = Gather.step(dashInto(3), [input(1, 1, 0, dash)])
       deepStrictEqual(robbed.scoreboard, { 1: line(11, { held: 1 }), 2: line(10, { held: 2 }) })
       deepStrictEqual(Object.values(robbed.players).map(({ rest }) => rest), [111, 111])
       deepStrictEqual(steps(robbed, 100).scoreboard, robbed.scoreboard)
     })
 
-    it("takes nothing where there is nothing, nor from who dashes too", () => {
+    it("steals nothing from a player who has none or is also dashing", () => {
       deepStrictEqual(scoresOf(steps(dashInto(0), 9, [input(1, 1, 0, dash)])), [10, 10])
       const both = dashInto(3, 3)
       deepStrictEqual(Gather.step(both, [input(1, 1, 0, dash), input(2, -1, 0, dash)]).scoreboard, both.scoreboard)
     })
 
-    it("takes the crown with the fifth", () => {
+    it("takes the crown along with the fifth gatherable", () => {
       const next = Gather.step(dashInto(5, 4), [input(1, 1, 0, dash)])
       assert.strictEqual(next.crown, 1)
       deepStrictEqual(next.scoreboard[2], line(10, { held: 4 }))
@@ -270,14 +270,14 @@ describe("Gather", () => {
       scoreboard: { 1: line(5, { held: 5 }), 2: line(0) }
     }
 
-    it("goes to who holds five, and gives a point a second", () => {
+    it("goes to a player who holds five, and gives a point per second", () => {
       assert.strictEqual(Gather.step(handful, []).crown, 1)
       deepStrictEqual(scoresOf(steps(handful, 59)), [5, 0])
       deepStrictEqual(scoresOf(steps(handful, 60)), [6, 0])
       deepStrictEqual(scoresOf(steps(handful, 600)), [15, 0])
     })
 
-    it("stays with the first of several, and goes on when its wearer is away", () => {
+    it("stays with the first to qualify, and passes on when its wearer is away", () => {
       const crowned = Gather.step(handful, [])
       const both = { ...crowned, scoreboard: { ...crowned.scoreboard, 2: line(5, { held: 5 }) } }
       assert.strictEqual(steps(both, 100).crown, 1)
@@ -293,7 +293,7 @@ describe("Gather", () => {
   })
 
   describe("a game", () => {
-    /** Seat 1 wins this round, having won so many before, as seat 2 has. */
+    /** Seat 1 wins this round, given both seats' previous wins. */
     const winning = (round: number, own: number, other: number) => {
       const rounds = (won: number) => ({ rounds: won, gamesWon: won })
       return Gather.step({ ...beforeWin, round, scoreboard: { 1: line(49, rounds(own)), 2: line(0, rounds(other)) } }, [
@@ -302,13 +302,13 @@ describe("Gather", () => {
     }
     const wonOf = (state: GatherState) => state.phase.name === "celebrating" ? state.phase.of : null
 
-    it("is won with three rounds, or with the most of five", () => {
+    it("is won with three rounds, or with the most after five", () => {
       const won = (round: number, own: number, other: number) => wonOf(winning(round, own, other))
       deepStrictEqual([won(3, 2, 0), won(4, 2, 1), won(5, 1, 1)], ["game", "game", "game"])
       deepStrictEqual([won(1, 0, 0), won(4, 1, 2), won(5, 1, 2)], ["round", "round", "round"])
     })
 
-    it("then begins anew, after ten seconds", () => {
+    it("restarts after ten seconds", () => {
       const won = winning(3, 2, 0)
       assert.strictEqual(steps(won, 599).phase, won.phase)
       const next = steps(won, 600)
@@ -316,7 +316,7 @@ describe("Gather", () => {
       deepStrictEqual(next.scoreboard, { 1: line(0, { gamesWon: 3 }), 2: line(0) })
     })
 
-    it("has a final for those who have won the most, in which others get nothing", () => {
+    it("has a final between tied leaders, in which others cannot score", () => {
       const places = [{ x: 100, y: 100 }, { x: 200, y: 200 }, { x: 300, y: 300 }]
       const players = Object.fromEntries(places.map((place, index) => [index + 1, place]))
       const lines = { 1: line(0, { rounds: 2 }), 2: line(0, { rounds: 1 }), 3: line(0, { rounds: 2 }) }
@@ -330,10 +330,10 @@ describe("Gather", () => {
     })
   })
 
-  describe("coming and going", () => {
+  describe("joining and leaving", () => {
     const start = scene({ 1: { x: 100, y: 100, dx: 1 }, 2: { x: 300, y: 300 } }, [{ x: 125, y: 100 }], { 1: 2 })
 
-    it("away: stands still, gathers nothing, hears no input, and keeps its score", () => {
+    it("away: stands still, gathers nothing, ignores input, and keeps its score", () => {
       const gone = Gather.away!(start, seatOf(1))
       deepStrictEqual(gone.players[1], { x: 100, y: 100, dx: 0, dy: 0, away: true })
       assert.strictEqual(steps(gone, 60, [input(1, 1, 0)]).players, gone.players)
@@ -344,12 +344,12 @@ describe("Gather", () => {
       assert.strictEqual(Gather.away!(gone, seatOf(7)), gone)
     })
 
-    it("away: leaves what it stands on to others", () => {
+    it("away: lets others gather what it stands on", () => {
       const both = scene({ 1: { x: 100, y: 100 }, 2: { x: 110, y: 110 } }, [{ x: 100, y: 100 }])
       deepStrictEqual(scoresOf(Gather.step(Gather.away!(both, seatOf(1)), [])), [0, 1])
     })
 
-    it("back: plays on from where it stood, with its score", () => {
+    it("back: resumes from the same position and score", () => {
       const returned = Gather.back!(steps(Gather.away!(start, seatOf(1)), 10), seatOf(1))
       deepStrictEqual(returned.players[1], { x: 100, y: 100, dx: 0, dy: 0 })
       deepStrictEqual(Gather.outcome(returned).standings[0], { seat: 1, score: 2, gamesWon: 0 })
@@ -358,14 +358,14 @@ describe("Gather", () => {
       assert.strictEqual(Gather.back!(returned, seatOf(7)), returned)
     })
 
-    it("leave: nothing of the seat stays", () => {
+    it("leave: removes everything about the seat", () => {
       const left = Gather.leave(start, seatOf(1))
       deepStrictEqual(Object.keys(left.players), ["2"])
       deepStrictEqual(Object.keys(left.scoreboard), ["2"])
       assert.strictEqual(Gather.leave(left, seatOf(1)), left)
     })
 
-    it("a winner who leaves is no longer celebrated by name, and the next round comes", () => {
+    it("a winner who leaves is no longer named, and the next round still starts", () => {
       const left = Gather.leave(Gather.step(beforeWin, [input(1, 1, 0)]), seatOf(1))
       assert.strictEqual(Gather.outcome(left).winner, null)
       assert.isTrue(Either.isRight(Schema.decodeUnknownEither(Gather.State)(left)))

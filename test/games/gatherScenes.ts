@@ -1,4 +1,4 @@
-/** What the tests of Gather set up and play with. */
+/** Fixtures for the Gather tests. */
 import {
   Gather,
   type GatherInput,
@@ -50,7 +50,7 @@ export const line = (score: number, more: Partial<GatherScore> = {}): GatherScor
   ...more
 })
 
-/** Players and gatherables put where a case needs them; what it does not say lies in the corners. */
+/** Places players and gatherables for a test. Unspecified ones go in the corners. */
 export const scene = (
   players: Readonly<Record<number, Partial<GatherPlayer>>>,
   gatherables: ReadonlyArray<GatherPlace>,
@@ -79,7 +79,7 @@ export const direction = fc.record({
   dash: fc.constant<true>(true)
 }, { requiredKeys: ["dx", "dy"], noNullPrototype: true })
 
-/** What may happen between two ticks, or in one. */
+/** An event during or between ticks. */
 export const happening = fc.oneof(
   {
     weight: 12,

@@ -4,7 +4,7 @@ import { Pong, type PongInput, type PongState } from "../../src/games/index.ts"
 import { often } from "../setup/often.ts"
 import { begun, input, playBots, scene, seatOf, type Seats } from "./pongScenes.ts"
 
-/** What the bot in a seat asks for, tick by tick, while what it sees stays as it is. */
+/** The inputs of a seat's bot, tick by tick, for an unchanging view. */
 const asks = (state: PongState, seat: number, ticks: number, random: () => number): ReadonlyArray<number | null> => {
   let memory: unknown = Pong.bot!.start
   return Array.from({ length: ticks }, () => {
@@ -15,7 +15,7 @@ const asks = (state: PongState, seat: number, ticks: number, random: () => numbe
 }
 
 describe("PongBot", () => {
-  it("bots finish a match of five points in five minutes, every time, on stale views too", () => {
+  it("bots always finish a five-point match within five minutes, even with stale views", () => {
     const winners = new Map<number, number>()
     for (let seed = 0; seed < often(50, 200); seed++) {
       const seats = [2, 3, 4][seed % 3] as Seats
@@ -24,11 +24,11 @@ describe("PongBot", () => {
       assert.isAbove(ticks, 300)
       if (seats === 2) winners.set(state.winner!, (winners.get(state.winner!) ?? 0) + 1)
     }
-    // Neither side has it easier.
+    // Neither side has an advantage.
     for (const won of winners.values()) assert.isAtLeast(won, often(5, 15))
   })
 
-  it("return most balls, and not all", () => {
+  it("returns most balls, but not all", () => {
     let hits = 0
     let goals = 0
     for (let seed = 0; seed < 12; seed++) {
@@ -41,7 +41,7 @@ describe("PongBot", () => {
     assert.isTrue(share > 0.75 && share < 0.92, `${share}`)
   })
 
-  it("are beaten by whoever is always where the ball comes", () => {
+  it("loses to a perfect player", () => {
     let lost = 0
     for (let seed = 0; seed < 5; seed++) {
       let state = begun(seed, 2)
@@ -68,7 +68,7 @@ describe("PongBot", () => {
     assert.isAtLeast(lost, 4)
   })
 
-  it("take a human's time to react: 150 to 320 ms", () => {
+  it("has a human reaction time of 150 to 320 ms", () => {
     const state = scene(2, { x: 400, y: 60, vx: -6, vy: 0 })
     const waited = new Set<number>()
     for (let draw = 0; draw < 1; draw += 0.01) {
@@ -77,7 +77,7 @@ describe("PongBot", () => {
     deepStrictEqual([Math.min(...waited), Math.max(...waited)], [8, 18])
   })
 
-  it("go where the ball will come, walls and all, and to the middle when it goes elsewhere", () => {
+  it("moves to where the ball will arrive after bounces, or to the middle if it is going elsewhere", () => {
     const first = (state: PongState): number | null =>
       asks(state, 1, 40, () => 0.5).find((move) => move !== null) ?? null
     assert.strictEqual(first(scene(2, { x: 400, y: 350, vx: -6, vy: 0 })), 1)
@@ -85,11 +85,11 @@ describe("PongBot", () => {
     // Up to the wall, and from there down to y = 325.
     assert.strictEqual(first(scene(2, { x: 400, y: 35, vx: -5, vy: -5 })), 1)
     assert.strictEqual(first(scene(2, { x: 400, y: 350, vx: 6, vy: 0 }, { 1: 300 })), -1)
-    // Another one's ball.
+    // The ball is heading for another player.
     assert.strictEqual(first(scene(4, { x: 300, y: 500, vx: -1, vy: -6 }, { 1: 300 })), null)
   })
 
-  it("do not tremble: few inputs, and hardly any that turns straight back", () => {
+  it("does not jitter: it sends few inputs and rarely reverses", () => {
     for (const lag of [0, 3, 8]) {
       const last = new Map<number, { readonly move: number; readonly tick: number }>()
       let tick = 0
@@ -111,7 +111,7 @@ describe("PongBot", () => {
     }
   })
 
-  it("ask again when they were not heard, and want nothing when they have no side or the match is over", () => {
+  it("resends an input that had no effect, and is idle without a side or after the match", () => {
     const state = scene(2, { x: 400, y: 60, vx: -6, vy: 0 })
     const ticks = asks(state, 1, 100, () => 0.5).flatMap((move, tick) => move === null ? [] : [tick])
     deepStrictEqual(ticks.map((tick) => tick - ticks[0]!), [0, 30, 60])

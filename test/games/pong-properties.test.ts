@@ -36,7 +36,7 @@ const fits = (state: PongState): boolean => Either.isRight(decode(state))
 
 describe("Pong", () => {
   describe("is deterministic", () => {
-    it("the same seed and inputs give the same states, over a wire in mid-game too", () => {
+    it("the same seed and inputs give the same states, even when serialised mid-game", () => {
       fc.assert(fc.property(fc.integer(), seatCount, scripts, scripts, (seed, seats, first, second) => {
         const hashes: Array<number> = []
         const note = (state: PongState) => void hashes.push(StateHash.hash(state))
@@ -50,12 +50,12 @@ describe("Pong", () => {
       }))
     })
 
-    it("another seed gives another match", () => {
+    it("a different seed gives a different match", () => {
       const serves = new Set(Array.from({ length: 100 }, (_, seed) => JSON.stringify(begun(seed, 4).random)))
       assert.strictEqual(serves.size, 100)
     })
 
-    it("is played so in every release (else count up `version`)", () => {
+    it("plays identically in every release (otherwise increase `version`)", () => {
       const ends = ([2, 3, 4] as const).map((seats) => {
         const { state, ticks } = playBots(begun(2024, seats), 40_000, 3, 7)
         return [StateHash.hash(state), ticks]
@@ -64,7 +64,7 @@ describe("Pong", () => {
     })
   })
 
-  it("never changes a state", () => {
+  it("never mutates a state", () => {
     const freeze = <A>(value: A): A => {
       if (typeof value === "object" && value !== null && !Object.isFrozen(value)) {
         Object.freeze(value)
@@ -93,7 +93,7 @@ describe("Pong", () => {
           assert.strictEqual(state.goal!.by, Number(seat))
           assert.notStrictEqual(state.goal!.on, Number(seat))
         }
-        // Only a ball that got in is served anew, or one that nobody guards against any more.
+        // The ball is served again only after a goal, or when its target side is no longer guarded.
         if (state.serves !== before.serves) assert.notStrictEqual(state.goal, before.goal)
         if (before.phase === "over") assert.isTrue(state.phase === "over" && state.winner === before.winner)
         if (state.phase === "over" && before.phase !== "over") {
@@ -111,7 +111,7 @@ describe("Pong", () => {
   })
 
   describe("the ball", () => {
-    it("has the speed of its rally, stays on the board, moves in every tick and leaves paddles at 55 % of it", () => {
+    it("keeps its rally speed, stays on the board, moves every tick and leaves paddles at 55 % of that speed or more", () => {
       let hits = 0
       fc.assert(
         fc.property(moments, (moment) => {
@@ -137,10 +137,10 @@ describe("Pong", () => {
       assert.isAbove(awayShareMin, 0.55)
     })
 
-    it("comes to a guarded side in bounded time, whoever has left", () => {
+    it("reaches a guarded side in bounded time, whichever players have left", () => {
       let left = 0
       fc.assert(fc.property(moments, fc.nat(), fc.double({ min: -1, max: 1, noNaN: true }), (moment, which, slope) => {
-        // Met by somebody who then leaves.
+        // It is hit by a player who then leaves.
         const sides = guardedSides(moment)
         const side = sides[which % sides.length]!
         const away = speedOf(moment.ball) / Math.sqrt(1 + slope * slope)
@@ -149,7 +149,7 @@ describe("Pong", () => {
         if (state.phase !== "playing") return
         left++
         assert.approximately(speedOf(state.ball), speedOf(ball), 1e-9)
-        // Twice across the square board, at 55 % of the serve's speed or of what the change above has left of it.
+        // Enough to cross the square board twice at 55 % of the serve speed, or at the speed left by the change above.
         for (let tick = 0; tick < (2 * 600) / (speedOf(ball) * awayShareMin); tick++) {
           const before = state
           state = Pong.step(state, [])
@@ -160,7 +160,7 @@ describe("Pong", () => {
       assert.isAbove(left, 10)
     })
 
-    it("passes through no paddle, at any speed and angle", () => {
+    it("never passes through a paddle, at any speed or angle", () => {
       const counted = { met: 0, passed: 0 }
       fc.assert(
         fc.property(
@@ -178,10 +178,10 @@ describe("Pong", () => {
             const [least, most] = rangeOf(side, board, guardsOf(full.paddles))
             const at = least + place * (most - least)
             const towards = velocityFrom(side, -15 * Math.cos(turn * Math.PI), 15 * Math.sin(turn * Math.PI))
-            // At top speed, so far before the face, on a line that crosses it so far from the paddle's middle.
+            // At top speed, with a given distance to the paddle's face and a given offset from its middle.
             const across = side === "left" || side === "right"
             const [vn, vt] = across ? [Math.abs(towards.vx), towards.vy] : [Math.abs(towards.vy), towards.vx]
-            // At the very end of the tick the last bits decide whether it is met in this one or the next.
+            // At the very end of a tick, rounding decides whether the hit falls in this tick or the next.
             if (vn - before < 1e-6) return
             const crossing = at + off
             const length = across ? board.height : board.width
@@ -238,7 +238,7 @@ describe("Pong", () => {
     })
   })
 
-  it("is the same for left and right, and on the square for both axes", () => {
+  it("behaves symmetrically for left and right, and for both axes on the square board", () => {
     const close = (a: PongState, b: PongState): void => {
       deepStrictEqual([a.scores, a.phase, a.rally, a.goal?.on, a.goal?.by], [
         b.scores,
@@ -266,7 +266,7 @@ describe("Pong", () => {
     )
   })
 
-  it("is predicted exactly while others go on as they do, points apart", () => {
+  it("is predicted exactly while others keep their inputs, except for goals", () => {
     const predicted = { whole: 0, goals: 0 }
     fc.assert(
       fc.property(moments, fc.nat(), fc.array(fc.constantFrom(-1, 0, 1), { maxLength: 3 }), (moment, which, moves) => {
@@ -285,7 +285,7 @@ describe("Pong", () => {
             predicted.whole++
           } else {
             deepStrictEqual([guess.scores, guess.phase], [before.scores, "playing"])
-            // It waits at the edge for the view that tells.
+            // It waits at the edge until a view confirms the outcome.
             deepStrictEqual(Pong.predict!(guess, seatOf(seat), []).ball, guess.ball)
             predicted.goals++
             return
@@ -296,7 +296,7 @@ describe("Pong", () => {
     assert.isTrue(predicted.whole > 1000 && predicted.goals > 5, JSON.stringify(predicted))
   })
 
-  it("is not predicted for who only watches", () => {
+  it("is not predicted for spectators", () => {
     const view = Pong.view(begun(1, 2))
     assert.strictEqual(Pong.predict!(view, seatOf(9), [{ move: 1 }]), view)
   })

@@ -16,7 +16,7 @@ const accepts = <A>(schema: Schema.Schema<A>, value: unknown): boolean => {
 const beforeGoal = { x: 10, y: 100, vx: -6, vy: 0 }
 
 describe("Pong", () => {
-  it("comes with the package, and stands by the measures that its players know", () => {
+  it("is exported by the package, with its established dimensions", () => {
     assert.strictEqual(games["pong"], Pong)
     const state = begun(1, 2)
     deepStrictEqual(state.paddles, {
@@ -31,14 +31,14 @@ describe("Pong", () => {
   })
 
   describe("options", () => {
-    it("are two players and five points unless told", () => {
+    it("default to two players and five points", () => {
       const { points, seats } = Pong.initial(1)
       deepStrictEqual([seats, points], [2, 5])
       deepStrictEqual(Pong.initial(1, { points: 11 }).points, 11)
       deepStrictEqual(Schema.decodeUnknownSync(PongOptions)({ seats: 4 }), { seats: 4, points: 5, absence: "bot" })
     })
 
-    it("are refused when they do not fit", () => {
+    it("are rejected if invalid", () => {
       for (
         const bad of [
           { seats: 1 },
@@ -63,12 +63,12 @@ describe("Pong", () => {
   describe("joining", () => {
     it("gives sides in order: left, right, top, bottom", () => {
       deepStrictEqual(Object.values(begun(1, 4).paddles).map(({ side }) => side), ["left", "right", "top", "bottom"])
-      // Whoever joins first, whatever the number.
+      // In order of joining, regardless of seat number.
       const state = Pong.join(Pong.join(Pong.initial(1), seatOf(9), profile), seatOf(4), profile)
       deepStrictEqual([state.paddles[9]!.side, state.paddles[4]!.side], ["left", "right"])
     })
 
-    it("begins the match when all are there; until then paddles can be tried", () => {
+    it("starts the match once all have joined, and lets paddles move before that", () => {
       const waiting = Pong.join(Pong.initial(1, { seats: 3 }), seatOf(1), profile)
       assert.strictEqual(waiting.phase, "waiting")
       const tried = steps(waiting, 50, [input(1, 1)])
@@ -77,13 +77,13 @@ describe("Pong", () => {
       deepStrictEqual([full.phase, full.serveIn, full.serves], ["serving", 90, 1])
     })
 
-    it("who waits may leave, and the side is for the next", () => {
+    it("frees a side for the next player if someone leaves while waiting", () => {
       const one = Pong.join(Pong.initial(1, { seats: 3 }), seatOf(1), profile)
       const two = Pong.join(Pong.leave(Pong.join(one, seatOf(2), profile), seatOf(1)), seatOf(3), profile)
       deepStrictEqual([two.phase, two.paddles[3]!.side, two.paddles[2]!.side], ["waiting", "left", "right"])
     })
 
-    it("later is watching: no side, no score, no place in the standings", () => {
+    it("late makes a spectator, with no side, score or ranking", () => {
       const state = begun(1, 2)
       assert.strictEqual(Pong.join(state, seatOf(3), profile), state)
       assert.strictEqual(Pong.join(state, seatOf(1), profile), state)
@@ -91,20 +91,20 @@ describe("Pong", () => {
       deepStrictEqual(Pong.outcome(steps(state, 1, [input(3, 1)])).standings.map(({ seat }) => seat), [1, 2])
     })
 
-    it("keeps paddles off the strip of a neighbour's", () => {
+    it("keeps paddles out of a neighbour's strip", () => {
       const tried = steps(Pong.join(Pong.initial(1, { seats: 3 }), seatOf(1), profile), 200, [input(1, -1)])
       assert.strictEqual(tried.paddles[1]!.at, 40)
       const both = Pong.join(tried, seatOf(2), profile)
       assert.strictEqual(both.paddles[1]!.at, 40)
       const full = Pong.join(both, seatOf(3), profile)
       deepStrictEqual([full.paddles[1]!.at, full.paddles[1]!.move], [80, -1])
-      // The bottom is a wall: up to it.
+      // The bottom is a wall, so the paddle can go all the way to it.
       assert.strictEqual(steps(full, 200, [input(1, 1)]).paddles[1]!.at, 560)
     })
   })
 
   describe("serving", () => {
-    it("waits 90 ticks in the middle, then goes as it showed", () => {
+    it("waits 90 ticks in the middle, then goes in the announced direction", () => {
       const start = begun(3, 2)
       const soon = steps(start, 89)
       deepStrictEqual([soon.phase, soon.serveIn, soon.ball], ["serving", 1, start.ball])
@@ -114,7 +114,7 @@ describe("Pong", () => {
       assert.strictEqual(flying.ball.x, start.ball.x + start.ball.vx)
     })
 
-    it("goes to each guarded side about as often, at 6 px a tick, and never to a wall", () => {
+    it("picks each guarded side about equally often, at 6 px per tick, and never a wall", () => {
       for (const [seats, gone] of [[2, []], [3, []], [4, []], [4, [2]], [4, [1, 2]]] as const) {
         const counts: Record<string, number> = {}
         for (let seed = 0; seed < 1200; seed++) {
@@ -134,14 +134,14 @@ describe("Pong", () => {
       }
     })
 
-    it("is missed by paddles that rest, so that a match of two ends by itself", () => {
+    it("misses idle paddles, so that an idle two-player match ends", () => {
       const end = steps(begun(5, 2), 5 * 2 * (90 + 200))
       assert.strictEqual(end.phase, "over")
     })
   })
 
   describe("a hit", () => {
-    it("sends the ball straight from the middle, steeper the nearer to an end, and speeds it up", () => {
+    it("returns the ball straight from the middle, at a steeper angle near the ends, and faster", () => {
       const slopes = [-45, -30, 0, 30, 45].map((off) => {
         const { ball, rally, touched } = steps(scene(2, { x: 50, y: 200 + off, vx: -6, vy: 0 }, { 1: 200 }), 1)
         deepStrictEqual([rally, touched], [1, [1]])
@@ -151,47 +151,47 @@ describe("Pong", () => {
       slopes.forEach((slope, index) => assert.approximately(slope, [-1.5, -1, 0, 1, 1.5][index]!, 1e-9))
     })
 
-    it("happens at its time within the tick: the rest of it is flown in the new direction", () => {
+    it("happens mid-tick, with the rest of the tick flown in the new direction", () => {
       const { ball } = steps(scene(2, { x: 48, y: 200, vx: -6, vy: 0 }), 1)
       assert.approximately(ball.x, 45 + (6 * 1.06) / 2, 1e-9)
     })
 
-    it("is a matter of the paddle's place at the end of the tick", () => {
+    it("uses the paddle's position at the end of the tick", () => {
       const near = scene(2, { x: 50, y: 249, vx: -6, vy: 0 })
       assert.strictEqual(steps(near, 1).rally, 0)
       assert.strictEqual(steps(near, 1, [input(1, 1)]).rally, 1)
     })
 
-    it("takes the speed to 15 px a tick, not beyond", () => {
+    it("caps the speed at 15 px per tick", () => {
       deepStrictEqual([speedAfter(0), speedAfter(15) < 15, speedAfter(16), speedAfter(1000)], [6, true, 15, 15])
     })
 
-    it("of two in one tick counts twice, the last one first", () => {
+    it("on two paddles in one tick counts twice, with the last listed first", () => {
       const { rally, touched } = steps(scene(4, { x: 46, y: 48.5, vx: -6, vy: -6 }, { 1: 80, 3: 80 }), 1)
       deepStrictEqual([rally, touched], [2, [3, 1]])
     })
 
-    it("misses a ball that has passed, though the paddle comes to where it is", () => {
+    it("does not happen once the ball has passed, even if the paddle moves onto it", () => {
       const passed = scene(2, { x: 44, y: 200, vx: -6, vy: 0 })
       const next = steps(passed, 1)
       deepStrictEqual([next.rally, next.ball.x], [0, 38])
     })
   })
 
-  it("walls send the ball back, unguarded sides of the square too", () => {
+  it("walls and unguarded sides reflect the ball", () => {
     deepStrictEqual(steps(scene(2, { x: 400, y: 6, vx: 3, vy: -6 }), 1).ball, { x: 403, y: 10, vx: 3, vy: 6 })
     deepStrictEqual(steps(scene(3, { x: 300, y: 594, vx: 3, vy: 6 }), 1).ball, { x: 303, y: 590, vx: 3, vy: -6 })
     assert.strictEqual(steps(scene(4, { x: 300, y: 594, vx: 3, vy: 6 }), 1).phase, "serving")
   })
 
-  it("a ball that misses two paddles in a corner at once goes on", () => {
+  it("a ball that misses two paddles in a corner keeps going", () => {
     const corner = scene(4, { x: 551, y: 49, vx: 4, vy: -4 }, { 2: 300, 3: 300 })
     const next = steps(corner, 2)
     deepStrictEqual(next.ball, { x: 559, y: 41, vx: 4, vy: -4 })
   })
 
   describe("points", () => {
-    it("of two: the other one scores, whoever touched the ball", () => {
+    it("with two players go to the opponent, regardless of the last touch", () => {
       const next = steps(scene(2, beforeGoal), 1)
       deepStrictEqual([next.scores, next.phase, next.serves, next.serveIn], [{ 1: 0, 2: 1 }, "serving", 2, 90])
       deepStrictEqual(next.goal, { on: 1, by: 2, side: "left", at: 100 })
@@ -201,12 +201,12 @@ describe("Pong", () => {
     const of4 = (touched: ReadonlyArray<number>): PongState =>
       steps(scene(4, beforeGoal, {}, { touched: touched.map(seatOf), rally: touched.length }), 1)
 
-    it("of three or four: whoever of the others touched the ball last", () => {
+    it("with three or four go to the last opponent to touch the ball", () => {
       deepStrictEqual(of4([3, 2]).scores, { 1: 0, 2: 0, 3: 1, 4: 0 })
       deepStrictEqual(of4([1, 4, 2]).scores, { 1: 0, 2: 0, 3: 0, 4: 1 })
     })
 
-    it("of three or four: nobody, if none of them touched it", () => {
+    it("with three or four go to nobody if no opponent touched it", () => {
       for (const touched of [[], [1]]) {
         const next = of4(touched)
         deepStrictEqual(next.scores, { 1: 0, 2: 0, 3: 0, 4: 0 })
@@ -214,13 +214,13 @@ describe("Pong", () => {
       }
     })
 
-    it("of three or four, with two left: as of two", () => {
+    it("follow the two-player rule when only two remain", () => {
       let state = scene(4, beforeGoal)
       for (const seat of [2, 3]) state = Pong.leave(state, seatOf(seat))
       deepStrictEqual(steps({ ...state, ball: beforeGoal }, 1).scores, { 1: 0, 4: 1 })
     })
 
-    it("win when they are enough, and nothing happens after that", () => {
+    it("end the match at the target score, after which nothing changes", () => {
       const before = scene(2, beforeGoal, {}, { scores: { 1: 4, 2: 4 } })
       const won = steps(before, 1)
       deepStrictEqual([won.phase, won.winner, won.scores, won.serves], ["over", 2, { 1: 4, 2: 5 }, 1])
@@ -236,7 +236,7 @@ describe("Pong", () => {
   })
 
   describe("leaving", () => {
-    it("makes the side a wall, and the match goes on among the others", () => {
+    it("turns the side into a wall, and the others play on", () => {
       const left = Pong.leave(scene(4, { x: 300, y: 300, vx: -6, vy: 0 }), seatOf(1))
       deepStrictEqual([Object.keys(left.paddles), Object.keys(left.scores)], [["2", "3", "4"], ["2", "3", "4"]])
       const back = steps(left, 60)
@@ -244,12 +244,12 @@ describe("Pong", () => {
       assert.strictEqual(Pong.join(left, seatOf(1), profile), left)
     })
 
-    it("takes the leaver's touch along", () => {
+    it("discards that player's touch", () => {
       const state = scene(4, { x: 300, y: 300, vx: -6, vy: 0 }, {}, { touched: [seatOf(3), seatOf(4)], rally: 2 })
       deepStrictEqual(Pong.leave(state, seatOf(3)).touched, [4])
     })
 
-    it("turns a serve that went to the leaver to somebody else", () => {
+    it("redirects a serve aimed at that player", () => {
       for (let seed = 0; seed < 50; seed++) {
         const state = Pong.leave(steps(begun(seed, 3), 40), seatOf(1))
         deepStrictEqual([state.phase, state.serveIn, state.serves], ["serving", 90, 1])
@@ -257,7 +257,7 @@ describe("Pong", () => {
       }
     })
 
-    it("turns a ball that would fly between two walls for ever", () => {
+    it("deflects a ball that would bounce between two walls forever", () => {
       let state = scene(4, { x: 300, y: 300, vx: 0, vy: 6 }, {}, { rally: 1 })
       state = Pong.leave(Pong.leave(state, seatOf(3)), seatOf(4))
       assert.approximately(speedOf(state.ball), 6, 1e-9)
@@ -265,7 +265,7 @@ describe("Pong", () => {
       assert.isAbove(state.ball.vy, 0)
     })
 
-    it("who is left alone wins, also when that one leaves then", () => {
+    it("makes the last remaining player the winner, even after that player leaves too", () => {
       const one = Pong.leave(begun(1, 2), seatOf(1))
       deepStrictEqual([one.phase, one.winner, one.scores], ["over", 2, { 2: 0 }])
       const none = Pong.leave(one, seatOf(2))
@@ -274,15 +274,15 @@ describe("Pong", () => {
     })
   })
 
-  describe("lets in", () => {
-    it("moves only", () => {
+  describe("accepts", () => {
+    it("only moves", () => {
       for (const move of [-1, 0, 1]) assert.isTrue(accepts(Pong.Input, { move }))
       for (const bad of [{ move: 2 }, { move: 0.5 }, { move: "1" }, {}, { move: 1, speed: 9 }, null, []]) {
         assert.isFalse(accepts(Pong.Input, bad), JSON.stringify(bad))
       }
     })
 
-    it("states that the rules can have brought about", () => {
+    it("only states that the rules can produce", () => {
       const state = begun(1, 3)
       const waiting = Pong.join(Pong.initial(1), seatOf(1), profile)
       const won = steps(scene(2, beforeGoal, {}, { scores: { 1: 4, 2: 4 } }), 1)
@@ -321,7 +321,7 @@ describe("Pong", () => {
   })
 
   describe("view", () => {
-    it("changes by what moves alone while the ball flies", () => {
+    it("changes only in moving objects while the ball is in flight", () => {
       const start = scene(2, { x: 400, y: 200, vx: 4, vy: 3 })
       const next = Pong.step(start, [input(1, 1)])
       deepStrictEqual(Delta.diff(Pong.view(start), Pong.view(next)), {
@@ -332,7 +332,7 @@ describe("Pong", () => {
       assert.strictEqual(next.scores, start.scores)
     })
 
-    it("does not tell what comes next", () => {
+    it("does not reveal the future", () => {
       assert.isFalse("random" in Pong.view(begun(1, 2)))
     })
   })

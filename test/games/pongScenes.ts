@@ -1,4 +1,4 @@
-/** What the tests of Pong set up and play with. */
+/** Fixtures for the Pong tests. */
 import {
   Pong,
   type PongBall,
@@ -23,14 +23,14 @@ export const input = (seat: number, move: PongInput["move"]): SeatInput<PongInpu
   input: { move }
 })
 
-/** A match of so many that has just begun: seat 1 is on the left, 2 right, 3 at the top, 4 at the bottom. */
+/** A newly started match. Seat 1 is on the left, 2 on the right, 3 at the top and 4 at the bottom. */
 export const begun = (seed: number, seats: Seats, points = 5): PongState => {
   let state = Pong.initial(seed, { seats, points })
   for (let seat = 1; seat <= seats; seat++) state = Pong.join(state, seatOf(seat), profile)
   return state
 }
 
-/** The ball in play as told, and paddles where a case needs them; the rest in the middle, at rest. */
+/** A ball in play with the given paddle positions. Other paddles rest in the middle. */
 export const scene = (
   seats: Seats,
   ball: PongBall,
@@ -51,7 +51,10 @@ export const steps = (state: PongState, ticks: number, inputs: Inputs = []): Pon
 
 export const speedOf = ({ vx, vy }: PongBall): number => Math.sqrt(vx * vx + vy * vy)
 
-/** Bots in every seat until the match is over or the time is; their inputs come `lag` ticks after the view they saw. */
+/**
+ * Plays with bots in every seat until the match ends or time runs out. Inputs arrive `lag` ticks after the view they
+ * respond to.
+ */
 export const playBots = (
   start: PongState,
   ticksMax: number,
@@ -114,7 +117,7 @@ export const moments: fc.Arbitrary<PongState> = fc.record({
   gone: fc.subarray([1, 2, 3, 4], { maxLength: 2 }),
   at: fc.tuple(share, share, share, share),
   moves: fc.tuple(move, move, move, move),
-  // Not in the very corners, where the order of sides decides.
+  // Avoids the exact corners, where the order of sides breaks ties.
   x: fc.double({ min: 0.001, max: 0.999, noNaN: true }),
   y: fc.double({ min: 0.001, max: 0.998, noNaN: true }),
   turn: share,
@@ -147,7 +150,7 @@ const transposed: { readonly [side in Side]: Side } = { left: "top", right: "bot
 const turned = (state: PongState, turn: (paddle: PongPaddle) => PongPaddle): PongState["paddles"] =>
   Object.fromEntries(Object.entries(state.paddles).map(([seat, paddle]) => [seat, turn(paddle)]))
 
-/** Left and right exchanged. */
+/** Mirrors left and right. */
 export const mirror = (state: PongState): PongState => {
   const { width } = boardOf(state.seats)
   const { ball } = state
@@ -161,7 +164,7 @@ export const mirror = (state: PongState): PongState => {
   }
 }
 
-/** The square board's two axes exchanged. */
+/** Swaps the square board's two axes. */
 export const transpose = (state: PongState): PongState => {
   const { vx, vy, x, y } = state.ball
   return {

@@ -8,7 +8,7 @@ import { attack, commit, fell, joined, seatOf } from "./raftianScenes.ts"
 
 const seats = ({ cities }: RaftianState) => Object.keys(cities)
 
-/** What the bot in seat 1 says first, when it is asked for so long. */
+/** The first input of the bot in seat 1 within the given time. */
 const firstInput = (state: RaftianState, asked: number, seed = 1): RaftianInput | null => {
   const random = Random.source(seed)
   let memory: unknown = Raftian.bot!.start
@@ -21,7 +21,7 @@ const firstInput = (state: RaftianState, asked: number, seed = 1): RaftianInput 
 }
 
 describe("RaftianBot", () => {
-  it("bots finish rounds and begin the next, on stale views too", () => {
+  it("bots finish rounds and start the next, even with stale views", () => {
     for (const many of [2, 4, 8]) {
       for (const lag of [0, 10]) {
         const start = joined(...Array.from({ length: many }, (_, index) => index + 1))
@@ -31,7 +31,7 @@ describe("RaftianBot", () => {
     }
   })
 
-  it("say only what the game lets in, and on a fresh view hit what they aim at", () => {
+  it("sends only valid inputs, and hits its target given a fresh view", () => {
     const isInput = Schema.is(Raftian.Input)
     let hits = 0
     botsPlay(Raftian, seats, joined(1, 2, 3, 4), {
@@ -51,7 +51,7 @@ describe("RaftianBot", () => {
     assert.isAbove(hits, 10)
   })
 
-  it("go for the weakest that is in the game", () => {
+  it("targets the weakest city in the game", () => {
     const hurt = commit(joined(1, 2, 3, 4), attack(1, 3), attack(1, 3), attack(1, 2))
     for (let seed = 0; seed < 20; seed++) assert.deepEqual(firstInput(hurt, 3000, seed), { attacks: seatOf(3) })
     const away = Raftian.away!(hurt, seatOf(3))
@@ -59,7 +59,7 @@ describe("RaftianBot", () => {
     assert.deepEqual(firstInput(fell(hurt, 1, 3), 3000), { attacks: seatOf(2) })
   })
 
-  it("leave others time: nothing within the first seconds of a round, nor at once after the end", () => {
+  it("waits during the first seconds of a round, and after its end", () => {
     for (let seed = 0; seed < 50; seed++) {
       assert.isNull(firstInput(joined(1, 2), 60 * 2.4, seed))
       assert.isNull(firstInput(fell(joined(1, 2), 2, 1), 60 * 7.9, seed))
@@ -67,7 +67,7 @@ describe("RaftianBot", () => {
     }
   })
 
-  it("say nothing without a city, with a fallen one, while away, or with nobody to attack", () => {
+  it("is idle without a city, with a fallen one, while away, or with nobody to attack", () => {
     const fallen = fell(joined(1, 2, 3), 2, 1)
     for (const state of [joined(2, 3), fallen, Raftian.away!(joined(1, 2), seatOf(1)), joined(1)]) {
       assert.isNull(firstInput(state, 6000))

@@ -15,15 +15,15 @@ const freeze = <A>(value: A): A => {
   return value
 }
 
-/** Everything that a log leads to. */
+/** Every state that a log passes through. */
 const states = (log: Parameters<typeof play>[1], seen: Parameters<typeof play>[2]): RaftianState =>
   play(freeze(joined(1, 2, 3)), log, (state, before, entry) => seen(freeze(state), before, entry))
 
 const told = (before: RaftianState, after: RaftianState) =>
   after.happenings.filter(({ number }) => number > before.happened)
 
-describe("Raftian, whatever is committed", () => {
-  it("comes to states that fit its schema and are plain data, and changes none that it was given", () => {
+describe("Raftian, for any committed log", () => {
+  it("produces plain states that match its schema, and never mutates its input", () => {
     const isState = Schema.is(Raftian.State)
     fc.assert(fc.property(logs, (log) => {
       states(log, (state) => {
@@ -33,7 +33,7 @@ describe("Raftian, whatever is committed", () => {
     }))
   })
 
-  it("is deterministic, over a wire in mid-game too", () => {
+  it("is deterministic, even when serialised mid-game", () => {
     fc.assert(fc.property(logs, logs, (first, second) => {
       const hashes: Array<number> = []
       const note = (state: RaftianState) => void hashes.push(StateHash.hash(state))
@@ -46,7 +46,7 @@ describe("Raftian, whatever is committed", () => {
     }))
   })
 
-  it("keeps HP within 0 to 100, lets them fall only, and nobody revive, within a round", () => {
+  it("keeps HP between 0 and 100, and never raises it within a round", () => {
     fc.assert(fc.property(logs, (log) => {
       states(log, (state, before) => {
         for (const [seat, { hp }] of Object.entries(state.cities)) {
@@ -58,7 +58,7 @@ describe("Raftian, whatever is committed", () => {
     }))
   })
 
-  it("lets only cities in the game attack, and only such be attacked", () => {
+  it("lets only active cities attack or be attacked", () => {
     fc.assert(fc.property(logs, (log) => {
       states(log, (_, before, entry) => {
         if (entry.kind !== "commands") return
@@ -79,7 +79,7 @@ describe("Raftian, whatever is committed", () => {
     }))
   })
 
-  it("has one winner per round at most, of two that took part at least, and one as soon as one stands", () => {
+  it("has at most one winner per round, out of two or more, declared as soon as one city remains", () => {
     let wins = 0
     fc.assert(
       fc.property(logs, (log) => {
@@ -112,7 +112,7 @@ describe("Raftian, whatever is committed", () => {
     assert.isAbove(wins, 20)
   })
 
-  it("numbers what happens without a gap", () => {
+  it("numbers its events without gaps", () => {
     fc.assert(fc.property(logs, (log) => {
       states(log, (state, before) => {
         assert.isAtLeast(state.happened, before.happened)
@@ -122,7 +122,7 @@ describe("Raftian, whatever is committed", () => {
     }))
   })
 
-  it("does not care how commands are cut into batches", () => {
+  it("does not depend on how commands are batched", () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(fc.integer({ min: 1, max: 4 }), fc.integer({ min: 1, max: 4 }))), (pairs) => {
         const commands = pairs.map(([by, on]) => attack(by, on))

@@ -5,14 +5,14 @@ import { games, Raftian, raftianPlaces, raftianRules, tickGames } from "../../sr
 import { again, attack, commit, fell, hpOf, joined, profileOf, seatOf, since } from "./raftianScenes.ts"
 
 describe("Raftian", () => {
-  it("folds a committed log, and nobody offers it as a game with a ticking host", () => {
+  it("runs on a committed log, and is not offered as a ticking game", () => {
     assert.strictEqual(Raftian.ordering, "committed")
     assert.strictEqual(games["raftian"], Raftian)
     assert.isUndefined(tickGames["raftian"])
     assert.strictEqual(Raftian.step(joined(1, 2), []).happened, 2)
   })
 
-  it("a hit takes 30 of 100, the last one what is left; each is told with who did it", () => {
+  it("a hit takes 30 of 100 HP or whatever is left, and is reported with its attacker", () => {
     const before = joined(1, 2, 3)
     const after = fell(before, 1, 2)
     deepStrictEqual(hpOf(after), { 1: 100, 2: 0, 3: 100 })
@@ -25,7 +25,7 @@ describe("Raftian", () => {
     ])
   })
 
-  it("who has fallen neither attacks nor is attacked, later in the same batch too", () => {
+  it("a fallen city cannot attack or be attacked, even later in the same batch", () => {
     const before = commit(joined(1, 2, 3), attack(1, 2), attack(1, 2), attack(1, 2))
     const after = commit(before, attack(3, 2), attack(2, 1), attack(1, 2))
     deepStrictEqual(hpOf(after), { 1: 100, 2: 0, 3: 100 })
@@ -33,12 +33,12 @@ describe("Raftian", () => {
     assert.strictEqual(commit(after, attack(2, 1), attack(2, 3)), after)
   })
 
-  it("nobody attacks itself, nobody, or what is not there", () => {
+  it("a city cannot attack itself or a missing target", () => {
     const state = joined(1, 2)
     assert.strictEqual(commit(state, attack(1, 1), attack(1, 7), attack(7, 1), again(1)), state)
   })
 
-  it("a city that is away keeps its HP, is out of the game, and in again when it is back", () => {
+  it("a city that is away keeps its HP, and is out of the game until it returns", () => {
     const hurt = commit(joined(1, 2, 3), attack(1, 2))
     const gone = Raftian.away!(hurt, seatOf(2))
     assert.strictEqual(commit(gone, attack(2, 1)), gone)
@@ -51,7 +51,7 @@ describe("Raftian", () => {
     assert.strictEqual(Raftian.away!(gone, seatOf(2)), gone)
   })
 
-  it("that a city is away decides no round; that it is given up does", () => {
+  it("a city going away does not decide a round, but its removal does", () => {
     const hurt = commit(joined(1, 2), attack(1, 2))
     const gone = Raftian.away!(hurt, seatOf(1))
     deepStrictEqual(gone.phase, { name: "fighting" })
@@ -59,7 +59,7 @@ describe("Raftian", () => {
     deepStrictEqual(Raftian.leave(gone, seatOf(2)).phase, { name: "won", winner: 1 })
   })
 
-  it("the last city standing wins, and nothing is attacked while it is celebrated", () => {
+  it("the last city standing wins, and no attacks happen during the celebration", () => {
     const two = fell(joined(1, 2, 3), 1, 2)
     deepStrictEqual(two.phase, { name: "fighting" })
     const won = fell(two, 3, 1)
@@ -76,7 +76,7 @@ describe("Raftian", () => {
     assert.strictEqual(commit(alone, attack(1, 2)), alone)
   })
 
-  it("`again` begins the next round for all, once", () => {
+  it("`again` starts the next round for all, once", () => {
     const won = fell(joined(1, 2), 1, 2)
     const next = commit(won, again(2), again(1))
     deepStrictEqual(hpOf(next), { 1: 100, 2: 100 })
@@ -86,7 +86,7 @@ describe("Raftian", () => {
     assert.strictEqual(commit(away, again(2), again(9)), away)
   })
 
-  it("who joins after the first hit is in from the next round: nobody comes back from the dead by another seat", () => {
+  it("a player who joins after the first hit waits for the next round, so a new seat cannot revive anyone", () => {
     const late = Raftian.join(fell(joined(1, 2, 3), 1, 2), seatOf(4), profileOf(4))
     assert.strictEqual(late.cities[4]!.waits, true)
     deepStrictEqual(hpOf(commit(late, attack(4, 1), attack(1, 4))), hpOf(late))
@@ -96,7 +96,7 @@ describe("Raftian", () => {
     deepStrictEqual(hpOf(commit(next, attack(4, 1))), { 1: 70, 2: 100, 3: 100, 4: 100 })
   })
 
-  it("a winner who leaves is celebrated still, and an empty room begins anew", () => {
+  it("a winner who leaves is still celebrated, and an empty room restarts", () => {
     const left = Raftian.leave(fell(joined(1, 2), 1, 2), seatOf(1))
     deepStrictEqual(left.phase, { name: "won", winner: 1 })
     assert.strictEqual(Raftian.outcome(left).winner, null)
@@ -109,7 +109,7 @@ describe("Raftian", () => {
     deepStrictEqual([empty.phase, empty.round, empty.cities], [{ name: "open" }, 2, {}])
   })
 
-  it("eight have places of their own on a ring; a place that is left is given again", () => {
+  it("eight cities have their own positions on a ring, and freed positions are reused", () => {
     const full = joined(1, 2, 3, 4, 5, 6, 7, 8)
     deepStrictEqual(Object.values(full.cities).map(({ place }) => place), [0, 1, 2, 3, 4, 5, 6, 7])
     assert.strictEqual(Raftian.join(full, seatOf(9), profileOf(9)), full)
@@ -118,7 +118,7 @@ describe("Raftian", () => {
     for (const { x, y } of raftianPlaces) assert.approximately(Math.sqrt(x * x + y * y), 1, 1e-12)
   })
 
-  it("remembers the last twelve happenings, and whom they tell of", () => {
+  it("remembers the last twelve events and the cities involved", () => {
     let state = joined(1, 2)
     for (let i = 0; i < 20; i++) state = Raftian.back!(Raftian.away!(state, seatOf(1)), seatOf(1))
     assert.strictEqual(state.happened, 42)
@@ -131,7 +131,7 @@ describe("Raftian", () => {
     deepStrictEqual(Object.keys(later.people), ["1"])
   })
 
-  it("lets in nothing but commands, and no state that cannot be", () => {
+  it("accepts only commands and valid states", () => {
     const isInput = Schema.is(Raftian.Input)
     for (const input of [{ attacks: 1 }, { again: true }]) assert.isTrue(isInput(input))
     const decode = Schema.decodeUnknownEither(Raftian.Input)

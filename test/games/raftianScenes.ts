@@ -1,4 +1,4 @@
-/** What the tests of Raftian set up and play with. */
+/** Fixtures for the Raftian tests. */
 import {
   Raftian,
   type RaftianCity,
@@ -39,7 +39,7 @@ export const fell = (state: RaftianState, by: number, on: number): RaftianState 
 export const hpOf = ({ cities }: RaftianState): Readonly<Record<string, number>> =>
   Object.fromEntries(Object.entries(cities).map(([seat, { hp }]: [string, RaftianCity]) => [seat, hp]))
 
-/** What was told since a state, without numbers. */
+/** The events since a state, without their numbers. */
 export const since = (before: RaftianState, after: RaftianState): ReadonlyArray<object> =>
   after.happenings.filter(({ number }) => number > before.happened).map(({ number: _number, ...event }) => event)
 
@@ -50,7 +50,7 @@ const command = fc.oneof(
   { weight: 1, arbitrary: seat.map(again) }
 )
 
-/** An entry of the log: a batch of commands, or somebody who comes or goes. */
+/** A log entry: a batch of commands, or a player joining or leaving. */
 const entry = fc.oneof(
   {
     weight: 8,
@@ -68,14 +68,14 @@ export type Entry = typeof entry extends fc.Arbitrary<infer A> ? A : never
 
 export const logs = fc.array(entry, { maxLength: 60, size: "max" })
 
-/** Folds one entry. */
+/** Applies one entry. */
 export const fold = (state: RaftianState, entry: Entry): RaftianState => {
   if (entry.kind === "commands") return Raftian.step(state, entry.commands)
   if (entry.kind === "join") return Raftian.join(state, seatOf(entry.seat), profileOf(entry.seat))
   return Raftian[entry.kind]!(state, seatOf(entry.seat))
 }
 
-/** Folds a log; `seen` gets every state with the one before. */
+/** Applies a log. `seen` gets every state with the one before. */
 export const play = (
   start: RaftianState,
   log: ReadonlyArray<Entry>,

@@ -1,4 +1,4 @@
-/** `hostless bench lan` for tests, run to its end; its report. */
+/** Runs `hostless bench lan` to completion and returns its report. */
 import { Effect } from "effect"
 import { strict as assert } from "node:assert"
 import { spawnSync } from "node:child_process"
@@ -7,15 +7,15 @@ import * as LanNetwork from "../../src/programs/bench/lan/LanNetwork.ts"
 import type { Report } from "../../src/programs/bench/lan/Report.ts"
 import { eventually, figure, Run } from "../process/nodes.ts"
 
-/** Why there can be no LAN of namespaces here, or null. */
+/** Why network namespaces are unavailable here, or null. */
 export const missing = await Effect.runPromise(LanNetwork.missing)
 
 const timeoutMs = 170_000
 
-/** Generous bounds, in milliseconds: what takes longer on a machine that has time is broken, not slow. */
+/** Generous limits in milliseconds. On an idle machine, exceeding one means a bug. */
 export const killedMax = 200
 export const silentMax = 1_000
-/** Promised. */
+/** This limit is a documented guarantee. */
 export const healedMax = 2_000
 export const playedMax = 3_000
 
@@ -26,7 +26,7 @@ export const benchWith = async (
 ): Promise<ReadonlyMap<string, Finding>> => {
   const run = new Run(["bench", "lan", "--json", ...args], env)
   const { code } = await run.end(timeoutMs).catch(async (late: unknown) => {
-    // Asked to end, it takes its nodes and its network with it.
+    // On this signal it removes its nodes and its network.
     run.signal("SIGINT")
     await run.ended
     throw late
@@ -51,7 +51,7 @@ export const benchWith = async (
 /** Runs the benchmark with the default timeouts, which need a machine that is not overloaded. */
 export const bench = (...args: ReadonlyArray<string>) => benchWith({}, ...args)
 
-/** A measure's median, in milliseconds; fails where nothing was measured. */
+/** A measure's median in milliseconds. Fails if nothing was measured. */
 export const median = (finding: Finding | undefined, name: string): number => {
   const p50 = finding?.distributions[name]?.p50 ?? null
   assert.ok(p50 !== null, `${name} was not measured`)
@@ -64,7 +64,7 @@ export const longest = (finding: Finding | undefined, name: string): number => {
   return max
 }
 
-/** Sends the signal while its network stands: nothing of that may be left. */
+/** Sends the signal while the network is up, and asserts that nothing is left behind. */
 export const interrupted = async (signal: NodeJS.Signals): Promise<void> => {
   const run = new Run(["bench", "lan", "--scenario", "kill"])
   const prefix = `hl${run.child.pid!.toString(16)}`

@@ -1,6 +1,4 @@
-/**
- * Five real nodes on a LAN of network namespaces: whatever happens to hosts, cables and packets, several times.
- */
+/** Five real nodes on a LAN of network namespaces, with repeated host, cable and packet faults. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import { relaxed, stopwatch } from "../process/machine.ts"
@@ -29,7 +27,7 @@ describe.skipIf(missing !== null)("on a LAN", () => {
     watching.within("unplugged", median(found.get("power"), "interregnumMs"), silentMax)
   })
 
-  test("a network that was cut is one again within 2 s; the larger side goes on, the smaller is told", async () => {
+  test("a split heals within 2 s, the larger side wins, and the smaller is notified", async () => {
     const watching = stopwatch()
     const found = await benchWith(relaxed(700), "--scenario", "split", "--scenario", "one-way", "--rounds", "2")
     assert.equal(found.get("split")!.counts.losersTold, 4)
@@ -45,7 +43,7 @@ describe.skipIf(missing !== null)("on a LAN", () => {
     watching.within("healed", longest(flapping, "healingMs"), healedMax)
   })
 
-  test("a VPN, addresses that change and a network that comes late keep nobody away", async () => {
+  test("a VPN, changing addresses and a late network exclude nobody", async () => {
     const watching = stopwatch()
     const scenarios = ["vpn", "readdress", "late-cable"]
     const found = await bench(...scenarios.flatMap((scenario) => ["--scenario", scenario]), "--rounds", "2")
@@ -56,7 +54,7 @@ describe.skipIf(missing !== null)("on a LAN", () => {
     }
   })
 
-  test("with a quorum a split undoes nothing that was acknowledged, on no side", async () => {
+  test("with a quorum, a split rolls back nothing acknowledged on either side", async () => {
     const watching = stopwatch()
     const split = (await bench("--scenario", "split", "--rounds", "2", "--quorum")).get("split")!
     assert.ok(split.inputs.checked > 0)
@@ -65,11 +63,11 @@ describe.skipIf(missing !== null)("on a LAN", () => {
     watching.within("healed", longest(split, "healingMs"), healedMax)
   })
 
-  test("nobody takes the host for dead in a minute of lost packets and stalls", async () => {
+  test("the host is not declared dead during a minute of packet loss and stalls", async () => {
     const [stalls] = (await bench("--scenario", "stalls", "--minutes", "1")).values()
     assert.equal(stalls!.counts.falseTakeovers, 0)
     assert.ok(stalls!.inputs.checked > 0)
   })
 
-  test("nothing of it is left after SIGINT", () => interrupted("SIGINT"))
+  test("nothing is left behind after SIGINT", () => interrupted("SIGINT"))
 })

@@ -1,5 +1,6 @@
 /**
- * Five real nodes on a LAN of network namespaces, once each: a host that is killed, a cable that is cut. What must hold at any speed fails the test; times are figures. `lan.long.test.ts` has the rest.
+ * Five real nodes on a LAN of network namespaces, with one killed host and one cut cable. Only guarantees that hold at
+ * any speed are asserted; times are just reported. `lan.long.test.ts` has the rest.
  */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
@@ -10,7 +11,7 @@ import { benchWith, healedMax, interrupted, killedMax, longest, median, missing 
 if (missing !== null) console.log(`The tests on a LAN of network namespaces are skipped. ${missing}`)
 
 describe.skipIf(missing !== null)("on a LAN", () => {
-  test("hosts are replaced and a split heals; nothing is lost, and losers are told", async () => {
+  test("hosts are replaced and a split heals, with nothing lost and the losing side notified", async () => {
     const watching = stopwatch()
     const found = await benchWith(relaxed(1_500), "--scenario", "kill", "--scenario", "split", "--rounds", "1")
     for (const scenario of ["kill", "split"]) assert.ok(found.get(scenario)!.inputs.checked > 0)
@@ -19,12 +20,12 @@ describe.skipIf(missing !== null)("on a LAN", () => {
     watching.within("healed", longest(found.get("split"), "healingMs"), healedMax)
   })
 
-  test("nothing of it is left after SIGHUP", () => interrupted("SIGHUP"))
+  test("nothing is left behind after SIGHUP", () => interrupted("SIGHUP"))
 })
 
-describe("elsewhere", () => {
-  test("hostless bench lan says what is missing", async () => {
-    // Where everything is there, it is not found.
+describe("without network namespaces", () => {
+  test("hostless bench lan reports what is missing", async () => {
+    // If the tools are installed, hide them.
     const run = new Run(["bench", "lan"], { PATH: "/nowhere" })
     assert.equal((await run.end()).code, 1)
     assert.match(run.stderr, /root|iproute2|iptables/)

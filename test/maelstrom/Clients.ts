@@ -1,4 +1,4 @@
-/** Clients of the workload lin-kv, who write down what they saw. */
+/** lin-kv clients that record their history. */
 import { Recorder } from "../linearizability/History.ts"
 import { sleep } from "../process/nodes.ts"
 import { chanceOf } from "../setup/chance.ts"
@@ -9,19 +9,21 @@ const random = chanceOf("maelstrom Clients")
 
 export type History = Recorder<Input, Output>
 
-/** As long as the workbench's own clients wait, in milliseconds. */
+/** The same timeout as Maelstrom's own clients, in milliseconds. */
 const timeoutMs = 1_000
-/** Keys that are in use at a time, and after how many operations they are left: the check takes long for long histories. */
+/**
+ * The number of keys in use at once, and the operations after which they are retired. Long histories are slow to check.
+ */
 const keysAtATime = 3
 const operationsPerKeys = 60
-/** So few that a compare-and-set finds what it expects now and then. */
+/** Few enough that a compare-and-set sometimes succeeds. */
 const values = 3
-/** How long a client thinks at most, in milliseconds. */
+/** The maximum pause between a client's requests, in milliseconds. */
 const thinkMsMax = 12
 
 const chance = (below: number): number => Math.floor(random() * below)
 
-/** Written one way by some clients, another way by others: it is the same value. */
+/** Different clients spell the same value differently. */
 const spellings = [
   (n: number): unknown => ({ n, of: ["v", null] }),
   (n: number): unknown => ({ of: ["v", null], n })
@@ -29,18 +31,18 @@ const spellings = [
 const spell = (n: number): unknown => spellings[chance(spellings.length)]!(n)
 const textOf = (value: unknown): string => JSON.stringify(spellings[0]!((value as { readonly n: number }).n))
 
-/** Whether the operation did not take effect and never will, as the protocol defines its errors. */
+/** Whether the error means that the operation definitely had no effect. */
 const isDefinite = (code: unknown): boolean => [1, 10, 11, 12, 14].includes(code as number)
 
 export class Clients {
   readonly history: History = new Recorder(() => Math.round(performance.now()))
-  /** Answers by what they say: types, and codes of errors. */
+  /** Reply counts by type and error code. */
   readonly seen = new Map<string, number>()
   private operations = 0
 
   constructor(private readonly workbench: Workbench) {}
 
-  /** So many clients, each at one node, until they are stopped. */
+  /** Runs the given number of clients, each attached to one node, until they are stopped. */
   async run(count: number, stopped: AbortSignal): Promise<void> {
     const { names } = this.workbench
     await Promise.all(Array.from({ length: count }, async (_, i) => {
@@ -88,7 +90,7 @@ const inputOf = (body: Body): Input => {
   }
 }
 
-/** Null: it tells nothing of the store. */
+/** Null if the reply says nothing about the store. */
 const outputOf = (answer: Body): Output | null => {
   switch (answer.type) {
     case "read_ok":

@@ -1,4 +1,4 @@
-/** The workload lin-kv as a model: a store of values by key that are read, written, and compared and set. */
+/** A model of the lin-kv workload: a key-value store with read, write and compare-and-set. */
 import type { Outcome } from "../linearizability/History.ts"
 import { type Model, refused } from "../linearizability/Model.ts"
 
@@ -8,7 +8,9 @@ export type Input =
   | { readonly type: "write"; readonly key: string; readonly value: string }
   | { readonly type: "cas"; readonly key: string; readonly from: string; readonly to: string }
 
-/** A read gives the value. A key without one is `absent` to a read and a cas; one with another `differs` to a cas. */
+/**
+ * A read returns the value. A missing key gives `absent` for a read or a cas, and a mismatch gives `differs` for a cas.
+ */
 export type Output =
   | { readonly _tag: "value"; readonly value: string }
   | { readonly _tag: "done" }

@@ -1,6 +1,6 @@
 /**
- * A small Maelstrom: real processes of the study, a network between them that delays, loses and cuts, and clients that
- * ask and wait. What it does by chance is not repeatable, and need not be: every run must be right.
+ * A small Maelstrom: real node processes, a network that delays, drops and partitions, and clients. Its randomness is
+ * not seeded, since every run must be correct.
  */
 import { strict as assert } from "node:assert"
 import type { RaftFrame } from "../../src/protocol/Raft.ts"
@@ -50,11 +50,11 @@ export class NodeProcess extends Run {
   }
 }
 
-/** How the network is between nodes; clients reach each node, with the same delay, and lose nothing. */
+/** The network between nodes. Clients reach every node with the same delay and no loss. */
 export interface Weather {
-  /** From nothing up to so many milliseconds, each message by itself: so they overtake one another. */
+  /** The maximum delay in milliseconds. Each message is delayed independently, so they get reordered. */
   readonly delayMsMax: number
-  /** Of all messages, from 0 to 1. */
+  /** A fraction of all messages, from 0 to 1. */
   readonly loss: number
 }
 
@@ -64,12 +64,12 @@ export class Workbench {
   readonly names: ReadonlyArray<string>
   readonly processes = new Map<string, NodeProcess>()
   weather = fair
-  /** What the network has done to messages between nodes. */
+  /** Counts of what the network did to messages between nodes. */
   readonly counts = { carried: 0, delayed: 0, lost: 0, cut: 0 }
-  /** Everything that no client waited for. */
+  /** Replies that no client was waiting for. */
   readonly unasked: Array<Message> = []
   private sides = new Map<string, number>()
-  /** Who led last, as its own messages tell, and in which term. */
+  /** The last leader and its term, according to its own messages. */
   private led = { name: "", term: 0 }
   private readonly killed = new Set<string>()
   private readonly waiting = new Map<string, (body: Body) => void>()
@@ -84,7 +84,7 @@ export class Workbench {
     return this.processes.get(name)!
   }
 
-  /** Those of different groups do not hear one another. */
+  /** Nodes in different groups cannot communicate. */
   split(...groups: ReadonlyArray<ReadonlyArray<string>>): void {
     this.sides = new Map(groups.flatMap((group, side) => group.map((name) => [name, side] as const)))
   }
@@ -93,7 +93,7 @@ export class Workbench {
     this.sides.clear()
   }
 
-  /** Of the highest term in which a message of a leader came by. */
+  /** The leader of the highest term seen in a message. */
   get leader(): string {
     return this.led.name
   }
@@ -102,13 +102,13 @@ export class Workbench {
     return this.names.filter((name) => !this.killed.has(name))
   }
 
-  /** For good: what a node holds is in its memory. */
+  /** This is permanent, because a node's state is only in memory. */
   async kill(name: string): Promise<void> {
     this.killed.add(name)
     await this.node(name).kill()
   }
 
-  /** Null: no answer in time. */
+  /** Returns null on a timeout. */
   ask(client: string, dest: string, body: Body, timeoutMs = 10_000): Promise<Body | null> {
     const msg_id = ++this.messageIds
     const answer = new Promise<Body>((done) => this.waiting.set(`${client} ${msg_id}`, done))
@@ -118,7 +118,7 @@ export class Workbench {
     )
   }
 
-  /** Tells all nodes who they are. */
+  /** Sends `init` to all nodes. */
   async init(): Promise<void> {
     await Promise.all(this.names.map(async (name) => {
       const body = { type: "init", node_id: name, node_ids: this.names }
@@ -138,7 +138,7 @@ export class Workbench {
     }))
   }
 
-  /** Ends all input. Nothing was wrong: the processes say so by their exit codes, and had nothing to log. */
+  /** Closes all input, and asserts that the processes exit cleanly without logging anything. */
   async end(): Promise<void> {
     const living = this.living.map((name) => this.node(name))
     for (const process of living) process.endInput()

@@ -1,4 +1,4 @@
-/** Real processes stay linearizable while their network is bad and their leaders go, and serve again when it is whole. */
+/** Real processes stay linearizable under network faults and leader loss, and serve again after recovery. */
 import { strict as assert } from "node:assert"
 import { test } from "vitest"
 import { check, describeVerdict } from "../linearizability/check.ts"
@@ -28,7 +28,7 @@ test("five nodes on a bad network, whose leaders are cut off and killed", async 
   const running = clients.run(20, stopped.signal)
   workbench.weather = { delayMsMax: 20, loss: 0.03 }
 
-  // The leader alone, then with one that still hears it, then it stays with the majority.
+  // Isolate the leader alone, then with one follower, then leave it with the majority.
   for (const [withLeader, sides] of [[0, "a minority"], [1, "a minority"], [2, "the majority"]] as const) {
     const { leader } = workbench
     const followers = workbench.names.filter((name) => name !== leader)
@@ -60,7 +60,7 @@ test("five nodes on a bad network, whose leaders are cut off and killed", async 
   const verdict = check(model, operations)
   assert.equal(verdict._tag, "linearizable", describeVerdict(model, verdict))
 
-  // Were one read wrong, it would be seen.
+  // Check that a single wrong read would be detected.
   const read = operations.findLast(({ input, outcome }) => input.type === "read" && outcome._tag === "ok")!
   const wrong = { ...read, outcome: ok({ _tag: "value", value: "never written" } as const) }
   const other = check(model, operations.map((operation) => operation === read ? wrong : operation))

@@ -1,4 +1,4 @@
-/** What a node says to the workbench, request by request, and how it ends. */
+/** A node's replies to the workbench, and how it exits. */
 import { strict as assert } from "node:assert"
 import { spawnSync } from "node:child_process"
 import { describe, test } from "vitest"
@@ -9,7 +9,7 @@ const told = (answer: Body | null): string =>
   answer === null ? "nothing" : answer.type === "error" ? `error ${answer["code"]}` : answer.type
 
 describe("one node", () => {
-  test("answers each request as the protocol has it", async () => {
+  test("answers each request as the protocol specifies", async () => {
     const workbench = new Workbench(1, [])
     const ask = async (body: Body) => told(await workbench.ask("c1", "n1", body))
     assert.equal(await ask({ type: "read", key: 1 }), "error 11", "before init")
@@ -38,7 +38,7 @@ describe("one node", () => {
     assert.match(node.stderr, /line is not a valid message/)
   })
 
-  test("without the others it serves nobody, and says that it may yet", async () => {
+  test("cannot serve without the others, and reports the outcome as indefinite", async () => {
     const workbench = new Workbench(3, ["--timeout-ms", "300"])
     await workbench.init()
     workbench.split(["n1"], ["n2", "n3"])
@@ -53,7 +53,7 @@ describe("one node", () => {
 })
 
 describe("the study", () => {
-  test("ends with exit code 0 where the input is over, and at SIGTERM", async () => {
+  test("exits with code 0 at the end of input, and on SIGTERM", async () => {
     assert.deepEqual(await study(["maelstrom"]), { code: 0, signal: null, stdout: "", stderr: "" })
     const workbench = new Workbench(1, [])
     await workbench.init()
@@ -61,14 +61,14 @@ describe("the study", () => {
     assert.deepEqual(await workbench.node("n1").end(), { code: 0, signal: null })
   })
 
-  test("refuses what it cannot be run with", async () => {
+  test("rejects invalid options", async () => {
     const { code, stderr, stdout } = await study(["maelstrom", "--tick-ms", "0"])
     assert.deepEqual([code, stdout], [1, ""])
     assert.match(stderr, /--tick-ms takes a number from 5 to 10000, not "0"\./)
   })
 
   const hasScript = spawnSync("script", ["--version"]).status === 0
-  test.skipIf(!hasScript)("says at a terminal what it waits for", async () => {
+  test.skipIf(!hasScript)("explains at a terminal what it is waiting for", async () => {
     const terminal = spawnSync("script", ["-qec", `${process.execPath} ${runner} maelstrom`, "/dev/null"], {
       input: "\u0004",
       encoding: "utf8",

@@ -1,4 +1,4 @@
-/** Runners and gateways over a real PostgreSQL, which is stopped and restarted under them. */
+/** Runners and gateways on a real PostgreSQL that is paused and restarted. */
 import { NodeContext } from "@effect/platform-node"
 import { Effect } from "effect"
 import { assert, describe, test } from "vitest"
@@ -38,7 +38,7 @@ describe.skipIf(!hasPostgres)("a storage in PostgreSQL (skipped where none is in
     await Effect.runPromise(Effect.scoped(test(() => ClusterStoragePostgres.layer({ url }))))
   })
 
-  test("that refuses the password ends a runner with a sentence", async () => {
+  test("that rejects the password stops a runner with a clear message", async () => {
     const storage = (await postgres()).url.replace("secret", "guess")
     const { code, stderr } = await run([
       "runner",
@@ -55,7 +55,7 @@ describe.skipIf(!hasPostgres)("a storage in PostgreSQL (skipped where none is in
   })
 
   whilePlaying(
-    "may stand still for 30 s: play goes on, and nothing moves",
+    "can pause for 30 s while play continues and no room moves",
     Effect.fnUntraced(function*({ account, database, epoch, machines, witnesses }) {
       const watch = stopwatch()
       database.signal("SIGSTOP")
@@ -74,7 +74,7 @@ describe.skipIf(!hasPostgres)("a storage in PostgreSQL (skipped where none is in
   )
 
   whilePlaying(
-    "may crash while a runner dies: each room has one log all along",
+    "can crash while a runner dies, without forking any room's log",
     Effect.fnUntraced(function*({ account, database, machines, witnesses }) {
       yield* Effect.promise(database.crash)
       machines.runners[0].child.kill("SIGKILL")
@@ -88,14 +88,14 @@ describe.skipIf(!hasPostgres)("a storage in PostgreSQL (skipped where none is in
         (yield* machines.settle).flatMap(({ rooms }) => rooms.map(({ room }): string => room)),
         witnesses.map(({ room }) => room)
       )
-      // Both gateways fold every log: one that forked would be told as a loss, or by its hash.
+      // Both gateways apply every log, so a fork would show as a loss or a hash mismatch.
       assert.equal(yield* Rounds.metric([...machines.gateways, ...machines.runners], "hostless_desyncs_total"), 0)
       assert.deepInclude(account, nothingLost)
     })
   )
 
   whilePlaying(
-    "brings back rooms whose owner and standby die together",
+    "restores rooms whose owner and standby die together",
     Effect.fnUntraced(function*({ account, crowd, machines }) {
       const watch = stopwatch()
       const longestMs = Math.max(...(yield* Rounds.round(machines, crowd, "both", 0)).own)

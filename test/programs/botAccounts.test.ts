@@ -5,7 +5,7 @@ import { assert, describe, it, onTestFinished } from "vitest"
 import { chainInput } from "../../src/core/InputLedger.ts"
 import * as BotAccounts from "../../src/programs/bench/BotAccounts.ts"
 
-/** A log with these lines, and its account. */
+/** Writes a bot log with these lines, and reads its account. */
 const accountOf = (lines: ReadonlyArray<object | string>) => {
   const directory = mkdtempSync(join(tmpdir(), "hostless-test-"))
   onTestFinished(() => rmSync(directory, { recursive: true, force: true }))
@@ -23,9 +23,9 @@ const hashOf = (...inputs: ReadonlyArray<unknown>) =>
 const player = (lastInput: number, inputHash: number) => ({ lastInput, inputHash }) as never
 
 describe("a bot's account", () => {
-  it("is none before it has a seat", () => assert.isNull(accountOf([])))
+  it("is absent until it has a seat", () => assert.isNull(accountOf([])))
 
-  it("agrees with a state that applied what was sent, once each", () => {
+  it("agrees with a state that applied each sent input once", () => {
     const account = accountOf([seated(1), input(1, 1, "a"), input(1, 2, "b"), acknowledged(1, 2), "{\"_tag\":\"inp"])!
     assert.deepStrictEqual(BotAccounts.compare(account, player(2, hashOf("a", "b"))), {
       checked: 2,
@@ -34,7 +34,7 @@ describe("a bot's account", () => {
     })
   })
 
-  it("read before and after a state: what was sent meanwhile counts as sent, what was acknowledged meanwhile need not be there", () => {
+  it("allows for inputs sent or acknowledged while the state was being read", () => {
     const first = [seated(1), input(1, 1, "a"), acknowledged(1, 1)]
     const more = [...first, input(1, 2, "b"), input(1, 3, "c"), acknowledged(1, 3)]
     const account = BotAccounts.around(accountOf(first), accountOf(more))!
@@ -45,13 +45,13 @@ describe("a bot's account", () => {
     assert.isNull(BotAccounts.around(null, accountOf(first)))
   })
 
-  it("finds what was acknowledged and is not there, and what was applied otherwise", () => {
+  it("detects acknowledged inputs that are missing or altered", () => {
     const account = accountOf([seated(1), input(1, 1, "a"), input(1, 2, "b"), acknowledged(1, 2)])!
     assert.strictEqual(BotAccounts.compare(account, player(1, hashOf("a"))).lost, 1)
     assert.strictEqual(BotAccounts.compare(account, player(2, hashOf("a", "a"))).doubled, 1)
   })
 
-  it("goes on from where another lineage stands, and tells what that undid", () => {
+  it("rebases on another lineage, and reports what that rolled back", () => {
     const account = accountOf([
       seated(1),
       ...["a", "b", "c"].map((what, i) => input(1, i + 1, what)),

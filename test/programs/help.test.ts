@@ -1,4 +1,4 @@
-/** What is said of a command line that cannot be, before anything runs. */
+/** Errors for invalid command lines, before anything runs. */
 import { assert, describe, it } from "vitest"
 import { startOptions } from "../../bin/startOptions.js"
 import { command as bench } from "../../src/programs/Bench.ts"
@@ -8,18 +8,18 @@ import { command as play } from "../../src/programs/Play.ts"
 const said = (line: string, { descriptor } = bench) => Help.usageError(descriptor, "hostless bench", line.split(" "))
 
 describe("a command line", () => {
-  it("is told which command or option there is not, and what may have been meant", () => {
+  it("with an unknown command or option gets an error and a suggestion", () => {
     assert.match(said("fialover")!, /Unknown command "hostless bench fialover"\. Did you mean "failover"\?/)
     assert.strictEqual(said("failover --kill 3"), "Unknown option --kill. Did you mean \"--kills\"?")
     assert.strictEqual(said("failover --quite-another"), "Unknown option --quite-another.")
   })
 
-  it("is told what an option lacks", () => {
+  it("with an incomplete option gets an error that says what is missing", () => {
     assert.strictEqual(said("failover --json --kills"), "--kills needs a value: --kills N")
     assert.strictEqual(said("failover --kills --json"), "--kills needs a value: --kills N")
   })
 
-  it("is let through where nothing of that is so", () => {
+  it("passes if it is valid", () => {
     for (
       const line of [
         "failover --kills 3 --mode silent --json",

@@ -4,7 +4,7 @@ import type { Status } from "../../src/protocol/Status.ts"
 
 type Standing = readonly [score: number, gamesWon: number]
 
-/** What matters of a status here. */
+/** The status fields that matter here. */
 const at = (clock: number, ...standings: ReadonlyArray<Standing>): Status =>
   ({
     name: "node",
@@ -20,23 +20,23 @@ const at = (clock: number, ...standings: ReadonlyArray<Standing>): Status =>
     }))
   }) as unknown as Status
 
-describe("a change of host", () => {
-  it("takes nothing back where clock and scores go on", () => {
+describe("a host change", () => {
+  it("rolls nothing back if clock and scores continue", () => {
     assert.isEmpty(Lineage.regressions(at(100, [2, 0], [3, 1]), at(130, [3, 0], [3, 1])))
   })
 
-  it("is told of for each clock and score that goes back", () => {
+  it("is reported for each clock and score that goes back", () => {
     const found = Lineage.regressions(at(100, [2, 1], [3, 1]), at(90, [1, 1], [3, 0]))
     assert.include(found[0], "the clock from 100 to 90")
     assert.isTrue(found.some((what) => what.includes("rounds won by player 2 from 1 to 0")))
     assert.isTrue(found.some((what) => what.includes("the score of player 1 from 2 to 1")))
   })
 
-  it("lets scores fall where somebody has won a round", () => {
+  it("allows scores to fall when a round was won", () => {
     assert.isEmpty(Lineage.regressions(at(100, [4, 0], [3, 1]), at(110, [0, 1], [0, 1])))
   })
 
-  it("lets scores fall where somebody who has left had the time to win, and nowhere else", () => {
+  it("otherwise allows scores to fall only if a departed player had time to win", () => {
     assert.isEmpty(Lineage.regressions(at(100, [3, 1], [3, 0]), at(600, [1, 1])))
     assert.isNotEmpty(Lineage.regressions(at(100, [3, 1], [0, 0]), at(110, [1, 1])))
   })
@@ -53,11 +53,11 @@ describe("play", () => {
       reigns: [{ epoch: 3, host: "a", interregnumMs, cause: "election" }]
     }) as unknown as Status
 
-  it("goes on where a change of host was lived through", () => {
+  it("counts as resumed after a completed host change", () => {
     assert.isTrue(Lineage.goingOn()(following(100, 12)))
   })
 
-  it("goes on under the first reign that a node knows when its clock does", () => {
+  it("counts as resumed in a node's first reign when its clock advances", () => {
     const goesOn = Lineage.goingOn()
     assert.isFalse(goesOn(following(100, null)))
     assert.isFalse(goesOn(following(100, null)))

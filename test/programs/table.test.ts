@@ -13,7 +13,7 @@ const columns: ReadonlyArray<Table.Column<Row>> = [
 ]
 
 describe("a table", () => {
-  test("has columns as wide as their widest cell, numbers to the right", () => {
+  test("sizes columns to their widest cell, and right-aligns numbers", () => {
     assert.deepEqual(
       Table.format(columns, [{ name: "Ada", score: 7 }, { name: "Bartholomew", score: 1234567 }], Ink.plain),
       [
@@ -24,11 +24,11 @@ describe("a table", () => {
     )
   })
 
-  test("without rows is nothing", () => {
+  test("without rows is empty", () => {
     assert.deepEqual(Table.format(columns, [], Ink.plain), [])
   })
 
-  test("counts wide signs as two and marks as none", () => {
+  test("counts wide characters as two cells and combining marks as none", () => {
     assert.equal(Table.width("Zoë"), 3)
     assert.equal(Table.width("Zoe\u0308"), 3)
     assert.equal(Table.width("日本"), 4)
@@ -38,12 +38,12 @@ describe("a table", () => {
     assert.deepEqual(lines.map(Table.width), [13, 13, 13])
   })
 
-  test("does not let what others are called move the cursor", () => {
+  test("does not let names move the cursor", () => {
     const [, line] = Table.format(columns, [{ name: "\u001b[2Jgone\n", score: 1 }], Ink.plain)
     assert.equal(line, "  ?[2Jgone?      1")
   })
 
-  test("is emphasised without being widened", () => {
+  test("is not widened by emphasis", () => {
     const inked = Table.format([{ ...columns[0]!, ink: () => Ink.colored.bad }, columns[1]!], [{
       name: "Ada",
       score: 1

@@ -1,4 +1,4 @@
-/** The picture, the keys and the words of players at terminals. */
+/** The terminal client's rendering, keys and texts. */
 import { assert, describe, it } from "vitest"
 import { Pong } from "../../src/games/Pong.ts"
 import { Cells, depthOf, paletteIndex, type Rgb, rgb } from "../../src/programs/terminal/Cells.ts"
@@ -12,7 +12,7 @@ const red: Rgb = [255, 0, 0]
 const black: Rgb = [0, 0, 0]
 const escape = "\u001b"
 
-/** What a terminal without colours shows of it. */
+/** The output on a terminal without colours. */
 const textOf = (rendered: string, columns: number, rows: number): ReadonlyArray<string> => {
   const grid = Array.from({ length: rows }, () => Array.from({ length: columns }, () => " "))
   let [row, column] = [0, 0]
@@ -32,7 +32,7 @@ const textOf = (rendered: string, columns: number, rows: number): ReadonlyArray<
 }
 
 describe("a terminal's cells", () => {
-  it("are written where they changed, and nowhere else", () => {
+  it("are written only where they changed", () => {
     const cells = new Cells(10, 3, "true")
     cells.text(2, 1, "Ada", red)
     assert.deepStrictEqual(textOf(cells.render(), 10, 3), ["", "  Ada", ""])
@@ -46,7 +46,7 @@ describe("a terminal's cells", () => {
     assert.notInclude(change, "d")
   })
 
-  it("take text as far as the row goes", () => {
+  it("clip text at the end of the row", () => {
     const cells = new Cells(6, 1, "none")
     cells.text(-2, 0, "Player", red)
     cells.text(4, 0, "over the edge", red)
@@ -54,7 +54,7 @@ describe("a terminal's cells", () => {
     assert.deepStrictEqual(textOf(cells.render(), 6, 1), ["ayerov"])
   })
 
-  it("hold two pixels each, in colours or without", () => {
+  it("hold two pixels each, with or without colours", () => {
     const colored = new Cells(1, 1, "true")
     colored.pixels(0, 0, red, black)
     assert.include(colored.render(), `${escape}[38;2;255;0;0m${escape}[48;2;0;0;0m▀`)
@@ -68,7 +68,7 @@ describe("a terminal's cells", () => {
     assert.deepStrictEqual(textOf(plain.render(), 3, 1), ["▀▄█"])
   })
 
-  it("have the colours that the terminal says it has", () => {
+  it("use the colour depth that the terminal reports", () => {
     assert.strictEqual(depthOf({ COLORTERM: "truecolor" }), "true")
     assert.strictEqual(depthOf({ TERM: "xterm-256color" }), "256")
     assert.strictEqual(depthOf({ COLORTERM: "truecolor", NO_COLOR: "1" }), "none")
@@ -85,7 +85,7 @@ describe("a terminal's cells", () => {
 })
 
 describe("a painting", () => {
-  it("keeps the field's shape, and blends what falls between pixels", () => {
+  it("keeps the field's aspect ratio, and anti-aliases edges", () => {
     const painting = new Painting({ width: 100, height: 50 }, 20, 40)
     assert.deepStrictEqual([painting.width, painting.height], [20, 10])
     painting.paint(black)
@@ -98,7 +98,7 @@ describe("a painting", () => {
     assert.include(out, "200;200;200")
   })
 
-  it("shows every game that comes with the program", () => {
+  it("shows every built-in game", () => {
     for (const seats of [2, 3, 4]) {
       let state = Pong.initial(1, { seats, points: 5, absence: "bot" })
       for (let seat = 1; seat <= seats; seat++) {
@@ -125,7 +125,7 @@ describe("a painting", () => {
 describe("keys", () => {
   const press = (name: string): Key => ({ name, action: "press" })
 
-  it("are known from what terminals send", () => {
+  it("are parsed from terminal sequences", () => {
     assert.deepStrictEqual(parse(`${escape}[A${escape}OBw\r q\u0003`), [
       press("up"),
       press("down"),
@@ -146,11 +146,11 @@ describe("keys", () => {
         press("interrupt")
       ]
     )
-    // Function keys and what a terminal tells of itself are no keys here.
+    // Function keys and terminal reports are ignored.
     assert.deepStrictEqual(parse(`${escape}[15~${escape}[>0;276;0c`), [])
   })
 
-  it("hold until they go up, where that is told", () => {
+  it("are held until released, if the terminal reports releases", () => {
     const direction = new Direction()
     direction.releases = true
     const at = () => [direction.dx, direction.dy]
@@ -164,7 +164,7 @@ describe("keys", () => {
     assert.isFalse(direction.press(press("x")))
   })
 
-  it("hold until the opposite one or the space bar, where only presses are told", () => {
+  it("are held until the opposite key or the space bar, if it reports only presses", () => {
     const direction = new Direction()
     const at = () => [direction.dx, direction.dy]
     direction.press(press("up"))
@@ -179,8 +179,8 @@ describe("keys", () => {
   })
 })
 
-describe("a player who looks at another window", () => {
-  it("lets go of everything, whether releases are told or not", () => {
+describe("losing focus", () => {
+  it("releases all keys, whether or not the terminal reports releases", () => {
     for (const releases of [true, false]) {
       const direction = new Direction()
       direction.releases = releases
@@ -192,7 +192,7 @@ describe("a player who looks at another window", () => {
   })
 })
 
-describe("the words around the field", () => {
+describe("the text around the field", () => {
   const player = (seat: number, other: Partial<MatchShown["players"][number]> = {}) => ({
     seat,
     name: ["", "Ada", "Bo"][seat]!,
@@ -215,7 +215,7 @@ describe("the words around the field", () => {
   }
   const said = (change: Partial<MatchShown>) => cardOf({ ...match, ...change })?.map(({ text }) => text) ?? null
 
-  it("say what a match waits for, and who has won", () => {
+  it("says what a match is waiting for, and who has won", () => {
     assert.deepStrictEqual(said({}), ["Ready?", "Ada (you)  …", "Bo  ready", "Enter: ready"])
     assert.deepStrictEqual(said({ players: [player(1)], missing: 1, wants: true }), [
       "Waiting for opponents",
@@ -232,7 +232,7 @@ describe("the words around the field", () => {
     assert.isNull(said({ stage: "playing" }))
   })
 
-  it("stand above, below and in the middle", () => {
+  it("appears above, below and in the middle", () => {
     const cells = new Cells(44, 12, "none")
     const lines = [{ name: "Ada", color: "#4a63d8", away: false, score: 3 }]
     draw(cells, { title: "pong", lines, match, banner: null, keys: "q leaves", place: "S1 hosts" })

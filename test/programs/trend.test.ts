@@ -11,7 +11,7 @@ const verdictOf = (values: ReadonlyArray<number>, fromMinutes = 0): Trend.Verdic
 }
 
 describe("a trend", () => {
-  test("is the slope of a straight line, and the noise around it does not matter much", () => {
+  test("is the slope of a fitted line, and tolerates noise", () => {
     fc.assert(
       fc.property(fc.double({ min: -5, max: 5, noNaN: true }), fc.integer({ min: 3, max: 200 }), (perMinute, count) => {
         const noise = [0.1, -0.1]
@@ -21,14 +21,14 @@ describe("a trend", () => {
     )
   })
 
-  test("is growth when it adds up to more than is allowed", () => {
+  test("counts as growth when it exceeds the limit in total", () => {
     assert.isTrue(verdictOf(Array.from({ length: 60 }, (_, i) => 100 + (i % 2))).flat)
     assert.isTrue(verdictOf(Array.from({ length: 60 }, (_, i) => 100 - i)).flat)
     assert.isTrue(verdictOf(Array.from({ length: 60 }, (_, i) => 100 + i * 0.03)).flat)
     assert.isFalse(verdictOf(Array.from({ length: 60 }, (_, i) => 100 + i * 0.04)).flat)
   })
 
-  test("leaves the beginning out, and what was never told", () => {
+  test("ignores the warm-up and missing samples", () => {
     const warm = Array.from({ length: 60 }, (_, i) => i < 12 ? 50 + i * 4 : 100)
     assert.isFalse(verdictOf(warm).flat)
     const later = verdictOf(warm, 2)

@@ -1,4 +1,4 @@
-/** Garbage: nothing but a `FrameError` comes of it, and no memory goes to what is only promised. */
+/** Garbage causes nothing but a `FrameError`, and a claimed length allocates no memory. */
 import { assert, describe, it } from "@effect/vitest"
 import {
   decodeBody,
@@ -28,7 +28,7 @@ const body = (...values: ReadonlyArray<number>) => Uint8Array.from([0, ...values
 const json = (text: string) => Uint8Array.from([1, ...Buffer.from(text)])
 const proto = Buffer.from("__proto__")
 
-/** What may travel, with records that look like what bytes are in JSON. */
+/** Serialisable data, including records that resemble the JSON encoding of bytes. */
 const { value: plain } = FastCheck.letrec<{ value: unknown }>((tie) => ({
   value: FastCheck.oneof(
     { maxDepth: 4 },
@@ -50,7 +50,7 @@ const { value: plain } = FastCheck.letrec<{ value: unknown }>((tie) => ({
 const nested = (depth: number): unknown => depth === 0 ? 1 : [nested(depth - 1)]
 
 describe("a body", () => {
-  it("takes a number in front of its fields, and is the object with one field more", () => {
+  it("can have a number prepended, giving the object with one more field", () => {
     const fields = FastCheck.dictionary(FastCheck.string({ minLength: 1 }), FastCheck.anything({ maxDepth: 2 }), {
       maxKeys: 14
     })
@@ -62,7 +62,7 @@ describe("a body", () => {
     }))
   })
 
-  it("that is no such object takes none", () => {
+  it("that is not such an object cannot have a number prepended", () => {
     const many = Object.fromEntries(Array.from({ length: 15 }, (_, i) => [`f${i}`, i]))
     for (const value of [[1], 7, "text", many]) {
       assert.throws(() => withNumber(encodeBody(value, "msgpack"), "of", 1), FrameError)
@@ -83,7 +83,7 @@ describe("a body", () => {
     assert.isAbove(refused, 2_000)
   })
 
-  it("of a message with a byte changed, or cut short, is a value or a FrameError", () => {
+  it("of an altered or truncated message is a value or a FrameError", () => {
     FastCheck.assert(
       FastCheck.property(
         FastCheck.jsonValue({ maxDepth: 5 }),
@@ -136,13 +136,13 @@ describe("a body", () => {
   }
 
   for (const format of ["msgpack", "json"] as const) {
-    it(`nested as deep as may be is taken, deeper is not (${format})`, () => {
+    it(`is accepted at the maximum depth and rejected beyond (${format})`, () => {
       assert.deepStrictEqual(decodeBody(encodeBody(nested(depthMax), format)), nested(depthMax))
       assert.throws(() => decodeBody(encodeBody(nested(depthMax + 1), format)), FrameError)
     })
   }
 
-  it("is what was written, bytes too, in both formats", () => {
+  it("round-trips in both formats, including bytes", () => {
     FastCheck.assert(
       FastCheck.property(plain, FastCheck.constantFrom("msgpack" as const, "json" as const), (value, format) => {
         assert.deepStrictEqual(decodeBody(encodeBody(value, format)), value)
@@ -151,7 +151,7 @@ describe("a body", () => {
     )
   })
 
-  it("has bytes of its own: no buffer, and no view of what it came in", () => {
+  it("decodes bytes into a copy, not a Buffer or a view of the input", () => {
     for (const format of ["msgpack", "json"] as const) {
       const came = Buffer.from(encodeBody({ bytes: Buffer.from("hello") }, format))
       const { bytes } = decodeBody(came) as { readonly bytes: Uint8Array }
@@ -161,7 +161,7 @@ describe("a body", () => {
     }
   })
 
-  it("has bytes that people can read in JSON, which no record is taken for", () => {
+  it("encodes bytes readably in JSON, without confusing them with records", () => {
     const written = (value: unknown) => Buffer.from(encodeBody(value, "json")).subarray(1).toString()
     assert.strictEqual(written([Uint8Array.of(0, 255)]), "[{\"$bytes\":\"00ff\"}]")
     assert.strictEqual(written({ $bytes: "00ff" }), "{\"$$bytes\":\"00ff\"}")
@@ -169,19 +169,19 @@ describe("a body", () => {
     assert.strictEqual(written({ $bytes: 1, a: 2 }), "{\"$bytes\":1,\"a\":2}")
   })
 
-  it("may have __proto__ anywhere but as a key", () => {
+  it("may contain __proto__ anywhere except as a key", () => {
     for (const format of ["msgpack", "json"] as const) {
       const value = { a: "__proto__", "_proto__": 1, "a__proto__": ["__proto__"] }
       assert.deepStrictEqual(decodeBody(encodeBody(value, format)), value)
     }
   })
 
-  it("nested a million deep costs neither the stack nor much time", () => {
+  it("nested a million deep neither overflows the stack nor takes long", () => {
     assert.throws(() => decodeBody(Buffer.concat([Uint8Array.of(0), Buffer.alloc(1_000_000, 0x91)])), FrameError)
     assert.throws(() => decodeBody(Buffer.concat([Uint8Array.of(1), Buffer.alloc(1_000_000, "[")])), FrameError)
   })
 
-  it("brackets in JSON strings are no nesting", () => {
+  it("does not count brackets in JSON strings as nesting", () => {
     const value = { ["[{".repeat(100)]: "\\\"[".repeat(100) }
     assert.deepStrictEqual(decodeBody(encodeBody(value, "json")), value)
   })
@@ -198,7 +198,7 @@ describe("a stream", () => {
     )
   })
 
-  it("is refused at the length, before anything of the frame has come", () => {
+  it("is rejected at the length prefix, before the frame arrives", () => {
     const length = strangerBodyBytesMax + 1
     const head = Uint8Array.of(0, 0, length >> 8, length & 255)
     assert.throws(() => new FrameSplitter(strangerBodyBytesMax).push(head), FrameError)
@@ -210,7 +210,7 @@ describe("a stream", () => {
     assert.throws(() => bytewise.push(head.subarray(3)), FrameError)
   })
 
-  it("holds what has come, not what is promised", () => {
+  it("allocates for received bytes, not for the claimed length", () => {
     const before = process.memoryUsage().arrayBuffers
     const splitters = Array.from({ length: 500 }, () => new FrameSplitter(4 * 1024 * 1024))
     for (const splitter of splitters) {
@@ -221,14 +221,14 @@ describe("a stream", () => {
     assert.lengthOf(splitters, 500)
   })
 
-  it("byte by byte gives the frame once it is whole", () => {
+  it("fed byte by byte yields the frame once it is complete", () => {
     const frame = encodeFrame({ hello: "x".repeat(10_000) }, "msgpack")
     const splitter = new FrameSplitter(20_000)
     for (const byte of frame.subarray(0, -1)) assert.lengthOf(splitter.push(Uint8Array.of(byte)), 0)
     assert.deepStrictEqual(splitter.push(frame.subarray(-1)).map(decodeBody), [{ hello: "x".repeat(10_000) }])
   })
 
-  it("may grow its bound between two frames of one chunk, and stop there", () => {
+  it("can raise its limit, or stop, between two frames of one chunk", () => {
     const frames = Buffer.concat([1, 2, 3].map((n) => encodeFrame("x".repeat(n * 100), "json")))
     const splitter = new FrameSplitter(110)
     const lengths: Array<number> = []

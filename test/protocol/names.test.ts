@@ -9,14 +9,14 @@ const family = "👨‍👩‍👧‍👦"
 const persian = "نمی‌دانم"
 
 describe("a name", () => {
-  it("holds what people write, joiners between two characters included", () => {
+  it("accepts ordinary text, including joiners between two characters", () => {
     for (const name of ["Ada", "Zoë", "日本", family, `The ${family}s`, persian, "क्‍ष"]) {
       assert.isTrue(isName(name) && isPlayer(name), name)
       assert.strictEqual(nameOf(name, 24), name)
     }
   })
 
-  it("has nothing that is not seen, so that no two look alike", () => {
+  it("rejects invisible characters, so that no two names look alike", () => {
     for (
       const name of [
         "",
@@ -36,7 +36,7 @@ describe("a name", () => {
     }
   })
 
-  it("is as long as it may be, in characters and not in halves of them", () => {
+  it("has its length counted in characters, not UTF-16 code units", () => {
     assert.isTrue(isPlayer("😀".repeat(24)))
     assert.isFalse(isPlayer("😀".repeat(25)))
     assert.strictEqual(nameOf("😀".repeat(30), 16), "😀".repeat(16))

@@ -1,4 +1,4 @@
-/** Bytes from a network are read by JavaScript, also where a native addon for them is installed. */
+/** Network bytes are parsed in JavaScript, even if a native add-on is installed. */
 import { execFileSync } from "node:child_process"
 import { readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
@@ -7,7 +7,7 @@ import { assert, it } from "vitest"
 
 const root = fileURLToPath(new URL("../../", import.meta.url))
 
-/** Whether MessagePack has its addon once a fresh process has loaded this. */
+/** Whether MessagePack uses its add-on after a fresh process loads this module. */
 const isNative = (module: string): boolean => {
   const script =
     `await import("${module}"); const { isNativeAccelerationEnabled: is } = await import("msgpackr/unpack"); console.log(is)`
@@ -16,7 +16,7 @@ const isNative = (module: string): boolean => {
     "true"
 }
 
-it("MessagePack has no native parser as it is imported here", () => {
+it("our MessagePack import uses no native parser", () => {
   const taken = new Set<string>()
   for (const name of readdirSync(join(root, "src"), { recursive: true, encoding: "utf8" })) {
     if (!/\.tsx?$/.test(name)) continue
@@ -26,6 +26,6 @@ it("MessagePack has no native parser as it is imported here", () => {
   }
   assert.deepStrictEqual([...taken], ["msgpackr/pack"])
   assert.isFalse(isNative("msgpackr/pack"))
-  // Where there is an addon for this system, what is usually imported takes it.
+  // As a control, the default import does use the add-on if this system has one.
   if (process.platform === "linux" && process.arch === "x64") assert.isTrue(isNative("msgpackr"))
 })

@@ -1,6 +1,6 @@
 /**
- * Plain data, which is all that games may put into messages: without `undefined`, NaN and −0, and without keys that are no
- * ordinary keys to JavaScript.
+ * Arbitrary plain data, as games may put in messages: no `undefined`, NaN or −0, and no keys that JavaScript treats
+ * specially.
  */
 export const plain = (value: unknown): unknown => {
   if (value === undefined) return null

@@ -7,7 +7,7 @@ describe("a reader", () => {
   const Point = Schema.Struct({ x: Schema.Int })
   const utf8 = new TextEncoder()
 
-  it("gives what a body says, however it is written, and null for everything else", () => {
+  it("returns a valid body's value in any format, and null for anything else", () => {
     const read = bodyReader(Point)
     for (const format of ["msgpack", "json"] as const) {
       assert.deepStrictEqual(read(encodeBody({ x: 1, y: 2 }, format)), { x: 1 } as never)
@@ -18,7 +18,7 @@ describe("a reader", () => {
     assert.isNull(read(new Uint8Array([9, 9, 9])))
   })
 
-  it("of JSON takes text in UTF-8, no longer than it may be, and nothing else", () => {
+  it("of JSON accepts only UTF-8 text within the length limit", () => {
     const read = jsonReader(Point, 16)
     assert.deepStrictEqual(read(utf8.encode("{\"x\":1}")), { x: 1 })
     assert.isNull(read(utf8.encode("{\"x\":1}" + " ".repeat(10))))

@@ -1,4 +1,4 @@
-/** Every message comes back from its bytes as it was, in both formats, however the stream is cut. */
+/** Every message round-trips in both formats, however the stream is split. */
 import { assert, describe, it } from "@effect/vitest"
 import { Arbitrary, Either, Schema } from "effect"
 import * as BeatIntake from "../../src/layers/health/BeatIntake.ts"
@@ -28,7 +28,7 @@ const schemas: Readonly<Record<string, Schema.Schema.AnyNoContext>> = {
 }
 const formats: ReadonlyArray<Format> = ["msgpack", "json"]
 
-/** Cuts bytes into pieces of the given lengths, over and over. */
+/** Splits bytes into pieces, cycling through the given lengths. */
 const cut = (bytes: Uint8Array, lengths: ReadonlyArray<number>): Array<Uint8Array> => {
   const pieces: Array<Uint8Array> = []
   for (let at = 0, i = 0; at < bytes.length; i++) {
@@ -46,7 +46,7 @@ describe("messages", () => {
     const messages = FastCheck.array(Arbitrary.make(schema).map(plain).filter(is), { minLength: 1, maxLength: 4 })
     const lengths = FastCheck.array(FastCheck.integer({ min: 1, max: 300 }), { minLength: 1, maxLength: 8 })
 
-    it(`${name}: round-trips through both formats, cut anyhow`, () => {
+    it(`${name}: round-trips through both formats, however it is split`, () => {
       FastCheck.assert(
         FastCheck.property(messages, FastCheck.constantFrom(...formats), lengths, (messages, format, lengths) => {
           const stream = Buffer.concat(messages.map((message) => encodeFrame(message, format)))
@@ -61,13 +61,13 @@ describe("messages", () => {
     })
   }
 
-  it("of both formats may follow one another", () => {
+  it("of both formats can be mixed in a stream", () => {
     const splitter = new FrameSplitter(100)
     const bodies = splitter.push(Buffer.concat([encodeFrame({ a: 1 }, "json"), encodeFrame({ b: 2 }, "msgpack")]))
     assert.deepStrictEqual(bodies.map(decodeBody), [{ a: 1 }, { b: 2 }])
   })
 
-  it("what is undefined is null for the other side, not an end of the stream", () => {
+  it("deliver undefined as null, without ending the stream", () => {
     assert.deepStrictEqual(decodeBody(encodeBody([undefined], "msgpack")), [null])
   })
 })
@@ -76,7 +76,7 @@ describe("datagrams", () => {
   const id = PeerId.make("ffffffff-ffff-4fff-bfff-ffffffffffff")
   const longest = "\u{1f600}".repeat(48)
 
-  it("the largest beat fits", () => {
+  it("the largest heartbeat fits", () => {
     const beat: Beat = {
       hostless: protocolVersion,
       cluster: longest,

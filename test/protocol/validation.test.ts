@@ -1,4 +1,4 @@
-/** Checks compiled from schemas say what the schemas say. */
+/** Validators compiled from schemas agree with the schemas. */
 import { Arbitrary, Either, Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import { Gather, Pong } from "../../src/games/index.ts"
@@ -18,7 +18,7 @@ const schemas: Readonly<Record<string, Schema.Schema.AnyNoContext>> = {
   "an input of Pong": Pong.Input
 }
 
-/** Something else in place of a part of a value, or beside it. */
+/** Replaces part of a value, or adds something next to it. */
 const spoiled = (value: unknown, where: number, what: unknown): unknown => {
   const places: Array<(() => void)> = []
   const copy = structuredClone({ value }) as Record<string, unknown>
@@ -57,7 +57,7 @@ describe("a compiled check", () => {
     const expectedIs = Schema.is(schema)
     const values = Arbitrary.make(schema).map(plain).filter(expectedIs)
 
-    it(`takes ${name} as it is`, () => {
+    it(`accepts a valid ${name} unchanged`, () => {
       FastCheck.assert(
         FastCheck.property(values, (value) => {
           assert.strictEqual(Either.getOrThrow(decode(value)), value, "not a copy")
@@ -67,7 +67,7 @@ describe("a compiled check", () => {
       )
     })
 
-    it(`makes of what is not quite ${name} what the schema makes of it`, () => {
+    it(`agrees with the schema on a corrupted ${name}`, () => {
       FastCheck.assert(
         FastCheck.property(values, FastCheck.nat(), oddities, (value, where, what) => {
           const odd = spoiled(value, where, what)
@@ -81,26 +81,26 @@ describe("a compiled check", () => {
     })
   }
 
-  it("leaves to the schema what it makes something else of", () => {
+  it("defers to the schema for transformations", () => {
     const decode = decoder(
       Schema.Struct({ at: Schema.NumberFromString, many: Schema.optionalWith(Schema.Int, { default: () => 1 }) })
     )
     assert.deepStrictEqual(decode({ at: "5" }), Either.right({ at: 5, many: 1 }))
   })
 
-  it("leaves to the schema which of several kinds of objects is meant", () => {
+  it("defers to the schema for ambiguous unions of objects", () => {
     const either = Schema.Union(Schema.Struct({ a: Schema.Int }), Schema.Struct({ a: Schema.Int, b: Schema.Int }))
     assert.deepStrictEqual(decoder(either)({ a: 1, b: 2 }), Schema.decodeUnknownEither(either)({ a: 1, b: 2 }))
   })
 
-  it("drops what is too much, and keeps what may be missing", () => {
+  it("drops excess fields, and keeps optional ones", () => {
     const some = Schema.Struct({ a: Schema.Int, b: Schema.optional(Schema.Int) })
     assert.deepStrictEqual(decoder(some)({ a: 1, c: 3 }), Either.right({ a: 1 }))
     assert.deepStrictEqual(decoder(some)({ a: 1 }), Either.right({ a: 1 }))
     assert.isTrue(Either.isLeft(decoder(some)({ b: 1 })))
   })
 
-  it("looks into what contains itself", () => {
+  it("handles recursive schemas", () => {
     interface Tree {
       readonly value: number
       readonly below: ReadonlyArray<Tree>

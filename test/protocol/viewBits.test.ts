@@ -7,8 +7,8 @@ import { fc } from "../setup/chance.ts"
 const seats = fc.integer({ min: 1, max: 9_999 })
 const count = fc.oneof(fc.nat(300), fc.maxSafeNat().map((value) => value % (countMax + 1)))
 
-describe("views as bodies of their own", () => {
-  it("arrive as they were sent, each for one subscription", () =>
+describe("views as standalone bodies", () => {
+  it("round-trip, each with its subscription", () =>
     fc.assert(fc.property(
       fc.record({ epoch: count, number: count, bits: fc.uint8Array() }),
       fc.option(fc.nat()),
@@ -22,12 +22,12 @@ describe("views as bodies of their own", () => {
       }
     )))
 
-  it("take a few bytes more than what they say", () => {
+  it("add only a few bytes to their payload", () => {
     const body = forSubscription(encodeView({ epoch: 7, number: 3_000, base: 2_999, bits: new Uint8Array(16) }), 2)
     assert.lengthOf(body, 1 + 1 + 1 + 1 + 2 + 1 + 16)
   })
 
-  it("are nothing where they are cut short or count too far", () =>
+  it("are rejected if truncated or if a counter is out of range", () =>
     fc.assert(fc.property(fc.uint8Array({ maxLength: 40 }), (rest) => {
       const read = readFromNode(Uint8Array.of(3, ...rest))
       if (read === null) return
@@ -37,7 +37,7 @@ describe("views as bodies of their own", () => {
       assert.isTrue(read.base === null || (read.base >= 0 && read.base < read.number))
     })))
 
-  it("leave all other messages as they are", () => {
+  it("leave all other messages unchanged", () => {
     const body = forSubscription(encodeBody({ _tag: "refused", reason: "ended", detail: "" }, "msgpack"), 9)
     assert.deepStrictEqual(readFromNode(body), { _tag: "refused", subscription: 9, reason: "ended", detail: "" })
     assert.isNull(readFromNode(new Uint8Array(0)))

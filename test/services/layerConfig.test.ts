@@ -1,4 +1,4 @@
-/** Settings and options that a program's own `ConfigProvider` has. */
+/** Settings and options from a program's own `ConfigProvider`. */
 import { Config, ConfigProvider, Effect, Exit, Layer } from "effect"
 import { assert, describe, it } from "vitest"
 import * as NodeIdentityFresh from "../../src/layers/identity/NodeIdentityFresh.ts"
@@ -10,7 +10,7 @@ const given = (entries: Readonly<Record<string, string>>) =>
   Layer.setConfigProvider(ConfigProvider.fromMap(new Map(Object.entries(entries)), { pathDelim: "_" }))
 
 describe("a config", () => {
-  it("has a cluster's settings by their names, and its defaults for the rest", () => {
+  it("reads a cluster's settings by name, with defaults for the rest", () => {
     const settings = Effect.runSync(Effect.provide(
       ClusterConfig,
       ClusterConfig.layerConfig.pipe(Layer.provide(given({

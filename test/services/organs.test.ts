@@ -1,11 +1,11 @@
-/** What has to run as long as its layer lives: its end is known, and why. */
+/** Supervised fibers must run as long as their layer, and an early exit is reported with its cause. */
 import { assert, describe, it } from "@effect/vitest"
 import { Deferred, Effect, Exit, Fiber, Layer, Logger, Scope } from "effect"
 import { organ, Organs, runner, watched } from "../../src/services/Organs.ts"
 
 const quiet = Logger.remove(Logger.defaultLogger)
 
-/** What is told of an organ whose scope is open still. */
+/** The report for a supervised fiber whose scope is still open. */
 const told = (start: Effect.Effect<void, never, Scope.Scope>) =>
   Effect.scoped(Effect.gen(function*() {
     yield* start
@@ -16,7 +16,7 @@ const told = (start: Effect.Effect<void, never, Scope.Scope>) =>
     Effect.provide(Layer.merge(Organs.layer, quiet))
   )
 
-describe("an organ", () => {
+describe("a supervised fiber", () => {
   for (
     const [how, effect, says] of [
       ["fails", Effect.fail({ reason: "odd" }), /odd|object/],
@@ -25,7 +25,7 @@ describe("an organ", () => {
       ["is interrupted", Effect.interrupt, /./]
     ] as const
   ) {
-    it.live(`that ${how} is told of, with its name`, () =>
+    it.live(`that ${how} is reported by name`, () =>
       Effect.gen(function*() {
         const { detail, organ: name } = yield* told(organ("the heart", effect))
         assert.strictEqual(name, "the heart")
@@ -34,7 +34,7 @@ describe("an organ", () => {
       }))
   }
 
-  it.live("that ends with its scope is not told of", () =>
+  it.live("that ends with its scope is not reported", () =>
     Effect.gen(function*() {
       const organs = yield* Organs
       const scope = yield* Scope.make()
@@ -47,7 +47,7 @@ describe("an organ", () => {
       yield* Fiber.interrupt(failure)
     }).pipe(Effect.provide(Layer.merge(Organs.layer, quiet))))
 
-  it.live("each node has its own", () =>
+  it.live("is supervised per node", () =>
     Effect.gen(function*() {
       const [one, two] = yield* Effect.all([
         Effect.provide(Organs, Layer.fresh(Organs.layer)),
@@ -58,7 +58,7 @@ describe("an organ", () => {
 })
 
 describe("a callback's effect", () => {
-  it.live("that fails is told of; one that is done or interrupted is not", () =>
+  it.live("is reported if it fails, but not if it completes or is interrupted", () =>
     Effect.gen(function*() {
       const { detail } = yield* told(Effect.gen(function*() {
         const run = yield* runner("the hand")
@@ -69,7 +69,7 @@ describe("a callback's effect", () => {
       assert.match(detail, /the hand .*it slipped/)
     }))
 
-  it.live("fails as it would", () =>
+  it.live("keeps its original failure", () =>
     Effect.gen(function*() {
       const failed = yield* Effect.flip(watched("the hand", Effect.fail("as ever")))
       assert.strictEqual(failed, "as ever")

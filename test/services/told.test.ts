@@ -1,11 +1,11 @@
-/** What errors say of themselves. */
+/** Error messages. */
 import { Cause } from "effect"
 import { assert, describe, it } from "vitest"
 import { SeatError } from "../../src/services/GameClient.ts"
 import { LinkError } from "../../src/services/PeerLinks.ts"
 
 describe("an error", () => {
-  it("says as its message what happened and what to do, where programs print it too", () => {
+  it("has a message that says what happened and what to do, also when printed", () => {
     const detail = "Port 43234 is taken by another program. Choose another one."
     const error = new LinkError({ reason: "port", detail })
     assert.strictEqual(error.message, detail)

@@ -1,11 +1,12 @@
 /**
- * Lets the event loop turn after each test: whole files run in virtual time without it, and a process that answers nobody
- * for a minute counts as lost. The answers need a while, too, where a machine is so busy that tests take long.
+ * Yields to the event loop after each test. Files in virtual time never do so otherwise, and Vitest treats a worker
+ * that is unresponsive for a minute as lost. The pause is longer after slow tests, because replies are also slow on a
+ * busy machine.
  */
 import { setImmediate, setTimeout } from "node:timers/promises"
 import { afterEach, beforeEach } from "vitest"
 
-/** Of the time that a test took. */
+/** As a fraction of the test's duration. */
 const part = 0.01
 
 let beganAt = 0

@@ -1,6 +1,6 @@
 /**
- * Chance in tests: the same in every run of `npm test`, so that it never refuses a change for an old fault. The long tests
- * set another seed for each run, and print it; `TEST_SEED=… npx vitest run FILE` plays such a run again.
+ * Seeded randomness for tests. `npm test` always uses the same seed, so it never blocks a change for an old bug. The
+ * long tests print a new seed for each run, and `TEST_SEED=… npx vitest run FILE` reproduces it.
  */
 import * as FastCheck from "effect/FastCheck"
 import * as fc from "fast-check"
@@ -8,11 +8,11 @@ import { source } from "../../src/core/Random.ts"
 
 export const testSeed = Number(process.env["TEST_SEED"] ?? 1)
 
-/** From 0 up to, but not including, 1. Each name has a sequence of its own. */
+/** Returns numbers with 0 ≤ x < 1. Each name has its own sequence. */
 export const chanceOf = (name: string): () => number =>
   source([...name].reduce((sum, char) => (Math.imul(sum, 31) + char.charCodeAt(0)) | 0, testSeed))
 
-// Effect brings a version of its own, which makes values of schemas.
+// Effect has its own copy of fast-check, which generates values from schemas.
 fc.configureGlobal({ seed: testSeed })
 FastCheck.configureGlobal({ seed: testSeed })
 export { FastCheck, fc }

@@ -1,4 +1,4 @@
-/** Threads and processes load JavaScript only: what tests start as such is built for them. */
+/** Builds the threads and processes that tests start, since those can load only JavaScript. */
 import { existsSync, mkdirSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { setTimeout } from "node:timers/promises"
@@ -13,7 +13,7 @@ const sources = {
   storageThread: "../../src/layers/raft/storageThreadMain.ts",
   /** A process that writes to a storage. */
   storageChild: "../layers/raft/storageChild.ts",
-  /** To be loaded before, by a process that is to fall. */
+  /** Preloaded by a process that should crash. */
   storageFalling: "../layers/raft/storageFalling.ts",
   identityChild: "../layers/identity/identityChild.ts",
   udpLinkChild: "../layers/links/udpLinkChild.ts"
@@ -21,13 +21,13 @@ const sources = {
 
 export type Child = keyof typeof sources
 
-/** Built before the tests of the first file that asks, for all that come after. */
+/** Built once, before the first file that needs them. */
 export const children = (): (name: Child) => string => {
   const directory = join(inject("scratch"), "children")
   const done = join(directory, "done")
   beforeAll(async () => {
     if (mkdirSync(directory, { recursive: true }) === undefined) {
-      // Another file has them built just now, or has had.
+      // Another file is building them, or already has.
       while (!existsSync(done)) await setTimeout(50)
       return
     }

@@ -1,9 +1,9 @@
-/** How often a test goes through something: less in `npm test`, more in `npm run test:long`. */
+/** Iteration counts: lower in `npm test`, higher in `npm run test:long`. */
 const isLong = process.env["TEST_LONG"] === "true"
 
 export const often = <A>(short: A, long: A): A => isLong ? long : short
 
-/** Defines tests of the long tests only: further cases of what `npm test` has one of. */
+/** Defines extra cases that run only in the long tests. */
 export const rarely = (define: () => void): void => {
   if (isLong) define()
 }

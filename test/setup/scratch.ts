@@ -1,4 +1,7 @@
-/** Before a run: a directory for what its files build once for all of them, below the project, where packages are found. */
+/**
+ * Creates a directory for build output shared by a run's test files. It is inside the project, so that packages
+ * resolve.
+ */
 import { mkdtempSync, rmSync } from "node:fs"
 import { fileURLToPath } from "node:url"
 import type { TestProject } from "vitest/node"

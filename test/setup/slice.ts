@@ -1,6 +1,6 @@
-/** Of what the long tests go through, the part that `.ci/run` chooses for a commit; all of it everywhere else. */
+/** Selects the slice of the long tests' cases that `.ci/run` picked for a commit. Elsewhere it selects all of them. */
 const slice = process.env["LONG_SLICE"]
 
-/** `parts`: into how many these are split. */
+/** `parts` is the number of slices. */
 export const sliceOf = <A>(items: ReadonlyArray<A>, parts: number): ReadonlyArray<A> =>
   slice === undefined ? items : items.filter((_, index) => index % parts === Number(slice) % parts)

@@ -13,7 +13,7 @@ const startAll = (groups: Effect.Effect.Success<ReturnType<typeof Groups.make>>,
   Effect.zipRight(Effect.forEach(ns, groups.start), groups.together(ns))
 
 describe("starting nodes", () => {
-  inTime("alone: found a group once they have listened", () =>
+  inTime("found a group after listening, if alone", () =>
     Effect.gen(function*() {
       const groups = yield* Groups.make()
       const node = yield* groups.start(1)
@@ -26,7 +26,7 @@ describe("starting nodes", () => {
 
   for (const order of [[1, 2, 3, 4, 5], [5, 4, 3, 2, 1], [3, 1, 5, 2, 4]]) {
     inTime(
-      `at once, in the order ${order.join(", ")}: are one group, founded by the highest`,
+      `in the order ${order.join(", ")} form one group, founded by the highest`,
       () =>
         Effect.gen(function*() {
           const groups = yield* Groups.make()
@@ -38,7 +38,7 @@ describe("starting nodes", () => {
     )
   }
 
-  inTime("while a group is there: are taken in at once, and learn what was said", () =>
+  inTime("join an existing group at once, and learn its log", () =>
     Effect.gen(function*() {
       const groups = yield* Groups.make()
       const first = yield* groups.start(1)
@@ -54,7 +54,7 @@ describe("starting nodes", () => {
 describe("a newcomer whose group loses its majority", () => {
   for (const atMs of [6, 8, 10, 12, 14, 20]) {
     inTime(
-      `${atMs} ms after it came: waits with the voter that is left, and founds no group from what it learnt`,
+      `${atMs} ms after joining waits with the remaining voter, and founds no group from its partial log`,
       () =>
         Effect.gen(function*() {
           const groups = yield* Groups.make({ kept: true })
@@ -78,7 +78,7 @@ describe("a newcomer whose group loses its majority", () => {
 })
 
 describe("a group", () => {
-  inTime("goes on when its leader is killed", () =>
+  inTime("continues when its leader is killed", () =>
     Effect.gen(function*() {
       const groups = yield* Groups.make()
       const leader = yield* startAll(groups, [1, 2, 3])
@@ -90,7 +90,7 @@ describe("a group", () => {
     }))
 
   inTime(
-    "of five takes out two that were killed, one that is left of three stays a voter",
+    "of five removes two killed nodes, but never shrinks below three voters",
     () =>
       Effect.gen(function*() {
         const groups = yield* Groups.make({ options: { removeAfterMs: 2_000 } })
@@ -107,7 +107,7 @@ describe("a group", () => {
   )
 
   inTime(
-    "waits when a majority is gone, and goes on with a member that was only stopped",
+    "waits without a majority, and resumes when a paused member returns",
     () =>
       Effect.gen(function*() {
         const groups = yield* Groups.make()
@@ -122,7 +122,7 @@ describe("a group", () => {
       })
   )
 
-  inTime("of two goes on alone where the one that does not lead is killed", () =>
+  inTime("of two continues alone when the follower is killed", () =>
     Effect.gen(function*() {
       const groups = yield* Groups.make()
       const leader = yield* startAll(groups, [1, 2])
@@ -131,7 +131,7 @@ describe("a group", () => {
       assert.strictEqual(yield* say(leader, "alone"), 1)
     }))
 
-  inTime("lets those go who say goodbye", () =>
+  inTime("removes members that say goodbye", () =>
     Effect.gen(function*() {
       const groups = yield* Groups.make()
       const leader = yield* startAll(groups, [1, 2, 3])
@@ -143,7 +143,7 @@ describe("a group", () => {
       assert.strictEqual(yield* say(leader, "alone"), 1)
     }))
 
-  inTime("takes a node back that was taken out while it could not be reached", () =>
+  inTime("readmits a node that was removed while unreachable", () =>
     Effect.gen(function*() {
       const groups = yield* Groups.make({ options: { removeAfterMs: 2_000 } })
       yield* startAll(groups, [1, 2, 3, 4])
@@ -157,7 +157,7 @@ describe("a group", () => {
       assert.deepStrictEqual(textsOf(far), ["without"])
     }))
 
-  inTime("takes a node in anew that has forgotten everything but its id", () =>
+  inTime("readmits a node that has lost everything but its id", () =>
     Effect.gen(function*() {
       const groups = yield* Groups.make()
       const leader = yield* startAll(groups, [1, 2, 3])
@@ -173,7 +173,7 @@ describe("a group", () => {
       assert.strictEqual(yield* say(again, "after"), 2)
     }))
 
-  inTime("is there again after all its nodes have been killed, where they keep it", () =>
+  inTime("is restored from storage after all its nodes were killed", () =>
     Effect.gen(function*() {
       const groups = yield* Groups.make({ kept: true })
       const leader = yield* startAll(groups, [1, 2, 3])
@@ -186,7 +186,7 @@ describe("a group", () => {
       assert.strictEqual(yield* say(next, "after"), 2)
     }))
 
-  inTime("goes on, whoever its leader cannot reach", () =>
+  inTime("continues even if its leader cannot reach some members", () =>
     Effect.gen(function*() {
       const groups = yield* Groups.make()
       const leader = yield* startAll(groups, [1, 2, 3, 4, 5])
@@ -205,7 +205,7 @@ describe("a group", () => {
 
 describe("two groups", () => {
   inTime(
-    "that were founded apart: the lighter one is dissolved, and its nodes join the other",
+    "founded separately merge, with the lighter one dissolving into the other",
     () =>
       Effect.gen(function*() {
         const groups = yield* Groups.make()
@@ -227,7 +227,7 @@ describe("two groups", () => {
       })
   )
 
-  inTime("that were founded at the same time by many who see nobody are one in the end", () =>
+  inTime("founded at the same time by many isolated nodes eventually merge", () =>
     Effect.gen(function*() {
       const groups = yield* Groups.make()
       const all = [1, 2, 3, 4, 5]

@@ -137,7 +137,7 @@ describe("a stored identity", () => {
     }))
 
   it.scopedLive(
-    "is whole whenever its process is killed, and at least as new as what was said",
+    "is intact after a kill at any moment, and at least as new as what was announced",
     () =>
       Effect.gen(function*() {
         const path = yield* directory

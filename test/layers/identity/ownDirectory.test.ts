@@ -55,7 +55,7 @@ describe.runIf(knowsRights)("a node's data directory", () => {
     }))
 
   const asRoot = isRoot ? it.scopedLive : it.scopedLive.skip
-  asRoot("is refused if it belongs to another user, or the link does that leads to it", () =>
+  asRoot("is refused if it, or a link to it, belongs to another user", () =>
     Effect.gen(function*() {
       const [path, link, own] = ["theirs", "link", "own"].map((name) =>
         join(Fs.mkdtempSync(join(tmpdir(), "hostless-test-")), name)

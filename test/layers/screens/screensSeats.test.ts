@@ -15,7 +15,7 @@ const right = { dx: 1, dy: 0 }
 const input = (number: number) => ({ _tag: "inputs", epoch: 1, inputs: [[number, right]] }) as const
 
 describe("Screens: seats", () => {
-  inTime("a token plays at one screen, the newest, also after one that had it is gone", () =>
+  inTime("a token plays only at its newest client, even after an earlier one has gone", () =>
     Effect.gen(function*() {
       const { game, open } = yield* house()
       const [first, second, third] = [open(), open(), open()]
@@ -35,7 +35,7 @@ describe("Screens: seats", () => {
     }))
 
   inTime(
-    "who joins again with its own token keeps its seat, and is told so, not refused",
+    "a client that rejoins with its own token keeps its seat and gets a confirmation",
     () =>
       Effect.gen(function*() {
         const { game, open } = yield* house()
@@ -49,7 +49,7 @@ describe("Screens: seats", () => {
   )
 
   inTime(
-    "who takes another token's seat, or only watches from then on, lets go of the first",
+    "a client releases its seat when it takes another or starts watching",
     () =>
       Effect.gen(function*() {
         const { game, open } = yield* house()
@@ -70,7 +70,7 @@ describe("Screens: seats", () => {
   )
 
   inTime(
-    "of several tokens that a screen joins with in one moment the last one plays, and no other is held",
+    "if a client joins with several tokens at once, only the last is seated",
     () =>
       Effect.gen(function*() {
         const { game, open } = yield* house()
@@ -94,7 +94,7 @@ describe("Screens: seats", () => {
   )
 
   inTime(
-    "of several screens that come with a token in one moment the last one plays, and the others are told",
+    "if several clients join with one token at once, the last plays and the others are notified",
     () =>
       Effect.gen(function*() {
         const { game, open } = yield* house()
@@ -116,7 +116,7 @@ describe("Screens: seats", () => {
       })
   )
 
-  inTime("a screen that is gone before its seat is there leaves nobody sitting", () =>
+  inTime("a client that disconnects before it is seated leaves no occupied seat", () =>
     Effect.gen(function*() {
       const { game, open } = yield* house()
       const screen = open()
@@ -130,7 +130,7 @@ describe("Screens: seats", () => {
       assert.isEmpty(screen.all("refused"))
     }))
 
-  inTime("who leaves gives its seat up, and says nothing for it any more", () =>
+  inTime("a client that leaves releases its seat, and can no longer send for it", () =>
     Effect.gen(function*() {
       const { game, open } = yield* house()
       const [player, watcher] = [open(), open()]
@@ -147,7 +147,7 @@ describe("Screens: seats", () => {
 })
 
 describe("Screens: inputs", () => {
-  inTime("what a split has cost is told in its room only, and is no dispute", () =>
+  inTime("a loss from a split is reported only in its room, and is not a dispute", () =>
     Effect.gen(function*() {
       const { game, open, tick } = yield* house({ rooms: ["main", "other"] })
       const [here, there] = [open(), open()]
@@ -173,7 +173,7 @@ describe("Screens: inputs", () => {
       assert.lengthOf(game.disputes, 1, "nobody sent a third one")
     }))
 
-  inTime("another player's number in the view is nobody's dispute", () =>
+  inTime("another player's input number in the view causes no dispute", () =>
     Effect.gen(function*() {
       let isMine = true
       const client = (real: Client): Client => ({
@@ -224,7 +224,7 @@ describe("Screens: silence", () => {
   })
 
   inTime(
-    "in a match, who is not heard for half a second is told to be away, once, and back with its first word",
+    "in a match, a player silent for half a second is marked away once, and back on the next message",
     () =>
       Effect.gen(function*() {
         const { open, said } = yield* listening
@@ -250,7 +250,7 @@ describe("Screens: silence", () => {
   )
 
   inTime(
-    "where people come and go while the game is played, nobody waits for who is silent",
+    "a drop-in game does not wait for a silent player",
     () =>
       Effect.gen(function*() {
         const { game, open, said } = yield* listening
@@ -263,7 +263,7 @@ describe("Screens: silence", () => {
   )
 
   inTime(
-    "a bot that was asked for plays along until another person comes, and goes with the last one",
+    "a requested bot plays until another person joins, and leaves with the last person",
     () =>
       Effect.gen(function*() {
         const { game, open } = yield* house()

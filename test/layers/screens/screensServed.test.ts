@@ -22,7 +22,7 @@ const inputs = (epoch: number, ...numbers: ReadonlyArray<number>) =>
 const views = (screen: DeskScreen) => screen.all("snapshot", "delta")
 
 describe("Screens: views", () => {
-  inTime("of one connection are numbered upwards, whatever rooms it moves through", () =>
+  inTime("have increasing numbers on one connection, across rooms", () =>
     Effect.gen(function*() {
       const { open, tick } = yield* house({ rooms: ["main", "other"] })
       const screen = open()
@@ -36,7 +36,7 @@ describe("Screens: views", () => {
     }))
 
   inTime(
-    "of a room that is opened again go on above what was sent of it, whatever was closed meanwhile",
+    "of a reopened room continue its numbering, whatever was closed meanwhile",
     () =>
       Effect.gen(function*() {
         const { game, open } = yield* house({ rooms: ["main", "quiet", "lone"] })
@@ -56,7 +56,7 @@ describe("Screens: views", () => {
       })
   )
 
-  inTime("are changes of the view before, and whole for who asks or comes anew", () =>
+  inTime("are deltas against the previous view, and full on request or for a new client", () =>
     Effect.gen(function*() {
       const { game, open, tick } = yield* house()
       const screen = open()
@@ -87,7 +87,7 @@ describe("Screens: views", () => {
     }))
 
   inTime(
-    "come as bits to who reads them, and are the same, but that each tells of its own inputs alone",
+    "are bit-packed for clients that support it, and identical except for each client's own acks",
     () =>
       Effect.gen(function*() {
         const { game, open, tick } = yield* house()
@@ -115,7 +115,7 @@ describe("Screens: views", () => {
   )
 
   inTime(
-    "are whole each time where some may be lost, and go by the way that drops old ones",
+    "are always full on a lossy transport, and use the newest-wins channel",
     () =>
       Effect.gen(function*() {
         const { open, tick } = yield* house()
@@ -129,23 +129,26 @@ describe("Screens: views", () => {
       })
   )
 
-  inTime("come once each, and the picture of the cluster too, however often bytes leave", () =>
-    Effect.gen(function*() {
-      const { open, tick } = yield* house()
-      const screen = open()
-      yield* screen.join("main")
-      screen.buffered = 64 * 1024 + 1
-      yield* tick
-      screen.buffered = 0
-      for (let i = 0; i < 3; i++) screen.drained()
-      assert.lengthOf(views(screen), 2)
-      yield* tick
-      assert.lengthOf(views(screen), 3)
-      assert.lengthOf(screen.all("cluster"), 1)
-    }))
+  inTime(
+    "are sent once each, as is the cluster status, however often the connection drains",
+    () =>
+      Effect.gen(function*() {
+        const { open, tick } = yield* house()
+        const screen = open()
+        yield* screen.join("main")
+        screen.buffered = 64 * 1024 + 1
+        yield* tick
+        screen.buffered = 0
+        for (let i = 0; i < 3; i++) screen.drained()
+        assert.lengthOf(views(screen), 2)
+        yield* tick
+        assert.lengthOf(views(screen), 3)
+        assert.lengthOf(screen.all("cluster"), 1)
+      })
+  )
 
   inTime(
-    "of another room are never sent as changes of the first one's, whatever their numbers",
+    "of another room are never sent as deltas against the first, whatever their numbers",
     () =>
       Effect.gen(function*() {
         const { game, open } = yield* house({ rooms: ["main", "other"] })
@@ -164,7 +167,7 @@ describe("Screens: views", () => {
   )
 
   inTime(
-    "are sent to nobody whose connection is closed, and nothing that still comes of it is done",
+    "stop when a connection closes, and its late messages are ignored",
     () =>
       Effect.gen(function*() {
         const { game, open, tick } = yield* house()
@@ -185,7 +188,7 @@ describe("Screens: views", () => {
       })
   )
 
-  inTime("of a room that was left are not sent any more, nor folded for nobody", () =>
+  inTime("of a room are no longer sent or computed once it is left", () =>
     Effect.gen(function*() {
       const { game, open, tick } = yield* house({ rooms: ["main", "other"] })
       const [first, second] = [open(), open()]
@@ -201,7 +204,7 @@ describe("Screens: views", () => {
       assert.strictEqual(game.rooms.get("other")!.watchers.size, 1)
     }))
 
-  inTime("are spared whoever does not take them; the newest comes when it does", () =>
+  inTime("are skipped for a client that is not reading, which later gets the newest", () =>
     Effect.gen(function*() {
       const { game, open, tick } = yield* house()
       const screen = open()
@@ -232,7 +235,7 @@ describe("Screens: views", () => {
 })
 
 describe("Screens: disconnecting", () => {
-  inTime("who takes nothing for ten seconds, or has far too much on its way", () =>
+  inTime("a client that reads nothing for ten seconds, or has a huge backlog", () =>
     Effect.gen(function*() {
       const { open, tick } = yield* house()
       const [late, full, fine] = [open(), open(), open()]
@@ -267,7 +270,7 @@ describe("Screens: disconnecting", () => {
       assert.isEmpty(fine.ends)
     }))
 
-  inTime("who sends 32 things that no schema takes, and not who sends 31", () =>
+  inTime("a client that sends 32 invalid messages, but not 31", () =>
     Effect.gen(function*() {
       const { open, rejected } = yield* house()
       const screen = open()
@@ -281,7 +284,7 @@ describe("Screens: disconnecting", () => {
     }))
 
   inTime(
-    "who is asked and does not answer for 15 s; what it says counts as an answer, and what it only hears",
+    "a client that ignores pings for 15 s, where any message from it counts as an answer",
     () =>
       Effect.gen(function*() {
         const { open } = yield* house()
@@ -300,13 +303,13 @@ describe("Screens: disconnecting", () => {
       })
   )
 
-  inTime("all, when the node leaves", () =>
+  inTime("all clients, when the node shuts down", () =>
     Effect.gen(function*() {
       const screen = yield* Effect.scoped(Effect.map(house(), ({ open }) => open()))
       assert.deepStrictEqual(screen.ends, ["leaving"])
     }))
 
-  inTime("no more are taken than a node serves, and who goes makes room", () =>
+  inTime("clients beyond the node's limit, until one leaves", () =>
     Effect.gen(function*() {
       const { open, screens } = yield* house()
       const next = sourceOf("10.9.9.9")
@@ -326,7 +329,7 @@ describe("Screens: disconnecting", () => {
     }))
 
   inTime(
-    "no address has more screens, seats and rooms than its share, and this machine as many as it likes",
+    "clients beyond an address's quota of connections, seats and rooms, except on this machine",
     () =>
       Effect.gen(function*() {
         const { game, open, screens } = yield* house()
@@ -357,7 +360,7 @@ describe("Screens: disconnecting", () => {
       })
   )
 
-  inTime("who never says anything that makes sense has to go, though it answers", () =>
+  inTime("a client that never sends anything valid, even if it answers pings", () =>
     Effect.gen(function*() {
       const { open } = yield* house()
       const [mute, page] = [open(), open()]
@@ -383,7 +386,7 @@ describe("Screens: allowed messages", () => {
     open: [20, (i) => ({ _tag: "open", room: `room-${i}`, options: {} })]
   }
   for (const [kind, [most, message]] of Object.entries(says)) {
-    inTime(`${kind}: ${most} at once, and half of that each second`, () =>
+    inTime(`${kind}: a burst of ${most}, and half of that per second`, () =>
       Effect.gen(function*() {
         const { open } = yield* house()
         const pongs = (screen: DeskScreen) => screen.all("pong").filter(({ at }) => at === -1).length
@@ -400,7 +403,7 @@ describe("Screens: allowed messages", () => {
       }))
   }
 
-  inTime("what is over its allowance is not even read: it costs nobody the connection", () =>
+  inTime("messages over the rate limit are dropped unread, without a disconnect", () =>
     Effect.gen(function*() {
       const { open, rejected } = yield* house()
       const screen = open()
@@ -411,7 +414,7 @@ describe("Screens: allowed messages", () => {
     }))
 
   inTime(
-    "a page of another version is refused, told why, and gets neither room nor seat",
+    "a page of another version is refused with a reason, and gets no room or seat",
     () =>
       Effect.gen(function*() {
         const { game, open, tick } = yield* house()
@@ -426,7 +429,7 @@ describe("Screens: allowed messages", () => {
   )
 
   inTime(
-    "inputs under an older epoch than the newest view's are left alone: the screen sends them again",
+    "inputs from an epoch older than the newest view's are ignored, since the client resends them",
     () =>
       Effect.gen(function*() {
         const { game, open, rejected } = yield* house({
@@ -452,7 +455,7 @@ describe("Screens: allowed messages", () => {
   )
 
   inTime(
-    "inputs without a seat, or that contradict what was sent under their number, go nowhere",
+    "inputs without a seat, or that contradict an earlier one with the same number, are dropped",
     () =>
       Effect.gen(function*() {
         const { game, open, rejected } = yield* house()
@@ -473,7 +476,7 @@ describe("Screens: allowed messages", () => {
       })
   )
 
-  inTime("a room is opened with options that the game takes, and with no others", () =>
+  inTime("a room can be opened only with valid options", () =>
     Effect.gen(function*() {
       const Options = Schema.Struct({ goal: Schema.Int.pipe(Schema.between(1, 9)) })
       const game = { ...Gather, match: { Options, defaults: { goal: 1 } } } as unknown as AnyGame
@@ -486,20 +489,23 @@ describe("Screens: allowed messages", () => {
     }))
 })
 
-inTime("a node takes on as many screens and rooms as it is told to, and says so beyond", () =>
-  Effect.gen(function*() {
-    const { game, open, screens } = yield* Effect.provideService(house(), Capacity, { screens: 2, rooms: 2 })
-    const [ada, bo] = [open(false, "10.0.0.1"), open(false, "10.0.0.2")]
-    assert.isTrue(screens.isFull(sourceOf("10.0.0.3")))
-    yield* ada.join("second", "a".repeat(32))
-    game.tellCluster()
-    yield* settle
-    yield* bo.join("third", "b".repeat(32))
-    assert.deepStrictEqual([ada, bo].map((screen) => screen.last("refused")?.reason), [undefined, "too-many-rooms"])
-  }))
+inTime(
+  "a node accepts clients and rooms up to its configured limits, and then reports them",
+  () =>
+    Effect.gen(function*() {
+      const { game, open, screens } = yield* Effect.provideService(house(), Capacity, { screens: 2, rooms: 2 })
+      const [ada, bo] = [open(false, "10.0.0.1"), open(false, "10.0.0.2")]
+      assert.isTrue(screens.isFull(sourceOf("10.0.0.3")))
+      yield* ada.join("second", "a".repeat(32))
+      game.tellCluster()
+      yield* settle
+      yield* bo.join("third", "b".repeat(32))
+      assert.deepStrictEqual([ada, bo].map((screen) => screen.last("refused")?.reason), [undefined, "too-many-rooms"])
+    })
+)
 
 inTime(
-  "a player who comes from another node is told of its inputs before this one has its seat",
+  "a player who moves from another node gets acks before this node has the seat",
   () =>
     Effect.gen(function*() {
       const { game, open } = yield* house({ client: (client) => ({ ...client, take: () => Effect.never }) })

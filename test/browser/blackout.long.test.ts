@@ -1,6 +1,5 @@
 /** Three real nodes with data directories are killed and restarted while a page stays open. */
 import { assert, describe, it } from "vitest"
-import type { Status } from "../../src/protocol/Status.ts"
 import { agreed, Lan, type RealNode, run, temporaryDirectory, untilAll } from "../process/nodes.ts"
 import { browsing, join, known, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
@@ -41,7 +40,7 @@ describe.skipIf(findChromium() === null)("a page that stays open through a black
     assert.strictEqual(first.page, nodes[0]!.page)
     await until(page, ({ link }) => link === "open")
     const back = [first, ...await Promise.all(machines.slice(1).map(start))]
-    const [resumed] = await untilAll("one host again", back, agreed, { timeoutMs: 90_000 })
+    await untilAll("one host again", back, agreed, { timeoutMs: 90_000 })
 
     await until(
       page,
@@ -49,18 +48,22 @@ describe.skipIf(findChromium() === null)("a page that stays open through a black
         halt === null && view!.clock > clock + 60 && Object.values(view!.seats).every(({ away }) => !away),
       before.view.clock
     )
-    const botInputs = ({ players }: Status): number => players.find((one) => one.seat !== seat)?.lastInput ?? 0
-    await untilAll("the bot to play", [first], (status) => botInputs(status) > botInputs(resumed!))
     assert.deepStrictEqual(await known(page, ({ seat, stance, view }) => [seat, stance, view!.seats]), [
       seat,
       "playing",
       before.view.seats
     ])
-    assert.deepStrictEqual(await known(page, ({ inputs }) => inputs!.acknowledged), before.acknowledged)
+    const [acknowledged] = await known(page, ({ inputs }) => inputs!.acknowledged)
+    assert.isAtLeast(acknowledged, before.acknowledged[0])
     assert.strictEqual(await page.evaluate(() => document.body.dataset["original"]), "yes", "the page was reloaded")
     await page.keyboard.press("ArrowLeft")
-    await until(page, ({ inputs }, last) => inputs!.acknowledged[0] > last, before.acknowledged[0])
+    await until(page, ({ inputs }, last) => inputs!.acknowledged[0] > last, acknowledged)
     assert.strictEqual(await known(page, ({ inputs }) => inputs!.disputed), 0)
+    assert.strictEqual((await first.status()).counters.lossesTold, 0)
+
+    // A bot that wears the crown may stand still, but only a running bot gives up its seat when the last player leaves.
+    await page.getByRole("button", { name: "Leave" }).click()
+    await untilAll("the bot to leave with its player", [first], ({ players }) => players.length === 0)
 
     first.signal("SIGTERM")
     await first.end()

@@ -1,4 +1,4 @@
-/** The objects themselves, written without the models: they change in place and answer, one operation after the other. */
+/** Reference objects, written independently of the models. They mutate in place and handle one operation at a time. */
 import type * as KeyValue from "./KeyValue.ts"
 import type * as Register from "./Register.ts"
 

@@ -1,25 +1,26 @@
 /**
- * Which operations are placed now, and in which configurations (operations placed, state) the search has been before.
+ * Tracks which operations are currently placed, and which configurations (placed operations plus state) the search has
+ * visited.
  *
- * Exact and small: all operations of known outcome before the first unplaced one are placed, and none is that was called
- * after that one's end, so that a configuration is a short window of bits from there on, a bit for each operation of
- * unknown outcome, and the state's number.
+ * The encoding is exact and compact. Every known-outcome operation before the first unplaced one is placed, and none
+ * called after that one's end is. So a configuration is a short bit window from there, one bit per unknown-outcome
+ * operation, and the state's number.
  */
 import type { Operation } from "./History.ts"
 
 export class Configurations {
-  /** Per operation its bit: among those of known outcome by call, or among the others. */
+  /** Each operation's bit index: in call order among the known-outcome operations, or among the others. */
   readonly #bit: Int32Array
   readonly #isKnown: Uint8Array
   readonly #known: Int32Array
   readonly #unknown: Int32Array
-  /** Of the operations of known outcome, the first that is not placed. */
+  /** The first known-outcome operation that is not placed. */
   #first = 0
-  /** Words of the window. */
+  /** The window's size in words. */
   readonly #span: number
-  /** Words of a configuration: state, the window's first word, the window, operations of unknown outcome. */
+  /** A configuration's size in words: the state, the window's offset, the window, and the unknown-outcome bits. */
   readonly #size: number
-  /** Configurations one after the other, and a hash table with linear probing of their numbers from 1. */
+  /** The stored configurations, and a linear-probing hash table of their 1-based numbers. */
   #kept: Int32Array
   #count = 0
   #table = new Int32Array(1 << 10)
@@ -37,7 +38,7 @@ export class Configurations {
       if (isKnown) known.push(operation)
     }
     this.#span = widest(known)
-    // As many zeros behind as a window at the very end may reach into.
+    // Pad with enough zeros for a window at the very end.
     this.#known = new Int32Array(words(known.length) + this.#span + 1)
     this.#unknown = new Int32Array(words(unknowns))
     this.#size = 2 + this.#span + this.#unknown.length
@@ -66,7 +67,7 @@ export class Configurations {
     }
   }
 
-  /** Whether what is placed now was not met before with this state; from now on it was. */
+  /** Records the current placement with this state, and returns whether it is new. */
   isNew(state: number): boolean {
     if (this.#count * 2 >= this.#table.length) this.#grow()
     const kept = this.#kept
@@ -82,7 +83,7 @@ export class Configurations {
     return true
   }
 
-  /** Where the table has the configuration that stands here, or has room for it. */
+  /** The table slot that holds this configuration, or the empty slot for it. */
   #slotOf(at: number): number {
     const kept = this.#kept
     const mask = this.#table.length - 1
@@ -113,11 +114,11 @@ export class Configurations {
 
 const words = (bits: number): number => (bits + 31) >>> 5
 
-/** The words of the widest window: from an operation to the last one called before its end. */
+/** The size in words of the widest window, from an operation to the last one called before its end. */
 const widest = (known: ReadonlyArray<Operation<unknown, unknown>>): number => {
   let widest = 0
   for (const [index, { end }] of known.entries()) {
-    // Binary search for the first that was called after this one's end.
+    // Binary search for the first operation called after this one's end.
     let low = index + 1
     let high = known.length
     while (low < high) {

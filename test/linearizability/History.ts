@@ -1,37 +1,37 @@
 /**
- * What clients saw of a shared object: which operations they began, and how each ended. Who tests a service makes one
- * recorder for a run, tells it of every operation, and hands its operations to `check`.
+ * What clients observed of a shared object: the operations they invoked, and how each ended. To test a service, create
+ * one recorder per run, record every operation, and pass its operations to `check`.
  */
 
-/** How an operation ended, as its client knows it. */
+/** An operation's outcome, as its client knows it. */
 export type Outcome<Output> =
-  /** It took effect once, between its call and its end, and gave this. */
+  /** It took effect once between its call and its end, with this result. */
   | { readonly _tag: "ok"; readonly output: Output }
-  /** It takes effect once at any time after its call, or never: a time-out, a lost link, no answer yet. */
+  /** It may take effect once at any time after its call, or never, as after a timeout or a lost link. */
   | { readonly _tag: "unknown" }
 
 export const unknown: Outcome<never> = { _tag: "unknown" }
 export const ok = <Output>(output: Output): Outcome<Output> => ({ _tag: "ok", output })
 
 /**
- * One operation of a history. `call` and `end` are places in it: one operation was over before another began when its end
- * is less than the other's call. The two that are equal count as overlapping.
+ * One operation in a history. `call` and `end` are positions in that history. An operation precedes another if its end
+ * is less than the other's call; equal positions count as overlapping.
  */
 export interface Operation<Input, Output> {
-  /** Who asked; for people only. */
+  /** The caller. Used only for display. */
   readonly process: string | number
   readonly input: Input
   readonly outcome: Outcome<Output>
   readonly call: number
-  /** Greater than `call`; Infinity where the outcome is unknown. */
+  /** Greater than `call`, or Infinity if the outcome is unknown. */
   readonly end: number
-  /** By the recorder's clock; for people only. */
+  /** By the recorder's clock. Used only for display. */
   readonly calledAt: number
-  /** By the recorder's clock; null where the outcome is unknown. */
+  /** By the recorder's clock, or null if the outcome is unknown. */
   readonly endedAt: number | null
 }
 
-/** What `invoke` gives and each of the three endings takes, once. */
+/** The handle that `invoke` returns. Pass it once to one of the three completion methods. */
 export interface Call {
   readonly place: number
 }
@@ -45,17 +45,17 @@ interface Open<Input, Output> {
 }
 
 /**
- * Keeps calls and endings in the order in which it is told of them, which must be the order in which they happened: it is
- * for clients in one process, under virtual time or the wall clock. A process may have several operations open at a time.
+ * Records calls and completions in the order reported, which must be the order in which they happened. It therefore
+ * suits clients in one process, in virtual or real time. A process may have several operations pending at once.
  */
 export class Recorder<Input, Output> {
   readonly #calls = new Map<Call, Open<Input, Output>>()
   #places = 0
 
-  /** @param now the time to show to people; without it, the places in the history */
+  /** @param now the time for display; defaults to the position in the history */
   constructor(private readonly now?: () => number) {}
 
-  /** An operation is about to be asked for. Without an ending its outcome stays unknown. */
+  /** Call this just before sending an operation. Its outcome stays unknown unless it is completed. */
   invoke(process: string | number, input: Input): Call {
     const place = this.#places++
     const call: Call = { place }
@@ -63,12 +63,12 @@ export class Recorder<Input, Output> {
     return call
   }
 
-  /** The operation took effect and gave this. */
+  /** The operation took effect with this result. */
   ok(call: Call, output: Output): void {
     this.#end(call, ok(output))
   }
 
-  /** The operation did not take effect and never will: it is no part of the history. If in doubt, `unknown`. */
+  /** The operation definitely has no effect, so it is left out of the history. If in doubt, use `unknown`. */
   fail(call: Call): void {
     this.#end(call, "failed")
   }
@@ -78,7 +78,7 @@ export class Recorder<Input, Output> {
     this.#end(call, unknown)
   }
 
-  /** All operations but the failed ones, in the order of their calls. Those still open are of unknown outcome. */
+  /** All operations except failed ones, in call order. Pending ones have an unknown outcome. */
   operations(): ReadonlyArray<Operation<Input, Output>> {
     return [...this.#calls.values()].flatMap(({ ending, ...began }): ReadonlyArray<Operation<Input, Output>> => {
       if (ending === null) return [{ ...began, outcome: unknown, end: Infinity, endedAt: null }]
@@ -99,8 +99,8 @@ export class Recorder<Input, Output> {
 }
 
 /**
- * The history as it was known once all until a place had happened, that place included: operations called later are
- * missing, and those that ended later are of unknown outcome.
+ * The history as known up to and including a position. Later calls are omitted, and operations that ended later have an
+ * unknown outcome.
  */
 export const upTo = <Input, Output>(
   operations: ReadonlyArray<Operation<Input, Output>>,
@@ -110,7 +110,7 @@ export const upTo = <Input, Output>(
     .filter(({ call }) => call <= place)
     .map((operation) => operation.end <= place ? operation : stillOpen(operation))
 
-/** The same, that place not included. */
+/** The same, excluding that position. */
 export const before = <Input, Output>(
   operations: ReadonlyArray<Operation<Input, Output>>,
   place: number

@@ -1,4 +1,4 @@
-/** A store of texts by key that are got, put and appended to. Each key is a partition. */
+/** A key-value store of texts with get, put and append. Each key is a partition. */
 import type { Outcome } from "./History.ts"
 import { type Model, refused } from "./Model.ts"
 
@@ -7,7 +7,7 @@ export type Input =
   | { readonly _tag: "put"; readonly key: string; readonly value: string }
   | { readonly _tag: "append"; readonly key: string; readonly value: string }
 
-/** A get gives the text, "" before the first put or append; the others give null. */
+/** A get returns the text, or "" before the first write. The other operations return null. */
 export type Output = string | null
 
 /** The text of one key. */

@@ -1,31 +1,31 @@
 import type { Operation, Outcome } from "./History.ts"
 
-/** What `step` gives for an operation that cannot have ended so in that state. */
+/** What `step` returns if an operation's outcome is impossible in that state. */
 export const refused: unique symbol = Symbol("refused")
 
 /**
- * What an object does when one operation comes after another, as pure functions: states are values that nobody changes.
- * A history over it is linearizable when each partition's is.
+ * An object's sequential specification, as pure functions over immutable states. A history is linearizable if each of
+ * its partitions is.
  */
 export interface Model<Input, Output, State> {
   /** The state of a partition before any operation. */
   readonly initial: State
   /**
-   * The state after the operation took effect; `refused` where it cannot have given its output in that state. One of
-   * unknown outcome may have given anything.
+   * The state after the operation, or `refused` if its output is impossible in that state. An unknown outcome matches
+   * any output.
    */
   readonly step: (state: State, input: Input, outcome: Outcome<Output>) => State | typeof refused
-  /** Whether it leaves every state that it does not refuse as it is. */
+  /** Whether the operation never changes the state. */
   readonly reads: (input: Input, outcome: Outcome<Output>) => boolean
-  /** Equal for equal states only, and different for different ones. */
+  /** A key that is equal exactly when the states are equal. */
   readonly key: (state: State) => string | number
-  /** Operations of different partitions know nothing of one another's effects: each is checked by itself. */
+  /** Operations in different partitions are independent, so each partition is checked separately. */
   readonly partition: (input: Input) => string
-  /** For people: what was asked and answered, in one line. */
+  /** A one-line description of the input and output. */
   readonly show: (input: Input, outcome: Outcome<Output>) => string
 }
 
-/** For people: an operation, who asked for it and when, in one line. */
+/** A one-line description of an operation, its caller and its times. */
 export const showOperation = <Input, Output, State>(
   model: Model<Input, Output, State>,
   { calledAt, endedAt, input, outcome, process }: Operation<Input, Output>

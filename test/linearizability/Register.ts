@@ -1,4 +1,4 @@
-/** One register that is read, written, and compared and set. */
+/** A single register with read, write and compare-and-set. */
 import type { Outcome } from "./History.ts"
 import { type Model, refused } from "./Model.ts"
 
@@ -7,7 +7,10 @@ export type Input =
   | { readonly _tag: "write"; readonly value: number }
   | { readonly _tag: "cas"; readonly from: number; readonly to: number }
 
-/** A read gives the value, null before the first write; a write null; a compare-and-set whether it has set. */
+/**
+ * A read returns the value, or null before the first write. A write returns null, and a compare-and-set whether it
+ * succeeded.
+ */
 export type Output = number | boolean | null
 
 export type State = number | null

@@ -1,11 +1,11 @@
 /**
- * Calls and ends of operations in the order of time, as a list from which operations are taken and put back in constant
- * time, newest first. Operations of unknown outcome have a call and no end.
+ * The calls and ends of operations in time order, as a linked list. Operations can be removed, and restored newest
+ * first, in constant time. Those with an unknown outcome have a call but no end.
  */
 import type { Operation } from "./History.ts"
 
 export class Timeline {
-  /** Node 0 is the head; 1 + i is the call of operation i; 1 + count + i its end. 0 as next or previous: there is none. */
+  /** Node 0 is the head, 1 + i is the call of operation i, and 1 + count + i is its end. A link of 0 means none. */
   readonly #next: Int32Array
   readonly #previous: Int32Array
   readonly #ended: Uint8Array
@@ -21,7 +21,7 @@ export class Timeline {
       const began = { node: 1 + index, at: call, isEnd: 0 }
       return outcome._tag === "unknown" ? [began] : [began, { node: 1 + this.#count + index, at: end, isEnd: 1 }]
     })
-    // Of equal places, calls come first: whose end and call coincide overlap.
+    // At equal positions calls come first, so that such operations overlap.
     nodes.sort((a, b) => a.at - b.at || a.isEnd - b.isEnd)
     let last = 0
     for (const { node } of nodes) {
@@ -31,17 +31,17 @@ export class Timeline {
     }
   }
 
-  /** The first call or end that is left; 0 where nothing is. */
+  /** The first remaining call or end, or 0 if there is none. */
   first(): number {
     return this.#next[0]!
   }
 
-  /** The call or end after this one; 0 where it is the last. */
+  /** The next call or end, or 0 after the last. */
   after(node: number): number {
     return this.#next[node]!
   }
 
-  /** The call or end before this one, or before the place that it was taken from; 0 where it is the first. */
+  /** The call or end before this one, even if this one was removed, or 0 before the first. */
   before(node: number): number {
     return this.#previous[node]!
   }
@@ -50,7 +50,7 @@ export class Timeline {
     return node <= this.#count
   }
 
-  /** The index of the operation that this is the call or end of. */
+  /** The index of the operation that this node belongs to. */
   operationOf(node: number): number {
     return node <= this.#count ? node - 1 : node - 1 - this.#count
   }
@@ -59,13 +59,13 @@ export class Timeline {
     return 1 + operation
   }
 
-  /** Takes an operation's call and end out. */
+  /** Removes an operation's call and end. */
   take(operation: number): void {
     this.#unlink(1 + operation)
     if (this.#ended[operation] === 1) this.#unlink(1 + this.#count + operation)
   }
 
-  /** Puts back what was taken last of all that is still out. */
+  /** Restores the most recently removed operation. */
   putBack(operation: number): void {
     if (this.#ended[operation] === 1) this.#link(1 + this.#count + operation)
     this.#link(1 + operation)
@@ -78,7 +78,7 @@ export class Timeline {
     if (next !== 0) this.#previous[next] = previous
   }
 
-  /** The node kept its neighbours while it was out. */
+  /** A removed node keeps its links to its neighbours. */
   #link(node: number): void {
     const next = this.#next[node]!
     this.#next[this.#previous[node]!] = node

@@ -2,8 +2,9 @@ import type { Atomic } from "./Atomic.ts"
 import type { Operation } from "./History.ts"
 
 /**
- * Whether some order of the operations explains them, found by running the object through every order that time allows, with
- * and without those of unknown outcome. Knows neither models nor partitions nor shortcuts: for up to seven operations.
+ * Whether some order explains the operations, found by running the object through every order that their timing allows,
+ * with and without those of unknown outcome. It uses no models, partitions or shortcuts, so it handles only up to seven
+ * operations.
  */
 export const isLinearizable = <Input, Output>(
   make: () => Atomic<Input, Output>,

@@ -1,4 +1,4 @@
-/** Histories by hand, what the checker says of them, and the recorder that keeps them. */
+/** The checker's verdicts on handwritten histories, and the recorder. */
 import { assert, describe, it } from "vitest"
 import { check, describeVerdict } from "./check.ts"
 import { before, Recorder } from "./History.ts"
@@ -12,16 +12,16 @@ const cas = (from: number, to: number): Register.Input => ({ _tag: "cas", from, 
 const registers = () => new Recorder<Register.Input, Register.Output>()
 type Registers = ReturnType<typeof registers>
 
-/** One operation with nothing in between. */
+/** Records an operation that overlaps no other. */
 const alone = (recorder: Registers, process: string, input: Register.Input, output: Register.Output): void =>
   recorder.ok(recorder.invoke(process, input), output)
 
 const tagOf = (recorder: Registers) => check(Register.model, recorder.operations())._tag
 
 describe("a register's history", () => {
-  it("is linearizable when nothing has happened", () => assert.strictEqual(tagOf(registers()), "linearizable"))
+  it("is linearizable when empty", () => assert.strictEqual(tagOf(registers()), "linearizable"))
 
-  it("may have a read see a write that has not ended, and no later read go back", () => {
+  it("lets a read see a pending write, but no later read see an older value", () => {
     const history = (second: number | null) => {
       const recorder = registers()
       const writing = recorder.invoke("A", write(1))
@@ -34,7 +34,7 @@ describe("a register's history", () => {
     assert.strictEqual(tagOf(history(null)), "not-linearizable")
   })
 
-  it("may have an operation of unknown outcome take effect late, or never, but once and not before its call", () => {
+  it("lets an unknown outcome take effect late or never, but at most once and not before its call", () => {
     const history = (...seen: ReadonlyArray<number>) => {
       const recorder = registers()
       alone(recorder, "A", write(1), null)
@@ -51,7 +51,7 @@ describe("a register's history", () => {
     assert.strictEqual(tagOf(early), "not-linearizable")
   })
 
-  it("has no operation that failed", () => {
+  it("omits failed operations", () => {
     const recorder = registers()
     recorder.fail(recorder.invoke("A", write(1)))
     assert.isEmpty(recorder.operations())
@@ -59,7 +59,7 @@ describe("a register's history", () => {
     assert.strictEqual(tagOf(recorder), "not-linearizable")
   })
 
-  it("has one winner where two compare and set the same value", () => {
+  it("has one winner when two compare-and-sets expect the same value", () => {
     const recorder = registers()
     alone(recorder, "A", write(0), null)
     const calls = [recorder.invoke("A", cas(0, 1)), recorder.invoke("B", cas(0, 2))]
@@ -67,7 +67,7 @@ describe("a register's history", () => {
     assert.strictEqual(tagOf(recorder), "not-linearizable")
   })
 
-  it("that is wrong is told with the longest that is right and with what has no place, in words", () => {
+  it("that is invalid is explained by its longest valid prefix and the offending operations", () => {
     const recorder = registers()
     alone(recorder, "A", write(1), null)
     alone(recorder, "A", write(2), null)
@@ -94,7 +94,7 @@ describe("a register's history", () => {
     )
   })
 
-  it("is right for longer than a search gets, where what had not ended might have gone otherwise", () => {
+  it("has a valid prefix beyond the search's reach if a pending operation could have ended differently", () => {
     const recorder = registers()
     alone(recorder, "A", write(0), null)
     const setting = recorder.invoke("B", cas(0, 1))
@@ -131,7 +131,7 @@ describe("a key-value store's history", () => {
     assert.deepStrictEqual(wrong.failures.map(({ partition }) => partition), ["y"])
   })
 
-  it("that takes too long is neither right nor wrong", () => {
+  it("that exceeds the step limit gets no verdict", () => {
     const verdict = check(KeyValue.model, history(14, "never"), { stepsMax: 100_000 })
     assert.strictEqual(verdict._tag, "unknown")
     assert.deepStrictEqual(verdict.undecided, ["x", "y"])
@@ -141,7 +141,7 @@ describe("a key-value store's history", () => {
 })
 
 describe("the recorder", () => {
-  it("keeps what happened in order, with the times that its clock shows", () => {
+  it("records events in order, with its clock's times", () => {
     let now = 100
     const recorder = new Recorder<Register.Input, Register.Output>(() => now)
     const [first, second] = [recorder.invoke("A", write(1)), recorder.invoke("B", write(2))]
@@ -164,7 +164,7 @@ describe("the recorder", () => {
     )
   })
 
-  it("takes one ending of each call, and none of another's", () => {
+  it("accepts one completion per call, and none for another recorder's", () => {
     const recorder = registers()
     const call = recorder.invoke("A", read)
     recorder.ok(call, null)
@@ -172,7 +172,7 @@ describe("the recorder", () => {
     assert.throws(() => registers().ok(call, null), /another recorder/)
   })
 
-  it("goes with a checker that refuses times that run backwards", () => {
+  it("has its history rejected by the checker if times run backwards", () => {
     const recorder = registers()
     alone(recorder, "A", read, null)
     const backwards = recorder.operations().map((operation) => ({ ...operation, end: operation.call }))

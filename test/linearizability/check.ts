@@ -1,6 +1,6 @@
 /**
- * Whether a history is linearizable: whether every operation can be thought to take effect at one moment between its call
- * and its end, such that each gives what the model says.
+ * Checks whether a history is linearizable: whether each operation can be assigned one instant between its call and its
+ * end, such that all results match the model.
  */
 import { describeFailure, explain, type Failure } from "./explain.ts"
 import type { Operation } from "./History.ts"
@@ -9,40 +9,40 @@ import { search } from "./search.ts"
 
 export type Verdict<Input, Output> =
   & {
-    /** Calls that were looked at. */
+    /** The number of calls examined. */
     readonly steps: number
-    /** The partitions of which it is not clear; none where the history is linearizable. */
+    /** The undecided partitions. Empty if the history is linearizable. */
     readonly undecided: ReadonlyArray<string>
   }
   & (
     | {
       readonly _tag: "linearizable"
-      /** Per partition an order that explains it: all operations of known outcome, and of the others those that take effect. */
+      /** A valid order for each partition, with all known-outcome operations and those others that take effect. */
       readonly orders: ReadonlyMap<string, ReadonlyArray<Operation<Input, Output>>>
     }
     | {
       readonly _tag: "not-linearizable"
-      /** Partitions that have no order, the one that is wrong first to begin with; no more are looked for than come cheap. */
+      /** The partitions with no valid order, earliest failure first. Only those that are cheap to find are listed. */
       readonly failures: readonly [Failure<Input, Output>, ...ReadonlyArray<Failure<Input, Output>>]
     }
-    /** No partition was found wrong, and for some the steps did not suffice. */
+    /** No partition was found invalid, but some ran out of steps. */
     | { readonly _tag: "unknown" }
   )
 
 export interface Options {
-  /** Calls to look at per partition, and as many again to explain a failure. Some million take a second. */
+  /** The calls to examine per partition, and again to explain a failure. A few million take a second. */
   readonly stepsMax: number
 }
 
 export const defaults: Options = { stepsMax: 5_000_000 }
 
-/** All partitions are tried with so few steps first, so that one that is easily found wrong saves the others the search. */
+/** All partitions are tried with this small budget first, so that an easy failure avoids searching the others. */
 const firstSteps = 20_000
 const moreSteps = 16
 
 /**
- * Checks each partition by itself. Never hangs: "unknown" when some partition takes more steps than allowed and none is
- * found wrong. The same history gets the same verdict everywhere.
+ * Checks each partition separately and deterministically. It always terminates, returning "unknown" if a partition runs
+ * out of steps and none is found invalid.
  */
 export const check = <Input, Output, State>(
   model: Model<Input, Output, State>,
@@ -76,7 +76,7 @@ export const check = <Input, Output, State>(
   return undecided.length > 0 ? { _tag: "unknown", ...rest } : { _tag: "linearizable", orders, ...rest }
 }
 
-/** Each partition's operations, in the order of their calls. */
+/** Each partition's operations, in call order. */
 const partitions = <Input, Output, State>(
   model: Model<Input, Output, State>,
   operations: ReadonlyArray<Operation<Input, Output>>
@@ -91,7 +91,7 @@ const partitions = <Input, Output, State>(
   return parts
 }
 
-/** The verdict in words: for a failure what has no place, and where. */
+/** Describes the verdict, including the offending operations of a failure. */
 export const describeVerdict = <Input, Output, State>(
   model: Model<Input, Output, State>,
   verdict: Verdict<Input, Output>

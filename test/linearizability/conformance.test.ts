@@ -1,4 +1,4 @@
-/** Histories that others recorded, of which it is known whether they are linearizable. */
+/** Third-party histories with known verdicts. */
 import { existsSync, readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { assert, describe, it } from "vitest"
@@ -12,7 +12,7 @@ const present = existsSync(directory)
 if (!present) console.warn(`The conformance of the linearizability checker is skipped: there is no ${directory}.`)
 
 const text = (file: string): string => readFileSync(join(directory, file), "utf8")
-/** The histories in a file; the logs of the register in both ways to take their failed operations. */
+/** The histories in a file. Register logs are read with both interpretations of failed operations. */
 const verdictsOf = (file: string): ReadonlyArray<string> => {
   const log = text(file)
   return file.startsWith("jepsen/")
@@ -23,10 +23,10 @@ const verdictsOf = (file: string): ReadonlyArray<string> => {
     : [check(KeyValue.model, readKeyValueLog(log))._tag]
 }
 
-describe.skipIf(!present)("histories that others recorded", () => {
+describe.skipIf(!present)("third-party histories", () => {
   const expected: Record<string, boolean> = present ? JSON.parse(text("expected.json")) : {}
 
-  it("are all here", () => {
+  it("are all present", () => {
     const files = ["jepsen", "kv"].flatMap((kind) =>
       readdirSync(join(directory, kind)).map((file) => `${kind}/${file}`)
     )

@@ -1,4 +1,4 @@
-/** Why a history is not linearizable: up to where it is, and what has no place then. */
+/** Explains why a history is not linearizable: its longest valid prefix, and the operations that cannot be placed. */
 import { before, type Operation, upTo } from "./History.ts"
 import { type Model, showOperation } from "./Model.ts"
 import { type Found, search } from "./search.ts"
@@ -6,25 +6,25 @@ import { type Found, search } from "./search.ts"
 /** Why a partition is not linearizable. */
 export interface Failure<Input, Output> {
   readonly partition: string
-  /** The longest history from the start that is linearizable: all that happened before `last.end`. */
+  /** The longest linearizable prefix, which is everything before `last.end`. */
   readonly prefix: ReadonlyArray<Operation<Input, Output>>
-  /** The operation with whose end it ceases to be. */
+  /** The operation whose end makes the history invalid. */
   readonly last: Operation<Input, Output>
-  /** False where the steps did not suffice to be sure: then `prefix` is linearizable, and perhaps a longer one is. */
+  /** False if the steps ran out. `prefix` is then linearizable, but a longer one might be too. */
   readonly exact: boolean
-  /** Up to and with that end, an order of as many operations of known outcome as were ever placed. */
+  /** The order that placed the most known-outcome operations, up to and including that end. */
   readonly order: ReadonlyArray<Operation<Input, Output>>
-  /** The operations, ended by then, that have no place in that order. Never empty. */
+  /** The completed operations that do not fit into that order. Never empty. */
   readonly unplaced: ReadonlyArray<Operation<Input, Output>>
 }
 
 /**
- * Finds the first end with which a history that has no order has none, among the ends from the one reached on: a history
- * that is wrong stays so whatever follows. The end reached is nearly always the one; it is not where an operation that had
- * not ended by then could have given something else than it gave.
+ * Finds the first end at which an invalid history becomes invalid, starting from the end that the search reached. An
+ * invalid prefix stays invalid whatever follows. The end reached is nearly always the answer, unless an operation
+ * pending at that point could have had a different result.
  *
- * @param part one partition's operations, in the order of their calls
- * @param whole what a search found that answers "no"
+ * @param part one partition's operations, in call order
+ * @param whole the result of a search that answered "no"
  */
 export const explain = <Input, Output, State>(
   model: Model<Input, Output, State>,
@@ -35,7 +35,7 @@ export const explain = <Input, Output, State>(
 ): { readonly failure: Failure<Input, Output>; readonly steps: number } => {
   const ends = part.filter(({ end }) => end >= whole.reached && end < Infinity).sort((a, b) => a.end - b.end)
   let steps = 0
-  /** The first end that is not known to be right, and the first that is known to be wrong. */
+  /** The first end not known to be valid, and the first known to be invalid. */
   let low = 0
   let high = ends.length - 1
   let middle = 0
@@ -73,10 +73,10 @@ const failureOf = <Input, Output>(
   }
 }
 
-/** How many operations of an order are shown, the last ones. */
+/** How many of an order's last operations are shown. */
 const shownMax = 12
 
-/** The failure in words, several lines. */
+/** A multi-line description of the failure. */
 export const describeFailure = <Input, Output, State>(
   model: Model<Input, Output, State>,
   { exact, last, order, partition, prefix, unplaced }: Failure<Input, Output>

@@ -6,14 +6,14 @@ import * as KeyValue from "./KeyValue.ts"
 import type { Model } from "./Model.ts"
 import * as Register from "./Register.ts"
 
-/** All that a test needs of a kind of object. */
+/** Everything that a test needs to know about one kind of object. */
 export interface Subject<Input, Output, State> {
   readonly model: Model<Input, Output, State>
   readonly make: () => Atomic.Atomic<Input, Output>
   readonly input: fc.Arbitrary<Input>
-  /** What such an operation might give, by its kind alone. */
+  /** The plausible outputs for an operation of this kind. */
   readonly output: (input: Input) => fc.Arbitrary<Output>
-  /** What no such operation ever gives; null for one that gives nothing. */
+  /** An impossible output, or null for an operation without output. */
   readonly impossible: (input: Input) => Output
 }
 
@@ -47,11 +47,11 @@ export const keyValue: Subject<KeyValue.Input, KeyValue.Output, KeyValue.State> 
   impossible: ({ _tag }) => _tag === "get" ? "never" : null
 }
 
-/** One turn of one process: what it asks if it is free, and how what it asked goes on if it is not. */
+/** One turn of one process: the operation that it starts if idle, or how its pending one proceeds. */
 interface Turn<Input> {
   readonly process: number
   readonly input: Input
-  /** Of twenty: 0 and 1 give up on it, before or after it takes effect. */
+  /** A roll out of twenty. 0 and 1 abandon the operation, before or after it takes effect. */
   readonly fate: number
 }
 
@@ -62,8 +62,8 @@ interface Asked<Input, Output> {
 }
 
 /**
- * What processes see of an object that is truly atomic. An operation is called, takes effect and ends in three turns, among
- * which others have theirs. One that is given up may take effect in a later turn, or never; some fail without effect.
+ * Records a history of a truly atomic object. An operation is called, takes effect and ends in three turns, interleaved
+ * with others. An abandoned one may take effect later or never, and some fail without effect.
  */
 const played = <Input, Output>(
   make: () => Atomic.Atomic<Input, Output>,
@@ -104,7 +104,7 @@ export const atomic = <Input, Output, State>(
     })
     .map((turns) => played(make, turns))
 
-/** A history of up to seven operations that anything may have given. */
+/** A history of up to seven operations with arbitrary outputs. */
 export const any = <Input, Output, State>(
   { input, output }: Subject<Input, Output, State>
 ): fc.Arbitrary<ReadonlyArray<Operation<Input, Output>>> =>
@@ -133,7 +133,7 @@ export const any = <Input, Output, State>(
       }))
     )
 
-/** The history with another output of one operation. */
+/** The history with one operation's output changed. */
 export const withOutput = <Input, Output>(
   operations: ReadonlyArray<Operation<Input, Output>>,
   index: number,

@@ -1,9 +1,9 @@
-/** Reads recorded histories: a line for each call and each end, in the order in which they happened. */
+/** Parses recorded histories, which have one line per call or end in chronological order. */
 import { type Call, type Operation, Recorder } from "./History.ts"
 import type * as KeyValue from "./KeyValue.ts"
 import type * as Register from "./Register.ts"
 
-/** What a line says of a process. */
+/** One parsed line. */
 interface Line<Input, Output> {
   readonly process: string
   readonly type: "invoke" | "ok" | "fail" | "info"
@@ -37,9 +37,9 @@ const read = <Input, Output>(
 }
 
 /**
- * A log of Jepsen's over a register. `:info` is an operation that may have taken place or not. Only compare-and-sets end with
- * `:fail`: "absent" takes them as Jepsen does, for operations that did not take place and say nothing; "unmatched" as this
- * client meant them, for ones that found another value than they asked for.
+ * Parses a Jepsen register log. `:info` is an unknown outcome. Only compare-and-sets end with `:fail`. "absent" treats
+ * those as Jepsen does, as never having happened; "unmatched" treats them as this client meant, as having found a
+ * different value.
  */
 export const readJepsenLog = (
   log: string,
@@ -63,7 +63,7 @@ export const readJepsenLog = (
     }
   })
 
-/** A log in the form of Jepsen's over a key-value store. */
+/** Parses a Jepsen-style key-value log. */
 export const readKeyValueLog = (log: string): ReadonlyArray<Operation<KeyValue.Input, KeyValue.Output>> =>
   read(log, (line) => {
     const match =

@@ -1,4 +1,4 @@
-/** The checker against objects that are truly atomic, and against trying every order. */
+/** Tests the checker against truly atomic objects, and against brute force. */
 import { assert, describe, it } from "vitest"
 import { fc } from "../setup/chance.ts"
 import { isLinearizable } from "./bruteForce.ts"
@@ -9,11 +9,11 @@ import { type Operation, upTo } from "./History.ts"
 const small = { processes: 3, turnsMax: 18 }
 const middling = { processes: 4, turnsMax: 60 }
 const large = { processes: 6, turnsMax: 300 }
-/** Some random histories of many unknown outcomes take very long, and may go without a verdict: one of twenty at most. */
+/** Histories with many unknown outcomes can be very slow, so at most one in twenty may go without a verdict. */
 const stepsMax = 50_000
 const runs = 200
 
-/** Fails unless the orders explain the history: they hold what they must, keep to time, and the object gives the same. */
+/** Asserts that the orders are complete, respect the timing, and reproduce the outputs. */
 const confirm = <Input, Output, State>(
   { make, model }: Subject<Input, Output, State>,
   operations: ReadonlyArray<Operation<Input, Output>>,
@@ -36,7 +36,7 @@ const confirm = <Input, Output, State>(
   }
 }
 
-/** The longest history from the start that has an order, by trying all, as the place of the first end that it lacks. */
+/** Finds the longest valid prefix by brute force, and returns the position of the first end after it. */
 const firstWrongEnd = <Input, Output, State>(
   { make }: Subject<Input, Output, State>,
   operations: ReadonlyArray<Operation<Input, Output>>
@@ -49,7 +49,7 @@ const firstWrongEnd = <Input, Output, State>(
 
 const suite = <Input, Output, State>(name: string, subject: Subject<Input, Output, State>) =>
   describe(name, () => {
-    it("accepts what an atomic object gave, with an order that explains it", () => {
+    it("accepts an atomic object's history, with a valid order", () => {
       let operationsMost = 0
       let undecided = 0
       fc.assert(
@@ -66,7 +66,7 @@ const suite = <Input, Output, State>(name: string, subject: Subject<Input, Outpu
       assert.isAbove(operationsMost, 60)
     })
 
-    it("rejects what no object can have given, and names it", () => {
+    it("rejects an impossible output, and names it", () => {
       let undecided = 0
       fc.assert(
         fc.property(atomic(subject, middling), fc.nat(), (operations, at) => {
@@ -88,7 +88,7 @@ const suite = <Input, Output, State>(name: string, subject: Subject<Input, Outpu
       assert.isAtMost(undecided, runs / 20)
     })
 
-    it("agrees with trying every order, where one output of an atomic object is changed", () => {
+    it("agrees with brute force when one output of an atomic object is changed", () => {
       const found = { linearizable: 0, "not-linearizable": 0, unknown: 0 }
       const changed = atomic(subject, small)
         .filter((operations) => operations.length <= 7 && operations.some(({ outcome }) => outcome._tag === "ok"))
@@ -111,7 +111,7 @@ const suite = <Input, Output, State>(name: string, subject: Subject<Input, Outpu
       assert.strictEqual(found.unknown, 0)
     })
 
-    it("agrees with trying every order, whatever was given; and on where the history goes wrong", () => {
+    it("agrees with brute force on arbitrary outputs, including where the history fails", () => {
       const found = { linearizable: 0, "not-linearizable": 0, unknown: 0 }
       fc.assert(
         fc.property(any(subject), (operations) => {
@@ -133,7 +133,7 @@ const suite = <Input, Output, State>(name: string, subject: Subject<Input, Outpu
       assert.strictEqual(found.unknown, 0)
     })
 
-    it("is told rightly which operations only read, and which states are equal", () => {
+    it("has a model that correctly identifies read-only operations and equal states", () => {
       fc.assert(fc.property(fc.array(subject.input), subject.input, (before, input) => {
         const { model } = subject
         const unknown = { _tag: "unknown" } as const
@@ -152,7 +152,7 @@ const suite = <Input, Output, State>(name: string, subject: Subject<Input, Outpu
     })
   })
 
-describe("the checker of linearizability", () => {
+describe("the linearizability checker", () => {
   suite("over a register", register)
   suite("over a key-value store", keyValue)
 })

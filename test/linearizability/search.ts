@@ -10,25 +10,25 @@ import { type Model, refused } from "./Model.ts"
 import { Timeline } from "./Timeline.ts"
 
 export interface Found {
-  /** Whether there is an order; "unknown" when the steps were used up before that was clear. */
+  /** Whether a valid order exists, or "unknown" if the steps ran out. */
   readonly answer: "yes" | "no" | "unknown"
   /**
-   * An order, as indices: for "yes" it has all operations of known outcome, and else as many of them as any that was
-   * tried. Of those of unknown outcome it has the ones that take effect.
+   * An order, as indices. For "yes" it has every known-outcome operation; otherwise it is the longest attempt. It
+   * includes the unknown-outcome operations that take effect.
    */
   readonly order: ReadonlyArray<number>
-  /** The greatest end of which it is clear that the history before it is linearizable. */
+  /** The latest end before which the history is known to be linearizable. */
   readonly reached: number
-  /** Calls that were looked at. */
+  /** The number of calls examined. */
   readonly steps: number
 }
 
 /**
- * Finds an order of the operations that the model allows and that has each one before those called after its end.
+ * Finds an order that the model allows, and in which each operation precedes those called after its end.
  *
- * @param operations in the order of their calls
- * @param stepsMax how many calls are looked at, at most (and as many more as are open at one time); time and memory are in
- * proportion to that
+ * @param operations in call order
+ * @param stepsMax the limit on calls examined, which may be exceeded by the number of concurrent operations; time and
+ * memory are proportional to it
  */
 export const search = <Input, Output, State>(
   model: Model<Input, Output, State>,
@@ -36,32 +36,31 @@ export const search = <Input, Output, State>(
   stepsMax: number
 ): Found => new Search(model, operations, stepsMax).run()
 
-/** The operation has no place in this state, or none that is of use. */
+/** The operation cannot be placed in this state, or placing it would be useless. */
 const refusedOrUseless = -1
-/** Instead of a state's number: the operation is no choice, since it only reads. */
+/** Used in place of a state number for a read-only operation, which is never a choice point. */
 const noChoice = -1
 
 /**
- * Places operations one after the other, each before the first end that is left. Where that end's own operation could not
- * be placed, it takes the last one back and tries the next.
+ * Places operations one at a time, each before the first remaining end. If that end's own operation cannot be placed,
+ * it backtracks.
  *
- * Two shortcuts lose no order. An operation that only reads goes in as soon as it can, and then only: in any order that
- * has it later it could be moved to here. And one of unknown outcome, which need not go in, does so only where it changes
- * the state.
+ * Two shortcuts lose no valid order. A read-only operation is placed as early as possible, since any later placement
+ * could be moved there. An unknown-outcome operation, being optional, is placed only where it changes the state.
  */
 class Search<Input, Output, State> {
   readonly #timeline: Timeline
   readonly #configurations: Configurations
   readonly #isKnown: Uint8Array
   readonly #reads: Uint8Array
-  /** States by number, numbers by key: equal states have one number. */
+  /** Interns states, so that equal states share a number. */
   readonly #states: Array<State> = []
   readonly #numbers = new Map<string | number, number>()
-  /** What is placed, in order, and the state's number before each. */
+  /** The placed operations in order, and the state number before each. */
   readonly #order: Array<number> = []
   readonly #statesBefore: Array<number> = []
   #state: number
-  /** Operations of known outcome that are not placed, and the fewest that there were so far. */
+  /** The number of unplaced known-outcome operations, and its minimum so far. */
   #left: number
   #leftLeast = Infinity
   #longest: ReadonlyArray<number> = []
@@ -100,7 +99,10 @@ class Search<Input, Output, State> {
     return this.#found("yes")
   }
 
-  /** Places an operation that changes the state, and what can be read then; false where that leads to nothing new. */
+  /**
+   * Places a state-changing operation and the reads that it enables. Returns false if that configuration was already
+   * visited.
+   */
   #choose(index: number): boolean {
     this.#steps++
     if (this.#reads[index] === 1) return false
@@ -114,7 +116,7 @@ class Search<Input, Output, State> {
     return false
   }
 
-  /** Places all that only reads and can go in now. */
+  /** Places every read-only operation that fits now. */
   #placeReads(): void {
     const timeline = this.#timeline
     let node = timeline.first()
@@ -124,7 +126,7 @@ class Search<Input, Output, State> {
       if (this.#reads[index] === 1 && this.#stateAfter(index) !== refusedOrUseless) {
         const before = timeline.before(node)
         this.#place(index, noChoice)
-        // Its own end is gone too: if that was the first, more calls have come before the first.
+        // Its end is removed too. If that was the first end, more calls are now eligible.
         node = timeline.after(before)
       } else node = timeline.after(node)
     }
@@ -155,7 +157,7 @@ class Search<Input, Output, State> {
     this.#left -= this.#isKnown[index]!
   }
 
-  /** Takes back the last operation that was a choice, with all that went in after it; null where there was none. */
+  /** Undoes the last choice and everything placed after it. Returns null if there was none. */
   #takeBack(): number | null {
     for (let index = this.#order.pop(); index !== undefined; index = this.#order.pop()) {
       const state = this.#statesBefore.pop()!
@@ -169,7 +171,7 @@ class Search<Input, Output, State> {
     return null
   }
 
-  /** How far it came, where it can go no further: all that ended before this end is placed. */
+  /** Records the progress at a dead end: everything that ended before this end is placed. */
   #note(end: number): void {
     if (end > this.#reached) this.#reached = end
     if (this.#left < this.#leftLeast) {

@@ -1,4 +1,7 @@
-/** A class behind one proxy with TLS, before a real node: each player has an address, and nobody is at the node's machine. */
+/**
+ * A class plays through one TLS proxy in front of a real node. Each player has a distinct address, and none counts as
+ * local.
+ */
 import assert from "node:assert/strict"
 import { onTestFinished, test } from "vitest"
 import * as Proxy from "../browser/fixture/proxy.ts"
@@ -6,10 +9,10 @@ import { keyOf } from "../layers/screens/screenClient.ts"
 import { Lan } from "./nodes.ts"
 import { dialler, letIn, thirtyPlay } from "./pupils.ts"
 
-/** What a client writes that would like to be somebody else, or this machine. */
+/** Headers with which a client pretends to be another client, or local. */
 const forged = { "x-forwarded-for": "127.0.0.1", forwarded: "for=127.0.0.1" }
 
-test("thirty players behind an https proxy play, and one address has no more than its share", async () => {
+test("thirty players play behind an https proxy, and each address is held to its quota", async () => {
   const kinds = Object.keys(Proxy.kinds) as ReadonlyArray<keyof typeof Proxy.kinds>
   const kindOf = (client: string) => kinds[Number(client.split(".")[3]) % kinds.length]!
   const proxy = await Proxy.start("/class/", kindOf)
@@ -24,7 +27,7 @@ test("thirty players behind an https proxy play, and one address has no more tha
   const dial = dialler(proxy.address, new URL(proxy.address), own)
   await thirtyPlay(lan, dial)
 
-  // Who would like to have many addresses has one all the same, whatever the proxy lets through.
+  // A client that forges many addresses still counts as one, whatever the proxy forwards.
   for (const kind of [0, 1, 2, 3, 4]) {
     const address = `${lan.net}.${200 + kind}`
     const crowd = Array.from(
@@ -37,7 +40,7 @@ test("thirty players behind an https proxy play, and one address has no more tha
   }
   assert.equal(await letIn([dial(lan.nextAddress())]), 1, "the others still get in")
 
-  // Nobody is taken for the person at the node's machine, neither by way of the proxy nor directly.
+  // No client counts as local, whether it connects through the proxy or directly.
   const status = async (headers: Readonly<Record<string, string>>) =>
     (await fetch(new URL("api/status", own), { headers })).status
   assert.equal(await status({}), 401)

@@ -1,11 +1,11 @@
-/** Disks and processes that break when a test says so. */
+/** Disks and processes that fail on demand. */
 import { execFileSync, spawnSync } from "node:child_process"
 import { rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { onTestFinished } from "vitest"
 import { temporaryDirectory } from "./nodes.ts"
 
-/** The environment of a process that runs this as well, before anything of its own. */
+/** Environment variables that preload this code into a process. */
 export const preloaded = (script: string): Record<string, string> => {
   const file = join(temporaryDirectory(), "first.mjs")
   writeFileSync(file, script)
@@ -15,7 +15,7 @@ export const preloaded = (script: string): Record<string, string> => {
 /** Whether this account may mount disks. */
 export const mayMount = spawnSync("unshare", ["-m", "true"]).status === 0
 
-/** A disk of its own, as small as it may be. */
+/** A dedicated disk of minimal size. */
 const smallDisk = (): string => {
   const at = temporaryDirectory()
   const { status, stderr } = spawnSync("mount", ["-t", "tmpfs", "-o", "size=128k", "tmpfs", at], { encoding: "utf8" })
@@ -24,7 +24,7 @@ const smallDisk = (): string => {
   return at
 }
 
-/** Nothing that Node writes gets to a disk from SIGUSR2 on. */
+/** After SIGUSR2, Node's writes no longer reach the disk. */
 const failing = `
 import { createRequire, syncBuiltinESMExports } from "node:module"
 const fs = createRequire(import.meta.url)("node:fs/promises")
@@ -39,15 +39,15 @@ fs.open = async (...options) => {
 syncBuiltinESMExports()`
 
 export interface Disk {
-  /** Where a node may keep its data. */
+  /** A data directory for a node. */
   readonly directory: string
   readonly env: Record<string, string>
-  /** Writes nothing any more, also of the node that uses it. */
+  /** Makes all further writes fail, including those of a running node. */
   readonly breaks: (node: { readonly signal: (name: NodeJS.Signals) => void }) => void
   readonly isMended: () => void
 }
 
-/** By what its node is told: the error's code. */
+/** Keyed by the error code that the node gets. */
 export const disks: Readonly<Record<"ENOSPC" | "EROFS" | "EIO" | "ENOENT", () => Disk>> = {
   ENOSPC: () => {
     const at = smallDisk()
@@ -64,7 +64,7 @@ export const disks: Readonly<Record<"ENOSPC" | "EROFS" | "EIO" | "ENOENT", () =>
     return {
       directory: join(at, "node"),
       env: {},
-      // Mounted over itself: a disk on which a journal is open refuses to be remounted.
+      // Mounted over itself, because a disk with an open journal cannot be remounted.
       breaks: () => void execFileSync("mount", ["--bind", "-o", "ro", at, at]),
       isMended: () => void execFileSync("umount", [at])
     }

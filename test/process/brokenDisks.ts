@@ -1,4 +1,4 @@
-/** A cluster whose next in line cannot keep what it is to keep when the host dies. */
+/** A cluster whose successor cannot write to disk when the host dies. */
 import { strict as assert } from "node:assert"
 import { readdirSync } from "node:fs"
 import { disks } from "./broken.ts"
@@ -29,7 +29,7 @@ export const outlivesDisk = async (code: keyof typeof disks): Promise<void> => {
   const told = `^hostless: Node stopped: the election failed: .*identity\\.json cannot be written \\(${code}`
   assert.match(next!.node.stderr, new RegExp(told, "m"))
   assert.equal(after!.counters.regressions, 0)
-  // Once the disk is whole again, the node is back as who it was.
+  // Once the disk is repaired, the node returns with its old identity.
   next!.disk.isMended()
   assert.deepEqual(readdirSync(next!.disk.directory).filter((name) => name.endsWith(".tmp")), [])
   const again = await lan.start({ args: ["--data-dir", next!.disk.directory] })

@@ -1,6 +1,4 @@
-/**
- * The command line as people meet it: what it says, and its exit codes.
- */
+/** The command line as users see it: its output and exit codes. */
 import { strict as assert } from "node:assert"
 import { spawnSync } from "node:child_process"
 import { createSocket } from "node:dgram"
@@ -10,7 +8,7 @@ import { describe, onTestFinished, test } from "vitest"
 import { often, rarely } from "../setup/often.ts"
 import { agreed, Lan, Run, run, temporaryDirectory, untilAll } from "./nodes.ts"
 
-/** A server that is there for the test, at any port. */
+/** A server on any free port, for the duration of the test. */
 const served = async (address: string, answer: Parameters<typeof createServer>[1]): Promise<Server> => {
   const server = createServer(answer)
   await new Promise<void>((done) => server.listen(0, address, done))
@@ -65,7 +63,7 @@ describe("help", () => {
     })
   }
 
-  test("--log-level may stand anywhere, and takes what there is", async () => {
+  test("--log-level can appear anywhere, and accepts only valid levels", async () => {
     const status = ["status", "--url", "http://127.0.0.1:1"]
     assert.match((await run([...status, "--log-level", "info"])).stderr, /No node answers/)
     const { code, stderr: told } = await run([...status, "--log-level=shout"])
@@ -103,7 +101,7 @@ describe("help", () => {
   })
 })
 
-describe("what is refused before anything is started", () => {
+describe("errors before anything starts", () => {
   type Case = readonly [args: ReadonlyArray<string>, says: RegExp]
   const cases: ReadonlyArray<Case> = [
     [["nope"], /Unknown command "hostless nope"\. The commands are .*play/],
@@ -151,7 +149,7 @@ describe("what is refused before anything is started", () => {
     })
   }
 
-  test("a Node that is too old, in a sentence", () => {
+  test("a Node version that is too old gets a clear message", () => {
     const older = "Object.defineProperty(process, 'versions', { value: { ...process.versions, node: '18.20.5' } })"
     for (const script of ["program/hostless.js", "bin/start.js"]) {
       const args = ["--import", `data:text/javascript,${older}`, script]
@@ -161,7 +159,7 @@ describe("what is refused before anything is started", () => {
     }
   })
 
-  test("GAME_IP is heeded, and --ip goes before it", async () => {
+  test("GAME_IP is respected, and --ip overrides it", async () => {
     const lan = new Lan()
     const wrong = await run(["play", "gather", "--headless"], { GAME_IP: "192.0.2.77" })
     assert.equal(wrong.code, 1)
@@ -172,7 +170,7 @@ describe("what is refused before anything is started", () => {
 })
 
 describe("ports", () => {
-  test("a page's port that is taken is named, with what to do", async () => {
+  test("a page port in use is reported, with advice", async () => {
     const lan = new Lan()
     const address = lan.nextAddress()
     const port = portOf(await served(address, (_, response) => response.end()))
@@ -185,7 +183,7 @@ describe("ports", () => {
     assert.match(stderr, /--http-port/)
   })
 
-  test("a link port that is taken is named, with what to do; without --link-port another is found", async () => {
+  test("a link port in use is reported with advice, or avoided if --link-port is not given", async () => {
     const lan = new Lan()
     const address = lan.nextAddress()
     const server = createTcpServer()
@@ -200,7 +198,7 @@ describe("ports", () => {
   })
 
   rarely(() => {
-    test("a discovery port that is taken by somebody who does not share it is named, with what to do", async () => {
+    test("a discovery port that another program holds exclusively is reported, with advice", async () => {
       const lan = new Lan()
       const socket = createSocket("udp4")
       await new Promise<void>((done) => socket.bind({ port: lan.discoveryPort, exclusive: true }, done))
@@ -213,7 +211,7 @@ describe("ports", () => {
 })
 
 describe("output", () => {
-  test("the first line is the page's address; without --http-port it has a port from 8080 on", async () => {
+  test("the first line is the page's address, on a port from 8080 up by default", async () => {
     const lan = new Lan()
     const address = lan.nextAddress()
     const first = new Run([
@@ -243,7 +241,7 @@ describe("output", () => {
     assert.deepEqual(ports.sort(), [8080, 8081])
   })
 
-  test("bots of several nodes have names and colours of their own", async () => {
+  test("bots on different nodes have distinct names and colours", async () => {
     const lan = new Lan()
     const first = await lan.start({ bots: 5 })
     await untilAll("its bots", [first], (status) => status.players.length === 5)
@@ -253,11 +251,11 @@ describe("output", () => {
   })
 
   rarely(() => {
-    test("more bots than there are seats: the rest is told, and the node stays", async () => {
+    test("with more bots than seats, the surplus is reported and the node keeps running", async () => {
       const lan = new Lan()
       const first = await lan.start({ bots: 16 })
       await untilAll("its bots", [first], (status) => status.players.length === 16)
-      // On a busy machine one that hears of nobody in time plays alone first, and has its seat there.
+      // On a busy machine, a node that finds no peer in time plays alone first and seats its bot there.
       let second = await lan.start({ bots: 1 })
       for (let attempt = 0; attempt < 5; attempt++) {
         await untilAll("the second", [first, second], agreed)
@@ -272,7 +270,7 @@ describe("output", () => {
     })
   })
 
-  test("a bot log that cannot be written is named", async () => {
+  test("an unwritable bot log is reported", async () => {
     const lan = new Lan()
     const file = `${temporaryDirectory()}/none/bots.jsonl`
     const { code, stderr } = await run([...lan.headless(), "--bots", "1", "--bot-log", file])
@@ -281,10 +279,10 @@ describe("output", () => {
   })
 })
 
-/** Where this account may not make network namespaces, the test says so. */
+/** The test is skipped if this account cannot create network namespaces. */
 const namespaces = spawnSync("unshare", ["-n", "ip", "link", "set", "lo", "up"]).status === 0
 
-test.skipIf(!namespaces)("a machine without a network: the node plays alone on loopback, and says so", async () => {
+test.skipIf(!namespaces)("without a network, the node plays alone on loopback and says so", async () => {
   const node = new Run(
     [
       "-n",
@@ -304,7 +302,7 @@ test.skipIf(!namespaces)("a machine without a network: the node plays alone on l
 describe("status", () => {
   test("shows the cluster as a table and as JSON", async () => {
     const lan = new Lan()
-    // Nobody hands over while it is looked at.
+    // Prevent handovers while the status is read.
     const [first, second] = await lan.startAll(2, { args: ["--no-preempt"] })
     const nodes = [first!, second!]
     const [status] = await untilAll("bots at play", nodes, (one, all) => agreed(one, all) && one.players.length === 2)
@@ -324,7 +322,7 @@ describe("status", () => {
     )
     for (const player of status!.players) assert.match(stdout, new RegExp(`^  ${player.name} +\\d+ +\\d+ +n\\d`, "m"))
 
-    // Nobody has to know where their pages are.
+    // The page addresses need not be given.
     const found = await run(["status"])
     assert.match(found.stdout, new RegExp(`^gather in cluster ${lan.cluster}: n\\d is the host`))
     assert.match(found.stderr, /^\nYou have other nodes on this machine\. Choose one with --url: http:[^,]+\.\n$/)
@@ -332,7 +330,7 @@ describe("status", () => {
     assert.match(stdout, /frames in [\d ]+ · frames out/)
   })
 
-  test("nobody there: says so, and what to do", async () => {
+  test("reports that no node answers, with advice", async () => {
     const lan = new Lan()
     const gone = await served(lan.nextAddress(), () => {})
     const url = `http://${lan.net}.1:${portOf(gone)}`
@@ -342,7 +340,7 @@ describe("status", () => {
     assert.match(stderr, /^hostless: No node answers at http.*ECONNREFUSED.*Is it still running\?/)
   })
 
-  test("somebody else there, or something else than a status: says so", async () => {
+  test("reports another program, or a response that is not a status", async () => {
     const lan = new Lan()
     const answers = [["nothing", 404], ["{\"peerId\":1}", 200], ["<html>", 200]] as const
     for (const [body, code] of answers) {
@@ -356,7 +354,7 @@ describe("status", () => {
 })
 
 describe("list", () => {
-  test("names the games that are played, with their clusters", async () => {
+  test("lists running games with their clusters", async () => {
     const lan = new Lan()
     await Promise.all([
       lan.start({ cluster: "red", bots: 0 }),
@@ -377,7 +375,7 @@ describe("list", () => {
     ])
   })
 
-  test("says so when nobody plays", async () => {
+  test("says so when no game is running", async () => {
     const lan = new Lan()
     const { code, stdout } = await run([
       "list",

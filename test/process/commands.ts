@@ -1,4 +1,4 @@
-/** Other programs that tests run to their end. */
+/** Runs other programs to completion. */
 import { strict as assert } from "node:assert"
 import { execFile, spawnSync } from "node:child_process"
 import { cpSync, existsSync, mkdtempSync, rmSync } from "node:fs"
@@ -14,14 +14,14 @@ export const quietly = ["install", "--no-audit", "--no-fund", "--prefer-offline"
 
 const env = { ...process.env, NO_COLOR: "1", npm_config_update_notifier: "false" }
 
-/** Runs a command to its end; fails with what it said unless it succeeds. */
+/** Runs a command, and throws with its output if it fails. */
 export const succeed = (cwd: string, command: string, args: ReadonlyArray<string>): string => {
   const { error, status, stderr, stdout } = spawnSync(command, args, { cwd, encoding: "utf8", env })
   assert.ok(status === 0, `${command} ${args.join(" ")}: ${error?.message ?? `${stdout}${stderr}`}`)
   return stdout
 }
 
-/** The same for what may take a minute, during which the test's runner wants to be answered. */
+/** The asynchronous version for slow commands, which keeps the worker responsive to Vitest. */
 export const complete = (cwd: string, ...[command, ...args]: ReadonlyArray<string>): Promise<string> =>
   promisify(execFile)(command!, args, { cwd, env }).then(
     ({ stdout }) => stdout,
@@ -30,11 +30,11 @@ export const complete = (cwd: string, ...[command, ...args]: ReadonlyArray<strin
 
 export const has = (command: string): boolean => spawnSync("which", [command]).status === 0
 
-/** Whether this is root, and has these programs. */
+/** Whether the user is root and these programs are installed. */
 export const isRootWith = (...commands: ReadonlyArray<string>): boolean =>
   process.getuid?.() === 0 && commands.every(has)
 
-/** A directory for all tests of the file or suite in which this is called. */
+/** A directory shared by all tests of the calling file or suite. */
 export const sharedDirectory = (): string => {
   const directory = mkdtempSync(join(tmpdir(), "hostless-"))
   afterAll(() => rmSync(directory, { recursive: true, force: true }))

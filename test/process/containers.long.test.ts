@@ -1,4 +1,4 @@
-/** The commands of docs/containers.md as they stand there, by Podman, on two machines that are network namespaces. */
+/** Runs the commands of docs/containers.md verbatim with Podman, on two network namespaces. */
 import { strict as assert } from "node:assert"
 import { spawnSync } from "node:child_process"
 import { readFileSync } from "node:fs"
@@ -13,7 +13,7 @@ import { agreed, eventually, Run } from "./nodes.ts"
 const directory = sharedDirectory()
 let lan: Awaited<ReturnType<typeof machines>>
 
-/** Each machine has images, networks and containers of its own, and needs no systemd. */
+/** Each machine has its own images, networks and containers, and needs no systemd. */
 const commandOf = (machine: string, line: string): ReadonlyArray<string> => {
   const own = ["root", "runroot", "tmpdir", "network-config-dir"].map((name) =>
     `--${name}=${directory}/${machine}/${name}`
@@ -21,7 +21,7 @@ const commandOf = (machine: string, line: string): ReadonlyArray<string> => {
   const podman = `podman ${
     own.join(" ")
   } --storage-driver=vfs --cgroup-manager=cgroupfs --events-backend=none --runtime=runc`
-  // Its usual limits are above what some machines have.
+  // Podman's default limits exceed what some machines allow.
   const limited = line.replace("podman run", "podman run --ulimit=nofile=1024 --ulimit=nproc=1024")
   return [lan.enter(machine), ...limited.replace("podman", podman).split(" ")]
 }
@@ -29,7 +29,7 @@ const at = (machine: string, line: string) => complete(directory, "nsenter", ...
 
 type Container = readonly [machine: string, name: string]
 
-/** Does as a section says. */
+/** Runs the commands of a section. */
 const follow = async (heading: string): Promise<ReadonlyArray<Container>> => {
   const containers: Array<Container> = []
   for (const [machine, line] of linesOf("containers.md", heading)) {
@@ -82,7 +82,7 @@ describe.skipIf(!isRootWith("umoci", "podman", "runc", "nats-server"))(
       }
     )
 
-    test("a server at a known place has no shell and is not root, is healthy while it answers, and keeps its match", async () => {
+    test("a server at a known address has no shell, is not root, is healthy while it answers, and keeps its match", async () => {
       const server = (await follow("A dedicated server")).slice(0, 1)
       const [before] = await untilAll(server, (status) => playing(status) === 1)
       assert.equal(await at("bo", "node -e fetch('http://192.168.1.5:8080').then(({ok})=>console.log(ok))"), "true\n")

@@ -1,6 +1,4 @@
-/**
- * --data-dir: a node that returns is the same node. What cannot be kept there is refused with what to do.
- */
+/** With --data-dir, a restarted node keeps its identity. An unusable directory is refused with advice. */
 import { strict as assert } from "node:assert"
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
@@ -40,7 +38,7 @@ test("the id stays, the incarnation grows, and the accepted reign is never forgo
     node.signal(signal)
     await node.end()
     before = keptIn(directory)
-    // The other plays on, and links the node anew when it is back.
+    // The other node keeps playing, and reconnects when this one returns.
     await untilAll("the other to host", [other], (status) => status.role === "host")
   }
   const rest = readdirSync(directory).filter((name) => name !== "identity.json" && name !== "journal")
@@ -62,7 +60,7 @@ test("a second process on one directory is refused, and the first plays on", asy
   await untilAll("the first to play on", [node], (status) => status.clock > before!.clock + 30)
   assert.equal(keptIn(directory).incarnation, 1)
 
-  // The lock of a process that was killed is free at once.
+  // A killed process's lock is free at once.
   node.signal("SIGKILL")
   await node.end()
   const again = await lan.start({ args: ["--data-dir", directory] })
@@ -70,7 +68,7 @@ test("a second process on one directory is refused, and the first plays on", asy
   assert.equal(keptIn(directory).incarnation, 2)
 })
 
-test("a directory that cannot be made or written is refused", async () => {
+test("a directory that cannot be created or written is refused", async () => {
   const file = join(temporaryDirectory(), "file")
   writeFileSync(file, "")
   for (const directory of [file, join(file, "below"), "/sys/hostless"]) {
@@ -81,7 +79,7 @@ test("a directory that cannot be made or written is refused", async () => {
   }
 })
 
-test("a file that is not this program's is refused, and left as it is", async () => {
+test("a foreign identity file is refused and left unchanged", async () => {
   const directory = temporaryDirectory()
   for (const text of ["", "{", "{\"hostless\":1}", `{"hostless":1,"peerId":"${"x".repeat(100_000)}"}`]) {
     mkdirSync(directory, { recursive: true })

@@ -1,11 +1,11 @@
-/** For tests that do as a page of the docs says, on machines that are network namespaces. */
+/** Helpers for tests that run a docs page's commands on network namespaces. */
 import { Effect, Exit, Scope } from "effect"
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import * as LanNetwork from "../../src/programs/bench/lan/LanNetwork.ts"
 import { complete, root } from "./commands.ts"
 
-/** The commands below a heading, each with the machine that its prompt names. */
+/** The commands under a heading, each with the machine named in its prompt. */
 export const linesOf = (page: string, heading: string) => {
   const section = readFileSync(join(root, "docs", page), "utf8").split("\n## ").find((text) =>
     text.startsWith(heading)
@@ -13,7 +13,7 @@ export const linesOf = (page: string, heading: string) => {
   return Array.from(section.matchAll(/^(\w+)\$ +(.*)/gm), ([, machine, line]) => [machine!, line!] as const)
 }
 
-/** On one LAN, by their names and addresses. `enter`: the option by which `nsenter` runs a command there. */
+/** Machines on one LAN, by name and address. `enter` is the `nsenter` option that runs a command there. */
 export const machines = async (addresses: Readonly<Record<string, string>>) => {
   const [names, scope] = [Object.keys(addresses), Effect.runSync(Scope.make())]
   const { ground } = await Effect.runPromise(Scope.extend(LanNetwork.make(names.length), scope))

@@ -1,6 +1,6 @@
 /**
- * With --election raft the leader of a majority hosts: of three real nodes it is killed, and the game goes on with the same
- * score; the last one waits.
+ * With --election raft, the Raft leader hosts. When it is killed, two of three real nodes continue with the same score,
+ * but a single one waits.
  */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
@@ -10,7 +10,7 @@ import { agreed, allVote, figure, Lan, run, sleep, split, untilAll, watch } from
 const raft = { args: ["--election", "raft"] }
 
 describe("with --election raft", () => {
-  test("a host killed with -9 is succeeded at once, clock and scores go on; the last of three waits", async () => {
+  test("a host killed with -9 is replaced at once with the same clock and scores, and the last of three waits", async () => {
     const lan = new Lan()
     const nodes = await lan.startAll(3, raft)
     const statuses = await untilAll(
@@ -57,7 +57,7 @@ describe("with --election raft", () => {
     await sleep(1_000)
     assert.equal((await last!.status()).clock, clock, "no tick without a majority")
 
-    // Those who are started anew play without it, until a person decides that the others are gone for good.
+    // Restarted nodes play without it, until a person decides that the others are gone for good.
     const newcomers = await lan.startAll(2, raft)
     await untilAll("newcomers to play", newcomers, (status) => status.clock > 60)
     const careful = await run(["recover", "--url", last!.url])
@@ -70,7 +70,7 @@ describe("with --election raft", () => {
     assert.equal((await run(["recover", "--yes", "--url", last!.url])).code, 1, "nobody is waited for")
   })
 
-  test("a host that is asked to end hands over, and whoever is left plays on, the last one too", async () => {
+  test("a host that shuts down hands over, and the rest keep playing down to the last one", async () => {
     const lan = new Lan()
     let nodes = await lan.startAll(3, raft)
     while (nodes.length > 1) {

@@ -1,4 +1,4 @@
-/** `hostless relay` as a process of its own, with clients in other languages: the examples of the docs, run as they stand. */
+/** `hostless relay` as a real process, with the docs' example clients run verbatim. */
 import { strict as assert } from "node:assert"
 import { spawnSync } from "node:child_process"
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
@@ -27,7 +27,9 @@ const open = (port: number, name: string): EventRelayClientTcp.PlainConnection =
   return connection
 }
 
-/** The docs' first block in a language, as a file within this package, so that it may import it by name. */
+/**
+ * Writes the docs' first block in a language to a file inside this package, so that it can import the package by name.
+ */
 const example = (language: string, name: string): string => {
   const text = readFileSync(join(root, "docs", "event-relay.md"), "utf8")
   const block = new RegExp(`\`\`\`${language}\n([^]*?)\`\`\``).exec(text)
@@ -78,7 +80,7 @@ describe("hostless relay", () => {
     }
   )
 
-  test("lives through rubbish and resets at every stage, and serves who comes then", async () => {
+  test("survives garbage and resets at every stage, and serves later clients", async () => {
     const { port, process } = await relay()
     const target = { address: host, port }
     const stages = [
@@ -100,7 +102,7 @@ describe("hostless relay", () => {
     assert.doesNotMatch(process.stderr, /Warning|ERROR/)
   })
 
-  test("ends well on SIGTERM and SIGINT: all are told, and the log sums up", async () => {
+  test("shuts down cleanly on SIGTERM and SIGINT, notifying clients and logging a summary", async () => {
     for (const signal of ["SIGTERM", "SIGINT"] as const) {
       const { port, process } = await relay()
       const ada = open(port, "Ada")
@@ -118,7 +120,7 @@ describe("hostless relay", () => {
     }
   })
 
-  test("a killed client is gone, a stopped one after a while, and a port that is taken is told", async () => {
+  test("drops a killed client at once and a paused one later, and reports a port in use", async () => {
     const server = createServer()
     await new Promise<void>((done) => server.listen(0, host, done))
     onTestFinished(() => void server.close())

@@ -1,4 +1,4 @@
-/** What `npm run package` makes, on a Debian that has nothing: no Node, no git, and a user who is not root. */
+/** Runs the output of `npm run package` on a bare Debian, without Node or git, as a non-root user. */
 import { strict as assert } from "node:assert"
 import { chmodSync, copyFileSync, existsSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
@@ -9,7 +9,7 @@ import { agreed, figure, Lan, type Launcher, settled, split, untilAll } from "./
 describe.skipIf(!isRootWith("debootstrap", "unshare"))("the one file (skipped without root and debootstrap)", () => {
   const directory = sharedDirectory()
   const debian = join(directory, "debian")
-  /** Its mounts are its own, and end with it. */
+  /** Its mounts are private, and disappear with it. */
   const asNobody = (home: string): Launcher => [
     "unshare",
     "--mount-proc",
@@ -47,7 +47,7 @@ describe.skipIf(!isRootWith("debootstrap", "unshare"))("the one file (skipped wi
     assert.deepEqual([await node.end(), node.stderr], [{ code: 0, signal: null }, ""])
   })
 
-  test("goes on when another one is killed, and verifies the replay of that", async () => {
+  test("continues when another node is killed, and verifies the resulting replay", async () => {
     const lan = new Lan()
     const nodes = await Promise.all([0, 1].map((at) => lan.start(play(`gather --data-dir data${at}`))))
     const { host, hostStatus, others } = split(nodes, await untilAll("a host", nodes, settled))
@@ -59,7 +59,7 @@ describe.skipIf(!isRootWith("debootstrap", "unshare"))("the one file (skipped wi
     await hostless("replay verify match.hostless-replay")
   })
 
-  test("comes back with Raft's log", async () => {
+  test("restarts from its Raft log", async () => {
     const lan = new Lan()
     const node = await lan.start(play("raftian --data-dir log"))
     const [before] = await played([node])
@@ -68,12 +68,12 @@ describe.skipIf(!isRootWith("debootstrap", "unshare"))("the one file (skipped wi
     await untilAll("the same room", [again], ({ clock, players }) => clock >= before!.clock && players.length === 2)
   })
 
-  test("starts processes of its own", async () => {
+  test("starts its own child processes", async () => {
     assert.match(await hostless("simulate --seed 1 --nodes 3 --duration 5s"), /No promise was broken/)
     assert.match(await hostless("bench hosted --rooms 1 --seconds 1 --json"), /cpuCores/)
   })
 
-  test("begins a game, plays it by the project's own Effect, and tells the line of a mistake", async () => {
+  test("creates a game, plays it with the project's Effect, and reports the line of an error", async () => {
     await hostless("new coins")
     const game = join(debian, "tmp/coins")
     await complete(game, "npm", ...quietly)
@@ -89,7 +89,7 @@ describe.skipIf(!isRootWith("debootstrap", "unshare"))("the one file (skipped wi
     await assert.rejects(hostless("play coins/broken.js --ip 127.0.0.1"), /line 3/)
   })
 
-  test("mends its cache, runs nothing that others may have written, and needs no home", async () => {
+  test("repairs its cache, runs nothing that others could have written, and needs no home directory", async () => {
     const version = await hostless("--version")
     const caches = join(debian, "tmp/ada/.cache/hostless")
     const cache = join(caches, readdirSync(caches)[0]!)

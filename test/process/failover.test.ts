@@ -1,6 +1,4 @@
-/**
- * The host's process is killed, stopped and asked to end; the others play on.
- */
+/** The host's process is killed, paused or shut down, and the others keep playing. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import type { Status } from "../../src/protocol/Status.ts"
@@ -8,7 +6,7 @@ import { often, rarely } from "../setup/often.ts"
 import { relaxed, stopwatch } from "./machine.ts"
 import { agreed, eventually, figure, Lan, now, type RealNode, settled, sleep, split, untilAll, watch } from "./nodes.ts"
 
-/** Nodes with bots, the highest of which hosts, somebody having scored. */
+/** Starts nodes with bots, and waits until the highest hosts and someone has scored. */
 const play = async (lan: Lan, count: number, env = relaxed()) => {
   const nodes = await lan.startAll(count, { env })
   await untilAll("the highest to host", nodes, settled)
@@ -21,7 +19,7 @@ const play = async (lan: Lan, count: number, env = relaxed()) => {
   return { nodes, ...split(nodes, statuses) }
 }
 
-/** Survivors that have a newer reign than `epoch` and play under it. */
+/** Waits until the survivors play in a reign newer than `epoch`. */
 const takenOver = (nodes: ReadonlyArray<RealNode>, epoch: number, clock: number) =>
   untilAll(
     "another host",
@@ -30,12 +28,12 @@ const takenOver = (nodes: ReadonlyArray<RealNode>, epoch: number, clock: number)
     { everyMs: 60 }
   )
 
-/** The most ticks that a host is ahead of its followers. */
+/** The maximum number of ticks by which a host leads its followers. */
 const onItsWay = 10
 
 const reignOf = (status: Status) => status.reigns.find((reign) => reign.epoch === status.epoch)
 
-/** What no change of host may have done. */
+/** Asserts the invariants of every host change. */
 const assertNothingLost = (nodes: ReadonlyArray<RealNode>, statuses: ReadonlyArray<Status>): void => {
   for (const { counters } of statuses) {
     const said = nodes.map((node) => `${node.name}: ${node.stderr}`).join("\n")
@@ -45,7 +43,7 @@ const assertNothingLost = (nodes: ReadonlyArray<RealNode>, statuses: ReadonlyArr
 }
 
 describe("a host", () => {
-  test("killed with -9: clock, events and scores go on at once on the survivors", async () => {
+  test("killed with -9 is replaced at once, keeping the clock, events and scores", async () => {
     const lan = new Lan()
     const { host, hostStatus, others } = await play(lan, 3)
     const eyes = others.map((node) => watch(node))
@@ -73,7 +71,7 @@ describe("a host", () => {
     assert.equal((await host.end()).signal, "SIGKILL")
   })
 
-  test("that was stopped and goes on later comes back as a peer, with its state taken over", async () => {
+  test("that is paused and later resumed returns as a follower, with its state replaced", async () => {
     const lan = new Lan()
     const { host, hostStatus, others } = await play(lan, 3, relaxed(2_000))
     const eyes = others.map((node) => watch(node))
@@ -97,18 +95,18 @@ describe("a host", () => {
       (status, all) => agreed(status, all) && status.epoch! >= epoch && status.clock > after[0]!.clock + 30,
       { everyMs: 50 }
     )
-    // Who comes back late knows of a later reign only.
+    // A node that returns late sees only a later reign.
     const reigns = rejoined.flatMap((status) => status.reigns.filter((reign) => reign.epoch === epoch))
     assert.ok(reigns.length >= others.length)
     for (const { host } of reigns) assert.equal(host, after[0]!.host)
-    // From its waking on it hosted nothing: whatever it said was of its old clock, which was ahead of theirs by what was
-    // on its way, or of the new reign.
+    // It hosted nothing after resuming. It reported either its old clock, which led theirs by the events in flight, or
+    // the new reign.
     const { seen } = await eyeOfHost.stop()
     const last = hostStatus.epoch!
     for (const { status } of seen) {
       if (status.epoch === last) assert.ok(status.clock <= after[0]!.clock + onItsWay, "the old reign went on")
     }
-    // It is the highest, and takes over again by handover, having caught up.
+    // It has the highest id, so it takes over again by handover once it has caught up.
     const final = await untilAll("the highest to host again", nodes, settled)
     assert.equal(reignOf(final[0]!)!.cause, "handover")
     for (const eye of eyes) assert.deepEqual((await eye.stop()).regressions, [])
@@ -116,7 +114,7 @@ describe("a host", () => {
   })
 
   for (const signal of (["SIGHUP", "SIGTERM", "SIGINT"] as const).slice(0, often(1, 3))) {
-    test(`that is asked to end by ${signal} hands over, and ends with exit code 0`, async () => {
+    test(`that receives ${signal} hands over, and exits with code 0`, async () => {
       const lan = new Lan()
       const { host, hostStatus, others } = await play(lan, 3)
       const eyes = others.map((node) => watch(node))
@@ -146,8 +144,8 @@ describe("a host", () => {
     })
   }
 
-  describe("ending", () => {
-    test("a peer that ends leaves the game at once, and nobody else's", async () => {
+  describe("shutdown", () => {
+    test("a departing peer's players leave at once, and no others", async () => {
       const lan = new Lan()
       const { host, hostStatus, others } = await play(lan, 2)
       const [peer] = others
@@ -163,7 +161,7 @@ describe("a host", () => {
       assert.equal(after!.players.length, 1)
     })
 
-    test("a node that is alone ends at once", async () => {
+    test("a lone node exits at once", async () => {
       const node = await new Lan().start()
       await untilAll("a host", [node], agreed)
       node.signal("SIGINT")
@@ -171,7 +169,7 @@ describe("a host", () => {
     })
 
     rarely(() => {
-      test("all nodes of a cluster asked to end at the same time do so", async () => {
+      test("all nodes of a cluster can shut down at the same time", async () => {
         const lan = new Lan()
         const { nodes } = await play(lan, 3)
         for (const node of nodes) node.signal("SIGTERM")
@@ -179,10 +177,10 @@ describe("a host", () => {
       })
     })
 
-    test("a second SIGINT during a handover ends the process at once", async () => {
+    test("a second SIGINT during a handover exits at once", async () => {
       const lan = new Lan()
       const { host, hostStatus, others } = await play(lan, 2)
-      // A successor that has just been stopped is not suspected yet, and cannot take over.
+      // A successor that has just been paused is not suspected yet, but cannot take over.
       others[0]!.signal("SIGSTOP")
       host.signal("SIGINT")
       await sleep(100)
@@ -201,7 +199,7 @@ describe("a host", () => {
     })
 
     rarely(() => {
-      test("a handover to a node that does not answer ends with the process's end, not with the game", async () => {
+      test("a handover to an unresponsive node ends the process, but not the game", async () => {
         const lan = new Lan()
         const { host, others } = await play(lan, 2, {})
         others[0]!.signal("SIGSTOP")

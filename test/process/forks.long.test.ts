@@ -1,6 +1,7 @@
 /**
- * Three real voters, a newcomer, and the leader and another voter killed at any moment of its coming: nobody goes on from an
- * older state than the voter that is left holds. `test/cluster/forks.test.ts` has thousands of these in virtual time.
+ * A newcomer joins three real voters, and the leader and another voter are killed at an arbitrary moment. No node
+ * continues from a state older than the remaining voter's. `test/cluster/forks.test.ts` runs thousands of these in
+ * virtual time.
  */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
@@ -8,23 +9,23 @@ import { Chance } from "../../src/simulation/time/Chance.ts"
 import { allVote, Lan, now, sleep, split, statusesOf, untilAll } from "./nodes.ts"
 
 const tries = Number(process.env["TRIES"] ?? 2)
-/** `SEED=…`: of the first try. What a real machine makes of it is another thing each time. */
+/** `SEED=…` sets the first seed. Real timing still differs between runs. */
 const first = Number(process.env["SEED"] ?? Date.now() % 1_000_000)
 
 const raft = { args: ["--election", "raft"] }
 
-/** How it ended. */
+/** Runs one attempt and returns its outcome. */
 const once = async (chance: Chance): Promise<string> => {
   const lan = new Lan()
   const nodes = await lan.startAll(3, raft)
-  // Older than any game that begins later can be when it is looked at.
+  // Play longer than any later game can have run by the time it is checked.
   const voters = await untilAll("three voters", nodes, (status, all) => allVote(status, all) && status.clock > 600)
   const { host, others } = split(nodes, voters)
   const [gone, left] = chance.shuffled(others)
   const newcomer = lan.launch(raft)
-  // Its modules load first, which may take longer than all that follows.
+  // Wait for its modules to load, which may take longer than the rest of the test.
   await newcomer.up()
-  // Most often from when it holds the game: before that it has nothing to go on from.
+  // Usually wait until it holds the game, since it has nothing to continue from before that.
   if (chance.happens(0.8)) await untilAll("the newcomer to hold the game", [newcomer], ({ clock }) => clock > 600)
   const began = now()
   const spanMs = chance.pick([20, 100, 1_000])
@@ -48,10 +49,10 @@ const once = async (chance: Chance): Promise<string> => {
   return "both play on"
 }
 
-describe("a newcomer, two of whose three voters are killed", () => {
-  // A test each: its nodes end with it.
+describe("a newcomer to a group in which two of three voters are killed", () => {
+  // One test per seed, so that its nodes are cleaned up.
   for (let seed = first; seed < first + tries; seed++) {
-    test(`goes on from no older state, SEED=${seed}`, { timeout: 120_000 }, async () => {
+    test(`never continues from an older state, SEED=${seed}`, { timeout: 120_000 }, async () => {
       console.log(await once(new Chance(BigInt(seed))))
     })
   }

@@ -1,4 +1,4 @@
-/** Garbage on every port of nodes that play: so much of each kind that what stayed of it would show. */
+/** Garbage on every port of running nodes, in enough volume to reveal a memory leak. */
 import { garbage } from "./garbageSuite.ts"
 
 garbage(20_000)

@@ -1,4 +1,4 @@
-/** Garbage on every port of nodes that play: some of each kind. `garbage.long.test.ts` throws 20,000. */
+/** A little garbage of each kind on every port of running nodes. `garbage.long.test.ts` sends 20,000 of each. */
 import { garbageInTurn } from "./garbageSuite.ts"
 
 garbageInTurn(50)

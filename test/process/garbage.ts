@@ -1,4 +1,4 @@
-/** What no node should be sent, in kinds; and a way to speak to a node's ports as no node would. */
+/** Kinds of invalid traffic, and raw clients that send it to a node's ports. */
 import { randomUUID } from "node:crypto"
 import * as Net from "node:net"
 import { shapeHash } from "../../src/core/Shape.ts"
@@ -13,7 +13,7 @@ import type { PeerId } from "../../src/protocol/Ids.ts"
 import { encodeMessage } from "../../src/protocol/LinkBody.ts"
 import type { ReignRef } from "../../src/protocol/Reign.ts"
 
-/** xorshift32, so that a failure repeats. */
+/** xorshift32, so that failures are reproducible. */
 let state = 0x2545f491
 export const random = (below: number): number => {
   state ^= state << 13
@@ -24,7 +24,7 @@ export const random = (below: number): number => {
 
 export const randomBytes = (length: number): Uint8Array => Uint8Array.from({ length }, () => random(256))
 
-/** Where a node takes links, and who it is for. */
+/** A node's link address and identity. */
 export interface Target {
   readonly address: string
   readonly port: number
@@ -34,7 +34,7 @@ export interface Target {
 
 const hex = (): string => Buffer.from(randomBytes(16)).toString("hex")
 
-/** A node that could be one of the cluster, of the lowest id so that it never wants to host. */
+/** A plausible cluster member, with the lowest id so that it never tries to host. */
 export const introduction = (target: Target, address: string): Introduction => ({
   version: protocolVersion,
   cluster: target.cluster,
@@ -63,7 +63,7 @@ export const framed = (body: Uint8Array): Uint8Array => {
   return frame
 }
 
-/** Arrays in arrays, deeper than any message and than a parser's stack. */
+/** Arrays nested deeper than any message, and than a parser's stack allows. */
 export const nested = (format: "msgpack" | "json", depth: number): Uint8Array =>
   Buffer.concat([Buffer.of(format === "msgpack" ? 0 : 1), Buffer.alloc(depth, format === "msgpack" ? 0x91 : "[")])
 
@@ -75,7 +75,7 @@ const oversized = (max: number): Uint8Array => {
 
 const hello = (me: Introduction): Uint8Array => encodeMessage("handshake", { _tag: "hello", me }, "msgpack")
 
-/** What strangers send to the link port, by kind; then they close. */
+/** The kinds of garbage sent to the link port before closing. */
 export const streams = (target: Target): { readonly [kind: string]: () => Uint8Array } => {
   const me = introduction(target, "127.0.0.1")
   return {
@@ -97,7 +97,7 @@ export const streams = (target: Target): { readonly [kind: string]: () => Uint8A
   }
 }
 
-/** A connection from an address of loopback's, so that ports do not run out. Errors and ends are kept quiet. */
+/** Connects from a chosen loopback address, so that ports do not run out. Errors and closes are ignored. */
 export const connect = (to: { readonly address: string; readonly port: number }, from: string): Promise<Net.Socket> =>
   new Promise((done, failed) => {
     const socket = Net.connect({ host: to.address, port: to.port, localAddress: from, noDelay: true })
@@ -109,7 +109,7 @@ export const connect = (to: { readonly address: string; readonly port: number },
     })
   })
 
-/** Sends bytes, ends its side, and waits until the other side has closed; whatever that says is thrown away. */
+/** Sends bytes, half-closes, and waits for the other side to close, discarding its reply. */
 export const throwAt = async (
   to: { readonly address: string; readonly port: number },
   from: string,
@@ -123,7 +123,7 @@ export const throwAt = async (
   })
 }
 
-/** Sends bytes, and is gone with a reset before it has read what comes of them. */
+/** Sends bytes, and resets the connection without reading the reply. */
 export const resetAt = async (
   to: { readonly address: string; readonly port: number },
   from: string,
@@ -131,7 +131,7 @@ export const resetAt = async (
 ): Promise<void> => {
   const socket = await connect(to, from)
   await new Promise<void>((done) => void socket.write(bytes, () => done()))
-  // Sometimes the other side has begun to answer by then, sometimes it has not read anything.
+  // Vary the timing, so that the other side has sometimes started to reply and sometimes read nothing.
   if (random(2) === 0) await new Promise((done) => void setTimeout(done, random(3)))
   await new Promise<void>((done) => {
     socket.once("close", () => done())
@@ -139,13 +139,13 @@ export const resetAt = async (
   })
 }
 
-/** What connections to the link port are reset after. */
+/** The data sent to the link port before a reset. */
 export const linkStages = (target: Target): ReadonlyArray<() => Uint8Array> => {
   const me = introduction(target, "127.0.0.1")
   return [() => Buffer.of(0), () => hello(me).subarray(0, 40), () => hello(me)]
 }
 
-/** Of HTTP and of WebSockets: a request's parts, and one for each answer. */
+/** The same for HTTP and WebSockets: partial requests, and one request for each kind of response. */
 export const webStages = (host: string, key: string): ReadonlyArray<() => string> => {
   const get = (path: string, more = "") => `GET ${path} HTTP/1.1\r\nHost: ${host}\r\n${more}\r\n`
   const upgrade = "Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n"
@@ -161,7 +161,7 @@ export const webStages = (host: string, key: string): ReadonlyArray<() => string
   ]
 }
 
-/** A link that stands: the handshake was gone through as it should. */
+/** An established link with a valid handshake. */
 export interface StrangeLink {
   readonly me: Introduction
   readonly node: Introduction
@@ -171,7 +171,7 @@ export interface StrangeLink {
   readonly send: (bytes: Uint8Array) => void
 }
 
-/** Dials a node as a peer would. What comes after the handshake is read and dropped, unless `reads` is false. */
+/** Dials a node as a peer would. Data after the handshake is read and dropped, unless `reads` is false. */
 export const link = async (
   target: Target,
   from: string,
@@ -208,7 +208,7 @@ export const link = async (
   return { me, node, socket, closed: () => closed, send: (bytes) => void socket.write(bytes) }
 }
 
-/** Tells the node over the link that this peer lives, and that it hears the node, until the link is closed. */
+/** Sends valid heartbeats with echoes over the link until it closes. */
 export const beatOn = ({ closed, me, node, send }: StrangeLink): void => {
   let number = 0
   const timer = setInterval(() => {
@@ -230,7 +230,7 @@ export const beatOn = ({ closed, me, node, send }: StrangeLink): void => {
   }, 50)
 }
 
-/** Frames of reigns that are over, from a peer: nothing may come of them. */
+/** A peer's frames from past reigns, which must have no effect. */
 export const oldReigns = (peer: StrangeLink): { readonly [kind: string]: () => Uint8Array } => {
   const room = "main" as never
   const reign = { epoch: 0, host: peer.me.peerId } as ReignRef
@@ -246,7 +246,7 @@ export const oldReigns = (peer: StrangeLink): { readonly [kind: string]: () => U
   }
 }
 
-/** What would end a cluster if it was believed. */
+/** Messages that would stop a cluster if they were trusted. */
 export const beyondCounts = ({ peerId }: Target): ReadonlyArray<Uint8Array> => {
   const most = { epoch: Number.MAX_SAFE_INTEGER as never, host: peerId as never }
   const reign = { ...most, members: [], root: most }
@@ -257,13 +257,13 @@ export const beyondCounts = ({ peerId }: Target): ReadonlyArray<Uint8Array> => {
   ]
 }
 
-/** A whole frame of a conversation that there is, with a message that its schema does not take. */
+/** A complete frame of a valid conversation, whose message fails its schema. */
 export const nonsense = (): Uint8Array => {
   const names = ["bully", "sync", "progress", "replication", "input", "beat", "nothing"]
   return encodeFrame([names[random(names.length)], { _tag: "events", reign: random(10), room: "?" }], "msgpack")
 }
 
-/** Bodies that no screen sends, by kind. */
+/** Kinds of invalid client messages. */
 export const screenBodies: { readonly [kind: string]: () => Uint8Array | string } = {
   "random bytes": () => randomBytes(1 + random(600)),
   "text": () => "{\"_tag\":\"ping\",\"at\":1}",
@@ -291,7 +291,7 @@ const announcement = (target: Target, more: object): Uint8Array =>
     ...more
   }))
 
-/** Datagrams that are no announcements, by kind. */
+/** Kinds of invalid announcements. */
 export const announcements = (target: Target): { readonly [kind: string]: () => Uint8Array } => ({
   "random bytes": () => randomBytes(1 + random(1_400)),
   "truncated announcements": () => {
@@ -303,7 +303,7 @@ export const announcements = (target: Target): { readonly [kind: string]: () => 
   "deep nesting": () => Buffer.alloc(1_000, "[")
 })
 
-/** Announcements of clusters and of nodes that are not there. */
+/** Announcements of clusters and nodes that do not exist. */
 export const lies = (target: Target): () => Uint8Array => {
   let number = 0
   return () => {
@@ -316,7 +316,7 @@ export const lies = (target: Target): () => Uint8Array => {
   }
 }
 
-/** Datagrams that are no beats for the target, by kind. */
+/** Kinds of invalid heartbeats for the target. */
 export const beats = (target: Target): { readonly [kind: string]: () => Uint8Array } => {
   const beat = (more: object): Uint8Array =>
     sealed(encodeBody({

@@ -1,6 +1,6 @@
 /**
- * Garbage on every port of nodes that play: it is turned away and counted, the processes live, the game goes on at its
- * rate, and nothing of it stays in memory.
+ * Garbage on every port of running nodes is rejected and counted. The processes survive, the game keeps its tick rate,
+ * and no memory leaks.
  */
 import { strict as assert } from "node:assert"
 import { createSocket } from "node:dgram"
@@ -17,12 +17,12 @@ import { stopwatch } from "./machine.ts"
 import { agreed, eventually, figure, Lan, now, type RealNode, settled, sleep, split, untilAll } from "./nodes.ts"
 
 const mebi = 1024 * 1024
-/** What a heap may have grown by: logs of recent events fill up in the first minute of play. */
+/** The allowed heap growth. The buffers of recent events fill up during the first minute of play. */
 const growthBytesMax = 12 * mebi
 const rateOverMs = often(1_000, 2_000)
 const heap = "hostless_heap_bytes"
 
-/** Two nodes that play, and what the one that hosts said before anything was thrown at it. */
+/** Two playing nodes, and the host's baseline before any garbage. */
 interface Scene {
   readonly lan: Lan
   readonly host: RealNode
@@ -31,7 +31,7 @@ interface Scene {
   readonly metrics: ReadonlyMap<string, number>
 }
 
-/** The metrics after the node has collected its heap anew, twice: what was just let go is gone by then. */
+/** The metrics after two more garbage collections, by which time released memory is gone. */
 const collected = async (node: RealNode): Promise<ReadonlyMap<string, number>> => {
   const name = "hostless_heap_collections_total"
   const first = (await node.metrics()).get(name)!
@@ -51,13 +51,13 @@ const play = async (): Promise<Scene> => {
   return { lan, host, peer: others[0]!, target, metrics: await collected(host) }
 }
 
-/** How the game went while `throwing` did its worst. */
+/** Measures how the game fared while `throwing` ran. */
 const during = async ({ host, peer }: Scene, what: string, throwing: () => Promise<unknown>) => {
   const before = await host.status()
   const watching = stopwatch()
   const began = now()
   await throwing()
-  // Long enough to see whether the game goes on.
+  // Long enough to see whether the game continues.
   await sleep(Math.max(0, began + rateOverMs - now()))
   const after = await host.status()
   const rate = (after.clock - before.clock) / (now() - began) * 1000
@@ -71,7 +71,7 @@ const during = async ({ host, peer }: Scene, what: string, throwing: () => Promi
   }
 }
 
-/** Throws, and sees to it that so many more were counted as rejected. */
+/** Sends garbage, and asserts that the rejection count rose by this much. */
 const rejects = async ({ host }: Scene, what: string, least: number, throwing: () => Promise<unknown>) => {
   const counted = async () => (await host.status()).counters.framesRejected
   const before = await counted()
@@ -79,7 +79,7 @@ const rejects = async ({ host }: Scene, what: string, least: number, throwing: (
   await eventually(`${least} with ${what} to be counted`, async () => await counted() - before >= least || null)
 }
 
-/** Whether the nodes are as they were. */
+/** Asserts that the nodes are unharmed. */
 const aftermath = async ({ host, metrics, peer }: Scene, what: string): Promise<void> => {
   assert.deepEqual([host.stderr, peer.stderr].map(withoutRefusals), ["", ""])
   const after = await collected(host)
@@ -103,7 +103,7 @@ const aftermath = async ({ host, metrics, peer }: Scene, what: string): Promise<
   }
 }
 
-/** What a node tells its user about nodes of other versions, or about too much of everything, is no complaint. */
+/** Warnings about other versions or exceeded limits are expected. */
 const withoutRefusals = (stderr: string): string =>
   stderr.split("\n").filter((line) =>
     line !== "" &&
@@ -111,7 +111,7 @@ const withoutRefusals = (stderr: string): string =>
   )
     .join("\n")
 
-/** Calls `one` so many times, some at a time, from addresses that change: so ports do not run out. */
+/** Calls `one` repeatedly in batches, from varying addresses so that ports do not run out. */
 const many = async (
   { lan }: Scene,
   times: number,
@@ -131,7 +131,7 @@ const many = async (
 
 const tooLong = "x".repeat(20_000)
 
-/** A socket that throws datagrams, some at a time: a burst would be lost in the receiver's buffer. */
+/** A socket that sends datagrams in small batches, because a burst would overflow the receiver's buffer. */
 const throwDatagrams = async (
   { lan }: Scene,
   datagram: () => Uint8Array,
@@ -149,7 +149,7 @@ const throwDatagrams = async (
   socket.close()
 }
 
-/** Throws until the host has counted `count` more, since datagrams get lost on their way. */
+/** Keeps sending until the host has counted `count` more, since datagrams can be lost. */
 const flood = async (
   scene: Scene,
   datagram: () => Uint8Array,
@@ -167,7 +167,7 @@ const flood = async (
   assert.fail("datagrams were not counted")
 }
 
-/** What is thrown at nodes that play, so many of each kind, and what may come of it. */
+/** The garbage cases, and the expected outcome of each. */
 const kinds = (count: number): Readonly<Record<string, (scene: Scene) => Promise<void>>> => ({
   [`${count} connections of each kind to the link port`]: async (scene) => {
     await during(scene, "garbage on the link port", async () => {
@@ -242,7 +242,7 @@ const kinds = (count: number): Readonly<Record<string, (scene: Scene) => Promise
         await flood(scene, datagram, everybody, count)
       }
     })
-    // What is well-formed and not true is not rejected, but must not cost much either.
+    // Well-formed but false messages are not rejected, but must stay cheap.
     const lies = Garbage.lies(scene.target)
     await during(scene, "announcements of what is not there", () => throwDatagrams(scene, lies, everybody, count, 20))
   },
@@ -259,7 +259,7 @@ const kinds = (count: number): Readonly<Record<string, (scene: Scene) => Promise
 
   [`${count} messages of each kind over the WebSocket`]: async (scene) => {
     const [session, options] = sessionOf(scene.host.page)
-    /** What a screen sends, and how it was closed. */
+    /** Sends messages as a client, and returns how it was closed. */
     const screen = (from: string, bodies: ReadonlyArray<Uint8Array | string>): Promise<number> =>
       new Promise((done) => {
         const socket = new WebSocket(session, { ...options, localAddress: from })
@@ -267,7 +267,7 @@ const kinds = (count: number): Readonly<Record<string, (scene: Scene) => Promise
           for (const body of bodies) socket.send(body)
         })
       })
-    // A screen that has sent 32 of them is closed; then comes the next.
+    // A client is disconnected after 32 of them, so open another.
     const times = Math.ceil(count / 32)
     const tooLong = async (from: string) =>
       assert.equal(await screen(from, [Buffer.alloc(strangerBodyBytesMax + 1)]), 1009)
@@ -320,7 +320,7 @@ const kinds = (count: number): Readonly<Record<string, (scene: Scene) => Promise
     await during(scene, "garbage over HTTP", async () => {
       for (const one of Object.values(kinds)) await many(scene, count, one, 8)
     })
-    // Connections that are kept alive are no leak.
+    // Keep-alive connections are not a leak.
     agent.destroy()
   },
 
@@ -336,7 +336,7 @@ const kinds = (count: number): Readonly<Record<string, (scene: Scene) => Promise
   }
 })
 
-/** A peer that is heard, but neither reads nor answers, does not keep a successor from its reign. The host dies of it. */
+/** A peer that sends heartbeats but neither reads nor answers cannot block a successor. This case kills the host. */
 const deafPeer = async ({ host, lan, peer, target }: Scene): Promise<void> => {
   const others = { ...target, address: peer.address, peerId: (await peer.status()).peerId }
   const [first, second] = [
@@ -367,7 +367,7 @@ const deafPeer = async ({ host, lan, peer, target }: Scene): Promise<void> => {
 
 const succession = "a peer that is heard, but neither reads nor answers, does not keep a successor from its reign"
 
-/** `count` of each kind, each at nodes of its own. */
+/** Sends `count` of each kind, each to fresh nodes. */
 export const garbage = (count: number): void => {
   describe("garbage", { timeout: 1_800_000 }, () => {
     for (const [kind, act] of sliceOf(Object.entries(kinds(count)), 2)) {
@@ -381,7 +381,7 @@ export const garbage = (count: number): void => {
   })
 }
 
-/** The same, one after the other at the same nodes. */
+/** The same, but sequentially to the same nodes. */
 export const garbageInTurn = (count: number): void => {
   test(`garbage, ${count} of each kind in turn`, async () => {
     const scene = await play()

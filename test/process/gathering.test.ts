@@ -1,5 +1,6 @@
 /**
- * Real nodes find each other, agree on a host and let others in. Times are figures here: `hostless bench` measures them.
+ * Real nodes find each other, agree on a host and admit others. Times are only reported here; `hostless bench` measures
+ * them.
  */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
@@ -50,7 +51,7 @@ describe("nodes on one network", () => {
     }
   })
 
-  test("a node sees its first view alone, and where a host is, and soon there is one host", async () => {
+  test("a node gets its first view alone or with an existing host, and soon there is one host", async () => {
     const lan = new Lan()
     const alone = await lan.start()
     const shown = (status: Status) => status.firstViewMs !== null
@@ -63,7 +64,7 @@ describe("nodes on one network", () => {
     await untilAll("one host", [alone, joiner], agreed)
   })
 
-  test("a node that joins during play gets the state, and the game does not stand still for it", async () => {
+  test("a node that joins during play gets the state without stalling the game", async () => {
     const lan = new Lan()
     const first = await lan.start({ bots: 2 })
     const before =
@@ -81,10 +82,10 @@ describe("nodes on one network", () => {
     const [begin, end] = [seen[0]!, seen.at(-1)!]
     const rate = (end.status.clock - begin.status.clock) / (end.at - begin.at) * 1000
     figure("ticks per second while another node joined", rate, "Hz")
-    // A third process loads its modules meanwhile, on whatever cores there are.
+    // A third process is loading its modules meanwhile, competing for CPU.
     assert.ok(joined.clock > before.clock)
 
-    // Both fold the same log: where they are as far, they say the same.
+    // Both apply the same log, so they agree wherever they have reached the same event.
     const same = await eventually("a look at both at the same event", async () => {
       const [a, b] = await statusesOf([first, joiner])
       return a !== null && b !== null && a!.seq === b!.seq ? [a!, b!] as const : null
@@ -92,7 +93,7 @@ describe("nodes on one network", () => {
     assert.deepEqual(same[0].players, same[1].players)
   })
 
-  test("a host with --no-preempt nodes above it stays", async () => {
+  test("a host stays when higher nodes use --no-preempt", async () => {
     const lan = new Lan()
     const first = await lan.start({ args: ["--data-dir", lowestNode()] })
     const [before] = await untilAll("a host", [first], agreed)
@@ -101,10 +102,10 @@ describe("nodes on one network", () => {
     // A preemption would come 2 s after a node has joined.
     await sleep(3_000)
     for (const status of await untilAll("everybody", lan.nodes, agreed)) {
-      // Two that found each other before they found the host are the larger side; that is no handover.
+      // Two nodes that find each other before the host form the larger side, which is not a handover.
       assert.deepEqual(status.reigns.filter((reign) => reign.cause === "handover"), [])
     }
-    // A node that may, does.
+    // A node that is allowed to preempt does so.
     await lan.start()
     await untilAll(
       "a handover",
@@ -120,7 +121,7 @@ describe("nodes on one network", () => {
       const blue = await Promise.all([lan.start({ cluster: "blue" }), lan.start({ cluster: "blue" })])
       const reds = await untilAll("the red cluster", red, agreed)
       const blues = await untilAll("the blue cluster", blue, agreed)
-      // Announcements of both have gone around by then.
+      // Both clusters' announcements have spread by then.
       await sleep(2_500)
       for (const status of [...await untilAll("red", red, agreed), ...await untilAll("blue", blue, agreed)]) {
         const own = status.cluster === "red" ? reds : blues
@@ -138,7 +139,7 @@ describe("nodes on one network", () => {
       discoveryPort: lan.discoveryPort + 1,
       args: ["--peer", `${first.address}:43234`, "--link-port", "0"]
     })
-    // Without a port it is the usual one.
+    // Without a port, the default is used.
     const third = await lan.start({ discoveryPort: lan.discoveryPort + 2, args: ["--peer", first.address] })
     const nodes = [first, second, third]
     const [one, ...others] = await untilAll(
@@ -147,11 +148,11 @@ describe("nodes on one network", () => {
       (status, all) =>
         status.peers.some((peer) => peer.state === "up") && status.host !== null && status.host === all[0]!.host
     )
-    // Whoever is gone has no way, and is shown a little longer.
+    // A departed node has no route, and stays listed for a while.
     const direct = (status: Status) =>
       status.peers.filter((peer) => peer.via === null && peer.state !== "down").map((peer) => peer.peerId)
     assert.deepEqual(direct(one!).sort(), others.map((status) => status.peerId).sort())
-    // Broadcast did not help: the other two do not know of each other, but for what the first one may relay.
+    // Without broadcast, the other two know of each other only through the first.
     for (const other of others) assert.deepEqual(direct(other), [one!.peerId])
   })
 })

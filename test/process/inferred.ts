@@ -1,6 +1,6 @@
 /**
- * What a library built on hostless may export without a word about its type. `package.long.test.ts` compiles it where the package
- * is installed, with declarations: a type that no public path names is an error there.
+ * Values that a library built on hostless might export with inferred types. `package.long.test.ts` compiles this with
+ * declarations against the installed package, where a type without a public path is an error.
  */
 import { Effect } from "effect"
 import { define, Gather } from "hostless/games"

@@ -4,7 +4,7 @@ import { join } from "node:path"
 import { assert, it } from "vitest"
 import { agreed, allVote, Lan, run, temporaryDirectory, untilAll } from "./nodes.ts"
 
-it("two of a Raft group of three go on after all were killed, with the same seats", async () => {
+it("two nodes of a Raft group of three resume with the same seats after all were killed", async () => {
   const lan = new Lan()
   const starts = [1, 2, 3].map(temporaryDirectory).map((directory) => () =>
     lan.start({ args: ["--data-dir", directory, "--election", "raft"] })

@@ -1,17 +1,20 @@
-/** Many screens in one process: each reads what comes until it knows whether it has a seat, and from then on counts it. */
+/**
+ * Lightweight clients, many per process. Each decodes messages until it knows whether it has a seat, and then only
+ * counts them.
+ */
 import type { WebSocket } from "ws"
 import { protocolVersion } from "../../src/protocol/Discovery.ts"
 import { decodeBody, encodeBody } from "../../src/protocol/Frame.ts"
 
 export class LightScreen {
   isSeated = false
-  /** What came since then: views, nearly all of it. */
+  /** The messages received since then, nearly all of them views. */
   views = 0
-  /** Why it may not play, if it was told. */
+  /** Why it was refused a seat, if it was. */
   refusal: string | null = null
 
   constructor(readonly socket: WebSocket) {
-    // Who never says anything has to go.
+    // A client that never sends anything is disconnected.
     socket.once("open", () => this.say({ _tag: "ping", at: 0 }))
     socket.on("error", () => {}).on("message", (data: Buffer) => {
       if (this.isSeated || this.refusal !== null) return void this.views++
@@ -21,7 +24,7 @@ export class LightScreen {
     })
   }
 
-  /** Whether it is let in. */
+  /** Whether the connection was accepted. */
   get opened(): Promise<boolean> {
     return new Promise((resolve) => this.socket.once("open", () => resolve(true)).once("error", () => resolve(false)))
   }
@@ -30,7 +33,7 @@ export class LightScreen {
     this.say({ _tag: "open", room, options: {} })
   }
 
-  /** `n`: another one for each player. */
+  /** `n` must be unique for each player. */
   join(room: string, n: number): void {
     const seat = { token: n.toString(16).padStart(32, "0"), profile: { name: `Ada ${n}`, color: "#3355aa" } }
     this.say({ _tag: "join", version: protocolVersion, subscription: 1, room, seat })

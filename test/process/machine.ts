@@ -7,7 +7,7 @@ import { Worker } from "node:worker_threads"
 
 const everyMs = 10
 
-/** Wakes on time, or notes by how much it did not, in microseconds. */
+/** Records how late it wakes, in microseconds. */
 const script = `
   const { workerData } = require("node:worker_threads")
   const late = new Int32Array(workerData)
@@ -23,7 +23,7 @@ const shared = new SharedArrayBuffer(4)
 const late = new Int32Array(shared)
 new Worker(script, { eval: true, workerData: shared }).unref()
 
-/** Several processes wait one after the other for what a test sees. */
+/** What a test observes passes through several processes, each of which may be delayed. */
 const waiters = 10
 
 /**
@@ -38,12 +38,14 @@ export const relaxed = (suspectAfterMs = 8_000): Record<string, string> => ({
   HOSTLESS_BEAT_EVERY_MS: "100"
 })
 
-/** Begins to measure. */
+/** Starts measuring. */
 export const stopwatch = () => {
   const before = Atomics.load(late, 0)
   const lateMs = () => (Atomics.load(late, 0) - before) / 1000
   return {
-    /** Fails when `ms` is over `boundMs` and what the machine was late since then, times those that may have waited. */
+    /**
+     * Fails if `ms` exceeds `boundMs` plus the machine's own lateness, multiplied by the number of processes involved.
+     */
     within: (what: string, ms: number, boundMs: number): void => {
       assert.ok(ms <= boundMs + waiters * lateMs(), `${what}: ${ms} ms, on a machine that was ${lateMs()} ms late`)
     }

@@ -1,4 +1,4 @@
-/** A thousand screens of this machine: what keeps strangers from taking everything keeps none of them out. */
+/** A thousand local clients are unaffected by the quotas for remote addresses. */
 import assert from "node:assert/strict"
 import { onTestFinished, test } from "vitest"
 import { WebSocket } from "ws"
@@ -7,16 +7,16 @@ import { LightScreen } from "./lightScreen.ts"
 import { eventually, Lan } from "./nodes.ts"
 
 const count = 1_000
-/** As many as a room of Gather has seats; and how many rooms are played in, by a machine that also runs the test. */
+/** The seats in a Gather room, and the number of active rooms that the test machine can sustain. */
 const [perRoom, rooms] = [16, 8]
 
-test("a thousand screens of this machine come in at once, and whoever takes a seat plays", async () => {
+test("a thousand local clients connect at once, and those that take a seat can play", async () => {
   const node = await new Lan().start({ command: ["serve", "--game", "gather"] })
   const [url, options] = sessionOf(node.page)
   const screens = Array.from({ length: count }, () => new LightScreen(new WebSocket(url, options)))
   onTestFinished(() => screens.forEach(({ socket }) => socket.terminate()))
   assert.ok((await Promise.all(screens.map(({ opened }) => opened))).every(Boolean))
-  // Some of those who came first, and some of those who came last.
+  // Sample some of the first and some of the last.
   const players = screens.filter((_, i) => i % Math.floor(count / (perRoom * rooms)) === 0).slice(0, perRoom * rooms)
   for (let room = 0; room < rooms; room++) {
     const name = room === 0 ? "main" : `room-${room}`
@@ -31,7 +31,7 @@ test("a thousand screens of this machine come in at once, and whoever takes a se
   assert.ok(node.running, node.stderr)
 })
 
-test("a thousand screens of this machine that all want a seat in one room get it, or are told that it is full", async () => {
+test("a thousand local clients asking for seats in one room each get one or learn that it is full", async () => {
   const node = await new Lan().start({ command: ["serve", "--game", "gather"] })
   const [url, options] = sessionOf(node.page)
   const screens = Array.from({ length: count }, () => new LightScreen(new WebSocket(url, options)))

@@ -1,4 +1,4 @@
-/** `hostless new`, by what comes of it: with the library and the Effect of this clone in place of installed ones. */
+/** Tests the output of `hostless new`, using this clone's library and Effect instead of installed ones. */
 import { strict as assert } from "node:assert"
 import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
@@ -8,7 +8,7 @@ import { Lan, node, Run, run, temporaryDirectory, untilAll } from "./nodes.ts"
 
 const root = fileURLToPath(new URL("../../", import.meta.url))
 
-test("a new game is tested, and played by its file alone", async () => {
+test("a new game passes its tests, and can be played from its file alone", async () => {
   const game = join(temporaryDirectory(), "coins")
   const begun = await run(["new", game])
   assert.deepEqual([begun.code, begun.stderr], [0, ""])

@@ -1,4 +1,4 @@
-/** A class plays behind a real nginx, set up as docs/operations.md says. Where there is no nginx, the test is skipped. */
+/** A class plays behind a real nginx, configured as in docs/operations.md. Skipped if nginx is not installed. */
 import assert from "node:assert/strict"
 import { spawnSync } from "node:child_process"
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
@@ -10,7 +10,7 @@ import { certificate } from "../browser/fixture/proxy.ts"
 import { eventually, Lan, Run } from "./nodes.ts"
 import { dialler, letIn, thirtyPlay } from "./pupils.ts"
 
-// Debian has it where only root looks for programs.
+// Debian installs it in a directory that is only on root's PATH.
 const PATH = `${process.env["PATH"]}:/usr/sbin`
 const isThere = spawnSync("nginx", ["-v"], { env: { PATH } }).status === 0
 
@@ -26,14 +26,14 @@ const freePort = (): Promise<number> =>
     })
   })
 
-/** Puts what is this machine's in place of what the documents have, and fails where they have it no more. */
+/** Substitutes local values into the documented configuration, and fails if a placeholder is missing. */
 const setUp = (places: Readonly<Record<string, string>>): string =>
   Object.entries(places).reduce((text, [given, own]) => {
     assert.ok(text.includes(given), given)
     return text.replace(given, own)
   }, documented)
 
-test.skipIf(!isThere)("thirty players come by way of a real nginx (skipped where none is installed)", async () => {
+test.skipIf(!isThere)("thirty players connect through a real nginx (skipped if it is not installed)", async () => {
   const lan = new Lan()
   const { page } = await lan.start({
     command: ["serve", "--game", "gather"],
@@ -60,7 +60,7 @@ test.skipIf(!isThere)("thirty players come by way of a real nginx (skipped where
     };\nerror_log stderr;\nevents {}\nhttp {\naccess_log off;\n${temporary}\n${server}\n}\n`
   )
   const nginx = new Run(["-p", place, "-c", join(place, "nginx.conf"), "-e", "stderr"], { PATH }, ["nginx"])
-  // Killed, it would leave its workers behind.
+  // SIGKILL would leave its workers running.
   onTestFinished(async () => {
     nginx.signal("SIGTERM")
     await nginx.ended
@@ -73,7 +73,7 @@ test.skipIf(!isThere)("thirty players come by way of a real nginx (skipped where
   })
   await thirtyPlay(lan, dial)
 
-  // Each address has its share, whatever a client writes.
+  // Each address is held to its quota, whatever headers a client sends.
   const one = lan.nextAddress()
   const crowd = Array.from({ length: 20 }, (_, i) => dial(one, { "x-forwarded-for": `192.0.2.${i}` }))
   assert.equal(await letIn(crowd), 16)

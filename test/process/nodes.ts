@@ -1,6 +1,6 @@
 /**
- * Real node processes for tests: `bin/hostless.js` as users run it, on loopback addresses, a cluster and a discovery port
- * of the test's own. Whatever a test starts is killed by its pid when the test is over, however it ends.
+ * Real node processes for tests. They run `bin/hostless.js` as users do, with the test's own loopback addresses,
+ * cluster and discovery port. Every process is killed by pid when its test ends.
  */
 import { Either, Schema } from "effect"
 import { type ChildProcess, spawn } from "node:child_process"
@@ -15,10 +15,10 @@ import { Status } from "../../src/protocol/Status.ts"
 
 export const program = fileURLToPath(new URL("../../bin/hostless.js", import.meta.url))
 
-/** What runs it: this Node, or another one that TEST_NODE names. */
+/** The Node executable: the current one, or TEST_NODE. */
 export const node = process.env["TEST_NODE"] ?? process.execPath
 
-/** How long a node may take to print its page's address: modules load slowly where others test too. */
+/** The time allowed for a node to print its page's address. Modules load slowly during parallel tests. */
 const startTimeoutMs = 30_000
 
 const alive = new Set<ChildProcess>()
@@ -27,7 +27,7 @@ const killAll = (): void => {
 }
 process.once("exit", killAll)
 
-/** Where the program keeps what it keeps by itself. */
+/** The program's default state directory. */
 const state = mkdtempSync(join(tmpdir(), "hostless-state-"))
 process.once("exit", () => rmSync(state, { recursive: true, force: true }))
 
@@ -40,12 +40,12 @@ for (const signal of ["SIGTERM", "SIGINT"] as const) {
 
 export const sleep = (ms: number): Promise<void> => new Promise((done) => setTimeout(done, ms))
 
-/** Milliseconds that never go back. */
+/** Monotonic milliseconds. */
 export const now = (): number => performance.now()
 
 /**
- * What `look` finds, as soon as that is not null; fails after `timeoutMs`. Looks that the machine has no time for do not
- * count with the whole time that they took: where it is late, the wait is longer.
+ * Polls `look` until it returns something other than null, and fails after `timeoutMs`. Delayed polls count only in
+ * part, so the wait is longer on a busy machine.
  */
 export const eventually = async <A>(
   what: string,
@@ -67,7 +67,7 @@ export const eventually = async <A>(
   }
 }
 
-/** Those of the test under way. */
+/** The processes of the current test. */
 const runs = new Set<Run>()
 
 const saidMax = 4_000
@@ -77,10 +77,10 @@ export interface Ended {
   readonly signal: NodeJS.Signals | null
 }
 
-/** A command, and its arguments that come before the program's own. */
+/** A command, with the arguments that precede the program's. */
 export type Launcher = readonly [string, ...ReadonlyArray<string>]
 
-/** A process of the program, or of another command, whatever it does. */
+/** A running process of the program or of another command. */
 export class Run {
   readonly startedAt = now()
   readonly child: ChildProcess
@@ -126,7 +126,7 @@ export class Run {
     })
   }
 
-  /** For whoever has to find out why it did not do what it should. */
+  /** Details for diagnosing a failure. */
   async said(): Promise<string> {
     const { exitCode, pid, signalCode, spawnargs } = this.child
     const state = this.over ? `ended with ${exitCode ?? signalCode}` : `runs as ${pid}`
@@ -141,13 +141,13 @@ export class Run {
     this.child.kill(name)
   }
 
-  /** Kills it, a stopped one too, and waits for its end. */
+  /** Kills it, even if it is paused, and waits for it to exit. */
   async kill(): Promise<void> {
     if (!this.over) this.child.kill("SIGKILL")
     await this.ended
   }
 
-  /** How it ended, or a failure where it has not after `timeoutMs`. */
+  /** Its exit status. Fails if it has not exited after `timeoutMs`. */
   async end(timeoutMs = 20_000): Promise<Ended> {
     await eventually("its end", async () => this.over || null, { everyMs: 20, timeoutMs })
     return this.ended
@@ -164,7 +164,7 @@ export class Run {
   }
 }
 
-/** The program with these arguments, run to its end. */
+/** Runs the program to completion with these arguments. */
 export const run = async (args: ReadonlyArray<string>, env: Readonly<Record<string, string>> = {}) => {
   const process = new Run(args, env)
   const { code, signal } = await process.end(60_000)
@@ -238,7 +238,7 @@ export interface StartOptions {
   readonly name?: string
   /** Default: one that no node has had yet. */
   readonly address?: string
-  /** Default: 1, where the command takes any. */
+  /** Defaults to 1 for commands that take this option. */
   readonly bots?: number
   readonly args?: ReadonlyArray<string>
   readonly env?: Record<string, string>
@@ -246,16 +246,16 @@ export interface StartOptions {
   readonly discoveryPort?: number
 }
 
-/** Of the networks that this process has used. */
+/** The number of networks that this process has used. */
 let networks = 0
-/** Of networks that are in use at a time by one process, whose number is its own. */
+/** The maximum number of networks that one process, identified by its pid, uses at once. */
 const networksAtOnce = 16
 
-/** Addresses, a discovery port and a cluster that nobody else on this machine uses. */
+/** Addresses, a discovery port and a cluster name that are unique on this machine. */
 export class Lan {
   private readonly number = process.pid * networksAtOnce + networks++ % networksAtOnce
   readonly net = `127.${20 + Math.floor(this.number / 256) % 230}.${this.number % 256}`
-  // Below the ports that the system gives away by itself.
+  // Below the ephemeral port range.
   readonly discoveryPort = 10_000 + this.number % 20_000
   readonly cluster = `test-${this.discoveryPort}`
   readonly nodes: Array<RealNode> = []
@@ -266,13 +266,13 @@ export class Lan {
     return `${this.net}.${++this.lastAddress}`
   }
 
-  /** What a node of Gather without a page is started with; `httpPort` 0 takes any. */
+  /** The arguments for a Gather node that opens no browser. An `httpPort` of 0 picks any port. */
   headless(address = this.nextAddress(), httpPort = 0): ReadonlyArray<string> {
     const ports = ["--http-port", String(httpPort), "--discovery-port", String(this.discoveryPort)]
     return ["play", "gather", "--headless", "--ip", address, ...ports]
   }
 
-  /** A process that will be a node; `up` waits for it. */
+  /** Starts a node's process. `up` waits until it is ready. */
   launch(options: StartOptions = {}): RealNode {
     const address = options.address ?? this.nextAddress()
     const name = options.name ?? `n${this.lastAddress}`
@@ -300,7 +300,7 @@ export class Lan {
     return new Run(["join", ...this.whereabouts(name, address, options), ...(options.args ?? [])], options.env ?? {})
   }
 
-  /** The rooms as `hostless rooms` tells them. */
+  /** The rooms as `hostless rooms` reports them. */
   rooms(...args: ReadonlyArray<string>): ReturnType<typeof run> {
     return run(["rooms", ...this.surroundings(this.nextAddress(), {}), ...args])
   }
@@ -327,7 +327,7 @@ export class Lan {
 export const statusesOf = (nodes: ReadonlyArray<RealNode>): Promise<ReadonlyArray<Status | null>> =>
   Promise.all(nodes.map((node) => node.tryStatus()))
 
-/** All statuses, once all nodes answer and `holds` of each. */
+/** Waits until every node answers and satisfies `holds`, and returns the statuses. */
 export const untilAll = (
   what: string,
   nodes: ReadonlyArray<RealNode>,
@@ -342,17 +342,17 @@ export const untilAll = (
 
 export const highestOf = (all: ReadonlyArray<Status>) => all.map((status) => status.peerId).sort().at(-1)!
 
-/** One host, the same for all, and everybody up for everybody. */
+/** Waits until all agree on one host and see each other as up. */
 export const agreed = (status: Status, all: ReadonlyArray<Status>): boolean =>
   status.host !== null && status.host === all[0]!.host && status.epoch === all[0]!.epoch
   && all.some((one) => one.peerId === status.host && one.role === "host")
   && status.peers.filter((peer) => peer.state === "up").length === all.length - 1
 
-/** As `agreed`, and with `--election raft` all of them vote. */
+/** Like `agreed`, and with `--election raft` all are voters. */
 export const allVote = (status: Status, all: ReadonlyArray<Status>): boolean =>
   agreed(status, all) && status.election.by === "raft" && status.election.voters.length === all.length
 
-/** As `agreed`, and the highest node hosts; where machines have too much to do, whoever can. */
+/** Like `agreed`, and the highest node hosts, or any node if the machine is overloaded. */
 export const settled = (status: Status, all: ReadonlyArray<Status>): boolean =>
   agreed(status, all) && (status.host === highestOf(all) || all.some(({ tooSlow }) => tooSlow.length > 0))
 
@@ -362,12 +362,12 @@ export const split = (nodes: ReadonlyArray<RealNode>, statuses: ReadonlyArray<St
   return { host: nodes[at]!, hostStatus: statuses[at]!, others: nodes.filter((_, i) => i !== at) }
 }
 
-/** How many games were won in all. */
+/** The total number of games won. */
 const won = (status: Status): number => status.players.reduce((sum, player) => sum + player.gamesWon, 0)
 
 const celebrates = (status: Status): boolean => status.players.some((player) => player.score >= gatherRules.pointsToWin)
 
-/** What went back between two looks at the same lineage. Scores may when a round is over. */
+/** Lists what went backwards between two statuses of one lineage. Scores may reset when a round ends. */
 export const backwards = (before: Status, after: Status, roundOver: boolean): ReadonlyArray<string> => {
   const found: Array<string> = []
   if (after.clock < before.clock) found.push(`clock ${before.clock} → ${after.clock}`)
@@ -385,7 +385,7 @@ export const backwards = (before: Status, after: Status, roundOver: boolean): Re
   return found
 }
 
-/** Looks at a node again and again, and keeps what it says and what went back. */
+/** Polls a node, recording its statuses and anything that went backwards. */
 export const watch = (node: RealNode, everyMs = 60) => {
   const seen: Array<{ readonly at: number; readonly status: Status }> = []
   const regressions: Array<string> = []
@@ -415,14 +415,14 @@ export const watch = (node: RealNode, everyMs = 60) => {
   return { stop }
 }
 
-/** A directory that is gone after the test. */
+/** A directory that is removed after the test. */
 export const temporaryDirectory = (): string => {
   const directory = mkdtempSync(join(tmpdir(), "hostless-test-"))
   onTestFinished(() => rmSync(directory, { recursive: true, force: true }))
   return directory
 }
 
-/** A --data-dir whose node has the lowest id there is. */
+/** A --data-dir whose node has the lowest possible id. */
 export const lowestNode = (): string => {
   const directory = temporaryDirectory()
   const identity = { hostless: 1, peerId: "00000000-0000-4000-8000-000000000000", incarnation: 0, reign: null }
@@ -430,7 +430,7 @@ export const lowestNode = (): string => {
   return directory
 }
 
-/** A measured figure, for the record. */
+/** Reports a measured figure. */
 export const figure = (what: string, value: number, unit = "ms"): void => {
   console.log(`figure: ${what}: ${Math.round(value * 10) / 10} ${unit}`)
 }

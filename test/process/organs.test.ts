@@ -1,4 +1,4 @@
-/** A part of a node that ends takes its node with it, aloud, and nobody else's: the others play on. */
+/** A failed component stops its own node with a message, while the others keep playing. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import { mayMount, preloaded } from "./broken.ts"
@@ -6,13 +6,13 @@ import { outlivesDisk } from "./brokenDisks.ts"
 import { relaxed, stopwatch } from "./machine.ts"
 import { agreed, Lan, now, settled, sleep, split, temporaryDirectory, untilAll } from "./nodes.ts"
 
-describe("a node that is no longer whole", () => {
+describe("a node with a failed component", () => {
   test.skipIf(!mayMount)(
-    "whose disk is full when it is to host, leaves with a sentence; the others play on",
+    "exits with a message if its disk is full when it should host, and the others keep playing",
     () => outlivesDisk("ENOSPC")
   )
 
-  test("whose storage has lost its thread ends at once, though it has nothing to write", async () => {
+  test("exits at once if its storage thread dies, even with nothing to write", async () => {
     const lan = new Lan()
     const env = preloaded(`
 import { createRequire, syncBuiltinESMExports } from "node:module"
@@ -38,7 +38,7 @@ syncBuiltinESMExports()`)
     )
   })
 
-  test("in which something throws that nobody catches, hands over first, and ends with exit code 1", async () => {
+  test("hands over and exits with code 1 on an uncaught exception", async () => {
     const lan = new Lan()
     const env = {
       ...relaxed(),

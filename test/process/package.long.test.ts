@@ -1,7 +1,4 @@
-/**
- * The package as users get it: packed, installed into a project of their own, type-checked and run there, with the
- * examples of the docs.
- */
+/** The package as users get it: packed, installed into a project, then type-checked and run with the docs' examples. */
 import { strict as assert } from "node:assert"
 import {
   copyFileSync,
@@ -24,13 +21,13 @@ import { eventually, figure, Lan, now, Run } from "./nodes.ts"
 const examples = join(root, "docs", "examples")
 const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8"))
 
-/** What a page of the docs has people install. */
+/** The packages that a docs page tells users to install. */
 const installLine = (page: string): ReadonlyArray<string> => {
   const text = readFileSync(join(root, "docs", page), "utf8")
   return /^npm install (.+)$/m.exec(text)![1]!.split(" ")
 }
 
-/** Does as a page of the docs says, with the packed package in place of the published one. */
+/** Follows a docs page, using the packed package instead of the published one. */
 const install = (project: string, page: string): void => {
   const packages = installLine(page).map((name) =>
     /^(?:hostless$|git\+|.*hostless.*\.tgz$)/.test(name) ? "../hostless.tgz" : name
@@ -38,7 +35,7 @@ const install = (project: string, page: string): void => {
   succeed(project, "npm", [...quietly, ...packages])
 }
 
-/** In an empty directory, a project with the packed package, and the examples. */
+/** Creates a project with the packed package and the examples in an empty directory. */
 const makeProject = (directory: string): string => {
   succeed(root, "npm", ["pack", "--ignore-scripts", "--pack-destination", directory])
   renameSync(
@@ -54,14 +51,14 @@ const makeProject = (directory: string): string => {
   return project
 }
 
-/** Where packages of these names are, however deep. */
+/** Finds packages with these names at any depth. */
 const installed = (project: string, names: ReadonlyArray<string>): ReadonlyArray<string> =>
   readdirSync(join(project, "node_modules"), { recursive: true, encoding: "utf8" })
     .filter((path) => names.some((name) => path === name || path.endsWith(`/node_modules/${name}`)))
 
-/** The project's TypeScript, to JavaScript: checked against the types that the package brings. */
+/** Compiles the project's TypeScript against the package's types. */
 const compile = (project: string): void => {
-  // Effect's own types ask for those of ws.
+  // Effect's types need those of ws.
   succeed(project, "npm", [...quietly, "--save-dev", "@types/node@20", "@types/ws"])
   writeFileSync(
     join(project, "tsconfig.json"),
@@ -76,14 +73,14 @@ const compile = (project: string): void => {
         declaration: true,
         types: ["node"]
       },
-      // Vitest 3's own types do not agree with each other: it runs TypeScript as it is.
+      // Vitest 3's types are inconsistent, so let it run the TypeScript directly.
       exclude: ["*.test.ts"]
     })
   )
   succeed(project, process.execPath, [join(root, "node_modules", "typescript", "bin", "tsc"), "-p", project])
 }
 
-/** A node of the examples' game, but that its rules throw at the hundredth tap; its bot taps with each tick. */
+/** A node of the example game whose rules throw at the hundredth tap. Its bot taps on every tick. */
 const failingNode = `
 import { NodeRuntime } from "@effect/platform-node"
 import { Console, Effect } from "effect"
@@ -107,18 +104,18 @@ const program = Effect.gen(function*() {
 NodeRuntime.runMain(Effect.provide(program, LanNode.layer({ ...options, scene: "./scene.js" })))
 `
 
-/** Scripts of an installed package that name a source map: none is there. */
+/** The installed scripts that refer to a source map, although none is shipped. */
 const mapped = (directory: string): ReadonlyArray<string> =>
   readdirSync(directory, { recursive: true, encoding: "utf8" })
     .filter((path) =>
       path.endsWith(".js") && readFileSync(join(directory, path), "utf8").includes("\n//# sourceMappingURL=")
     )
 
-/** Who plays in the room that a page shows. */
+/** The players in the room that a page shows. */
 const players = ({ view }: NonNullable<Window["__hostless"]>): ReadonlyArray<string> =>
   Object.values(view?.seats ?? {}).map(({ profile }) => profile.name)
 
-/** The program's package, in a directory of its own: how it is started. */
+/** Installs the program's package in its own directory, and returns its command. */
 const installProgram = (directory: string): readonly [string, string] => {
   succeed(root, "npm", ["pack", "--workspace", "program", "--pack-destination", directory])
   succeed(directory, "npm", [
@@ -128,7 +125,7 @@ const installProgram = (directory: string): readonly [string, string] => {
   return [process.execPath, join(directory, "node_modules", ".bin", "hostless")]
 }
 
-/** What a node's page is told, once there are so many players. */
+/** What a node's page receives once there are this many players. */
 const playing = async (node: Run, many: number): Promise<URL> => {
   const page = new URL(/http:\S+/.exec(await node.firstLine())![0])
   await eventually("play", async () => {
@@ -138,7 +135,7 @@ const playing = async (node: Run, many: number): Promise<URL> => {
   return page
 }
 
-test("the program's package plays by itself", { timeout: 300_000 }, async () => {
+test("the program's package runs on its own", { timeout: 300_000 }, async () => {
   const directory = mkdtempSync(join(tmpdir(), "hostless-test-"))
   try {
     const program = installProgram(directory)
@@ -156,7 +153,7 @@ test("the program's package plays by itself", { timeout: 300_000 }, async () => 
   }
 })
 
-/** A program that serves pages of its own, and has a node besides: says how many ports it listens on. */
+/** A program with its own web server and a node. It prints how many ports it listens on. */
 const embedder = `
 import { NodeRuntime } from "@effect/platform-node"
 import { Console, Effect } from "effect"
@@ -182,14 +179,14 @@ describe("a project that installs the package", { timeout: 300_000 }, () => {
     compile(project)
   }, 300_000)
 
-  test("has one Effect, and nothing that it has no use for", () => {
+  test("has one copy of Effect, and no unused packages", () => {
     assert.deepEqual([...installed(project, ["effect", "@effect/platform"])].sort(), ["@effect/platform", "effect"])
     assert.deepEqual(installed(project, ["@effect/cli", "amqplib", "@nats-io/transport-node", "qrcode"]), [])
     const modules = mapped(join(project, "node_modules", "hostless", "dist"))
     assert.deepEqual(modules.filter((path) => !path.startsWith("program/")), [])
   })
 
-  test("plays its own game on two virtual nodes, kills the host, and sees the state go on; then in a simulation, and on a real node", async () => {
+  test("plays its own game through a host kill on two virtual nodes, then in a simulation and on a real node", async () => {
     const said = succeed(project, process.execPath, ["two-nodes.js"])
     const line = /^Bo's node is (\w+): clock (\d+), Cleo has (\d+) points$/
     const [before, after] = said.trim().split("\n").map((text) => line.exec(text)!)
@@ -197,7 +194,7 @@ describe("a project that installs the package", { timeout: 300_000 }, () => {
     assert.deepEqual([before[1], after[1]], ["peer", "host"])
     const [clocks, points] = [2, 3].map((i) => [Number(before[i]), Number(after[i])] as const)
     assert.ok(clocks![0] > 40 && points![0] > 40, said)
-    // A second of play at 20 ticks, less a short interregnum; a tap in each.
+    // One second at 20 ticks per second with a tap in each, minus a short failover.
     for (const [from, to] of [clocks!, points!]) assert.ok(to - from >= 15 && to - from <= 22, said)
 
     const simulated = succeed(project, process.execPath, ["simulated.js"])
@@ -235,7 +232,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
     assert.deepEqual(output.match(/(?<=npm install )[^"]+/g), ["amqplib", ...Array(2).fill("@nats-io/transport-node")])
   })
 
-  test("is tested as the docs say", () => {
+  test("can be tested as the docs describe", () => {
     install(project, "test-your-program.md")
     succeed(project, process.execPath, [
       join(project, "node_modules", "vitest", "vitest.mjs"),
@@ -244,7 +241,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
     ])
   })
 
-  test("whose game the program plays, with the project's own Effect", async () => {
+  test("can have its game run by the program, with the project's own Effect", async () => {
     const elsewhere = join(directory, "program")
     mkdirSync(elsewhere)
     const program = installProgram(elsewhere)
@@ -255,7 +252,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
     assert.deepEqual([await node.end(), node.stderr], [{ code: 0, signal: null }, ""])
   })
 
-  test("has a node beside its own server: one more port, for links", async () => {
+  test("can run a node next to its own server, using one more port for links", async () => {
     writeFileSync(join(project, "embedder.js"), embedder)
     const lan = new Lan()
     const node = new Run([join(project, "embedder.js"), lan.nextAddress(), `${lan.discoveryPort}`], {}, [
@@ -264,13 +261,13 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
     assert.equal(await node.firstLine(), "2")
   })
 
-  test("is told in a sentence what is wrong with an address", async () => {
+  test("gets a clear message for an invalid address", async () => {
     const node = new Run([join(project, "own-node.js")], { GAME_IP: "192.0.2.77" }, [process.execPath])
     assert.equal((await node.end()).code, 1)
     assert.match(node.stdout + node.stderr, /192\.0\.2\.77 is not an address of this machine/)
   })
 
-  test("has a transport, a discovery and an identity of its own: three nodes, and the host ends", async () => {
+  test("can supply its own transport, discovery and identity, and survives the host's exit", async () => {
     const sockets = { SOCKETS: join(directory, "sockets") }
     const nodes = ["Ada", "Bo", "Cleo"].map((name) =>
       new Run([join(project, "own-parts.js"), name], sockets, [process.execPath])
@@ -289,7 +286,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
     await settled(nodes.filter((node) => node !== host))
   })
 
-  test("composes a node of parts, which hands over when it ends", async () => {
+  test("can compose a node from parts, which hands over on shutdown", async () => {
     const lan = new Lan()
     const start = () => new Run([join(project, "parts.js")], { GAME_IP: lan.nextAddress() }, [process.execPath])
     const nodes = [start(), start()]
@@ -307,7 +304,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
     assert.deepEqual([role, cause], ["host", "handover"])
   })
 
-  test("whose game fails sees the room end on all nodes and pages, and plays in a new one", async () => {
+  test("sees a failing game end its room on all nodes and pages, and plays in a new one", async () => {
     const file = join(project, "failing-node.js")
     writeFileSync(file, failingNode)
     const lan = new Lan()
@@ -324,7 +321,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
     const told =
       /room main has ended: the rules of taps, version 1, failed\n +RangeError: Nobody taps so often\.\n +at /
     for (const node of nodes) {
-      // Effect's own logger, which this program has, writes to standard output.
+      // This program uses Effect's default logger, which writes to standard output.
       assert.match(node.stdout, told)
       assert.match(node.stdout, /event: \{"_tag":"tick","inputs":\[\[\d,100,"tap"\]\]/)
       assert.ok(node.running)
@@ -335,7 +332,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
     }
   })
 
-  test("counts on a Raft log: nodes are killed and come back, and no number is left out or counted twice", async () => {
+  test("counts on a Raft log across node kills, without skipping or repeating a number", async () => {
     const lan = new Lan()
     const places = [1, 2, 3].map(() => `${lan.nextAddress()}:7101`).join(" ")
     const start = (n: number) => new Run([join(project, "counter.js"), `${n}`], { PLACES: places }, [process.execPath])
@@ -348,7 +345,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
       return eventually("a node to count on", async () => counted(run).length >= before + 5 || null)
     }
     for (const run of runs) await goesOn(run)
-    // One after the other, so whoever leads is among them.
+    // Kill each in turn, so that the leader is among them.
     for (const n of [1, 2, 3]) {
       const killed = runs.find((run) => run.running && run.child.spawnargs.includes(`${n}`))!
       await killed.kill()
@@ -359,12 +356,12 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
     await Promise.all(runs.map((run) => run.kill()))
     const numbers = all().sort((a, b) => a - b)
     assert.equal(new Set(numbers).size, numbers.length, "none twice")
-    // Each kill may cut off what was counted and not said yet.
+    // Each kill may hide a number that was counted but not yet printed.
     assert.ok(numbers.at(-1)! - numbers.length <= 6, `left out: ${numbers.at(-1)! - numbers.length}`)
     assert.ok(numbers.length >= 50, `${numbers.length}`)
   })
 
-  test("brings what it runs on and nothing that it is built from", () => {
+  test("includes its runtime dependencies and no build inputs", () => {
     const [{ files, unpackedSize }] = JSON.parse(
       succeed(root, "npm", ["pack", "--ignore-scripts", "--dry-run", "--json"])
     )

@@ -1,4 +1,4 @@
-/** A PostgreSQL of a test's own, which ends with it. */
+/** A private PostgreSQL server that stops with the test. */
 import { spawnSync } from "node:child_process"
 import { chmodSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
@@ -15,7 +15,7 @@ const bin =
 
 export const hasPostgres = spawnSync(join(bin, "initdb"), ["--version"]).status === 0
 
-/** `before`: a command that runs it elsewhere. */
+/** `before` is a command prefix that runs it elsewhere. */
 export const postgres = async (address = new Lan().nextAddress(), before: ReadonlyArray<string> = []) => {
   const directory = temporaryDirectory()
   const data = join(directory, "data")
@@ -29,7 +29,7 @@ export const postgres = async (address = new Lan().nextAddress(), before: Readon
   writeFileSync(join(data, "pg_hba.conf"), "host all all all scram-sha-256\n")
   const start = () => run("pg_ctl", "start", "--log=log", `--options=-h ${address} -k ''`)
   const crash = () => run("pg_ctl", "stop", "--mode=immediate")
-  /** To the server and all its children. */
+  /** Signals the server and all its children. */
   const signal = (name: NodeJS.Signals): void => {
     const pid = parseInt(readFileSync(join(data, "postmaster.pid"), "utf8"))
     process.kill(pid, name)

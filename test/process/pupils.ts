@@ -1,4 +1,4 @@
-/** A class that plays behind one proxy with TLS: each pupil's connection comes to the proxy from an address of its own. */
+/** A class that plays behind one TLS proxy, with each pupil connecting from a different address. */
 import assert from "node:assert/strict"
 import { onTestFinished } from "vitest"
 import { WebSocket } from "ws"
@@ -8,7 +8,7 @@ import { eventually, type Lan } from "./nodes.ts"
 
 export type Dial = (from: string, headers?: Readonly<Record<string, string>>) => LightScreen
 
-/** `at`: where the proxy listens. `origin`: the address of the page that players open. `own`: the node's page. */
+/** `at` is the proxy's address, `origin` is the URL that players open, and `own` is the node's page. */
 export const dialler = (at: string, { origin }: URL, own: string): Dial => (from, headers = {}) => {
   const socket = new WebSocket(new URL("session", at.replace("https", "wss")), {
     rejectUnauthorized: false,
@@ -23,7 +23,7 @@ export const dialler = (at: string, { origin }: URL, own: string): Dial => (from
 export const letIn = async (screens: ReadonlyArray<LightScreen>): Promise<number> =>
   (await Promise.all(screens.map(({ opened }) => opened))).filter(Boolean).length
 
-/** Thirty come in, take seats in two rooms, and see the games go on. */
+/** Thirty players connect, take seats in two rooms, and see the games advance. */
 export const thirtyPlay = async (lan: Lan, dial: Dial): Promise<void> => {
   const pupils = Array.from({ length: 30 }, () => dial(lan.nextAddress()))
   assert.equal(await letIn(pupils), 30)

@@ -1,7 +1,4 @@
-/**
- * With --quorum a host needs a majority of the last reign's members: what is left of three goes on with two, what is left
- * of two waits.
- */
+/** With --quorum, a host needs a majority of the last reign's members. Two of three continue, but one of two waits. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import { agreed, eventually, Lan, settled, sleep, split, untilAll, watch } from "./nodes.ts"
@@ -9,7 +6,7 @@ import { agreed, eventually, Lan, settled, sleep, split, untilAll, watch } from 
 const quorum = { args: ["--quorum"] }
 
 describe("with a quorum", () => {
-  test("of three nodes the two that are left go on, and the one that is left of those waits", async () => {
+  test("two of three nodes continue, and the last one waits", async () => {
     const lan = new Lan()
     const nodes = await lan.startAll(3, quorum)
     const statuses = await untilAll("the highest to host", nodes, settled)
@@ -19,7 +16,7 @@ describe("with a quorum", () => {
       nodes,
       (status, all) =>
         settled(status, all) && status.players.length === 3 && status.players.some((player) => player.score > 0)
-        // Members are counted one after the other.
+        // Members are added one at a time.
         && status.election.voters.length === 3
     )
     const before = playing[0]!.clock
@@ -46,7 +43,7 @@ describe("with a quorum", () => {
     assert.equal(later.epoch, waiting.epoch, "no reign without a majority")
   })
 
-  test("of two nodes the one that is left waits, and plays on when the other is back", async () => {
+  test("one of two nodes waits, and resumes when the other returns", async () => {
     const lan = new Lan()
     const nodes = await lan.startAll(2, quorum)
     const statuses = await untilAll(
@@ -55,7 +52,7 @@ describe("with a quorum", () => {
       (status, all) => settled(status, all) && status.clock > 30 && status.election.voters.length === 2
     )
     const { host, others } = split(nodes, statuses)
-    // A host that is silent and comes back is a member that can be counted again; one that was killed never is.
+    // A paused host counts as a member again when it returns, but a killed one never does.
     host.signal("SIGSTOP")
     const [waiting] = await untilAll("the other to notice", others, (status) => status.role === "electing")
     await sleep(1_000)

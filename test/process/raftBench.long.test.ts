@@ -1,4 +1,4 @@
-/** `npm run bench -- raft` measures real nodes, and tells what it measured. */
+/** `npm run bench -- raft` measures real nodes and reports the results. */
 import { strict as assert } from "node:assert"
 import { spawnSync } from "node:child_process"
 import { test } from "vitest"
@@ -24,7 +24,7 @@ for (const kind of ["memory", "durable"] as const) {
 
 const hasEtcd = spawnSync("etcd", ["--version"]).status === 0
 
-test.skipIf(!hasEtcd)("three etcds take the same load", async () => {
+test.skipIf(!hasEtcd)("three etcd nodes take the same load", async () => {
   const { code, stderr, stdout } = await Studies.study(["raft", "--only", "etcd", ...small])
   assert.equal(code, 0, stderr)
   const { etcd, rows }: Report = JSON.parse(stdout)
@@ -32,7 +32,7 @@ test.skipIf(!hasEtcd)("three etcds take the same load", async () => {
   assert.ok(rows.length === 1 && rows[0]!.commits > 16, stdout)
 })
 
-test("without an etcd, that is said", async () => {
+test("a missing etcd is reported", async () => {
   const { code, stderr, stdout } = await Studies.study(["raft", "--only", "etcd"], { PATH: "/nowhere" })
   assert.deepEqual([code, stdout], [1, ""])
   assert.match(stderr, /etcd was not found in PATH/)

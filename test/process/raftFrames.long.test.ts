@@ -1,4 +1,4 @@
-/** The experiment on frames and Raft, cut short: every figure is there, and the chart is drawn. */
+/** A shortened run of the raft-frames study produces every figure and the chart. */
 import { strict as assert } from "node:assert"
 import { readFileSync } from "node:fs"
 import { join } from "node:path"

@@ -1,4 +1,4 @@
-/** The Raft storage as it is built: its thread is found from the library, and runs from the program's files. */
+/** The built Raft storage finds its thread, both from the library and from the program's files. */
 import { strict as assert } from "node:assert"
 import { spawnSync } from "node:child_process"
 import { rmSync, writeFileSync } from "node:fs"
@@ -10,7 +10,7 @@ import { node, temporaryDirectory } from "./nodes.ts"
 const dist = fileURLToPath(new URL("../../dist", import.meta.url))
 const url = (path: string): string => JSON.stringify(pathToFileURL(join(dist, path)).href)
 
-/** Writes a vote in one life and reads it in the next. `more`: further options of the layer. */
+/** Writes a vote in one run and reads it in the next. `more` holds extra options for the layer. */
 const script = (more: string): string => `
 import { Effect } from "effect"
 import { RaftStorageSqlite } from ${url("layers/index.js")}
@@ -27,7 +27,7 @@ const lives = Effect.replicateEffect(Effect.provide(life, layer), 2)
 console.log(JSON.stringify(await Effect.runPromise(lives)))`
 
 const output = (more: string): string => {
-  // Where packages are found, and in a file: a thread takes no flags that say how to read a script from elsewhere.
+  // Use a file where packages resolve, because a thread rejects the flags for inline scripts.
   const file = join(dist, "..", "node_modules", `.raft-storage-${process.pid}.mjs`)
   writeFileSync(file, script(more))
   try {
@@ -39,7 +39,7 @@ const output = (more: string): string => {
   }
 }
 
-describe("the Raft storage that is built", () => {
+describe("the built Raft storage", () => {
   test("finds its thread in the library", () => {
     assert.equal(output(""), "[null,3]")
   })

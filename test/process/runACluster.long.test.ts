@@ -1,4 +1,4 @@
-/** The commands of docs/run-a-cluster.md as they stand there, on four machines that are network namespaces. */
+/** Runs the commands of docs/run-a-cluster.md verbatim, on four network namespaces. */
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { assert, describe, onTestFinished, test } from "vitest"
@@ -27,7 +27,7 @@ const setUp = async () => {
     ...line.replace(/^hostless/, `node ${program}`).split(" ")
   ]
   const at = (machine: string, line: string) => complete(directory, "nsenter", ...commandOf(machine, line))
-  /** What the commands that end have printed. */
+  /** The output of the commands that exit. */
   const follow = async (heading: string): Promise<string> => {
     let said = ""
     for (const [prompt, line] of linesOf("run-a-cluster.md", heading)) {

@@ -43,7 +43,7 @@ const until = (what: string, sitters: ReadonlyArray<Run>, holds: (told: Told) =>
 const points = often(1, 2)
 const four = ["--room", "four", "--set", "seats=4", "--set", `points=${points}`]
 
-/** The network of the test that runs. */
+/** The current test's network. */
 let lan: Lan | null = null
 
 describe("a cluster of servers", () => {
@@ -58,7 +58,7 @@ describe("a cluster of servers", () => {
     return { net, servers }
   }
 
-  /** Two players by bots, and two who sit there and tell what they see. */
+  /** Two bot players, and two idle players that report what they see. */
   const players = (net: Lan, { args = [], ...rest }: StartOptions = {}) => {
     const sitters = [1, 2].map(() => net.join({ args: [...four, "--ui", "none", ...args], ...rest }))
     const bots = [1, 2].map(() => net.join({ args: [...four, "--ui", "bot", ...args], ...rest }))
@@ -67,7 +67,7 @@ describe("a cluster of servers", () => {
 
   const end = (runs: ReadonlyArray<Run>) => Promise.all(runs.map((run) => run.kill()))
 
-  it("is found; four begin within a frame or two of each other, play, have a winner and a rematch", async () => {
+  it("is discovered, and four players start within a frame or two, finish a match and play a rematch", async () => {
     const { net, servers } = await serve(3)
     const [status] = await untilAll("the highest to host", servers, settled)
     assert.strictEqual(status!.shape, "cluster")
@@ -77,7 +77,7 @@ describe("a cluster of servers", () => {
     const apartMs = Math.abs(began[0]!.atMs - began[1]!.atMs)
     figure("between the starts of a match on two screens", apartMs)
     watching.within("between the starts of a match on two screens", apartMs, 100)
-    // Where somebody was waited for, it counts down once more.
+    // If the match waited for a player, it counts down again.
     await eventually("the room on the list", async () => {
       const listed = JSON.parse((await net.rooms("--json")).stdout) as ReadonlyArray<RoomSummary>
       const four = listed.find(({ room }) => room === "four")
@@ -98,7 +98,7 @@ describe("a cluster of servers", () => {
     await end(all)
   })
 
-  it("loses its leader in a rally, and play goes on: same seats, nothing undone", async () => {
+  it("loses its leader during a rally and continues, with the same seats and no rollback", async () => {
     const { net, servers } = await serve(3, () => ({ args: ["--no-preempt"] }))
     const { all, sitters } = players(net)
     const began = await until("the match", sitters, ({ stage }) => stage === "playing")
@@ -119,7 +119,7 @@ describe("a cluster of servers", () => {
     if (toldBy(sitters[0]!).at(-1)!.round === began[0]!.round) {
       for (const [seat, score] of Object.entries(before)) assert.isAtLeast(now[seat]!, score)
     }
-    // A player's program is killed, and started anew.
+    // A player's program is killed and restarted.
     const { spawnargs } = sitters[0]!.child
     const name = spawnargs[spawnargs.indexOf("--name") + 1]!
     await sitters[0]!.kill()
@@ -127,7 +127,7 @@ describe("a cluster of servers", () => {
     const again = net.join({ name, args: [...four, "--ui", "none"] })
     const [back] = await until("the seat", [again], ({ seat }) => seat !== null)
     const backMs = back!.atMs - performance.timeOrigin - again.startedAt
-    // So long a seat is kept at least; a machine that has too much to do needs longer to start a program.
+    // The minimum time that a seat is kept. An overloaded machine takes longer to start a program.
     if (backMs < 10_000) assert.strictEqual(back!.seat, began[0]!.seat)
     figure("from a killed player's new start to the seat", backMs)
     watching.within("from a killed player's new start to the seat", backMs, 2_000)
@@ -135,8 +135,8 @@ describe("a cluster of servers", () => {
   })
 
   rarely(() => {
-    it("is played where no broadcast passes, with places given by hand", async () => {
-      // Each calls at a port of its own, where nobody listens.
+    it("works without broadcast, using explicit addresses", async () => {
+      // Each broadcasts to its own port, where nobody listens.
       const control = (n: number) => 31_000 + n
       const { net, servers } = await serve(2, (n) => ({
         discoveryPort: 30_100 + n,
@@ -154,7 +154,7 @@ describe("a cluster of servers", () => {
     })
   })
 
-  it("is waited for, with advice, where there is none, and missing on the list", async () => {
+  it("that does not exist is waited for with advice, and is not listed", async () => {
     const net = lan = new Lan()
     const waiting = net.join({ args: ["--ui", "none"] })
     const { code, stderr } = await net.rooms()
@@ -165,7 +165,7 @@ describe("a cluster of servers", () => {
     await waiting.kill()
   })
 
-  it("says what is wrong with what it was asked for", async () => {
+  it("reports invalid requests", async () => {
     const { net, servers } = await serve(1)
     await untilAll("a host", servers, (status) => status.role === "host")
     const odd = net.join({ args: ["--ui", "none", "--set", "seats=9"] })

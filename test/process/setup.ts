@@ -1,6 +1,4 @@
-/**
- * Before tests that run the built program or the studies: build both, unless they are newer than their sources.
- */
+/** Builds the program and the studies before the tests that run them, unless they are up to date. */
 import { spawnSync } from "node:child_process"
 import { fileURLToPath } from "node:url"
 

@@ -35,7 +35,7 @@ test.each(sliceOf(["kill", "silent", "drain"], 3))(
   }
 )
 
-test("servers with a storage share their rooms, for thin clients too, and tell OpenTelemetry", async () => {
+test("servers with a storage share their rooms, serve thin clients, and export to OpenTelemetry", async () => {
   const lan = new Lan()
   const [addresses, collectorAt] = [places(lan), lan.nextAddress()]
   let told = ""

@@ -1,4 +1,4 @@
-/** `hostless simulate`, as people meet it: the same run in two processes, its report, its exit codes. */
+/** `hostless simulate` as users see it: determinism across processes, the report, and exit codes. */
 import { strict as assert } from "node:assert"
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
@@ -20,7 +20,7 @@ describe("hostless simulate", () => {
     assert.ok(one!.equals(two!))
   })
 
-  test("reports many runs, and goes on with them another day", async () => {
+  test("reports many runs, and can resume them later", async () => {
     const kept = join(temporaryDirectory(), "runs.json")
     const options = ["simulate", "--seed", "7", "--duration", "5s", "--nodes", "3", "--faults", "crash,partition"]
     const first = await run([...options, "--seeds", "2", "--resume", kept, "--json"])
@@ -45,7 +45,7 @@ describe("hostless simulate", () => {
     assert.match(broken.stderr, /is not a file of saved runs\. Pass another file to --resume/)
   })
 
-  test("draws a seed where none is given, and says which", async () => {
+  test("picks and prints a seed if none is given", async () => {
     const { code, stderr, stdout } = await run(["simulate", "--duration", "2s", "--nodes", "2", "--faults", "none"])
     assert.equal(code, 0, stderr)
     assert.match(stderr, /^seed \d+$/m)

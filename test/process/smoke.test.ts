@@ -1,7 +1,4 @@
-/**
- * The built program once through, in a few seconds: `.ci/run` does that with other Nodes than the one that runs the tests
- * (TEST_NODE).
- */
+/** A quick smoke test of the built program. `.ci/run` also runs it with other Node versions (TEST_NODE). */
 import { strict as assert } from "node:assert"
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
@@ -12,7 +9,7 @@ import { agreed, eventually, Lan, Run, run, settled, split, temporaryDirectory, 
 
 const root = fileURLToPath(new URL("../../", import.meta.url))
 
-test("it tells its commands", async () => {
+test("it lists its commands", async () => {
   const { code, stderr, stdout } = await run(["--help"])
   assert.deepEqual({ code, stderr }, { code: 0, stderr: "" })
   assert.match(stdout, /simulate/)
@@ -24,7 +21,7 @@ test("it simulates", async () => {
   assert.match(stdout, /No promise was broken/)
 })
 
-test("two nodes play, and one goes on when the other is killed", async () => {
+test("two nodes play, and one continues when the other is killed", async () => {
   const nodes = await new Lan().startAll(2)
   const { host, hostStatus, others } = split(nodes, await untilAll("bots at play", nodes, settled))
   const page = await fetch(others[0]!.page)
@@ -49,7 +46,7 @@ const projectOf = async (directory: string): Promise<string> => {
   return file
 }
 
-test("it plays a game of one's own, with the Effect and the library of the game's project alone", async () => {
+test("it plays a user's game with only that project's Effect and library", async () => {
   const directory = temporaryDirectory()
   const loaded = join(directory, "loaded")
   const args = ["play", await projectOf(directory), "--headless", "--bots", "1", "--http-port", "0"]

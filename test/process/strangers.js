@@ -1,6 +1,6 @@
 /**
- * Strangers at a node's ports: run in the node's own network, where every address of 10.99.0.0/16 is this machine's, but none is
- * loopback. Says as JSON what they could hold, and whether the others still got in: `strangers.js PORTS`.
+ * `strangers.js PORTS`: remote clients that hold a node's ports open. It runs in the node's network namespace, where
+ * all of 10.99.0.0/16 is local but not loopback. Prints as JSON what they could hold, and whether others still got in.
  */
 import { request } from "node:http"
 import { connect } from "node:net"
@@ -10,7 +10,10 @@ import { pathToFileURL } from "node:url"
 
 const built = (/** @type {string} */ path) => import(pathToFileURL(join(import.meta.dirname, "../../dist", path)).href)
 
-/** `waits`: for half requests to end. @type {{ waits: boolean, page: number, key: string, links: number, clients: number, relay: number }} */
+/**
+ * `waits` says whether to wait for partial requests to time out.
+ * @type {{ waits: boolean, page: number, key: string, links: number, clients: number, relay: number }}
+ */
 const ports = JSON.parse(process.argv[2] ?? "")
 const node = "10.99.0.1"
 const mob = "10.99.0.2"
@@ -18,7 +21,7 @@ const other = "10.99.0.3"
 
 /** @typedef {{ openMs: () => number | null, text: () => string }} Held */
 
-/** A connection that says this and then nothing. @returns {Held} */
+/** A connection that sends this and then stays silent. @returns {Held} */
 const hold = (/** @type {string} */ from, /** @type {number} */ port, first = "") => {
   const began = performance.now()
   /** @type {number | null} */
@@ -60,7 +63,7 @@ const answered = (/** @type {string} */ from) =>
     asked.end()
   })
 
-/** How many connections over UDP one address gets. */
+/** The number of UDP connections that one address gets. */
 const udpAccepted = async (/** @type {string} */ from, /** @type {number} */ count) => {
   const { createSocket } = await import("node:dgram")
   const { encode, parse } = await built("core/udp/Packet.js")
@@ -77,7 +80,7 @@ const udpAccepted = async (/** @type {string} */ from, /** @type {number} */ cou
     socket.send(encode({ _tag: "hello", dialer, cookie: null }), ports.clients, node)
     if (dialer % 20 === 0) await setTimeout(10)
   }
-  // The node may have a moment's work just now; what comes besides comes at once.
+  // The node may be briefly busy, but any further replies follow at once.
   for (let tries = 0; accepted.size < Math.min(count, 32) && tries < 75; tries++) await setTimeout(20)
   await setTimeout(50)
   socket.close()
@@ -97,7 +100,7 @@ const silent = many(400, () => hold(mob, ports.page))
 const links = many(200, () => hold(mob, ports.links))
 const clients = many(200, () => hold(mob, ports.relay, "\n"))
 const udp = { mob: await udpAccepted(mob, 100), other: await udpAccepted(other, 1) }
-// Long before silence alone would end them.
+// Long before the idle timeout would close them.
 const heldUntil = performance.now() + 2_500
 while ((open(silent) > 16 || open(links) > 16 || open(clients) > 64) && performance.now() < heldUntil) {
   await setTimeout(20)

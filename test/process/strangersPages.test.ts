@@ -1,4 +1,4 @@
-/** Where strangers who join send the players of an honest node: nowhere but to themselves. */
+/** A malicious node that joins can direct an honest node's players only to its own address. */
 import { strict as assert } from "node:assert"
 import { createSocket } from "node:dgram"
 import { onTestFinished, test } from "vitest"
@@ -6,7 +6,7 @@ import { ScreenClient } from "../layers/screens/screenClient.ts"
 import * as Garbage from "./garbage.ts"
 import { eventually, Lan } from "./nodes.ts"
 
-test("players are told of no page but where its node is, whatever that says, and nobody is sent beats who is elsewhere", async () => {
+test("a node cannot direct players or heartbeats to any address but its own", async () => {
   const lan = new Lan()
   const node = await lan.start({ bots: 0 })
   const { peerId } = await node.status()

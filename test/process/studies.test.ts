@@ -28,7 +28,7 @@ const names = [
   "waking"
 ]
 
-/** The commands that a help lists. */
+/** The commands listed in a help text. */
 const listed = (help: string, program: string): ReadonlyArray<string> =>
   help.split("\n").flatMap((line) => {
     const [, name] = line.split(`  ${program} `)
@@ -49,12 +49,12 @@ describe("npm run bench", () => {
       const { code, stderr, stdout } = await Studies.study([name, "--help"])
       assert.deepEqual([code, stderr], [0, ""])
       assert.ok(stdout.startsWith(`npm run bench -- ${name} [options]\n`), stdout)
-      // What talks by lines of JSON has no report.
+      // Studies that speak JSON lines have no report.
       if (name !== "maelstrom" && name !== "shards") assert.match(stdout, /--json .*prints the report as JSON/)
     })
   }
 
-  test("says what is wrong with a command line, and where to read on", async () => {
+  test("reports an invalid command line, and points to the help", async () => {
     const { code, stderr } = await Studies.study(["raft", "--nodes", "10"])
     assert.equal(code, 1)
     assert.match(stderr, /--nodes takes a number from 1 to 9, not "10"/)

@@ -2,10 +2,10 @@
 import { fileURLToPath } from "node:url"
 import { Run } from "./nodes.ts"
 
-/** What runs a study. */
+/** The command that runs a study. */
 export const runner = fileURLToPath(new URL("../../bench/run.js", import.meta.url))
 
-/** A study with these arguments, run to its end. */
+/** Runs a study to completion with these arguments. */
 export const study = async (args: ReadonlyArray<string>, env: Readonly<Record<string, string>> = {}) => {
   const run = new Run(args, env, [process.execPath, runner])
   const { code, signal } = await run.end(40_000)

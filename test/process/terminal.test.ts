@@ -6,7 +6,7 @@ import { agreed, eventually, Lan, program, untilAll } from "./nodes.ts"
 const hasTmux = spawnSync("tmux", ["-V"]).status === 0
 if (!hasTmux) console.warn("The test of the terminal is skipped: there is no tmux. Install it (apt-get install tmux).")
 
-/** A terminal of its own, and what is on it. */
+/** A private terminal, and its contents. */
 class Tmux {
   private readonly server = `hostless-${process.pid}-${Date.now()}`
 
@@ -66,14 +66,14 @@ describe.skipIf(!hasTmux)("a player at a terminal", () => {
     const paddle = async () =>
       (await server.status()).rooms.find(({ room: one }) => one === "duel")!.state === "playing" || null
     await eventually("play", paddle, { timeoutMs: 15_000 })
-    // It is drawn anew at another size, and steered.
+    // It redraws at a new size, and responds to keys.
     terminal.resize(70, 24)
     terminal.press("Up")
     await eventually(
       "an input of Mia's",
       async () => (await server.status()).players.some(({ lastInput, name }) => name === "Mia" && lastInput > 0) || null
     )
-    // Whoever is served the ball may miss it: either wins.
+    // Either player can win, since the receiver may miss the serve.
     await shows(/Bot wins|You win!/, 60_000)
     await shows("Enter: rematch")
     terminal.press("q")

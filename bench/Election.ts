@@ -1,6 +1,6 @@
 /**
- * `npm run bench -- election`: bully and Raft side by side, on whatever may befall a host: how long nodes are without one, how
- * often another takes over, and what it costs in messages.
+ * `npm run bench -- election`: compares bully and Raft under host faults. Measures the time without a host, the number
+ * of takeovers, and the message cost.
  */
 import { Command, Options } from "@effect/cli"
 import { Console, Effect } from "effect"
@@ -16,7 +16,7 @@ const elections: ReadonlyArray<ElectionBy> = ["bully", "raft"]
 const scenarios = ["kill", "silence", "partial partition", "flapping"] as const
 type Scenario = (typeof scenarios)[number]
 
-/** As they are written on a command line. */
+/** The scenario names used on the command line. */
 const names: Readonly<Record<string, Scenario>> = Object.fromEntries(
   scenarios.map((scenario) => [scenario.replace(" ", "-"), scenario])
 )
@@ -28,12 +28,12 @@ const parseScenarios = (text: string): ReadonlyArray<Scenario> | null => {
 
 const options = {
   nodes: OptionChecks.nodes(3),
-  rounds: OptionChecks.count("rounds", 1, 10_000, 5, "how often each scenario is played"),
+  rounds: OptionChecks.count("rounds", 1, 10_000, 5, "how many times to run each scenario"),
   scenarios: OptionChecks.parsed("scenarios", `some of ${Object.keys(names).join(",")}`, parseScenarios).pipe(
     Options.withPseudoName("LIST"),
     Options.withDescription(
-      "what befalls the host: kill (SIGKILL) and silence (SIGSTOP) of real processes; partial-partition (it reaches half "
-        + "of the others) and flapping (its cable has a bad contact) on a virtual LAN; by default all"
+      "the host fault: kill (SIGKILL) and silence (SIGSTOP) on real processes; partial-partition (it reaches half "
+        + "of the others) and flapping (its link keeps dropping) on a virtual LAN; by default all"
     ),
     Options.withDefault(scenarios as ReadonlyArray<Scenario>)
   ),
@@ -63,5 +63,5 @@ export const command = Command.make(
       if (outcomes.some((outcome) => Outcome.brokenIn(outcome).length > 0)) yield* ExitCode.failed
     }).pipe(Effect.catchTag("BenchError", ExitCode.complain))
 ).pipe(
-  Command.withDescription("Compares the ways to elect a host, bully and Raft, by what may befall one.")
+  Command.withDescription("Compares the bully and Raft elections under host faults.")
 )

@@ -1,4 +1,4 @@
-/** What `npm run bench -- election` finds of one way to elect in one scenario, and how it tells it. */
+/** The results of `npm run bench -- election` for one algorithm and scenario, and their report. */
 import type { ElectionBy } from "../../src/layers/engine/Engine.ts"
 import * as Figures from "../../src/programs/Figures.ts"
 
@@ -8,13 +8,13 @@ export interface Outcome {
   /** Where it ran: real processes on loopback, or a whole LAN in virtual time. */
   readonly ground: "processes" | "virtual"
   readonly rounds: number
-  /** How long a node was without a host at a time, in milliseconds. */
+  /** The duration of each period in which a node had no host, in milliseconds. */
   readonly withoutHostMs: Figures.Distribution
-  /** Of a node, in a round, in all. */
+  /** The total time without a host, per node and round. */
   readonly withoutHostPerRoundMs: number
-  /** Changes of host that nobody had planned, per round. */
+  /** Unplanned host changes per round. */
   readonly takeovers: number
-  /** Frames of the whole cluster per second; on a virtual LAN, of the election alone. */
+  /** Frames per second across the cluster. On a virtual LAN, only election frames are counted. */
   readonly framesPerSecond: number
   /** How often the faults made a node report undone play. */
   readonly undone: number
@@ -45,8 +45,8 @@ const cell = (value: number | null): string => value === null ? "–" : `${value
 
 export const describe = (nodes: number, outcomes: ReadonlyArray<Outcome>): string =>
   [
-    `${nodes} nodes: no host at a node, in ms at a time and in all per round; takeovers per round; frames of the cluster`,
-    "per second (on the virtual LAN, marked *, of the election alone)",
+    `${nodes} nodes: time without a host in ms, per outage and per round; takeovers per round; cluster frames`,
+    "per second (* on the virtual LAN, counting only election frames)",
     "",
     Figures.table([
       ["scenario", "by", "rounds", "p50", "p99", "max", "per round", "takeovers", "frames/s", "undone"],

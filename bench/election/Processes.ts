@@ -1,4 +1,4 @@
-/** The host's process is killed or stopped, in a cluster of real processes on loopback. */
+/** Kills or pauses the host in a cluster of real processes on loopback. */
 import { Duration, Effect, Random } from "effect"
 import type { ElectionBy } from "../../src/layers/engine/Engine.ts"
 import * as BenchCluster from "../../src/programs/bench/BenchCluster.ts"
@@ -11,9 +11,9 @@ import { type Outcome, undoneBetween } from "./Outcome.ts"
 export type Scenario = "kill" | "silence"
 
 const signals = { kill: "SIGKILL", silence: "SIGSTOP" } as const
-/** Longer than a change of host takes. */
+/** Longer than a failover takes. */
 const quietMs = 700
-/** So long the frames of a cluster at rest are counted. */
+/** How long to count the frames of an idle cluster. */
 const restMs = 2_000
 
 const unplanned = new Set(["crash", "silence", "heal"])
@@ -53,7 +53,7 @@ export const run = Effect.fnUntraced(function*(
     const { epoch } = now[slots.indexOf(victim)]!
     victim.child.kill(signals[scenario])
     const survivors = slots.filter((slot) => slot !== victim)
-    // Nobody is asked anything while the change of host is under way: answering would hold it up.
+    // Do not query any node during the failover, because answering would slow it down.
     yield* Effect.sleep(Duration.millis(quietMs))
     const after = yield* NodeProcess.until(
       Effect.map(

@@ -1,6 +1,6 @@
 /**
- * The host's cable has a bad contact, or does not reach everybody: on a whole LAN in virtual time, since no two machines
- * of a real one can be cut from each other alone.
+ * The host's link flaps, or reaches only some nodes. This runs on a virtual LAN, where individual pairs of machines can
+ * be cut off from each other.
  */
 import { Effect } from "effect"
 import { Gather } from "../../src/games/Gather.ts"
@@ -22,7 +22,7 @@ const faultMs = 10_000
 const healMs = 3_000
 const flapMs = 600
 const lookEveryMs = 10
-/** A node whose clock stands still for longer is without a host. */
+/** A node whose clock stalls for longer than this counts as having no host. */
 const standsMs = 100
 
 const electing = new Set<unknown>(["bully", "raft", "group", "leadership"])

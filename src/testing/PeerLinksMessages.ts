@@ -54,7 +54,7 @@ export const messages = (test: Test, describe: Describe): void => {
       assert.deepStrictEqual(yield* receive(b, "bully", 1), [{ from: a.peerId, message: election }])
     })
 
-    test("reach all that are named in a broadcast, and nobody else", function*(world) {
+    test("reach every recipient of a broadcast, and no other peer", function*(world) {
       const nodes = yield* Effect.forEach([1, 2, 3, 4], (n) => world.node({ n }))
       const [a, b, c, d] = nodes as [TestNode, TestNode, TestNode, TestNode]
       yield* linkedTo(a, 2, 3, 4)
@@ -86,7 +86,7 @@ export const hintsAndCounters = (test: Test, describe: Describe): void => {
       assert.strictEqual(new Set(numbers).size, numbers.length)
     })
 
-    test("are not sent where there is no link", function*(world) {
+    test("are not sent without a link", function*(world) {
       const a = yield* world.node({ n: 1 })
       assert.strictEqual(yield* a.links.send(idOf(2), "bully", probe(1)), false)
       yield* a.links.disconnect(idOf(2), "abandoned")

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
- * The part of the long tests that a commit chooses: files in an order that its hash gives, as many as take about three
- * minutes by the table below, and of those that go through a list a part of it (test/setup/slice.ts).
+ * Runs a subset of the long tests for a commit. Files are ordered by the commit's hash, and taken until they add up to
+ * about three minutes by the table below. Tests with many cases run only a slice of them (test/setup/slice.ts).
  */
 import { execFileSync, spawnSync } from "node:child_process"
 import { createHash } from "node:crypto"
@@ -9,7 +9,10 @@ import { join, resolve } from "node:path"
 import { longFiles } from "./longFiles.js"
 
 const budgetSeconds = 180
-/** What each takes on two idle cores, in seconds. A new file has its row here. @type {Readonly<Record<string, number>>} */
+/**
+ * Each file's duration on two idle cores, in seconds. Add a row for every new file.
+ * @type {Readonly<Record<string, number>>}
+ */
 const seconds = {
   "test/broker/games.long.test.ts": 95,
   "test/broker/peerLinks.long.test.ts": 45,
@@ -64,7 +67,7 @@ const seconds = {
   often: 60
 }
 
-/** What goes through much goes through one of so many parts. */
+/** The number of slices into which tests with many cases are split. */
 const oftenParts = 6
 
 const root = resolve(import.meta.dirname, "..")
@@ -72,7 +75,7 @@ const commit = execFileSync("git", ["rev-parse", "HEAD"], { cwd: root, encoding:
 
 const files = longFiles(root)
 const unknown = files.filter((file) => seconds[file] === undefined)
-if (unknown.length > 0) throw new Error(`Say in .ci/long.js how long ${unknown.join(", ")} takes.`)
+if (unknown.length > 0) throw new Error(`Add the duration of ${unknown.join(", ")} to .ci/long.js.`)
 
 /** @param {string} name */
 const rank = (name) => createHash("sha256").update(`${commit} ${name}`).digest("hex")

@@ -2,6 +2,7 @@
  * Promise 5: once faults stop, the cluster settles within a time limit, keeps playing, and leaks no fibers at shutdown.
  */
 import { Duration, Effect } from "effect"
+import { votersKept } from "../core/group/Changes.ts"
 import * as Match from "../core/Match.ts"
 import * as Room from "../core/Room.ts"
 import type { RoomState } from "../core/Room.ts"
@@ -49,6 +50,29 @@ export class Liveness {
         yield* Effect.sleep(Duration.millis(recoverEveryMs))
         if (node.isUp) node.recover()
       }
+      yield* this.unblockSync()
+    })
+  }
+
+  /**
+   * A host with a majority still waits for a wiped member if too many of the others have lost their logs, for example to
+   * a full disk. `recover` only applies without a majority, so the operator first stops one of those nodes.
+   */
+  private unblockSync() {
+    return Effect.gen(this, function*() {
+      const pause = Effect.sleep(Duration.millis(recoverEveryMs))
+      yield* pause
+      const host = this.oracles.alive().find(({ standing }) => standing?.role === "host")
+      const forgetful = this.cluster.nodes().find((node) => node !== host?.node && node.forgot())
+        ?? this.cluster.nodes().find((node) => node !== host?.node)
+      if (host === undefined || forgetful === undefined) return
+      const isOrdering = equals(stateOf(host.node)?.reign ?? null, host.standing!.reign)
+      if (isOrdering || !this.cluster.nodes().some((node) => node.forgot())) return
+      this.cluster.crash(forgetful.slot, true)
+      yield* pause
+      host.node.recover()
+      yield* pause
+      this.cluster.bringBack(forgetful.slot)
     })
   }
 
@@ -86,6 +110,9 @@ export class Liveness {
     const host = hosts[0]!
     const newest = stateOf(host.node)
     if (newest === null) return `${host.node.name} has no room`
+    const members = host.standing!.reign!.members
+    const isRemovalDue = this.cluster.options.election === "raft" && members.length > Math.max(all.length, votersKept)
+    if (isRemovalDue) return `${host.node.name} has not removed a voter that is gone`
     const highest = all.map(({ node }) => node.peerId).sort().at(-1)!
     if (this.cluster.options.settings.preempt !== false && host.node.peerId !== highest) {
       return `${host.node.name} is the host but does not have the highest id`

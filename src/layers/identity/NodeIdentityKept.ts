@@ -59,7 +59,7 @@ const read = Effect.fnUntraced(function*(directory: string) {
   )
   if (text === null) return null
   const detail = tooNew(path, formatOfJson(text, "hostless"), 1)
-  if (detail !== null) return yield* new IdentityError({ reason: "unreadable", detail })
+  if (detail !== null) return yield* new IdentityError({ reason: "corrupt", detail })
   const kept = decodeKept(text)
   if (Either.isRight(kept)) return kept.right
   return yield* new IdentityError({

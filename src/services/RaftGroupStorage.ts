@@ -18,9 +18,9 @@ export interface RaftGroupStorageService {
   >
   /**
    * Creates the storage for a new group, initialised with `first`. Once that is durable, the previous group is
-   * discarded.
+   * discarded. Omitting `first` is deprecated, and gives empty storage.
    */
-  readonly begin: (kept: KeptGroup, first: Stored) => Effect.Effect<RaftStorageService, RaftStorageError>
+  readonly begin: (kept: KeptGroup, first?: Stored) => Effect.Effect<RaftStorageService, RaftStorageError>
 }
 
 export class RaftGroupStorage

@@ -34,7 +34,7 @@ const move = (name: string, from: string, to: string): Effect.Effect<void, RaftS
 const find = (aside: string, rules: GroupFile.Rules): Effect.Effect<string | undefined, RaftStorageError> =>
   attempt(`${aside} cannot be read`, async () => {
     const names = existsSync(aside) ? await Fs.readdir(aside) : []
-    const files = names.filter((name) => name.slice(0, name.lastIndexOf("-") + 1) === prefixOf(rules))
+    const files = names.filter((name) => /^(.+-)[\da-f]{16}$/.exec(name)?.[1] === prefixOf(rules))
       .map((name) => join(aside, name, GroupFile.fileName)).filter((file) => existsSync(file))
     const dated = await Promise.all(files.map(async (file) => ({ file, atMs: (await Fs.stat(file)).mtimeMs })))
     return dated.sort((a, b) => b.atMs - a.atMs).map(({ file }) => dirname(file))[0]

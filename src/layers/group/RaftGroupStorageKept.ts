@@ -12,7 +12,10 @@ import { type KeptGroup, RaftGroupStorage } from "../../services/RaftGroupStorag
 import { RaftStorage, type RaftStorageError, type RaftStorageService } from "../../services/RaftStorage.ts"
 import { expandHome } from "../identity/UserPath.ts"
 import * as WholeFile from "../identity/WholeFile.ts"
+import type { Keep } from "../journal/Archive.ts"
+import { usualKeep } from "../journal/JournalOver.ts"
 import * as RaftStorageSqlite from "../raft/RaftStorageSqlite.ts"
+import * as AsideRetention from "./AsideRetention.ts"
 import * as GroupFile from "./GroupFile.ts"
 import * as LogsAside from "./LogsAside.ts"
 import * as StoredMatch from "./StoredMatch.ts"
@@ -20,7 +23,13 @@ import * as StoredMatch from "./StoredMatch.ts"
 export const fileName = GroupFile.fileName
 
 /** `directory` is created if necessary. It must belong to this node alone, and the caller must hold its lock. */
-export type Options = RaftStorageSqlite.Options
+export type Options = RaftStorageSqlite.Options & {
+  /**
+   * How much to keep of the logs that were set aside for other games or versions. The oldest are removed first.
+   * @default 256 MB
+   */
+  readonly keep?: Keep | undefined
+}
 
 const { attempt } = RaftStorageSqlite
 
@@ -33,7 +42,7 @@ const committedGame: Effect.Effect<AnyGame | undefined> = Effect.map(
   (game) => Option.getOrUndefined(Option.filter(game, ({ ordering }) => ordering === "committed"))
 )
 
-const make = Effect.fnUntraced(function*({ directory, thread }: Options) {
+const make = Effect.fnUntraced(function*({ directory, keep = usualKeep, thread }: Options) {
   yield* attempt(`${directory} cannot be created`, async () => {
     await Fs.mkdir(directory, { recursive: true, mode: 0o700 })
     await WholeFile.sweep(directory, fileName)
@@ -67,6 +76,7 @@ const make = Effect.fnUntraced(function*({ directory, thread }: Options) {
     yield* close
     const rules = game && StoredMatch.rulesOf(game)
     const file = yield* rules === undefined ? GroupFile.read(directory) : LogsAside.select(directory, rules)
+    if (rules !== undefined) yield* Scope.extend(AsideRetention.retain(directory, keep), whole)
     if (file === null) return { rules, last: null }
     const kept: KeptGroup = { group: file.group, welcomedAt: file.welcomedAt }
     const storage = yield* storageOf(kept)
@@ -86,7 +96,7 @@ const make = Effect.fnUntraced(function*({ directory, thread }: Options) {
       if (game !== undefined && loaded.rules === undefined) loaded = yield* load(game)
       return loaded.last
     }),
-    begin: Effect.fnUntraced(function*({ group, welcomedAt }: KeptGroup, first: Stored) {
+    begin: Effect.fnUntraced(function*({ group, welcomedAt }: KeptGroup, first?: Stored) {
       const next = { group, welcomedAt }
       yield* close
       // Discard any log left from an earlier membership of the same group.
@@ -94,10 +104,10 @@ const make = Effect.fnUntraced(function*({ directory, thread }: Options) {
       yield* attempt(`${log} cannot be removed`, () => Fs.rm(log, { recursive: true, force: true }))
       const storage = yield* storageOf(next)
       yield* storage.load
-      yield* storage.write([{ ...first, keepTo: 0 }])
+      if (first !== undefined) yield* storage.write([{ ...first, keepTo: 0 }])
       yield* GroupFile.write(directory, { ...next, game: loaded.rules })
       yield* forgetOthers(next)
-      return { ...storage, load: Effect.succeed(first) }
+      return { ...storage, load: Effect.succeed(first ?? null) }
     })
   })
 })
@@ -107,7 +117,7 @@ const make = Effect.fnUntraced(function*({ directory, thread }: Options) {
  * leaves that data unchanged.
  *
  * The name and version of a committed game are stored with the log. A log of another
- * game or version is never applied: it is moved to `aside/` until that version is started again.
+ * game or version is never applied: it is moved to `aside/` until that version is started again or `keep` removes it.
  */
 export const layer = (options: Options): Layer.Layer<RaftGroupStorage, RaftStorageError> =>
   Layer.scoped(RaftGroupStorage, make({ ...options, directory: expandHome(options.directory) }))

@@ -17,12 +17,14 @@ import * as AtEnd from "../engine/AtEnd.ts"
 import * as Engine from "../engine/Engine.ts"
 import * as EngineCommitted from "../engine/EngineCommitted.ts"
 import * as TraceKept from "../engine/TraceKept.ts"
+import * as AsideRetention from "../group/AsideRetention.ts"
 import * as RaftGroupStorageKept from "../group/RaftGroupStorageKept.ts"
 import * as RaftGroupStorageMemory from "../group/RaftGroupStorageMemory.ts"
 import * as NodeIdentityFresh from "../identity/NodeIdentityFresh.ts"
 import * as NodeIdentityKept from "../identity/NodeIdentityKept.ts"
+import { expandHome } from "../identity/UserPath.ts"
 import * as JournalFiles from "../journal/JournalFiles.ts"
-import type * as JournalOver from "../journal/JournalOver.ts"
+import * as JournalOver from "../journal/JournalOver.ts"
 import * as ClientGatewayUdp from "../screens/ClientGatewayUdp.ts"
 import * as PageServerHttp from "../screens/PageServerHttp.ts"
 import * as PageStoreFile from "../screens/PageStoreFile.ts"
@@ -140,13 +142,22 @@ const committedLog: EngineCommitted.Options = { raft: { tickMs: 30, snapshotEver
 const journalOf = ({ dataDir, game, journal }: Options) =>
   dataDir === undefined || game.ordering === "committed"
     ? Layer.succeed(Journal, noJournal)
-    : JournalFiles.layer({ ...journal, directory: JournalFiles.within(dataDir) })
+    : Layer.merge(
+      JournalFiles.layer({ ...journal, directory: JournalFiles.within(dataDir) }),
+      // A committed game may have used this directory before.
+      Layer.scopedDiscard(
+        AsideRetention.retain(join(expandHome(dataDir), "raft"), journal?.keep ?? JournalOver.usualKeep)
+      )
+    )
 
 /** Raft storage. For a committed game the log holds the whole game; for other games it only holds the membership. */
-const groupOf = ({ dataDir, game }: Options) =>
+const groupOf = ({ dataDir, game, journal }: Options) =>
   dataDir === undefined
     ? RaftGroupStorageMemory.layer
-    : RaftGroupStorageKept.layer({ directory: join(dataDir, game.ordering === "committed" ? "raft" : "election") })
+    : RaftGroupStorageKept.layer({
+      directory: join(dataDir, game.ordering === "committed" ? "raft" : "election"),
+      keep: journal?.keep
+    })
 
 const engineOf = (
   options: Options

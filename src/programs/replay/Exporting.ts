@@ -2,6 +2,8 @@
 import { Args, Command, Options } from "@effect/cli"
 import { Console, Effect, Option } from "effect"
 import { join } from "node:path"
+import * as AsideRetention from "../../layers/group/AsideRetention.ts"
+import { expandHome } from "../../layers/identity/UserPath.ts"
 import { roomOf } from "../../layers/journal/Disk.ts"
 import * as JournalFiles from "../../layers/journal/JournalFiles.ts"
 import * as Reading from "../../layers/journal/Reading.ts"
@@ -16,7 +18,7 @@ const dataDir = Options.text("data-dir").pipe(
   Options.withDescription("the node's data directory")
 )
 
-/** The stored matches of all games, newest first. Fails if there are none. */
+/** The journals' matches of all games, newest first, and committed games' logs that were set aside. Fails if there are none. */
 const kept = Effect.fnUntraced(function*(directory: string) {
   const journals = JournalFiles.within(directory)
   const all = yield* Effect.forEach(
@@ -28,7 +30,9 @@ const kept = Effect.fnUntraced(function*(directory: string) {
           Effect.map(Reading.recordings(disk), (found) => found.map((recording) => ({ ...recording, game, disk })))
       )
   )
-  if (all.flat().length > 0) return all.flat().sort((a, b) => b.atMs - a.atMs)
+  const recordings = all.flat().sort((a, b) => b.atMs - a.atMs)
+  const logs = yield* AsideRetention.list(join(expandHome(directory), "raft"))
+  if (recordings.length + logs.length > 0) return { recordings, logs }
   const detail =
     `No matches are stored in ${directory}. The first appears 10 s after starting "hostless play gather --data-dir ${directory}".`
   return yield* new Files.ReplayError({ detail })
@@ -41,25 +45,45 @@ const notes = {
   undone: "undone by another history"
 }
 
-const columns: ReadonlyArray<Table.Column<Effect.Effect.Success<ReturnType<typeof kept>>[number]>> = [
+const howToContinue = ({ game, version }: AsideRetention.AsideLog): string =>
+  `start ${game} version ${version} with this --data-dir to continue it`
+
+interface Row {
+  readonly id: string
+  readonly game: string
+  readonly atMs: number
+  readonly bytes: number
+  readonly note?: keyof typeof notes | undefined
+  readonly advice?: string
+}
+
+const rowsOf = ({ logs, recordings }: Effect.Effect.Success<ReturnType<typeof kept>>): ReadonlyArray<Row> =>
+  [...recordings, ...logs.map((log): Row => ({ ...log, note: "aside", advice: howToContinue(log) }))]
+    .sort((a, b) => b.atMs - a.atMs)
+
+const columns: ReadonlyArray<Table.Column<Row>> = [
   { title: "match", cell: ({ id }) => id },
   { title: "game", cell: ({ game }) => game },
   { title: "last played", cell: ({ atMs }) => new Date(atMs).toLocaleString("sv").slice(0, -3) },
   { title: "KB", cell: ({ bytes }) => `${Math.ceil(bytes / 1_000)}`, align: "right" },
-  { title: "note", cell: ({ note }) => note === undefined ? "" : notes[note] }
+  {
+    title: "note",
+    cell: ({ advice, note }) => advice !== undefined ? `set aside; ${advice}` : note === undefined ? "" : notes[note]
+  }
 ]
 
 export const list = Command.make("list", { dataDir, json: Files.json }, ({ dataDir, json }) =>
   kept(dataDir).pipe(
+    Effect.map(rowsOf),
     Effect.flatMap((all) =>
       Console.log(
         json
-          ? JSON.stringify(all, ["id", "game", "atMs", "bytes", "note"], 2)
+          ? JSON.stringify(all, ["id", "game", "atMs", "bytes", "note", "advice"], 2)
           : Table.format(columns, all, Ink.ofOutput()).join("\n")
       )
     ),
     Effect.catchAll(ExitCode.complain)
-  )).pipe(Command.withDescription("Lists the matches in a node's journal, newest first."))
+  )).pipe(Command.withDescription("Lists the matches in a node's data directory, newest first."))
 
 const match = Args.text({ name: "match" }).pipe(
   Args.withDescription(
@@ -75,11 +99,18 @@ export const exportOne = Command.make(
     Effect.gen(function*() {
       yield* Files.checkTarget(given)
       const wanted = Option.getOrNull(given.match)
-      const matching = (yield* kept(given.dataDir)).filter(({ id }) =>
+      const { logs, recordings } = yield* kept(given.dataDir)
+      const matching = recordings.filter(({ id }) =>
         wanted === null || wanted.normalize("NFC").toLowerCase() === id || roomIdOf(wanted) === roomOf(id)
       )
       const found = matching.find(({ note }) => note === undefined) ?? matching[0]
       if (found === undefined) {
+        const log = logs.findLast(({ id }) => wanted === null || wanted === id)
+        if (log !== undefined) {
+          return yield* new Files.ReplayError({
+            detail: `${log.id} is the log of a committed game and cannot be exported. You can ${howToContinue(log)}.`
+          })
+        }
         return yield* new Files.ReplayError({
           detail: `There is no match ${wanted}. Run "hostless replay list" to see the stored matches.`
         })

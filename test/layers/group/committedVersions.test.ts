@@ -7,6 +7,7 @@ import { initial } from "../../../src/core/raft/Configuration.ts"
 import { fresh, type Stored } from "../../../src/core/raft/Entry.ts"
 import { type AnyGame, define } from "../../../src/games/Game.ts"
 import * as Rooms from "../../../src/layers/committed/Rooms.ts"
+import * as AsideRetention from "../../../src/layers/group/AsideRetention.ts"
 import * as RaftGroupStorageKept from "../../../src/layers/group/RaftGroupStorageKept.ts"
 import * as NodeIdentityKept from "../../../src/layers/identity/NodeIdentityKept.ts"
 import * as Command from "../../../src/layers/raft/Command.ts"
@@ -144,6 +145,40 @@ describe("the stored log of a committed game", () => {
       }
       assert.deepStrictEqual(Fs.readdirSync(join(directory, "aside")), [])
     }))
+
+  it.each(["bytes", "days"])(
+    "is listed while set aside, and expires oldest first by %s with its membership",
+    (unit) =>
+      inDirectory(async (directory) => {
+        const listed = () => Effect.runPromise(AsideRetention.list(directory))
+        await store(directory, taps(1, 1), tap("tap"))
+        const second = await store(directory, taps(2, 1), tap("tap"))
+        await load(directory, taps(3, 1))
+        const old = (await listed()).find(({ version }) => version === 1)!
+        Fs.utimesSync(old.path, 1_000, 1_000)
+        Fs.cpSync(old.path, `${old.path}.backup`, { recursive: true })
+        const logs = await listed()
+        assert.deepStrictEqual(logs.map(({ game, version }) => [game, version]), [["taps", 1], ["taps", 2]])
+
+        const lines: Array<string> = []
+        const keep = unit === "bytes" ? { bytes: logs[1]!.bytes } : { days: 30 }
+        await Layer.build(RaftGroupStorageKept.layer({ directory, thread, keep })).pipe(
+          Effect.scoped,
+          Effect.provide(CurrentGame.layer(taps(3, 1))),
+          Effect.provide(
+            Logger.replace(Logger.defaultLogger, Logger.make(({ message }) => lines.push(String(message))))
+          ),
+          Effect.runPromise
+        )
+        assert.deepStrictEqual(lines, [
+          `Retention has removed ${old.path}, a match of taps version 1 that was set aside.`
+        ])
+        assert.deepStrictEqual(Fs.readdirSync(join(directory, "aside")).sort(), [`${old.id}.backup`, logs[1]!.id])
+        assert.isNull(await load(directory, taps(1, 1)))
+        assert.isFalse(Fs.existsSync(join(directory, "group.json")))
+        assert.deepStrictEqual(await load(directory, taps(2, 1)), second)
+      })
+  )
 
   it("without a recorded game is adopted only by a game whose schemas fit it", () =>
     inDirectory(async (directory) => {

@@ -53,6 +53,11 @@ export class RoomStore {
   /** `remembered` is the number of recent events to keep per room. */
   constructor(readonly rules: Room.AnyRules, readonly remembered = 1200) {}
 
+  /** @deprecated Use `ids().length`. */
+  get size(): number {
+    return this.rooms.size
+  }
+
   ids(): ReadonlyArray<RoomId> {
     return this.sorted ??= [...this.rooms.keys()].sort()
   }

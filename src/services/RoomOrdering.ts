@@ -20,6 +20,11 @@ export interface RoomOrderingService {
    * the first invalid event and all after it are dropped.
    */
   readonly append: (room: RoomId, drafts: ReadonlyArray<Draft>, reign: ReignRef) => ReadonlyArray<Event>
+  /**
+   * Notifies listeners of an event that was appended directly to the store.
+   * @deprecated Use `append`.
+   */
+  readonly folded?: (room: RoomId, event: Event, reign: ReignRef) => void
   /** Replaces a room's state with a snapshot. Clients are notified if this undoes anything they have seen. */
   readonly adopt: (snapshot: RoomState, reign: ReignRef) => boolean
   /** Discards a room that a peer reports as having ended at `end`. */

@@ -14,9 +14,20 @@ import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient, type SeatError, type ShownView } from "../../services/GameClient.ts"
 import { every, repeatedly } from "../../services/Organs.ts"
 import { Told } from "../../services/Told.ts"
+import * as ServiceDefaults from "./ServiceDefaults.ts"
 
 /** The game does not define a bot. */
-export class NoBotError extends Told<NoBotError>()("NoBotError", {}) {}
+export class NoBotError extends Told<NoBotError>()("NoBotError", {
+  /** The game's name. */
+  game: Schema.optionalWith(Schema.String, { default: () => "" })
+}) {
+  constructor(
+    { detail, game = "" }: { readonly detail?: string; readonly game?: string },
+    options?: Schema.MakeOptions
+  ) {
+    super({ game, detail: detail ?? `${game} has no bot.` }, options)
+  }
+}
 
 /** The game's `bot.think` threw an exception. */
 export class BotFailedError extends Told<BotFailedError>()("BotFailedError", { thrown: Schema.Unknown }) {}
@@ -88,10 +99,10 @@ export const play = (
   options: BotOptions
 ): Effect.Effect<never, NoBotError | BotFailedError | SeatError, GameClient | CurrentGame> =>
   Effect.scoped(Effect.gen(function*() {
-    const client = yield* GameClient
+    const client = ServiceDefaults.ofClient(yield* GameClient)
     const { bot, name, ordering, tickRate } = yield* CurrentGame
     const isCommitted = ordering === "committed"
-    if (bot === undefined) return yield* new NoBotError({ detail: `${name} has no bot.` })
+    if (bot === undefined) return yield* new NoBotError({ game: name })
     const clock = yield* Clock.clockWith(Effect.succeed)
     const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
     // Each bot has its own random sequence, so that bots on one node behave differently.

@@ -10,6 +10,7 @@ import { organ } from "../../services/Organs.ts"
 import { Replica } from "../../services/Replica.ts"
 import * as ClusterPicture from "./ClusterPicture.ts"
 import * as OverReplica from "./OverReplica.ts"
+import * as ServiceDefaults from "./ServiceDefaults.ts"
 
 export { hashToken } from "./SeatsHeld.ts"
 
@@ -26,7 +27,7 @@ export const layer = Layer.scoped(
     const game = yield* CurrentGame
     const election = yield* Election
     const detector = yield* FailureDetector
-    const replica = yield* Replica
+    const replica = ServiceDefaults.ofReplica(yield* Replica)
     const server = yield* GameServer
     const { lookAround, nameOf } = yield* ClusterPicture.make
     const { client, giveUpOrphans } = yield* OverReplica.make(replica, server, nameOf)

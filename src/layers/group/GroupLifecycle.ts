@@ -30,13 +30,15 @@ export const make = Effect.fnUntraced(function*(state: GroupState) {
     watched("stray Raft message drain", Effect.forever(queues.take("raft")))
   )
 
-  const enter = Effect.fnUntraced(function*(kept: KeptGroup, own: RaftStorageService) {
+  const enter = Effect.fnUntraced(function*(kept: KeptGroup, own: RaftStorageService, first?: Stored) {
     yield* FiberHandle.clear(dropping)
     const scope = yield* Scope.make()
     const notes = new GroupNotes.GroupNotes()
     const entered: { membership: GroupMembership | null } = { membership: null }
     const { log, node, runs } = yield* RaftLogLinks.run({ ...options.raft, group: kept.group, voters: [] }, {
       storage: own,
+      // A custom storage written for the first release ignores the second argument of `begin`.
+      first,
       machine: options.machine(kept.group),
       notes,
       turned: () => {
@@ -60,7 +62,7 @@ export const make = Effect.fnUntraced(function*(state: GroupState) {
   })
 
   const begin = Effect.fnUntraced(function*(kept: KeptGroup, first: Stored) {
-    yield* enter(kept, yield* storage.begin(kept, first))
+    yield* enter(kept, yield* storage.begin(kept, first), first)
   })
 
   const leave = Effect.fnUntraced(function*(left: GroupMembership) {

@@ -33,11 +33,15 @@ export class GroupDisk {
       this.kept = kept
     }
     return {
-      last: Effect.sync(() => this.kept === null ? null : { kept: this.kept.group, storage: this.kept.disk.open() }),
+      last: Effect.sync(() =>
+        this.kept === null || this.kept.disk.stored === null
+          ? null
+          : { kept: this.kept.group, storage: this.kept.disk.open() }
+      ),
       begin: Effect.fnUntraced(function*(group, first) {
         const disk = new RaftStorageMemory.Disk(options)
         const storage = disk.open()
-        yield* storage.write([{ ...first, keepTo: 0 }])
+        if (first !== undefined) yield* storage.write([{ ...first, keepTo: 0 }])
         keep({ group, disk })
         return storage
       })

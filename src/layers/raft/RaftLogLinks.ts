@@ -4,7 +4,7 @@
  */
 import { Effect, Layer, Random, Stream } from "effect"
 import { initial } from "../../core/raft/Configuration.ts"
-import { fresh } from "../../core/raft/Entry.ts"
+import { fresh, type Stored } from "../../core/raft/Entry.ts"
 import * as CoreRandom from "../../core/Random.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { commandBytesMax, type RaftMessage } from "../../protocol/Raft.ts"
@@ -44,6 +44,11 @@ const tooLarge = Effect.fail(
 export interface Ground extends Pick<Owner, "notes" | "turned"> {
   readonly storage: RaftStorageService
   readonly machine: StateMachineService
+  /**
+   * The state to start from if the storage is empty.
+   * @deprecated Write it to the storage first.
+   */
+  readonly first?: Stored | undefined
   /** Filters incoming messages. A rejected message is treated as lost. */
   readonly accepts?: (message: RaftMessage) => boolean
 }
@@ -69,15 +74,15 @@ const disconnectInvalid = (links: Links, group: Options["group"]) => ([peerId, w
 
 /** Runs one node of the log until the scope closes. It must be the only consumer of the `raft` conversation. */
 export const run = Effect.fnUntraced(function*(given: Partial<Options>, ground: Ground) {
-  const { accepts = () => true, machine, notes, storage, turned } = ground
-  const options: Options = { ...defaults, ...given }
+  const { accepts = () => true, first, machine, notes, storage, turned } = ground
+  const options: Options = { ...defaults, ...given, core: { ...defaults.core, ...given.core } }
   const { group } = options
   const { peerId } = yield* NodeIdentity
   const links = yield* PeerLinks
   const queues = yield* MessageQueues
 
   const kept = yield* storage.load
-  const stored = kept ?? fresh(initial(options.voters))
+  const stored = kept ?? first ?? fresh(initial(options.voters))
   // The initial configuration is not in any entry, but is needed to interpret the log, so store it first.
   if (kept === null) yield* storage.write([{ ...stored, keepTo: 0 }])
 

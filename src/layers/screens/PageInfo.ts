@@ -3,9 +3,9 @@
  * while it was moving here.
  */
 import { HttpRouter, HttpServerRequest, HttpServerResponse } from "@effect/platform"
-import { Effect, Stream } from "effect"
+import { Effect, Option, Stream } from "effect"
 import type { HostChanged } from "../../protocol/Session.ts"
-import { GameClient } from "../../services/GameClient.ts"
+import { GameClient, type Notice } from "../../services/GameClient.ts"
 import { JoinCommand } from "../../services/JoinCommand.ts"
 import { errand } from "../../services/Organs.ts"
 import type { PageSocket } from "../../services/PageServer.ts"
@@ -15,7 +15,8 @@ import { PageStore } from "./PageStore.ts"
 
 /** Callers without the key learn only whether the page is shared. */
 export const make = Effect.fnUntraced(function*(socket: PageSocket) {
-  const { notices } = yield* GameClient
+  const client = yield* Effect.serviceOption(GameClient)
+  const notices: Stream.Stream<Notice> = Option.isSome(client) ? client.value.notices : Stream.empty
   const command = (yield* JoinCommand) ?? undefined
   const resumes = (yield* PageStore) !== null
   let lastChange: HostChanged | undefined

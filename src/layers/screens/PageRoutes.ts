@@ -84,8 +84,8 @@ const qrCode = (socket: PageSocket) =>
  * Describes the game: whether it has a scene, and the JSON schema of its input (null if it has none), from which the
  * page builds controls for a game without a scene. Also sets the cookie for loading the scene.
  */
-const aboutGame = (socket: PageSocket, { Input }: AnyGame) => {
-  const input = Option.getOrNull(Option.liftThrowable(() => JSONSchema.make(Input))())
+const aboutGame = (socket: PageSocket, game: AnyGame | null) => {
+  const input = game && Option.getOrNull(Option.liftThrowable(() => JSONSchema.make(game.Input))())
   const headers = { ...fresh.headers, "set-cookie": PageAccess.sceneCookie(socket) }
   return HttpServerResponse.unsafeJson({ scene: socket.scene !== null, input }, { headers })
 }
@@ -113,7 +113,7 @@ export const make = (
   { recover }: Pick<ElectionService, "recover">,
   { isFull }: Pick<ScreensService, "isFull">,
   { moderate }: Pick<Client, "moderate">,
-  game: AnyGame,
+  game: AnyGame | null,
   others: HttpRouter.HttpRouter<ParseResult.ParseError>
 ) => {
   const files = PageFiles.make(socket.webRoot, socket.scene)

@@ -9,13 +9,14 @@ import type { RoomId } from "../../protocol/Ids.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient, type ShownView } from "../../services/GameClient.ts"
 import { organ, repeatedly, runner, watched } from "../../services/Organs.ts"
+import * as ServiceDefaults from "../clients/ServiceDefaults.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
 import type { Screen } from "./Screen.ts"
 
 export const make = Effect.fnUntraced(function*(metrics: GatewayMetrics) {
   const game = yield* CurrentGame
   const codec = viewCodec(game)
-  const client = yield* GameClient
+  const client = ServiceDefaults.ofClient(yield* GameClient)
   const run = yield* runner("room feeds")
   const feedFibers = yield* FiberMap.make<RoomId>()
   const feeds = new Map<RoomId, RoomFeed>()

@@ -121,7 +121,10 @@ const make = Effect.gen(function*() {
     hasBots: game.bot !== undefined
   })
 
-  const attach = (socket: ScreenSocket, source: Source): AttachedScreen => {
+  let unnamed = 0
+  const unnamedSource = (): Source => ({ name: `client ${++unnamed}`, isHere: false })
+
+  const attach = (socket: ScreenSocket, source: Source = unnamedSource()): AttachedScreen => {
     places.take(source)
     const screen = new Screen(socket, source, metrics, now, (_, { seat }) => {
       if (screen.room === null) return
@@ -181,7 +184,7 @@ const make = Effect.gen(function*() {
   yield* Effect.addFinalizer(() => each((screen) => screen.end("leaving")))
 
   return Screens.of({
-    isFull: (source) => places.refusal(source) !== null,
+    isFull: (source = unnamedSource()) => places.refusal(source) !== null,
     attach,
     count: Effect.sync(() => screens.size)
   })

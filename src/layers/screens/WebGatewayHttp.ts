@@ -13,6 +13,7 @@ import { PageServer } from "../../services/PageServer.ts"
 import { Rejections } from "../../services/Rejections.ts"
 import { type ScreenEnd, Screens } from "../../services/Screens.ts"
 import { WebGateway } from "../../services/WebGateway.ts"
+import * as ServiceDefaults from "../clients/ServiceDefaults.ts"
 import * as PageInfo from "./PageInfo.ts"
 import * as PageOperations from "./PageOperations.ts"
 import * as PageReplays from "./PageReplays.ts"
@@ -81,15 +82,18 @@ const make = Effect.gen(function*() {
     })
   }
 
+  // Without these two, the page is served without moderation, replays and generated controls.
+  const client = Option.getOrNull(yield* Effect.serviceOption(GameClient))
+  const game = Option.getOrNull(yield* Effect.serviceOption(CurrentGame))
   const routes = PageRoutes.make(
     socket,
     Option.getOrElse(yield* Effect.serviceOption(Election), () => ({ recover: Effect.succeed(false) })),
     screens,
-    yield* GameClient,
-    yield* CurrentGame,
+    { moderate: client?.moderate ?? ServiceDefaults.noModeration },
+    game,
     HttpRouter.concatAll(
       yield* PageInfo.make(socket),
-      yield* PageReplays.make(socket),
+      game === null ? HttpRouter.empty : yield* Effect.provideService(PageReplays.make(socket), CurrentGame, game),
       yield* PageOperations.make(socket)
     )
   )

@@ -2,7 +2,7 @@
  * Handles a follower whose state differs from its host's: finds the first differing event, writes a report and warns
  * the user.
  */
-import { Effect } from "effect"
+import { Effect, Option } from "effect"
 import * as Replay from "../../core/replay/Replay.ts"
 import { Compared, type Folded } from "../../core/replica/Compared.ts"
 import * as Room from "../../core/Room.ts"
@@ -24,7 +24,7 @@ export type Desyncs = Effect.Effect.Success<ReturnType<typeof make>>
 
 export const make = Effect.fnUntraced(function*(rooms: HeldRooms) {
   const game = yield* CurrentGame
-  const { digestEvery } = yield* ClusterConfig
+  const { digestEvery } = Option.getOrElse(yield* Effect.serviceOption(ClusterConfig), () => ClusterConfig.defaults)
   const reports = yield* DesyncReports
   const clock = yield* Effect.clock
   const run = yield* runner("desync reporter")

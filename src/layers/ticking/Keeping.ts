@@ -2,7 +2,7 @@
  * Connects a replica to its journal: restores rooms from it, appends every applied event, and shows clients only what
  * is written.
  */
-import { Effect } from "effect"
+import { Effect, Option } from "effect"
 import type { Folding } from "../../core/replica/Folding.ts"
 import { Restored } from "../../core/replica/Restored.ts"
 import type { RoomState } from "../../core/Room.ts"
@@ -24,7 +24,7 @@ export type Keeping = Effect.Effect.Success<ReturnType<typeof make>>
 export const make = Effect.fnUntraced(function*(folding: Folding, undone: UndonePlay) {
   const journal = yield* Journal
   const election = yield* Election
-  const { quorum } = yield* ClusterConfig
+  const { quorum } = Option.getOrElse(yield* Effect.serviceOption(ClusterConfig), () => ClusterConfig.defaults)
   const { tickRate } = yield* CurrentGame
   const { acceptedBefore, peerId } = yield* NodeIdentity
   const { ends, isWhole, rooms: found } = journal.found
@@ -45,7 +45,11 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
   for (const end of ends.filter(isOwn)) folding.conclude(end)
   for (const state of rooms) folding.adopt(state, state.reign)
   const others = [...acceptedBefore?.members ?? [], ...rooms.flatMap(({ seats }) => seats.map(({ node }) => node))]
-  const { ranMs } = yield* Stalls
+  const clock = yield* Effect.clock
+  const { ranMs } = Option.getOrElse(
+    yield* Effect.serviceOption(Stalls),
+    () => ({ ranMs: () => Number(clock.unsafeCurrentTimeNanos()) / 1e6 })
+  )
   const startedMs = ranMs()
   const restart: ColdStart.Restart | null = rooms.length === 0 ? null : {
     ranMs: () => ranMs() - startedMs,

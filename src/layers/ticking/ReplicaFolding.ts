@@ -131,6 +131,11 @@ export const layer = Layer.scopedContext(
     const ordering: RoomOrderingService = {
       store: rooms,
       append: (room, drafts, reign) => folding.append(room, drafts, reign),
+      folded: (room, event, reign) => {
+        const { state } = rooms.get(room)!
+        keeping.folded(state, event)
+        folded(state, reign)
+      },
       ...Struct.pick(keeping, "adopt", "conclude", "forgot", "restart", "show"),
       lastTickAt: () => interregna.lastTickAt,
       reached: (cuts) => reached.wait(rooms, cuts)

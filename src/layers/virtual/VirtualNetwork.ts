@@ -86,7 +86,7 @@ const noticedNanos = 100_000_000
 
 export class VirtualNetwork implements Cables {
   readonly agenda: VirtualAgenda
-  /** The conditions on all paths. */
+  /** The conditions on all paths that have none of their own. */
   conditions: Conditions = wholeCable
   backsOff = false
   /** Called for every delivery. */
@@ -102,6 +102,7 @@ export class VirtualNetwork implements Cables {
   private readdressed = 0
   /** The peers that each machine cannot send to. A null entry cuts it off from all peers, in both directions. */
   private readonly cuts = new Map<PeerId, Set<PeerId | null>>()
+  private readonly ownConditions = new Map<string, Conditions>()
   private readonly directions = new Map<PeerId, Map<PeerId, Direction>>()
   /** When the last data delayed by congestion or retransmissions arrives, in nanoseconds. */
   private jammedUntil = -Infinity
@@ -217,6 +218,11 @@ export class VirtualNetwork implements Cables {
     return found
   }
 
+  /** @deprecated Use `neighbours`, which also gives the addresses. */
+  others(machine: VirtualMachine): ReadonlyArray<VirtualMachine> {
+    return Array.from(this.machines.values()).filter((other) => other !== machine)
+  }
+
   at(address: string): VirtualMachine | null {
     for (const machine of this.machines.values()) if (machine.has(address)) return machine
     return null
@@ -263,6 +269,20 @@ export class VirtualNetwork implements Cables {
 
   orphaned(socket: VirtualSocket): void {
     this.orphans.add(socket)
+  }
+
+  /**
+   * Sets the conditions in one direction. Null returns it to `conditions`.
+   * @deprecated Set `conditions`, or use `clog`, `block` or `narrow` for one direction.
+   */
+  setConditions(from: PeerId, to: PeerId, conditions: Conditions | null): void {
+    if (conditions === null) this.ownConditions.delete(`${from}>${to}`)
+    else this.ownConditions.set(`${from}>${to}`, conditions)
+  }
+
+  private conditionsOf(from: VirtualMachine, to: VirtualMachine): Conditions {
+    if (this.ownConditions.size === 0) return this.conditions
+    return this.ownConditions.get(`${from.peerId}>${to.peerId}`) ?? this.conditions
   }
 
   /** Delays all traffic in this direction until `ms` from now, without losing any. */
@@ -326,7 +346,7 @@ export class VirtualNetwork implements Cables {
   }
 
   arrival(from: VirtualMachine, to: VirtualMachine, bytes: number): number {
-    const { bytesPerSecond, jitterMs, latencyMs } = this.conditions
+    const { bytesPerSecond, jitterMs, latencyMs } = this.conditionsOf(from, to)
     const now = this.agenda.nowNanos()
     const delayMs = jitterMs === 0 ? latencyMs : latencyMs + this.chance() * jitterMs
     const delay = Math.round(delayMs * 1e6)
@@ -338,7 +358,7 @@ export class VirtualNetwork implements Cables {
   }
 
   streamArrival(from: VirtualMachine, to: VirtualMachine, bytes: number): number {
-    const { corruption, loss } = this.conditions
+    const { corruption, loss } = this.conditionsOf(from, to)
     const isLost = (): boolean => loss + corruption > 0 && this.chance() < loss + corruption
     let late = 0
     for (let i = 0; i < retransmissionsMax && isLost(); i++) late += retransmitNanos * 2 ** i
@@ -362,7 +382,7 @@ export class VirtualNetwork implements Cables {
     if (!from.isAlive && unreachable !== null) return
     this.counts.datagrams += 1
     const ended = unreachable && this.onSend?.(kind, from.peerId, to.peerId, datagram)
-    const { corruption, duplication, loss } = this.conditions
+    const { corruption, duplication, loss } = this.conditionsOf(from, to)
     // Heartbeats ignore the size limit. They are smaller than a real game's ticks, though not a simulated game's.
     const isBeat = kind === "beat"
     const vanishes = this.vanishes(from, to, address, isBeat ? 0 : datagram.length) ||

@@ -102,9 +102,14 @@ export const layerOf = (
 /** Like `layerOf`, for a committed game. Its log outlives the node only if `groups` stores it. */
 export const committedLayerOf = (
   lan: VirtualLan,
-  { groups = RaftGroupStorageMemory.layer, log, ...basics }: Basics & Pick<Options, "log"> & {
-    readonly groups?: Layer.Layer<RaftGroupStorage> | undefined
-  }
+  { disk, groups = disk ? RaftGroupStorageMemory.layerOf(disk) : RaftGroupStorageMemory.layer, log, ...basics }:
+    & Basics
+    & Pick<Options, "log">
+    & {
+      /** @deprecated Use `groups: RaftGroupStorageMemory.layerOf(disk)`. */
+      readonly disk?: RaftGroupStorageMemory.GroupDisk | undefined
+      readonly groups?: Layer.Layer<RaftGroupStorage> | undefined
+    }
 ) => EngineCommitted.abrupt(log).pipe(Layer.provideMerge(groundOf(lan, basics)), Layer.provide(groups))
 
 /** Like `layerOf`, for a node that also serves thin clients. */

@@ -116,12 +116,18 @@ export const isAtThisMachine = isLoopback(globalThis.location?.hostname ?? "")
 
 const isSecret = guard(Secret)
 
-/** Reads the secrets from a URL's fragment, the only part that browsers never send to a server. */
+/**
+ * Reads the secrets from a URL's fragment, the only part that browsers never send to a server. The first release put
+ * the key in the query, so the page still reads it from there. Nodes neither create such links nor accept such a key.
+ */
 export const secretsIn = (
-  { hash }: Pick<URL, "hash">
+  { hash, search }: Pick<URL, "hash" | "search">
 ): { readonly key: string | null; readonly ticket: string | null } => {
   const brought = new URLSearchParams(hash.slice(1).toLowerCase())
-  const [key, ticket] = [brought.get("key"), brought.get("ticket")]
+  const [key, ticket] = [
+    brought.get("key") ?? new URLSearchParams(search.toLowerCase()).get("key"),
+    brought.get("ticket")
+  ]
   return { key: isSecret(key) ? key : null, ticket: isSecret(ticket) ? ticket : null }
 }
 

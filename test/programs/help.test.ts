@@ -1,9 +1,11 @@
 /** Errors for invalid command lines, before anything runs. */
 import { assert, describe, it } from "vitest"
 import { startOptions } from "../../bin/startOptions.js"
-import { command as bench } from "../../src/programs/Bench.ts"
+import * as Bench from "../../src/programs/Bench.ts"
 import * as Help from "../../src/programs/Help.ts"
 import { command as play } from "../../src/programs/Play.ts"
+
+const bench = await Bench.load(["bench"])
 
 const said = (line: string, { descriptor } = bench) => Help.usageError(descriptor, "hostless bench", line.split(" "))
 

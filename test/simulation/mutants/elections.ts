@@ -133,6 +133,17 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^elects:/
   },
   {
+    lacks: "claiming after two elections that a higher node only answers",
+    edits: [edit("core/bully/Draft.ts", "if (higher.length === 0 || isOverdue)", "if (higher.length === 0)")],
+    // B wakes in time to answer each of A's elections, but a stall interrupts its own claim.
+    scenario: {
+      durationMs: 4_000,
+      network: { latencyMs: 2 },
+      faults: [at(800, { kind: "starved", slots: [B], runMs: 3, waitsMs: [272], forMs: 3_200 }), at(1_100, crash(C))]
+    },
+    caughtBy: /^elects:/
+  },
+  {
     lacks: "resending an unanswered COORDINATOR",
     edits: [
       edit(

@@ -2,12 +2,14 @@
 import { games } from "../../../src/games/index.ts"
 import * as Simulation from "../../../src/simulation/Simulation.ts"
 import type { Play } from "../../mutation/Mutant.ts"
-import type { Scenario } from "./scenario.ts"
+import { playCatchUp } from "./catchUp.ts"
+import type { CatchUp, Scenario } from "./scenario.ts"
 
 /** Each variation delays the faults by this much more, so that they hit another phase of the ticks and heartbeats. */
 const shiftMs = 3.7
 
-export const play: Play<Scenario> = (scenario, variation, trace) => {
+export const play: Play<Scenario | CatchUp> = (scenario, variation, trace) => {
+  if ("logs" in scenario) return playCatchUp(scenario, trace)
   const { durationMs, faults, game = "gather" } = scenario
   const shift = variation * shiftMs
   const shifted = faults.map((one) => one.atMs === 0 ? one : { ...one, atMs: one.atMs + shift })

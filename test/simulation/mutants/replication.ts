@@ -1,6 +1,6 @@
 /** Mutants of log replication, the sync after an election, and a node's response to its own failures. */
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
-import { A, at, B, C, clog, crash, forever, partition, pause, type Scenario } from "./scenario.ts"
+import { A, at, B, C, type CatchUp, clog, crash, forever, partition, pause, type Scenario } from "./scenario.ts"
 
 /** With this much jitter, the followers' logs end at different events when the host crashes. */
 const unevenFollowers: Scenario = {
@@ -15,7 +15,7 @@ const unevenFollowers: Scenario = {
  */
 const snapshotIgnored = at(1_000, clog(B, C, 340), (standings) => standings[C]?.role === "peer")
 
-export const replication: ReadonlyArray<Mutant<Scenario>> = [
+export const replication: ReadonlyArray<Mutant<Scenario | CatchUp>> = [
   {
     lacks: "fencing",
     edits: [
@@ -76,6 +76,13 @@ export const replication: ReadonlyArray<Mutant<Scenario>> = [
     ],
     scenario: { nodes: 4, quorum: true, durationMs: 1_200, faults: [at(1_000, partition([A, B], forever))] },
     caughtBy: /^seen: .*members hold/
+  },
+  {
+    lacks: "showing an older epoch's events only once a majority holds the new epoch's first (quorum)",
+    edits: [edit("core/Held.ts", "held >= state.lineage.at(-1)!.seq", "true")],
+    // Figure 8 of the Raft paper. A's events of epoch 1 reach B, but C's shorter log of epoch 2 would still win.
+    scenario: { logs: [[1, 1, 1, 3], [1], [1, 2]] },
+    caughtBy: /^seen: .*a majority could continue/
   },
   {
     lacks: "log matching",

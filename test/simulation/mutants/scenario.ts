@@ -11,6 +11,12 @@ export interface Scenario extends Script, Partial<Options> {
   readonly game?: string
 }
 
+/** A new host with a quorum sends its log to each follower in turn. See `catchUp.ts`. */
+export interface CatchUp {
+  /** Each member's log, as the epoch of each event, starting with 1. The first log is the new host's. */
+  readonly logs: ReadonlyArray<ReadonlyArray<number>>
+}
+
 /** The slots of the nodes. Thin clients take the slots after the last node. */
 export const [A, B, C, D, E] = [0, 1, 2, 3, 4] as const
 

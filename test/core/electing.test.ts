@@ -232,6 +232,12 @@ describe("a joining node", () => {
     assert.isTrue(electing.mayJoin(ref(2, third), true))
   })
 
+  it("needs no further reign once it has accepted the group's own as a learner", () => {
+    const electing = host()
+    assert.isTrue(electing.mayJoin(ref(5, self), true))
+    assert.isNull(electing.next(0))
+  })
+
   it("changes the voters only at a leader, based on what a majority holds", () => {
     const all = [self, other, third]
     const holders = (...ids: ReadonlyArray<PeerId>) => () => new Set(ids)

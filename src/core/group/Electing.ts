@@ -136,8 +136,11 @@ export class Electing {
   mayJoin(reign: ReignRef | null, given: boolean): boolean {
     const { accepted, declared, wants } = this
     if (reign === null || accepted === null || declared === null) return true
+    // A learner from a dissolved group still reports `given` after it has accepted this group's reign. Ending that
+    // reign for it would repeat with each new one.
+    if (equals(reign, accepted)) return true
     // A joining node must be able to accept this log's reign, so its own must not be newer.
-    const isAbove = reign.epoch >= accepted.epoch && !equals(reign, accepted)
+    const isAbove = reign.epoch >= accepted.epoch
     const isGiven = given && !declared.over.some((one) => equals(one, reign))
     if (!isAbove && !isGiven) return true
     const isNew = given && wants.given.length < givenMax && !wants.given.some((one) => equals(one, reign))

@@ -17,6 +17,7 @@ import {
   settled,
   sleep,
   statusesOf,
+  unexpectedOutput,
   untilAll,
   watch
 } from "./nodes.ts"
@@ -46,7 +47,7 @@ describe("nodes on one network", () => {
           assert.deepEqual([status.peerId, ...status.peers.map((peer) => peer.peerId)].sort(), ids)
           assert.ok(status.peers.every((peer) => peer.address.startsWith(lan.net) && peer.name !== status.name))
         }
-        for (const node of lan.nodes) assert.equal(node.stderr, "")
+        for (const node of lan.nodes) assert.equal(unexpectedOutput(node), "")
       })
     }
   })

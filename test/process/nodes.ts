@@ -356,6 +356,12 @@ export const allVote = (status: Status, all: ReadonlyArray<Status>): boolean =>
 export const settled = (status: Status, all: ReadonlyArray<Status>): boolean =>
   agreed(status, all) && (status.host === highestOf(all) || all.some(({ tooSlow }) => tooSlow.length > 0))
 
+/**
+ * A node's standard error without the one warning that a simultaneous start may cause: nodes that do not hear each other in
+ * time each begin a match, and all but one of those are rolled back.
+ */
+export const unexpectedOutput = ({ stderr }: Run): string => stderr.replace(/^.*acknowledged play was undone.*\n/gm, "")
+
 /** The node that hosts, and the others. */
 export const split = (nodes: ReadonlyArray<RealNode>, statuses: ReadonlyArray<Status>) => {
   const at = statuses.findIndex((status) => status.role === "host")

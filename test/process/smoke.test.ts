@@ -32,7 +32,7 @@ test("two nodes play, and one continues when the other is killed", async () => {
     others,
     (status, all) => agreed(status, all) && status.epoch! > hostStatus.epoch! && status.clock > hostStatus.clock
   )
-  assert.equal(others[0]!.stderr, "")
+  assert.equal(unexpectedOutput(others[0]!), "")
 })
 
 /** A project with the docs' game in it. */

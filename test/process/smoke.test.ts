@@ -5,7 +5,18 @@ import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { transformWithEsbuild } from "vite"
 import { test } from "vitest"
-import { agreed, eventually, Lan, Run, run, settled, split, temporaryDirectory, untilAll } from "./nodes.ts"
+import {
+  agreed,
+  eventually,
+  Lan,
+  Run,
+  run,
+  settled,
+  split,
+  temporaryDirectory,
+  unexpectedOutput,
+  untilAll
+} from "./nodes.ts"
 
 const root = fileURLToPath(new URL("../../", import.meta.url))
 

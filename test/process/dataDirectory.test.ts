@@ -41,7 +41,7 @@ test("the id stays, the incarnation grows, and the accepted reign is never forgo
     // The other node keeps playing, and reconnects when this one returns.
     await untilAll("the other to host", [other], (status) => status.role === "host")
   }
-  const rest = readdirSync(directory).filter((name) => name !== "identity.json" && name !== "journal")
+  const rest = readdirSync(directory).filter((name) => !["identity.json", "journal", "page.json"].includes(name))
   assert.ok(rest.length <= 1 && rest.every((name) => name.startsWith("lock-")), `left behind: ${rest.join(", ")}`)
 })
 

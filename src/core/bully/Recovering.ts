@@ -21,8 +21,10 @@ export const isStuck = (state: State): boolean => left(state) !== null
 
 export const onRecover = (draft: Draft): void => {
   const { accepted, highest, lossCause, newest, peers, self } = draft.state
-  const members = left(draft.state)
-  if (members === null || newest === null) return
+  const remaining = left(draft.state)
+  if (remaining === null || newest === null) return
+  // If every member is gone, a node that was only following them has the best log that is left.
+  const members = remaining.length > 0 ? remaining : [self]
   // A non-member has no log to continue from, so it forwards the request.
   if (!members.includes(self)) return members.slice(-1).forEach((id) => draft.send(id, { _tag: "recover" }))
   const ref: Reigns.ReignRef = { epoch: highest + 1 as Epoch, host: self }

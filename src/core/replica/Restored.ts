@@ -2,8 +2,8 @@
  * The rooms that a node restored from its journal, until its clients see them again. Before the restart, clients saw
  * these rooms up to about the end of their logs, so replacing one undoes play although this process has shown nothing.
  */
-import type { PeerId, RoomId } from "../../protocol/Ids.ts"
-import { partedAt, type RoomState } from "../Room.ts"
+import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
+import { contains, partedAt, type RoomState } from "../Room.ts"
 import { undoes } from "./Losses.ts"
 
 /** A host writes its events before any follower has them, so up to this much of its log may not have been shown. */
@@ -36,7 +36,15 @@ export class Restored {
     if (state === undefined || !undoes(snapshot, state)) return null
     this.release(snapshot.room)
     const droppedMs = (state.clock - partedAt(state, snapshot)) * 1_000 / this.tickRate
-    const isUnsure = isSameQuorum || (state.reign.host === this.self && droppedMs < unshownMs)
+    const isUnsure = isSameQuorum || (droppedMs < unshownMs && this.dropsOnlyOwn(state, snapshot))
     return { state, wasAcknowledged: state.seed !== snapshot.seed || !isUnsure }
+  }
+
+  /** Whether the snapshot has every event that this node received as a follower, which its clients saw at once. */
+  private dropsOnlyOwn({ lineage }: RoomState, snapshot: RoomState): boolean {
+    const followed = lineage.findLastIndex(({ reign }) => reign.host !== this.self)
+    if (followed < 0) return true
+    const own = lineage[followed + 1]
+    return own !== undefined && contains(snapshot, { reign: lineage[followed]!.reign, seq: own.seq - 1 as Seq })
   }
 }

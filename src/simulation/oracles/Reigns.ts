@@ -37,6 +37,10 @@ export class ReignOracle {
   /** How many reigns have started since overloaded machines should have settled. */
   private changes = 0
 
+  /** Each node's latest process, and the nodes that have had no host since an orderly shutdown. */
+  private readonly last = new Map<PeerId, Known>()
+  private readonly departed = new Set<PeerId>()
+
   constructor(private readonly world: World) {}
 
   /** Called before `known.standing` is updated. */
@@ -44,6 +48,8 @@ export class ReignOracle {
     const { reign } = standing
     if (reign === null) return
     const { peerId } = known.node
+    if (this.last.get(peerId)?.node.state === "ended" && this.last.get(peerId) !== known) this.departed.add(peerId)
+    this.last.set(peerId, known)
     const before = this.accepted.get(peerId) ?? null
     this.order(known, before, reign)
     this.accepted.set(peerId, reign)
@@ -54,6 +60,7 @@ export class ReignOracle {
       if (this.world.election === "raft") this.unique(known, reign)
       else if (reign.host === peerId && !equals(reign, reign.root)) this.counted(known, reign, supporters)
     }
+    if (standing.role !== "electing") this.departed.delete(peerId)
     const bySilence = standing.cause === "crash" || standing.cause === "silence"
     // Under Raft a majority elects the host for everyone, regardless of what the other nodes see.
     const alone = this.world.election === "bully"
@@ -79,7 +86,7 @@ export class ReignOracle {
     const hindered = !process.isRunning || broken || disturbances.lasts(slot) || isLoading || this.isHeldUp()
     if (!isUp || hindered || (known.standing !== null && known.standing.role !== "electing")) {
       known.hostedAtMs = nowMs()
-    } else if (nowMs() - known.hostedAtMs > hostWithinMs) {
+    } else if (nowMs() - Math.max(known.hostedAtMs, known.node.lastStop?.endedAtMs ?? 0) > hostWithinMs) {
       fail("elects", `${name} has had no host for ${hostWithinMs} ms`)
     }
   }
@@ -110,7 +117,11 @@ export class ReignOracle {
     if (reign === null || equals(before.root, reign.root)) return
     // A newcomer that its group dropped before it became a voter may join another group.
     if (this.world.election === "raft" && !before.members.includes(node.peerId)) return
-    const asked = before.host === node.peerId || before.members.includes(reign.host)
+    // So may a voter that its group removed as it shut down, before it could accept the epoch without it.
+    if (this.world.election === "raft" && this.departed.has(node.peerId)) return
+    // An operator's decision replaces consent.
+    if ((reign.recoveries ?? 0) > (before.recoveries ?? 0)) return
+    const asked = before.host === node.peerId || before.host === reign.host || before.members.includes(reign.host)
     // The host itself has already moved to the other line.
     const gone = equals(this.accepted.get(before.host)?.root ?? null, reign.root)
     const consented = asked || gone || over.some((ended) => equals(ended, before))

@@ -1,0 +1,30 @@
+import { assert, describe, it } from "vitest"
+import { Restored } from "../../../src/core/replica/Restored.ts"
+import type { RoomState } from "../../../src/core/Room.ts"
+import { idOf } from "../../../src/testing/LinkNodes.ts"
+
+/** A log of 60 ticks a second that ends at `seq`. Each reign is given as its epoch, host and first seq. */
+const logOf = (seq: number, ...reigns: ReadonlyArray<readonly [number, number, number]>) => {
+  const lineage = reigns.map(([epoch, host, seq]) => ({ reign: { epoch, host: idOf(host) }, seq, clock: seq }))
+  return { room: "main", seed: 1, seq, clock: seq, reign: lineage.at(-1)!.reign, lineage } as unknown as RoomState
+}
+
+const wasAcknowledged = (stored: RoomState, snapshot: RoomState) =>
+  new Restored([stored], idOf(1), 60).replace(snapshot, false)?.wasAcknowledged
+
+describe("stored events that node 1 drops after its restart", () => {
+  const stored = logOf(105, [1, 2, 1], [2, 1, 100])
+
+  it("may never have been shown if it had only just ordered them itself", () => {
+    assert.isFalse(wasAcknowledged(stored, logOf(200, [1, 2, 1], [3, 3, 100])))
+  })
+
+  it("were shown if it had received some as a follower, or had hosted for over a second", () => {
+    assert.isTrue(wasAcknowledged(stored, logOf(200, [1, 2, 1], [3, 3, 90])))
+    assert.isTrue(wasAcknowledged(logOf(170, [1, 2, 1], [2, 1, 100]), logOf(200, [1, 2, 1], [3, 3, 100])))
+  })
+
+  it("are none if the snapshot continues its log", () => {
+    assert.isUndefined(wasAcknowledged(stored, logOf(200, [1, 2, 1], [2, 1, 100], [3, 3, 106])))
+  })
+})

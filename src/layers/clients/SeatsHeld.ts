@@ -67,7 +67,7 @@ const untilEnd = (replica: Rooms, room: RoomId): Effect.Effect<never, SeatError>
     Effect.flatMap((notice) => notice._tag === "None" ? Effect.never : Effect.fail(endOf(notice.value.why)))
   )
 
-/** Fails when the host refuses this token a seat of the room. */
+/** Fails when the host refuses to give this token a seat in the room. */
 type Refused = (room: RoomId, tokenHash: TokenHash) => Effect.Effect<never, SeatError>
 
 /** Routes each refusal to the one request that it concerns, since a thousand clients may be asking at once. */

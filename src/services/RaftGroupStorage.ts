@@ -20,7 +20,7 @@ export interface RaftGroupStorageService {
    * Creates the storage for a new group, initialised with `first`. Once that is durable, the previous group is
    * discarded. Omitting `first` is deprecated, and gives empty storage.
    */
-  readonly begin: (kept: KeptGroup, first?: Stored) => Effect.Effect<RaftStorageService, RaftStorageError>
+  begin(kept: KeptGroup, first?: Stored): Effect.Effect<RaftStorageService, RaftStorageError>
 }
 
 export class RaftGroupStorage

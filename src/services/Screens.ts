@@ -44,12 +44,12 @@ export interface AttachedScreen {
 
 export interface ScreensService {
   /** Whether the node has reached its client limit, either for this source or in total. */
-  readonly isFull: (source?: Source) => boolean
+  isFull(source?: Source): boolean
   /**
    * Starts serving a client. Do not call it while `isFull(source)` is true. Omitting `source` is deprecated: the client
    * then counts as having an address of its own.
    */
-  readonly attach: (socket: ScreenSocket, source?: Source) => AttachedScreen
+  attach(socket: ScreenSocket, source?: Source): AttachedScreen
   /** The number of connected clients. */
   readonly count: Effect.Effect<number>
 }

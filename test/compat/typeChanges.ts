@@ -148,7 +148,9 @@ export class TypeChanges {
       }
       return this.between(checker.getTypeOfSymbol(before), checker.getTypeOfSymbol(after), direction, at)
     })
-    const added = own(now).filter((one) => direction === "in" && !isOptional(one) && !old.getProperty(one.name))
+    // Programs get an instance of a class from its constructor or from the package, so it has any new members.
+    const isWrittenByPrograms = direction === "in" && !(old.isClass() && now.isClass())
+    const added = own(now).filter((one) => isWrittenByPrograms && !isOptional(one) && !old.getProperty(one.name))
     const [oldValues, newValues] = [old.getStringIndexType(), now.getStringIndexType()]
     return [
       ...kept,

@@ -21,7 +21,10 @@ test("each version of a committed game has its own rooms, which wait for it to r
       const rules = { ...game, version, ordering: "committed" as const }
       const [host, door] = [yield* runner(rules), yield* gateway(rules)]
       yield* Effect.fork(door.run(bot("north")))
-      const { players } = yield* until(host.status, (now) => now.players.at(-1)?.away === false && now.players.at(-1)!.lastInput > 3)
+      const { players } = yield* until(
+        host.status,
+        (now) => now.players.at(-1)?.away === false && now.players.at(-1)!.lastInput > 3
+      )
       yield* host.end
       yield* door.kill
       return players

@@ -144,10 +144,14 @@ export const seatIn = ({ seat }: Pick<State, "seat">, { acks, seats }: RoomView)
 export const invariants = (state: State): ReadonlyArray<string> => {
   const { losses, room, seat, since, subscription, views } = state
   const broken: Array<string> = []
-  if (since < 1 || since > subscription + 1) broken.push(`the room's first subscription ${since} is out of range (current: ${subscription})`)
+  if (since < 1 || since > subscription + 1) {
+    broken.push(`the room's first subscription ${since} is out of range (current: ${subscription})`)
+  }
   if (room === null && (seat !== null || views.shown !== null)) broken.push("there is a seat or a view, but no room")
   if (views.shown !== null && views.shown.view.room !== room) broken.push(`room ${views.shown.view.room} is shown`)
-  if (views.base !== null && views.base.view.room !== room) broken.push(`the delta base belongs to another room, ${views.base.view.room}`)
+  if (views.base !== null && views.base.view.room !== room) {
+    broken.push(`the delta base belongs to another room, ${views.base.view.room}`)
+  }
   if (seat !== null && seat.held.end !== null) broken.push("an ended seat is still held")
   if (losses.owed !== null && views.shown === null) broken.push("a loss notice is pending, but no view was shown")
   return broken

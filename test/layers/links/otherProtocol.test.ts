@@ -19,10 +19,18 @@ const handshake = (message: object): Uint8Array => encodeFrame(["handshake", mes
 describe.each([[protocolVersion - 1, "there"], [protocolVersion + 1, "here"]])("protocol %i", (protocol, where) => {
   test("is noticed in announcements, in a hello and in a refusal", async () => {
     const lan = new Lan()
-    const [address, announcer, dialler, refuser] = [1, 2, 3, 4].map(() => lan.nextAddress()) as [string, string, string, string]
+    const [address, announcer, dialler, refuser] = [1, 2, 3, 4].map(() => lan.nextAddress()) as [
+      string,
+      string,
+      string,
+      string
+    ]
     const detail = `protocol version ${protocol} here, ${protocolVersion} there`
     const server = createServer((socket) =>
-      socket.on("error", () => {}).once("data", () => socket.end(handshake({ _tag: "refused", reason: "version", detail })))
+      socket.on("error", () => {}).once(
+        "data",
+        () => socket.end(handshake({ _tag: "refused", reason: "version", detail }))
+      )
     ).listen(0, refuser)
     const udp = createSocket("udp4").bind(0, announcer)
     onTestFinished(() => void [server.close(), udp.close()])
@@ -41,7 +49,14 @@ describe.each([[protocolVersion - 1, "there"], [protocolVersion + 1, "here"]])("
       const { port } = Context.get(node, PeerLinks).place
       const contact = Effect.promise(async () => {
         for (const [name, cluster] of [["Stranger", "another"], ["Bo", lan.cluster]]) {
-          const announcement = { hostless: protocol, kind: "announce", cluster, game: "gather", name, address: announcer }
+          const announcement = {
+            hostless: protocol,
+            kind: "announce",
+            cluster,
+            game: "gather",
+            name,
+            address: announcer
+          }
           udp.send(JSON.stringify(announcement), lan.discoveryPort, address)
         }
         const socket = createConnection({ host: address, port, localAddress: dialler }).on("error", () => {}).resume()

@@ -28,7 +28,7 @@ export default defineConfig({
         test: {
           name: "unit",
           include: ["test/**/*.test.{ts,tsx}"],
-          exclude: [real, screens, "**/*.long.test.ts"],
+          exclude: [real, screens, "test/compat/**", "**/*.long.test.ts"],
           globalSetup: ["test/setup/scratch.ts"],
           setupFiles: ["test/setup/breathe.ts"],
           pool: "forks",

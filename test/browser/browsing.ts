@@ -2,6 +2,7 @@
 import type { Browser, BrowserContextOptions, Page } from "playwright-core"
 import { afterAll, afterEach, beforeAll } from "vitest"
 import { eventually } from "../process/nodes.ts"
+import { often } from "../setup/often.ts"
 import { launch } from "./chromium.ts"
 
 type Exposed = NonNullable<Window["__hostless"]>
@@ -52,8 +53,11 @@ export interface Browsing {
   readonly open: (address: string, options?: BrowserContextOptions) => Promise<Opened>
 }
 
-/** Call this inside `describe`. */
-export const browsing = (): Browsing => {
+/**
+ * Call this inside `describe`. Tests that are not about drawing pass `webgl: false`, because software WebGL is slow to
+ * start. The long tests use WebGL regardless.
+ */
+export const browsing = ({ webgl = true } = {}): Browsing => {
   let browser: Browser
   const ends: Array<() => Promise<unknown>> = []
   beforeAll(async () => {
@@ -70,6 +74,9 @@ export const browsing = (): Browsing => {
       const context = await browser.newContext({ viewport, ...options })
       context.setDefaultTimeout(pageTimeoutMs)
       await context.addInitScript(slowDisplay)
+      if (!often(webgl, true)) {
+        await context.addInitScript(() => Reflect.deleteProperty(window, "WebGLRenderingContext"))
+      }
       ends.push(() => context.close())
       const page = await context.newPage()
       const errors: Array<string> = []

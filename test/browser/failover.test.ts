@@ -2,6 +2,7 @@
 import type { BrowserContextOptions, Page } from "playwright-core"
 import { assert, describe, it } from "vitest"
 import type { GatherView } from "../../src/games/gather/Schemas.ts"
+import { relaxed } from "../process/machine.ts"
 import { agreed, Lan, type RealNode, untilAll } from "../process/nodes.ts"
 import { often } from "../setup/often.ts"
 import { browsing, join, known, until } from "./browsing.ts"
@@ -10,7 +11,7 @@ import { findChromium } from "./chromium.ts"
 const phone: BrowserContextOptions = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
 
 describe.skipIf(findChromium() === null)("pages on real nodes", () => {
-  const { atEnd, open } = browsing()
+  const { atEnd, open } = browsing({ webgl: false })
 
   const lan = (): Lan => {
     const made = new Lan()
@@ -30,7 +31,7 @@ describe.skipIf(findChromium() === null)("pages on real nodes", () => {
 
   const gameOf = (page: Page) => known(page, (shown) => shown.view!.game as GatherView)
 
-  /** The current host, the other node and the epoch. The host can change while browsers overload a small machine. */
+  /** The current host, the other node and the epoch. */
   const roles = async ({ nodes }: Lan) => {
     const all = await untilAll("one host", nodes, agreed)
     const host = nodes[all.findIndex((status) => status.role === "host")]!
@@ -41,7 +42,7 @@ describe.skipIf(findChromium() === null)("pages on real nodes", () => {
   for (const [where, options] of wheres.slice(0, often(1, 2))) {
     it(`the survivor's page ${where} reports the host's death and continues with the same score`, async () => {
       const net = lan()
-      const nodes = await net.startAll(2, { bots: 2, args: ["--no-preempt"] })
+      const nodes = await net.startAll(2, { bots: 2, args: ["--no-preempt"], env: relaxed() })
       // Let the nodes agree first, because a banner about a healed partition would hide all others for a while.
       await roles(net)
       const pages = new Map<RealNode, Playing>()
@@ -89,7 +90,7 @@ describe.skipIf(findChromium() === null)("pages on real nodes", () => {
     "a page of the killed node moves to another %s, keeps its seat and shows the host change",
     async (_, args) => {
       const net = lan()
-      await net.startAll(2, { bots: 1, args: [...args, "--no-preempt"] })
+      await net.startAll(2, { bots: 1, args: [...args, "--no-preempt"], env: relaxed() })
       const { host, other } = await roles(net)
       const { errors, page, seat } = await play(host.page, "Mia")
       await until(page, ({ elsewhere }) => elsewhere.length > 0)

@@ -8,7 +8,7 @@ import { browsing, join } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 
 describe.skipIf(findChromium() === null)("the moderator", () => {
-  const { atEnd, open } = browsing()
+  const { atEnd, open } = browsing({ webgl: false })
 
   it("renames, pauses and removes players, and everyone is notified", async () => {
     const lan = new Lan()

@@ -11,7 +11,7 @@ const shots = "test-results/screenshots"
 const wide = { viewport: { width: 1000, height: 700 } }
 
 describe.skipIf(findChromium() === null)("a match on servers", () => {
-  const { atEnd, open } = browsing()
+  const { atEnd, open } = browsing({ webgl: false })
 
   const serve = async (): Promise<{ readonly net: Lan; readonly servers: ReadonlyArray<RealNode> }> => {
     const net = new Lan()

@@ -23,7 +23,7 @@ const phone: BrowserContextOptions = {
 const chooseRoom = (page: Page, name: string): Promise<void> => page.locator(".room").filter({ hasText: name }).click()
 
 describe.skipIf(findChromium() === null)("the page", () => {
-  const { atEnd, open } = browsing()
+  const { atEnd, open } = browsing({ webgl: false })
 
   const serve = async (options: FixtureOptions = {}): Promise<Fixture> => {
     const fixture = await start(options)

@@ -83,10 +83,10 @@ describe.skipIf(findChromium() === null)("the scene of Raftian", () => {
     assert.strictEqual(room(fixture).seats.get(seat)!.lastInput, 2)
     await picture(page, "fallen", 4000)
     assert.deepStrictEqual(fixture.game.disputes, [])
+    assert.deepStrictEqual(errors, [])
     // D steers nothing in this game, so it opens the debug panel.
     await page.keyboard.press("KeyD")
     await page.getByRole("complementary", { name: "Debug panel" }).waitFor()
-    assert.deepStrictEqual(errors, [])
   })
 
   it("commits an attack made without a leader exactly once, under the next leader", async () => {

@@ -1,14 +1,16 @@
 #!/usr/bin/env node
 /**
  * Runs a subset of the long tests for a commit. Files are ordered by the commit's hash, and taken until they add up to
- * about three minutes by the table below. Tests with many cases run only a slice of them (test/setup/slice.ts).
+ * the budget by the table below. Tests with many cases run only a slice of them (test/setup/slice.ts).
  */
 import { execFileSync, spawnSync } from "node:child_process"
 import { createHash } from "node:crypto"
 import { join, resolve } from "node:path"
 import { longFiles } from "./longFiles.js"
 
-const budgetSeconds = 180
+const budgetSeconds = 100
+/** A file over the budget may still run alone, up to this duration. */
+const aloneSecondsMax = 160
 /**
  * Each file's duration on two idle cores, in seconds. Add a row for every new file.
  * @type {Readonly<Record<string, number>>}
@@ -82,7 +84,7 @@ const rank = (name) => createHash("sha256").update(`${commit} ${name}`).digest("
 const chosen = []
 let left = budgetSeconds
 for (const name of [...files, "often"].sort((a, b) => rank(a) < rank(b) ? -1 : 1)) {
-  if ((seconds[name] ?? 0) > left) continue
+  if ((seconds[name] ?? 0) > (chosen.length === 0 ? aloneSecondsMax : left)) continue
   left -= seconds[name] ?? 0
   chosen.push(name)
 }

@@ -1,4 +1,3 @@
-import { availableParallelism } from "node:os"
 import { defineConfig } from "vitest/config"
 
 /** Compares the built package with earlier releases. See test/compat/README.md. */
@@ -9,7 +8,8 @@ export default defineConfig({
     // Built code is loaded by Node itself, as it is for users.
     server: { deps: { external: [/\/dist\//, /\/examples\/.*\.js$/] } },
     pool: "forks",
-    poolOptions: { forks: { isolate: false, minForks: 1, maxForks: Math.max(3, availableParallelism()) } },
+    // One process for each file: most of them wait for the nodes that they start.
+    poolOptions: { forks: { minForks: 4, maxForks: 4 } },
     testTimeout: 600_000,
     hookTimeout: 600_000,
     slowTestThreshold: 5_000

@@ -28,8 +28,8 @@ export class ScreenOracle {
   private losses: Array<Loss> = []
 
   /**
-   * For each host, the logs it replaced with a journal that arrived late. Followers show them until they learn of the
-   * change.
+   * For each host, the logs it replaced with a journal that arrived late, of the same match or of a stored one.
+   * Followers show them until they learn of the change.
    */
   private readonly givenUp = new WeakMap<Known, ReadonlyArray<Room.RoomState>>()
 
@@ -38,7 +38,7 @@ export class ScreenOracle {
   /** `known.state` is still the previous state. */
   folded(known: Known, state: Room.RoomState): void {
     const { standing, state: before } = known
-    if (this.world.quorum || standing?.role !== "host" || before?.seed !== state.seed) return
+    if (this.world.quorum || standing?.role !== "host" || before === null) return
     if (equals(before.reign, standing.reign) && state.seq > before.seq && !Room.contains(state, before)) {
       this.givenUp.set(known, [...this.givenUp.get(known) ?? [], before])
     }

@@ -38,10 +38,16 @@ export class WayOracle {
   }
 
   /** A cluster that waits for its majority does not join one that was founded apart from it. */
-  private mayFollow({ standing }: Known, host: Known): boolean {
-    const root = standing?.reign?.root
-    return !this.world.quorum || root === undefined || standing?.role !== "electing"
+  private mayFollow(known: Known, host: Known): boolean {
+    const root = known.standing?.reign?.root
+    return !this.world.quorum || root === undefined || !this.isWaiting(known)
       || equals(root, host.standing!.reign!.root)
+  }
+
+  /** A waiting node is a peer for a moment whenever it accepts a claim that has no majority yet. */
+  private isWaiting({ standing }: Known): boolean {
+    if (standing?.role !== "peer" || standing.reign === null) return standing?.role === "electing"
+    return this.world.known.get(standing.reign.host)?.standing?.role === "electing"
   }
 
   /** How long the node has been ordering events as the host, or 0 if it is not. */

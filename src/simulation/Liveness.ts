@@ -48,7 +48,7 @@ export class Liveness {
       if (this.cluster.options.settings.quorum !== true) return
       for (const node of this.cluster.nodes()) {
         yield* Effect.sleep(Duration.millis(recoverEveryMs))
-        if (node.isUp) node.recover()
+        if (node.isUp && node.recover()) this.oracles.recovered()
       }
       yield* this.unblockSync()
     })
@@ -70,7 +70,7 @@ export class Liveness {
       if (isOrdering || !this.cluster.nodes().some((node) => node.forgot())) return
       this.cluster.crash(forgetful.slot, true)
       yield* pause
-      host.node.recover()
+      if (host.node.recover()) this.oracles.recovered()
       yield* pause
       this.cluster.bringBack(forgetful.slot)
     })

@@ -52,8 +52,8 @@ export class SimulatedNode extends SimulatedProcess {
   room: MainRoom | null = null
   /** Whether the node knows that it lost state which its previous process had. */
   forgot = (): boolean => false
-  /** Continues without the missing members if the node waits for them, as `hostless recover` does. */
-  recover = (): void => {}
+  /** Continues without the missing members if the node waits for them, as `hostless recover` does. False if not. */
+  recover = (): boolean => false
   private organs: OrgansService | null = null
   private client: Client | null = null
   private detector: FailureDetector["Type"] | null = null
@@ -88,7 +88,7 @@ export class SimulatedNode extends SimulatedProcess {
     return Effect.gen(this, function*() {
       const context = yield* game.ordering === "committed" ? committed : ticking
       this.organs = Context.get(context, Organs)
-      this.recover = () => void Effect.runSync(Context.get(context, Election).recover)
+      this.recover = () => Effect.runSync(Context.get(context, Election).recover)
       this.client = Context.get(context, GameClient)
       this.detector = Context.get(context, FailureDetector)
       if (serves) {

@@ -98,6 +98,11 @@ export class Oracles {
     else if (!same.some((other) => equals(other, reign))) same.push(reign)
   }
 
+  /** A waiting node has accepted an operator's `hostless recover`. */
+  recovered(): void {
+    this.reigns.recovered()
+  }
+
   noticed(process: SimulatedProcess, notice: Notice): void {
     if ("ended" in notice) return this.ended(process)
     if (!("lost" in notice)) return

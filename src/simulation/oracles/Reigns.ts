@@ -25,6 +25,8 @@ const changesMax = 2
 
 /** A departing node's acceptance of a reign may be in flight for this long. */
 const leavesMs = 500
+/** A reign that starts this soon after `hostless recover` is the operator's decision, which overrides any host. */
+const recoversMs = 500
 
 export class ReignOracle {
   /** Each node's accepted reign, across restarts with the same id. */
@@ -37,20 +39,27 @@ export class ReignOracle {
   /** How many reigns have started since overloaded machines should have settled. */
   private changes = 0
 
-  /** Each node's latest process, and the nodes that have had no host since an orderly shutdown. */
+  /** Each node's latest process. */
   private readonly last = new Map<PeerId, Known>()
-  private readonly departed = new Set<PeerId>()
+  /** The reign in which a node last shut down in an orderly way, until it has a host in a later one. */
+  private readonly departed = new Map<PeerId, Reign | null>()
+  private recoveredAtMs = -Infinity
 
   constructor(private readonly world: World) {}
+
+  recovered(): void {
+    this.recoveredAtMs = this.world.nowMs()
+  }
 
   /** Called before `known.standing` is updated. */
   stood(known: Known, standing: Standing): void {
     const { reign } = standing
     if (reign === null) return
     const { peerId } = known.node
-    if (this.last.get(peerId)?.node.state === "ended" && this.last.get(peerId) !== known) this.departed.add(peerId)
-    this.last.set(peerId, known)
     const before = this.accepted.get(peerId) ?? null
+    const last = this.last.get(peerId)
+    if (last?.node.state === "ended" && last !== known) this.departed.set(peerId, before)
+    this.last.set(peerId, known)
     this.order(known, before, reign)
     this.accepted.set(peerId, reign)
     const supporters = this.supporters.get(keyOf(reign)) ?? new Set()
@@ -60,7 +69,7 @@ export class ReignOracle {
       if (this.world.election === "raft") this.unique(known, reign)
       else if (reign.host === peerId && !equals(reign, reign.root)) this.counted(known, reign, supporters)
     }
-    if (standing.role !== "electing") this.departed.delete(peerId)
+    if (standing.role !== "electing" && !equals(this.departed.get(peerId) ?? null, reign)) this.departed.delete(peerId)
     const bySilence = standing.cause === "crash" || standing.cause === "silence"
     // Under Raft a majority elects the host for everyone, regardless of what the other nodes see.
     const alone = this.world.election === "bully"
@@ -164,7 +173,7 @@ export class ReignOracle {
     const { world } = this
     // A node's own pause does not justify a takeover either.
     const calmMs = world.disturbances.calmMs((scope) => scope !== known.node.slot)
-    if (calmMs < wellMs) return
+    if (calmMs < wellMs || world.nowMs() - this.recoveredAtMs < recoversMs) return
     const well = world.alive().find((other) =>
       other !== known && other.standing?.role === "host" && other.node.state === "running"
       && other.node.process.isRunning && world.nowMs() - other.reignedAtMs >= wellMs

@@ -49,6 +49,8 @@ export class ReignOracle {
 
   recovered(): void {
     this.recoveredAtMs = this.world.nowMs()
+    // Recovery founds a new Raft group, which may reuse an epoch that only the missing members knew.
+    this.hosts.clear()
   }
 
   /** Called before `known.standing` is updated. */

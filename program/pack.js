@@ -20,8 +20,8 @@ if (given === "--undo") {
   for (const path of ["dist/program", "dist/web", "dist/lab", "LICENSE"]) {
     cpSync(resolve(import.meta.dirname, "..", path), target(path), {
       recursive: true,
-      // Source maps are useless without the sources, and only the page's bundle is served.
-      filter: (source) => !/\.map$|\bweb.(?:app|Scene\.js|Scene\.d\.ts)$/.test(source)
+      // Source maps are useless without the sources. Of dist/web, only the page's bundle is served, not the library's modules.
+      filter: (source) => !/\.map$|\bweb.(?:app|\w+\.(?:js|d\.ts))$/.test(source)
     })
   }
   for (const name of readdirSync(target("dist/program"))) {

@@ -47,6 +47,11 @@ const upgrade = (/** @type {string} */ at) =>
   + "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n"
 const letIn = (/** @type {ReadonlyArray<Held>} */ held) => held.filter(({ text }) => text().includes(" 101 ")).length
 
+/** Waits until each connection has a reply or is closed. The node closes an unanswered one after its timeout. */
+const decided = async (/** @type {ReadonlyArray<Held>} */ held) => {
+  while (held.some((one) => isOpen(one) && !one.text().includes("\r\n"))) await setTimeout(20)
+}
+
 /** How long a page takes to answer, in milliseconds. @returns {Promise<number>} */
 const answered = (/** @type {string} */ from) =>
   new Promise((resolve, reject) => {
@@ -107,10 +112,10 @@ while ((open(silent) > 16 || open(links) > 16 || open(clients) > 64) && performa
 }
 const held = { page: open(silent), links: open(links), relay: open(clients) }
 const screens = many(40, () => hold(mob, ports.page, upgrade(node)))
-await setTimeout(200)
+await decided(screens)
 const crowd = Array.from({ length: 30 }, (_, i) => many(16, () => hold(`10.99.1.${i + 1}`, ports.page, upgrade(node))))
   .flat()
-await setTimeout(500)
+await decided(crowd)
 const own = [
   hold("127.0.0.1", ports.page, upgrade("127.0.0.1")),
   hold(
@@ -120,6 +125,7 @@ const own = [
       + "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n"
   )
 ]
+await decided(own)
 const answers = { stranger: await answered("10.99.0.4"), own: await answered("127.0.0.1") }
 const deadline = performance.now() + (ports.waits ? 7_000 : 0)
 while (Object.values(half).some(isOpen) && performance.now() < deadline) await setTimeout(20)

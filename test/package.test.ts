@@ -17,7 +17,13 @@ describe("the packages", () => {
   })
 
   it("declare Effect and optional integrations as peer dependencies", () => {
-    assert.deepStrictEqual(Object.keys(library.dependencies), ["fflate", "msgpackr", "node-sqlite3-wasm", "ws"])
+    assert.deepStrictEqual(Object.keys(library.dependencies), [
+      "@noble/ciphers",
+      "fflate",
+      "msgpackr",
+      "node-sqlite3-wasm",
+      "ws"
+    ])
     for (const [name, range] of Object.entries(library.peerDependencies)) {
       assert.strictEqual(library.devDependencies[name], range, `${name} is what it is tested with`)
     }

@@ -16,6 +16,7 @@ const aloneSecondsMax = 160
  * @type {Readonly<Record<string, number>>}
  */
 const seconds = {
+  "test/actions/bursts.long.test.ts": 25,
   "test/broker/games.long.test.ts": 95,
   "test/broker/peerLinks.long.test.ts": 45,
   "test/broker/tls.long.test.ts": 15,

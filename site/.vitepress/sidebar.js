@@ -15,6 +15,7 @@ const sidebars = {
     "Start": guide("overview", "getting-started", "lab", "guarantees", "performance"),
     "Build": guide(
       "write-your-own-game",
+      "actions",
       "test-your-program",
       "simulate-your-own-program",
       "write-your-own-transport",

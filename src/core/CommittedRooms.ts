@@ -3,13 +3,14 @@
  * state at that log position, so all nodes agree. Synchronous and deterministic.
  */
 import type { Command, CommittedSnapshot, Outcome, Wish, WishOf } from "../protocol/Committed.ts"
-import { type AppliedInput, roomsMax } from "../protocol/Event.ts"
+import { roomsMax } from "../protocol/Event.ts"
 import type { PeerId, RoomId, SeatId, TokenHash } from "../protocol/Ids.ts"
 import { compare, equals, type ReignRef } from "../protocol/Reign.ts"
-import * as Moderation from "./Moderation.ts"
 import type { End } from "./replica/Folding.ts"
 import * as Room from "./Room.ts"
-import * as Seats from "./Seats.ts"
+import * as Inputs from "./sequencer/Inputs.ts"
+import { opening } from "./sequencer/Opening.ts"
+import { decide, type OrderedRules, type Request } from "./sequencer/Requests.ts"
 
 type EndedRoom = NonNullable<CommittedSnapshot["ended"]>[number]
 
@@ -30,7 +31,7 @@ export class CommittedRooms {
 
   /** `isInput` checks an input against the game's schema. */
   constructor(
-    private readonly rules: Room.AnyRules & { readonly seats: { readonly max: number } },
+    private readonly rules: OrderedRules,
     private readonly isInput: (input: unknown) => boolean,
     private readonly observer: Observer
   ) {}
@@ -82,17 +83,18 @@ export class CommittedRooms {
     if (state === undefined) return "no-room"
     switch (wish._tag) {
       case "take":
-        return this.take(state, node, wish)
+        return this.request(state, node, { ...wish, _tag: "take-seat", node })
       case "inputs":
-        return this.tick(state, this.next(state, node, wish.inputs))
+        return this.tick(state, node, wish)
       case "quit":
-        return this.quit(state, node, wish)
+        return this.request(state, node, { ...wish, _tag: "quit-seat" })
       case "release":
         return this.release(state, wish.seat)
       case "close":
         return this.close(state)
       case "moderate":
-        return this.append(state, Moderation.drafts(state, wish.moderator, wish.measure))
+      case "actions":
+        return this.request(state, node, wish)
     }
   }
 
@@ -161,47 +163,18 @@ export class CommittedRooms {
     if (this.states.has(room)) return "nothing"
     if (this.states.size >= roomsMax) return "too-many-rooms"
     const moderator = this.moderator ??= opener
-    const before = this.ends.get(room) ?? null
-    const opened = { _tag: "opened", room, seed, ...(moderator !== undefined && { moderator }) } as const
-    if (before === null) return this.append(null, [opened])
-    const { seed: last, why } = before
-    return this.append(null, [{ ...opened, predecessor: { seed: last, ...(why !== undefined && { why }) } }], before)
+    const before = this.ends.get(room)
+    return this.append(null, [opening(room, seed, undefined, moderator ?? null, before)], before)
   }
 
-  private take(state: Room.RoomState, node: PeerId, { profile, tokenHash }: WishOf<"take">): Outcome {
-    const taker = { node, profile, tokenHash }
-    const drafts = Seats.back(state, taker) ?? Seats.fresh(state, taker, this.rules.seats.max)
-    return typeof drafts === "string" ? drafts : this.append(state, drafts)
+  private request(state: Room.RoomState, node: PeerId, request: Request): Outcome {
+    const decision = decide(this.rules, state, node, request)
+    // A committed game has no matches, so none can have started.
+    return typeof decision !== "string" ? this.append(state, decision) : decision === "started" ? "full" : decision
   }
 
-  private quit(state: Room.RoomState, node: PeerId, wish: WishOf<"quit">): Outcome {
-    const record = state.seats.find((one) => one.seat === wish.seat)
-    if (record === undefined || record.node !== node) return "nothing"
-    if (wish.for === "leave") return this.append(state, [{ _tag: "left", seat: wish.seat }])
-    return record.awaySince === null ? this.append(state, [{ _tag: "away", seat: wish.seat }]) : "nothing"
-  }
-
-  /**
-   * Selects the inputs that are next in sequence for their seats. Inputs of a seat that is away stay unacknowledged, so
-   * the client resends them.
-   */
-  private next(
-    { seats }: Room.RoomState,
-    node: PeerId,
-    inputs: ReadonlyArray<AppliedInput>
-  ): ReadonlyArray<AppliedInput> {
-    const last = new Map<SeatId, number>()
-    for (const { awaySince, lastInput, node: of, seat } of seats) {
-      if (of === node && awaySince === null) last.set(seat, lastInput)
-    }
-    return inputs.filter(([seat, number, input]) => {
-      if (last.get(seat) !== number - 1 || !this.isInput(input)) return false
-      last.set(seat, number)
-      return true
-    })
-  }
-
-  private tick(state: Room.RoomState, inputs: ReadonlyArray<AppliedInput>): Outcome {
+  private tick(state: Room.RoomState, node: PeerId, wish: WishOf<"inputs">): Outcome {
+    const inputs = Inputs.committable(state, node, wish.inputs, this.isInput)
     return inputs.length === 0 ? "nothing" : this.append(state, [{ _tag: "tick", inputs }])
   }
 }

@@ -2,7 +2,8 @@
  * The client's side of exactly-once input delivery. It numbers its inputs, resends them until a view acknowledges them,
  * and uses the running hash to verify that they were applied as sent.
  */
-import { chain } from "./StateHash.ts"
+import { encodeBody } from "../protocol/Frame.ts"
+import { chain, hash } from "./StateHash.ts"
 
 /** `[number, input]`, the form used on the wire. */
 export type Numbered = readonly [number: number, input: unknown]
@@ -98,6 +99,25 @@ export const rebase = (ledger: Ledger, to: Acknowledged): Ledger => {
   const { disputed, max } = ledger
   const fresh = { ...make(max, to), disputed }
   return newest === null ? fresh : numbered(fresh, newest.input)[0]
+}
+
+/** Identifies an input by its encoding, which is the same on the client and on its node. */
+export const fingerprintOf = (input: unknown): number => hash(encodeBody(input, "msgpack"))
+
+/**
+ * Drops an input that the node refused and renumbers the later ones, none of which the node has accepted. Returns the
+ * same ledger if the input is already gone.
+ */
+export const withoutRefused = (
+  ledger: Ledger,
+  refused: { readonly number: number; readonly fingerprint: number }
+): Ledger => {
+  const { pending, waiting } = ledger
+  const at = pending.findIndex(([number]) => number === refused.number)
+  if (at < 0 || fingerprintOf(pending[at]![1]) !== refused.fingerprint) return ledger
+  const later = [...pending.slice(at + 1).map(([, input]) => input), ...(waiting === null ? [] : [waiting.input])]
+  const before = sendAgain({ ...ledger, pending: pending.slice(0, at), waiting: null })
+  return later.reduce<Ledger>((now, input) => numbered(now, input)[0], before)
 }
 
 /** The unacknowledged inputs if it is time to send them, because one is new or the ack is overdue. Otherwise null. */

@@ -125,12 +125,13 @@ export const due = (
   return ready.includes(seat) === wants ? null : { act: wants ? "ready" : "unready", ballot }
 }
 
-/** The seat's player has disconnected. */
-export const away = (match: Match, seat: SeatId, around: Around): Match => {
+/** The seat's player has disconnected. Unless the game `pauses`, a match continues while the player is awaited. */
+export const away = (match: Match, seat: SeatId, around: Around, pauses = true): Match => {
   if (isOpen(match)) return considered({ ...match, ready: without(match.ready, seat) }, around)
   if (!match.players.includes(seat)) return match
   if (match.stage === "starting") return aborted(match, [seat])
-  return { ...match, stage: "frozen", until: null, awaited: including(match.awaited, seat) }
+  const awaited = including(match.awaited, seat)
+  return pauses ? { ...match, stage: "frozen", until: null, awaited } : { ...match, awaited }
 }
 
 export const back = (match: Match, seat: SeatId, around: Around): Match =>

@@ -11,6 +11,7 @@ import { type Clock, type SeatId, seatIdMax, type Seq } from "../protocol/Ids.ts
 import type { Match as MatchRecord, MatchView } from "../protocol/Match.ts"
 import { compare, equals, type ReignRef } from "../protocol/Reign.ts"
 import { lineageShownMax, type RoomView, type SeatView } from "../protocol/View.ts"
+import * as Actions from "./Actions.ts"
 import { chainInput } from "./InputLedger.ts"
 import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
@@ -61,7 +62,7 @@ export const apply = (
     case "away":
       return withMatch(
         withSeat(next, event.seat, (record) => ({ ...record, awaySince: state.clock }), rules.away),
-        (match, after) => Match.away(match, event.seat, around(rules, after))
+        (match, after) => Match.away(match, event.seat, around(rules, after), rules.match?.pauseWhenAway)
       )
     case "back":
       return withMatch(
@@ -72,6 +73,8 @@ export const apply = (
       return left(rules, next, event.seat)
     case "acted":
       return act(rules, next, event)
+    case "actions":
+      return Actions.apply(rules, next, event)
     case "substituted":
       return withMatch(next, (match, after) => Match.substituted(match, event.seat, around(rules, after)))
     case "moderated":
@@ -122,6 +125,7 @@ const opened = (rules: AnyRules, event: EventOf<"opened">, reign: ReignRef): Roo
   seats: [],
   match: rules.match === undefined ? null : Match.opened,
   ...(event.moderator !== undefined && { moderation: Moderation.begun(event.moderator) }),
+  ...(rules.Action !== undefined && { receipts: Actions.noReceipts(event.seq) }),
   game: rules.initial(event.seed, event.options)
 })
 

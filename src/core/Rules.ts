@@ -1,4 +1,5 @@
 /** The part of a game that is needed to apply a room's events. */
+import type { Schema } from "effect"
 import type { Profile, SeatId } from "../protocol/Ids.ts"
 
 /** One input from one seat. A tick may contain several from the same seat, in order. */
@@ -7,11 +8,35 @@ export interface SeatInput<Input> {
   readonly input: Input
 }
 
-export interface Rules<State, Input> {
+/** A registered symbol, because a game's bundle may contain its own copy of this module. */
+const refusalKey: unique symbol = Symbol.for("hostless/Refusal")
+
+/** The result of `refuse`. */
+export interface Refusal {
+  readonly [refusalKey]: string
+}
+
+/**
+ * Refuses an action and leaves the state unchanged. Only the action's sender receives the reason.
+ * @example
+ * ```ts
+ * onAction: (state, action, seat) => state.turn === seat ? play(state, action) : refuse("It is not your turn.")
+ * ```
+ */
+export const refuse = (reason: string): Refusal => ({ [refusalKey]: String(reason) })
+
+/** The reason if a rule's result is a `Refusal`, otherwise null. */
+export const reasonOf = (result: unknown): string | null => (result as Partial<Refusal> | null)?.[refusalKey] ?? null
+
+// oxlint-disable-next-line typescript/no-explicit-any -- most games have no actions
+export interface Rules<State, Input, Action = any> {
   /** Ticks per second, 1 to 240. */
   readonly tickRate: number
-  // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own options type
-  readonly match?: { readonly players: (options: any) => { readonly min: number; readonly max: number } }
+  readonly match?: {
+    // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own options type
+    readonly players: (options: any) => { readonly min: number; readonly max: number }
+    readonly pauseWhenAway?: boolean
+  }
   /** The state at clock 0. `seed` is a 32-bit unsigned integer. */
   readonly initial: (seed: number, options?: unknown) => State
   /** Adds a player. */
@@ -26,6 +51,15 @@ export interface Rules<State, Input> {
   readonly back?: (state: State, seat: SeatId) => State
   /** Advances the game by one tick. `inputs` are sorted by seat, and each seat's are in the order sent. */
   readonly step: (state: State, inputs: ReadonlyArray<SeatInput<Input>>) => State
+  /** The schema of the game's actions: discrete moves, applied exactly once and in order. Requires `onAction`. */
+  readonly Action?: Schema.Schema<Action>
+  /** Applies a player's action between two ticks. Returns the next state or `refuse(reason)`. */
+  readonly onAction?: (state: State, action: Action, seat: SeatId) => NoInfer<State> | Refusal
+  /**
+   * Like `onAction`, for spectators and for seated players who are not in a running match. Without it, their actions
+   * are refused. Spectators choose their own `name`, so it does not identify them.
+   */
+  readonly onSpectatorAction?: (state: State, action: Action, name: string) => NoInfer<State> | Refusal
   readonly view: (state: State) => unknown
   readonly outcome: (state: State) => { readonly over: boolean }
 }

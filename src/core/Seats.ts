@@ -1,9 +1,24 @@
 /** Seat assignment. Pure, so a host and a committed log reach the same decisions. */
 import type { EventOf, SeatRecord } from "../protocol/Event.ts"
 import type { PeerId, Profile, TokenHash } from "../protocol/Ids.ts"
+import type { RoomOptions } from "../protocol/Match.ts"
 import * as Moderation from "./Moderation.ts"
 import { unlike } from "./PlayerColors.ts"
-import type { Draft, RoomState } from "./Room.ts"
+import type { AnyRules, Draft, RoomState } from "./Room.ts"
+
+/** The rules of a game together with its number of seats. */
+export interface SeatedRules extends AnyRules {
+  readonly seats: { readonly max: number }
+}
+
+/** The number of seats in a room with these options. Falls back to `seats.max` if the game's `players` throws. */
+export const limit = ({ match, seats }: SeatedRules, options: RoomOptions | null): number => {
+  try {
+    return match?.players(options).max ?? seats.max
+  } catch {
+    return seats.max
+  }
+}
 
 /** A player who asks for a seat. */
 export interface Taker {

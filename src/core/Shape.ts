@@ -44,3 +44,8 @@ const shapeOf = (ast: SchemaAST.AST, within: Suspended): unknown => {
 /** The structural hash of the schemas, as an unsigned 32-bit integer. */
 export const shapeHash = (schemas: ReadonlyArray<Schema.Schema.All>): number =>
   hash(schemas.map(({ ast }) => shapeOf(ast, [])))
+
+/** The hash of the schemas that all nodes of a game must share. */
+export const gameShape = (
+  { Action, Input, State }: Record<"Input" | "State", Schema.Schema.All> & { readonly Action?: Schema.Schema.All }
+): number => shapeHash(Action === undefined ? [State, Input] : [State, Input, Action])

@@ -12,10 +12,11 @@
  */
 import { Either, ParseResult, type Schema } from "effect"
 import type { Rules } from "../core/Rules.ts"
+import * as Seats from "../core/Seats.ts"
 import type { SeatId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
 
-export type { SeatInput } from "../core/Rules.ts"
+export { type Refusal, refuse, type SeatInput } from "../core/Rules.ts"
 
 /**
  * The scores and result of a game. `winner` is set while a win is being shown, and `over` once the game has finished.
@@ -29,20 +30,21 @@ export interface Outcome {
 /**
  * A computer player. `think` is called once per tick with the latest view and returns the next input, or `null` to keep
  * the previous one. `start` is its initial `memory`. Bots run on the client side and need not be deterministic across
- * machines, but should take random numbers from `random` (0 ≤ r < 1).
+ * machines, but should take random numbers from `random` (0 ≤ r < 1). If `think` returns an `action`, it is not called
+ * again until that action has been applied or refused.
  */
-export interface Bot<Input, View, Memory = any> {
+export interface Bot<Input, View, Memory = any, Action = any> {
   readonly start: Memory
   readonly think: (
     view: View,
     seat: SeatId,
     memory: Memory,
     random: () => number
-  ) => { readonly input: Input | null; readonly memory: Memory }
+  ) => { readonly input: Input | null; readonly memory: Memory; readonly action?: Action | undefined }
 }
 
 /** A complete game: its `Rules`, plus its identity, schemas and client-side features. Create one with `define`. */
-export interface Game<State = any, Input = any, View = any> extends Rules<State, Input> {
+export interface Game<State = any, Input = any, View = any, Action = any> extends Rules<State, Input, Action> {
   /** 1 to 48 lower-case letters, digits and `-`. Nodes that run a different game are refused. */
   readonly name: string
   /** Increase it whenever the rules change. Nodes with a different version are refused. */
@@ -67,6 +69,12 @@ export interface Game<State = any, Input = any, View = any> extends Rules<State,
     readonly players: (options: any) => { readonly min: number; readonly max: number }
     /** What happens when a player stays away: a bot takes over (`bot`), or the player loses the seat (`forfeit`). */
     readonly absence: (options: any) => "bot" | "forfeit"
+    /**
+     * Whether the match pauses for everyone while a player is away. Turn-based games usually turn it off. `absence`
+     * applies either way.
+     * @default true
+     */
+    readonly pauseWhenAway?: boolean
   }
   /**
    * `State` and `Input` must describe plain data, with the same encoded and decoded form. Values that do not match are
@@ -92,20 +100,14 @@ export interface Game<State = any, Input = any, View = any> extends Rules<State,
    * It must agree with `step` as long as no other player interferes.
    */
   readonly predict?: (view: View, seat: SeatId, inputs: ReadonlyArray<Input>) => View
-  readonly bot?: Bot<Input, View>
+  readonly bot?: Bot<Input, View, any, NoInfer<Action>>
 }
 
 /** A game whose state, input and view types do not matter. */
 export type AnyGame = Game<any, any, any>
 
 /** The number of seats in a room with these options. Falls back to `seats.max` if the game's `players` throws. */
-export const seatsMax = ({ match, seats }: AnyGame, options: RoomOptions | null): number => {
-  try {
-    return match?.players(options).max ?? seats.max
-  } catch {
-    return seats.max
-  }
-}
+export const seatsMax = (game: AnyGame, options: RoomOptions | null): number => Seats.limit(game, options)
 
 const isCountUpTo = (value: number, most: number): boolean => Number.isInteger(value) && value >= 1 && value <= most
 
@@ -150,6 +152,8 @@ const problemOf = (game: AnyGame): string | null => {
   if (!isCountUpTo(min, max) || !Number.isInteger(max)) {
     return `seats are ${min} to ${max}, but must be integers with 1 <= min <= max`
   }
+  if ((game.Action === undefined) !== (game.onAction === undefined)) return "Action and onAction must be given together"
+  if (game.onSpectatorAction !== undefined && game.Action === undefined) return "onSpectatorAction requires Action"
   const first = checkInitial(game)
   if (first !== null) return first
   if (match === undefined) return null
@@ -189,7 +193,9 @@ const problemOf = (game: AnyGame): string | null => {
  * @throws TypeError if the name, version, tick rate or seats are out of range, the initial state throws or does not
  * match `State`, `match` is combined with `ordering: "committed"`, or a match has more players than seats.
  */
-export const define = <State, Input, View>(game: Game<State, Input, View>): Game<State, Input, View> => {
+export const define = <State, Input, View, Action = any>(
+  game: Game<State, Input, View, Action>
+): Game<State, Input, View, Action> => {
   const wrong = problemOf(game)
   if (wrong !== null) throw new TypeError(`Invalid game "${game.name}": ${wrong}.`)
   return game

@@ -5,6 +5,7 @@
  * at that log position.
  */
 import { Schema } from "effect"
+import * as Action from "./Action.ts"
 import { AppliedInput, inputsPerTickMax, Predecessor, roomsMax, RoomSnapshot } from "./Event.ts"
 import { PeerId, Profile, RoomId, SeatId, Seq, TokenHash } from "./Ids.ts"
 import { Measure } from "./Moderation.ts"
@@ -20,6 +21,8 @@ export const Wish = Schema.Union(
     room: RoomId,
     inputs: Schema.Array(AppliedInput).pipe(Schema.minItems(1), Schema.maxItems(inputsPerTickMax))
   }),
+  /** A batch of game actions from a client of the node. */
+  Schema.TaggedStruct("actions", { room: RoomId, ...Action.Request.fields }),
   /** A client of the node wants a new seat, or the seat that its token already holds. */
   Schema.TaggedStruct("take", { room: RoomId, tokenHash: TokenHash, profile: Profile }),
   /** A seat's client has disconnected (`away`) or left for good (`leave`). */

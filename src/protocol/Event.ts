@@ -5,6 +5,7 @@
  * applied.
  */
 import { Schema } from "effect"
+import { Actions, Actor, Receipts } from "./Action.ts"
 import { Clock, Count, InputNumber, PeerId, Profile, RoomId, SeatId, Seq, TokenHash } from "./Ids.ts"
 import { Act, Match, RoomOptions } from "./Match.ts"
 import { Measure, Moderation } from "./Moderation.ts"
@@ -77,6 +78,14 @@ export const Acted = Schema.TaggedStruct("acted", {
 /** A bot takes over a seat whose player stayed away. */
 export const Substituted = Schema.TaggedStruct("substituted", { ...numbered, seat: SeatId })
 
+/** A batch of game actions (see `Action.ts`). `batch` is missing for a substitute bot, which needs no receipt. */
+export const ActionsTaken = Schema.TaggedStruct("actions", {
+  ...numbered,
+  by: Actor,
+  actions: Actions,
+  batch: Schema.optionalWith(Schema.Struct({ sender: TokenHash, number: Count }), { exact: true })
+})
+
 /** An action by the moderator. */
 export const Moderated = Schema.TaggedStruct("moderated", { ...numbered, measure: Measure })
 
@@ -99,7 +108,20 @@ export const Ended = Schema.TaggedStruct("ended", {
   why: Schema.optionalWith(EndReason, { exact: true })
 })
 
-export const Event = Schema.Union(Tick, Opened, Reigned, Seated, Away, Back, Left, Acted, Substituted, Moderated, Ended)
+export const Event = Schema.Union(
+  Tick,
+  Opened,
+  Reigned,
+  Seated,
+  Away,
+  Back,
+  Left,
+  Acted,
+  Substituted,
+  Moderated,
+  Ended,
+  ActionsTaken
+)
 export type Event = typeof Event.Type
 export type EventOf<T extends Event["_tag"]> = Extract<Event, { readonly _tag: T }>
 
@@ -150,6 +172,8 @@ export const RoomSnapshot = Schema.Struct({
   match: Schema.NullOr(Match),
   /** Set if the room has a moderator. */
   moderation: Schema.optionalWith(Moderation, { exact: true }),
+  /** Set if the game has actions. */
+  receipts: Schema.optionalWith(Receipts, { exact: true }),
   game: Schema.Unknown
 })
 export type RoomSnapshot = typeof RoomSnapshot.Type

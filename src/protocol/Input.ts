@@ -1,5 +1,6 @@
 /** The messages that a node forwards to the host for its clients. They are rate-limited per seat and tick. */
 import { Schema } from "effect"
+import * as Action from "./Action.ts"
 import { Count, InputNumber, PeerId, Profile, RoomId, SeatId, TokenHash } from "./Ids.ts"
 import { Act, RoomOptions } from "./Match.ts"
 import { Measure } from "./Moderation.ts"
@@ -36,6 +37,9 @@ export const OpenRoom = Schema.TaggedStruct("open-room", { ...ofRoom, options: R
 /** A match action. For `vote`, `ballot` identifies the start attempt. Repeated until the view shows it. */
 export const SeatAct = Schema.TaggedStruct("act", { ...ofSeat, act: Act, ballot: Count })
 
+/** A batch of game actions. Repeated until the log shows its receipt. */
+export const TakeActions = Schema.TaggedStruct("actions", { ...ofRoom, ...Action.Request.fields })
+
 /** A moderation action, authorised by the hash of the moderator's secret. Repeated until the log shows it. */
 export const Moderate = Schema.TaggedStruct("moderate", { ...ofRoom, moderator: TokenHash, measure: Measure })
 
@@ -52,5 +56,14 @@ export type SeatRefused = typeof SeatRefused.Type
 /** The seat's client has disconnected (`away`) or left for good (`leave`). */
 export const QuitSeat = Schema.TaggedStruct("quit-seat", { ...ofSeat, for: Schema.Literal("away", "leave") })
 
-export const InputMessage = Schema.Union(SeatInputs, TakeSeat, SeatRefused, QuitSeat, SeatAct, OpenRoom, Moderate)
+export const InputMessage = Schema.Union(
+  SeatInputs,
+  TakeSeat,
+  SeatRefused,
+  QuitSeat,
+  SeatAct,
+  OpenRoom,
+  Moderate,
+  TakeActions
+)
 export type InputMessage = typeof InputMessage.Type

@@ -10,6 +10,7 @@
  * view of A names 1 and is not mistaken for a view of B.
  */
 import { Schema } from "effect"
+import * as Action from "./Action.ts"
 import { Port, Unanswered } from "./Discovery.ts"
 import { Count, Epoch, Name, PeerId, Profile, RoomId, SeatId, SeatToken } from "./Ids.ts"
 import { inputsPerMessageMax, NumberedInput, SeatRefusal } from "./Input.ts"
@@ -70,6 +71,17 @@ export const Ping = Schema.TaggedStruct("ping", {
 /** A match action (see `Match.due`), repeated until the view shows it. */
 export const SayAct = Schema.TaggedStruct("act", { act: Act, ballot: Count })
 
+/** A batch of game actions, repeated until its `action-result` arrives. */
+export const SendActions = Schema.TaggedStruct("actions", {
+  room: RoomId,
+  /** A random secret that identifies the client's session on every node. It must not change during a connection. */
+  sender: SeatToken,
+  /** The spectator's name, or null to act as the client's seat. */
+  spectator: Schema.NullOr(Profile.fields.name),
+  ...Action.Batch.fields
+})
+export type SendActions = typeof SendActions.Type
+
 /** Opens a room with the given game options unless it exists. The client must still `join` it. */
 export const Open = Schema.TaggedStruct("open", { room: RoomId, options: RoomOptions })
 
@@ -80,7 +92,7 @@ export type BotLevel = typeof BotLevel.Type
 /** A player asks for a bot, which plays until another person joins. */
 export const AddBot = Schema.TaggedStruct("add-bot", { level: BotLevel })
 
-export const ScreenMessage = Schema.Union(Inputs, Ping, Resync, Join, Leave, SayAct, Open, AddBot)
+export const ScreenMessage = Schema.Union(Inputs, Ping, Resync, Join, Leave, SayAct, Open, AddBot, SendActions)
 export type ScreenMessage = typeof ScreenMessage.Type
 
 // ---------------------------------------------------------------- node → client
@@ -238,6 +250,20 @@ export type Lost = typeof Lost.Type
 /** `Lost` for the room that the client is subscribed to. */
 export const LostHere = Schema.Struct({ ...Lost.fields, subscription: Subscription })
 
+/** Sent only to the client whose batch it answers, because a refusal's reason may reveal hidden information. */
+export const ActionResult = Schema.TaggedStruct("action-result", Action.Result.fields)
+
+/**
+ * An input does not match the game's schema. The inputs before it were accepted. The client drops it and renumbers the
+ * later ones. `fingerprint` distinguishes it from the input that takes over its number.
+ */
+export const InputRefused = Schema.TaggedStruct("input-refused", {
+  number: Count,
+  fingerprint: Schema.Int,
+  detail: Schema.String
+})
+export type InputRefused = typeof InputRefused.Type
+
 export const Pong = Schema.TaggedStruct("pong", { at: Schema.Number })
 
 export const NodeMessage = Schema.Union(
@@ -250,6 +276,8 @@ export const NodeMessage = Schema.Union(
   Seated,
   Refused,
   HostChanged,
-  LostHere
+  LostHere,
+  ActionResult,
+  InputRefused
 )
 export type NodeMessage = typeof NodeMessage.Type

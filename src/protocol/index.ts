@@ -8,6 +8,7 @@
  * const hostOf = (json: unknown) => Schema.decodeUnknownSync(Status.Status)(json).host
  * ```
  */
+export * as Action from "./Action.ts"
 export * as Beat from "./Beat.ts"
 export * as Bully from "./Bully.ts"
 export * as Conversation from "./Conversation.ts"

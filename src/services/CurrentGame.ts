@@ -1,6 +1,6 @@
 /** The game played in this node's rooms. */
 import { Context, Layer } from "effect"
-import { shapeHash } from "../core/Shape.ts"
+import { gameShape } from "../core/Shape.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { Application } from "./Application.ts"
 
@@ -18,6 +18,6 @@ export class CurrentGame extends Context.Tag("hostless/CurrentGame")<CurrentGame
   static readonly layer = (game: AnyGame): Layer.Layer<CurrentGame | Application> =>
     Layer.merge(
       Layer.succeed(CurrentGame, game),
-      Application.layer({ name: game.name, version: game.version, shape: shapeHash([game.State, game.Input]) })
+      Application.layer({ name: game.name, version: game.version, shape: gameShape(game) })
     )
 }

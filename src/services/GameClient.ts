@@ -5,8 +5,9 @@
 import { Context, type Effect, Schema, type Scope, type Stream } from "effect"
 import type { Player } from "../core/screen/State.ts"
 import type { ReceivedView as ShownView } from "../core/screen/Views.ts"
+import type * as Action from "../protocol/Action.ts"
 import type { EndReason } from "../protocol/Event.ts"
-import type { RoomId, SeatId } from "../protocol/Ids.ts"
+import type { RoomId, SeatId, SeatToken } from "../protocol/Ids.ts"
 import { type NumberedInput, SeatRefusal } from "../protocol/Input.ts"
 import type { Act, RoomOptions } from "../protocol/Match.ts"
 import type { Measure } from "../protocol/Moderation.ts"
@@ -32,6 +33,23 @@ export class SeatError extends Schema.TaggedError<SeatError>()("SeatError", {
   override get message(): string {
     return this.detail
   }
+}
+
+/**
+ * An action was not applied, or may not have been. `reason` is one of these:
+ * - `refused`: the rules refused it, and `detail` is their reason.
+ * - `invalid`: it does not match the game's `Action` schema, or is too large.
+ * - `overflow`: too many actions are waiting.
+ * - `cancelled`: the seat or room was left before it was sent.
+ * - `unknown`: it was sent, but its result can no longer be found out. It was applied at most once.
+ */
+export class ActionError extends Told<ActionError>()("ActionError", {
+  reason: Schema.Literal("refused", "invalid", "overflow", "cancelled", "unknown")
+}) {}
+
+/** A batch of actions from a client that keeps its own queue. `sender` is that client's secret. */
+export interface RelayedBatch extends Action.Batch {
+  readonly sender: SeatToken
 }
 
 /** A moderation action had no effect. `detail` says why. */
@@ -88,6 +106,13 @@ export interface HeldSeat {
    * first, numbered consecutively after the seat's last applied input.
    */
   readonly input: (inputs: ReadonlyArray<NumberedInput>) => Effect.Effect<void>
+  /**
+   * Queues one of the game's actions and completes once it has been applied. Actions are applied exactly once, in the
+   * order queued, also across a change of host. Interrupting the effect does not withdraw the action.
+   */
+  readonly action?: (action: unknown) => Effect.Effect<void, ActionError>
+  /** For gateways: forwards a batch to the host once. Repeat it until `Client.resultIn` finds its result. */
+  readonly relay?: (batch: RelayedBatch) => Effect.Effect<void>
   /** Sends a match action once. Delivery is unreliable, so repeat it until a view shows it (see `Match.due`). */
   readonly act: (act: Act, ballot: number) => Effect.Effect<void>
   /** Reports whether the player is reachable. While the player is not, the seat is kept but marked as away. */
@@ -130,6 +155,12 @@ export interface Client {
    * Applies a moderation action and completes once it has taken effect. Fails if this node does not moderate the room.
    */
   readonly moderate: (room: RoomId, measure: Measure) => Effect.Effect<void, ModerationError>
+  /** Like `HeldSeat.action`, for a spectator with this name. */
+  readonly spectatorAction?: (room: RoomId, name: string, action: unknown) => Effect.Effect<void, ActionError>
+  /** Like `HeldSeat.relay`, for a spectator with this name. */
+  readonly relay?: (room: RoomId, name: string, batch: RelayedBatch) => Effect.Effect<void>
+  /** The result of a relayed batch as of this view, or null if it has not been applied yet. */
+  readonly resultIn?: (shown: ShownView, batch: RelayedBatch) => Action.Result | null
   /** Records a client's report that its acknowledged inputs were not applied exactly once. The status counts these. */
   readonly dispute: (room: RoomId, seat: SeatId, detail: string) => Effect.Effect<void>
   /** The number of `dispute` reports so far. */

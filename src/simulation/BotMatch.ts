@@ -38,15 +38,18 @@ export function* history(game: AnyGame, players: number, ticks: number): Generat
     }
     const view: unknown = game.view(state.game)
     const inputs: Array<AppliedInput> = []
+    let acted = false
     for (const { lastInput, seat } of state.seats) {
       const due = state.match && Match.due(state.match, seat, true)
       if (due !== null) yield fold({ _tag: "acted", seat, ...due })
       if (game.bot === undefined || (state.match?.stage ?? "playing") !== "playing") continue
-      const { input, memory } = game.bot.think(view, seat, memories.get(seat) ?? game.bot.start, chance)
+      const { action, input, memory } = game.bot.think(view, seat, memories.get(seat) ?? game.bot.start, chance)
       memories.set(seat, memory)
+      if (action !== undefined) yield fold({ _tag: "actions", by: seat, actions: [action] })
+      acted ||= action !== undefined
       if (input !== null) inputs.push([seat, lastInput + 1 as InputNumber, input])
     }
-    if (game.ordering === "tick" || inputs.length > 0) yield fold({ _tag: "tick", inputs })
+    if (game.ordering === "tick" || acted || inputs.length > 0) yield fold({ _tag: "tick", inputs })
   }
 }
 

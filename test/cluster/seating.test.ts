@@ -114,14 +114,17 @@ describe("a host", () => {
       assert.deepInclude((yield* seatsAt(cluster))[0], { node: idOf(2), lastInput: 0 as InputNumber, awaySince: null })
     }))
 
-  inTime("drops a whole message if the game rejects one of its inputs", () =>
-    Effect.gen(function*() {
-      const { cluster, mine, reign, say } = yield* seated()
-      yield* say(inputsOf(reign, mine.seat, [1, { add: 1 }], [2, { add: "two" }]))
-      assert.strictEqual(yield* sumOf(cluster, mine.seat), 0)
-      yield* say(inputsOf(reign, mine.seat, [1, { add: 1 }], [2, { add: 2 }]))
-      assert.strictEqual(yield* sumOf(cluster, mine.seat), 3)
-    }))
+  inTime(
+    "applies the inputs before one that the game rejects, and accepts a replacement for it",
+    () =>
+      Effect.gen(function*() {
+        const { cluster, mine, reign, say } = yield* seated()
+        yield* say(inputsOf(reign, mine.seat, [1, { add: 1 }], [2, { add: "two" }]))
+        assert.strictEqual(yield* sumOf(cluster, mine.seat), 1)
+        yield* say(inputsOf(reign, mine.seat, [1, { add: 1 }], [2, { add: 2 }]))
+        assert.strictEqual(yield* sumOf(cluster, mine.seat), 3)
+      })
+  )
 
   inTime(
     "drops a seat's inputs when it goes away or returns, and logs each change once",

@@ -1,11 +1,12 @@
 /** The mutants of all suites. This imports none of the code under test. */
+import { mutants as actions } from "../actions/mutants.ts"
 import { mutants as raft } from "../core/raft/mutants/mutants.ts"
 import { mutants as lab } from "../lab/mutants/mutants.ts"
 import { mutants as runners } from "../sharded/mutants/mutants.ts"
 import { mutants as cluster } from "../simulation/mutants/mutants.ts"
 import type { Mutant } from "./Mutant.ts"
 
-const suites = { cluster, runners, lab, raft }
+const suites = { cluster, runners, lab, raft, actions }
 
 export type Suite = keyof typeof suites
 

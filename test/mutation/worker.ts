@@ -1,5 +1,6 @@
 /** The entry point of the bundle that contains all mutants. It judges one mutant for each message from `main.ts`. */
 import { writeFileSync } from "node:fs"
+import { play as actions } from "../actions/bursts.ts"
 import { play as raft } from "../core/raft/mutants/play.ts"
 import { play as lab } from "../lab/mutants/play.ts"
 import { play as runners } from "../sharded/mutants/play.ts"
@@ -16,7 +17,7 @@ export interface Task {
   readonly trace: string | null
 }
 
-const plays: Readonly<Record<Suite, Play<never>>> = { cluster, runners, lab, raft }
+const plays: Readonly<Record<Suite, Play<never>>> = { cluster, runners, lab, raft, actions }
 
 const activate = (name: string | null): void => void Object.assign(globalThis, { activeMutant: name })
 

@@ -9,15 +9,10 @@ import { after, type RecordedGame } from "../journal/Recorded.ts"
 import * as Match from "../Match.ts"
 import { source } from "../Random.ts"
 import * as Room from "../Room.ts"
+import type { PlayedByBots } from "../sequencer/Substitutes.ts"
 
 /** The parts of a `Game` that a sequel needs. */
-export interface PlayableGame extends RecordedGame {
-  readonly bot?: {
-    readonly start: unknown
-    // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own view and bot memory types
-    readonly think: (view: any, seat: SeatId, memory: any, random: () => number) => { input: unknown; memory: unknown }
-  }
-}
+export interface PlayableGame extends RecordedGame, Pick<PlayedByBots, "bot"> {}
 
 const inputsPerTick = 4
 
@@ -49,8 +44,9 @@ export class Sequel {
       const due = match && Match.due(match, seat, true)
       if (due !== null) this.fold({ _tag: "acted", seat, ...due })
       if (bot === undefined || (match !== null && match.stage !== "playing")) continue
-      const { input, memory } = bot.think(view, seat, this.memories.get(seat) ?? bot.start, this.chance)
+      const { action, input, memory } = bot.think(view, seat, this.memories.get(seat) ?? bot.start, this.chance)
       this.memories.set(seat, memory)
+      if (action !== undefined) this.fold({ _tag: "actions", by: seat, actions: [action] })
       if (input !== null) this.inputs.offer(seat, lastInput, [[lastInput + 1 as InputNumber, input]])
     }
     this.fold({ _tag: "tick", inputs: this.inputs.take(inputsPerTick) })

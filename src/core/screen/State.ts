@@ -2,11 +2,13 @@
  * The state, inputs and outputs of a client's session: the room it shows and the seat it holds. A session is
  * independent of the transport and continues from one node to the next.
  */
+import type { Schema } from "effect"
 import type { Profile, RoomId, SeatId, SeatToken } from "../../protocol/Ids.ts"
 import type { Cluster, NodeMessage, ScreenMessage, Welcome } from "../../protocol/Session.ts"
 import type { RoomView, SharedView } from "../../protocol/View.ts"
 import type { FromNode } from "../../protocol/ViewBits.ts"
 import type { Codec } from "../codec/Codec.ts"
+import * as ActionQueue from "./ActionQueue.ts"
 import type * as HeldSeat from "./HeldSeat.ts"
 import * as Losses from "./Losses.ts"
 import * as Views from "./Views.ts"
@@ -24,6 +26,8 @@ export interface Options {
    * @default false
    */
   readonly foresees?: boolean | undefined
+  /** A fresh random secret that identifies this session's actions. A session without one cannot send actions. */
+  readonly sender?: SeatToken | undefined
 }
 
 /** A player's seat token and profile. */
@@ -70,8 +74,11 @@ export interface State {
   readonly subscription: number
   readonly since: number
   readonly seat: Seat | null
+  /** The name under which the client acts while it has no seat. */
+  readonly spectatorName: string
   readonly views: Views.Views
   readonly losses: Losses.Losses
+  readonly actions: ActionQueue.ActionQueue
   readonly counters: Counters
 }
 
@@ -82,7 +89,25 @@ export type Input =
   /** Enables packed views, read with this codec. */
   | { readonly _tag: "reads"; readonly codec: Codec<SharedView> }
   /** Show this room, and play in it unless `player` is null. */
-  | { readonly _tag: "enter"; readonly room: RoomId; readonly player: Player | null }
+  | {
+    readonly _tag: "enter"
+    readonly room: RoomId
+    readonly player: Player | null
+    readonly spectatorName?: string | undefined
+  }
+  /**
+   * Queues an action, which is checked against `schema` if there is one. It is sent as the player, unless the client
+   * has no seat or names a `spectator`. Exactly one `action-settled` follows with the same `id`.
+   */
+  | {
+    readonly _tag: "action"
+    readonly id: number
+    readonly action: unknown
+    readonly schema?: Schema.Schema.AnyNoContext | undefined
+    readonly spectator?: string | undefined
+  }
+  /** The client is shutting down, so settle all its actions. */
+  | { readonly _tag: "close" }
   /** Give up the seat permanently and continue as a spectator. */
   | { readonly _tag: "leave" }
   /** Time has passed. */
@@ -91,7 +116,7 @@ export type Input =
 /** The node's messages that the session passes on to the user interface. */
 export type Passed = Exclude<
   NodeMessage,
-  { readonly _tag: "snapshot" | "delta" | "seated" | "refused" | "lost" | "welcome" | "round-trips" }
+  { readonly _tag: "snapshot" | "delta" | "seated" | "refused" | "lost" | "welcome" | "round-trips" | "action-result" }
 >
 
 export type Output =
@@ -105,6 +130,8 @@ export type Output =
   | { readonly _tag: "lost"; readonly lost: Extract<NodeMessage, { readonly _tag: "lost" }> }
   /** The latest view rolled back from `clock`, and no node reported the loss in time. */
   | { readonly _tag: "set-back"; readonly clock: number; readonly shown: Views.ReceivedView }
+  /** An action has ended. If it was applied, the latest view already shows its effect. */
+  | ({ readonly _tag: "action-settled" } & ActionQueue.Settled)
   | { readonly _tag: "passed"; readonly message: Passed }
 
 export const initial = (options: Options): State => ({
@@ -119,11 +146,17 @@ export const initial = (options: Options): State => ({
   seat: null,
   views: Views.none,
   losses: Losses.none,
+  actions: ActionQueue.empty,
+  spectatorName: "Spectator",
   counters: { views: 0, resyncs: 0, dropped: 0 }
 })
 
 /** When to send the next `wake`, on the same clock as `step`, or null. */
-export const wakeAtMs = ({ losses }: State): number | null => losses.owed?.atMs ?? null
+export const wakeAtMs = ({ actions, isWelcome, losses }: State): number | null => {
+  const resendAtMs = isWelcome ? actions.flight?.dueAtMs : undefined
+  const atMs = Math.min(losses.owed?.atMs ?? Infinity, resendAtMs ?? Infinity)
+  return atMs === Infinity ? null : atMs
+}
 
 /**
  * The client's own seat in a view, or null. A node from the other side of a partition may have given the same number to

@@ -5,6 +5,7 @@
 import type { RoomId, SeatId } from "../../protocol/Ids.ts"
 import type { Cluster, NodeMessage, Welcome } from "../../protocol/Session.ts"
 import type { FromNode, ViewBits } from "../../protocol/ViewBits.ts"
+import * as ActionQueue from "./ActionQueue.ts"
 import * as HeldSeat from "./HeldSeat.ts"
 import * as Losses from "./Losses.ts"
 import { type Input, missingMs, type Output, type Player, type Seat, seatIn, type State } from "./State.ts"
@@ -44,6 +45,20 @@ class Draft {
     this.out({ _tag: "send", message: { _tag: "join", version, subscription, room, seat: player, ...reads } })
   }
 
+  /** Stores a changed action queue and reports the actions that have ended. */
+  settle([actions, settled]: readonly [ActionQueue.ActionQueue, ReadonlyArray<ActionQueue.Settled>]): void {
+    if (actions !== this.state.actions) this.set({ actions })
+    for (const one of settled) this.out({ _tag: "action-settled", ...one })
+  }
+
+  abandon(whose: "all" | "player", why: string): void {
+    this.settle(ActionQueue.abandon(this.state.actions, whose, why))
+  }
+
+  resendActions(): void {
+    this.set({ actions: ActionQueue.sendAgain(this.state.actions) })
+  }
+
   resync(): void {
     this.out({ _tag: "send", message: { _tag: "resync", ...told(this.state.codec) } })
   }
@@ -64,9 +79,17 @@ export const step = (
       receive(draft, input.message)
       break
     case "enter":
+      if (input.spectatorName !== undefined) draft.set({ spectatorName: input.spectatorName })
       enter(draft, input.room, input.player)
       break
+    case "action":
+      queueAction(draft, input)
+      break
+    case "close":
+      draft.abandon("all", "the client was closed")
+      break
     case "leave":
+      draft.abandon("player", "the player left the seat")
       draft.set({ seat: null })
       draft.out({ _tag: "send", message: { _tag: "leave" } })
       break
@@ -78,12 +101,15 @@ export const step = (
       break
   }
   tellSetBack(draft)
+  advanceActions(draft)
   return { state: draft.state, outputs: draft.outputs }
 }
 
 const enter = (draft: Draft, room: RoomId, player: Player | null): void => {
   const { room: before, seat, subscription } = draft.state
+  if (player?.token !== seat?.token) draft.abandon("player", "the player left the seat")
   if (room !== before) {
+    draft.abandon("all", "the client left the room")
     draft.set({ room, since: subscription + 1, views: Views.none, losses: Losses.none, seat: null })
   }
   draft.set({ seat: player === null ? null : seat?.token === player.token && room === before ? seat : taking(player) })
@@ -120,6 +146,8 @@ const receive = (draft: Draft, message: FromNode): void => {
     case "refused":
       if (message.subscription === subscription) refused(draft, message)
       return
+    case "action-result":
+      return draft.set({ actions: ActionQueue.answered(draft.state.actions, message) })
     case "round-trips":
       if (cluster !== null) receive(draft, { ...cluster, host: message.host, nodes: message.nodes })
       return
@@ -150,6 +178,7 @@ const welcomed = (draft: Draft, node: typeof Welcome.Type): void => {
   // Subscriptions from the previous connection are now stale.
   draft.set({ node, isWelcome: true, since: subscription + 1 })
   draft.out({ _tag: "welcomed", node })
+  draft.resendActions()
   draft.join()
 }
 
@@ -166,6 +195,7 @@ const viewed = (draft: Draft, message: Message<"snapshot" | "delta"> | ViewBits)
   const { shown } = views
   if (reception !== "shown" || shown === null) return draft.count("dropped")
   draft.count("views")
+  if (shown.epoch !== before.shown?.epoch) draft.resendActions()
   if (before.shown !== null && Views.isSetBack(before.shown.view, shown.view)) {
     draft.set({ losses: Losses.setBack(draft.state.losses, before.shown.view.clock, draft.nowMs) })
   }
@@ -191,13 +221,15 @@ const seated = (draft: Draft, number: SeatId): void => {
   const looks = { ...seat.looks, color: null }
   draft.set({ seat: { ...seat, held: HeldSeat.told(seat.held, number), looks, isRetold } })
   draft.out({ _tag: "seated", seat: number })
+  draft.resendActions()
 }
 
 const refused = (draft: Draft, { detail, reason }: Message<"refused">): void => {
   draft.set({ seat: null })
   if (reason === "ended" || reason === "closed") {
     draft.set({ views: Views.ended(draft.state.views), losses: Losses.none })
-  }
+    draft.abandon("all", "the room ended")
+  } else draft.abandon(reason === "version" ? "all" : "player", `the node refused the seat (${reason})`)
   draft.out({ _tag: "refused", reason, detail })
 }
 
@@ -206,4 +238,25 @@ const tellSetBack = (draft: Draft): void => {
   draft.set({ losses })
   const { shown } = draft.state.views
   if (clock !== null && shown !== null) draft.out({ _tag: "set-back", clock, shown })
+}
+
+// ------------------------------------------------------------------ actions
+
+const queueAction = (draft: Draft, input: Extract<Input, { readonly _tag: "action" }>): void => {
+  const { actions, options, room, seat, spectatorName } = draft.state
+  const { action, id, schema, spectator = seat === null ? spectatorName : null } = input
+  draft.settle(ActionQueue.push(actions, { id, action, spectator }, schema))
+  if (room === null) draft.abandon("all", "the client has not entered a room")
+  else if (options.sender === undefined) draft.abandon("all", "this client was set up for a game without actions")
+}
+
+const advanceActions = (draft: Draft): void => {
+  const { isWelcome, options: { sender }, room, seat, views: { shown } } = draft.state
+  if (shown === null || room === null || sender === undefined) return
+  draft.settle(ActionQueue.settle(draft.state.actions, shown.view.seq))
+  if (!isWelcome) return
+  const [actions, batch] = ActionQueue.due(draft.state.actions, shown.view.seq, seat?.held.seat != null, draft.nowMs)
+  if (batch === null) return
+  draft.set({ actions })
+  draft.out({ _tag: "send", message: { _tag: "actions", room, sender, ...batch } })
 }

@@ -42,6 +42,7 @@ const meanings = new Map(Object.entries<Meaning>({
   "progress held": held,
   "progress holds": held,
   "input inputs": ["input", "inputs", "these are all my inputs that no view has acknowledged."],
+  "input actions": ["input", "actions", "apply this batch of actions, unless you already have."],
   "raft pre-vote": ["election", "pre-vote", "would you vote for me?"],
   "raft pre-vote-answer": ["election", "would", "this is how I would vote."],
   "raft vote": ["election", "vote?", "vote for me in this term."],

@@ -9,12 +9,17 @@ import { source } from "../../core/Random.ts"
 import * as SeatInputs from "../../core/screen/SeatInputs.ts"
 import type { Profile, RoomId, SeatId, SeatToken } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
+import { schemaProblem } from "../../protocol/SchemaProblem.ts"
 import type { BotLevel } from "../../protocol/Session.ts"
+import { guard } from "../../protocol/Validation.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { GameClient, type SeatError, type ShownView } from "../../services/GameClient.ts"
+import { GameClient, type HeldSeat, type SeatError, type ShownView } from "../../services/GameClient.ts"
 import { every, repeatedly } from "../../services/Organs.ts"
 import { Told } from "../../services/Told.ts"
 import * as ServiceDefaults from "./ServiceDefaults.ts"
+import { freshToken } from "./Tokens.ts"
+
+export { freshToken }
 
 /** The game does not define a bot. */
 export class NoBotError extends Told<NoBotError>()("NoBotError", {
@@ -29,7 +34,7 @@ export class NoBotError extends Told<NoBotError>()("NoBotError", {
   }
 }
 
-/** The game's `bot.think` threw an exception. */
+/** The game's `bot.think` threw an exception, or returned an invalid input or action. */
 export class BotFailedError extends Told<BotFailedError>()("BotFailedError", { thrown: Schema.Unknown }) {}
 
 /** An entry in the record of a bot's inputs and their acknowledgements. */
@@ -81,11 +86,24 @@ const actEveryMs = 200
 /** The maximum number of buffered views. A slow bot skips the oldest. */
 const unseenMax = 16
 
-/** Generates a random 128-bit seat token. */
-export const freshToken: Effect.Effect<SeatToken> = Effect.map(
-  Effect.replicateEffect(Random.nextIntBetween(0, 0x10000), 8),
-  (parts) => parts.map((part) => part.toString(16).padStart(4, "0")).join("") as SeatToken
-)
+/** Sends a bot's actions one at a time. After each, the bot must not think until it sees a view with the result. */
+const turnOf = Effect.fnUntraced(function*(held: HeldSeat, failure: (detail: string) => BotFailedError) {
+  const actions = yield* Mailbox.make<unknown>()
+  let [latestSeq, neededSeq, isActing] = [0, 0, false]
+  const actOnce = Effect.gen(function*() {
+    const action = yield* Effect.orDie(actions.take)
+    const result = yield* Effect.either(held.action?.(action) ?? Effect.void)
+    if (result._tag === "Left" && result.left.reason === "invalid") return yield* failure(result.left.detail)
+    neededSeq = latestSeq
+    isActing = false
+  })
+  return {
+    run: repeatedly(actOnce),
+    viewed: ({ view }: ShownView): void => void (latestSeq = view.seq),
+    act: (action: unknown): void => void (isActing = actions.unsafeOffer(action)),
+    mayThink: (seq: number): boolean => !isActing && seq >= Math.min(neededSeq, latestSeq)
+  }
+})
 
 /**
  * Plays one seat until interrupted, and then gives it up. Fails with `SeatError` if it cannot get a seat or loses it.
@@ -100,7 +118,7 @@ export const play = (
 ): Effect.Effect<never, NoBotError | BotFailedError | SeatError, GameClient | CurrentGame> =>
   Effect.scoped(Effect.gen(function*() {
     const client = ServiceDefaults.ofClient(yield* GameClient)
-    const { bot, name, ordering, tickRate } = yield* CurrentGame
+    const { bot, Input, name, ordering, tickRate } = yield* CurrentGame
     const isCommitted = ordering === "committed"
     if (bot === undefined) return yield* new NoBotError({ game: name })
     const clock = yield* Clock.clockWith(Effect.succeed)
@@ -114,11 +132,15 @@ export const play = (
     let inputs: SeatInputs.SeatInputs | null = null
     let memory = bot.start
     /** Views held back by the handicap, and the view that the bot currently sees. Both are empty until it is seated. */
-    let coming: Array<{ readonly game: unknown; readonly atMs: number }> = []
-    let newest: unknown = null
+    let coming: Array<{ readonly game: unknown; readonly seq: number; readonly atMs: number }> = []
+    let newest: (typeof coming)[number] | null = null
     let thoughtAtMs = -Infinity
     const { lateMs, slower, thinkEveryMs } = handicaps[options.level ?? "hard"]
     let actedAtMs = -Infinity
+    const isInput = guard(Input)
+    const failure = (thrown: unknown) =>
+      new BotFailedError({ detail: `The bot of ${name} failed: ${String(thrown)}`, thrown })
+    const turn = yield* turnOf(held, failure)
 
     const onView = Effect.fnUntraced(function*(shown: ShownView) {
       const { view } = shown
@@ -151,26 +173,33 @@ export const play = (
         }
         if (view.match.stage !== "playing") return
       }
-      coming.push({ game: view.game, atMs: nowMs() })
+      coming.push({ game: view.game, seq: view.seq, atMs: nowMs() })
       if (!isCommitted) yield* think
     })
 
     const think = Effect.suspend((): Effect.Effect<void, BotFailedError> => {
       const now = nowMs()
-      while (coming.length > 0 && now - coming[0]!.atMs >= lateMs) newest = coming.shift()!.game
+      while (coming.length > 0 && now - coming[0]!.atMs >= lateMs) newest = coming.shift()!
       if (inputs?.ledger == null || newest === null) return Effect.void
       const { seat } = inputs
       let { ledger } = inputs
-      if (isCommitted || now - thoughtAtMs >= thinkEveryMs) {
+      if (
+        turn.mayThink(newest.seq) &&
+        (isCommitted || now - thoughtAtMs >= thinkEveryMs)
+      ) {
         thoughtAtMs = now
         let thought: ReturnType<typeof bot.think>
         try {
-          thought = bot.think(newest, seat, memory, chance)
+          thought = bot.think(newest.game, seat, memory, chance)
         } catch (thrown) {
-          return new BotFailedError({ detail: `The bot of ${name} failed: ${String(thrown)}`, thrown })
+          return failure(thrown)
         }
         memory = thought.memory
+        if (thought.action !== undefined) turn.act(thought.action)
         if (thought.input !== null) {
+          if (!isInput(thought.input)) {
+            return failure(`The input does not match the game's Input schema: ${schemaProblem(Input, thought.input)}`)
+          }
           const [pushed, number] = InputLedger.push(ledger, thought.input)
           ledger = pushed
           if (number !== null) options.record?.({ _tag: "input", seat, number, input: thought.input })
@@ -186,9 +215,12 @@ export const play = (
       ? every(slower * 1000 / tickRate, think)
       : Effect.void
     const unseen = yield* Mailbox.make<ShownView>({ capacity: unseenMax, strategy: "sliding" })
-    yield* client.follow(options.room, (shown) => unseen.unsafeOffer(shown))
+    yield* client.follow(options.room, (shown) => {
+      turn.viewed(shown)
+      unseen.unsafeOffer(shown)
+    })
     const views = repeatedly(Effect.flatMap(Effect.orDie(unseen.take), onView))
-    const playing = Effect.all([thinking, views, Stream.runDrain(held.seats)], { concurrency: "unbounded" })
+    const playing = Effect.all([thinking, views, Stream.runDrain(held.seats), turn.run], { concurrency: "unbounded" })
     // The caller receives every failure of these fibers, so Effect must not also log them as unhandled.
     yield* Effect.withUnhandledErrorLogLevel(playing, Option.none())
     return yield* Effect.never

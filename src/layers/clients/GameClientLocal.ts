@@ -12,7 +12,7 @@ import * as ClusterPicture from "./ClusterPicture.ts"
 import * as OverReplica from "./OverReplica.ts"
 import * as ServiceDefaults from "./ServiceDefaults.ts"
 
-export { hashToken } from "./SeatsHeld.ts"
+export { hashToken } from "./Tokens.ts"
 
 /** How often the cluster view is refreshed when nothing changes. */
 const clusterEveryMs = 1_000

@@ -15,6 +15,7 @@ import { RoomView } from "../../protocol/View.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import type { Place } from "../../services/Discovery.ts"
 import {
+  ActionError,
   type Client,
   type ClusterView,
   GameClient,
@@ -28,7 +29,9 @@ import { ServerList, ServerListError } from "../../services/ServerList.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import * as DatagramsDgram from "../udp/DatagramsDgram.ts"
 import * as UdpEndpoint from "../udp/UdpEndpoint.ts"
+import { PendingActions } from "./PendingActions.ts"
 import * as ServerSession from "./ServerSession.ts"
+import { freshToken } from "./Tokens.ts"
 
 /** How long a failed server is avoided while there are others, in milliseconds. */
 const shunnedMs = 2_000
@@ -68,6 +71,8 @@ interface RemoteScreenDeps {
   /** Called with the game's name each time a server welcomes this client. */
   readonly told: (game: string) => void
   readonly learn: (places: ReadonlyArray<Place>) => void
+  readonly games: Options["games"]
+  readonly inputRefused: (detail: string) => void
 }
 
 /** Drives the pure client session and carries out its outputs. Synchronous. */
@@ -76,6 +81,7 @@ class RemoteScreen {
   readonly notices = new Subscribers<Notice>("notices", noticesMax, "sliding")
   readonly clusters = new Subscribers<ClusterView>("cluster view", 1, "sliding")
   readonly seats = new Subscribers<SeatId>("seats", 1, "sliding")
+  private readonly pending = new PendingActions()
   cluster = nobody
   session: Session.State
   server: ServerSession.ServerSession | null = null
@@ -83,12 +89,20 @@ class RemoteScreen {
   private at: Place | null = null
   holder: Holder | null = null
 
-  constructor(private readonly deps: RemoteScreenDeps, foresees: Options["foresees"]) {
-    this.session = Session.initial({ version: protocolVersion, isView, foresees })
+  constructor(private readonly deps: RemoteScreenDeps, options: Pick<Session.Options, "foresees" | "sender">) {
+    this.session = Session.initial({ version: protocolVersion, isView, ...options })
   }
 
   say(message: ScreenMessage): void {
     this.server?.send(message)
+  }
+
+  /** Queues an action of the player, or of a spectator with this name. */
+  act(action: unknown, spectator?: string): Effect.Effect<void, ActionError> {
+    const schema = this.deps.games[this.session.node!.game]!.Action
+    return schema === undefined
+      ? Effect.fail(new ActionError({ reason: "refused", detail: "This game has no actions." }))
+      : this.pending.await((id) => this.put({ _tag: "action", id, action, schema, spectator }))
   }
 
   opened(server: ServerSession.ServerSession, at: Place): void {
@@ -130,9 +144,12 @@ class RemoteScreen {
         return
       case "set-back":
         return this.setBack(output)
+      case "action-settled":
+        return this.pending.settle(output)
       case "passed":
         if (output.message._tag === "cluster") this.clustered(output.message)
         else if (output.message._tag === "host-changed") this.notices.publish(output.message)
+        else if (output.message._tag === "input-refused") this.deps.inputRefused(output.message.detail)
     }
   }
 
@@ -238,6 +255,15 @@ const take = (screen: RemoteScreen): Client["take"] =>
             screen.say({ _tag: "inputs", epoch: shown.epoch, inputs: [first, ...rest] })
           }
         }),
+      action: (action) =>
+        Effect.suspend(() =>
+          screen.holder === holder
+            ? screen.act(action)
+            : new ActionError({
+              reason: "cancelled",
+              detail: "The action was not sent, because the player has no seat."
+            })
+        ),
       act: (act, ballot) => unlessGone(() => screen.say({ _tag: "act", act, ballot })),
       present: (isPresent) => unlessGone(() => screen.server?.hush(!isPresent)),
       leave: unlessGone(() => {
@@ -262,6 +288,11 @@ const clientOf = (screen: RemoteScreen): Client => {
     follow: (room, listener) =>
       screen.views.listen(() => enter(room), (shown) => shown.view.room === room && listener(shown)),
     take: take(screen),
+    spectatorAction: (room, name, action) =>
+      Effect.suspend(() => {
+        enter(room)
+        return screen.act(action, name)
+      }),
     open: (room, options) =>
       Effect.gen(function*() {
         while (!screen.cluster.rooms.some((known) => known.room === room)) {
@@ -287,7 +318,10 @@ const make = Effect.fnUntraced(function*(
   const servers = yield* ServerList
   const playing = yield* Deferred.make<AnyGame, ServerListError>()
   const run = yield* runner("server list updates")
+  const sender = Object.values(games).some(({ Action }) => Action !== undefined) ? yield* freshToken : undefined
   const screen = new RemoteScreen({
+    games,
+    inputRefused: (detail) => void run(Effect.annotateLogs(Effect.logWarning("input refused"), { detail })),
     endpoint,
     told: (game) =>
       Deferred.unsafeDone(
@@ -297,7 +331,8 @@ const make = Effect.fnUntraced(function*(
           : new ServerListError({ detail: `The servers play ${game}, which this program does not know.` })
       ),
     learn: (places) => void run(servers.learn(places))
-  }, foresees)
+  }, { foresees, sender })
+  yield* Effect.addFinalizer(() => Effect.sync(() => screen.put({ _tag: "close" })))
   yield* organ("server connection", serve(endpoint, screen))
   const game = yield* Deferred.await(playing)
   screen.put({ _tag: "reads", codec: viewCodec(game) })

@@ -8,7 +8,14 @@ import type { Sequel } from "../../core/replay/Sequel.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { isShowing, showingPrefix } from "../../protocol/Showing.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
-import { type Client, GameClient, type HeldSeat, SeatError, type ShownView } from "../../services/GameClient.ts"
+import {
+  ActionError,
+  type Client,
+  GameClient,
+  type HeldSeat,
+  SeatError,
+  type ShownView
+} from "../../services/GameClient.ts"
 import { organ, repeatedly } from "../../services/Organs.ts"
 import { Replays, type ReplaysService } from "../../services/Replays.ts"
 
@@ -90,6 +97,10 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
         })
         : live.watch(room),
     open: (room, options) => isShowing(room) ? Effect.void : live.open(room, options),
+    spectatorAction: (room, name, action) =>
+      isShowing(room) || live.spectatorAction === undefined
+        ? Effect.fail(new ActionError({ reason: "refused", detail: "This room does not accept actions." }))
+        : live.spectatorAction(room, name, action),
     take: (room, player) =>
       !isShowing(room) ? live.take(room, player) : Effect.suspend(() => {
         const playback = stages.get(room)?.playback

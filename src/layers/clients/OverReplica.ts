@@ -1,16 +1,20 @@
 /** All of `GameClient` except the cluster view. Views come from a replica, and requests go to the host. */
 import { Duration, Effect, Option, Stream, Struct } from "effect"
+import * as Actions from "../../core/Actions.ts"
 import type { Shown } from "../../core/replica/Folding.ts"
 import * as Room from "../../core/Room.ts"
-import type { PeerId } from "../../protocol/Ids.ts"
+import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { RoomView } from "../../protocol/View.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import type { Client, Notice, ShownView } from "../../services/GameClient.ts"
 import { Moderator } from "../../services/Moderator.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { runner } from "../../services/Organs.ts"
+import { LocalActions, requestOf } from "./LocalActions.ts"
 import * as Moderating from "./Moderating.ts"
 import * as SeatsHeld from "./SeatsHeld.ts"
+import { hashToken } from "./Tokens.ts"
 
 /** A view together with its room state, which is private because clients must not see the hashes of seat tokens. */
 class LocalView implements ShownView {
@@ -29,7 +33,9 @@ export const make = Effect.fnUntraced(
     const config = yield* ClusterConfig
     const game = yield* CurrentGame
     const { peerId } = yield* NodeIdentity
-    const { giveUpOrphans, take } = yield* SeatsHeld.make(replica, server, LocalView.stateOf)
+    const acting = { game, replica, run: yield* runner("action sender") }
+    const spectators = new Map<RoomId, LocalActions>()
+    const { giveUpOrphans, take } = yield* SeatsHeld.make(replica, server, LocalView.stateOf, acting)
     const disputes = { count: 0 }
 
     /** Maps states to views. Yields none if the game's rules throw, in which case the host ends the room. */
@@ -76,6 +82,18 @@ export const make = Effect.fnUntraced(
           })
         }),
       take,
+      spectatorAction: (room, name, action) =>
+        Effect.suspend(() => {
+          const actions = spectators.get(room)
+            ?? new LocalActions(acting, room, (batch, by) => server.submit(requestOf(room, by!, batch)))
+          spectators.set(room, actions)
+          return actions.send(action, name)
+        }),
+      relay: (room, name, batch) => server.submit(requestOf(room, name, batch)),
+      resultIn: (shown, batch) => {
+        const state = LocalView.stateOf(shown)
+        return state === undefined ? null : Actions.resultOf(state, hashToken(batch.sender), batch)
+      },
       dispute: (room, seat, detail) =>
         Effect.suspend(() => {
           disputes.count++

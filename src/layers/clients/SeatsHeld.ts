@@ -3,17 +3,25 @@
  * player leaves. The decisions are made in `core/screen/HeldSeat`.
  */
 import { Clock, Deferred, Duration, Effect, Scope, Stream, SubscriptionRef } from "effect"
-import { createHash } from "node:crypto"
 import type * as Room from "../../core/Room.ts"
 import * as HeldSeats from "../../core/screen/HeldSeat.ts"
 import type { SeatRecord } from "../../protocol/Event.ts"
-import type { PeerId, RoomId, SeatId, SeatToken, TokenHash } from "../../protocol/Ids.ts"
+import type { PeerId, RoomId, SeatId, TokenHash } from "../../protocol/Ids.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
-import { type Client, endOf, type HeldSeat, SeatError, type ShownView } from "../../services/GameClient.ts"
+import {
+  type Client,
+  endOf,
+  type HeldSeat,
+  type RelayedBatch,
+  SeatError,
+  type ShownView
+} from "../../services/GameClient.ts"
 import type { GameServer } from "../../services/GameServer.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, every, organ } from "../../services/Organs.ts"
 import type { Replica } from "../../services/Replica.ts"
+import { type Dependencies, LocalActions, requestOf } from "./LocalActions.ts"
+import { hashToken } from "./Tokens.ts"
 
 /** Read access to rooms, on a node or a gateway. */
 export interface Rooms extends Omit<Replica["Type"], "counters" | "reigns"> {
@@ -27,9 +35,6 @@ export interface Wishes extends Pick<GameServer["Type"], "submit"> {
     { readonly room: RoomId; readonly tokenHash: TokenHash; readonly reason: SeatError["reason"] }
   >
 }
-
-/** Hashes a seat token. Rooms store only the hash. */
-export const hashToken = (token: SeatToken): TokenHash => createHash("sha256").update(token).digest("hex") as TokenHash
 
 const standingAt = (self: PeerId, record: SeatRecord | undefined): HeldSeats.Standing => {
   if (record === undefined) return { _tag: "missing" }
@@ -49,6 +54,7 @@ interface SeatDeps {
   readonly replica: Rooms
   readonly server: Wishes
   readonly refused: Refused
+  readonly acting: Dependencies
   readonly layerScope: Scope.Scope
   /** The number of local holders of each token. */
   readonly holders: Map<TokenHash, number>
@@ -94,15 +100,53 @@ const refusals = Effect.fnUntraced(function*({ refusals }: Wishes) {
   return refused
 })
 
+/** Counts the token as held until the scope closes. Then `quit` reports the player as away, unless they have left. */
+const countHolder = (
+  { config, holders, layerScope, replica }: SeatDeps,
+  room: RoomId,
+  tokenHash: TokenHash,
+  quit: Effect.Effect<void>,
+  hasLeft: () => boolean
+): Effect.Effect<unknown, never, Scope.Scope> => {
+  // An absent player pauses a match, so report the absence only if the player does not return soon, here or
+  // elsewhere.
+  const unlessBack = Effect.suspend(() => holders.has(tokenHash) ? Effect.void : quit)
+  const goAway = Effect.flatMap(replica.state(room), (state) =>
+    hasLeft()
+      ? Effect.void
+      : state === null || state.match === null
+      ? quit
+      : Scope.extend(
+        errand(
+          "delayed seat release",
+          Effect.zipRight(Effect.sleep(Duration.millis(config.freezeAfterMs)), unlessBack)
+        ),
+        layerScope
+      ))
+  return Effect.acquireRelease(
+    Effect.sync(() => holders.set(tokenHash, (holders.get(tokenHash) ?? 0) + 1)),
+    () =>
+      Effect.suspend(() => {
+        const others = holders.get(tokenHash)! - 1
+        if (others === 0) holders.delete(tokenHash)
+        else holders.set(tokenHash, others)
+        return goAway
+      })
+  )
+}
+
 const take = (deps: SeatDeps): Client["take"] =>
   Effect.fnUntraced(function*(room, player) {
-    const { config, holders, layerScope, looks, peerId, replica, server, stateOf } = deps
+    const { config, looks, peerId, replica, server, stateOf } = deps
     const tokenHash = hashToken(player.token)
     const record = Effect.sync(() => recordIn(replica, room, tokenHash))
     const standing = () => standingAt(peerId, recordIn(replica, room, tokenHash))
     const told = yield* SubscriptionRef.make<SeatId | null>(null)
     const gone = yield* Deferred.make<never, SeatError>()
     let held = HeldSeats.asked
+
+    const relay = (batch: RelayedBatch): Effect.Effect<void> => submit((mine) => requestOf(room, mine, batch))
+    const actions = new LocalActions(deps.acting, room, relay)
 
     const ask = server.submit((reign) => ({
       _tag: "take-seat",
@@ -143,39 +187,22 @@ const take = (deps: SeatDeps): Client["take"] =>
     })
     const refused = Effect.raceFirst(deps.refused(room, tokenHash), untilEnd(replica, room))
     const seat = yield* Effect.interruptible(Effect.raceFirst(refused, acquire))
-    yield* Effect.addFinalizer(() => Effect.sync(() => looks.delete(look)))
+    yield* Effect.addFinalizer(() =>
+      Effect.sync(() => {
+        looks.delete(look)
+        actions.close("the player left the seat")
+      })
+    )
     looks.add(look)
     const lookAtRefusal = Effect.catchAll(refused, (error) =>
       Effect.suspend(() => {
         held = HeldSeats.refused(held, standing())
-        return held.end === "gone" ? Deferred.fail(gone, error) : Effect.void
+        if (held.end !== "gone") return Effect.void
+        actions.close(`the seat was lost (${error.reason})`)
+        return Deferred.fail(gone, error)
       }))
     yield* organ("seat refusal watcher", Effect.forever(lookAtRefusal))
-    // An absent player pauses a match, so report the absence only if the player does not return soon, here or
-    // elsewhere.
-    const unlessBack = Effect.suspend(() => holders.has(tokenHash) ? Effect.void : quit("away"))
-    const goAway = Effect.flatMap(replica.state(room), (state) =>
-      held.end === "left"
-        ? Effect.void
-        : state === null || state.match === null
-        ? quit("away")
-        : Scope.extend(
-          errand(
-            "delayed seat release",
-            Effect.zipRight(Effect.sleep(Duration.millis(config.freezeAfterMs)), unlessBack)
-          ),
-          layerScope
-        ))
-    yield* Effect.acquireRelease(
-      Effect.sync(() => holders.set(tokenHash, (holders.get(tokenHash) ?? 0) + 1)),
-      () =>
-        Effect.suspend(() => {
-          const others = holders.get(tokenHash)! - 1
-          if (others === 0) holders.delete(tokenHash)
-          else holders.set(tokenHash, others)
-          return goAway
-        })
-    )
+    yield* countHolder(deps, room, tokenHash, quit("away"), () => held.end === "left")
 
     const submit = (of: (seat: SeatId) => Parameters<typeof server.submit>[0]): Effect.Effect<void> =>
       Effect.suspend(() => {
@@ -199,9 +226,12 @@ const take = (deps: SeatDeps): Client["take"] =>
           ? Effect.void
           : submit((mine) => (reign) => ({ _tag: "inputs", reign, room, seat: mine, inputs })),
       act: (act, ballot) => submit((mine) => (reign) => ({ _tag: "act", reign, room, seat: mine, act, ballot })),
+      action: (action) => actions.send(action, null),
+      relay,
       present: (isPresent) => Effect.suspend(() => heed(HeldSeats.present(held, isPresent))),
       leave: Effect.suspend(() => {
         held = HeldSeats.left(held)
+        actions.close("the player left the seat")
         return quit("leave")
       })
     } satisfies HeldSeat
@@ -209,7 +239,12 @@ const take = (deps: SeatDeps): Client["take"] =>
 
 /** `stateOf` returns the room state behind one of this node's views. */
 export const make = Effect.fnUntraced(
-  function*(replica: Rooms, server: Wishes, stateOf: (shown: ShownView) => Room.RoomState | undefined) {
+  function*(
+    replica: Rooms,
+    server: Wishes,
+    stateOf: (shown: ShownView) => Room.RoomState | undefined,
+    acting: Dependencies
+  ) {
     const config = yield* ClusterConfig
     const { peerId } = yield* NodeIdentity
     const layerScope = yield* Effect.scope
@@ -253,7 +288,7 @@ export const make = Effect.fnUntraced(
 
     return {
       giveUpOrphans,
-      take: take({ config, holders, layerScope, looks, peerId, refused, replica, server, stateOf })
+      take: take({ acting, config, holders, layerScope, looks, peerId, refused, replica, server, stateOf })
     }
   }
 )

@@ -15,7 +15,7 @@ import { KnownRegistry } from "./KnownRegistry.ts"
 
 export interface Own extends Pick<Status, "role" | "waitsFor">, Omit<ShardingStatus, "runners"> {
   readonly rooms: ReadonlyArray<RoomState>
-  readonly counters: Partial<Counters>
+  readonly counters: Partial<Counters> & { readonly inputsInvalid?: number }
 }
 
 const zeros = Object.fromEntries(Object.keys(Counters.fields).map((name) => [name, 0])) as Counters
@@ -41,6 +41,8 @@ export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>) {
   const startedMs = yield* Clock.currentTimeMillis
   const status = Effect.gen(function*() {
     const { counters, isDrained, isReady, role, rooms, waitsFor } = yield* own
+    const { inputsInvalid = 0, ...counted } = counters
+    const frames = yield* links.counters
     const health = yield* detector.health
     const runners = known.now.members.map(({ group, isDraining, name, number, peerId }) => {
       const count = (as: "owner" | "standby") =>
@@ -67,7 +69,7 @@ export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>) {
       }),
       players: rooms.flatMap((state) => playersOf(game, state)),
       rooms: rooms.map((state) => roomOf(game, state, new Map())),
-      counters: { ...zeros, ...yield* links.counters, ...counters },
+      counters: { ...zeros, ...frames, framesRejected: frames.framesRejected + inputsInvalid, ...counted },
       sharding: { isReady, isDrained, runners }
     } satisfies Status as Status
   })

@@ -4,12 +4,12 @@
  */
 import * as RunnerAddress from "@effect/cluster/RunnerAddress"
 import { Hash, HashRing } from "effect"
-import { shapeHash } from "../../core/Shape.ts"
+import { gameShape } from "../../core/Shape.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { type Member, type Registry, shardCount } from "../../protocol/Registry.ts"
 
-export const groupOf = ({ Input, State, version }: AnyGame): string => `v${version}-${shapeHash([State, Input])}`
+export const groupOf = (game: AnyGame): string => `v${game.version}-${gameShape(game)}`
 
 export const entityIdOf = (group: string, room: RoomId): string => `${group}/${room}`
 

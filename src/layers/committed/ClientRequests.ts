@@ -1,4 +1,7 @@
 /** Turns the requests of this node's clients into operations for the log of a committed game. Synchronous. */
+import * as Actions from "../../core/Actions.ts"
+import * as Inputs from "../../core/sequencer/Inputs.ts"
+import { seatOf } from "../../core/sequencer/Requests.ts"
 import type { Outcome } from "../../protocol/Committed.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { InputMessage, SeatRefused } from "../../protocol/Input.ts"
@@ -41,6 +44,8 @@ export class ClientRequests {
           moderator: message.moderator,
           measure: message.measure
         })
+      case "actions":
+        return this.actions(message)
       case "act":
       case "seat-refused":
         return
@@ -57,9 +62,20 @@ export class ClientRequests {
 
   private inputs({ inputs, room, seat }: MessageOf<"inputs">): void {
     const state = this.rooms.present().get(room)
-    const record = state?.seats.find((one) => one.seat === seat)
-    if (state === undefined || record === undefined || record.node !== this.self) return
-    if (!inputs.every(([, input]) => this.isInput(input))) this.counters.inputsInvalid++
-    else this.counters.inputsDuplicate += this.queue.input(state, seat, record.lastInput, inputs)
+    const record = state && seatOf(state, this.self, seat)
+    if (state === undefined || record === undefined) return
+    const { counters } = this
+    counters.inputsDuplicate += this.queue.input(
+      state,
+      seat,
+      record.lastInput,
+      Inputs.valid(inputs, this.isInput, counters)
+    )
+  }
+
+  /** Applying the log ignores a repeated batch. This check only keeps most repeats out of the log. */
+  private actions({ reign: _, ...wish }: MessageOf<"actions">): void {
+    const state = this.rooms.present().get(wish.room)
+    if (state !== undefined && Actions.resultOf(state, wish.sender, wish) === null) this.queue.add(wish)
   }
 }

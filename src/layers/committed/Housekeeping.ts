@@ -3,12 +3,12 @@
  * expire old seats and rooms. Synchronous.
  */
 import type { RoomState } from "../../core/Room.ts"
+import { absentAfterMs, missingBy } from "../../core/sequencer/Absences.ts"
+import { emptyRoomMs } from "../../core/sequencer/Opening.ts"
 import type { Wish, WishOf } from "../../protocol/Committed.ts"
 import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
 import { equals, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
 import type { ClusterSettings } from "../../services/ClusterConfig.ts"
-import { emptyRoomMs } from "../ticking/Ordering.ts"
-import { absentAfterMs } from "../ticking/Plans.ts"
 
 /** Parameters of a new room: a random seed and, optionally, its moderator. */
 export type Opening = Pick<WishOf<"open">, "seed" | "moderator">
@@ -72,8 +72,8 @@ export class Housekeeping {
       for (const { awaySince, node } of seats) if (awaySince === null) nodes.add(node)
     }
     return [...nodes].filter((node) => {
-      const state = node === self ? "up" : health.get(node)?.state ?? "gone"
-      return state !== "up" && age(`absent ${node}`) >= (state === "gone" ? 0 : absentAfterMs)
+      const missing = node === self ? null : missingBy(health.get(node))
+      return missing !== null && age(`absent ${node}`) >= absentAfterMs(missing)
     }).map((node) => ({ _tag: "absent", reign, node }))
   }
 

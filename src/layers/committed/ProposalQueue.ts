@@ -29,6 +29,8 @@ const keyOf = (wish: Exclude<Wish, { readonly _tag: "inputs" }>): string => {
   switch (wish._tag) {
     case "take":
       return `${wish.room} ${wish.tokenHash}`
+    case "actions":
+      return `${wish.room} ${wish.sender} actions`
     case "quit":
     case "release":
       return `${wish.room} ${wish.seat} ${wish._tag}`

@@ -9,6 +9,7 @@ import type { ReignChange } from "../../core/replica/ReignHistory.ts"
 import * as Room from "../../core/Room.ts"
 import { headOf } from "../../core/RoomStore.ts"
 import { locksOf, memberOf } from "../../core/standby/Registry.ts"
+import { wear, wornMax } from "../../core/Wear.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { type Epoch, mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
@@ -138,7 +139,7 @@ export class AttachedRooms {
 
   room(from: PeerId, { epoch, state }: ShardMessageOf<"room">): void {
     if (!this.isOwner(from, state.room, epoch)) return
-    if (!this.isState(state.game)) return this.ground.reject(from, "an invalid room")
+    if (!this.isState(state.game) || wear(state) > wornMax) return this.ground.reject(from, "an invalid room")
     const before = this.stateOf(state.room)
     if (before !== null && Room.compareHeads(state, before) < 0) return
     if (this.folding.adopt(state, state.reign)) this.show(state, this.ground.post.nowMs())

@@ -2,7 +2,7 @@
 import { Effect } from "effect"
 import { join } from "node:path"
 import type { Stored } from "../../core/raft/Entry.ts"
-import { shapeHash } from "../../core/Shape.ts"
+import { gameShape } from "../../core/Shape.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { Command, CommittedSnapshot } from "../../protocol/Committed.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
@@ -12,10 +12,10 @@ import { RaftStorageError } from "../../services/RaftStorage.ts"
 import { type Payloads, payloadsOf } from "../raft/StoredPayloads.ts"
 import * as GroupFile from "./GroupFile.ts"
 
-export const rulesOf = ({ Input, name, State, version }: AnyGame): GroupFile.Rules => ({
-  name,
-  version,
-  shape: shapeHash([State, Input])
+export const rulesOf = (game: AnyGame): GroupFile.Rules => ({
+  name: game.name,
+  version: game.version,
+  shape: gameShape(game)
 })
 
 const [readCommand, readSnapshot] = [bodyReader(Command), bodyReader(CommittedSnapshot)]

@@ -9,10 +9,12 @@
 import { Unreadable } from "../../core/codec/Bits.ts"
 import { logsCodec } from "../../core/codec/Logs.ts"
 import type { Draft, RoomState } from "../../core/Room.ts"
+import { emptyRoomMs } from "../../core/sequencer/Opening.ts"
 import { Copies } from "../../core/standby/Copies.ts"
 import type { Membership } from "../../core/standby/Membership.ts"
 import { OwnedShard } from "../../core/standby/OwnedShard.ts"
 import { empty, locksOf, memberOf } from "../../core/standby/Registry.ts"
+import { isWornOut, wear, wornMax } from "../../core/Wear.ts"
 import { roomsMax } from "../../protocol/Event.ts"
 import type { Epoch, PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { InputMessage } from "../../protocol/Input.ts"
@@ -21,7 +23,6 @@ import type { ShardMessageOf } from "../../protocol/Shards.ts"
 import type { Measure } from "../cluster/ClusterMetrics.ts"
 import type { Post } from "../cluster/Post.ts"
 import { shardOf } from "../cluster/Ring.ts"
-import { emptyRoomMs } from "../ticking/Ordering.ts"
 import { Bundles } from "./Bundles.ts"
 import { HostedRoom, type RoomContext } from "./HostedRoom.ts"
 
@@ -101,7 +102,7 @@ export class Shards {
   host(shard: OwnedShard, state: RoomState, first: ReadonlyArray<Draft>): HostedRoom {
     const room = new HostedRoom(this.ground, shard, this.reignOf(shard), state)
     this.rooms.set(state.room, room)
-    this.order(room, first)
+    this.order(room, isWornOut(state) ? [...first, { _tag: "ended", why: "numbers" }] : first)
     return room
   }
 
@@ -173,7 +174,9 @@ export class Shards {
   copy(from: PeerId, { epoch, rooms, shard, step, to, turn }: ShardMessageOf<"copy">): void {
     const { group, isState, reject } = this.ground
     if (to !== this.self || !this.follows(from, shard, epoch)) return
-    if (!rooms.every(({ game, room }) => isState(game) && shardOf(group, room) === shard)) {
+    if (
+      !rooms.every((state) => isState(state.game) && wear(state) <= wornMax && shardOf(group, state.room) === shard)
+    ) {
       return reject(from, "an invalid room")
     }
     this.copies.keep(shard, { epoch, turn, step, rooms: new Map(rooms.map((state) => [state.room, state])) })

@@ -1,10 +1,12 @@
 /** Handles messages from clients: applies the rate limit, validates each message and dispatches it. */
 import { Effect, Schema } from "effect"
+import { fingerprintOf } from "../../core/InputLedger.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
+import { schemaProblem } from "../../protocol/SchemaProblem.ts"
 import { type BotLevel, ScreenMessage } from "../../protocol/Session.ts"
 import { isShowing } from "../../protocol/Showing.ts"
 import { guard } from "../../protocol/Validation.ts"
@@ -18,6 +20,7 @@ import type { GatewayMetrics } from "./GatewayMetrics.ts"
 import type { Holdings } from "./Holdings.ts"
 import type * as RoomFeeds from "./RoomFeeds.ts"
 import { encode, invalidMessagesMax, type Screen } from "./Screen.ts"
+import { ScreenActions } from "./ScreenActions.ts"
 import type * as ScreenSeats from "./ScreenSeats.ts"
 
 /** How long to keep trying to open a room. */
@@ -30,9 +33,25 @@ const inputsWaitingMax = 8_192
  * Each message's cost against the rate limit (1 if not listed). Messages that make work for the whole cluster cost
  * more.
  */
-const costs: { readonly [tag: string]: number } = { join: 24, leave: 24, open: 24, "add-bot": 24, resync: 8, act: 8 }
+const costs: { readonly [tag: string]: number } = {
+  join: 24,
+  leave: 24,
+  open: 24,
+  "add-bot": 24,
+  resync: 8,
+  act: 8,
+  actions: 2
+}
 
 const decode = bodyReader(ScreenMessage)
+
+const areConsecutive = (inputs: ReadonlyArray<NumberedInput>): boolean =>
+  inputs.every(([number], index) => number === inputs[0]![0] + index && number > 0)
+
+const refusalOf = (Input: Schema.Schema.AnyNoContext, [number, input]: NumberedInput): Uint8Array => {
+  const detail = `The input does not match the game's Input schema: ${schemaProblem(Input, input)}`
+  return encode({ _tag: "input-refused", number, fingerprint: fingerprintOf(input), detail })
+}
 
 export const make = Effect.fnUntraced(function*(
   feeds: Effect.Effect.Success<ReturnType<typeof RoomFeeds.make>>,
@@ -58,17 +77,24 @@ export const make = Effect.fnUntraced(function*(
     }
   }
 
-  const areInputs = (inputs: ReadonlyArray<NumberedInput>): boolean =>
-    inputs.every(([number, input], index) => number === inputs[0]![0] + index && number > 0 && isInput(input))
-
   const sendInputs = (screen: Screen, epoch: number, inputs: ReadonlyArray<NumberedInput>): void => {
     const { feed, seating } = screen
     if (seating === null) return
     // These inputs were numbered in an older epoch, possibly in another lineage. The client resends them once it sees
     // the new epoch.
     if (feed !== null && feed.newest !== null && epoch < feed.newest.epoch) return
-    if (!areInputs(inputs) || !seating.audit.sent(inputs)) return reject(screen)
-    submit(seating.held.input(inputs))
+    if (!areConsecutive(inputs)) return reject(screen)
+    const invalidAt = inputs.findIndex(([, input]) => !isInput(input))
+    // A mistake in the game's own client causes this, so the client learns the field and stays connected.
+    if (invalidAt >= 0) {
+      rejections.add()
+      metrics.rejected(1)
+      screen.send(refusalOf(game.Input, inputs[invalidAt]!))
+    }
+    const valid = invalidAt < 0 ? inputs : inputs.slice(0, invalidAt)
+    if (valid.length === 0) return
+    if (!seating.audit.sent(valid)) return reject(screen)
+    submit(seating.held.input(valid))
   }
 
   const join = (screen: Screen, join: ScreenSeats.Join): void => {
@@ -93,6 +119,9 @@ export const make = Effect.fnUntraced(function*(
     switch (message._tag) {
       case "inputs":
         return sendInputs(screen, message.epoch, message.inputs)
+      case "actions":
+        screen.actions ??= new ScreenActions(screen, game, client, submit)
+        return screen.actions.receive(message) ? undefined : reject(screen)
       case "ping":
         if (message.holds !== undefined) screen.views.confirm(message.holds)
         return screen.send(encode({ _tag: "pong", at: message.at }))

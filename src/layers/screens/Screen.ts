@@ -8,7 +8,7 @@ import type { RoomFeed, Watcher } from "../../core/screen/RoomFeed.ts"
 import { ViewSender } from "../../core/screen/ViewSender.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
-import type { NodeMessage } from "../../protocol/Session.ts"
+import type { NodeMessage, SendActions } from "../../protocol/Session.ts"
 import type { HeldSeat } from "../../services/GameClient.ts"
 import type { ScreenEnd, ScreenSocket } from "../../services/Screens.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
@@ -60,6 +60,8 @@ export class Screen implements Watcher {
   isPresent = true
   /** The token of the seat that the client holds or is waiting for. */
   token: string | null = null
+  /** Null until the client sends an action. */
+  actions: (Watcher & { readonly receive: (batch: SendActions) => boolean }) | null = null
   invalidMessages = 0
   heardAtMs: number
   /** Whether the client has ever sent a valid message. */
@@ -110,9 +112,11 @@ export class Screen implements Watcher {
   }
 
   viewed(): void {
-    if (!this.isDue) return
-    this.audit()
-    this.flush()
+    if (this.isDue) {
+      this.audit()
+      this.flush()
+    }
+    this.actions?.viewed()
   }
 
   private get isDue(): boolean {

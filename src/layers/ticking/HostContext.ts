@@ -1,7 +1,8 @@
 /** The services and the mutable host state that the parts of the game server share. */
 import { Clock, Effect } from "effect"
-import { InputBuffer } from "../../core/InputBuffer.ts"
+import type { InputBuffer } from "../../core/InputBuffer.ts"
 import type { HeldRooms } from "../../core/RoomStore.ts"
+import { Sequencer } from "../../core/sequencer/Sequencer.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { Cut } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
@@ -25,9 +26,7 @@ export class HostContext {
   offered: ReignRef | null = null
   /** This node's last reign whose sync completed. */
   synced: ReignRef | null = null
-  /** Since when each node that has seats has been unreachable, in monotonic milliseconds. */
-  readonly absentSince = new Map<PeerId, { readonly sinceMs: number; readonly isGone: boolean }>()
-  readonly buffers = new Map<RoomId, InputBuffer>()
+  readonly sequencer: Sequencer
 
   constructor(
     readonly self: PeerId,
@@ -41,7 +40,13 @@ export class HostContext {
     readonly invariants: InvariantsService,
     /** Monotonic milliseconds. */
     readonly nowMs: () => number
-  ) {}
+  ) {
+    this.sequencer = new Sequencer(game, config)
+  }
+
+  get buffers(): Map<RoomId, InputBuffer> {
+    return this.sequencer.buffers
+  }
 
   get store(): HeldRooms {
     return this.rooms.store
@@ -54,12 +59,6 @@ export class HostContext {
   /** How much of a room's log this node counts as held. With a quorum, only the part that survives a restart. */
   tipOf({ room, seq }: Cut): Seq {
     return this.config.quorum ? Math.min(seq, this.journal.keptUpTo(room)) as Seq : seq
-  }
-
-  bufferOf(room: RoomId): InputBuffer {
-    let buffer = this.buffers.get(room)
-    if (buffer === undefined) this.buffers.set(room, buffer = new InputBuffer())
-    return buffer
   }
 
   get livePeers(): Effect.Effect<ReadonlyArray<PeerId>> {

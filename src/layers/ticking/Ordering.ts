@@ -1,42 +1,22 @@
 /**
- * The host's sequencer: orders the next events of each room, replicates them, and shows those that another node holds
- * too.
+ * Drives the sequencer at the host: numbers the next events of each room, replicates them, and shows those that another
+ * node holds too.
  */
-import { Effect, Random } from "effect"
+import { Cause, Effect, Random } from "effect"
 import { isPackable, logsCodec } from "../../core/codec/Logs.ts"
 import { Compared } from "../../core/replica/Compared.ts"
 import * as Room from "../../core/Room.ts"
-import type { Head } from "../../protocol/Event.ts"
+import { missingBy } from "../../core/sequencer/Absences.ts"
+import { emptyRoomMs, opening } from "../../core/sequencer/Opening.ts"
 import { mainRoom, type RoomId, type Seq, type TokenHash } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { equals } from "../../protocol/Reign.ts"
 import type { LogEvents } from "../../protocol/Replication.ts"
 import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"
-import { Plans } from "./Plans.ts"
 
-/** A room without seats is closed after this time. The main room is never closed. */
-export const emptyRoomMs = 60_000
 /** If the main room ends, for example because its rules threw, it reopens after this time. */
 const reopenAfterMs = 1_000
-
-/** The event that opens a room. `before` is the end of the previous room of that name. */
-export const opening = (
-  room: RoomId,
-  seed: number,
-  options: RoomOptions | undefined,
-  moderator: TokenHash | null,
-  before: Head | undefined
-): Room.Draft => ({
-  _tag: "opened",
-  room,
-  seed,
-  ...(options !== undefined && { options }),
-  ...(moderator !== null && { moderator }),
-  ...(before?.seed !== undefined && {
-    predecessor: { seed: before.seed, ...(before.why !== undefined && { why: before.why }) }
-  })
-})
 
 /** Sends the events to all followers, each in the encoding that it reads. */
 const send = (
@@ -66,9 +46,10 @@ export type Ordering = ReturnType<typeof make>
  * moderator.
  */
 export const make = (context: HostContext, own: TokenHash | null) => {
-  const { buffers, config, detector, game, nowMs, rooms, store } = context
+  const { buffers, config, detector, game, nowMs, rooms, self, sequencer, store } = context
   const compared = new Compared(game, store)
-  const plans = new Plans(context)
+  /** Errors that the game threw in host-only code during this tick. */
+  const faults: Array<{ readonly room: RoomId; readonly thrown: unknown }> = []
   const emptySince = new Map<RoomId, number>()
 
   /** Appends the events to the room's log. Returns null if none was applied. */
@@ -137,10 +118,6 @@ export const make = (context: HostContext, own: TokenHash | null) => {
   const tickRoom = (mine: Hosting, room: RoomId, now: number): LogEvents | null => {
     const state = store.get(room)?.state
     if (state === undefined || state.ended) return null
-    // `view` and `outcome` may throw too, and then the room cannot be shown.
-    if (state.seq % config.digestEvery === 0 && Room.faultOf(game, state) !== null) {
-      return append(mine, room, [{ _tag: "ended", why: "rules" }])
-    }
     if (state.seats.length > 0 || room === mainRoom) emptySince.delete(room)
     else if (!emptySince.has(room)) emptySince.set(room, now)
     else if (now - emptySince.get(room)! >= emptyRoomMs) {
@@ -148,20 +125,29 @@ export const make = (context: HostContext, own: TokenHash | null) => {
       buffers.delete(room)
       return append(mine, room, [{ _tag: "ended" }])
     }
-    return append(mine, room, plans.next(state, now))
+    const keepsSeats = rooms.restart !== null && rooms.restart.ranMs() < config.seatKeptAfterRestartMs
+    return append(mine, room, sequencer.tick(state, now, (thrown) => faults.push({ room, thrown }), keepsSeats))
   }
 
   /** One tick of every room, in one frame. */
   const tick = Effect.fnUntraced(function*(mine: Hosting) {
     const now = nowMs()
-    plans.watchAbsence(yield* detector.health, now)
+    const health = yield* detector.health
+    const states = store.ids().map((room) => store.get(room)!.state)
+    sequencer.absences.watch(states, (node) => node === self ? null : missingBy(health.get(node)), now)
     const logs: Array<LogEvents> = []
     for (const room of store.ids()) {
       const log = tickRoom(mine, room, now)
       if (log !== null) logs.push(log)
     }
     yield* replicate(mine, logs, true)
-    if (plans.hasFaults) yield* plans.logFaults
+    for (const { room, thrown } of faults.splice(0)) {
+      const annotations = { room, game: game.name }
+      yield* Effect.annotateLogs(
+        Effect.logError("the game's view, outcome, absence or bot threw", Cause.die(thrown)),
+        annotations
+      )
+    }
     yield* keepMainRoom(mine, now)
   })
 

@@ -39,6 +39,9 @@ function* actionsOf(game: AnyGame, { segments }: Replay.Replay, player: string):
     if (own === undefined) continue
     const tick = state.clock
     if ("seat" in event && event.seat === own) yield { tick, what: event._tag === "acted" ? event.act : event._tag }
+    for (const action of event._tag === "actions" && event.by === own ? event.actions : []) {
+      yield { tick, what: `action: ${JSON.stringify(action)}` }
+    }
     for (const [seat, number, input] of event._tag === "tick" ? event.inputs : []) {
       if (seat === own) {
         yield { tick, what: `${number === 0 ? "by a bot" : `input ${number}`}: ${JSON.stringify(input)}` }

@@ -1,8 +1,8 @@
 /** Bots play for absent players. */
 import { afterEach, assert, it } from "vitest"
-import type { RoomState } from "../../../src/core/Room.ts"
-import { Substitutes } from "../../../src/layers/ticking/Substitutes.ts"
-import { raceOf } from "../../cluster/race.ts"
+import type { RoomState } from "../../src/core/Room.ts"
+import { Substitutes } from "../../src/core/sequencer/Substitutes.ts"
+import { raceOf } from "../cluster/race.ts"
 
 const real = Math.random
 afterEach(() => {
@@ -28,8 +28,12 @@ const stateOf = (seed: number, clock: number): RoomState =>
   }) as unknown as RoomState
 
 const played = (seed: number, clock = 100) => {
-  const substitutes = new Substitutes(game as never)
-  return [0, 1, 2].map((tick) => substitutes.inputs(stateOf(seed, clock + tick), []).map(([, , input]) => input))
+  const substitutes = new Substitutes(game as never, () => true)
+  return [0, 1, 2].map((tick) =>
+    substitutes.tick(stateOf(seed, clock + tick), []).flatMap((draft) => draft._tag === "tick" ? draft.inputs : []).map(
+      ([, , input]) => input
+    )
+  )
 }
 
 it("bots draw randomness only from the room, so the same room gives the same inputs", () => {

@@ -1,0 +1,103 @@
+/** Decides when a missing player is marked away, and when an away player is replaced by a bot or loses the seat. */
+import type { SeatRecord } from "../../protocol/Event.ts"
+import type { PeerId, RoomId, SeatId } from "../../protocol/Ids.ts"
+import * as Match from "../Match.ts"
+import type { Draft, RoomState } from "../Room.ts"
+import type { OrderedRules } from "./Requests.ts"
+
+/** A suspected node's seats are marked away if it does not recover within this time. */
+const suspectedMsMax = 1_000
+
+/** A node that is `gone` has no link. One that is `suspect` has a link but is silent. */
+export type Missing = "gone" | "suspect"
+
+/** Interprets a failure detector's entry for a node. Null if the node is up. */
+export const missingBy = (health: { readonly state: "up" | "suspect" } | undefined): Missing | null =>
+  health === undefined ? "gone" : health.state === "up" ? null : "suspect"
+
+/** How long a node may be missing before its players are marked away, outside a game of matches. */
+export const absentAfterMs = (missing: Missing): number => missing === "gone" ? 0 : suspectedMsMax
+
+export interface AbsenceTimes {
+  readonly freezeAfterMs: number
+  readonly dropAfterMs: number
+  readonly seatKeptMs: number
+}
+
+export interface AttendedRules extends OrderedRules {
+  // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own options type
+  readonly match?: NonNullable<OrderedRules["match"]> & { readonly absence: (options: any) => "bot" | "forfeit" }
+  readonly bot?: unknown
+}
+
+export class Absences {
+  private readonly nodes = new Map<PeerId, { readonly sinceMs: number; readonly missing: Missing }>()
+  /** Committed games measure absence in real time, because their clock advances only on moves. */
+  private readonly awaySinceMs = new Map<RoomId, ReadonlyMap<SeatId, number>>()
+
+  constructor(private readonly game: AttendedRules, private readonly times: AbsenceTimes) {}
+
+  /** Records which of the nodes that serve seats in these rooms are missing. Call it before each tick. */
+  watch(rooms: Iterable<RoomState>, missingOf: (node: PeerId) => Missing | null, nowMs: number): void {
+    const { nodes } = this
+    const seen = new Set<PeerId>()
+    for (const { seats } of rooms) {
+      for (const { node } of seats) {
+        const missing = missingOf(node)
+        if (missing === null) continue
+        seen.add(node)
+        nodes.set(node, { sinceMs: nodes.get(node)?.sinceMs ?? nowMs, missing })
+      }
+    }
+    for (const node of nodes.keys()) if (!seen.has(node)) nodes.delete(node)
+  }
+
+  /** Restarts a node's timeout, because one of its players has just returned. */
+  heardFrom(node: PeerId): void {
+    this.nodes.delete(node)
+  }
+
+  /** The events that are due. While `keepsSeats` is set, no away player loses a seat. */
+  due(state: RoomState, nowMs: number, keepsSeats: boolean): Array<Draft> {
+    if (this.game.ordering === "committed") this.timeAway(state, nowMs)
+    const drafts: Array<Draft> = []
+    for (const record of state.seats) {
+      const _tag = record.awaySince === null
+        ? this.ifMissing(state, record, nowMs)
+        : keepsSeats
+        ? null
+        : this.ifAway(state, record, nowMs)
+      if (_tag !== null) drafts.push({ _tag, seat: record.seat })
+    }
+    return drafts
+  }
+
+  private timeAway({ room, seats }: RoomState, nowMs: number): void {
+    const before = this.awaySinceMs.get(room)
+    const away = seats.filter(({ awaySince }) => awaySince !== null)
+    if (away.length === 0) this.awaySinceMs.delete(room)
+    else this.awaySinceMs.set(room, new Map(away.map(({ seat }) => [seat, before?.get(seat) ?? nowMs])))
+  }
+
+  private ifMissing({ match }: RoomState, { node }: SeatRecord, nowMs: number): "away" | null {
+    const absence = this.nodes.get(node)
+    if (absence === undefined) return null
+    // A match waits for all its players, so give this one time to come back through another node first.
+    const afterMs = match !== null ? this.times.freezeAfterMs : absentAfterMs(absence.missing)
+    return nowMs - absence.sinceMs >= afterMs ? "away" : null
+  }
+
+  private ifAway(state: RoomState, { awaySince, seat }: SeatRecord, nowMs: number): "left" | "substituted" | null {
+    const { game, times } = this
+    const { clock, match, options, room } = state
+    const isAwayFor = (ms: number): boolean =>
+      game.ordering === "committed"
+        ? nowMs - this.awaySinceMs.get(room)!.get(seat)! >= ms
+        : clock - awaySince! >= Math.round(ms / (1_000 / game.tickRate))
+    if (match === null || !Match.isOn(match) || !match.players.includes(seat)) {
+      return isAwayFor(times.seatKeptMs) ? "left" : null
+    }
+    if (!match.awaited.includes(seat) || !isAwayFor(times.dropAfterMs)) return null
+    return game.match?.absence(options) === "bot" && game.bot !== undefined ? "substituted" : "left"
+  }
+}

@@ -1,0 +1,26 @@
+/** When rooms open and close. */
+import type { Head } from "../../protocol/Event.ts"
+import type { RoomId, TokenHash } from "../../protocol/Ids.ts"
+import type { RoomOptions } from "../../protocol/Match.ts"
+import type { Draft } from "../Room.ts"
+
+/** A room without seats is closed after this time. The main room is never closed. */
+export const emptyRoomMs = 60_000
+
+/** The event that opens a room. `before` is the end of the previous room of that name. */
+export const opening = (
+  room: RoomId,
+  seed: number,
+  options: RoomOptions | undefined,
+  moderator: TokenHash | null,
+  before: Pick<Head, "seed" | "why"> | undefined
+): Draft => ({
+  _tag: "opened",
+  room,
+  seed,
+  ...(options !== undefined && { options }),
+  ...(moderator !== null && { moderator }),
+  ...(before?.seed !== undefined && {
+    predecessor: { seed: before.seed, ...(before.why !== undefined && { why: before.why }) }
+  })
+})

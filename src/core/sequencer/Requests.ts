@@ -1,0 +1,80 @@
+/**
+ * Decides which events a client's request produces. The answer depends only on the room's state, so a host, a runner
+ * and a committed log all decide alike. Stored Raft logs are replayed through these functions: a change here must not
+ * alter the result of any request that an earlier release could have stored.
+ */
+import type * as Action from "../../protocol/Action.ts"
+import type { SeatRecord } from "../../protocol/Event.ts"
+import type { PeerId, SeatId } from "../../protocol/Ids.ts"
+import type { InputMessage } from "../../protocol/Input.ts"
+import * as Actions from "../Actions.ts"
+import * as Match from "../Match.ts"
+import * as Moderation from "../Moderation.ts"
+import type { Draft, RoomState } from "../Room.ts"
+import * as Seats from "../Seats.ts"
+
+/** A message about an existing room, other than inputs, without its address. */
+export type Request = InputMessage extends infer Message
+  ? Message extends { readonly _tag: "take-seat" | "quit-seat" | "act" | "moderate" | "actions" }
+    ? Omit<Message, "reign" | "room">
+  : never
+  : never
+
+/** The events to append, possibly none, or the reason for refusing a seat. */
+export type Decision = ReadonlyArray<Draft> | "full" | "started" | "locked" | "removed"
+
+export interface OrderedRules extends Seats.SeatedRules {
+  readonly ordering?: "tick" | "committed"
+}
+
+/** A node may speak only for the seats that it serves. */
+export const seatOf = ({ seats }: RoomState, node: PeerId, seat: SeatId): SeatRecord | undefined =>
+  seats.find((record) => record.seat === seat && record.node === node)
+
+const take = (rules: OrderedRules, state: RoomState, taker: Seats.Taker): Decision => {
+  const back = Seats.back(state, taker)
+  if (back !== null) return back
+  if (state.match !== null && !Match.isOpen(state.match)) return "started"
+  return Seats.fresh(state, taker, Seats.limit(rules, state.options))
+}
+
+/** A player's actions wait while the player is away, and during a match's countdown or pause. */
+const mustWait = (state: RoomState, from: PeerId, seat: SeatId): boolean => {
+  const { match } = state
+  if (seatOf(state, from, seat)?.awaySince !== null) return true
+  return match !== null && Match.isOn(match) && match.stage !== "playing" && match.players.includes(seat)
+}
+
+const takeActions = (rules: OrderedRules, state: RoomState, from: PeerId, request: Action.Request): Decision => {
+  const { actions, by, number, sender } = request
+  if (Actions.resultOf(state, sender, request) !== null) return []
+  if (Actions.refusalOf(rules, typeof by === "string") !== null) return []
+  if (typeof by !== "string" && mustWait(state, from, by)) return []
+  const taken: Draft = { _tag: "actions", by, actions, batch: { sender, number } }
+  // A committed game's clock counts its moves. Replays and the choice between two diverged logs rely on that.
+  return rules.ordering === "committed" ? [taken, { _tag: "tick", inputs: [] }] : [taken]
+}
+
+/** Clients repeat their requests until they see the effect, so most requests produce no event. */
+export const decide = (rules: OrderedRules, state: RoomState, from: PeerId, request: Request): Decision => {
+  switch (request._tag) {
+    case "take-seat":
+      return request.node === from ? take(rules, state, request) : []
+    case "quit-seat": {
+      const { seat } = request
+      const record = seatOf(state, from, seat)
+      if (record === undefined) return []
+      if (request.for === "leave") return [{ _tag: "left", seat }]
+      return record.awaySince === null ? [{ _tag: "away", seat }] : []
+    }
+    case "act": {
+      const { act, ballot, seat } = request
+      const matters = state.match !== null && Match.matters(state.match, seat, act, ballot)
+      return matters && seatOf(state, from, seat) !== undefined ? [{ _tag: "acted", seat, act, ballot }] : []
+    }
+    case "moderate":
+      return Moderation.drafts(state, request.moderator, request.measure)
+    case "actions":
+      return takeActions(rules, state, from, request)
+  }
+}

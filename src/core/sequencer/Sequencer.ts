@@ -1,0 +1,102 @@
+/**
+ * Turns requests and the passage of time into events, for rooms that one machine orders: the host of a mesh or of
+ * servers, or a runner. Synchronous, with no clock or I/O. Its driver checks epochs, then numbers, applies and
+ * replicates the events. A committed log has no such machine, so `CommittedRooms` calls the same functions directly.
+ */
+import type { Schema } from "effect"
+import type { PeerId, RoomId } from "../../protocol/Ids.ts"
+import type { SeatInputs } from "../../protocol/Input.ts"
+import { guard } from "../../protocol/Validation.ts"
+import { InputBuffer } from "../InputBuffer.ts"
+import * as Room from "../Room.ts"
+import { Absences, type AbsenceTimes, type AttendedRules } from "./Absences.ts"
+import * as Inputs from "./Inputs.ts"
+import { decide, type Decision, type Request } from "./Requests.ts"
+import { type PlayedByBots, Substitutes } from "./Substitutes.ts"
+
+export interface SequencedGame extends Omit<AttendedRules, "bot">, Omit<PlayedByBots, keyof Room.AnyRules> {
+  readonly Input: Schema.Schema.AnyNoContext
+}
+
+export interface SequencerSettings extends AbsenceTimes {
+  /** The most inputs of one seat in one tick. */
+  readonly inputsPerTick: number
+  /** The game's `view` and `outcome` are tried once per this many events. */
+  readonly digestEvery: number
+}
+
+const guards = new WeakMap<SequencedGame, (input: unknown) => boolean>()
+
+export class Sequencer {
+  /** Each room's inputs that are waiting for a tick. */
+  readonly buffers = new Map<RoomId, InputBuffer>()
+  readonly absences: Absences
+  private readonly substitutes: Substitutes
+  private readonly isInput: (input: unknown) => boolean
+
+  constructor(
+    private readonly game: SequencedGame,
+    private readonly settings: SequencerSettings,
+    readonly counters: Inputs.InputCounters = { inputsDuplicate: 0, inputsInvalid: 0 }
+  ) {
+    this.absences = new Absences(game, settings)
+    this.isInput = guards.get(game) ?? guards.set(game, guard(game.Input)).get(game)!
+    this.substitutes = new Substitutes(game, this.isInput)
+  }
+
+  /**
+   * Buffers a seat's inputs until their tick. They must come from the node that serves the seat, unless the previous
+   * host `isForwarding` those that it had not applied.
+   */
+  offer(
+    state: Room.RoomState,
+    from: PeerId,
+    { inputs, seat }: Pick<typeof SeatInputs.Type, "inputs" | "seat">,
+    isForwarding = false
+  ): void {
+    const record = state.seats.find((one) => one.seat === seat)
+    if (record === undefined || (record.node !== from && !isForwarding)) return
+    let buffer = this.buffers.get(state.room)
+    if (buffer === undefined) this.buffers.set(state.room, buffer = new InputBuffer())
+    const { counters } = this
+    counters.inputsDuplicate += buffer.offer(seat, record.lastInput, Inputs.valid(inputs, this.isInput, counters))
+  }
+
+  /** Decides on a request. The driver must append the events immediately. */
+  request(state: Room.RoomState, from: PeerId, request: Request): Decision {
+    const decision = decide(this.game, state, from, request)
+    for (const draft of typeof decision === "string" ? [] : decision) {
+      if (draft._tag === "back") this.absences.heardFrom(from)
+      // The seat's next client numbers its own inputs from the last applied one.
+      if (draft._tag === "back" || draft._tag === "away" || draft._tag === "left") {
+        this.buffers.get(state.room)?.forget(draft.seat)
+      }
+    }
+    return decision
+  }
+
+  /**
+   * The room's next tick and the events before it. A committed game ticks only if there are inputs. If the game's
+   * `view`, `outcome`, `absence` or bot throws, the error goes to `threw` and the room ends.
+   */
+  tick(
+    state: Room.RoomState,
+    nowMs: number,
+    threw: (thrown: unknown) => void,
+    keepsSeats = false
+  ): ReadonlyArray<Room.Draft> {
+    try {
+      const fault = state.seq % this.settings.digestEvery === 0 ? Room.faultOf(this.game, state) : null
+      if (fault !== null) throw fault.thrown
+      const drafts = this.absences.due(state, nowMs, keepsSeats)
+      const given = this.buffers.get(state.room)?.take(this.settings.inputsPerTick) ?? []
+      if (this.game.ordering !== "committed") return [...drafts, ...this.substitutes.tick(state, given)]
+      const inputs = Inputs.committable(state, null, given, this.isInput)
+      // The inputs come first, because they were given while their seats were still present.
+      return inputs.length === 0 ? drafts : [{ _tag: "tick", inputs }, ...drafts]
+    } catch (thrown) {
+      threw(thrown)
+      return [{ _tag: "ended", why: "rules" }]
+    }
+  }
+}

@@ -1,0 +1,65 @@
+/**
+ * Bots that play for absent players at the host. The game's bot thinks once per tick, and its move becomes an input of
+ * the seat that does not count as the player's.
+ */
+import { type AppliedInput, bySubstitute } from "../../protocol/Event.ts"
+import type { RoomId, SeatId } from "../../protocol/Ids.ts"
+import { sendable } from "../Actions.ts"
+import { source } from "../Random.ts"
+import type * as Room from "../Room.ts"
+
+export interface PlayedByBots extends Pick<Room.AnyRules, "Action" | "view"> {
+  readonly bot?: {
+    readonly start: unknown
+    // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own view and memory types
+    readonly think: (view: any, seat: SeatId, memory: any, random: () => number) => {
+      readonly input: unknown
+      readonly memory: unknown
+      readonly action?: unknown
+    }
+  }
+}
+
+/** A room's active bots. */
+interface Bots {
+  readonly memories: Map<SeatId, unknown>
+  /** Seeded from the room's seed and the clock at which the bots started: different each time, but reproducible. */
+  readonly chance: () => number
+}
+
+export class Substitutes {
+  private readonly rooms = new Map<RoomId, Bots>()
+
+  /** A bot's invalid inputs and actions are dropped, because other nodes would refuse the events. */
+  constructor(private readonly game: PlayedByBots, private readonly accepts: (input: unknown) => boolean) {}
+
+  /** The bots' actions, followed by the tick with the players' and the bots' inputs. */
+  tick(state: Room.RoomState, given: ReadonlyArray<AppliedInput>): ReadonlyArray<Room.Draft> {
+    const { bot } = this.game
+    const { match, room } = state
+    if (bot === undefined || match === null || match.stage !== "playing" || match.substituted.length === 0) {
+      this.rooms.delete(room)
+      return [{ _tag: "tick", inputs: given }]
+    }
+    const { chance, memories } = this.botsOf(state)
+    const view = this.game.view(state.game)
+    const wanted: Array<AppliedInput> = []
+    const drafts: Array<Room.Draft> = []
+    for (const seat of match.substituted) {
+      const thought = bot.think(view, seat, memories.has(seat) ? memories.get(seat) : bot.start, chance)
+      memories.set(seat, thought.memory)
+      if (thought.input !== null && this.accepts(thought.input)) wanted.push([seat, bySubstitute, thought.input])
+      if (thought.action === undefined || this.game.Action === undefined) continue
+      const checked = sendable(thought.action, this.game.Action)
+      if (typeof checked !== "string") drafts.push({ _tag: "actions", by: seat, actions: [checked.action] })
+    }
+    const inputs = wanted.length === 0 ? given : [...given, ...wanted].sort(([a], [b]) => a - b)
+    return [...drafts, { _tag: "tick", inputs }]
+  }
+
+  private botsOf({ clock, room, seed }: Room.RoomState): Bots {
+    let bots = this.rooms.get(room)
+    if (bots === undefined) this.rooms.set(room, bots = { memories: new Map(), chance: source(seed + clock) })
+    return bots
+  }
+}

@@ -1,0 +1,114 @@
+/** Sends the actions of a bot or program that runs on a node or gateway, and reads their results from its replica. */
+import { Clock, Effect } from "effect"
+import * as Actions from "../../core/Actions.ts"
+import { sendAgainAfterMs } from "../../core/InputLedger.ts"
+import type { RoomState } from "../../core/Room.ts"
+import * as ActionQueue from "../../core/screen/ActionQueue.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import type * as Action from "../../protocol/Action.ts"
+import type { RoomId, SeatToken } from "../../protocol/Ids.ts"
+import type { InputMessage } from "../../protocol/Input.ts"
+import type { ReignRef } from "../../protocol/Reign.ts"
+import { ActionError, type RelayedBatch } from "../../services/GameClient.ts"
+import type { ReplicaService } from "../../services/Replica.ts"
+import { PendingActions } from "./PendingActions.ts"
+import { freshToken, hashToken } from "./Tokens.ts"
+
+/** The message that asks the host to apply a batch. */
+export const requestOf =
+  (room: RoomId, by: Action.Actor, { actions, number, sender, since }: RelayedBatch) =>
+  (reign: ReignRef): InputMessage => ({
+    _tag: "actions",
+    reign,
+    room,
+    by,
+    sender: hashToken(sender),
+    number,
+    since,
+    actions
+  })
+
+export interface Dependencies {
+  readonly game: AnyGame
+  readonly replica: Pick<ReplicaService, "follow">
+  /** Starts a background task that ends with the node. */
+  readonly run: (task: Effect.Effect<void>) => unknown
+}
+
+/** One sender's actions in one room. It needs a fiber only while some are pending. */
+export class LocalActions {
+  private queue = ActionQueue.empty
+  private readonly pending = new PendingActions()
+  private readonly changed = Effect.unsafeMakeLatch(false)
+  private sender: SeatToken | null = null
+  private isSending = false
+  /** Why no more actions are accepted, or null. */
+  private closed: string | null = null
+
+  constructor(
+    private readonly deps: Dependencies,
+    private readonly room: RoomId,
+    private readonly relay: (batch: RelayedBatch, spectator: string | null) => Effect.Effect<void>
+  ) {}
+
+  send(action: unknown, spectator: string | null): Effect.Effect<void, ActionError> {
+    const { game, run } = this.deps
+    const detail = Actions.refusalOf(game, spectator !== null)
+    if (detail !== null) return Effect.fail(new ActionError({ reason: "refused", detail }))
+    return this.pending.await((id) => {
+      this.update(ActionQueue.push(this.queue, { id, action, spectator }, game.Action))
+      if (this.closed !== null) this.close(this.closed)
+      if (this.isSending || this.isIdle) return
+      this.isSending = true
+      run(Effect.scoped(this.sendAll()))
+    })
+  }
+
+  /** Gives up all pending and future actions. `why` is a clause such as "the player left the seat". */
+  close(why: string): void {
+    this.closed = why
+    this.update(ActionQueue.abandon(this.queue, "all", why))
+  }
+
+  private get isIdle(): boolean {
+    return this.queue.flight === null && this.queue.waiting.length === 0
+  }
+
+  private update([queue, settled]: readonly [ActionQueue.ActionQueue, ReadonlyArray<ActionQueue.Settled>]): void {
+    this.queue = queue
+    settled.forEach(this.pending.settle)
+    if (settled.length > 0) this.changed.unsafeOpen()
+  }
+
+  private look(state: RoomState, sender: SeatToken): void {
+    const { flight } = this.queue
+    const result = flight && Actions.resultOf(state, hashToken(sender), flight)
+    if (result !== null) this.update(ActionQueue.settle(ActionQueue.answered(this.queue, result), state.seq))
+    if (state.ended) this.update(ActionQueue.abandon(this.queue, "all", "the room ended"))
+  }
+
+  private sendAll() {
+    return Effect.gen(this, function*() {
+      const sender = this.sender ??= yield* freshToken
+      const shown: { state: RoomState | null } = { state: null }
+      yield* this.deps.replica.follow(this.room, ({ state }) => {
+        if (state.reign.epoch !== shown.state?.reign.epoch) {
+          this.queue = ActionQueue.sendAgain(this.queue)
+          this.changed.unsafeOpen()
+        }
+        this.look(shown.state = state, sender)
+      })
+      while (!this.isIdle) {
+        this.changed.unsafeClose()
+        const nowMs = Number(yield* Clock.currentTimeNanos) / 1e6
+        const [queue, batch] = shown.state === null
+          ? [this.queue, null]
+          : ActionQueue.due(this.queue, shown.state.seq, true, nowMs)
+        this.queue = queue
+        if (batch !== null) yield* this.relay({ ...batch, sender }, batch.spectator)
+        if (!this.isIdle) yield* Effect.timeoutOption(this.changed.await, sendAgainAfterMs)
+      }
+      this.isSending = false
+    })
+  }
+}

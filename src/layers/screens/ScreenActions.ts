@@ -1,0 +1,60 @@
+/** Forwards one client's actions to the host, and returns their results once the room shows them. */
+import type { Effect } from "effect"
+import * as Actions from "../../core/Actions.ts"
+import type { Watcher } from "../../core/screen/RoomFeed.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import type { Result } from "../../protocol/Action.ts"
+import type { SendActions } from "../../protocol/Session.ts"
+import { isShowing } from "../../protocol/Showing.ts"
+import type { Client } from "../../services/GameClient.ts"
+import { encode, type Screen } from "./Screen.ts"
+
+export class ScreenActions implements Watcher {
+  /** The client's latest batch. */
+  private batch: SendActions | null = null
+  private isAnswered = true
+
+  constructor(
+    private readonly screen: Screen,
+    private readonly game: AnyGame,
+    private readonly client: Client,
+    private readonly submit: (request: Effect.Effect<void>) => void
+  ) {}
+
+  /**
+   * Returns false for a batch that no correct client sends. A connection has only one sender, so that it cannot push
+   * other senders' receipts out of the room.
+   */
+  receive(batch: SendActions): boolean {
+    if (batch.sender !== (this.batch ?? batch).sender) return false
+    if (batch.actions.some((action) => typeof Actions.sendable(action, undefined) === "string")) return false
+    const { client, game, screen } = this
+    const { room, spectator } = batch
+    if (room !== screen.room) return true
+    this.batch = batch
+    this.isAnswered = false
+    const refusal = isShowing(room) || client.resultIn === undefined
+      ? "This room does not accept actions."
+      : Actions.refusalOf(game, spectator !== null)
+    if (refusal === null) this.viewed()
+    else this.answer(Actions.refusing(batch, refusal))
+    if (this.isAnswered) return true
+    // A player who is not seated here yet repeats the batch later.
+    const request = spectator === null ? screen.seating?.held.relay?.(batch) : client.relay?.(room, spectator, batch)
+    if (request !== undefined) this.submit(request)
+    return true
+  }
+
+  viewed(): void {
+    const { batch, client, isAnswered, screen } = this
+    const shown = screen.feed?.newest
+    if (isAnswered || batch?.room !== screen.room || shown == null) return
+    const result = client.resultIn?.(shown, batch) ?? null
+    if (result !== null) this.answer(result)
+  }
+
+  private answer(result: Result): void {
+    this.isAnswered = true
+    this.screen.send(encode({ _tag: "action-result", ...result }))
+  }
+}

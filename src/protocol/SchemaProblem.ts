@@ -1,0 +1,23 @@
+/** Explains why a value does not match a schema. */
+import { Either, ParseResult, type Schema } from "effect"
+
+const lengthMax = 200
+
+/**
+ * Names the field and what is wrong with it, such as `move: Expected number, actual "up"`. Returns null if the value is
+ * valid. With `isExact`, fields that the schema does not list are an error.
+ */
+export const schemaProblem = (schema: Schema.Schema.AnyNoContext, value: unknown, isExact = false): string | null => {
+  const result = ParseResult.validateEither(schema)(value, { onExcessProperty: isExact ? "error" : "ignore" })
+  if (Either.isRight(result)) return null
+  const issues = ParseResult.ArrayFormatter.formatIssueSync(result.left)
+  // A union reports an issue for each member. The deepest one comes from the member that fits best.
+  const { message, path } = issues.reduce((best, issue) => issue.path.length > best.path.length ? issue : best)
+  const field = path.map(String).join(".")
+  const alternatives = issues.filter((issue) => issue.path.map(String).join(".") === field)
+  const expected = alternatives.map((issue) => /^Expected (.*?), (actual .*)$/s.exec(issue.message))
+  const text = expected.every((found) => found !== null)
+    ? `Expected ${[...new Set(expected.map((found) => found[1]))].join(" | ")}, ${expected[0]![2]}`
+    : message
+  return (field === "" ? text : `${field}: ${text}`).slice(0, lengthMax)
+}

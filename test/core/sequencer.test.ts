@@ -1,0 +1,144 @@
+/** The sequencer's decisions and the receipts of actions, without a cluster. */
+import { Schema } from "effect"
+import { assert, describe, it } from "vitest"
+import * as Actions from "../../src/core/Actions.ts"
+import { CommittedRooms } from "../../src/core/CommittedRooms.ts"
+import * as Room from "../../src/core/Room.ts"
+import * as ActionQueue from "../../src/core/screen/ActionQueue.ts"
+import { Sequencer } from "../../src/core/sequencer/Sequencer.ts"
+import { type AnyGame, define, refuse } from "../../src/games/Game.ts"
+import { receiptsMax } from "../../src/protocol/Action.ts"
+import { RoomSnapshot } from "../../src/protocol/Event.ts"
+import { mainRoom, type Seq, type TokenHash } from "../../src/protocol/Ids.ts"
+import { schemaProblem } from "../../src/protocol/SchemaProblem.ts"
+import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
+import { notebook } from "../actions/notebook.ts"
+import { reignOf } from "./logs.ts"
+
+const reign = reignOf(1)
+const node = reign.host
+const hashOf = (number: number) => `${number}`.padStart(64, "0") as TokenHash
+const taker = { tokenHash: hashOf(1), profile: { name: "Ada", color: "#123456" }, node }
+const moderator = hashOf(2)
+
+const hosted = (game: AnyGame) => {
+  const sequencer = new Sequencer(game, ClusterConfig.defaults)
+  const opened = Room.numbered({ _tag: "opened", room: mainRoom, seed: 1, moderator }, null)
+  const room = {
+    sequencer,
+    state: Room.apply(game, null, opened, reign) as Room.RoomState,
+    append: (drafts: ReadonlyArray<Room.Draft>) => {
+      for (const draft of drafts) {
+        room.state = Room.apply(game, room.state, Room.numbered(draft, room.state), reign) as never
+      }
+    },
+    request: (request: object, from = node) =>
+      room.append(sequencer.request(room.state, from, request as never) as never)
+  }
+  room.request({ _tag: "take-seat", ...taker })
+  return room
+}
+
+const batchOf = (sender: number, number: number, since: number, by: number | string = 1, notes = [number]) => ({
+  _tag: "actions",
+  sender: hashOf(sender),
+  number,
+  since: since as Seq,
+  by,
+  actions: notes.map((note) => ({ note }))
+})
+
+it("a committed game holds back an away seat's input, on a runner as in a Raft log", () => {
+  const game = notebook("committed")
+  const runner = hosted(game)
+  runner.request({ _tag: "quit-seat", seat: 1, for: "away" })
+  runner.sequencer.offer(runner.state, node, { seat: 1, inputs: [[1, { note: 1 }]] } as never)
+  assert.deepStrictEqual(runner.sequencer.tick(runner.state, 0, assert.ifError), [])
+
+  const log = new CommittedRooms(game, () => true, { folded: () => {}, reigned: () => {}, ended: () => {} })
+  log.restore({ reign, rooms: [runner.state] })
+  const wish = { _tag: "inputs", room: mainRoom, inputs: [[1, 1, { note: 1 }]] }
+  assert.deepStrictEqual(log.apply({ node, wishes: [wish] as never }), ["nothing"])
+})
+
+describe("a batch of actions", () => {
+  it("is ignored if it is a repeat, is older than the last, or comes from another node", () => {
+    const room = hosted(notebook("tick"))
+    for (const number of [1, 1, 3, 2, 3]) room.request(batchOf(1, number, 2))
+    room.request(batchOf(1, 4, 2), "another" as never)
+    assert.deepStrictEqual(room.state.game, { 1: [1, 3] })
+  })
+
+  it("is not applied again after its receipt was dropped", () => {
+    const room = hosted(notebook("tick"))
+    const first = batchOf(0, 1, room.state.seq)
+    room.request(first)
+    for (let sender = 1; sender <= receiptsMax; sender++) room.request(batchOf(sender, 1, room.state.seq, "Sam"))
+    room.request(first)
+    assert.isNull(Actions.resultOf(room.state, first.sender, first)!.refusals)
+    room.request(batchOf(0, 2, room.state.seq))
+    assert.deepNestedInclude(room.state.game, { 1: [1, 2] })
+    assert.lengthOf(room.state.receipts!.kept, receiptsMax)
+  })
+
+  it("leaves a valid, small snapshot however long the reasons are", () => {
+    const room = hosted({ ...notebook("tick"), onAction: () => refuse(`x${"😀".repeat(500)}`) })
+    for (let sender = 0; sender < 100; sender++) room.request(batchOf(sender, 1, room.state.seq, 1, Array(16).fill(1)))
+    assert.isTrue(Schema.is(RoomSnapshot)(room.state))
+    assert.strictEqual(room.state.receipts!.kept[0]!.refusals[0]![1], `x${"😀".repeat(79)}`)
+    assert.isBelow(JSON.stringify(room.state).length, 200_000)
+  })
+
+  it.each([
+    [{ _tag: "mute", seat: 1, on: true }, 1, "The moderator has muted you."],
+    [{ _tag: "lock", on: true }, "Sam", "The moderator has locked this room."]
+  ])("is refused after %j", (measure, by, reason) => {
+    const room = hosted(notebook("tick"))
+    room.request({ _tag: "moderate", moderator, measure })
+    const batch = batchOf(1, 1, 2, by)
+    room.request(batch)
+    assert.deepStrictEqual(Actions.resultOf(room.state, batch.sender, batch)!.refusals, [[0, reason]])
+  })
+
+  it("never enters the log of a game without actions", () => {
+    const { Action: _, onAction: __, onSpectatorAction: ___, ...game } = notebook("tick")
+    const { sequencer, state } = hosted(game)
+    assert.deepStrictEqual(sequencer.request(state, node, batchOf(1, 1, 2) as never), [])
+    assert.notProperty(state, "receipts")
+    assert.throws(() => define({ ...game, Action: Schema.Null }), /Action and onAction must be given together/)
+  })
+})
+
+describe("the action queue", () => {
+  const push = (
+    queue: ActionQueue.ActionQueue,
+    id: number,
+    action: unknown = id,
+    schema?: Schema.Schema.AnyNoContext
+  ) => ActionQueue.push(queue, { id, action, spectator: null }, schema)
+
+  it.each([
+    ["x".repeat(2_000), undefined, /the limit is 1024/],
+    [{ at: new Date(0) }, undefined, /not plain data/],
+    [{ card: undefined }, Schema.Struct({ card: Schema.optional(Schema.Int) }), /card: Expected/],
+    [{ card: 1, cheat: 1 }, Schema.Struct({ card: Schema.Int }), /cheat: is unexpected/]
+  ])("reports an action that cannot be sent (%#)", (action, schema, detail) => {
+    const [queue, [settled]] = push(ActionQueue.empty, 1, action, schema)
+    assert.strictEqual(queue, ActionQueue.empty)
+    assert.match(settled!.error!.detail, detail)
+  })
+
+  it("is bounded, and distinguishes sent from unsent actions when it is abandoned", () => {
+    let queue = ActionQueue.due(push(ActionQueue.empty, 0)[0], 1 as Seq, true, 0)[0]
+    for (let id = 1; id <= ActionQueue.waitingMax; id++) queue = push(queue, id)[0]
+    assert.strictEqual(push(queue, -1)[1][0]!.error!.reason, "overflow")
+    const [, [sent, unsent]] = ActionQueue.abandon(queue, "all", "the room ended")
+    assert.deepStrictEqual([sent!.error!.reason, unsent!.error!.reason], ["unknown", "cancelled"])
+  })
+})
+
+it("a schema problem names the field and all of its alternatives", () => {
+  const Move = Schema.Struct({ move: Schema.Literal(-1, 0, 1) })
+  assert.strictEqual(schemaProblem(Move, { move: 5 }), "move: Expected -1 | 0 | 1, actual 5")
+  assert.isNull(schemaProblem(Move, { move: 1 }))
+})

@@ -58,6 +58,20 @@ export const nextInt = (random: Random, below: number): readonly [value: number,
   return [value % below, next]
 }
 
+/** Returns a copy of the items in a uniformly random order (Fisher–Yates), and the next state. */
+export const shuffle = <A>(random: Random, items: ReadonlyArray<A>): readonly [shuffled: Array<A>, next: Random] => {
+  const shuffled = [...items]
+  let next = random
+  for (let last = shuffled.length - 1; last > 0; last--) {
+    const [other, after] = nextInt(next, last + 1)
+    const item = shuffled[other]!
+    shuffled[other] = shuffled[last]!
+    shuffled[last] = item
+    next = after
+  }
+  return [shuffled, next]
+}
+
 /**
  * Creates a cheaper, stateful source of numbers with 0 ≤ n < 1, for randomness that need not be stored, such as a
  * bot's. The low 32 bits of the seed determine the sequence. It is mulberry32 (Tommy Ettinger), with a period of 2^32.

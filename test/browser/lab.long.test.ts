@@ -1,7 +1,5 @@
 /** The lab in two browsers, offline and at all sizes; and the diagram of real nodes. Pictures are kept in `test-results/lab`. */
-import { existsSync } from "node:fs"
 import type { Page } from "playwright-core"
-import { launch } from "puppeteer-core"
 import { assert, describe, it } from "vitest"
 import { readTrace } from "../../src/protocol/Trace.ts"
 import { Lan, Run, run, settled, sleep, untilAll } from "../process/nodes.ts"
@@ -9,9 +7,8 @@ import { sliceOf } from "../setup/slice.ts"
 import { barriers } from "./axe.ts"
 import { browsing, comes, join } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
+import { hasFirefox, launchFirefox } from "./firefox.ts"
 import { arrived, saved, startLab } from "./labPage.ts"
-
-const firefox = process.env["FIREFOX_PATH"] ?? "/usr/bin/firefox-esr"
 
 const look = async (page: Page, name: string): Promise<void> => {
   for (const colorScheme of ["light", "dark"] as const) {
@@ -40,7 +37,7 @@ const exported = async (): Promise<ReadonlyArray<string>> => {
 describe.skipIf(findChromium() === null)("the lab", () => {
   const { atEnd, open } = browsing()
 
-  it.skipIf(!existsSync(firefox))(
+  it.skipIf(!hasFirefox)(
     "shows the same in Firefox, byte for byte (skipped without firefox-esr)",
     async () => {
       const scenario =
@@ -48,14 +45,7 @@ describe.skipIf(findChromium() === null)("the lab", () => {
       const link = `${await startLab()}#${new URLSearchParams({ scenario, at: "5432.1" })}`
       const { page } = await open(link)
       await arrived(page)
-      // Whatever it would ask of other machines goes to a port where nobody is.
-      const extraPrefsFirefox = {
-        "network.proxy.type": 1,
-        "network.proxy.socks": "127.0.0.1",
-        "network.proxy.socks_port": 9,
-        "network.dns.disabled": true
-      }
-      const browser = await launch({ browser: "firefox", executablePath: firefox, extraPrefsFirefox, timeout: 120_000 })
+      const browser = await launchFirefox()
       atEnd(() => browser.close())
       const other = await browser.newPage()
       await other.setViewport({ width: 1280, height: 800 })

@@ -68,8 +68,8 @@ const withoutLibrary: Plugin = {
     if (/^(?:effect|@effect\/platform(?:-node)?)(?:\/|$)/.test(id)) return { id, external: true }
     if (importer === undefined || !id.startsWith(".")) return null
     const path = normalizePath(resolve(dirname(importer), id))
-    const [, file] =
-      path.startsWith(source) && /^((?:core|games|layers|protocol|services)\/.*)\.ts$/.exec(path.slice(source.length))
+    const [, file] = path.startsWith(source) &&
+        /^((?:core|games|layers|protocol|services|simulation)\/.*)\.ts$/.exec(path.slice(source.length))
       || []
     return file === undefined ? null : { id: `hostless/dist/${file}.js`, external: true }
   }
@@ -78,7 +78,8 @@ const withoutLibrary: Plugin = {
 /** `--mode own` builds the program for users' games, which bring their own Effect and library. */
 export default defineConfig(({ mode }) => {
   if (mode === "own") {
-    return { ...built("dist/program", { own: "src/programs/own.ts" }), plugins: [withoutLibrary] }
+    const input = { own: "src/programs/own.ts", ownSimulation: "src/programs/simulate/worker.ts" }
+    return { ...built("dist/program", input), plugins: [withoutLibrary] }
   }
   const program = built("dist/program", {
     main: "src/programs/main.ts",

@@ -23,7 +23,8 @@ export const gameFile = (args) => {
   const words = rest.flatMap((word) => word.startsWith("--game=") ? ["--game", word.slice("--game=".length)] : word)
   const name = (command === "play"
     ? words[0]
-    : ["replay", "runner", "gateway"].includes(command)
+    : ["replay", "runner", "gateway", "serve", "simulate"].includes(command)
+        || (command === "bench" && words[0]?.toLowerCase() === "failover")
     ? words.find((_, at) => words[at - 1] === "--game")
     : "") ??
     ""

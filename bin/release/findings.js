@@ -17,7 +17,8 @@ export const ofChangelog = (changelog, version) => [
 const page =
   /^dist\/web\/(?:(?:relay\/)?index\.html|assets\/[\w.-]+-[\w-]{8}\.(?:js|css)|icon\.(?:png|svg)|manifest\.webmanifest|licences\.md)$/
 const lab = /^dist\/lab\/(?:index\.html|\w+-\w{8}\.(?:js|css)|offline\.js|icon\.svg|licences\.md)$/
-const program = /^dist\/program\/(?:(?:main|own|simulation|storageThreadMain|\w+-[\w-]{8})\.js|licences\.md)$/
+const program =
+  /^dist\/program\/(?:(?:main|own|ownSimulation|simulation|storageThreadMain|\w+-[\w-]{8})\.js|licences\.md)$/
 
 /**
  * A file belongs in a package if git tracks it or its source, or if it is part of a bundle.

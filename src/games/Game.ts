@@ -5,7 +5,7 @@
  * and inputs must produce the same states on every machine, so:
  * - Take random numbers from a generator stored in the state (`Random`), never from `Math.random`.
  * - Use only + − × ÷ and `Math.sqrt`, `floor`, `abs`, `min` and `max`. The last bits of `Math.sin`, `pow` and `hypot`
- *   differ between JavaScript engines.
+ *   differ between JavaScript engines, so use `Maths` instead.
  * - Visit seats in ascending order.
  * - Keep states, inputs and views immutable and plain: null, booleans, finite numbers, strings, `Uint8Array`s, arrays
  *   and records, but no classes, Maps, Dates or `undefined`.
@@ -15,6 +15,7 @@ import type { Rules } from "../core/Rules.ts"
 import * as Seats from "../core/Seats.ts"
 import type { SeatId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
+import { notPlainField } from "./PlainSchema.ts"
 
 export { type Refusal, refuse, type SeatInput } from "../core/Rules.ts"
 
@@ -95,6 +96,8 @@ export interface Game<State = any, Input = any, View = any, Action = any> extend
    */
   readonly ahead?: (view: View) => View
   readonly outcome: (state: State) => Outcome
+  /** Loads what the rules need, such as WebAssembly. Nodes wait for it once, before they call any rule. */
+  readonly prepare?: () => Promise<unknown>
   /**
    * Client-side prediction: advances a view by one tick for this seat, after applying `inputs` (usually none or one).
    * It must agree with `step` as long as no other player interferes.
@@ -140,6 +143,7 @@ const exactly = (schema: Schema.Schema.AnyNoContext) => (value: unknown) =>
 /** Checks the initial state and view strictly, because fields missing from a schema would be lost in replication. */
 const checkInitial = ({ initial, match, State, View, view }: AnyGame): string | null =>
   checkRule("initial", "State", () => exactly(State)(initial(0, match?.defaults)))
+    ?? notPlainField(State, initial(0, match?.defaults))
     ?? (View && checkRule("view", "View", () => exactly(View)(view(initial(0, match?.defaults)))))
     ?? null
 
@@ -154,7 +158,8 @@ const problemOf = (game: AnyGame): string | null => {
   }
   if ((game.Action === undefined) !== (game.onAction === undefined)) return "Action and onAction must be given together"
   if (game.onSpectatorAction !== undefined && game.Action === undefined) return "onSpectatorAction requires Action"
-  const first = checkInitial(game)
+  // The rules cannot be called before `prepare` has finished, so the initial state is checked then.
+  const first = game.prepare === undefined ? checkInitial(game) : null
   if (first !== null) return first
   if (match === undefined) return null
   if (ordering === "committed") {
@@ -191,7 +196,8 @@ const problemOf = (game: AnyGame): string | null => {
  * })
  * ```
  * @throws TypeError if the name, version, tick rate or seats are out of range, the initial state throws or does not
- * match `State`, `match` is combined with `ordering: "committed"`, or a match has more players than seats.
+ * match `State`, `State` requires a value that is not plain data, `match` is combined with `ordering: "committed"`, or a
+ * match has more players than seats.
  */
 export const define = <State, Input, View, Action = any>(
   game: Game<State, Input, View, Action>

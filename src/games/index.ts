@@ -8,7 +8,7 @@
  * const state = Pong.step(Pong.initial(42, { points: 3 }), [])
  * ```
  */
-export * as Random from "../core/Random.ts"
+export * as Maths from "../core/Maths.ts"
 export * as Wire from "../protocol/Wire.ts"
 export * from "./Game.ts"
 export { Gather } from "./Gather.ts"
@@ -33,10 +33,12 @@ export {
   type PongState,
   type PongView
 } from "./pong/Schemas.ts"
+export { prepare } from "./Prepare.ts"
 export { Raftian } from "./Raftian.ts"
 export { type RaftianPlace, raftianPlaces, raftianRules } from "./raftian/Board.ts"
 export type { RaftianCity, RaftianInput, RaftianPhase, RaftianState, RaftianView } from "./raftian/Schemas.ts"
 export type { RaftianHappening, RaftianPerson } from "./raftian/Schemas.ts"
+export * as Random from "./Random.ts"
 
 import type { AnyGame } from "./Game.ts"
 import { Gather } from "./Gather.ts"

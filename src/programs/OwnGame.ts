@@ -1,12 +1,14 @@
 /** Loads the user's own game from a file. */
-import { Args, HelpDoc } from "@effect/cli"
+import { Args, HelpDoc, Options, ValidationError } from "@effect/cli"
 import { Effect, Predicate } from "effect"
 import { spawnSync } from "node:child_process"
 import { statSync } from "node:fs"
 import { basename, resolve } from "node:path"
 import { pathToFileURL } from "node:url"
 import { type AnyGame, define } from "../games/Game.ts"
+import { prepare } from "../games/Prepare.ts"
 import * as ChildNode from "./ChildNode.ts"
+import * as MutationWatch from "./MutationWatch.ts"
 import * as Reloading from "./Reloading.ts"
 
 const isGame = (value: unknown): value is AnyGame =>
@@ -57,7 +59,9 @@ const read = (file: string) => async (address: string): Promise<AnyGame> => {
   if ((statSync(file, { throwIfNoEntry: false })?.size ?? 0) > megabytesMax * 2 ** 20) {
     throw new Error(`${file} is larger than ${megabytesMax} MB, the limit for a game's module.`)
   }
-  return gameOf(file, await import(address))
+  const game = gameOf(file, await import(address))
+  await prepare(game)
+  return game
 }
 
 /** Loads the game once. Fails with a message for the user. */
@@ -67,6 +71,24 @@ export const load = (file: string): Effect.Effect<AnyGame, string> =>
     catch: (error) => loadFailure(file, error)
   })
 
+/** A game, and its file if it is the user's own. */
+export interface Chosen {
+  readonly game: AnyGame
+  readonly file?: string
+}
+
+/** `--game FILE`, loaded once. */
+export const option: Options.Options<Chosen> = Options.text("game").pipe(
+  Options.withPseudoName("FILE"),
+  Options.withDescription("the module that exports your game, in a project that has hostless installed"),
+  Options.mapEffect((file) =>
+    Effect.mapBoth(load(file), {
+      onSuccess: (game) => ({ game, file }),
+      onFailure: (detail) => ValidationError.invalidValue(HelpDoc.p(detail))
+    })
+  )
+)
+
 /** The first argument: the game's file, which is reloaded whenever it changes. */
 export const argument = Args.text({ name: "file" }).pipe(
   Args.withDescription("the module that exports your game, in a project that has hostless installed"),
@@ -74,9 +96,10 @@ export const argument = Args.text({ name: "file" }).pipe(
     Effect.tryPromise({
       try: async () => {
         const path = resolve(file)
-        const game = await read(file)(pathToFileURL(path).href)
         const report = (message: string) => console.error(`hostless: ${message}`)
-        return { file, game: Reloading.follow(path, game, read(file), (error) => describe(path, error), report) }
+        const watched = async (address: string) => MutationWatch.watching(await read(file)(address), report)
+        const game = await watched(pathToFileURL(path).href)
+        return { file, game: Reloading.follow(path, game, watched, (error) => describe(path, error), report) }
       },
       catch: (error) => HelpDoc.p(loadFailure(file, error))
     })

@@ -7,7 +7,6 @@ import { createHash } from "node:crypto"
 import { closeSync, openSync, writeSync } from "node:fs"
 import { basename } from "node:path"
 import * as BotProfiles from "../core/BotProfiles.ts"
-import type { AnyGame } from "../games/Game.ts"
 import * as BotsPlaying from "../layers/clients/BotsPlaying.ts"
 import { afterMatch } from "../layers/clients/LateJoin.ts"
 import * as LanNode from "../layers/node/LanNode.ts"
@@ -27,6 +26,7 @@ import * as ModeratorKey from "./ModeratorKey.ts"
 import * as NodeOptions from "./NodeOptions.ts"
 import * as NodeProgram from "./NodeProgram.ts"
 import * as OptionChecks from "./OptionChecks.ts"
+import type { Chosen } from "./OwnGame.ts"
 import * as RunningNodes from "./RunningNodes.ts"
 import * as Timeouts from "./Timeouts.ts"
 
@@ -59,12 +59,6 @@ const options = {
     "FILE",
     "appends the bots' inputs and acknowledgements to this file, as JSON lines"
   )
-}
-
-/** A game, and its file if it is the user's own. */
-interface Chosen {
-  readonly game: AnyGame
-  readonly file?: string
 }
 
 const play = (given: Command.Command.ParseConfig<typeof options> & Chosen) =>

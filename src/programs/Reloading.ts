@@ -2,12 +2,13 @@
  * Hot reloading: when the game's file changes, it is imported again and play continues from the same state under the
  * new rules. If the state no longer fits them, the room ends, as it does whenever rules throw, and a new one opens.
  */
-import { Schema } from "effect"
+import { Predicate, Schema } from "effect"
 import { watch } from "node:fs"
 import module, { type ResolveFnOutput, type ResolveHookContext } from "node:module"
 import { basename, dirname } from "node:path"
 import { pathToFileURL } from "node:url"
 import type { AnyGame } from "../games/Game.ts"
+import { type Rule, transitions, wrapRules } from "../games/Mutations.ts"
 
 /** Editors save a file in several steps, so wait for it to settle. */
 const settledMs = 100
@@ -40,32 +41,33 @@ const fixedParts = ({ Input, match, name, ordering, seats, tickRate, version }: 
 /** A game that always delegates to the rules that `now` returns. */
 const following = (first: AnyGame, now: () => AnyGame): AnyGame => {
   let rules = first
+  let hasReloaded = false
   let known = new WeakSet<object>()
-  const checked = (state: object): object => {
+  const checked = (state: unknown): unknown => {
     if (rules !== now()) {
       rules = now()
+      hasReloaded = true
       known = new WeakSet()
     }
-    if (!known.has(state) && !Schema.is(rules.State)(state)) {
+    if (hasReloaded && !(Predicate.isObject(state) && known.has(state)) && !Schema.is(rules.State)(state)) {
       throw new Error("the game's file has changed, and the room's state does not match the new State schema")
     }
     return state
   }
-  const remember = <A extends object>(state: A): A => {
-    known.add(state)
+  const remember = <A>(state: A): A => {
+    if (Predicate.isObject(state)) known.add(state)
     return state
+  }
+  const delegate = (name: string): Rule => (state, ...rest) => {
+    const rule: Rule | undefined = Reflect.get(now(), name)
+    if (!transitions.includes(name)) return rule!.call(now(), state, ...rest)
+    return remember(rule === undefined ? state : rule.call(now(), checked(state), ...rest))
   }
   const { bot, predict } = first
   return {
-    ...first,
-    initial: (seed, options) => remember(now().initial(seed, options)),
-    join: (state, seat, profile) => remember(now().join(checked(state), seat, profile)),
-    leave: (state, seat) => remember(now().leave(checked(state), seat)),
-    away: (state, seat) => remember(now().away?.(checked(state), seat) ?? state),
-    back: (state, seat) => remember(now().back?.(checked(state), seat) ?? state),
-    step: (state, inputs) => remember(now().step(checked(state), inputs)),
-    view: (state) => now().view(state),
-    outcome: (state) => now().outcome(state),
+    // `away` and `back` are listed because a reload may add them.
+    ...wrapRules({ ...first, away: (state) => state, back: (state) => state }, delegate),
+    initial: (...given) => remember(now().initial(...given)),
     ...(predict && { predict: (view, seat, inputs) => (now().predict ?? predict)(view, seat, inputs) }),
     ...(bot && { bot: { ...bot, think: (...seen) => (now().bot ?? bot).think(...seen) } })
   }

@@ -23,6 +23,7 @@ import * as ModeratorKey from "./ModeratorKey.ts"
 import * as NodeOptions from "./NodeOptions.ts"
 import * as NodeProgram from "./NodeProgram.ts"
 import * as OptionChecks from "./OptionChecks.ts"
+import type { Chosen } from "./OwnGame.ts"
 import * as RunningNodes from "./RunningNodes.ts"
 import * as Timeouts from "./Timeouts.ts"
 
@@ -30,8 +31,9 @@ const options = {
   ...NodeOptions.all,
   quiet: Commentary.quiet,
   game: Options.choice("game", Object.keys(games)).pipe(
-    Options.withDescription("the game to run (default: pong)"),
-    Options.withDefault("pong")
+    Options.withDescription("the game to run, or your own game's file, such as ./game.js (default: pong)"),
+    Options.withDefault("pong"),
+    Options.map((name): Chosen => ({ game: games[name]! }))
   ),
   hz: OptionChecks.optional(
     OptionChecks.integer("hz", 1, 240),
@@ -59,7 +61,7 @@ type Given = Command.Command.ParseConfig<typeof options>
 const setupOf = (given: Given, address: string): Commentary.Setup => ({
   ...given,
   command: "serve",
-  gameArgument: given.game,
+  gameArgument: given.game.file ?? given.game.game.name,
   address,
   isSharded: Option.isSome(given.storage)
 })
@@ -98,10 +100,10 @@ const sharded = Effect.fnUntraced(function*(given: Given, node: LanNode.Options)
   )
 })
 
-export const command = Command.make("serve", options, (given) =>
+const serve = (given: Given) =>
   Effect.gen(function*() {
     const loadMs = performance.now()
-    const game = { ...games[given.game]!, ...(Option.isSome(given.hz) && { tickRate: given.hz.value }) }
+    const game = { ...given.game.game, ...(Option.isSome(given.hz) && { tickRate: given.hz.value }) }
     yield* NodeProgram.check(given, game)
     const address = yield* NodeProgram.ownAddress(given)
     if (Option.isSome(given.storage)) return yield* sharded(given, NodeOptions.layerOptions(given, { address, game }))
@@ -122,9 +124,15 @@ export const command = Command.make("serve", options, (given) =>
       RunningNodes.known,
       Effect.provide(yield* LogFile.layerOf(given.logFile))
     )
-  }).pipe(Effect.catchAll(ExitCode.complainOf({ "LinkError:port": "--control-port" })))).pipe(
+  }).pipe(Effect.catchAll(ExitCode.complainOf({ "LinkError:port": "--control-port" })))
+
+/** Builds the command around the option that supplies its game. */
+export const commandOf = (game: Options.Options<Chosen>) =>
+  Command.make("serve", { ...options, game }, serve).pipe(
     Command.withDescription("Runs one server of a cluster that players join from their own machines.")
   )
+
+export const command = commandOf(options.game)
 
 const announce = Effect.gen(function*() {
   yield* NodeProgram.showPage

@@ -14,6 +14,7 @@ import * as Figures from "./Figures.ts"
 import * as Ink from "./Ink.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 import * as OutputFile from "./OutputFile.ts"
+import type { Chosen } from "./OwnGame.ts"
 import * as RoomSet from "./RoomSet.ts"
 import type { Explained, Ran, Setup } from "./simulate/Protocol.ts"
 import * as Report from "./simulate/Report.ts"
@@ -53,8 +54,9 @@ const options = {
     Options.withDefault(Duration.seconds(60))
   ),
   game: Options.choice("game", Object.keys(games)).pipe(
-    Options.withDescription("the game to play (default: gather)"),
-    Options.withDefault("gather")
+    Options.withDescription("the game to play, or your own game's file, such as ./game.js (default: gather)"),
+    Options.withDefault("gather"),
+    Options.map((name): Chosen => ({ game: games[name]! }))
   ),
   set: RoomSet.set,
   faults: OptionChecks.parsed("faults", `all, none, or some of ${faultKinds.join(",")}`, parseFaults).pipe(
@@ -140,14 +142,20 @@ const traceFile: OutputFile.Kind = {
   startsLike: (start) => /^ *\d+\.\d{6} {2}/.test(start.toString())
 }
 
-export const command = Command.make("simulate", options, (given) =>
+const simulate = (given: Given) =>
   Effect.gen(function*() {
+    const { file, game } = given.game
+    if (game.bot === undefined) {
+      return yield* new Broken({
+        detail: `Simulated players are bots, but ${game.name} has none. Add a bot to the game.`
+      })
+    }
     const chosen = Option.isSome(given.seed) ? given.seed.value : yield* seedByChance
     if (Option.isNone(given.seed)) yield* Console.error(`seed ${chosen}`)
     const isMesh = given.shape === "mesh"
-    const isCommitted = games[given.game]!.ordering === "committed"
+    const isCommitted = game.ordering === "committed"
     if (isCommitted && !isMesh) {
-      const detail = `Every player of ${given.game} is a node, so it can only be simulated with --shape mesh.`
+      const detail = `Every player of ${game.name} is a node, so it can only be simulated with --shape mesh.`
       return yield* new Broken({ detail })
     }
     if (Option.isSome(given.trace)) {
@@ -158,8 +166,9 @@ export const command = Command.make("simulate", options, (given) =>
       players: isMesh ? 0 : given.players,
       transport: Option.getOrElse(given.transport, () => isMesh ? "tcp" : "udp"),
       durationMs: Duration.toMillis(given.duration),
-      game: given.game,
-      room: yield* RoomSet.check(games[given.game]!, given.set),
+      game: game.name,
+      ...(file !== undefined && { file, checkRules: true }),
+      room: yield* RoomSet.check(game, given.set),
       kinds: given.faults.kinds,
       every: given.faults.every,
       mode: given.mode,
@@ -171,11 +180,15 @@ export const command = Command.make("simulate", options, (given) =>
     const report = yield* Effect.scoped(run(given, setup, chosen))
     yield* Console.log(given.json ? JSON.stringify(report, null, 2) : Report.describe(report, Ink.ofOutput()))
     if (report.totals.findings.length > 0 || report.neverFired.length > 0) yield* ExitCode.failed
-  }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
-    Command.withDescription(
-      "Runs whole clusters in virtual time, injects faults and checks every guarantee."
-    )
+  }).pipe(Effect.catchAll(ExitCode.complain))
+
+/** Builds the command around the option that supplies its game. */
+export const commandOf = (game: Options.Options<Chosen>) =>
+  Command.make("simulate", { ...options, game }, simulate).pipe(
+    Command.withDescription("Runs whole clusters in virtual time, injects faults and checks every guarantee.")
   )
+
+export const command = commandOf(options.game)
 
 /** Random rather than time-based, so that two commands started together get different seeds. */
 const seedByChance = Effect.map(

@@ -1,12 +1,14 @@
 /** The game played in this node's rooms. */
-import { Context, Layer } from "effect"
+import { Context, Effect, Layer } from "effect"
 import { gameShape } from "../core/Shape.ts"
 import type { AnyGame } from "../games/Game.ts"
+import { isPrepared, prepare } from "../games/Prepare.ts"
 import { Application } from "./Application.ts"
 
 export class CurrentGame extends Context.Tag("hostless/CurrentGame")<CurrentGame, AnyGame>() {
   /**
-   * Provides the game, and the matching `Application` so that only nodes with the same game connect.
+   * Provides the game, and the matching `Application` so that only nodes with the same game connect. It waits
+   * for the game's `prepare`, if it has one.
    * @example
    * ```ts
    * import { Pong } from "hostless/games"
@@ -17,7 +19,16 @@ export class CurrentGame extends Context.Tag("hostless/CurrentGame")<CurrentGame
    */
   static readonly layer = (game: AnyGame): Layer.Layer<CurrentGame | Application> =>
     Layer.merge(
-      Layer.succeed(CurrentGame, game),
+      CurrentGame.prepared(game),
       Application.layer({ name: game.name, version: game.version, shape: gameShape(game) })
     )
+
+  /** Provides only the game, once its `prepare` has finished. */
+  static readonly prepared = (game: AnyGame): Layer.Layer<CurrentGame> =>
+    isPrepared(game)
+      ? Layer.succeed(CurrentGame, game)
+      : Layer.effect(
+        CurrentGame,
+        Effect.as(Effect.suspend(() => isPrepared(game) ? Effect.void : Effect.promise(() => prepare(game))), game)
+      )
 }

@@ -19,6 +19,7 @@ import { Liveness } from "./Liveness.ts"
 import { ExactnessOracle } from "./oracles/Exactness.ts"
 import { JournalOracle } from "./oracles/Journals.ts"
 import { Oracles } from "./oracles/Oracles.ts"
+import * as RulesOracle from "./oracles/Rules.ts"
 import { UndoneOracle } from "./oracles/Undone.ts"
 import type { World } from "./oracles/World.ts"
 import { type Options as ClusterOptions, SimulatedCluster } from "./SimulatedCluster.ts"
@@ -60,6 +61,12 @@ export interface Settings {
   readonly only: ReadonlyArray<number> | null
   /** A hand-written scenario. If it is given, `kinds` and `every` are ignored. */
   readonly script?: Script
+  /**
+   * Also checks every call of the game's rules: it must not throw, mutate the state, depend on anything but its
+   * arguments, or return a state that other nodes would refuse.
+   * @default false
+   */
+  readonly checkRules?: boolean
 }
 
 /** Five nodes play for a minute, with every kind of fault enabled. */
@@ -142,7 +149,10 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
       violation ??= new Violation(promise, detail, time.elapsedMs)
     }
     const disturbances = new Disturbances(() => time.elapsedMs)
-    const options = clusterOptionsOf(settings, plan, chance, verbose)
+    const game = settings.checkRules === true
+      ? RulesOracle.checked(settings.game, (detail) => fail("rules", detail))
+      : settings.game
+    const options = clusterOptionsOf({ ...settings, game }, plan, chance, verbose)
     const oracles: Oracles = new Oracles({
       nowMs: () => time.elapsedMs,
       election,

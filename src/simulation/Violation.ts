@@ -24,6 +24,7 @@ export const promises = {
   "order": "committed rooms are linearizable: inputs have one order, which respects real time",
   "alive": "no part of a node stops unexpectedly",
   "invariant": "the invariants of each core state machine hold after every step",
+  "rules": "the game's rules are pure and deterministic, and their states match the State schema",
   "coverage": "every requested kind of fault occurs"
 } as const
 

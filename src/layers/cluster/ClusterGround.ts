@@ -17,7 +17,7 @@ import { KnownRegistry } from "./KnownRegistry.ts"
  */
 export const below = (game: AnyGame) =>
   Layer.mergeAll(
-    Layer.succeed(CurrentGame, game),
+    CurrentGame.prepared(game),
     Application.layer({ name: game.name, version: 0 }),
     KnownRegistry.layer,
     MessageQueuesBounded.layer,

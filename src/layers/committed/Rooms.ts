@@ -5,6 +5,7 @@
 import { Context, Effect, Layer } from "effect"
 import { CommittedRooms, type Observer } from "../../core/CommittedRooms.ts"
 import type { RoomState } from "../../core/Room.ts"
+import { contentCheck } from "../../games/StateProblems.ts"
 import { Command, CommittedSnapshot, type Outcome, Outcomes } from "../../protocol/Committed.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
@@ -76,7 +77,9 @@ export const layer = Layer.effect(
           if (bytes.length === 0) return
           const snapshot = readSnapshot(bytes)
           if (snapshot === null || !snapshot.rooms.every((room) => isState(room.game))) {
-            throw new Error(`The Raft snapshot does not contain valid rooms of ${game.name}.`)
+            const problem = snapshot?.rooms.map((room) => contentCheck(game)(room.game)).find(Boolean)
+            const because = problem == null ? "" : `, because ${problem}`
+            throw new Error(`The Raft snapshot does not contain valid rooms of ${game.name}${because}.`)
           }
           rooms.restore(snapshot)
           notify((watcher) => watcher.restored?.(rooms.rooms))

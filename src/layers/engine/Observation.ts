@@ -1,6 +1,7 @@
 /**
  * Observability for a node: peers, host changes, failover times, rollbacks and queue depths. It updates Effect metrics
- * tagged with the node and cluster, logs at `info` level, and records each failover as a trace.
+ * tagged with the node and cluster, logs at `info` level, and records each failover as a trace. On the host it
+ * also checks the rooms' states.
  */
 import {
   Clock,
@@ -19,6 +20,7 @@ import {
 } from "effect"
 import { mainRoom } from "../../protocol/Ids.ts"
 import { equals, type ReignRef } from "../../protocol/Reign.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election, type Standing } from "../../services/Election.ts"
 import { FailureDetector, type HealthChange } from "../../services/FailureDetector.ts"
 import { GameServer } from "../../services/GameServer.ts"
@@ -27,6 +29,7 @@ import * as NodeLabels from "../../services/NodeLabels.ts"
 import { errand, organ } from "../../services/Organs.ts"
 import { Replica, type ReplicaService } from "../../services/Replica.ts"
 import * as WaitedFor from "../election/WaitedFor.ts"
+import * as StateAudit from "../ticking/StateAudit.ts"
 
 type Notice = Stream.Stream.Success<ReplicaService["notices"]>
 
@@ -80,6 +83,14 @@ class Takeover {
     this.whole = this.part = null
   }
 }
+
+/** Creates the host's regular check of its rooms. It does nothing without a `CurrentGame`. */
+const makeAudit = Effect.gen(function*() {
+  const [game, election, replica] = [yield* Effect.serviceOption(CurrentGame), yield* Election, yield* Replica]
+  if (Option.isNone(game)) return Effect.void
+  const audit = StateAudit.make(game.value, game.value.ordering === "tick")
+  return Effect.suspend(() => election.now().role === "host" ? Effect.flatMap(replica.rooms, audit) : Effect.void)
+})
 
 export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   const detector = yield* FailureDetector
@@ -185,5 +196,5 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
     "replica notice logger",
     Stream.runForEach(replica.notices, (notice) => note((nowNs) => onNotice(notice, nowNs)))
   )
-  yield* organ("gauge updates", Effect.repeat(look, Schedule.spaced(lookEvery)))
+  yield* organ("gauge updates", Effect.repeat(Effect.zipRight(look, yield* makeAudit), Schedule.spaced(lookEvery)))
 }))

@@ -49,7 +49,7 @@ interface Dependencies extends Omit<Observer, "folded"> {
   readonly measure: Measure
   readonly registry: () => Registry
   readonly hostChanged: (change: ReignChange) => void
-  readonly reject: (peer: PeerId, detail: string) => void
+  readonly reject: (peer: PeerId, detail: string, snapshots?: ReadonlyArray<Room.RoomState>) => void
 }
 
 export class AttachedRooms {
@@ -139,7 +139,7 @@ export class AttachedRooms {
 
   room(from: PeerId, { epoch, state }: ShardMessageOf<"room">): void {
     if (!this.isOwner(from, state.room, epoch)) return
-    if (!this.isState(state.game) || wear(state) > wornMax) return this.ground.reject(from, "an invalid room")
+    if (!this.isState(state.game) || wear(state) > wornMax) return this.ground.reject(from, "an invalid room", [state])
     const before = this.stateOf(state.room)
     if (before !== null && Room.compareHeads(state, before) < 0) return
     if (this.folding.adopt(state, state.reign)) this.show(state, this.ground.post.nowMs())

@@ -20,6 +20,7 @@ import type { Post } from "../cluster/Post.ts"
 import { handleEach } from "../queues/HandleEach.ts"
 import * as RoomEnds from "../ticking/RoomEnds.ts"
 import { ShownRooms } from "../ticking/ShownRooms.ts"
+import * as StateAudit from "../ticking/StateAudit.ts"
 import { type Attached, AttachedRooms } from "./AttachedRooms.ts"
 
 /** Maximum concurrent entity calls. */
@@ -44,7 +45,7 @@ export const make = Effect.fnUntraced(
       lost: (room, lost) => changes.unsafeOffer({ _tag: "lost", room, lost }),
       ended: yield* RoomEnds.make(notices),
       hostChanged: (change) => changes.unsafeOffer({ _tag: "host-changed", change }),
-      reject: (peer, detail) => post.run(links.reject(peer, detail))
+      reject: StateAudit.rejecting(game, links, post.run)
     })
     yield* handleEach(
       "refusals",

@@ -1,4 +1,4 @@
-/** A runner's periodic tasks: ticking rooms, writing the journal and publishing the lobby. */
+/** A runner's periodic tasks: ticking rooms, writing the journal, checking states and publishing the lobby. */
 import { Duration, Effect, Struct } from "effect"
 import type { RoomState } from "../../core/Room.ts"
 import { roomsMax } from "../../protocol/Event.ts"
@@ -7,6 +7,7 @@ import * as NodeLabels from "../../services/NodeLabels.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { summaryOf } from "../clients/ClusterPicture.ts"
 import { Pace } from "../ticking/Pace.ts"
+import * as StateAudit from "../ticking/StateAudit.ts"
 import { ticksBehindMax } from "../ticking/TickLoop.ts"
 import type { HostedRoom } from "./HostedRoom.ts"
 import type { RunnerContext, Shards } from "./Shards.ts"
@@ -59,6 +60,12 @@ export const journaling = (
       shards.flush()
     })
   })
+
+/** Checks some of the rooms' states for mistakes in the rules. */
+export const auditing = ({ game }: RunnerContext, { rooms }: Shards): Effect.Effect<void> => {
+  const audit = StateAudit.make(game, true)
+  return Effect.suspend(() => audit(Array.from(rooms.values(), ({ state }) => state)))
+}
 
 export const shownOf = ({ rooms }: Shards): ReadonlyArray<RoomState> =>
   [...rooms.values()].flatMap(({ audience }) => audience.shown ?? [])

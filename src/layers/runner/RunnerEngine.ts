@@ -21,6 +21,7 @@ import * as Post from "../cluster/Post.ts"
 import { groupOf } from "../cluster/Ring.ts"
 import * as ShardingLinks from "../cluster/ShardingLinks.ts"
 import { nonce } from "../links/LinkPlace.ts"
+import * as StateAudit from "../ticking/StateAudit.ts"
 import * as Enrolment from "./Enrolment.ts"
 import * as Opening from "./Opening.ts"
 import * as PeriodicTasks from "./PeriodicTasks.ts"
@@ -69,7 +70,7 @@ const makeContext = Effect.fnUntraced(function*({ journalSync, released = () => 
     nowMs: post.nowMs,
     isState: guard(game.State),
     isThere: (peer) => post.health.get(peer) === "up",
-    reject: (peer, detail) => post.run(links.reject(peer, detail)),
+    reject: StateAudit.rejecting(game, links, post.run),
     threw: (room, thrown) =>
       post.run(
         Effect.annotateLogs(Effect.logError("room ended: the game's rules threw", Cause.die(thrown)), {
@@ -153,6 +154,7 @@ const listen = Effect.fnUntraced(
       every(lookEveryMs, Effect.sync(enrolment.look))
     )
     yield* organ("lobby publisher", every(1_000, PeriodicTasks.publishLobby(ground, shards)))
+    yield* organ("state audit", every(1_000, PeriodicTasks.auditing(ground, shards)))
     yield* enrolment.start
   }
 )

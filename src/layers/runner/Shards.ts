@@ -38,7 +38,7 @@ export interface RunnerContext extends RoomContext {
   readonly waitsForJournal: boolean
   /** Called with each state when it becomes visible to clients, and the time since it was ordered. */
   readonly released: (state: RoomState, ageMs: number) => void
-  readonly reject: (peer: PeerId, detail: string) => void
+  readonly reject: (peer: PeerId, detail: string, snapshots?: ReadonlyArray<RoomState>) => void
 }
 
 export class Shards {
@@ -177,7 +177,7 @@ export class Shards {
     if (
       !rooms.every((state) => isState(state.game) && wear(state) <= wornMax && shardOf(group, state.room) === shard)
     ) {
-      return reject(from, "an invalid room")
+      return reject(from, "an invalid room", rooms)
     }
     this.copies.keep(shard, { epoch, turn, step, rooms: new Map(rooms.map((state) => [state.room, state])) })
     this.unconfirmed.add(shard)

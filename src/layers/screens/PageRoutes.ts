@@ -19,7 +19,8 @@ import { urlOf } from "./RequestChecks.ts"
 const contentSecurityPolicy = (host: string): string =>
   [
     "default-src 'none'",
-    "script-src 'self'",
+    // Games may compile WebAssembly. This does not allow `eval`.
+    "script-src 'self' 'wasm-unsafe-eval'",
     "style-src 'self'",
     "img-src 'self' data: blob:",
     "media-src 'self' data: blob:",

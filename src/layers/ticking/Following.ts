@@ -15,6 +15,7 @@ import type { ElectionService } from "../../services/Election.ts"
 import type { Links } from "../../services/PeerLinks.ts"
 import type { Desyncs } from "./Desyncs.ts"
 import type { Keeping } from "./Keeping.ts"
+import * as StateAudit from "./StateAudit.ts"
 
 type MessageOf<T> = Extract<ReplicationMessage, { readonly _tag: T }>
 
@@ -43,6 +44,7 @@ export const make = (
   const { rooms } = folding
   const codec = logsCodec(game.Input)
   const isState = guard(game.State)
+  const logRefusal = StateAudit.refusals(game)
 
   const sayMissing = (from: PeerId, reign: ReignRef, room: RoomId) => {
     const state = rooms.get(room)?.state
@@ -81,6 +83,7 @@ export const make = (
     { compared, reign, shown, snapshot }: MessageOf<"snapshot">
   ) {
     if (!isState(snapshot.game) || wear(snapshot) > wornMax) {
+      yield* logRefusal(snapshot)
       return yield* links.reject(from, "invalid room state")
     }
     const { room, seq } = snapshot

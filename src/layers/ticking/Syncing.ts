@@ -15,6 +15,7 @@ import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"
 import * as LateLogs from "./LateLogs.ts"
 import type { Ordering } from "./Ordering.ts"
+import * as StateAudit from "./StateAudit.ts"
 
 type MessageOf<T> = Extract<ProgressMessage, { readonly _tag: T }>
 
@@ -30,14 +31,21 @@ const continuing = ({ store }: HostContext, { order }: Ordering) =>
     mine.followers.began(room, store.get(room)!.state.seq)
   })
 
+/** Runs `each` only if this node is the host. */
+const whileHostingIn =
+  (context: HostContext) => (each: (mine: Hosting) => Effect.Effect<unknown>): Effect.Effect<unknown> =>
+    Effect.suspend(() => context.hosting === null ? Effect.void : each(context.hosting))
+
 export const make = (context: HostContext, ordering: Ordering, running: Effect.Latch) => {
   const { open, order, showWhatIsHeld } = ordering
   const { detector, game, links, nowMs, periodMs, rooms, store } = context
   const isState = guard(game.State)
+  const logRefusal = StateAudit.refusals(game)
   const { activate, counters, differs, missing } = CatchingUp.make(context, ordering)
   const { held, kept } = Holding.make(context, ordering)
   const continueRoom = continuing(context, ordering)
   const late = LateLogs.make(context, activate)
+  const whileHosting = whileHostingIn(context)
 
   const step = (mine: Hosting, input: Sync.Input): Effect.Effect<void> =>
     Effect.flatMap(detector.health, (health) => {
@@ -92,6 +100,7 @@ export const make = (context: HostContext, ordering: Ordering, running: Effect.L
     const wins = mine.running && late.wins(mine, from, snapshot)
     if (mine.running && !wins && store.get(snapshot.room) !== undefined) return
     if (!isState(snapshot.game) || wear(snapshot) > wornMax) {
+      yield* logRefusal(snapshot)
       yield* links.reject(from, "invalid room state")
       return yield* step(mine, { _tag: "unusable", from })
     }
@@ -108,9 +117,6 @@ export const make = (context: HostContext, ordering: Ordering, running: Effect.L
     }
     yield* step(mine, { _tag: "taken", from, head: { room, reign, seq } })
   })
-
-  const whileHosting = (each: (mine: Hosting) => Effect.Effect<unknown>): Effect.Effect<unknown> =>
-    Effect.suspend(() => context.hosting === null ? Effect.void : each(context.hosting))
 
   return {
     counters,

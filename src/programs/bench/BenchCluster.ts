@@ -30,8 +30,10 @@ export const loopback: Effect.Effect<NodeProcess.Ground> = Effect.map(Random.nex
 }))
 
 export interface ClusterOptions {
-  /** The command that the nodes run. By default they play Gather, with one bot each. */
+  /** The command that the nodes run. By default they play `game`, with one bot each. */
   readonly command?: ReadonlyArray<string>
+  /** The name or file of a game. The default is Gather. */
+  readonly game?: string
   /** An extra condition for a settled cluster. By default, all bots must be playing. */
   readonly isSettled?: (all: ReadonlyArray<Status>) => boolean
   /** Whether a settled cluster may have any host. By default the highest node must host. */
@@ -67,6 +69,7 @@ export const make = Effect.fnUntraced(function*(count: number, options: ClusterO
         cluster,
         discoveryPort,
         command: options.command,
+        game: options.game,
         env: options.env,
         botLog: `${directory}/bot-${logs++}.jsonl`,
         more: options.more?.(index, directory) ?? []

@@ -3,21 +3,24 @@
  * Clients of the killed server are reported separately.
  */
 import { Duration, Effect, Random } from "effect"
+import { Pong } from "../../games/Pong.ts"
 import type { PongView } from "../../games/pong/Schemas.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { RoomView } from "../../protocol/View.ts"
 import * as Figures from "../Figures.ts"
+import type { Chosen } from "../OwnGame.ts"
 import * as BenchCluster from "./BenchCluster.ts"
 import * as NodeProcess from "./NodeProcess.ts"
 import * as ThinPlayer from "./ThinPlayer.ts"
 import type * as Transport from "./Transport.ts"
 
-/** Each room has two players. */
 const roomsPerServer = 2
 /** Longer than any client goes without a view. */
 const lookMs = 2_500
 
 const scoresOf = (view: RoomView): PongView["scores"] => (view.game as PongView).scores
+
+const isPlaying = (view: RoomView | null): boolean => view !== null && (view.match?.stage ?? "playing") === "playing"
 
 /** The points that disappeared between two views of the same match. */
 const lostPoints = (before: RoomView, after: RoomView): number => {
@@ -26,76 +29,82 @@ const lostPoints = (before: RoomView, after: RoomView): number => {
   return Object.entries(scoresOf(before)).reduce((sum, [seat, score]) => sum + Math.max(0, score - (now[seat] ?? 0)), 0)
 }
 
-export const run = Effect.fnUntraced(function*(servers: number, kills: number, { env, name }: Transport.Linked) {
-  const command = ["serve", "--game", "pong"]
-  const cluster = yield* BenchCluster.make(servers, { command, env, isSettled: () => true })
-  yield* cluster.settle
-  const players = yield* Effect.forEach(
-    Array.from({ length: servers * roomsPerServer * 2 }, (_, i) => i),
-    (i) =>
-      ThinPlayer.start({
-        name: `player ${i + 1}`,
-        room: `bench-${Math.floor(i / 2)}` as RoomId,
-        address: cluster.ground.address(200 + i),
-        cluster: cluster.cluster,
-        discoveryPort: cluster.discoveryPort
-      }),
-    { concurrency: "unbounded" }
-  )
-  const playing = NodeProcess.until(
-    Effect.sync(() =>
-      players.every((player) =>
-          performance.now() - player.viewedAtMs() < 200 && player.newest()?.match?.stage === "playing"
-        )
-        ? true
-        : null
-    ),
-    "all matches to start",
-    { timeoutMs: 60_000 }
-  )
-
-  const served: Array<number> = []
-  const others: Array<number> = []
-  let pointsLost = 0
-  for (let round = 0; round < kills; round++) {
-    const now = yield* cluster.settle
-    yield* playing
-    const slots = cluster.nodes()
-    const leader = slots.find((_, i) => now[i]!.role === "host")!
-    const { peerId } = now[slots.indexOf(leader)]!
-    yield* Effect.sleep(Duration.millis(yield* Random.nextIntBetween(0, 100)))
-    const before = players.map((player) => ({ player, node: player.node(), view: player.newest()! }))
-    for (const { player } of before) player.measure()
-    leader.child.kill("SIGKILL")
-    yield* Effect.sleep(Duration.millis(lookMs))
-    for (const { node, player, view } of before) {
-      ;(node === peerId ? served : others).push(player.longestGapMs())
-      pointsLost += lostPoints(view, player.newest()!)
-    }
-    Figures.progress(
-      round + 1,
-      kills,
-      `without a view p50: ${Figures.distribution(others).p50 ?? "–"} ms, on the killed server ${
-        Figures.distribution(served).p50 ?? "–"
-      } ms`
+export const run = Effect.fnUntraced(
+  function*(servers: number, kills: number, { env, name }: Transport.Linked, { file, game }: Chosen = { game: Pong }) {
+    const command = ["serve", "--game", file ?? game.name]
+    const { max, min } = game.match?.players(game.match.defaults) ?? game.seats
+    const perRoom = Math.min(Math.max(min, 2), max)
+    const cluster = yield* BenchCluster.make(servers, { command, env, isSettled: () => true })
+    yield* cluster.settle
+    const players = yield* Effect.forEach(
+      Array.from({ length: servers * roomsPerServer * perRoom }, (_, i) => i),
+      (i) =>
+        ThinPlayer.start({
+          game,
+          name: `player ${i + 1}`,
+          room: `bench-${Math.floor(i / perRoom)}` as RoomId,
+          address: cluster.ground.address(200 + i % 50),
+          cluster: cluster.cluster,
+          discoveryPort: cluster.discoveryPort
+        }),
+      { concurrency: "unbounded" }
     )
-    yield* cluster.replace(leader)
+    const playing = NodeProcess.until(
+      Effect.sync(() =>
+        players.every((player) =>
+            performance.now() - player.viewedAtMs() < Math.max(200, 2_000 / game.tickRate) && isPlaying(player.newest())
+          )
+          ? true
+          : null
+      ),
+      "all matches to start",
+      { timeoutMs: 60_000 }
+    )
+
+    const served: Array<number> = []
+    const others: Array<number> = []
+    let pointsLost = 0
+    for (let round = 0; round < kills; round++) {
+      const now = yield* cluster.settle
+      yield* playing
+      const slots = cluster.nodes()
+      const leader = slots.find((_, i) => now[i]!.role === "host")!
+      const { peerId } = now[slots.indexOf(leader)]!
+      yield* Effect.sleep(Duration.millis(yield* Random.nextIntBetween(0, 100)))
+      const before = players.map((player) => ({ player, node: player.node(), view: player.newest()! }))
+      for (const { player } of before) player.measure()
+      leader.child.kill("SIGKILL")
+      yield* Effect.sleep(Duration.millis(lookMs))
+      for (const { node, player, view } of before) {
+        ;(node === peerId ? served : others).push(player.longestGapMs())
+        // In other games, a score may fall by the rules.
+        if (game === Pong) pointsLost += lostPoints(view, player.newest()!)
+      }
+      Figures.progress(
+        round + 1,
+        kills,
+        `without a view p50: ${Figures.distribution(others).p50 ?? "–"} ms, on the killed server ${
+          Figures.distribution(served).p50 ?? "–"
+        } ms`
+      )
+      yield* cluster.replace(leader)
+    }
+    const end = yield* cluster.settle
+    const disputed = yield* Effect.reduce(players, 0, (sum, player) => Effect.map(player.disputed, (n) => sum + n))
+    return {
+      shape: "cluster" as const,
+      transport: name,
+      servers,
+      players: players.length,
+      kills,
+      withoutViewMs: { others: Figures.distribution(others), served: Figures.distribution(served) },
+      setbacks: players.reduce((sum, player) => sum + player.setbacks(), 0),
+      pointsLost,
+      inputsDisputed: disputed + end.reduce((sum, { counters }) => sum + counters.inputsDisputed, 0),
+      regressions: end.reduce((sum, { counters }) => sum + counters.regressions, 0)
+    }
   }
-  const end = yield* cluster.settle
-  const disputed = yield* Effect.reduce(players, 0, (sum, player) => Effect.map(player.disputed, (n) => sum + n))
-  return {
-    shape: "cluster" as const,
-    transport: name,
-    servers,
-    players: players.length,
-    kills,
-    withoutViewMs: { others: Figures.distribution(others), served: Figures.distribution(served) },
-    setbacks: players.reduce((sum, player) => sum + player.setbacks(), 0),
-    pointsLost,
-    inputsDisputed: disputed + end.reduce((sum, { counters }) => sum + counters.inputsDisputed, 0),
-    regressions: end.reduce((sum, { counters }) => sum + counters.regressions, 0)
-  }
-})
+)
 
 export type Report = Effect.Effect.Success<ReturnType<typeof run>>
 

@@ -38,8 +38,10 @@ export interface Ground {
 }
 
 export interface StartOptions {
-  /** The node's command. By default it plays Gather with one bot, which logs to `botLog`. */
+  /** The node's command. By default it plays `game` with one bot, which logs to `botLog`. */
   readonly command?: ReadonlyArray<string> | undefined
+  /** The name or file of a game. The default is Gather. */
+  readonly game?: string | undefined
   readonly index: number
   readonly ground: Ground
   readonly cluster: string
@@ -53,7 +55,7 @@ export interface StartOptions {
 
 const startTimeout = Duration.seconds(20)
 
-const commandOf = ({ botLog, cluster, command, discoveryPort, ground, index, more }: StartOptions) => {
+const commandOf = ({ botLog, cluster, command, discoveryPort, game, ground, index, more }: StartOptions) => {
   const options = {
     "--http-port": "0",
     "--ip": ground.address(index),
@@ -65,7 +67,7 @@ const commandOf = ({ botLog, cluster, command, discoveryPort, ground, index, mor
     ...ground.runner(index),
     process.execPath,
     ...ChildNode.argsOf(ChildNode.ownFile("hostless.js")),
-    ...(command ?? ["play", "gather", "--headless", "--bots", "1", "--bot-log", botLog]),
+    ...(command ?? ["play", game ?? "gather", "--headless", "--bots", "1", "--bot-log", botLog]),
     ...Object.entries(options).flat(),
     ...more
   ]

@@ -1,5 +1,6 @@
 /** A bot on a thin client in this process. It records when its views arrive. */
 import { Effect, Layer, type Scope, Stream } from "effect"
+import type { AnyGame } from "../../games/Game.ts"
 import { games } from "../../games/index.ts"
 import * as BotsPlaying from "../../layers/clients/BotsPlaying.ts"
 import * as GameClientRemote from "../../layers/clients/GameClientRemote.ts"
@@ -24,6 +25,8 @@ export interface ThinPlayer {
 }
 
 export interface Options {
+  /** Needed only for a game that is not built in. */
+  readonly game?: AnyGame
   readonly name: string
   readonly room: RoomId
   readonly address: string
@@ -33,9 +36,9 @@ export interface Options {
 
 /** Plays until the scope closes. */
 export const start = Effect.fnUntraced(function*(options: Options): Effect.fn.Return<ThinPlayer, never, Scope.Scope> {
-  const { address, cluster, discoveryPort, name, room } = options
+  const { address, cluster, discoveryPort, game, name, room } = options
   const context = yield* Layer.build(
-    GameClientRemote.layer({ address, games }).pipe(
+    GameClientRemote.layer({ address, games: game === undefined ? games : { [game.name]: game } }).pipe(
       Layer.provide(ServerListUdp.layer({ address, cluster, port: discoveryPort })),
       Layer.orDie
     )

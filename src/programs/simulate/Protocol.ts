@@ -7,6 +7,8 @@ import type { Violation } from "../../simulation/Violation.ts"
 export interface Setup extends Omit<Simulation.Settings, "seed" | "game"> {
   /** The game's name. */
   readonly game: string
+  /** The game's file, if it is the user's own. */
+  readonly file?: string
 }
 
 export type Task =

@@ -1,6 +1,7 @@
 /** Formats the results of a simulation for the terminal. */
 import { promises } from "../../simulation/Violation.ts"
 import type { Ink } from "../Ink.ts"
+import { quoted } from "../List.ts"
 import * as Table from "../Table.ts"
 import type { Explained, Setup } from "./Protocol.ts"
 import type { Totals } from "./Totals.ts"
@@ -32,7 +33,7 @@ const commandOf = ({ setup }: Report, seed: string, only: ReadonlyArray<number> 
     ...(setup.players === 0 ? [] : [`--shape cluster --players ${setup.players}`]),
     `--transport ${setup.transport}`,
     `--duration ${setup.durationMs / 1_000}s`,
-    `--game ${setup.game}`,
+    `--game ${setup.file === undefined ? setup.game : quoted(setup.file)}`,
     ...Object.entries(setup.room ?? {}).map(([name, value]) => `--set ${name}=${value}`),
     `--mode ${setup.mode}`,
     ...(setup.every ? [`--faults ${setup.kinds.length === 0 ? "none" : setup.kinds.join(",")}`] : []),

@@ -2,6 +2,8 @@
  * A worker process that reads tasks from standard input and writes results to standard output, one line each. A run is
  * synchronous and uses a whole core, so it needs its own process.
  */
+import { Effect } from "effect"
+import { Console } from "node:console"
 import { closeSync, openSync, writeSync } from "node:fs"
 import { createInterface } from "node:readline"
 import { games } from "../../games/index.ts"
@@ -9,9 +11,13 @@ import { describe } from "../../simulation/faults/Fault.ts"
 import * as Shrinker from "../../simulation/Shrinker.ts"
 import * as Simulation from "../../simulation/Simulation.ts"
 import * as TimeSpaceDiagram from "../../simulation/TimeSpaceDiagram.ts"
+import * as OwnGame from "../OwnGame.ts"
 import type { Answer, Explained, Ran, Setup, Task } from "./Protocol.ts"
 
 const setup: Setup = JSON.parse(process.argv[2]!)
+// Standard output carries the results, so whatever a game logs goes to standard error.
+globalThis.console = new Console(process.stderr)
+const game = setup.file === undefined ? games[setup.game]! : await Effect.runPromise(OwnGame.load(setup.file))
 /** How many messages the diagram shows. */
 const linesMax = 60
 const keptEntries = 20_000
@@ -28,11 +34,7 @@ const send = (answer: Answer): void => {
   }
 }
 
-const settingsOf = (seed: string): Simulation.Settings => ({
-  ...setup,
-  seed: BigInt(seed),
-  game: games[setup.game]!
-})
+const settingsOf = (seed: string): Simulation.Settings => ({ ...setup, seed: BigInt(seed), game })
 
 /** Returns a buffered line writer, or none if `path` is null. */
 const writer = (path: string | null) => {

@@ -256,7 +256,7 @@ describe("WebGateway: HTTP", () => {
       const policy = (yield* get(port, "/", { host })).headers["content-security-policy"] as string
       assert.include(policy, "default-src 'none'")
       assert.include(policy, `connect-src 'self' ws://${host}`)
-      assert.notInclude(policy, "unsafe")
+      assert.deepEqual(policy.match(/[\w-]*unsafe[\w-]*/g), ["wasm-unsafe-eval"])
       const outside = ["/../package.json", "/..%2f..%2fpackage.json", "/.built", "/%00", "/%ff", "/assets/../../.built"]
       for (const path of outside) assert.strictEqual((yield* get(port, path, { host })).status, 404, path)
     }))

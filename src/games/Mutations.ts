@@ -1,0 +1,90 @@
+/**
+ * Detects rules that change their state in place. The state is compared with a copy instead of being frozen, because
+ * freezing misses bytes, and silently discards the writes of code that is not in strict mode.
+ */
+import { kindOf, stateDepthMax, statePath } from "../core/Plain.ts"
+import { firstDifferences, isContainer } from "../core/StateHash.ts"
+import type { AnyGame } from "./Game.ts"
+
+/** A rule that takes the state as its first argument. */
+export type Rule = (state: unknown, ...rest: ReadonlyArray<unknown>) => unknown
+
+/** The rules that return the next state. */
+export const transitions: ReadonlyArray<string> = [
+  "join",
+  "leave",
+  "away",
+  "back",
+  "step",
+  "onAction",
+  "onSpectatorAction"
+]
+
+/** Replaces each of the game's rules that take a state. */
+export const wrapRules = (game: AnyGame, wrap: (name: string, rule: Rule) => Rule): AnyGame => ({
+  ...game,
+  ...Object.fromEntries([...transitions, "view", "outcome"].flatMap((name) => {
+    const rule: Rule | undefined = Reflect.get(game, name)
+    return rule === undefined ? [] : [[name, wrap(name, rule.bind(game))]]
+  }))
+})
+
+/** A deep copy of the plain data in a value. Anything else is shared. `finish` is applied to each array and record. */
+export const copyOf = (
+  value: unknown,
+  finish: (copy: object) => object = (copy) => copy,
+  copies: Map<object, object> = new Map(),
+  depthLeft: number = stateDepthMax
+): unknown => {
+  if (value instanceof Uint8Array) return Uint8Array.prototype.slice.call(value)
+  if (!isContainer(value) || kindOf(value) !== null || depthLeft === 0) return value
+  // An object that occurs twice is copied once, which also ends cycles.
+  const known = copies.get(value)
+  if (known !== undefined) return known
+  const copy = (Array.isArray(value) ? [...value] : { ...value }) as Record<string, unknown>
+  copies.set(value, copy)
+  for (const key of Object.keys(copy)) {
+    if (typeof copy[key] === "object") copy[key] = copyOf(copy[key], finish, copies, depthLeft - 1)
+  }
+  return finish(copy)
+}
+
+/** The path of the first difference between two states, or null. */
+export const differenceOf = (a: unknown, b: unknown): string | null => {
+  try {
+    const [first] = firstDifferences(a, b, 1)
+    return first === undefined ? null : statePath(first.path.split("/").slice(1))
+  } catch {
+    // The state is circular, which the check of its content reports.
+    return null
+  }
+}
+
+/** Runs the rule on a frozen copy, so that it throws at the offending line, and returns that line's stack frame. */
+const frameOf = (run: (state: unknown) => unknown, state: unknown): string | null => {
+  try {
+    run(copyOf(state, Object.freeze))
+    return null
+  } catch (thrown) {
+    // Frames of built-in functions such as `push` have no line number.
+    return /^\s+(at .*:\d+:\d+\)?)$/m.exec(thrown instanceof Error ? thrown.stack ?? "" : "")?.[1] ?? null
+  }
+}
+
+export interface Watched {
+  readonly result: unknown
+  /** A copy of the state from before the call. */
+  readonly before: unknown
+  /** Names the rule, the field and, if possible, the line that mutated the state. Null if the state is unchanged. */
+  readonly mutation: string | null
+}
+
+/** Runs a rule and checks that it leaves its state unchanged. */
+export const watch = (name: string, run: (state: unknown) => unknown, state: unknown): Watched => {
+  const before = copyOf(state)
+  const result = run(state)
+  const path = differenceOf(before, state)
+  if (path === null) return { result, before, mutation: null }
+  const frame = frameOf(run, before)
+  return { result, before, mutation: `${name} mutated ${path} in place${frame === null ? "" : `, ${frame}`}` }
+}

@@ -1,0 +1,32 @@
+/** Explains why other nodes could not take over a game's state. */
+import { findNotPlain, statePath } from "../core/Plain.ts"
+import { bodyBytesMax, encodeBody } from "../protocol/Frame.ts"
+import { schemaProblem } from "../protocol/SchemaProblem.ts"
+import { guard } from "../protocol/Validation.ts"
+import type { AnyGame } from "./Game.ts"
+
+/** Returns a check that names the first value that is not plain data or that `State` refuses, or else returns null. */
+export const contentCheck = ({ State }: Pick<AnyGame, "State">): (state: unknown) => string | null => {
+  const isState = guard(State)
+  return (state) => {
+    const found = findNotPlain(state)
+    if (found !== null) return `${statePath(found.path)} is ${found.what}, which is not plain data`
+    try {
+      return isState(state) ? null : `the state does not match the State schema: ${schemaProblem(State, state)}`
+    } catch (thrown) {
+      return `a filter of the State schema threw ${thrown}`
+    }
+  }
+}
+
+/** The size of plain data in a snapshot. */
+export const sizeOf = (state: unknown): number => encodeBody(state, "msgpack").length
+
+/** A snapshot must fit into one message, together with the message's other fields. */
+export const snapshotBytesMax = bodyBytesMax - 1024
+
+const mebibyte = 1024 * 1024
+
+/** Formats a size for a message that compares it with the limit. */
+export const againstLimit = (bytes: number): string =>
+  `${(bytes / mebibyte).toFixed(2)} MiB, and the limit is ${bodyBytesMax / mebibyte} MiB`

@@ -1,0 +1,180 @@
+/** Mistakes in a game's rules are reported with their field, value or line. */
+import { Effect, Logger, Option, Schema } from "effect"
+import { assert, describe, it } from "vitest"
+import type { RoomState } from "../../src/core/Room.ts"
+import { type AnyGame, define, games } from "../../src/games/index.ts"
+import { contentCheck } from "../../src/games/StateProblems.ts"
+import * as StateAudit from "../../src/layers/ticking/StateAudit.ts"
+import { watching } from "../../src/programs/MutationWatch.ts"
+import * as Simulation from "../../src/simulation/Simulation.ts"
+import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import { advance, makeCluster } from "../cluster/cluster.ts"
+import { tallyOf } from "../cluster/tally.ts"
+
+const tally: AnyGame = tallyOf()
+
+const holding = (field: Schema.Schema.AnyNoContext, value: unknown): AnyGame => ({
+  ...tally,
+  State: Schema.Struct({ bag: Schema.Struct({ field }) }),
+  initial: () => ({ bag: { field: value } })
+})
+
+const logTo = (lines: Array<string>) =>
+  Effect.provide(Logger.replace(Logger.defaultLogger, Logger.make(({ message }) => void lines.push(String(message)))))
+
+class Point extends Schema.Class<Point>("Point")({ x: Schema.Int }) {}
+
+describe("define", () => {
+  it.each<[string, Schema.Schema.AnyNoContext, unknown]>([
+    [" to be an instance of Map", Schema.MapFromSelf({ key: Schema.String, value: Schema.Int }), new Map()],
+    [" to be an instance of Set", Schema.Set(Schema.Int), new Set()],
+    [" to be an instance of Date", Schema.Date, new Date(0)],
+    [" to be an instance of Point", Point, new Point({ x: 1 })],
+    [" to be an instance of Float32Array", Schema.instanceOf(Float32Array), new Float32Array(1)],
+    [" to be an instance of a class", Schema.OptionFromSelf(Schema.Int), Option.none()],
+    [" to be a bigint", Schema.PositiveBigIntFromSelf, 1n],
+    [" to be undefined", Schema.Undefined, undefined],
+    [".1 to be a bigint", Schema.Tuple(Schema.Int, Schema.BigInt), [1, 1n]]
+  ])("refuses a schema that requires field%s", (text, field, value) => {
+    assert.throws(() => define(holding(field, value)), TypeError, `requires state.bag.field${text}`)
+  })
+
+  it.each<[string, Schema.Schema.AnyNoContext, unknown]>([
+    ["an optional field", Schema.Struct({ a: Schema.optional(Schema.Int) }), {}],
+    ["a union with a plain member", Schema.NullOr(Schema.DateFromSelf), null],
+    ["bytes", Schema.instanceOf(Uint8Array), new Uint8Array(1)],
+    ["a transformation to plain data", Schema.NumberFromString, 1],
+    ["a declaration of plain data", Schema.declare(Array.isArray), []],
+    ["anything", Schema.Unknown, {}]
+  ])("accepts %s", (_, field, value) => {
+    assert.doesNotThrow(() => define(holding(field, value)))
+  })
+})
+
+describe("the check of a state", () => {
+  const circular: Array<unknown> = []
+  circular.push(circular)
+
+  it.each<[unknown, string]>([
+    [{ a: undefined }, "state.a is undefined"],
+    [{ a: Array(1) }, "state.a.0 is undefined"],
+    [{ a: [{ b: 7n }] }, "state.a.0.b is a bigint (7n)"],
+    [{ a: new Map() }, "state.a is an instance of Map"],
+    [{ a: () => 1 }, "state.a is a function"],
+    [JSON.parse("{\"__proto__\":1}"), "state.__proto__ is a reserved key"],
+    [circular, "is circular"]
+  ])("names a value that is not plain data (%#)", (state, text) => {
+    assert.include(contentCheck({ State: Schema.Any })(state), text)
+  })
+
+  it("accepts the built-in games", () => {
+    for (const game of Object.values(games)) assert.isNull(contentCheck(game)(game.initial(1, game.match?.defaults)))
+  })
+})
+
+describe("a host", () => {
+  const roomOf = (game: unknown, room = "main") => ({ room, clock: 1, game }) as RoomState
+  const logsOf = (State: Schema.Schema.AnyNoContext, calls: number, rooms: () => ReadonlyArray<RoomState>) => {
+    const [lines, audit] = [[] as Array<string>, StateAudit.make({ ...tally, State }, true)]
+    for (let call = 0; call < calls; call++) Effect.runSync(logTo(lines)(audit(rooms())))
+    return lines
+  }
+
+  it("names the room, field and value once, even among many rooms", () => {
+    const rooms = Array.from({ length: 100 }, (_, n) => roomOf({ health: n === 77 ? 50.5 : 1 }, `room-${n}`))
+    const lines = logsOf(Schema.Struct({ health: Schema.Int }), 40, () => rooms)
+    assert.lengthOf(lines, 1)
+    assert.match(lines[0]!, /"room-77".*health: Expected an integer, actual 50\.5/)
+  })
+
+  it.each([[3_000_000, /^$/], [3_500_000, /"main" is getting large: it is 3\.34 MiB/], [
+    4_500_000,
+    /"main" is too large: it is 4\.29 MiB, and the limit is 4 MiB/
+  ]])("compares a state of %d bytes with the limit", (bytes, expected) => {
+    assert.match(logsOf(Schema.Any, 1, () => [roomOf(new Uint8Array(bytes))]).join(), expected)
+  })
+
+  it("checks a large state less often", () => {
+    let checks = 0
+    const rooms = [roomOf(new Uint8Array(320 * 1024))]
+    logsOf(Schema.Any.pipe(Schema.filter(() => ++checks > 0)), 30, () => rooms)
+    assert.isAtMost(checks, 6)
+  })
+
+  it("notices that an earlier state has changed", () => {
+    const ship = { x: 0 }
+    assert.match(
+      logsOf(Schema.Any, 3, () => [roomOf({ ship, n: ship.x++ })]).join(),
+      /mutated the state of room "main"/
+    )
+  })
+})
+
+it("a follower logs once why it refuses a snapshot", () => {
+  const lines: Array<string> = []
+  VirtualTime.runSync(
+    Effect.gen(function*() {
+      const cluster = yield* makeCluster({ game: { ...tally, step: (state) => ({ ...state, mark: 0.5 }) } })
+      yield* cluster.start(2, { bots: 1 })
+      yield* advance(3_000)
+      yield* cluster.start(1)
+      yield* advance(5_000)
+    }).pipe(logTo(lines))
+  )
+  const refusals = lines.filter((line) => line.startsWith("Refused a snapshot"))
+  assert.lengthOf(refusals, 1)
+  assert.match(refusals[0]!, /room "main".*mark: Expected an integer, actual 0\.5/)
+})
+
+describe("during development", () => {
+  const fresh = () => ({ ship: { x: 0 }, list: [2, 1], bytes: new Uint8Array(1) })
+  const line = ", at .*mistakes\\.test\\.ts:\\d+"
+
+  it.each<[string, (state: ReturnType<typeof fresh>) => unknown]>([
+    [`ship.x in place${line}`, (state) => state.ship.x += 1],
+    [`list.2 in place${line}`, (state) => state.list.push(3)],
+    [`list.0 in place${line}`, (state) => state.list.sort()],
+    ["bytes in place\\. ", (state) => state.bytes[0]! += 1]
+  ])("a mutation is reported once, and later states are left intact (%#)", (text, mutate) => {
+    const reports: Array<string> = []
+    const step: AnyGame["step"] = (state) => {
+      mutate(state)
+      return state
+    }
+    const game = watching({ ...tally, step }, (message) => reports.push(message))
+    const [second, expected] = [fresh(), fresh()]
+    mutate(expected)
+    assert.deepEqual([game.step(fresh(), []), game.step(second, []), second], [expected, expected, fresh()])
+    assert.lengthOf(reports, 1)
+    assert.match(reports[0]!, new RegExp(`^step mutated state.${text}`))
+  })
+})
+
+describe("a simulation that checks the rules", () => {
+  const violationOf = (step: AnyGame["step"]) =>
+    Simulation.run({
+      ...Simulation.defaults,
+      seed: 1n,
+      nodes: 1,
+      durationMs: 4_000,
+      kinds: [],
+      mode: "safety",
+      checkRules: true,
+      game: { ...tally, step }
+    }).violation
+
+  it("passes correct rules", () => assert.isNull(violationOf(tally.step)))
+
+  it.each<[RegExp, AnyGame["step"]]>([
+    [/step mutated state.ticks/, (state) => Object.assign(state, { ticks: state.ticks + 1 })],
+    [/two different values of state.mark/, (state) => ({ ...state, mark: Math.floor(Math.random() * 1e9) })],
+    [/two different values of state.mark/, (state) => ({ ...state, mark: Date.now() })],
+    [/after step, .*mark: Expected an integer/, (state) => ({ ...state, mark: 0.5 })],
+    [/after step, the state is too large/, (state) => ({ ...state, map: new Uint8Array(5e6) })],
+    [/step threw TypeError.*mistakes\.test\.ts:\d+/, (state) => state.missing.field]
+  ])("finds %s", (detail, step) => {
+    const violation = violationOf(step)
+    assert.equal(violation?.promise, "rules")
+    assert.match(violation!.detail, detail)
+  })
+})

@@ -1,0 +1,79 @@
+/** The commands that take the user's own game file. */
+import { strict as assert } from "node:assert"
+import { mkdirSync, symlinkSync, writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { fileURLToPath } from "node:url"
+import { test } from "vitest"
+import { eventually, Lan, Run, run, temporaryDirectory, untilAll } from "./nodes.ts"
+
+const root = fileURLToPath(new URL("../../", import.meta.url))
+
+/** Writes a project whose game counts clicks in a state that is just a number. `changes` replaces some of its members. */
+const gameWith = (changes = ""): string => {
+  const project = temporaryDirectory()
+  mkdirSync(join(project, "node_modules"))
+  symlinkSync(root, join(project, "node_modules", "hostless"))
+  symlinkSync(join(root, "node_modules", "effect"), join(project, "node_modules", "effect"))
+  const file = join(project, "my game.mjs")
+  writeFileSync(
+    file,
+    `import { Schema } from "effect"
+    import { define } from "hostless/games"
+    export default define({ ${changes && `...{`}
+      name: "clicks", version: 1, tickRate: 20, ordering: "tick", seats: { min: 1, max: 8 },
+      State: Schema.Int, Input: Schema.Literal("click"),
+      initial: () => 0, join: (n) => n, leave: (n) => n, step: (n, inputs) => n + inputs.length, view: (n) => n,
+      outcome: () => ({ standings: [], winner: null, over: false }),
+      bot: { start: null, think: () => ({ input: "click", memory: null }) }
+      ${changes && `}, ${changes}`}
+    })`
+  )
+  return file
+}
+
+const simulate = ["simulate", "--seed", "1", "--nodes", "3", "--duration", "8s", "--jobs", "1", "--game"]
+
+test("play runs a game whose state is a number", async () => {
+  const nodes = await new Lan().startAll(2, { command: ["play", gameWith(), "--headless", "--bots", "1"] })
+  await untilAll("both bots to play", nodes, ({ clock, players }) => players.length === 2 && clock > 40)
+})
+
+test("play names the line that mutates the state, and the host names a value outside the schema", async () => {
+  const file = gameWith(`State: Schema.Struct({ n: Schema.Int }), initial: () => ({ n: 0 }),
+    step: (state) => { state.n = state.n < 3 ? state.n + 1 : 3.5; return state }`)
+  const node = new Run(["play", file, "--headless", "--bots", "1", "--http-port", "0"], {
+    GAME_IP: new Lan().nextAddress()
+  })
+  await eventually("the host's report", async () => /n: Expected an integer, actual 3\.5/.test(node.stderr) || null)
+  assert.match(node.stderr, /step mutated state\.n in place, at .*game\.mjs:10:/)
+})
+
+test("serve prepares the game and runs it on two servers", async () => {
+  const file = gameWith("prepare: async () => void (globalThis.first = await 0), initial: () => globalThis.first")
+  const nodes = await new Lan().startAll(2, { command: ["serve", "--game", file] })
+  await untilAll("the servers to link", nodes, ({ game, peers }) => game === "clicks" && peers.length === 1)
+})
+
+test("simulate passes correct rules, even if they print", async () => {
+  const { code, stderr, stdout } = await run([...simulate, gameWith(`join: (n) => (console.log("joined"), n)`)])
+  assert.equal(code, 0, stdout + stderr)
+  assert.match(stdout, /3 nodes playing clicks[^]*No promise was broken/)
+})
+
+test("simulate reports rules that are not deterministic, with a command that reproduces it", async () => {
+  const { code, stdout } = await run([...simulate, gameWith("step: () => Math.floor(Math.random() * 1e9)")])
+  assert.equal(code, 1)
+  assert.match(stdout, /step gave two different values of state [^]*To reproduce: .*--game ["'].*my game\.mjs["']/)
+})
+
+test.each([["simulate"], ["bench", "failover"]])("%s explains that it needs a bot", async (...command) => {
+  const { code, stderr } = await run([...command, "--game", gameWith("bot: undefined")])
+  assert.equal(code, 1)
+  assert.match(stderr, /clicks has none\. Add a bot/)
+})
+
+test.each(["mesh", "cluster"])("bench failover plays the game on a %s", async (shape) => {
+  const bench = new Run(["bench", "failover", "--game", gameWith(), "--shape", shape, "--nodes", "2", "--kills", "1"])
+  assert.equal((await bench.end(120_000)).code, 0, bench.stdout + bench.stderr)
+  assert.match(bench.stdout, shape === "mesh" ? /inputs: [1-9]\d* acknowledged and checked, 0 lost/ : /8 thin clients/)
+})

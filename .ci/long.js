@@ -17,6 +17,7 @@ const aloneSecondsMax = 160
  */
 const seconds = {
   "test/actions/bursts.long.test.ts": 25,
+  "test/actions/sequencing.long.test.ts": 15,
   "test/broker/games.long.test.ts": 95,
   "test/broker/peerLinks.long.test.ts": 45,
   "test/broker/tls.long.test.ts": 15,

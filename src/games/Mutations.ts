@@ -1,6 +1,6 @@
 /**
- * Detects rules that change their state in place. The state is compared with a copy instead of being frozen, because
- * freezing misses bytes, and silently discards the writes of code that is not in strict mode.
+ * Detects rules that change their state in place. Comparing the state with a copy finds every change and its field.
+ * Freezing the state is cheaper and finds the line, but misses bytes, and the writes of code that is not in strict mode.
  */
 import { kindOf, stateDepthMax, statePath } from "../core/Plain.ts"
 import { firstDifferences, isContainer } from "../core/StateHash.ts"
@@ -60,14 +60,31 @@ export const differenceOf = (a: unknown, b: unknown): string | null => {
   }
 }
 
-/** Runs the rule on a frozen copy, so that it throws at the offending line, and returns that line's stack frame. */
-const frameOf = (run: (state: unknown) => unknown, state: unknown): string | null => {
+/** Objects that are frozen together with everything in them. */
+const frozen = new WeakSet<object>()
+
+/** Freezes the arrays and records in a value. Successive states share most of theirs, and those are skipped. */
+export const freeze = (value: unknown, depthLeft: number = stateDepthMax): void => {
+  if (!isContainer(value) || frozen.has(value) || kindOf(value) !== null || depthLeft === 0) return
+  frozen.add(Object.freeze(value))
+  for (const part of Object.values(value)) freeze(part, depthLeft - 1)
+}
+
+/** Whether this is the error that V8 throws for a write to a frozen object. */
+export const isFrozenWrite = (thrown: unknown): thrown is TypeError =>
+  thrown instanceof TypeError && /read only property|is not extensible|Cannot delete property/.test(thrown.message)
+
+/** The error's stack, from the first frame that has a line number. Built-in functions such as `push` have none. */
+export const framesOf = ({ stack = "" }: Error): ReadonlyArray<string> =>
+  Array.from(stack.matchAll(/^\s+(at .*:\d+:\d+\)?)$/gm), ([, frame]) => frame!)
+
+/** Runs the rule on a frozen copy, so that it throws at the offending line. */
+const locate = (run: (state: unknown) => unknown, state: unknown): ReadonlyArray<string> => {
   try {
     run(copyOf(state, Object.freeze))
-    return null
+    return []
   } catch (thrown) {
-    // Frames of built-in functions such as `push` have no line number.
-    return /^\s+(at .*:\d+:\d+\)?)$/m.exec(thrown instanceof Error ? thrown.stack ?? "" : "")?.[1] ?? null
+    return isFrozenWrite(thrown) ? framesOf(thrown) : []
   }
 }
 
@@ -77,6 +94,8 @@ export interface Watched {
   readonly before: unknown
   /** Names the rule, the field and, if possible, the line that mutated the state. Null if the state is unchanged. */
   readonly mutation: string | null
+  /** The stack at that line. Empty if it is unknown. */
+  readonly frames: ReadonlyArray<string>
 }
 
 /** Runs a rule and checks that it leaves its state unchanged. */
@@ -84,7 +103,8 @@ export const watch = (name: string, run: (state: unknown) => unknown, state: unk
   const before = copyOf(state)
   const result = run(state)
   const path = differenceOf(before, state)
-  if (path === null) return { result, before, mutation: null }
-  const frame = frameOf(run, before)
-  return { result, before, mutation: `${name} mutated ${path} in place${frame === null ? "" : `, ${frame}`}` }
+  if (path === null) return { result, before, mutation: null, frames: [] }
+  const frames = locate(run, before)
+  const line = frames.length === 0 ? "" : `, ${frames[0]}`
+  return { result, before, mutation: `${name} mutated ${path} in place${line}`, frames }
 }

@@ -9,6 +9,7 @@
  * ```
  */
 export * as Maths from "../core/Maths.ts"
+export { reasonOf } from "../core/Rules.ts"
 export * as Wire from "../protocol/Wire.ts"
 export * from "./Game.ts"
 export { Gather } from "./Gather.ts"

@@ -1,6 +1,6 @@
 /** Loads the user's own game from a file. */
 import { Args, HelpDoc, Options, ValidationError } from "@effect/cli"
-import { Effect, Predicate } from "effect"
+import { Config, Effect, Predicate } from "effect"
 import { spawnSync } from "node:child_process"
 import { statSync } from "node:fs"
 import { basename, resolve } from "node:path"
@@ -89,19 +89,26 @@ export const option: Options.Options<Chosen> = Options.text("game").pipe(
   )
 )
 
+/** `NODE_ENV=production` turns off the check for mutations, which costs time and ends the room. */
+const production = Effect.orDie(
+  Config.map(Config.withDefault(Config.string("NODE_ENV"), ""), (name) => name === "production")
+)
+
 /** The first argument: the game's file, which is reloaded whenever it changes. */
 export const argument = Args.text({ name: "file" }).pipe(
   Args.withDescription("the module that exports your game, in a project that has hostless installed"),
   Args.mapEffect((file) =>
-    Effect.tryPromise({
-      try: async () => {
-        const path = resolve(file)
-        const report = (message: string) => console.error(`hostless: ${message}`)
-        const watched = async (address: string) => MutationWatch.watching(await read(file)(address), report)
-        const game = await watched(pathToFileURL(path).href)
-        return { file, game: Reloading.follow(path, game, watched, (error) => describe(path, error), report) }
-      },
-      catch: (error) => HelpDoc.p(loadFailure(file, error))
-    })
+    Effect.flatMap(production, (isProduction) =>
+      Effect.tryPromise({
+        try: async () => {
+          const path = resolve(file)
+          const report = (message: string) => console.error(`hostless: ${message}`)
+          const watched = (address: string): Promise<AnyGame> =>
+            read(file)(address).then((game) => isProduction ? game : MutationWatch.watching(game))
+          const game = await watched(pathToFileURL(path).href)
+          return { file, game: Reloading.follow(path, game, watched, (error) => describe(path, error), report) }
+        },
+        catch: (error) => HelpDoc.p(loadFailure(file, error))
+      }))
   )
 )

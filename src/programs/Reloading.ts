@@ -35,8 +35,17 @@ const registerHooks = (): void => {
 }
 
 /** The parts of a game that nodes, rooms and pages depend on, which cannot change without a restart. */
-const fixedParts = ({ Input, match, name, ordering, seats, tickRate, version }: AnyGame): string =>
-  JSON.stringify([name, version, ordering, seats, tickRate, match?.defaults ?? null, String(Input.ast)])
+const fixedParts = ({ Action, Input, match, name, ordering, seats, tickRate, version }: AnyGame): string =>
+  JSON.stringify([
+    name,
+    version,
+    ordering,
+    seats,
+    tickRate,
+    match?.defaults ?? null,
+    String(Input.ast),
+    String(Action?.ast)
+  ])
 
 /** A game that always delegates to the rules that `now` returns. */
 const following = (first: AnyGame, now: () => AnyGame): AnyGame => {
@@ -73,6 +82,9 @@ const following = (first: AnyGame, now: () => AnyGame): AnyGame => {
   }
 }
 
+/** Files that a game can import. Logs, data directories and editors' hidden files change in its directory too. */
+const importable = /^[^.].*\.(?:[cm]?[jt]sx?|json|wasm)$/
+
 /**
  * Watches the game's file. `read` imports a game from a module URL, `describe` formats an error, and `report` prints a
  * message.
@@ -92,7 +104,7 @@ export const follow = (
     if (change !== changes) return
     if (fixedParts(next) !== fixedParts(first)) {
       return report(
-        `${name} has changed its name, version, seats, tickRate, ordering or Input. Restart to apply that.`
+        `${name} has changed its name, version, seats, tickRate, ordering, Input or Action. Restart to apply that.`
       )
     }
     now = next
@@ -100,7 +112,8 @@ export const follow = (
   }
   registerHooks()
   let timer: NodeJS.Timeout | undefined
-  const changed = (): void => {
+  const changed = (_event: string, entry: string | null): void => {
+    if (entry !== null && entry !== name && !importable.test(entry)) return
     clearTimeout(timer)
     timer = setTimeout(() => {
       const change = ++changes

@@ -1,5 +1,5 @@
 /** Mistakes in a game's rules are reported with their field, value or line. */
-import { Effect, Logger, Option, Schema } from "effect"
+import { Effect, Either, Logger, Option, Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import type { RoomState } from "../../src/core/Room.ts"
 import { type AnyGame, define, games } from "../../src/games/index.ts"
@@ -130,23 +130,49 @@ describe("during development", () => {
   const fresh = () => ({ ship: { x: 0 }, list: [2, 1], bytes: new Uint8Array(1) })
   const line = ", at .*mistakes\\.test\\.ts:\\d+"
 
-  it.each<[string, (state: ReturnType<typeof fresh>) => unknown]>([
-    [`ship.x in place${line}`, (state) => state.ship.x += 1],
-    [`list.2 in place${line}`, (state) => state.list.push(3)],
-    [`list.0 in place${line}`, (state) => state.list.sort()],
-    ["bytes in place\\. ", (state) => state.bytes[0]! += 1]
-  ])("a mutation is reported once, and later states are left intact (%#)", (text, mutate) => {
-    const reports: Array<string> = []
-    const step: AnyGame["step"] = (state) => {
-      mutate(state)
-      return state
+  type Mutate = (state: ReturnType<typeof fresh>) => unknown
+  const mutating = (mutate: Mutate): AnyGame => ({ ...tally, step: (state) => (mutate(state), state) })
+  const writes: ReadonlyArray<[string, Mutate]> = [
+    ["ship.x", (state) => state.ship.x += 1],
+    ["ship.x", (state) => delete (state.ship as { x?: number }).x],
+    ["ship.y", (state) => Object.assign(state.ship, { y: 1 })],
+    ["list.2", (state) => state.list.push(3)],
+    ["list.1", (state) => state.list.pop()],
+    ["list.0", (state) => state.list.sort()]
+  ]
+  const errorOf = (call: () => unknown) => Either.getOrThrow(Either.flip(Either.try(call))) as Error
+  const topFrame = /^.*\n +at .*mistakes\.test\.ts:\d+/
+
+  it.each(writes)("a write to %s throws with its field and line (%#)", (field, mutate) => {
+    const { message, stack } = errorOf(() => watching(mutating(mutate), () => 0).step(fresh(), []))
+    assert.match(message, new RegExp(`^step mutated state.${field} in place${line}`))
+    assert.match(stack!, topFrame)
+  })
+
+  it.each(writes)("a write to %s also throws if there is no time to compare states (%#)", (_, mutate) => {
+    let nowMs = 0
+    const game = watching({ ...mutating(mutate), view: () => nowMs += 1_000 }, () => nowMs)
+    const state = fresh()
+    game.view(state)
+    const { message, stack } = errorOf(() => game.step(state, []))
+    assert.match(message, new RegExp(`^step mutated the state in place .*${line}`))
+    assert.match(stack!, topFrame)
+    assert.deepEqual(state, fresh())
+  })
+
+  it.each<[string, Mutate]>([
+    ["bytes", (state) => state.bytes[0]! += 1],
+    ["ship.x", (state) => Reflect.set(state.ship, "x", 1)]
+  ])("a write to %s that freezing cannot catch throws with its field", (field, mutate) => {
+    assert.throws(() => watching(mutating(mutate), () => 0).step(fresh(), []), `step mutated state.${field} in place. `)
+  })
+
+  it("other errors pass unchanged", () => {
+    const error = new TypeError("broken")
+    const step = () => {
+      throw error
     }
-    const game = watching({ ...tally, step }, (message) => reports.push(message))
-    const [second, expected] = [fresh(), fresh()]
-    mutate(expected)
-    assert.deepEqual([game.step(fresh(), []), game.step(second, []), second], [expected, expected, fresh()])
-    assert.lengthOf(reports, 1)
-    assert.match(reports[0]!, new RegExp(`^step mutated state.${text}`))
+    assert.strictEqual(errorOf(() => watching({ ...tally, step }).step(fresh(), [])), error)
   })
 })
 

@@ -38,14 +38,34 @@ test("play runs a game whose state is a number", async () => {
   await untilAll("both bots to play", nodes, ({ clock, players }) => players.length === 2 && clock > 40)
 })
 
-test("play names the line that mutates the state, and the host names a value outside the schema", async () => {
-  const file = gameWith(`State: Schema.Struct({ n: Schema.Int }), initial: () => ({ n: 0 }),
-    step: (state) => { state.n = state.n < 3 ? state.n + 1 : 3.5; return state }`)
-  const node = new Run(["play", file, "--headless", "--bots", "1", "--http-port", "0"], {
-    GAME_IP: new Lan().nextAddress()
-  })
-  await eventually("the host's report", async () => /n: Expected an integer, actual 3\.5/.test(node.stderr) || null)
-  assert.match(node.stderr, /step mutated state\.n in place, at .*game\.mjs:10:/)
+const mutating = `State: Schema.Struct({ n: Schema.Int }), initial: () => ({ n: 0 }),
+    step: (state) => { state.n = state.n < 3 ? state.n + 1 : 3.5; return state }`
+
+const play = (file: string, env = {}) =>
+  new Run(["play", file, "--headless", "--bots", "1", "--http-port", "0"], { GAME_IP: new Lan().nextAddress(), ...env })
+
+const logs = (node: Run, text: RegExp) => eventually(`${text}`, async () => text.test(node.stderr) || null)
+
+test("play throws at the line that mutates the state", async () => {
+  await logs(play(gameWith(mutating)), /step mutated state\.n in place, at .*game\.mjs:10:/)
+})
+
+test("in production a mutation does not throw, and the host names a value outside the schema", async () => {
+  const node = play(gameWith(mutating), { NODE_ENV: "production" })
+  await logs(node, /n: Expected an integer, actual 3\.5/)
+  assert.doesNotMatch(node.stderr, /step mutated/)
+})
+
+test("play reloads the game when its code changes, but not for other files", async () => {
+  const file = gameWith()
+  const [node] = await new Lan().startAll(1, { command: ["play", file, "--headless", "--bots", "1"] })
+  const { clock } = await node!.status()
+  mkdirSync(join(file, "../data"))
+  for (const name of ["out.log", ".game.mjs.swp"]) writeFileSync(join(file, "..", name), "")
+  await untilAll("two seconds of play", [node!], (status) => status.clock > clock + 40)
+  assert.doesNotMatch(node!.stderr, /Reloaded/)
+  writeFileSync(join(file, "../helper.js"), "")
+  await logs(node!, /Reloaded my game\.mjs/)
 })
 
 test("serve prepares the game and runs it on two servers", async () => {

@@ -64,8 +64,17 @@ export class Ways {
   private readonly told = new Map<PeerId, ReadonlyMap<PeerId, Carriers>>()
   private readonly searches = new Map<PeerId, Search>()
   private tellAt: number | null = null
+  private offered: ReadonlySet<PeerId> | null = null
 
   constructor(private readonly self: PeerId) {}
+
+  /** From now on, advertises exactly those of these peers that it hears, however many they are. */
+  offerOnly(peers: ReadonlyArray<PeerId>, now: number): void {
+    const before = this.offered
+    if (before?.size === peers.length && peers.every((peerId) => before.has(peerId))) return
+    this.offered = new Set(peers)
+    this.tellAt ??= now + tellAfterMs
+  }
 
   linked(peerId: PeerId, via: Carriers, now: number): void {
     this.links.set(peerId, { via, heard: true, hosts: false })
@@ -178,7 +187,7 @@ export class Ways {
   }
 
   private get toldMost(): number {
-    return Math.max(toldMin, Math.floor(carriedMax / this.links.size))
+    return this.offered?.size ?? Math.max(toldMin, Math.floor(carriedMax / this.links.size))
   }
 
   /**
@@ -186,7 +195,7 @@ export class Ways {
    * ids).
    */
   private news(): NonNullable<Steps["tell"]> {
-    const heard = [...this.links].filter(([, link]) => this.works(link))
+    const heard = [...this.links].filter(([peerId, link]) => this.works(link) && this.offered?.has(peerId) !== false)
       .sort(([a, one], [b, other]) => Number(other.hosts) - Number(one.hosts) || (a < b ? 1 : -1))
       .slice(0, this.toldMost)
       .map(([peerId, { via }]) => ({ peerId, via }))

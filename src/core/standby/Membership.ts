@@ -6,6 +6,10 @@
  * standby, which fences it off. Otherwise it is *challenged* in the storage and *expelled* if it does not answer within
  * its lease (Gray and Cheriton, 1989). A lease is renewed by reading the storage or, during a database outage, by
  * echoes from all other members.
+ *
+ * Cuts that leave no route need three more rules. A member that answers a challenge but stays unreachable is challenged
+ * again only after a pause. A member that alone has lost the storage says so, and is challenged. And a member that has
+ * lost its gateways *resigns* if it keeps being challenged, because the runners that cannot reach it may have players.
  */
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Applicant, Command, Member, Registry } from "../../protocol/Registry.ts"
@@ -15,6 +19,16 @@ import { empty, isCovered } from "./Registry.ts"
 export const leaseMs = 1_200
 /** The allowed ratio between the speeds of two machines' clocks. */
 const drift = 1.1
+
+/** The pause before an unreachable member is challenged again. It doubles with each answer. */
+const challengeAgainMsMin = 1_000
+const challengeAgainMsMax = 8_000
+/** A member that has not read the storage for this long suspects itself. */
+const storageLostAfterMs = 2 * leaseMs
+/** After an outage of the storage, the other members have this long to reconnect to it. */
+const reconnectWithinMs = 5_000
+/** A runner that has resigned waits this long, so that the runners on the other side of the cut join first. */
+const rejoinAfterMs = 3_000
 
 export type Health = ReadonlyMap<PeerId, "up" | "suspect">
 
@@ -28,6 +42,16 @@ export class Membership {
   private readonly pulses = new Map<number, Pulse>()
   /** When this runner first saw each open challenge. */
   private challenges = new Map<number, number>()
+  /** The members that have answered a challenge while this runner missed them, by member number. */
+  private readonly answered = new Map<number, { readonly atMs: number; readonly pauseMs: number }>()
+  private joinedAtMs = -Infinity
+  /** Since when the lease has been renewed in the storage without a gap. */
+  private readingSinceMs = Infinity
+  /** `lost` means that this runner has heard a gateway since it joined, but hears none now. */
+  private gateways: "none" | "some" | "lost" = "none"
+  /** When this runner was last challenged while its gateways were lost. */
+  private challengedAtMs = -Infinity
+  private resignedAtMs: number | null = null
 
   /** `outageMs` is how long echoes can renew the lease in place of the storage. */
   constructor(private readonly self: Applicant, private readonly outageMs: number, private readonly health: Health) {}
@@ -36,7 +60,14 @@ export class Membership {
   learn(registry: Registry, nowMs: number): void {
     const { members } = this.registry = registry
     const me = members.find(({ process }) => process === this.self.process)
-    if (me?.number !== this.me?.number) this.readAtMs = -Infinity
+    if (me?.number !== this.me?.number) {
+      this.readAtMs = this.challengedAtMs = -Infinity
+      this.joinedAtMs = nowMs
+      this.gateways = "none"
+      if (me !== undefined) this.resignedAtMs = null
+    }
+    if (me !== undefined && me.challenged !== 0 && me.challenged !== this.me?.challenged) this.onChallenged(nowMs)
+    this.noteAnswers(members, nowMs)
     this.me = me
     this.others = members.filter(({ peerId }) => peerId !== this.self.peerId)
     this.challenges = new Map(members.map(({ challenged }) => [challenged, this.challenges.get(challenged) ?? nowMs]))
@@ -49,10 +80,24 @@ export class Membership {
    */
   read({ members }: Registry, askedMs: number): void {
     const isUnchallenged = members.some(({ challenged, number }) => number === this.me?.number && challenged === 0)
-    if (isUnchallenged) this.readAtMs = Math.max(this.readAtMs, askedMs)
+    if (!isUnchallenged) return
+    if (askedMs - this.readAtMs >= leaseMs) this.readingSinceMs = askedMs
+    this.readAtMs = Math.max(this.readAtMs, askedMs)
+  }
+
+  /** Records whether any gateway is heard, directly or through a relay. */
+  hearsGateway(isHeard: boolean): void {
+    if (isHeard) this.challengedAtMs = -Infinity
+    this.gateways = isHeard ? "some" : this.gateways === "none" ? "none" : "lost"
+  }
+
+  /** Whether this runner has given up its shards and has not rejoined yet. */
+  get hasResigned(): boolean {
+    return this.resignedAtMs !== null
   }
 
   hasLease(nowMs: number): boolean {
+    if (this.hasResigned) return false
     if (nowMs - this.readAtMs < leaseMs) return true
     return nowMs - this.readAtMs < this.outageMs &&
       this.others.every((other) => nowMs - this.echoedAtMs(other) < leaseMs)
@@ -72,6 +117,9 @@ export class Membership {
   pulsesAt(atMs: number, gateways: number): ReadonlyArray<readonly [PeerId, Pulse]> {
     const { me } = this
     const suspects = this.missing().map(({ number }) => number)
+    if (me !== undefined && atMs - Math.max(this.readAtMs, this.joinedAtMs) > storageLostAfterMs) {
+      suspects.push(me.number)
+    }
     return me === undefined ? [] : this.others.map(({ challenged, number, peerId }) => {
       const last = challenged === 0 ? this.pulses.get(number) : undefined
       return [peerId, {
@@ -88,12 +136,19 @@ export class Membership {
   /** The command to commit now, if any. */
   next(nowMs: number, wallMs: number): Command | null {
     const { me, others, registry, self } = this
+    if (me !== undefined && this.hasResigned) return { _tag: "say", by: me.number, what: "leaving" }
     if (me !== undefined && me.challenged !== 0) return { _tag: "say", by: me.number, what: "alive" }
-    const missing = this.missing()
-    const [against] = missing.flatMap((member) => this.against(member, nowMs) ?? [])
+    const [missing, withoutStorage] = [this.missing(), this.withoutStorage(nowMs)]
+    for (const whom of this.answered.keys()) {
+      if (![...missing, ...withoutStorage].some(({ number }) => number === whom)) this.answered.delete(whom)
+    }
+    const [against] = [
+      ...missing.flatMap((member) => this.removal(member) ?? this.expulsion(member, nowMs) ?? []),
+      ...withoutStorage.flatMap((member) => this.expulsion(member, nowMs) ?? [])
+    ]
     if (against !== undefined) return against
     if (me === undefined) {
-      return missing.length > 0 || this.wantsToDrain
+      return missing.length > 0 || this.wantsToDrain || nowMs - (this.resignedAtMs ?? -Infinity) < rejoinAfterMs
         ? null
         : { _tag: "join", applicant: self, joined: registry.joined, atMs: wallMs }
     }
@@ -107,24 +162,51 @@ export class Membership {
     return this.others.filter(({ peerId }) => this.health.get(peerId) !== "up")
   }
 
+  /** The members that cannot read the storage although this runner can. */
+  private withoutStorage(nowMs: number): ReadonlyArray<Member> {
+    const isReading = nowMs - this.readAtMs < leaseMs && nowMs - this.readingSinceMs >= reconnectWithinMs
+    return isReading ? this.others.filter(({ number }) => this.pulses.get(number)?.suspects.includes(number)) : []
+  }
+
+  private noteAnswers(members: ReadonlyArray<Member>, nowMs: number): void {
+    for (const { challenged, number } of this.others) {
+      if (challenged === 0 || members.find((one) => one.number === number)?.challenged !== 0) continue
+      const pauseMs = 2 * (this.answered.get(number)?.pauseMs ?? challengeAgainMsMin / 2)
+      this.answered.set(number, { atMs: nowMs, pauseMs: Math.min(pauseMs, challengeAgainMsMax) })
+    }
+  }
+
+  /** One challenge may come from a runner that is still connecting. A second one means that it cannot. */
+  private onChallenged(nowMs: number): void {
+    if (this.gateways !== "lost") return
+    if (nowMs - this.challengedAtMs < challengeAgainMsMax + leaseMs) this.resignedAtMs ??= nowMs
+    this.challengedAtMs = nowMs
+  }
+
   private echoedAtMs({ number }: Member): number {
     const echo = this.pulses.get(number)?.echo
     return echo != null && echo[0] === this.me?.number ? echo[1] : -Infinity
   }
 
-  private against(member: Member, nowMs: number): Command | null {
+  private removal(member: Member): Command | null {
     const { health, me, others, registry } = this
-    const { challenged, number: whom } = member
+    const whom = member.number
     const agreeing = others.filter(({ number, peerId }) =>
       health.get(peerId) === "up" && this.pulses.get(number)?.suspects.includes(whom)
     )
-    if (me !== undefined && 2 * (1 + agreeing.length) > others.length && isCovered(registry, member)) {
-      return { _tag: "remove", by: me.number, whom, cause: health.has(member.peerId) ? "silence" : "crash" }
+    return me !== undefined && 2 * (1 + agreeing.length) > others.length && isCovered(registry, member)
+      ? { _tag: "remove", by: me.number, whom, cause: health.has(member.peerId) ? "silence" : "crash" }
+      : null
+  }
+
+  private expulsion({ challenged, number: whom }: Member, nowMs: number): Command | null {
+    if (challenged === 0) {
+      const last = this.answered.get(whom)
+      return last !== undefined && nowMs - last.atMs < last.pauseMs ? null : { _tag: "challenge", whom }
     }
-    if (challenged === 0) return { _tag: "challenge", whom }
     // Other runners can keep their leases through echoes alone. That stops only if they know of this runner and miss
     // its echo; otherwise wait out the whole outage allowance.
-    const isMissed = registry.members.some(({ isKnown, peerId }) => isKnown && peerId === this.self.peerId)
+    const isMissed = this.registry.members.some(({ isKnown, peerId }) => isKnown && peerId === this.self.peerId)
     const waitMs = drift * Math.max(leaseMs, isMissed ? 0 : this.outageMs)
     return nowMs - this.challenges.get(challenged)! >= waitMs ? { _tag: "expel", whom, challenged } : null
   }

@@ -10,6 +10,7 @@ import * as StallsWatch from "../health/StallsWatch.ts"
 import { Calls } from "../links/Calls.ts"
 import * as MessageQueuesBounded from "../queues/MessageQueuesBounded.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
+import { Routes } from "./Routes.ts"
 
 /**
  * Layers that the links depend on. Application version 0 lets all versions of a game link with each other, but not with
@@ -26,7 +27,9 @@ export const below = (game: AnyGame) =>
   )
 
 /** Layers that depend on the links. */
-export const above = Layer.merge(Calls.layer, Layer.provide(FailureDetectorBeats.layer, StallsWatch.layer))
+export const above = Layer.merge(Calls.layer, Routes.layer).pipe(
+  Layer.provideMerge(Layer.provide(FailureDetectorBeats.layer, StallsWatch.layer))
+)
 
 /**
  * Isolates a node from others in the same process and builds it once. With `Layer.fresh` alone, `Layer.provideMerge`

@@ -33,7 +33,7 @@ const applyChange = (ways: Ways, change: HealthChange, now: number): void => {
   }
 }
 
-export const layer = Layer.scopedDiscard(Effect.gen(function*() {
+export const make = Effect.gen(function*() {
   const { peerId: self } = yield* NodeIdentity
   const links = yield* PeerLinks
   const queues = yield* MessageQueues
@@ -74,4 +74,14 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
   yield* detector.watch((change) => after(() => applyChange(ways, change, nowMs())))
   yield* handleEach("ways", queues.take("ways"), ({ from, message }) => after(() => ways.hasTold(from, message)))
   yield* organ("link routing", Effect.forever(step))
-}))
+
+  return {
+    /** Limits the peers to which this node offers routes. */
+    offerOnly: (peers: ReadonlyArray<PeerId>): void => {
+      ways.offerOnly(peers, nowMs())
+      work.unsafeOpen()
+    }
+  }
+})
+
+export const layer = Layer.scopedDiscard(make)

@@ -21,6 +21,7 @@ export const make = Effect.fnUntraced(function*({ gateways, membership, post }: 
 
   /** Commits the command that is due, with at most one of each kind in flight. */
   const look = (): void => {
+    membership.hearsGateway([...gateways].some((gateway) => post.health.get(gateway) === "up"))
     const command = hasRead ? membership.next(post.nowMs(), Math.round(clock.unsafeCurrentTimeMillis())) : null
     if (command === null || inFlight.has(command._tag)) return
     if (post.nowMs() - changedAtMs < (calmMs[command._tag] ?? 0)) return

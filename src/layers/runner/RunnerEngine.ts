@@ -48,6 +48,10 @@ const lookEveryMs = 50
 const drainWithinMs = 20_000
 const lastWriteWithinMs = 2_000
 
+const removed = "The other runners considered this runner dead and took over its rooms. Rejoining."
+const resigned =
+  "This runner reaches no gateway and is cut off from other runners, so it gave up its rooms. Check its network."
+
 const makeContext = Effect.fnUntraced(function*({ journalSync, released = () => {} }: Options) {
   const [game, { name, peerId }, links, post] = yield* Effect.all([CurrentGame, NodeIdentity, PeerLinks, Post.make])
   const group = groupOf(game)
@@ -98,7 +102,7 @@ const listen = Effect.fnUntraced(
       placing.changed()
       if (wasMember && membership.me === undefined && !shards.isStopped) {
         enrolment.changed()
-        post.run(Effect.logWarning("The other runners considered this runner dead and took over its rooms. Rejoining."))
+        post.run(Effect.logWarning(membership.hasResigned ? resigned : removed))
       }
     })
     yield* post.watch((peer, isFresh) => {

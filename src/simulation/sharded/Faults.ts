@@ -4,6 +4,7 @@ import type { VirtualLan } from "../../layers/virtual/VirtualLan.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Chance } from "../time/Chance.ts"
 import type { Machine } from "./Machine.ts"
+import * as Partition from "./Partition.ts"
 import type { VirtualDatabase } from "./VirtualDatabase.ts"
 
 export interface World {
@@ -11,7 +12,10 @@ export interface World {
   readonly chance: Chance
   readonly runners: ReadonlyArray<Machine>
   readonly gateways: ReadonlyArray<Machine>
+  readonly sizes: Partition.Sizes
   readonly database: VirtualDatabase
+  /** The directions that are cut, once for each fault that cuts them. */
+  readonly cuts: Array<ReadonlyArray<PeerId>>
   /** The maximum latency of the disks or the database, in milliseconds. */
   readonly storage: { slowMs: number }
   /** The id with which a machine restarts: its old one, or a new one as if its address had changed. */
@@ -27,6 +31,7 @@ export const weights = {
   leave: 2,
   split: 4,
   cut: 2,
+  partial: 5,
   "slow-storage": 2,
   "no-storage": 2,
   jitter: 1,
@@ -39,16 +44,27 @@ const lengthsMs = [50, 400, 1_000, 2_000, 2_000, 5_000, 5_000, 14_000]
 
 /** Cuts these directions between machines, and these runners from the database. Returns a function that undoes it. */
 export const isolate = (
-  { database, lan: { network } }: World,
+  { cuts, database, lan: { network } }: World,
   directions: ReadonlyArray<ReadonlyArray<PeerId>>,
   fromDatabase: ReadonlyArray<PeerId>
 ): () => void => {
   for (const [from, to] of directions) network.cut(from!, to!)
+  cuts.push(...directions)
   database.cuts.add(fromDatabase)
   return () => {
-    for (const [from, to] of directions) network.heal(from!, to!)
+    for (const direction of directions) {
+      const [from, to] = direction
+      cuts.splice(cuts.indexOf(direction), 1)
+      if (!cuts.some((other) => other[0] === from && other[1] === to)) network.heal(from!, to!)
+    }
     database.cuts.delete(fromDatabase)
   }
+}
+
+/** Like `isolate`, for machines given by index. */
+export const divide = (world: World, { directions, fromDatabase = [] }: Partition.Partition): () => void => {
+  const idOf = (index: number) => [...world.runners, ...world.gateways][index]!.peerId
+  return isolate(world, directions.map((direction) => direction.map(idOf)), fromDatabase.map(idOf))
 }
 
 /** Injects a fault of this kind, with a random target and duration. */
@@ -105,6 +121,12 @@ export const inflict = (world: World, kind: Kind): Effect.Effect<unknown> => {
     }
     case "cut":
       return apart(all.slice(0, 2), [idsOf(all)], [])
+    case "partial":
+      return Effect.suspend(() => {
+        const [shape, partition] = Partition.random(chance, world.sizes)
+        log(`${kind} ${shape} ${JSON.stringify(partition)} for ${ms} ms`)
+        return Effect.delay(Effect.sync(divide(world, partition)), ms)
+      })
     case "no-storage":
       return apart([], [], idsOf(runners))
     case "slow-storage":

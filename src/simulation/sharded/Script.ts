@@ -1,6 +1,7 @@
 /** A hand-written scenario for `ShardedSimulation.run`, which replaces the cluster and faults that a seed would generate. */
 import { Effect } from "effect"
-import { isolate, type World } from "./Faults.ts"
+import { divide, isolate, type World } from "./Faults.ts"
+import type { Partition } from "./Partition.ts"
 
 /** Runners are given by index. Times are in milliseconds. */
 export type ScriptedFault =
@@ -14,18 +15,29 @@ export type ScriptedFault =
     | { readonly kind: "no-storage"; readonly side: ReadonlyArray<number> }
     /** This runner reaches only `peer`: no other machine, and not the database. */
     | { readonly kind: "only"; readonly runner: number; readonly peer: number }
+    /** Nothing arrives in these directions. */
+    | { readonly kind: "cut"; readonly directions: Partition["directions"] }
     /** Messages from one runner to another are held back and then delivered. */
     | { readonly kind: "stuck"; readonly from: number; readonly to: number }
   )
 
-/** The cluster has one gateway and a database, and plays a ticking game. */
+/** The cluster plays a ticking game. */
 export interface Script {
+  /**
+   * Whether the first three runners are Raft voters. Otherwise the cluster has a database.
+   * @default false
+   */
+  readonly isRaft?: boolean
+  /** @default 1 */
+  readonly gateways?: number
   /** When each runner starts. */
   readonly startsMs: ReadonlyArray<number>
   /** The number of rooms. Their names, and so their shards, depend on the seed. */
   readonly rooms: number
   readonly journalSync: "ack" | number
   readonly faults: ReadonlyArray<ScriptedFault>
+  /** Begins when the cluster has recovered from the faults, and lasts until it has settled again. */
+  readonly partition?: Partition
   /** How long the cluster may take to recover after the last fault. */
   readonly settlesWithinMs: number
 }
@@ -61,6 +73,8 @@ const begin = (world: World, fault: ScriptedFault): () => void => {
       return cutOff([fault.runner], [fault.runner, fault.peer])
     case "no-storage":
       return isolate(world, [], fault.side.map(idOf))
+    case "cut":
+      return divide(world, fault)
     case "stuck":
       lan.network.stick(idOf(fault.from), idOf(fault.to), fault.forMs)
       return () => {}

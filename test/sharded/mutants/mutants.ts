@@ -1,4 +1,5 @@
 /** The mutants of a runner cluster. Each is caught by the oracles of `ShardedSimulation` in a scripted scenario. */
+import { between, type Partition } from "../../../src/simulation/sharded/Partition.ts"
 import type { Script, ScriptedFault } from "../../../src/simulation/sharded/Script.ts"
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
 
@@ -34,6 +35,12 @@ const stuck = (from: number, to: number, atMs: number, forMs: number): ScriptedF
 /** An owner and its standby are cut off together, so only their leases can stop them. */
 const pairCutOff = (runners: number): Script =>
   script(runners, [{ kind: "split", side: [A, B], atMs: readyMs, forMs: 4_000 }])
+
+/** The gateways' indexes follow those of the runners. */
+const divided = (runners: number, partition: Partition, more: Partial<Script> = {}): Script =>
+  script(runners, [], { partition, ...more })
+
+const offersNoRoutes = edit("layers/cluster/Routes.ts", "known.watch(offer)", "")
 
 export const mutants: ReadonlyArray<Mutant<Script>> = [
   {
@@ -113,5 +120,37 @@ export const mutants: ReadonlyArray<Mutant<Script>> = [
     )],
     scenario: script(2, [kill(A, readyMs)]),
     caughtBy: /^settles: .*no input is acknowledged/
+  },
+  {
+    lacks: "a route from a gateway around a cut",
+    edits: [offersNoRoutes],
+    scenario: divided(3, { directions: [[A, 3]] }, { gateways: 2 }),
+    caughtBy: /^plays through a cut:/
+  },
+  {
+    lacks: "a route between two runners around a cut",
+    edits: [offersNoRoutes],
+    // Only the gateway connects A to the other voters.
+    scenario: divided(3, { directions: between(A, [B, C]) }, { isRaft: true }),
+    caughtBy: /^registry settles:/
+  },
+  {
+    lacks: "the pause before a member that has answered is challenged again",
+    edits: [edit(membership, "nowMs - last.atMs < last.pauseMs", "false")],
+    scenario: divided(3, { directions: between(A, [B, C, 3]), outside: [A] }),
+    caughtBy: /^registry settles:/
+  },
+  {
+    lacks: "resigning when the gateways are on the other side of a cut",
+    edits: [edit(membership, "this.resignedAtMs ??= nowMs", "void 0")],
+    // A and B are the majority, so they remove C, although only C reaches the gateway.
+    scenario: divided(3, { directions: [...between(A, [C, 3]), ...between(B, [C, 3])], outside: [A, B] }),
+    caughtBy: /^plays through a cut:/
+  },
+  {
+    lacks: "challenging a member that alone has lost the storage",
+    edits: [edit(membership, "suspects.push(me.number)", "void 0")],
+    scenario: divided(3, { directions: [], fromDatabase: [A], outside: [A] }),
+    caughtBy: /^registry settles:/
   }
 ]

@@ -1,0 +1,162 @@
+/** Builds a simulated runner cluster: its network, storage, machines, players and safety oracles. */
+import { Context, Effect, FiberRef, Layer, Random, Schedule } from "effect"
+import * as BotsPlaying from "../../layers/clients/BotsPlaying.ts"
+import * as ClusterStorageRaft from "../../layers/cluster/ClusterStorageRaft.ts"
+import { KnownRegistry } from "../../layers/cluster/KnownRegistry.ts"
+import { groupOf } from "../../layers/cluster/Ring.ts"
+import * as RaftStorageMemory from "../../layers/raft/RaftStorageMemory.ts"
+import * as VirtualCluster from "../../layers/virtual/VirtualCluster.ts"
+import * as VirtualLan from "../../layers/virtual/VirtualLan.ts"
+import { peerIdOf } from "../../layers/virtual/VirtualNode.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
+import { GameClient } from "../../services/GameClient.ts"
+import { RoomPlacement } from "../../services/RoomPlacement.ts"
+import type { Chance } from "../time/Chance.ts"
+import { MachineClock } from "../time/VirtualClock.ts"
+import { VirtualProcess, type VirtualScheduler } from "../time/VirtualScheduler.ts"
+import * as VirtualTime from "../time/VirtualTime.ts"
+import type * as Faults from "./Faults.ts"
+import { Machine, type Program } from "./Machine.ts"
+import { Owners } from "./Owners.ts"
+import { Registries } from "./Registries.ts"
+import { sumsOf } from "./Sums.ts"
+import { VirtualDatabase } from "./VirtualDatabase.ts"
+
+/** Heartbeats dominate the cost of a run, so they are sent less often than usual. */
+const settings = { beatEveryMs: 150, suspectAfterMs: 450, stallMs: 600, repeatMs: 400 }
+
+/** Plays a bot in each room. Occasionally a room is closed. */
+const play = ({ closesRooms, rooms }: Setup, owners: Owners, played: Set<RoomId>) =>
+  Effect.forEach(
+    rooms,
+    Effect.fnUntraced(function*(room) {
+      yield* (yield* GameClient).follow(
+        room,
+        ({ epoch, view }) => view.ended || owners.seen(room, epoch, view.seq, view.game)
+      )
+      const record = ({ _tag }: BotsPlaying.BotRecord) => _tag === "acknowledged" && played.add(room)
+      const bot = BotsPlaying.play({ room, profile: { name: "Ada", color: "#3f9bdc" }, record })
+      yield* Effect.forkScoped(Effect.retry(bot, Schedule.spaced(500)))
+      if (!closesRooms) return
+      yield* Effect.forkScoped(
+        Effect.delay(Effect.ignore((yield* RoomPlacement).close(room)), yield* Random.nextIntBetween(0, 600_000))
+      )
+    })
+  )
+
+export interface Setup {
+  readonly isRaft: boolean
+  readonly size: number
+  readonly ordering: "tick" | "committed"
+  readonly journalSync: "ack" | number
+  readonly gatewayCount: number
+  readonly rooms: ReadonlyArray<RoomId>
+  readonly closesRooms: boolean
+}
+
+export const worldOf = Effect.fnUntraced(
+  function*(setup: Setup, chance: Chance, fail: (what: string) => void, trace: ((line: string) => void) | undefined) {
+    const time = yield* VirtualTime.clock
+    const scheduler = (yield* FiberRef.get(FiberRef.currentScheduler)) as VirtualScheduler
+    const lan = yield* VirtualLan.make({
+      backsOff: true,
+      chance: () => chance.float(),
+      timer: (nanos, fire) => time.at(time.elapsedNanos + nanos, fire)
+    })
+    const log = (what: string) => trace?.(`${time.elapsedMs.toFixed(0).padStart(7)} ${what}`)
+    const { isRaft, journalSync, ordering, size } = setup
+    const voters = isRaft ? [0, 1, 2].map(peerIdOf) : []
+    const game = sumsOf(ordering)
+    const owners = new Owners(groupOf(game), journalSync === "ack" || game.ordering === "committed", fail)
+    const storage = { slowMs: 0 }
+    const latencyMs = () => 1 + storage.slowMs * chance.float()
+    const database = new VirtualDatabase(time, latencyMs)
+    const identityOf = ({ options: { name }, peerId, starts }: Machine) => ({
+      game,
+      settings,
+      name,
+      peerId,
+      incarnation: starts
+    })
+
+    const storageOf = ({ disk, peerId }: Machine): VirtualCluster.Storage =>
+      !isRaft ? database.layer(peerId) : !voters.includes(peerId) ?
+        ClusterStorageRaft.clientLayer(voters)
+        : Layer.provide(
+          ClusterStorageRaft.voterLayer(voters, { tickMs: 60, resendTicks: 16, snapshotEvery: 64 }),
+          RaftStorageMemory.layerOf(disk)
+        )
+    const registries = new Registries(fail)
+    const runner: Program = (machine) =>
+      Layer.build(VirtualCluster.runnerLayer(lan, storageOf(machine), {
+        ...identityOf(machine),
+        journalSync,
+        released: (state, ageMs) => owners.released(state, ageMs, time.elapsedMs)
+      })).pipe(Effect.tap((services) =>
+        Context.get(services, KnownRegistry).watch((registry) => {
+          owners.learned(registry)
+          if (!registries.learned(registry, time.elapsedMs)) return
+          log(
+            `version ${registry.version}: ${
+              registry.members.map(({ challenged, name, number }) => `${name}#${number}${challenged ? "?" : ""}`)
+            }`
+          )
+        })
+      ))
+    /** For each gateway, the rooms in which an input was acknowledged. */
+    const played = Array.from({ length: setup.gatewayCount }, () => new Set<RoomId>())
+    const gateway = (own: Set<RoomId>): Program => (machine) =>
+      Effect.tap(
+        Layer.build(VirtualCluster.gatewayLayer(lan, identityOf(machine))),
+        (services) => Effect.provide(play(setup, owners, own), services)
+      )
+
+    let ranks = 0
+    const broke = ({ name }: { readonly name: string }, what: string) => fail(`nothing dies: ${name}: ${what}`)
+    const machineOf = (kind: string, program: Program) => {
+      const slot = ranks++
+      const said = ({ name }: { readonly name: string }, words: string) =>
+        words.includes("disputes") ? fail(`exactly once: ${words}`) : log(`${name}: ${words}`)
+      const observer = { noticed: () => {}, played: () => {}, died: broke, broke, said }
+      const clock = new MachineClock(time, chance.between(-20_000, 20_000))
+      const disk = new RaftStorageMemory.Disk({
+        sync: Effect.suspend(() => Effect.sleep(latencyMs()))
+      })
+      const options = {
+        slot,
+        peerId: peerIdOf(slot),
+        name: `${kind}${slot}`,
+        lan,
+        clock,
+        chance,
+        observer,
+        verbose: false
+      }
+      return new Machine(options, disk, program, () => new VirtualProcess(scheduler))
+    }
+    const runners = Array.from({ length: size }, () => machineOf("runner", runner))
+    const gateways = played.map((own) => machineOf("gateway", gateway(own)))
+    const newId = () => peerIdOf(ranks++)
+    const nextId = (machine: Machine) =>
+      voters.includes(machine.peerId) || (runners.includes(machine) && chance.happens(0.7))
+        ? machine.peerId
+        : newId()
+    const sizes = { runners: size, gateways: setup.gatewayCount, hasDatabase: !isRaft }
+    const faulty: Faults.World = {
+      lan,
+      chance,
+      runners,
+      gateways,
+      sizes,
+      database,
+      storage,
+      cuts: [],
+      newId,
+      nextId,
+      log
+    }
+    return { ...faulty, setup, owners, registries, played, time }
+  }
+)
+
+export type World = Effect.Effect.Success<ReturnType<typeof worldOf>>

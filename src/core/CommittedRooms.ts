@@ -159,12 +159,12 @@ export class CommittedRooms {
 
   // -------------------------------------------------------------------- requests from any node
 
-  private open({ moderator: opener, room, seed }: WishOf<"open">): Outcome {
+  private open({ moderator: opener, room, ...seeds }: WishOf<"open">): Outcome {
     if (this.states.has(room)) return "nothing"
     if (this.states.size >= roomsMax) return "too-many-rooms"
     const moderator = this.moderator ??= opener
     const before = this.ends.get(room)
-    return this.append(null, [opening(room, seed, undefined, moderator ?? null, before)], before)
+    return this.append(null, [opening(room, seeds, undefined, moderator ?? null, before)], before)
   }
 
   private request(state: Room.RoomState, node: PeerId, request: Request): Outcome {

@@ -16,6 +16,8 @@ import { chainInput } from "./InputLedger.ts"
 import * as Match from "./Match.ts"
 import * as Moderation from "./Moderation.ts"
 import type { AnyRules, SeatInput } from "./Rules.ts"
+import { derive } from "./SecretRandom.ts"
+import * as Secrets from "./Secrets.ts"
 import * as StateHash from "./StateHash.ts"
 
 export type { AnyRules } from "./Rules.ts"
@@ -118,6 +120,7 @@ const opened = (rules: AnyRules, event: EventOf<"opened">, reign: ReignRef): Roo
   reign,
   lineage: [{ reign, seq: event.seq, clock: 0 as RoomState["clock"] }],
   seed: event.seed,
+  ...(event.secret !== undefined && { secret: event.secret }),
   options: event.options ?? null,
   ended: false,
   ...(event.predecessor !== undefined && { predecessor: event.predecessor }),
@@ -126,14 +129,26 @@ const opened = (rules: AnyRules, event: EventOf<"opened">, reign: ReignRef): Roo
   match: rules.match === undefined ? null : Match.opened,
   ...(event.moderator !== undefined && { moderation: Moderation.begun(event.moderator) }),
   ...(rules.Action !== undefined && { receipts: Actions.noReceipts(event.seq) }),
-  game: rules.initial(event.seed, event.options)
+  game: initialGame(rules, event, event.options)
 })
 
-/** Returns the error if the game's `view` or `outcome` throws for this state, otherwise null. */
-export const faultOf = (rules: AnyRules, { game }: RoomState): { readonly thrown: unknown } | null => {
+/** The game's state when a room opens, or before the players of match number `round` join. */
+export const initialGame = (
+  rules: AnyRules,
+  { secret, seed }: Pick<RoomState, "secret" | "seed">,
+  options: unknown,
+  round = 0
+): unknown => {
+  const ownSeed = round === 0 ? seed : seedOf(seed, round)
+  return secret === undefined ? rules.initial(ownSeed, options) : rules.initial(ownSeed, options, derive(secret, round))
+}
+
+/** Returns the error if the game's views or outcome cannot be computed for this state, otherwise null. */
+export const faultOf = (rules: AnyRules, state: RoomState): { readonly thrown: unknown } | null => {
   try {
-    rules.view(game)
-    rules.outcome(game)
+    Secrets.sharedView(rules, state.game)
+    for (const { seat } of state.seats) Secrets.privateView(rules, state, seat)
+    rules.outcome(state.game)
     return null
   } catch (thrown) {
     return { thrown }
@@ -240,10 +255,10 @@ const act = (rules: AnyRules, state: RoomState, { act, ballot, seat }: EventOf<"
 }
 
 /** The game's state at the start of a match. */
-const begun = (rules: AnyRules, { match, options, seats, seed }: RoomState): unknown =>
-  match!.players.reduce(
-    (game, seat) => rules.join(game, seat, seats.find((record) => record.seat === seat)!.profile),
-    rules.initial(seedOf(seed, match!.round), options)
+const begun = (rules: AnyRules, state: RoomState): unknown =>
+  state.match!.players.reduce(
+    (game, seat) => rules.join(game, seat, state.seats.find((record) => record.seat === seat)!.profile),
+    initialGame(rules, state, state.options, state.match!.round)
   )
 
 /** Derives a different seed for each match in a room. */
@@ -322,7 +337,7 @@ export const view = (rules: AnyRules, state: RoomState, previous?: { state: Room
       ? previous.view.match
       : state.match && matchView(state.match),
     ended: state.ended,
-    game: rules.view(state.game),
+    game: Secrets.sharedView(rules, state.game),
     ...moderationView(state, previous)
   }
 }

@@ -1,6 +1,7 @@
 /** The part of a game that is needed to apply a room's events. */
 import type { Schema } from "effect"
 import type { Profile, SeatId } from "../protocol/Ids.ts"
+import type { SecretRandom } from "./SecretRandom.ts"
 
 /** One input from one seat. A tick may contain several from the same seat, in order. */
 export interface SeatInput<Input> {
@@ -37,8 +38,11 @@ export interface Rules<State, Input, Action = any> {
     readonly players: (options: any) => { readonly min: number; readonly max: number }
     readonly pauseWhenAway?: boolean
   }
-  /** The state at clock 0. `seed` is a 32-bit unsigned integer. */
-  readonly initial: (seed: number, options?: unknown) => State
+  /**
+   * The state at clock 0. `seed` is a 32-bit unsigned integer, which is not secret. A game with secrets also receives a
+   * `secret` generator, and a fresh one for each match.
+   */
+  readonly initial: (seed: number, options?: unknown, secret?: SecretRandom) => State
   /** Adds a player. */
   readonly join: (state: State, seat: SeatId, profile: Profile) => State
   /** Removes a player permanently. */
@@ -61,6 +65,11 @@ export interface Rules<State, Input, Action = any> {
    */
   readonly onSpectatorAction?: (state: State, action: Action, name: string) => NoInfer<State> | Refusal
   readonly view: (state: State) => unknown
+  readonly View?: Schema.Schema.AnyNoContext
+  /** Set it if the game hides something from all players, such as a deck. `privateView` implies it. */
+  readonly hasSecrets?: true
+  readonly privateView?: (state: State, seat: SeatId) => unknown
+  readonly PrivateView?: Schema.Schema.AnyNoContext
   readonly outcome: (state: State) => { readonly over: boolean }
 }
 

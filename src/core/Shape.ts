@@ -47,5 +47,7 @@ export const shapeHash = (schemas: ReadonlyArray<Schema.Schema.All>): number =>
 
 /** The hash of the schemas that all nodes of a game must share. */
 export const gameShape = (
-  { Action, Input, State }: Record<"Input" | "State", Schema.Schema.All> & { readonly Action?: Schema.Schema.All }
-): number => shapeHash(Action === undefined ? [State, Input] : [State, Input, Action])
+  { Action, Input, PrivateView, State }:
+    & Record<"Input" | "State", Schema.Schema.All>
+    & Partial<Record<"Action" | "PrivateView", Schema.Schema.All>>
+): number => shapeHash([State, Input, Action, PrivateView].filter((schema) => schema !== undefined))

@@ -13,6 +13,8 @@
 import { Either, ParseResult, type Schema } from "effect"
 import type { Rules } from "../core/Rules.ts"
 import * as Seats from "../core/Seats.ts"
+import { forTest, type SecretRandom } from "../core/SecretRandom.ts"
+import { hasSecrets } from "../core/Secrets.ts"
 import type { SeatId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
 import { notPlainField } from "./PlainSchema.ts"
@@ -32,20 +34,24 @@ export interface Outcome {
  * A computer player. `think` is called once per tick with the latest view and returns the next input, or `null` to keep
  * the previous one. `start` is its initial `memory`. Bots run on the client side and need not be deterministic across
  * machines, but should take random numbers from `random` (0 ≤ r < 1). If `think` returns an `action`, it is not called
- * again until that action has been applied or refused.
+ * again until that action has been applied or refused. If the game has private views, `think` also receives its own
+ * seat's.
  */
-export interface Bot<Input, View, Memory = any, Action = any> {
+export interface Bot<Input, View, Memory = any, Action = any, PrivateView = any> {
   readonly start: Memory
   readonly think: (
     view: View,
     seat: SeatId,
     memory: Memory,
-    random: () => number
+    random: () => number,
+    ...own: unknown extends PrivateView ? [privateView?: PrivateView] : [privateView: PrivateView]
   ) => { readonly input: Input | null; readonly memory: Memory; readonly action?: Action | undefined }
 }
 
 /** A complete game: its `Rules`, plus its identity, schemas and client-side features. Create one with `define`. */
-export interface Game<State = any, Input = any, View = any, Action = any> extends Rules<State, Input, Action> {
+export interface Game<State = any, Input = any, View = any, Action = any, PrivateView = any>
+  extends Rules<State, Input, Action>
+{
   /** 1 to 48 lower-case letters, digits and `-`. Nodes that run a different game are refused. */
   readonly name: string
   /** Increase it whenever the rules change. Nodes with a different version are refused. */
@@ -90,6 +96,12 @@ export interface Game<State = any, Input = any, View = any, Action = any> extend
    */
   readonly View?: Schema.Schema<View>
   /**
+   * Returns what only this seat's clients and bot receive, such as a hand of cards. It is called for seats that have
+   * joined the game. It requires `PrivateView` and `View`, and both views must then match their schemas exactly.
+   */
+  readonly privateView?: (state: State, seat: SeatId) => PrivateView
+  readonly PrivateView?: Schema.Schema<PrivateView>
+  /**
    * Extrapolates a view by one tick, assuming no new inputs. Clients are sent only the differences from this, so a
    * wrong guess costs bandwidth but not correctness. Both ends compute it, so it must be deterministic like the rules.
    * @default `predict`, applied to each seat
@@ -103,7 +115,14 @@ export interface Game<State = any, Input = any, View = any, Action = any> extend
    * It must agree with `step` as long as no other player interferes.
    */
   readonly predict?: (view: View, seat: SeatId, inputs: ReadonlyArray<Input>) => View
-  readonly bot?: Bot<Input, View, any, NoInfer<Action>>
+  readonly bot?: Bot<Input, View, any, NoInfer<Action>, NoInfer<PrivateView>>
+}
+
+/** The argument of `define`: a `Game` whose `initial` may rely on its third argument if the game has secrets. */
+export interface Definition<State, Input, View, Action, PrivateView>
+  extends Omit<Game<State, Input, View, Action, PrivateView>, "initial">
+{
+  readonly initial: (seed: number, options: unknown, secret: SecretRandom) => State
 }
 
 /** A game whose state, input and view types do not matter. */
@@ -141,11 +160,26 @@ const exactly = (schema: Schema.Schema.AnyNoContext) => (value: unknown) =>
   ParseResult.validateEither(schema)(value, { onExcessProperty: "error" })
 
 /** Checks the initial state and view strictly, because fields missing from a schema would be lost in replication. */
-const checkInitial = ({ initial, match, State, View, view }: AnyGame): string | null =>
-  checkRule("initial", "State", () => exactly(State)(initial(0, match?.defaults)))
-    ?? notPlainField(State, initial(0, match?.defaults))
-    ?? (View && checkRule("view", "View", () => exactly(View)(view(initial(0, match?.defaults)))))
+const checkInitial = (game: AnyGame): string | null => {
+  const { initial, match, State, View, view } = game
+  const secret = hasSecrets(game) ? forTest(0) : null
+  const first = () => secret === null ? initial(0, match?.defaults) : initial(0, match?.defaults, secret)
+  const problem = checkRule("initial", "State", () => exactly(State)(first()))
+    ?? notPlainField(State, first())
+    ?? (View && checkRule("view", "View", () => exactly(View)(view(first()))))
     ?? null
+  const isRevealed = problem === null && secret !== null && JSON.stringify([view(first())]).includes(secret.key)
+  return isRevealed ? "view returns the secret generator, from which players could compute every hidden draw" : problem
+}
+
+const checkSecrets = (game: AnyGame): string | null => {
+  if ((game.PrivateView === undefined) !== (game.privateView === undefined)) {
+    return "PrivateView and privateView must be given together"
+  }
+  return hasSecrets(game) && game.View === undefined
+    ? "a game with secrets needs a View schema, which lists what every client may see"
+    : null
+}
 
 /** Checks the parts of the contract that types cannot express. Returns the first problem, or null. */
 const problemOf = (game: AnyGame): string | null => {
@@ -159,7 +193,7 @@ const problemOf = (game: AnyGame): string | null => {
   if ((game.Action === undefined) !== (game.onAction === undefined)) return "Action and onAction must be given together"
   if (game.onSpectatorAction !== undefined && game.Action === undefined) return "onSpectatorAction requires Action"
   // The rules cannot be called before `prepare` has finished, so the initial state is checked then.
-  const first = game.prepare === undefined ? checkInitial(game) : null
+  const first = checkSecrets(game) ?? (game.prepare === undefined ? checkInitial(game) : null)
   if (first !== null) return first
   if (match === undefined) return null
   if (ordering === "committed") {
@@ -197,12 +231,13 @@ const problemOf = (game: AnyGame): string | null => {
  * ```
  * @throws TypeError if the name, version, tick rate or seats are out of range, the initial state throws or does not
  * match `State`, `State` requires a value that is not plain data, `match` is combined with `ordering: "committed"`, or a
- * match has more players than seats.
+ * match has more players than seats. Also if a game with secrets has no `View`, or its view shows the secret generator.
  */
-export const define = <State, Input, View, Action = any>(
-  game: Game<State, Input, View, Action>
-): Game<State, Input, View, Action> => {
-  const wrong = problemOf(game)
+export const define = <State, Input, View, Action = any, PrivateView = any>(
+  definition: Definition<State, Input, View, Action, PrivateView>
+): Game<State, Input, View, Action, PrivateView> => {
+  const game = definition as Game<State, Input, View, Action, PrivateView>
+  const wrong = problemOf(game as AnyGame)
   if (wrong !== null) throw new TypeError(`Invalid game "${game.name}": ${wrong}.`)
   return game
 }

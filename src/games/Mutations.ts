@@ -23,7 +23,7 @@ export const transitions: ReadonlyArray<string> = [
 /** Replaces each of the game's rules that take a state. */
 export const wrapRules = (game: AnyGame, wrap: (name: string, rule: Rule) => Rule): AnyGame => ({
   ...game,
-  ...Object.fromEntries([...transitions, "view", "outcome"].flatMap((name) => {
+  ...Object.fromEntries([...transitions, "view", "privateView", "outcome"].flatMap((name) => {
     const rule: Rule | undefined = Reflect.get(game, name)
     return rule === undefined ? [] : [[name, wrap(name, rule.bind(game))]]
   }))

@@ -40,6 +40,7 @@ export { type RaftianPlace, raftianPlaces, raftianRules } from "./raftian/Board.
 export type { RaftianCity, RaftianInput, RaftianPhase, RaftianState, RaftianView } from "./raftian/Schemas.ts"
 export type { RaftianHappening, RaftianPerson } from "./raftian/Schemas.ts"
 export * as Random from "./Random.ts"
+export * as SecretRandom from "./SecretRandom.ts"
 
 import type { AnyGame } from "./Game.ts"
 import { Gather } from "./Gather.ts"

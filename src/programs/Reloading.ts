@@ -7,6 +7,7 @@ import { watch } from "node:fs"
 import module, { type ResolveFnOutput, type ResolveHookContext } from "node:module"
 import { basename, dirname } from "node:path"
 import { pathToFileURL } from "node:url"
+import { hasSecrets } from "../core/Secrets.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { type Rule, transitions, wrapRules } from "../games/Mutations.ts"
 
@@ -35,17 +36,11 @@ const registerHooks = (): void => {
 }
 
 /** The parts of a game that nodes, rooms and pages depend on, which cannot change without a restart. */
-const fixedParts = ({ Action, Input, match, name, ordering, seats, tickRate, version }: AnyGame): string =>
-  JSON.stringify([
-    name,
-    version,
-    ordering,
-    seats,
-    tickRate,
-    match?.defaults ?? null,
-    String(Input.ast),
-    String(Action?.ast)
-  ])
+const fixedParts = (game: AnyGame): string => {
+  const { Action, Input, match, name, ordering, PrivateView, seats, tickRate, version, View } = game
+  const schemas = [Input, Action, ...hasSecrets(game) ? [View, PrivateView] : []].map((schema) => String(schema?.ast))
+  return JSON.stringify([name, version, ordering, seats, tickRate, match?.defaults ?? null, schemas])
+}
 
 /** A game that always delegates to the rules that `now` returns. */
 const following = (first: AnyGame, now: () => AnyGame): AnyGame => {
@@ -103,8 +98,9 @@ export const follow = (
     const next = await read(`${pathToFileURL(file).href}?again=${change}`)
     if (change !== changes) return
     if (fixedParts(next) !== fixedParts(first)) {
+      const schemas = hasSecrets(first) || hasSecrets(next) ? "Input, Action, View or PrivateView" : "Input or Action"
       return report(
-        `${name} has changed its name, version, seats, tickRate, ordering, Input or Action. Restart to apply that.`
+        `${name} has changed its name, version, seats, tickRate, ordering, ${schemas}. Restart to apply that.`
       )
     }
     now = next

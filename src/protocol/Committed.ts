@@ -6,7 +6,7 @@
  */
 import { Schema } from "effect"
 import * as Action from "./Action.ts"
-import { AppliedInput, inputsPerTickMax, Predecessor, roomsMax, RoomSnapshot } from "./Event.ts"
+import { AppliedInput, inputsPerTickMax, Predecessor, RoomSecret, roomsMax, RoomSnapshot } from "./Event.ts"
 import { PeerId, Profile, RoomId, SeatId, Seq, TokenHash } from "./Ids.ts"
 import { Measure } from "./Moderation.ts"
 import { ReignCause, ReignRef } from "./Reign.ts"
@@ -31,6 +31,8 @@ export const Wish = Schema.Union(
   Schema.TaggedStruct("open", {
     room: RoomId,
     seed: Schema.Int.pipe(Schema.between(0, 0xffffffff)),
+    /** Set if the game has secrets. */
+    secret: Schema.optionalWith(RoomSecret, { exact: true }),
     /** If this is the first room, the holder of this secret moderates all rooms. */
     moderator: Schema.optionalWith(TokenHash, { exact: true })
   }),

@@ -35,11 +35,16 @@ export const Predecessor = Schema.Struct({
   why: Schema.optionalWith(EndReason, { exact: true })
 })
 
+/** The 128 random bits, in hex, from which a game with secrets deals. Only nodes ever receive them. */
+export const RoomSecret = Schema.String.pipe(Schema.pattern(/^[0-9a-f]{32}$/))
+
 /** Creates the room with a seed and the game's options. Always the first event. */
 export const Opened = Schema.TaggedStruct("opened", {
   ...numbered,
   room: RoomId,
   seed: Schema.Int.pipe(Schema.between(0, 0xffffffff)),
+  /** Set if the game has secrets. */
+  secret: Schema.optionalWith(RoomSecret, { exact: true }),
   options: Schema.optionalWith(RoomOptions, { exact: true }),
   /** The hash of the moderator's secret. Without it the room has no moderator. */
   moderator: Schema.optionalWith(TokenHash, { exact: true }),
@@ -160,6 +165,8 @@ export const RoomSnapshot = Schema.Struct({
   /** The room's recent reigns, oldest first. Comparing two lineages shows where two logs diverged. */
   lineage: Schema.Array(LineageEntry).pipe(Schema.minItems(1), Schema.maxItems(lineageMax)),
   seed: Schema.Int,
+  /** Set if the game has secrets. */
+  secret: Schema.optionalWith(RoomSecret, { exact: true }),
   /** The options that the room was opened with. */
   options: Schema.NullOr(RoomOptions),
   ended: Schema.Boolean,

@@ -3,8 +3,8 @@
  * messages are bodies without the length.
  *
  * A body's first byte gives its format: 0 is MessagePack, 1 is JSON (for debugging), 2 is reserved for encrypted
- * bodies, 3 is a view (`ViewBits`), and 4 to 6 are packed events and their acknowledgements (`LinkBody`). Every frame
- * names its own format, so nodes that write MessagePack and JSON can work together.
+ * bodies, 3 and 7 are views (`ViewBits`), and 4 to 6 are packed events and their acknowledgements (`LinkBody`). Every
+ * frame names its own format, so nodes that write MessagePack and JSON can work together.
  */
 import { Packr } from "msgpackr/pack"
 import { checkJson, checkMsgpack, FrameError, fromJson, toJson } from "./PlainData.ts"
@@ -25,6 +25,7 @@ export const formatView = 3
 export const formatPacked = 4
 export const formatPackedAsking = 5
 export const formatHolds = 6
+export const formatOwnView = 7
 
 const packr = new Packr({
   useRecords: false,
@@ -78,12 +79,8 @@ export const decodeBody = (body: Uint8Array): unknown => {
  * be ASCII and shorter than 32 characters, and `value` between 0 and 2³² − 1.
  */
 export const withNumber = (body: Uint8Array, name: string, value: number): Uint8Array => {
-  const fields = body[1]! & 0x0f
-  if (body[0] !== formatMsgpack || body[1]! >> 4 !== 0x8 || fields === 15) {
-    throw new FrameError("body is not a MessagePack object with fewer than 15 fields")
-  }
   const numbered = new Uint8Array(body.length + name.length + 6)
-  numbered[1] = 0x80 | (fields + 1)
+  numbered[1] = widenedHeader(body)
   numbered[2] = 0xa0 | name.length
   utf8.encodeInto(name, numbered.subarray(3))
   const at = 3 + name.length
@@ -91,6 +88,25 @@ export const withNumber = (body: Uint8Array, name: string, value: number): Uint8
   new DataView(numbered.buffer).setUint32(at + 1, value)
   numbered.set(body.subarray(2), at + 5)
   return numbered
+}
+
+/** Like `withNumber`, for any plain value. */
+export const withField = (body: Uint8Array, name: string, value: unknown): Uint8Array => {
+  const field = encodeBody({ [name]: value }, "msgpack")
+  const widened = new Uint8Array(body.length + field.length - 2)
+  widened.set(field)
+  widened[1] = widenedHeader(body)
+  widened.set(body.subarray(2), field.length)
+  return widened
+}
+
+/** The header of the body's MessagePack object, with one more field. */
+const widenedHeader = (body: Uint8Array): number => {
+  const fields = body[1]! & 0x0f
+  if (body[0] !== formatMsgpack || body[1]! >> 4 !== 0x8 || fields === 15) {
+    throw new FrameError("body is not a MessagePack object with fewer than 15 fields")
+  }
+  return 0x80 | (fields + 1)
 }
 
 export const frameOf = (body: Uint8Array): Uint8Array => {

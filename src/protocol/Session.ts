@@ -18,7 +18,7 @@ import { Trouble } from "./Journal.ts"
 import { Act, RoomOptions, Stage } from "./Match.ts"
 import { membersMax, ReignCause } from "./Reign.ts"
 import { NodeState } from "./Status.ts"
-import { RoomView } from "./View.ts"
+import { OwnView, RoomView } from "./View.ts"
 
 /** Increases with each `join` of a client, across all nodes. It is meaningful only to that client. At most 2³² − 1. */
 export const Subscription = Schema.Int.pipe(Schema.between(1, 0xffff_ffff))
@@ -208,7 +208,9 @@ export const Snapshot = Schema.TaggedStruct("snapshot", {
   subscription: Subscription,
   epoch: Epoch,
   number: Count,
-  view: RoomView
+  view: RoomView,
+  /** In a game with secrets, the part for this client's seat. */
+  own: Schema.optionalWith(OwnView, { exact: true })
 })
 
 /** `patch` (core/Delta) turns view `base` into view `number`. */
@@ -217,7 +219,9 @@ export const Delta = Schema.TaggedStruct("delta", {
   epoch: Epoch,
   base: Count,
   number: Count,
-  patch: Schema.Unknown
+  patch: Schema.Unknown,
+  /** A patch to the base's `own` part, which is null if there was none. Missing if that part is unchanged. */
+  own: Schema.optionalWith(Schema.Unknown, { exact: true })
 })
 
 /** Reports a change of host once play has resumed. `interregnumMs` is the failover time. */

@@ -1,7 +1,7 @@
 /** The view of a room that clients receive, either in full (a snapshot) or as a delta against an earlier view. */
 import { Schema } from "effect"
 import { LineageEntry } from "./Event.ts"
-import { Clock, Count, InputNumber, PeerId, Profile, RoomId, Seq } from "./Ids.ts"
+import { Clock, Count, InputNumber, PeerId, Profile, RoomId, SeatId, Seq } from "./Ids.ts"
 import { MatchView } from "./Match.ts"
 import { ModerationView } from "./Moderation.ts"
 import { rare } from "./Wire.ts"
@@ -14,6 +14,8 @@ export const SeatView = Schema.Struct({
 })
 export type SeatView = typeof SeatView.Type
 
+const Ack = Schema.Tuple(InputNumber, Count)
+
 /** The maximum number of lineage entries in a view. */
 export const lineageShownMax = 8
 
@@ -25,8 +27,11 @@ export const RoomView = Schema.Struct({
   /** The room's recent reigns, oldest first. They show whether this view continues the same log as an earlier one. */
   lineage: Schema.Array(LineageEntry).pipe(Schema.minItems(1), Schema.maxItems(lineageShownMax)).annotations(rare),
   seats: Schema.Record({ key: Schema.String, value: SeatView }).annotations(rare),
-  /** For each seat, the last applied input and the running hash of all applied inputs. */
-  acks: Schema.Record({ key: Schema.String, value: Schema.Tuple(InputNumber, Count) }),
+  /**
+   * For each seat, the last applied input and the running hash of all applied inputs. In a game with secrets a client
+   * gets only its own seat's, because the inputs could be guessed from the hash.
+   */
+  acks: Schema.Record({ key: Schema.String, value: Ack }),
   /** The state of the room's match. Null for drop-in games, which have no matches. */
   match: Schema.NullOr(MatchView).annotations(rare),
   /** The moderation state, once the moderator has taken an action. */
@@ -43,11 +48,35 @@ export type RoomView = typeof RoomView.Type
  */
 export type SharedView = Omit<RoomView, "acks"> & Partial<Pick<RoomView, "acks">>
 
+/** In a game with secrets, the part of a view that only one seat's client receives. */
+export const OwnView = Schema.Struct({
+  seat: SeatId.annotations(rare),
+  ack: Ack,
+  /** The result of the game's `privateView`. Null if it has none, or if the seat has not joined the game. */
+  privateView: Schema.Unknown
+})
+export type OwnView = typeof OwnView.Type
+
 interface Shaped {
   /** The schema of the game's views. */
   readonly View?: Schema.Schema.AnyNoContext
+  readonly PrivateView?: Schema.Schema.AnyNoContext
+  readonly hasSecrets?: true
   readonly ordering?: "tick" | "committed"
 }
+
+/** Whether the game hides part of its state from players. */
+export const hasSecrets = (game: Pick<Shaped, "hasSecrets" | "PrivateView">): boolean =>
+  game.hasSecrets === true || game.PrivateView !== undefined
+
+/** Null is for a client without a seat. */
+export const ownViewOf = ({ PrivateView }: Shaped): Schema.Schema<OwnView | null> =>
+  Schema.NullOr(
+    Schema.Struct({
+      ...OwnView.fields,
+      privateView: PrivateView === undefined ? Schema.Null : Schema.NullOr(PrivateView)
+    })
+  ) as Schema.Schema.AnyNoContext
 
 export const gameViewOf = ({ View = Schema.Unknown }: Shaped): Schema.Schema.AnyNoContext => View
 

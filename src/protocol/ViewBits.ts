@@ -2,8 +2,11 @@
  * The compact body format for views, which are the most frequent message. The format byte is followed by LEB128
  * varints: the subscription, the ack of the client's own seat, the epoch, the view's number, and the distance back to
  * its base view (0 for a full view). The rest is written by `core/codec`.
+ *
+ * If the client's own part of the view has changed (see `OwnView`), the body starts with another format byte, the
+ * length of that part and its bits.
  */
-import { formatView, withNumber } from "./Frame.ts"
+import { formatOwnView, formatView, withNumber } from "./Frame.ts"
 import { countMax, type InputNumber, type SeatId } from "./Ids.ts"
 import { bodyReader } from "./Reading.ts"
 import { NodeMessage } from "./Session.ts"
@@ -24,6 +27,8 @@ export interface ViewBits {
   /** The number of the view that `bits` is a delta against, or null for a full view. */
   readonly base: number | null
   readonly bits: Uint8Array
+  /** The client's own part, as a delta against that of the base. Missing if it is unchanged, or null in a full view. */
+  readonly own?: Uint8Array
 }
 
 /** A delta's base must be one of this many most recent views. */
@@ -58,7 +63,7 @@ const joined = (head: ReadonlyArray<number>, rest: Uint8Array, from: number): Ui
 
 /** Encodes the part of the body that is the same for all clients. */
 export const encodeView = (
-  { base, bits, epoch, number }: Omit<ViewBits, "_tag" | "subscription" | "ack">
+  { base, bits, epoch, number }: Omit<ViewBits, "_tag" | "subscription" | "ack" | "own">
 ): Uint8Array => joined(headOf([epoch, number, base === null ? 0 : number - base]), bits, 0)
 
 /**
@@ -69,6 +74,13 @@ export const forSubscription = (body: Uint8Array, subscription: number, ack: Ack
   body[0] === formatView
     ? joined(headOf([subscription, ...acked(ack)]), body, 1)
     : withNumber(body, "subscription", subscription)
+
+/** Adds a client's own part to a packed body from `forSubscription`. */
+export const withOwn = (body: Uint8Array, own: Uint8Array): Uint8Array => {
+  const widened = joined([...headOf([own.length]), ...own], body, 1)
+  widened[0] = formatOwnView
+  return widened
+}
 
 const acked = (ack: Ack): ReadonlyArray<number> => ack === "same" ? [0] : ack === null ? [1] : [ack.seat + 1, ...ack.at]
 
@@ -83,6 +95,9 @@ const readView = (body: Uint8Array): ViewBits | null => {
     }
     return Infinity
   }
+  const ownBytes = body[0] === formatOwnView ? next() : 0
+  const ownAt = at
+  at += ownBytes
   const [subscription, seat] = [next(), next()]
   const [applied, hash] = seat > 1 ? [next(), next()] : [0, 0]
   const [epoch, number, back] = [next(), next(), next()]
@@ -101,7 +116,8 @@ const readView = (body: Uint8Array): ViewBits | null => {
     epoch,
     number,
     base: back === 0 ? null : number - back,
-    bits: body.subarray(at)
+    bits: body.subarray(at),
+    ...(ownBytes > 0 && { own: body.subarray(ownAt, ownAt + ownBytes) })
   }
 }
 
@@ -111,4 +127,4 @@ const readMessage = bodyReader(NodeMessage)
 export type FromNode = NodeMessage | ViewBits
 
 export const readFromNode = (body: Uint8Array): FromNode | null =>
-  body[0] === formatView ? readView(body) : readMessage(body)
+  body[0] === formatView || body[0] === formatOwnView ? readView(body) : readMessage(body)

@@ -12,6 +12,7 @@ import { type NumberedInput, SeatRefusal } from "../protocol/Input.ts"
 import type { Act, RoomOptions } from "../protocol/Match.ts"
 import type { Measure } from "../protocol/Moderation.ts"
 import type { Cluster, HostChanged, Lost } from "../protocol/Session.ts"
+import type { OwnView } from "../protocol/View.ts"
 import { Told } from "./Told.ts"
 
 /**
@@ -102,6 +103,11 @@ export interface HeldSeat {
    */
   readonly within: (shown: ShownView) => SeatId | null
   /**
+   * This seat's private view at the same event as a view from `watch` or `follow`. Null if the game has no
+   * `privateView`, or if the token's seat is not in the game there.
+   */
+  readonly privateView?: (shown: ShownView) => unknown
+  /**
    * Sends inputs without blocking. Delivery is unreliable, so pass all unacknowledged inputs on every call: oldest
    * first, numbered consecutively after the seat's last applied input.
    */
@@ -161,6 +167,11 @@ export interface Client {
   readonly relay?: (room: RoomId, name: string, batch: RelayedBatch) => Effect.Effect<void>
   /** The result of a relayed batch as of this view, or null if it has not been applied yet. */
   readonly resultIn?: (shown: ShownView, batch: RelayedBatch) => Action.Result | null
+  /**
+   * For gateways: returns a function that finds a token's own part of each view, or null if the token has no seat there.
+   * Missing unless the game has secrets.
+   */
+  readonly viewer?: (token: SeatToken) => (shown: ShownView) => OwnView | null
   /** Records a client's report that its acknowledged inputs were not applied exactly once. The status counts these. */
   readonly dispute: (room: RoomId, seat: SeatId, detail: string) => Effect.Effect<void>
   /** The number of `dispute` reports so far. */

@@ -5,6 +5,8 @@ import { source } from "../core/Random.ts"
 import * as Replay from "../core/replay/Replay.ts"
 import type { Folded } from "../core/replica/Compared.ts"
 import * as Room from "../core/Room.ts"
+import { forTest } from "../core/SecretRandom.ts"
+import { hasSecrets, privateView } from "../core/Secrets.ts"
 import type { AnyGame } from "../games/Game.ts"
 import type { AppliedInput } from "../protocol/Event.ts"
 import { Epoch, type InputNumber, mainRoom, PeerId, type SeatId, type Seq, type TokenHash } from "../protocol/Ids.ts"
@@ -20,7 +22,8 @@ const names = ["Ada", "Bo", "Cleo", "Dag", "Eve", "Finn", "Gus", "Hope"]
 export function* history(game: AnyGame, players: number, ticks: number): Generator<Folded> {
   const options = game.match &&
     { options: { ...game.match.defaults, ...("seats" in game.match.defaults && { seats: players }) } }
-  const opened = { _tag: "opened", seq: 1 as Seq, room: mainRoom, seed, ...options } as const
+  const secret = hasSecrets(game) && { secret: forTest(seed).key }
+  const opened = { _tag: "opened", seq: 1 as Seq, room: mainRoom, seed, ...secret, ...options } as const
   let state = Room.apply(game, null, opened, { epoch: Epoch.make(1), host }) as Room.RoomState
   const fold = (draft: Room.Draft): Folded => {
     const [before, event] = [state, Room.numbered(draft, state)]
@@ -36,14 +39,16 @@ export function* history(game: AnyGame, players: number, ticks: number): Generat
     if (tick === Math.floor(ticks * 2 / 3)) {
       yield fold({ _tag: "reigned", reign: { epoch: Epoch.make(2), host }, cause: "crash" })
     }
-    const view: unknown = game.view(state.game)
+    const before = state
+    const view: unknown = game.view(before.game)
     const inputs: Array<AppliedInput> = []
     let acted = false
     for (const { lastInput, seat } of state.seats) {
       const due = state.match && Match.due(state.match, seat, true)
       if (due !== null) yield fold({ _tag: "acted", seat, ...due })
       if (game.bot === undefined || (state.match?.stage ?? "playing") !== "playing") continue
-      const { action, input, memory } = game.bot.think(view, seat, memories.get(seat) ?? game.bot.start, chance)
+      const own = game.privateView && privateView(game, before, seat)
+      const { action, input, memory } = game.bot.think(view, seat, memories.get(seat) ?? game.bot.start, chance, own)
       memories.set(seat, memory)
       if (action !== undefined) yield fold({ _tag: "actions", by: seat, actions: [action] })
       acted ||= action !== undefined

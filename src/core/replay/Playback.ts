@@ -3,6 +3,7 @@ import type { Epoch, RoomId } from "../../protocol/Ids.ts"
 import type { Mark, Showing, Steering } from "../../protocol/Showing.ts"
 import * as Room from "../Room.ts"
 import type { ReceivedView } from "../screen/Views.ts"
+import { hasSecrets } from "../Secrets.ts"
 import { marksOf } from "./Marks.ts"
 import type { Replay } from "./Replay.ts"
 import { ReplayCursor } from "./ReplayCursor.ts"
@@ -53,7 +54,8 @@ export class Playback {
       this.sequel = null
       cursor.seek(goal)
     }
-    if (cursor.state.seats.some(({ seat }) => seat === playAs)) {
+    // A branch would reveal the hidden information of a match that may still be running.
+    if (!hasSecrets(this.game) && cursor.state.seats.some(({ seat }) => seat === playAs)) {
       this.sequel = new Sequel(this.game, cursor.state, playAs!)
     }
     this.speed = speed ?? this.speed

@@ -5,7 +5,7 @@
 import { decodeBody, encodeBody } from "../../protocol/Frame.ts"
 import { after, hashOf, printOf, type RecordedGame } from "../journal/Recorded.ts"
 import { eventsOf, goesOn, hashAt, type Segment } from "../journal/Segment.ts"
-import type { RoomState } from "../Room.ts"
+import { initialGame, type RoomState } from "../Room.ts"
 import { firstDifferences, hash } from "../StateHash.ts"
 import { decode, folded, NoReplay, type Replay, trailerOf } from "./Replay.ts"
 
@@ -74,7 +74,7 @@ export const isOpening = ({ clock, lineage, seq }: RoomState): boolean => clock 
 
 const beginsRight = (game: RecordedGame, state: RoomState): boolean => {
   try {
-    return !isOpening(state) || hash(game.initial(state.seed, state.options ?? undefined)) === hash(state.game)
+    return !isOpening(state) || hash(initialGame(game, state, state.options ?? undefined)) === hash(state.game)
   } catch {
     return false
   }

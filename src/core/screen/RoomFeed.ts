@@ -28,11 +28,15 @@ interface Encoded {
 export interface Base {
   readonly number: number
   readonly shown: ReceivedView
+  /** The part of the view that all clients receive. */
+  readonly view: RoomView
   writer: ReturnType<ViewCodec["writerFrom"]> | null
   encoded: Encoded | null
 }
 
 const out = new BitWriter()
+
+const noAcks: RoomView["acks"] = {}
 
 const sameAcks = (a: RoomView["acks"], b: RoomView["acks"]): boolean =>
   a === b || Object.keys(b).every((seat) => a[seat]?.[0] === b[seat]![0])
@@ -67,14 +71,15 @@ export class RoomFeed {
 
   /** Publishes a new view and notifies all watchers. */
   show(shown: ReceivedView): void {
-    this.head = { number: ++this.number, shown, writer: null, encoded: null }
+    const view = this.codec.own === undefined ? shown.view : { ...shown.view, acks: noAcks }
+    this.head = { number: ++this.number, shown, view, writer: null, encoded: null }
     for (const watcher of this.watchers) watcher.viewed()
   }
 
   /** The number of the latest view that an extrapolating client needs. All later ones match the game's `ahead`. */
   get newsNumber(): number {
     const { head, news, number } = this
-    if (head !== null && this.judged < number && (news === null || this.isNews(head.shown, news))) this.news = head
+    if (head !== null && this.judged < number && (news === null || this.isNews(head, news))) this.news = head
     this.judged = number
     return this.news?.number ?? 0
   }
@@ -89,8 +94,13 @@ export class RoomFeed {
     return (isNear ? this.once(base, asBits) : null) ?? this.once(null, asBits) ?? this.once(null, false)
   }
 
-  private isNews({ epoch, view }: ReceivedView, since: Base): boolean {
-    const before = since.shown
+  /** Whether a result of `message` is a delta against this base, as opposed to a full view. */
+  isDelta(message: Uint8Array, { encoded }: Base): boolean {
+    return encoded?.asBits === message || encoded?.asMsgpack === message
+  }
+
+  private isNews({ shown: { epoch }, view }: Base, since: Base): boolean {
+    const before = { epoch: since.shown.epoch, view: since.view }
     if (epoch !== before.epoch || !sameAcks(before.view.acks, view.acks)) return true
     if (this.codec.next === null || view.clock - before.view.clock >= this.heartbeatTicks) return true
     try {
@@ -123,7 +133,7 @@ export class RoomFeed {
   private write(view: RoomView, base: Base | null): boolean {
     out.clear()
     if (base === null) return this.codec.write(out, view)
-    base.writer ??= this.codec.writerFrom(base.shown.view)
+    base.writer ??= this.codec.writerFrom(base.view)
     return base.writer(out, view)
   }
 
@@ -132,7 +142,7 @@ export class RoomFeed {
    * schema.
    */
   private encode(from: Base | null, asBits: boolean): Uint8Array | null {
-    const { number, shown: { epoch, view } } = this.head!
+    const { number, shown: { epoch }, view } = this.head!
     const base = from?.number ?? null
     this.counts.encoded++
     try {
@@ -140,7 +150,7 @@ export class RoomFeed {
         return encodeBody(
           from === null
             ? { _tag: "snapshot", epoch, number, view }
-            : { _tag: "delta", epoch, base, number, patch: diff(from.shown.view, view) },
+            : { _tag: "delta", epoch, base, number, patch: diff(from.view, view) },
           "msgpack"
         )
       }

@@ -3,7 +3,7 @@
  * matches the extrapolation takes one byte, or need not be sent at all.
  */
 import type { SeatId } from "../../protocol/Ids.ts"
-import { gameViewOf, type SharedView, sharedViewOf } from "../../protocol/View.ts"
+import { gameViewOf, hasSecrets, type OwnView, ownViewOf, type SharedView, sharedViewOf } from "../../protocol/View.ts"
 import { BitWriter, readAll, Unreadable } from "../codec/Bits.ts"
 import { type Codec, compile } from "../codec/Codec.ts"
 import { hash } from "../StateHash.ts"
@@ -16,7 +16,13 @@ export interface Viewed extends NonNullable<Parameters<typeof sharedViewOf>[0]> 
   readonly predict?: (view: any, seat: SeatId, inputs: ReadonlyArray<never>) => unknown
 }
 
-export interface ViewCodec extends Codec<SharedView> {
+/** The part of a view codec that reads views. */
+export interface ViewReader extends Codec<SharedView> {
+  /** The codec of each client's own part. Set only for a game with secrets. */
+  readonly own?: Codec<OwnView | null>
+}
+
+export interface ViewCodec extends ViewReader {
   /** Whether the encoded view includes all seats' acks. Otherwise each client gets its own separately. */
   readonly tellsAcks: boolean
   /** Extrapolates a view by one tick, assuming no new inputs. Null if the game cannot. Throws if the game does. */
@@ -107,11 +113,7 @@ const foreseeing = (game: Viewed, codec: Codec<SharedView>, ahead: Ahead): ViewC
   }
 }
 
-/**
- * Compiles a game's view codec; this is slow, so do it once. Without a `View` schema, the game's part is sent as
- * MessagePack patches.
- */
-export const viewCodec = (game: Viewed): ViewCodec => {
+const sharedCodec = (game: Viewed): ViewCodec => {
   const codec = compile(sharedViewOf(game))
   const ahead = aheadOf(game)
   return ahead !== null ? foreseeing(game, codec, ahead) : {
@@ -120,6 +122,17 @@ export const viewCodec = (game: Viewed): ViewCodec => {
     next: null,
     writerFrom: (base) => (out, view) => codec.write(out, view, base)
   }
+}
+
+/**
+ * Compiles a game's view codec; this is slow, so do it once. Without a `View` schema, the game's part is sent as
+ * MessagePack patches.
+ */
+export const viewCodec = (game: Viewed): ViewCodec => {
+  const shared = sharedCodec(game)
+  if (!hasSecrets(game)) return shared
+  const own = compile(ownViewOf(game))
+  return { ...shared, own, hash: hash([shared.hash, own.hash]) }
 }
 
 /** Extrapolates the next `ticks` views, assuming no new inputs. Empty if the game cannot extrapolate or throws. */

@@ -1,6 +1,7 @@
 /** Tracks which of a room's views one client has been sent, and produces its next message. */
 import type { SeatId } from "../../protocol/Ids.ts"
 import { type Ack, basesMax, forSubscription } from "../../protocol/ViewBits.ts"
+import { OwnViews } from "./OwnViews.ts"
 import type { Base, RoomFeed } from "./RoomFeed.ts"
 
 export class ViewSender {
@@ -8,6 +9,8 @@ export class ViewSender {
   readsBits = false
   /** Whether the client extrapolates with the game's `ahead` between views. */
   foresees = false
+  /** The client's own part of each view, in a game with secrets. */
+  readonly own = new OwnViews()
 
   /** The view that the client is certain to hold when the next one arrives. */
   private base: Base | null = null
@@ -37,7 +40,9 @@ export class ViewSender {
   /** Whether the feed has a view that this client needs. */
   isDue(feed: RoomFeed, seat: SeatId | null): boolean {
     if (feed.head === null) return false
-    return this.number < (this.foresees && this.readsBits && seat === this.seat ? feed.newsNumber : feed.number)
+    if (this.number >= feed.number) return false
+    return !this.foresees || !this.readsBits || seat !== this.seat || this.number < feed.newsNumber
+      || this.own.hasChanged(feed.head)
   }
 
   /** Returns the message for the feed's latest view and records it as sent. Null if there is no view. */
@@ -46,15 +51,18 @@ export class ViewSender {
     const message = feed.message(this.base, this.readsBits)
     if (head === null || message === null) return null
     const ack = feed.codec.tellsAcks ? "same" : this.acknowledge(head, seat)
+    const shared = forSubscription(message, subscription, ack)
+    const base = this.base !== null && feed.isDelta(message, this.base) ? this.base : null
+    const body = feed.codec.own === undefined ? shared : this.own.add(shared, feed, base, subscription)
     this.number = head.number
     this.seat = seat
     if (!this.isLossy) this.base = head
     else if (this.unconfirmed.push(head) > basesMax) this.unconfirmed.shift()
-    return forSubscription(message, subscription, ack)
+    return body
   }
 
-  private acknowledge({ shown }: Base, seat: SeatId | null): Ack {
-    const at = seat === null ? undefined : shown.view.acks[seat]
+  private acknowledge({ view }: Base, seat: SeatId | null): Ack {
+    const at = seat === null ? undefined : view.acks[seat]
     if (seat === null || at === undefined) return this.ack = null
     const known = this.isLossy || this.base === null ? null : this.ack
     return known?.seat === seat && known.at[0] === at[0] && known.at[1] === at[1] ? "same" : this.ack = { seat, at }

@@ -10,21 +10,29 @@
  */
 import type { Epoch } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
-import type { RoomView, SharedView } from "../../protocol/View.ts"
+import { guard } from "../../protocol/Validation.ts"
+import { OwnView, type RoomView, type SharedView } from "../../protocol/View.ts"
 import { type Ack, basesMax, type ViewBits } from "../../protocol/ViewBits.ts"
 import { readAll, Unreadable } from "../codec/Bits.ts"
-import type { Codec } from "../codec/Codec.ts"
 import { apply, isPatch } from "../Delta.ts"
+import type { ViewReader } from "./ViewCodec.ts"
 
 /** The relevant fields of a message that carries a view. */
 export type ViewMessage =
-  | { readonly _tag: "snapshot"; readonly epoch: number; readonly number: number; readonly view: RoomView }
+  | {
+    readonly _tag: "snapshot"
+    readonly epoch: number
+    readonly number: number
+    readonly view: RoomView
+    readonly own?: OwnView
+  }
   | {
     readonly _tag: "delta"
     readonly epoch: number
     readonly base: number
     readonly number: number
     readonly patch: unknown
+    readonly own?: unknown
   }
   | Omit<ViewBits, "subscription">
 
@@ -33,7 +41,7 @@ export interface Reader {
   /** Validates the result of applying a patch. */
   readonly isView: (value: unknown) => value is RoomView
   /** Null until the client knows the game's view schema. No packed views arrive before then. */
-  readonly codec: Codec<SharedView> | null
+  readonly codec: ViewReader | null
 }
 
 /**
@@ -45,6 +53,8 @@ export type Reception = "shown" | "kept" | "dropped" | "resync"
 export interface ReceivedView {
   readonly epoch: Epoch
   readonly view: RoomView
+  /** In a game with secrets, the seat of the client's token in this view, with its private view. */
+  readonly own?: OwnView
 }
 
 /** How long after a reconnect older views are held back. After that, the cluster is assumed to have restarted. */
@@ -64,9 +74,10 @@ export const goesOn = (before: RoomView, { lineage, seq }: RoomView): boolean =>
     before.seq < (lineage[at + 1]?.seq ?? Infinity)
 }
 
-/** Whether the view results from a later event in the same epoch. */
-const follows = (before: ReceivedView, { epoch, view }: ReceivedView): boolean =>
-  epoch === before.epoch && view.seq > before.view.seq
+/** Whether the view results from a later event in the same epoch, or shows the same event to another seat. */
+const follows = (before: ReceivedView, { epoch, own, view }: ReceivedView): boolean =>
+  epoch === before.epoch
+  && (view.seq > before.view.seq || (view.seq === before.view.seq && own?.seat !== before.own?.seat))
 
 /** Whether a view rolls back the clock or a player's ack, compared with the previous view. */
 export const isSetBack = (before: RoomView, view: RoomView): boolean => {
@@ -82,6 +93,7 @@ export const isSetBack = (before: RoomView, view: RoomView): boolean => {
 interface Base {
   readonly number: number
   readonly view: RoomView
+  readonly own?: OwnView
 }
 
 export interface Views {
@@ -143,8 +155,10 @@ export const receive = (
   const earlier = base === null ? [] : [...views.earlier.filter(({ number }) => number >= oldest), base]
   const from = named === null ? base : earlier.find(({ number }) => number === named)
   const view = from === undefined ? null : viewOf(message, from?.view ?? null, reader)
-  if (view === null) return resync(views, nowMs)
-  return take({ ...views, earlier, ...(named === null && { resyncAskedAtMs: null }) }, message, view, nowMs)
+  const own = ownOf(message, named === null ? null : from?.own ?? null, reader)
+  if (view === null || own === undefined) return resync(views, nowMs)
+  const decoded: Base = { number: message.number, view, ...(own !== null && { own }) }
+  return take({ ...views, earlier, ...(named === null && { resyncAskedAtMs: null }) }, message, decoded, nowMs)
 }
 
 /**
@@ -171,15 +185,37 @@ const viewOf = (message: ViewMessage, before: RoomView | null, { codec, isView }
   }
 }
 
+const isOwnView = guard(OwnView)
+
+/** Decodes the client's own part of the view. Returns null if it has none, and undefined if it is invalid. */
+const ownOf = (message: ViewMessage, before: OwnView | null, { codec }: Reader): OwnView | null | undefined => {
+  if (message.own === undefined) return before
+  switch (message._tag) {
+    case "snapshot":
+      return message.own
+    case "delta": {
+      if (message.own === null) return null
+      const own = patched(before, message.own)
+      return isOwnView(own) ? own : undefined
+    }
+    case "view": {
+      const own = readAll(message.own, (from) => codec?.own?.read(from, before))
+      return own instanceof Unreadable ? undefined : own
+    }
+  }
+}
+
 const resync = (views: Views, nowMs: number): Received =>
   views.resyncAskedAtMs !== null && nowMs - views.resyncAskedAtMs < resyncAgainAfterMs
     ? [views, "dropped"]
     : [{ ...views, resyncAskedAtMs: nowMs }, "resync"]
 
-const take = (before: Views, { epoch, number }: ViewMessage, view: RoomView, nowMs: number): Received => {
-  const views = { ...before, base: { number, view } }
+const take = (before: Views, { epoch }: ViewMessage, base: Base, nowMs: number): Received => {
+  const views = { ...before, base }
   const { over, shown } = before
-  const received: ReceivedView = { epoch: epoch as Epoch, view }
+  const { own } = base
+  const view = own === undefined ? base.view : { ...base.view, acks: { [own.seat]: own.ack } }
+  const received: ReceivedView = { epoch: epoch as Epoch, view, ...(own !== undefined && { own }) }
   if (over !== null && epoch === over.epoch && goesOn(over.view, view)) return [views, "kept"]
   if (shown !== null && epoch <= shown.epoch && !follows(shown, received)) {
     // If the view is a prefix of what is shown, the node is only lagging (a slow disk, say) and has not restarted.
@@ -198,7 +234,7 @@ const take = (before: Views, { epoch, number }: ViewMessage, view: RoomView, now
   }, "shown"]
 }
 
-const patched = (base: RoomView, patch: unknown): unknown => {
+const patched = (base: unknown, patch: unknown): unknown => {
   if (!isPatch(patch)) return null
   try {
     return apply<unknown>(base, patch)

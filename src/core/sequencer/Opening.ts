@@ -1,5 +1,5 @@
 /** When rooms open and close. */
-import type { Head } from "../../protocol/Event.ts"
+import type { EventOf, Head } from "../../protocol/Event.ts"
 import type { RoomId, TokenHash } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import type { Draft } from "../Room.ts"
@@ -7,10 +7,13 @@ import type { Draft } from "../Room.ts"
 /** A room without seats is closed after this time. The main room is never closed. */
 export const emptyRoomMs = 60_000
 
+/** A room's public seed and, if its game has secrets, its secret. */
+export type Seeds = Pick<EventOf<"opened">, "secret" | "seed">
+
 /** The event that opens a room. `before` is the end of the previous room of that name. */
 export const opening = (
   room: RoomId,
-  seed: number,
+  { secret, seed }: Seeds,
   options: RoomOptions | undefined,
   moderator: TokenHash | null,
   before: Pick<Head, "seed" | "why"> | undefined
@@ -18,6 +21,7 @@ export const opening = (
   _tag: "opened",
   room,
   seed,
+  ...(secret !== undefined && { secret }),
   ...(options !== undefined && { options }),
   ...(moderator !== null && { moderator }),
   ...(before?.seed !== undefined && {

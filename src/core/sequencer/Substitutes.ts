@@ -7,12 +7,13 @@ import type { RoomId, SeatId } from "../../protocol/Ids.ts"
 import { sendable } from "../Actions.ts"
 import { source } from "../Random.ts"
 import type * as Room from "../Room.ts"
+import { privateView } from "../Secrets.ts"
 
-export interface PlayedByBots extends Pick<Room.AnyRules, "Action" | "view"> {
+export interface PlayedByBots extends Pick<Room.AnyRules, "Action" | "PrivateView" | "privateView" | "view"> {
   readonly bot?: {
     readonly start: unknown
     // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own view and memory types
-    readonly think: (view: any, seat: SeatId, memory: any, random: () => number) => {
+    readonly think: (view: any, seat: SeatId, memory: any, random: () => number, privateView?: any) => {
       readonly input: unknown
       readonly memory: unknown
       readonly action?: unknown
@@ -46,7 +47,9 @@ export class Substitutes {
     const wanted: Array<AppliedInput> = []
     const drafts: Array<Room.Draft> = []
     for (const seat of match.substituted) {
-      const thought = bot.think(view, seat, memories.has(seat) ? memories.get(seat) : bot.start, chance)
+      const memory = memories.has(seat) ? memories.get(seat) : bot.start
+      const own = this.game.privateView && privateView(this.game, state, seat)
+      const thought = bot.think(view, seat, memory, chance, own)
       memories.set(seat, thought.memory)
       if (thought.input !== null && this.accepts(thought.input)) wanted.push([seat, bySubstitute, thought.input])
       if (thought.action === undefined || this.game.Action === undefined) continue

@@ -248,6 +248,8 @@ const take = (screen: RemoteScreen): Client["take"] =>
         { haltStrategy: "either" }
       ),
       within: ({ view }) => screen.holder === holder ? Session.seatIn(screen.session, view) : null,
+      privateView: ({ own, view }) =>
+        screen.holder === holder && own?.seat === Session.seatIn(screen.session, view) ? own.privateView : null,
       input: ([first, ...rest]) =>
         unlessGone(() => {
           const { shown } = screen.session.views

@@ -3,6 +3,7 @@ import { Duration, Effect, Option, Stream, Struct } from "effect"
 import * as Actions from "../../core/Actions.ts"
 import type { Shown } from "../../core/replica/Folding.ts"
 import * as Room from "../../core/Room.ts"
+import * as Secrets from "../../core/Secrets.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { RoomView } from "../../protocol/View.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
@@ -27,6 +28,21 @@ class LocalView implements ShownView {
   static readonly stateOf = (shown: ShownView): Room.RoomState | undefined => #state in shown ? shown.#state : undefined
 }
 
+/** A mistake in a view recurs at every tick, so it is logged only this often. */
+const withheldEveryMs = 60_000
+
+/** Returns a function that logs why a view of a game with secrets is not sent. */
+const withheldViews = (run: (task: Effect.Effect<void>) => unknown) =>
+  Effect.map(Effect.clock, (clock) => {
+    let loggedAtMs = -Infinity
+    return (room: RoomId, thrown: unknown): void => {
+      const nowMs = clock.unsafeCurrentTimeMillis()
+      if (nowMs - loggedAtMs < withheldEveryMs) return
+      loggedAtMs = nowMs
+      run(Effect.logError(`A view of room "${room}" was not sent. Fix the rules or the schema: ${String(thrown)}`))
+    }
+  })
+
 /** Creates the client. The caller should run `giveUpOrphans` about once a second. */
 export const make = Effect.fnUntraced(
   function*(replica: SeatsHeld.Rooms, server: SeatsHeld.Wishes, nameOf: (peer: PeerId) => string) {
@@ -38,14 +54,28 @@ export const make = Effect.fnUntraced(
     const { giveUpOrphans, take } = yield* SeatsHeld.make(replica, server, LocalView.stateOf, acting)
     const disputes = { count: 0 }
 
+    const withheld = yield* withheldViews(acting.run)
+
     /** Maps states to views. Yields none if the game's rules throw, in which case the host ends the room. */
     const viewed = (): (shown: Shown) => Option.Option<ShownView> => {
       let previous: { readonly state: Room.RoomState; readonly view: RoomView } | undefined
-      return Option.liftThrowable(({ epoch, state }: Shown) => {
-        const view = Room.view(game, state, previous)
-        previous = { state, view }
-        return new LocalView(epoch, view, state)
-      })
+      return ({ epoch, state }) => {
+        try {
+          previous = { state, view: Room.view(game, state, previous) }
+          return Option.some(new LocalView(epoch, previous.view, state))
+        } catch (thrown) {
+          if (thrown instanceof Secrets.ViewMismatch) withheld(state.room, thrown)
+          return Option.none()
+        }
+      }
+    }
+
+    const viewer: NonNullable<Client["viewer"]> = (token) => {
+      const ownIn = Secrets.viewer(game, hashToken(token), withheld)
+      return (shown) => {
+        const state = LocalView.stateOf(shown)
+        return state === undefined ? null : ownIn(state)
+      }
     }
 
     const notices: Stream.Stream<Notice> = Stream.map(
@@ -81,7 +111,12 @@ export const make = Effect.fnUntraced(
             if (Option.isSome(view)) listener(view.value)
           })
         }),
-      take,
+      take: (room, player) =>
+        Effect.map(take(room, player), (held) => {
+          const ownIn = viewer(player.token)
+          return { ...held, privateView: (shown) => ownIn(shown)?.privateView ?? null }
+        }),
+      ...(Secrets.hasSecrets(game) && { viewer }),
       spectatorAction: (room, name, action) =>
         Effect.suspend(() => {
           const actions = spectators.get(room)

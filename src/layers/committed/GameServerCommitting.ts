@@ -2,7 +2,7 @@
  * `GameServer` for committed games. Each node proposes its own clients' requests to the Raft log, and a request has no
  * effect until it is committed. The leader also does the rooms' housekeeping.
  */
-import { Clock, Duration, Effect, Either, Layer, PubSub, Random, Stream } from "effect"
+import { Clock, Duration, Effect, Either, Layer, PubSub, Stream } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { InputMessage, SeatRefused } from "../../protocol/Input.ts"
 import { ref, type ReignRef } from "../../protocol/Reign.ts"
@@ -16,6 +16,7 @@ import { Moderator } from "../../services/Moderator.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, every, organ, repeatedly } from "../../services/Organs.ts"
 import { RaftGroup } from "../../services/RaftGroup.ts"
+import { freshSeeds } from "../ticking/Seeds.ts"
 import * as Succession from "../ticking/Succession.ts"
 import { ClientRequests } from "./ClientRequests.ts"
 import { Housekeeping, type Opening } from "./Housekeeping.ts"
@@ -86,8 +87,8 @@ export const layer = Layer.scoped(
 
     const moderator = yield* Moderator
     const opening = Effect.map(
-      Random.nextIntBetween(0, 0xffffffff),
-      (seed): Opening => moderator === null ? { seed } : { seed, moderator }
+      freshSeeds(game),
+      (seeds): Opening => moderator === null ? seeds : { ...seeds, moderator }
     )
     const nobody: ReignRef = { epoch: 0 as ReignRef["epoch"], host: self }
     const submit = (say: (reign: ReignRef) => InputMessage) =>

@@ -10,8 +10,8 @@ import { mainRoom, type PeerId, type RoomId } from "../../protocol/Ids.ts"
 import { equals, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
 import type { ClusterSettings } from "../../services/ClusterConfig.ts"
 
-/** Parameters of a new room: a random seed and, optionally, its moderator. */
-export type Opening = Pick<WishOf<"open">, "seed" | "moderator">
+/** Parameters of a new room: its seeds and, optionally, its moderator. */
+export type Opening = Pick<WishOf<"open">, "seed" | "secret" | "moderator">
 
 /** The leader's view of the cluster. Times are monotonic milliseconds. */
 export interface LeaderView {

@@ -1,6 +1,7 @@
 /** Implements `NodeStatus` by collecting the state of the other services. */
 import { Clock, Effect, Layer, Stream } from "effect"
 import { type RoomState, standingsOf } from "../../core/Room.ts"
+import { hasSecrets } from "../../core/Secrets.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { mainRoom, type PeerId } from "../../protocol/Ids.ts"
 import type { PeerStatus, Status } from "../../protocol/Status.ts"
@@ -40,7 +41,8 @@ export const playersOf = (game: AnyGame, state: RoomState): Status["players"] =>
       node: record.node,
       away: record.awaySince !== null,
       lastInput: record.lastInput,
-      inputHash: record.inputHash
+      // Players can read the status, and could guess the inputs from their hash.
+      inputHash: hasSecrets(game) ? 0 : record.inputHash
     }
   })
 }

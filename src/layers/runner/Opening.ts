@@ -1,9 +1,9 @@
 /** A runner's handlers for the `Room` entity. @effect/cluster runs one call per room at a time. */
 import * as Entity from "@effect/cluster/Entity"
-import { Effect, Random, Schema } from "effect"
+import { Effect, Schema } from "effect"
 import * as Room from "../../core/Room.ts"
 import { headOf } from "../../core/RoomStore.ts"
-import { opening } from "../../core/sequencer/Opening.ts"
+import { opening, type Seeds } from "../../core/sequencer/Opening.ts"
 import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
 import { isRetiring, memberOf } from "../../core/standby/Registry.ts"
 import { RoomId } from "../../protocol/Ids.ts"
@@ -13,6 +13,7 @@ import { type Placement, PlacementError } from "../../services/RoomPlacement.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import { shardOf } from "../cluster/Ring.ts"
 import { away, Room as RoomEntity } from "../cluster/RoomEntity.ts"
+import { freshSeeds } from "../ticking/Seeds.ts"
 import { restore } from "./RoomJournal.ts"
 import type { RunnerContext, Shards } from "./Shards.ts"
 import type { Storing } from "./Storing.ts"
@@ -48,12 +49,12 @@ export const layer = (
       })
     })
 
-    const begin = (shard: OwnedShard, seed: number, given: RoomOptions | null, before: Room.RoomState | null) => {
+    const begin = (shard: OwnedShard, seeds: Seeds, given: RoomOptions | null, before: Room.RoomState | null) => {
       const options = game.match && (given ?? game.match.defaults)
       if (isRetiring(known.now, group)) return refuse("version")
       if (game.match !== undefined && !Schema.is(game.match.Options)(options)) return refuse("no-room")
       const event = Room.numbered(
-        opening(room, seed, options, null, before === null ? undefined : headOf(before)),
+        opening(room, seeds, options, null, before === null ? undefined : headOf(before)),
         before
       )
       const state = Room.fold(game, null, event, shards.reignOf(shard), (thrown) => threw(room, thrown))
@@ -68,7 +69,7 @@ export const layer = (
       const [shard, hosted] = [owned(), shards.rooms.get(room)]
       // An ended room is unloaded as soon as its last event is in the journal.
       if (hosted !== undefined) return yield* hosted.state.ended ? away : status
-      const seed = yield* Random.nextIntBetween(0, 0xffffffff)
+      const seeds = yield* freshSeeds(game)
       const rows = shard && (yield* ask(storage.journal(group, room)))
       if (
         shard === undefined || rows == null || owned() !== shard || shards.rooms.has(room) ||
@@ -81,7 +82,7 @@ export const layer = (
       if (state === null || state.ended) {
         return yield* options === undefined
           ? refuse("no-room")
-          : begin(shard, seed, options, state)
+          : begin(shard, seeds, options, state)
       }
       // A room that was unloaded in this same epoch continues without a host change.
       const reign = shards.reignOf(shard)

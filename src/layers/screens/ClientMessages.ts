@@ -110,6 +110,8 @@ export const make = Effect.fnUntraced(function*(
     // Replays cannot be predicted: they may pause or change speed at any time.
     screen.views.foresees = join.foresees === true && !isShowing(room)
     screen.had = join.had ?? null
+    // The token identifies the seat before `take` has finished, so a player who reconnects sees no gap.
+    screen.views.own.viewer = seat === null ? null : client.viewer?.(seat.token) ?? null
     feeds.watch(screen, room)
     if (seat === null) seats.release(screen)
     else seats.take(screen, { ...join, seat })

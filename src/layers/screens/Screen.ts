@@ -133,8 +133,11 @@ export class Screen implements Watcher {
 
   /** Makes the next view a full one, because the client lacks the baseline for deltas. */
   resync(): void {
+    const { feed } = this
     this.views.reset()
-    this.flush()
+    // A client ignores a view whose number it knows, so a different own part needs a new number.
+    if (feed?.head != null && this.views.own.isOutdated(feed.head)) feed.show(feed.head.shown)
+    else this.flush()
   }
 
   watch(feed: RoomFeed, room: string): void {

@@ -33,6 +33,7 @@ export const make = Effect.fnUntraced(function*(holdings: Holdings) {
     if (screen.token !== null && playing.get(screen.token) === screen) playing.delete(screen.token)
     screen.token = null
     screen.seating = null
+    screen.views.own.viewer = null
     const fiber = seatFibers.get(screen)
     seatFibers.delete(screen)
     return fiber === undefined ? Effect.void : Fiber.interrupt(fiber)
@@ -68,6 +69,7 @@ export const make = Effect.fnUntraced(function*(holdings: Holdings) {
   const takeSeat = (screen: Screen, join: SeatJoin): void => {
     const { room, seat, subscription } = join
     const other = playing.get(seat.token)
+    const { viewer } = screen.views.own
     let released = releaseSeat(screen)
     if (other !== undefined && other !== screen) {
       refuse(other, other.subscription, "token")
@@ -80,6 +82,7 @@ export const make = Effect.fnUntraced(function*(holdings: Holdings) {
     }
     joined.set(screen, join)
     screen.token = seat.token
+    screen.views.own.viewer = viewer
     playing.set(seat.token, screen)
     // The release is uninterruptible, so with several joins in quick succession each one ends before the next begins.
     seatFibers.set(screen, run(Effect.zipRight(Effect.uninterruptible(released), holdSeat(screen, join))))

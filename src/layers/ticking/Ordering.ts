@@ -2,7 +2,7 @@
  * Drives the sequencer at the host: numbers the next events of each room, replicates them, and shows those that another
  * node holds too.
  */
-import { Cause, Effect, Random } from "effect"
+import { Cause, Effect } from "effect"
 import { isPackable, logsCodec } from "../../core/codec/Logs.ts"
 import { Compared } from "../../core/replica/Compared.ts"
 import * as Room from "../../core/Room.ts"
@@ -14,6 +14,7 @@ import { equals } from "../../protocol/Reign.ts"
 import type { LogEvents } from "../../protocol/Replication.ts"
 import type { HostContext } from "./HostContext.ts"
 import type { Hosting } from "./Hosting.ts"
+import { freshSeeds } from "./Seeds.ts"
 
 /** If the main room ends, for example because its rules threw, it reopens after this time. */
 const reopenAfterMs = 1_000
@@ -98,10 +99,10 @@ export const make = (context: HostContext, own: TokenHash | null) => {
   const currentModerator = () => moderator = store.get(mainRoom)?.state.moderation?.moderator ?? moderator
 
   const open = Effect.fnUntraced(function*(mine: Hosting, room: RoomId, options: RoomOptions | undefined) {
-    const seed = yield* Random.nextIntBetween(0, 0xffffffff)
+    const seeds = yield* freshSeeds(game)
     // Inputs buffered for an earlier room of this name belong to other players, or their numbering restarts.
     buffers.delete(room)
-    yield* order(mine, room, [opening(room, seed, options, currentModerator(), store.head(room))])
+    yield* order(mine, room, [opening(room, seeds, options, currentModerator(), store.head(room))])
   })
 
   let missedAt: number | null = null

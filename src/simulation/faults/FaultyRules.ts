@@ -29,8 +29,8 @@ export class FaultyRules {
       },
       bot: {
         ...bot,
-        think: (view, seat, memory, random) => {
-          if (this.due === 0) return bot.think(view, seat, memory, random)
+        think: (view, seat, memory, ...rest) => {
+          if (this.due === 0) return bot.think(view, seat, memory, ...rest)
           this.due--
           return { input: poison, memory }
         }

@@ -40,7 +40,7 @@ export const checked = (game: AnyGame, fail: (detail: string) => void): AnyGame 
     try {
       const { before, mutation, result } = Mutations.watch(name, (given) => rule(given, ...rest), state)
       if (mutation !== null) fail(mutation)
-      if (name === "view" || name === "outcome" || reasonOf(result) !== null) return result
+      if (["view", "privateView", "outcome"].includes(name) || reasonOf(result) !== null) return result
       checkState(name, result)
       const path = Mutations.differenceOf(result, later(() => rule(before, ...rest)))
       if (path !== null) {

@@ -1,0 +1,50 @@
+/**
+ * In a game with secrets, adds one client's own part to each shared message. Both parts are deltas against the same
+ * base and travel together, so they always show the same event, also on a transport that loses messages.
+ */
+import { formatView, withField } from "../../protocol/Frame.ts"
+import type { OwnView } from "../../protocol/View.ts"
+import { forSubscription, withOwn } from "../../protocol/ViewBits.ts"
+import { BitWriter } from "../codec/Bits.ts"
+import { diff } from "../Delta.ts"
+import type { Base, RoomFeed } from "./RoomFeed.ts"
+import type { ReceivedView } from "./Views.ts"
+
+const out = new BitWriter()
+
+export class OwnViews {
+  /** Finds the client's own part of a view. Null for a spectator. */
+  viewer: ((shown: ReceivedView) => OwnView | null) | null = null
+
+  /** The part sent with each view. It never changes, because the node cannot know which copy a client has kept. */
+  private readonly sent = new WeakMap<Base, OwnView | null>()
+  private latest: OwnView | null = null
+
+  /** Whether the client's part of this view differs from the last one sent. */
+  hasChanged({ shown }: Base): boolean {
+    return (this.viewer?.(shown) ?? null) !== this.latest
+  }
+
+  /** Whether this view has already been sent, but for another seat than the client's current one. */
+  isOutdated(head: Base): boolean {
+    return this.sent.has(head) && this.sent.get(head)?.seat !== this.viewer?.(head.shown)?.seat
+  }
+
+  /** Completes `body`, which is the feed's latest view as a delta against `base`, or in full if that is null. */
+  add(body: Uint8Array, feed: RoomFeed, base: Base | null, subscription: number): Uint8Array {
+    const head = feed.head!
+    if (!this.sent.has(head)) this.sent.set(head, this.viewer?.(head.shown) ?? null)
+    const own = this.latest = this.sent.get(head) ?? null
+    const before = (base && this.sent.get(base)) ?? null
+    if (own === before) return body
+    try {
+      if (body[0] !== formatView) return withField(body, "own", base === null ? own : diff(before, own))
+      out.clear()
+      return feed.codec.own!.write(out, own, before) ? withOwn(body, out.taken()) : body
+    } catch {
+      // As for the shared view, a snapshot can hold what no delta can express.
+      const snapshot = feed.message(null, false)
+      return snapshot === null ? body : withField(forSubscription(snapshot, subscription), "own", own)
+    }
+  }
+}

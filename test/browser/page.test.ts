@@ -272,11 +272,11 @@ describe.skipIf(findChromium() === null)("the page", () => {
     }, token)
     await second.reload()
     await until(second, ({ seat: kept }) => kept !== null)
-    await page.getByRole("heading", { name: "Open in another window" }).waitFor()
+    await page.getByRole("heading", { name: "Playing in another window" }).waitFor()
     await page.getByRole("button", { name: "Play here" }).click()
     await until(page, ({ seat: kept }) => kept !== null)
     assert.strictEqual(await known(page, ({ seat: kept }) => kept), seat)
-    await second.getByRole("heading", { name: "Open in another window" }).waitFor()
+    await second.getByRole("heading", { name: "Playing in another window" }).waitFor()
   })
 
   it("moves with its seat, last frame, scores and tally to another node's page when its own node dies", async () => {

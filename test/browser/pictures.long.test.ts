@@ -199,7 +199,7 @@ const states: { readonly [name: string]: State } = {
         sessionStorage.setItem("hostless:room", "main")
       }, token)
       await other.reload()
-      await seen("Open in another window")(page)
+      await seen("Playing in another window")(page)
     }
   },
   key: {

@@ -1,5 +1,5 @@
 /**
- * The election stands still while it stores a reign. If the disk hangs, the inputs that pile up describe a cluster that
+ * The election is blocked while it stores a reign. If the disk hangs, the inputs that pile up describe a cluster that
  * no longer exists: acting on a host's death seconds ago would depose the host that has replaced it since.
  */
 import { Effect } from "effect"

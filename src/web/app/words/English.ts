@@ -93,7 +93,7 @@ export const english = {
     play: "Play",
     watch: "Just watch",
     goOnAs: (name: string) => `Continue as ${name}`,
-    elsewhere: "Open in another window",
+    elsewhere: "Playing in another window",
     elsewhereBecause: "Your seat is now being used in another window.",
     playHere: "Play here",
     takeOther: "Join as a new player"

@@ -16,6 +16,7 @@ const sidebars = {
     "Build": guide(
       "write-your-own-game",
       "actions",
+      "rules",
       "test-your-program",
       "simulate-your-own-program",
       "write-your-own-transport",

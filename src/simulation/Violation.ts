@@ -22,6 +22,7 @@ export const promises = {
   "settles": "overloaded machines eventually stop changing hosts",
   "reaches": "a node that can reach the host, directly or through others, keeps playing",
   "order": "committed rooms are linearizable: inputs have one order, which respects real time",
+  "actions": "a player's actions are never applied twice or out of order",
   "alive": "no part of a node stops unexpectedly",
   "invariant": "the invariants of each core state machine hold after every step",
   "rules": "the game's rules are pure and deterministic, and their states match the State schema",

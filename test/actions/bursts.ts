@@ -1,5 +1,5 @@
 /** Several clients send bursts of actions through stalls, reconnects and failovers. */
-import { Context, Effect, Layer, Logger, LogLevel, Random, Runtime } from "effect"
+import { Context, Effect, Layer, Logger, LogLevel, Random, Runtime, type Scope } from "effect"
 import type { AnyGame } from "../../src/games/Game.ts"
 import * as VirtualClients from "../../src/layers/virtual/VirtualClients.ts"
 import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
@@ -66,12 +66,16 @@ const difference = (actual: ReadonlyArray<unknown>, expected: ReadonlyArray<unkn
   return null
 }
 
-const run = Effect.fnUntraced(function*({ burst, failovers, ordering, shape: name }: Scenario) {
-  const game = notebook(ordering)
-  const shape = yield* start(name, game)
+/** Returns the first broken guarantee, or null. `another` adds a sender once the tabs are in the room. */
+export const sendBursts = Effect.fnUntraced(function*(
+  shape: Pick<Shape, "dial" | "failover">,
+  failovers: number,
+  burst: number,
+  another?: Effect.Effect<Sender, unknown, Scope.Scope>
+) {
   const tabs = [yield* openTab(shape, 1), yield* openTab(shape, 2, "Sam")] as const
   const senders = [ofTab(tabs[0], `${tabs[0].seat}`), ofTab(tabs[1], "Sam")]
-  if (name === "servers" && ordering === "tick") senders.push(yield* thinClient(shape, game))
+  if (another !== undefined) senders.push(yield* another)
   const notes: Array<number> = []
   const sendSome = Effect.fnUntraced(function*(count: number) {
     for (let sent = 0; sent < count; sent++) {
@@ -97,7 +101,10 @@ const run = Effect.fnUntraced(function*({ burst, failovers, ordering, shape: nam
   }
   // A batch that is wrongly applied again needs time to show.
   yield* Effect.sleep(1_000)
+  const last = notes.findLast((note) => refusalOf(note) === null)!
   for (const { author, results } of senders) {
+    // The result came through the sender's own node, which may be ahead of the first tab's.
+    yield* Effect.exit(eventually("the last note shows", Effect.sync(() => tabs[0].notes[author]?.includes(last))))
     const applied = difference(tabs[0].notes[author] ?? [], notes.filter((note) => refusalOf(note) === null))
     if (applied !== null) return `exactly once: the notes of ${author} have ${applied}`
     const reported = difference(results, notes.map((note) => [note, refusalOf(note)]))
@@ -105,6 +112,13 @@ const run = Effect.fnUntraced(function*({ burst, failovers, ordering, shape: nam
   }
   const epochs = tabs[0].session.views.shown!.epoch - firstEpoch
   return epochs >= failovers ? null : `scenario: only ${epochs} changes of host`
+})
+
+const run = Effect.fnUntraced(function*({ burst, failovers, ordering, shape: name }: Scenario) {
+  const game = notebook(ordering)
+  const shape = yield* start(name, game)
+  const hasThinClient = name === "servers" && ordering === "tick"
+  return yield* sendBursts(shape, failovers, burst, hasThinClient ? thinClient(shape, game) : undefined)
 })
 
 export const play: Play<Scenario> = (scenario, variation) =>

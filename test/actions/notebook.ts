@@ -38,3 +38,10 @@ export const notebook = (ordering: "tick" | "committed") =>
     view: (notes) => notes,
     outcome: () => ({ standings: [], winner: null, over: false })
   })
+
+/** The notebook with a bot that keeps writing. */
+export const scribbling = (ordering: "tick" | "committed") =>
+  define({
+    ...notebook(ordering),
+    bot: { start: 1, think: (_notes, _seat, note: number) => ({ input: null, memory: note + 1, action: { note } }) }
+  })

@@ -8,7 +8,7 @@ import { mainRoom } from "../../src/protocol/Ids.ts"
 import type { NumberedInput } from "../../src/protocol/Input.ts"
 import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
-import { notebook, type Notes } from "./notebook.ts"
+import { notebook, type Notes, scribbling } from "./notebook.ts"
 import { clientOf, eventually, type Shape, start } from "./shapes.ts"
 import { openTab, playerOf, type Tab } from "./tab.ts"
 
@@ -132,6 +132,18 @@ describe.each(drivers)("%s (%s)", (name, ordering) => {
         }
       }
     }
+  )
+
+  test(
+    "a bot that always has an action sends at most one per tick",
+    Effect.fnUntraced(function*(shape) {
+      const tab = yield* openTab(shape, 1)
+      const bot = BotsPlaying.play({ room: mainRoom, profile: playerOf(2).profile })
+      yield* Effect.forkScoped(Effect.provide(bot, shape.doors()[0]!.services as never) as Effect.Effect<never, Error>)
+      yield* Effect.sleep(2_000)
+      assert.isAtMost(tab.notes[2]!.at(-1)!, 2 * notebook(ordering).tickRate + 1)
+    }),
+    scribbling(ordering)
   )
 
   if (ordering === "committed") return

@@ -1,5 +1,6 @@
 /** A mesh, servers and runners in virtual time, behind one interface. */
 import { Cause, Context, Effect, Exit, Layer, Logger, LogLevel, Scope } from "effect"
+import { sourceOf } from "../../src/core/admission/Source.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import * as ClusterStorageRaft from "../../src/layers/cluster/ClusterStorageRaft.ts"
 import { GroupDisk } from "../../src/layers/group/RaftGroupStorageMemory.ts"
@@ -31,12 +32,38 @@ export interface Machine {
 }
 
 export const clientOf = ({ services }: Machine): GameClient["Type"] => Context.unsafeGet(services, GameClient)
-export const screensOf = ({ services }: Machine): Screens["Type"] => Context.unsafeGet(services, Screens)
+
+export interface Socket {
+  readonly isAlive: () => boolean
+  readonly send: (body: Uint8Array) => void
+  readonly close: () => void
+}
+
+/** Connects to one of the machines that serve clients. Successive attempts choose different ones. */
+export type Dial = (attempt: number, receive: (body: Uint8Array) => void) => Socket
+
+/** Attaches tabs to the client endpoints of these machines. */
+const dialling = (doors: () => ReadonlyArray<Machine>): Dial => (attempt, receive) => {
+  const machine = doors()[attempt % doors().length]!
+  let isOpen = true
+  const isAlive = (): boolean => isOpen && machine.isAlive
+  const close = (): void => {
+    const wasAlive = isAlive()
+    isOpen = false
+    if (wasAlive) screen.gone()
+  }
+  const screen = Context.unsafeGet(machine.services, Screens).attach(
+    { isOpen: () => true, bufferedBytes: () => 0, send: receive, sendNewest: null, ask: () => {}, end: close },
+    sourceOf("127.0.0.1")
+  )
+  return { isAlive, close, send: (body) => void (isAlive() && screen.receive(body)) }
+}
 
 export interface Shape {
   readonly lan: VirtualLan.VirtualLan
   /** The live machines that serve clients. */
   readonly doors: () => ReadonlyArray<Machine>
+  readonly dial: Dial
   /** Waits until the main room has a host, and returns it. */
   readonly host: Effect.Effect<Machine>
   /** Kills the main room's host, and starts a replacement. */
@@ -135,7 +162,7 @@ const nodes = Effect.fnUntraced(function*(game: AnyGame, areServers: boolean) {
     yield* disks.has(peerId) || journals.has(peerId) ? add(peerId, reign!) : add()
     yield* settle
   })
-  return { lan, doors: live, host, failover } satisfies Shape
+  return { lan, doors: live, dial: dialling(live), host, failover } satisfies Shape
 })
 
 const runners = Effect.fnUntraced(function*(game: AnyGame) {
@@ -169,7 +196,13 @@ const runners = Effect.fnUntraced(function*(game: AnyGame) {
   )
   yield* settle
   const failover = Effect.all([Effect.flatMap(host, ({ kill }) => kill), host, add, Effect.sleep(1_000), settle])
-  return { lan, doors: () => doors, host, failover: Effect.asVoid(failover) } satisfies Shape
+  return {
+    lan,
+    doors: () => doors,
+    dial: dialling(() => doors),
+    host,
+    failover: Effect.asVoid(failover)
+  } satisfies Shape
 })
 
 export const start = (shape: ShapeName, game: AnyGame): Effect.Effect<Shape, never, Scope.Scope> =>

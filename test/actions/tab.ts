@@ -1,6 +1,5 @@
-/** A browser tab: the real client session, attached to a node's client endpoint by an in-memory connection. */
+/** A browser tab: the real client session, over an in-memory connection or a WebSocket. */
 import { Effect } from "effect"
-import { sourceOf } from "../../src/core/admission/Source.ts"
 import * as Session from "../../src/core/screen/State.ts"
 import { step } from "../../src/core/screen/Step.ts"
 import { protocolVersion } from "../../src/protocol/Discovery.ts"
@@ -10,9 +9,8 @@ import type { ScreenMessage } from "../../src/protocol/Session.ts"
 import { guard } from "../../src/protocol/Validation.ts"
 import { RoomView } from "../../src/protocol/View.ts"
 import { readFromNode } from "../../src/protocol/ViewBits.ts"
-import type { AttachedScreen } from "../../src/services/Screens.ts"
 import type { Notes } from "./notebook.ts"
-import { eventually, type Machine, screensOf, type Shape } from "./shapes.ts"
+import { type Dial, eventually, type Socket } from "./shapes.ts"
 
 const isView = guard(RoomView)
 const frameMs = 10
@@ -24,8 +22,7 @@ export const playerOf = (number: number): Session.Player => ({
 })
 
 interface Connection {
-  readonly machine: Machine
-  readonly screen: AttachedScreen
+  readonly socket: Socket
   readonly inbox: Array<Uint8Array>
   readonly outbox: Array<Uint8Array>
 }
@@ -42,7 +39,7 @@ export class Tab {
   private stalledUntilMs = 0
   private frames = 0
 
-  constructor(private readonly shape: Shape, number: number, private readonly nowMs: () => number) {
+  constructor(private readonly dial: Dial, number: number, private readonly nowMs: () => number) {
     this.connections = number
     this.session = Session.initial({ version: protocolVersion, isView, sender: tokenOf(1_000 + number) })
   }
@@ -90,53 +87,45 @@ export class Tab {
 
   /** Breaks the connection, losing the messages under way. The next one goes to another machine. */
   disconnect(): void {
-    const { connection } = this
+    this.connection?.socket.close()
     this.connection = null
-    if (connection?.machine.isAlive === true) connection.screen.gone()
   }
 
   frame(): void {
     if (this.nowMs() < this.stalledUntilMs) return
-    if (this.connection?.machine.isAlive !== true) this.connect()
-    const { inbox, outbox, screen } = this.connection!
+    if (this.connection?.socket.isAlive() !== true) this.connect()
+    const { inbox, outbox, socket } = this.connection!
     for (const body of inbox.splice(0)) {
       this.received.push(body)
       this.put({ _tag: "received", message: readFromNode(body)! })
     }
     if (this.nowMs() >= (Session.wakeAtMs(this.session) ?? Infinity)) this.put({ _tag: "wake" })
     if (++this.frames % 10 === 0) this.send({ _tag: "ping", at: 0 })
-    for (const body of outbox.splice(0)) screen.receive(body)
+    for (const body of outbox.splice(0)) socket.send(body)
   }
 
   private connect(): void {
-    const doors = this.shape.doors()
-    const machine = doors[this.connections++ % doors.length]!
     const inbox: Array<Uint8Array> = []
-    const screen = screensOf(machine).attach({
-      isOpen: () => true,
-      bufferedBytes: () => 0,
-      send: (body) => inbox.push(body),
-      sendNewest: null,
-      ask: () => {},
-      end: () => this.connection?.inbox === inbox && this.disconnect()
-    }, sourceOf("127.0.0.1"))
-    this.connection = { machine, screen, inbox, outbox: [] }
+    this.connection = { socket: this.dial(this.connections++, (body) => inbox.push(body)), inbox, outbox: [] }
     this.put({ _tag: "connected" })
   }
 }
 
 /** Opens a tab in the main room, as a player or as the spectator with this name, and waits until it is in. */
-export const openTab = Effect.fnUntraced(function*(shape: Shape, number: number, spectatorName?: string) {
-  const clock = yield* Effect.clock
-  const tab = new Tab(shape, number, () => clock.unsafeCurrentTimeMillis())
-  tab.put({
-    _tag: "enter",
-    room: mainRoom,
-    player: spectatorName === undefined ? playerOf(number) : null,
-    spectatorName
-  })
-  yield* Effect.forkScoped(Effect.forever(Effect.delay(Effect.sync(() => tab.frame()), frameMs)))
-  const isIn = () => spectatorName === undefined ? tab.seat !== null : tab.view !== undefined
-  yield* eventually("the tab is in the room", Effect.sync(isIn))
-  return tab
-})
+export const openTab = Effect.fnUntraced(
+  function*({ dial }: { readonly dial: Dial }, number: number, spectatorName?: string) {
+    const clock = yield* Effect.clock
+    const tab = new Tab(dial, number, () => clock.unsafeCurrentTimeMillis())
+    tab.put({
+      _tag: "enter",
+      room: mainRoom,
+      player: spectatorName === undefined ? playerOf(number) : null,
+      spectatorName
+    })
+    yield* Effect.addFinalizer(() => Effect.sync(() => tab.disconnect()))
+    yield* Effect.forkScoped(Effect.forever(Effect.delay(Effect.sync(() => tab.frame()), frameMs)))
+    const isIn = () => spectatorName === undefined ? tab.seat !== null : tab.view !== undefined
+    yield* eventually("the tab is in the room", Effect.sync(isIn))
+    return tab
+  }
+)

@@ -131,7 +131,13 @@ describe("during development", () => {
   const line = ", at .*mistakes\\.test\\.ts:\\d+"
 
   type Mutate = (state: ReturnType<typeof fresh>) => unknown
-  const mutating = (mutate: Mutate): AnyGame => ({ ...tally, step: (state) => (mutate(state), state) })
+  const mutating = (mutate: Mutate): AnyGame => ({
+    ...tally,
+    step: (state) => {
+      mutate(state)
+      return state
+    }
+  })
   const writes: ReadonlyArray<[string, Mutate]> = [
     ["ship.x", (state) => state.ship.x += 1],
     ["ship.x", (state) => delete (state.ship as { x?: number }).x],

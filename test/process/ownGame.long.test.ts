@@ -1,23 +1,14 @@
 /** The commands that take the user's own game file. */
 import { strict as assert } from "node:assert"
-import { mkdirSync, symlinkSync, writeFileSync } from "node:fs"
+import { mkdirSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import { fileURLToPath } from "node:url"
 import { test } from "vitest"
-import { eventually, Lan, Run, run, temporaryDirectory, untilAll } from "./nodes.ts"
-
-const root = fileURLToPath(new URL("../../", import.meta.url))
+import { gameFile } from "./gameFile.ts"
+import { eventually, Lan, Run, run, untilAll } from "./nodes.ts"
 
 /** Writes a project whose game counts clicks in a state that is just a number. `changes` replaces some of its members. */
-const gameWith = (changes = ""): string => {
-  const project = temporaryDirectory()
-  mkdirSync(join(project, "node_modules"))
-  symlinkSync(root, join(project, "node_modules", "hostless"))
-  symlinkSync(join(root, "node_modules", "effect"), join(project, "node_modules", "effect"))
-  const file = join(project, "my game.mjs")
-  writeFileSync(
-    file,
-    `import { Schema } from "effect"
+const gameWith = (changes = ""): string =>
+  gameFile(`import { Schema } from "effect"
     import { define } from "hostless/games"
     export default define({ ${changes && `...{`}
       name: "clicks", version: 1, tickRate: 20, ordering: "tick", seats: { min: 1, max: 8 },
@@ -26,10 +17,7 @@ const gameWith = (changes = ""): string => {
       outcome: () => ({ standings: [], winner: null, over: false }),
       bot: { start: null, think: () => ({ input: "click", memory: null }) }
       ${changes && `}, ${changes}`}
-    })`
-  )
-  return file
-}
+    })`)
 
 const simulate = ["simulate", "--seed", "1", "--nodes", "3", "--duration", "8s", "--jobs", "1", "--game"]
 

@@ -118,7 +118,7 @@ export const play = (
 ): Effect.Effect<never, NoBotError | BotFailedError | SeatError, GameClient | CurrentGame> =>
   Effect.scoped(Effect.gen(function*() {
     const client = ServiceDefaults.ofClient(yield* GameClient)
-    const { bot, Input, name, ordering, tickRate } = yield* CurrentGame
+    const { Action, bot, Input, name, ordering, tickRate } = yield* CurrentGame
     const isCommitted = ordering === "committed"
     if (bot === undefined) return yield* new NoBotError({ game: name })
     const clock = yield* Clock.clockWith(Effect.succeed)
@@ -134,7 +134,7 @@ export const play = (
     /** Views held back by the handicap, and the view that the bot currently sees. Both are empty until it is seated. */
     let coming: Array<{ readonly game: unknown; readonly seq: number; readonly atMs: number }> = []
     let newest: (typeof coming)[number] | null = null
-    let thoughtAtMs = -Infinity
+    let [thoughtAtMs, thoughtAtClock] = [-Infinity, -1]
     const { lateMs, slower, thinkEveryMs } = handicaps[options.level ?? "hard"]
     let actedAtMs = -Infinity
     const isInput = guard(Input)
@@ -174,7 +174,10 @@ export const play = (
         if (view.match.stage !== "playing") return
       }
       coming.push({ game: view.game, seq: view.seq, atMs: nowMs() })
-      if (!isCommitted) yield* think
+      // Actions produce views between ticks. A bot that thought on each of them would act as fast as the network allows.
+      const isSameTick = Action !== undefined && view.clock === thoughtAtClock
+      thoughtAtClock = view.clock
+      if (!isCommitted && !isSameTick) yield* think
     })
 
     const think = Effect.suspend((): Effect.Effect<void, BotFailedError> => {

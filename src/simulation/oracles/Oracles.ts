@@ -10,6 +10,7 @@ import type { Notice, ShownView } from "../../services/GameClient.ts"
 import type { SimulatedNode } from "../SimulatedNode.ts"
 import { SimulatedPlayer } from "../SimulatedPlayer.ts"
 import type { SimulatedProcess } from "../SimulatedProcess.ts"
+import { ActionOracle } from "./Actions.ts"
 import { InputOracle } from "./Inputs.ts"
 import { keyOf, type Known, shownOf, stateOf } from "./Known.ts"
 import { LogOracle } from "./Logs.ts"
@@ -30,6 +31,7 @@ export class Oracles {
   private readonly logs: LogOracle
   private readonly screens: ScreenOracle
   private readonly inputs: InputOracle
+  private readonly actions: ActionOracle
   private readonly thinScreens: ThinScreenOracle
   private readonly ways: WayOracle
   private readonly order: OrderOracle
@@ -52,6 +54,7 @@ export class Oracles {
     this.logs = new LogOracle(all)
     this.screens = new ScreenOracle(all)
     this.inputs = new InputOracle(all)
+    this.actions = new ActionOracle(all)
     this.thinScreens = new ThinScreenOracle(all)
     this.ways = new WayOracle(all)
     this.order = new OrderOracle(all)
@@ -168,6 +171,7 @@ export class Oracles {
       this.logs.folded(known, state)
       this.screens.folded(known, state)
       this.inputs.folded(known, state)
+      this.actions.folded(known, state)
       this.order.folded(known, state)
       known.state = state
     }

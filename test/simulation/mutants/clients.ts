@@ -14,6 +14,13 @@ const lossyClients: Scenario = {
 
 export const clients: ReadonlyArray<Mutant<Scenario>> = [
   {
+    lacks: "recognising a bot's repeated actions",
+    edits: [edit("core/sequencer/Requests.ts", "Actions.resultOf(state, sender, request) !== null", "false")],
+    // Results are held back, so A repeats its batch.
+    scenario: { nodes: 2, game: "notebook", durationMs: 2_500, faults: [at(1_200, stuck(B, A, 1_000))] },
+    caughtBy: /^actions:/
+  },
+  {
     lacks: "input deduplication",
     edits: [
       edit(

@@ -1,6 +1,7 @@
 /** Runs a scenario in the cluster simulator. */
 import { games } from "../../../src/games/index.ts"
 import * as Simulation from "../../../src/simulation/Simulation.ts"
+import { scribbling } from "../../actions/notebook.ts"
 import type { Play } from "../../mutation/Mutant.ts"
 import { playCatchUp } from "./catchUp.ts"
 import type { CatchUp, Scenario } from "./scenario.ts"
@@ -19,7 +20,7 @@ export const play: Play<Scenario | CatchUp> = (scenario, variation, trace) => {
     mode: "safety",
     ...scenario,
     seed: BigInt(variation + 1),
-    game: games[game]!,
+    game: game === "notebook" ? scribbling("tick") : games[game]!,
     durationMs: durationMs + shift,
     script: { ...scenario, faults: shifted }
   }, { kept: 0, write: trace ?? null })

@@ -18,6 +18,7 @@ const aloneSecondsMax = 160
 const seconds = {
   "test/actions/bursts.long.test.ts": 25,
   "test/actions/sequencing.long.test.ts": 15,
+  "test/actions/simulated.long.test.ts": 25,
   "test/broker/games.long.test.ts": 95,
   "test/broker/peerLinks.long.test.ts": 45,
   "test/broker/tls.long.test.ts": 15,
@@ -39,6 +40,7 @@ const seconds = {
   "test/process/twins.long.test.ts": 30,
   "test/cluster/coarse-timers.long.test.ts": 5,
   "test/fuzz/fuzz.long.test.ts": 80,
+  "test/games/physics.long.test.ts": 8,
   "test/lan/lan.long.test.ts": 220,
   "test/process/brokenDisks.long.test.ts": 15,
   "test/process/strayFiles.long.test.ts": 10,

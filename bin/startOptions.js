@@ -34,6 +34,8 @@ export const startOptions = [
   "--quiet",
   "--quorum",
   "--scene",
+  "--app",
+  "--allow-origin",
   "--share",
   "--transport",
   "--trust-proxy",

@@ -86,12 +86,23 @@ const gatewayOptions = {
       "the address of a runner, which reports the others; repeatable (or GAME_PEERS, comma-separated; default: a runner on this machine)"
     )
   ),
-  ...Struct.pick(NodeOptions.all, "share", "origin", "trustProxy", "proxyIp", "screensMax", "scene")
+  ...Struct.pick(
+    NodeOptions.all,
+    "share",
+    "origin",
+    "trustProxy",
+    "proxyIp",
+    "screensMax",
+    "scene",
+    "app",
+    "allowOrigin"
+  )
 }
 
 export const gateway = Command.make("gateway", gatewayOptions, (given) =>
   Effect.gen(function*() {
     yield* NodeProgram.checkScene(given.scene)
+    yield* NodeProgram.checkApp(given.app)
     const run = (yield* running).gateway({
       ...yield* shared(given),
       ...NodeOptions.pageOptions(given),

@@ -2,6 +2,7 @@
 import { Args, type Command, HelpDoc, Options } from "@effect/cli"
 import { Config, Effect, Option } from "effect"
 import { isIP } from "node:net"
+import { originOf } from "../core/eventrelay/Origins.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { games } from "../games/index.ts"
 import { parse as parseBroker } from "../layers/broker/BrokerUrl.ts"
@@ -175,6 +176,22 @@ export const all = {
     "FILE",
     "the scene module for your own game; put its assets in a directory of the same name (scene/ for scene.js)"
   ),
+  app: OptionChecks.optional(
+    Options.text("app"),
+    "DIR",
+    "serves your own built app, such as Vite's dist, in place of the built-in page"
+  ),
+  allowOrigin: OptionChecks.understood(
+    Options.repeated(Options.text("allow-origin")),
+    (all) => all.every((one) => originOf(one) !== null) ? all : null,
+    (all) =>
+      `--allow-origin takes an origin, such as https://game.example, not ${
+        JSON.stringify(all.find((one) => originOf(one) === null)!.slice(0, 60))
+      }.`
+  ).pipe(
+    Options.withPseudoName("ORIGIN"),
+    Options.withDescription("lets an app that is served from this origin connect, if it has the key; repeatable")
+  ),
   logFile: OptionChecks.optional(
     Options.text("log-file"),
     "FILE",
@@ -185,11 +202,15 @@ export const all = {
 export type Given = Command.Command.ParseConfig<typeof all>
 
 /** The options that concern the players' page. */
-export const pageOptions = (given: Pick<Given, "origin" | "proxyIp" | "scene" | "screensMax" | "trustProxy">) => ({
+export const pageOptions = (
+  given: Pick<Given, "allowOrigin" | "app" | "origin" | "proxyIp" | "scene" | "screensMax" | "trustProxy">
+) => ({
   origin: Option.getOrUndefined(given.origin),
   proxies: given.trustProxy || given.proxyIp.length > 0 ? given.proxyIp : undefined,
   screensMax: Option.getOrUndefined(given.screensMax),
-  scene: Option.getOrUndefined(given.scene)
+  scene: Option.getOrUndefined(given.scene),
+  app: Option.getOrUndefined(given.app),
+  allowOrigins: given.allowOrigin
 })
 
 /** Converts the parsed options to those of the node's layer. */

@@ -2,7 +2,9 @@
 import { FileSystem } from "@effect/platform"
 import { Cause, Console, Effect, FiberSet, Option } from "effect"
 import { spawn } from "node:child_process"
+import { existsSync } from "node:fs"
 import { isIPv6 } from "node:net"
+import { join, resolve, sep } from "node:path"
 import type { AnyGame } from "../games/Game.ts"
 import * as PageFiles from "../layers/screens/PageFiles.ts"
 import * as Networks from "../layers/sockets/Networks.ts"
@@ -35,14 +37,30 @@ export const checkScene = Effect.fnUntraced(function*(scene: Given["scene"]) {
   }
 })
 
+/** Anyone who reaches the page can download the app's files, so it must not be a project or hold the node's data. */
+export const checkApp = (app: Given["app"], dataDir: Given["dataDir"] = Option.none()) =>
+  Effect.suspend(() => {
+    if (Option.isNone(app)) return Effect.void
+    const directory = app.value
+    const detail = !existsSync(join(directory, "index.html"))
+      ? `There is no index.html in ${directory}. Build your app, and give --app its output directory, such as dist.`
+      : existsSync(join(directory, "package.json"))
+      ? `${directory} is a project, and --app would publish its files. Give --app the built app, such as dist.`
+      : Option.exists(dataDir, (data) => join(resolve(data), sep).startsWith(join(resolve(directory), sep)))
+      ? `--app would publish the data directory, which is inside ${directory}. Choose another --data-dir.`
+      : null
+    return detail === null ? Effect.void : Effect.fail(new StartError({ detail }))
+  })
+
 /** Rejects conflicting options before anything starts. */
 export const check = Effect.fnUntraced(function*(
-  { dataDir, election, journalKeep, journalSync, peer, scene, transport }: Given & {
+  { app, dataDir, election, journalKeep, journalSync, peer, scene, transport }: Given & {
     readonly transport: string | object
   },
   game: AnyGame
 ) {
   yield* checkScene(scene)
+  yield* checkApp(app, dataDir)
   if (game.ordering === "committed" && Option.contains(election, "bully" as const)) {
     return yield* new StartError({
       detail: `${game.name} always uses Raft, because every move needs a majority. `

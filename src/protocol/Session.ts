@@ -148,6 +148,8 @@ export const Welcome = Schema.TaggedStruct("welcome", {
   version: Schema.Int,
   cluster: Name,
   game: Name,
+  /** The version of the game's rules. Older releases do not send it. */
+  gameVersion: Schema.optionalWith(Schema.Int, { exact: true }),
   tickRate: Schema.Int,
   peerId: PeerId,
   name: Name,

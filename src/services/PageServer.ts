@@ -53,6 +53,10 @@ export interface PageSocket {
   readonly collect: (ticket: string) => Effect.Effect<Luggage | null>
   /** The user's custom scene module, or null. */
   readonly scene: string | null
+  /** The directory of the user's own app, which is served in place of the built-in page. */
+  readonly app?: string | undefined
+  /** Whether a request with this `Origin` header may open a WebSocket. */
+  readonly allowsOrigin?: (origin: string | undefined) => boolean
   /** The directory of the built browser client, or null if it was not found. */
   readonly webRoot: string | null
   /** Identifies a request's source for rate limits and quotas. `remote` is the connection's remote address. */

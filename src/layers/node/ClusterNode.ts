@@ -58,7 +58,9 @@ export interface RunnerOptions extends Options, Pick<RunnerEngine.Options, "jour
   readonly storage: ClusterStoragePostgres.Options | { readonly voters: ReadonlyArray<Place>; readonly dataDir: string }
 }
 
-export interface GatewayOptions extends Options, Pick<LanNode.Options, "origin" | "proxies" | "scene" | "screensMax"> {
+export interface GatewayOptions
+  extends Options, Pick<LanNode.Options, "origin" | "proxies" | "scene" | "app" | "allowOrigins" | "screensMax">
+{
   /** The link addresses of runners, each as `HOST:PORT` or `HOST`. One live runner is enough to discover the others. */
   readonly peers: ReadonlyArray<string>
 }

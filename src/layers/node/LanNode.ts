@@ -120,6 +120,10 @@ export interface Options extends NodeTransport.Options {
   readonly timeouts?: Partial<Timeouts> | undefined
   /** The path of the game's scene module, which draws it on the page (see `hostless/scene`). */
   readonly scene?: string | undefined
+  /** The directory of a built app, which is served in place of the built-in page (see `hostless/client`). */
+  readonly app?: string | undefined
+  /** Other origins whose pages may connect, such as `https://game.example`, or `*` for all. They still need the key. */
+  readonly allowOrigins?: ReadonlyArray<string> | undefined
 }
 
 /** A new node waits this long before taking over, so that its warm-up and garbage collection have finished. */
@@ -205,8 +209,8 @@ const selfOf = (options: Options, capacity = ofPlayer) =>
     )
   )
 
-const pageOf = ({ address, httpPort, origin, proxies, scene, share }: Options) =>
-  PageServerHttp.layer({ port: httpPort, address, share, origin, proxies, scene })
+const pageOf = ({ address, allowOrigins, app, httpPort, origin, proxies, scene, share }: Options) =>
+  PageServerHttp.layer({ port: httpPort, address, share, origin, proxies, scene, app, allowOrigins })
 
 /**
  * Everything except the node's identity and its thin client port. `gateways` is the web gateway, plus the UDP one for a
@@ -258,7 +262,10 @@ export const headlessLayer = (options: HeadlessOptions) =>
     Layer.provideMerge(selfOf(options))
   )
 
-export type HeadlessOptions = Omit<Options, "httpPort" | "share" | "origin" | "proxies" | "scene" | "trace">
+export type HeadlessOptions = Omit<
+  Options,
+  "httpPort" | "share" | "origin" | "proxies" | "scene" | "app" | "allowOrigins" | "trace"
+>
 
 export interface ServerOptions extends Options {
   /**

@@ -28,19 +28,36 @@ const types: { readonly [extension: string]: string } = {
   ".woff2": "font/woff2",
   ".mp3": "audio/mpeg",
   ".ogg": "audio/ogg",
-  ".wav": "audio/wav"
+  ".wav": "audio/wav",
+  ".avif": "image/avif",
+  ".gif": "image/gif",
+  ".jpeg": "image/jpeg",
+  ".woff": "font/woff",
+  ".ttf": "font/ttf",
+  ".otf": "font/otf",
+  ".m4a": "audio/mp4",
+  ".mp4": "video/mp4",
+  ".webm": "video/webm",
+  ".wasm": "application/wasm",
+  ".gltf": "model/gltf+json",
+  ".glb": "model/gltf-binary",
+  ".ktx2": "image/ktx2",
+  ".bin": "application/octet-stream",
+  ".hdr": "application/octet-stream",
+  ".txt": "text/plain; charset=utf-8",
+  ".xml": "application/xml"
 }
 
 /** The only file types served from a scene's asset directory. */
 const sceneExtensions = new Set([".js", ".mjs", ".svg", ".png", ".jpg", ".webp", ".mp3", ".ogg", ".wav"])
 
-const compressible = new Set([".html", ".js", ".mjs", ".css", ".svg", ".json", ".webmanifest"])
+const compressible = new Set([".html", ".js", ".mjs", ".css", ".svg", ".json", ".webmanifest", ".wasm"])
 
 /** Vite puts a content hash in the names of immutable files. */
-const isHashed = (path: string): boolean => /-[\w-]{8}\.\w+$/.test(path)
+export const isHashed = (path: string): boolean => /-[\w-]{8}\.\w+$/.test(path)
 
 /** Resolves a path inside a directory. Returns null if it escapes the directory or names a hidden file. */
-const within = (directory: string, path: string): string | null => {
+export const within = (directory: string, path: string): string | null => {
   const wanted = normalize(path)
   if (wanted.includes("\0") || wanted.split(sep).some((part) => part.startsWith("."))) return null
   return join(directory, wanted)
@@ -100,7 +117,7 @@ export const built = (page: string): string | null =>
     .find((directory) => existsSync(`${directory}${page}`)) ?? null
 
 /** Files with hashed names are cached in memory. All others are read on every request. */
-export const make = (webRoot: string | null, scene: string | null): PageFiles => {
+export const make = (webRoot: string | null, scene: string | null, isImmutable = isHashed): PageFiles => {
   const kept = new Map<string, Kept>()
 
   const read = async (file: string): Promise<Kept | "too large" | null> => {
@@ -112,7 +129,7 @@ export const make = (webRoot: string | null, scene: string | null): PageFiles =>
     if (plain === null) return null
     const packed = compressible.has(extname(file)) ? await compress(plain) : plain
     const content = { plain, packed }
-    if (isHashed(file)) kept.set(file, content)
+    if (isImmutable(file)) kept.set(file, content)
     return content
   }
 
@@ -132,7 +149,7 @@ export const make = (webRoot: string | null, scene: string | null): PageFiles =>
       return HttpServerResponse.uint8Array(pack ? content.packed : content.plain, {
         contentType: type,
         headers: {
-          "cache-control": isHashed(file) ? "public, max-age=31536000, immutable" : "no-cache",
+          "cache-control": isImmutable(file) ? "public, max-age=31536000, immutable" : "no-cache",
           vary: "accept-encoding",
           ...(pack && { "content-encoding": "gzip" })
         }

@@ -9,11 +9,12 @@ import type { ElectionService } from "../../services/Election.ts"
 import type { Client } from "../../services/GameClient.ts"
 import type { PageSocket } from "../../services/PageServer.ts"
 import type { ScreensService } from "../../services/Screens.ts"
+import * as AppFiles from "./AppFiles.ts"
 import * as PageAccess from "./PageAccess.ts"
 import * as PageFiles from "./PageFiles.ts"
 import * as PageMoves from "./PageMoves.ts"
 import { decidedHere, fresh } from "./PageOperations.ts"
-import { urlOf } from "./RequestChecks.ts"
+import { hasKey, keyHeader, urlOf } from "./RequestChecks.ts"
 
 /** Resources load only from the page's own origin, and inline scripts and styles are forbidden. */
 const contentSecurityPolicy = (host: string): string =>
@@ -35,13 +36,14 @@ const contentSecurityPolicy = (host: string): string =>
     "frame-ancestors 'self'"
   ].join("; ")
 
-const secured = (host: string) => (response: HttpServerResponse.HttpServerResponse) =>
+/** An app may load what it likes, and can declare a policy of its own in its HTML. */
+const secured = (host: string, isApp: boolean) => (response: HttpServerResponse.HttpServerResponse) =>
   HttpServerResponse.setHeaders(response, {
-    "content-security-policy": contentSecurityPolicy(host),
+    "content-security-policy": isApp ? "frame-ancestors 'self'" : contentSecurityPolicy(host),
     "x-content-type-options": "nosniff",
     "referrer-policy": "no-referrer",
     "cross-origin-resource-policy": response.headers["cross-origin-resource-policy"] ?? "same-origin",
-    "permissions-policy": "camera=(), microphone=(), geolocation=()"
+    ...(!isApp && { "permissions-policy": "camera=(), microphone=(), geolocation=()" })
   })
 
 const takesGzip = (request: HttpServerRequest.HttpServerRequest): boolean =>
@@ -53,6 +55,25 @@ const door = (socket: PageSocket, isFull: ScreensService["isFull"]) =>
     const visitor = socket.visitor(Option.getOrElse(request.remoteAddress, () => ""), request.headers)
     const said: Door = !PageAccess.mayPlay(socket, request) ? "key" : isFull(visitor) ? "full" : "open"
     return HttpServerResponse.unsafeJson({ door: said }, fresh)
+  })
+
+/**
+ * Like `door`, for pages of any origin. The key is the request's body. A page that may not connect learns nothing about
+ * its key.
+ */
+const admission = (socket: PageSocket, isFull: ScreensService["isFull"]) =>
+  Effect.gen(function*() {
+    const { headers, remoteAddress, text } = yield* HttpServerRequest.HttpServerRequest
+    const key = yield* text.pipe(HttpServerRequest.withMaxBodySize(Option.some(256)), Effect.orElseSucceed(() => ""))
+    const found = socket.allowsOrigin?.(headers["origin"]) === false
+      ? "origin"
+      : !hasKey({ [keyHeader]: key }, socket.key, socket.ownKey)
+      ? "key"
+      : isFull(socket.visitor(Option.getOrElse(remoteAddress, () => ""), headers))
+      ? "full"
+      : "open"
+    const options = { headers: { ...fresh.headers, "access-control-allow-origin": "*" } }
+    return HttpServerResponse.unsafeJson({ admission: found }, options)
   })
 
 /** Decodes a percent-encoded path. Returns null if it is malformed. */
@@ -118,6 +139,7 @@ export const make = (
   others: HttpRouter.HttpRouter<ParseResult.ParseError>
 ) => {
   const files = PageFiles.make(socket.webRoot, socket.scene)
+  const app = socket.app === undefined ? null : AppFiles.make(socket.app)
   const { arrive, move } = PageMoves.make(socket)
   const decided = decidedHere(socket)
   const { toLoad, toLook } = PageAccess.make(socket)
@@ -134,18 +156,19 @@ export const make = (
   )
 
   return others.pipe(
-    HttpRouter.get("/", index),
+    HttpRouter.get("/", app === null ? index : below("", app)),
     HttpRouter.get("/game", toLook(Effect.succeed(aboutGame(socket, game)))),
     HttpRouter.post("/move", move),
     HttpRouter.post("/arrive", arrive),
     HttpRouter.post("/api/share", decided(socket.share)),
     HttpRouter.get("/api/door", door(socket, isFull)),
+    HttpRouter.post("/api/admission", admission(socket, isFull)),
     HttpRouter.post("/api/recover", decided(recovery(recover))),
     HttpRouter.post("/api/moderate", decided(moderation(moderate))),
     HttpRouter.get("/qr.svg", qrCode(socket)),
     HttpRouter.get("/scene.js", toLoad(files.scene)),
     HttpRouter.get("/scene/*", toLoad(below("/scene/", files.besideScene))),
-    HttpRouter.get("/*", below("", files.client)),
+    HttpRouter.get("/*", below("", app ?? files.client)),
     Effect.catchTag("RouteNotFound", () => Effect.succeed(PageFiles.notFound)),
     Effect.catchAllCause((cause) =>
       // The client has disconnected.
@@ -157,7 +180,10 @@ export const make = (
         )
     ),
     Effect.flatMap((response) =>
-      Effect.map(HttpServerRequest.HttpServerRequest, (request) => secured(request.headers.host ?? "")(response))
+      Effect.map(
+        HttpServerRequest.HttpServerRequest,
+        (request) => secured(request.headers.host ?? "", app !== null)(response)
+      )
     )
   )
 }

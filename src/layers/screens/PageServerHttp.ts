@@ -5,6 +5,7 @@ import type { ServerResponse } from "node:http"
 import type { Server as Listener } from "node:net"
 import { AddressRateLimiter } from "../../core/admission/AddressRateLimiter.ts"
 import { sourceOf } from "../../core/admission/Source.ts"
+import { originOf } from "../../core/eventrelay/Origins.ts"
 import { AddressLimits } from "../../services/AddressLimits.ts"
 import { GatewayError, type PageHandlers, PageServer } from "../../services/PageServer.ts"
 import { SharedPage } from "../../services/SharedPage.ts"
@@ -23,8 +24,10 @@ import {
   allowListsOf,
   closedWithScope,
   inside,
+  isAllowedOrigin,
   isOwnHost,
   notServed,
+  otherOrigins,
   outsideOf,
   refusalOf,
   refuseUpgrade,
@@ -61,6 +64,10 @@ export interface PageServerOptions {
    * (`coins/` for `coins.js`) holds its assets.
    */
   readonly scene?: string | undefined
+  /** The directory of a built app, which is served in place of the built-in page (see `hostless/client`). */
+  readonly app?: string | undefined
+  /** Other origins whose pages may connect, such as `https://game.example`, or `*` for all. They still need the key. */
+  readonly allowOrigins?: ReadonlyArray<string> | undefined
   /**
    * The players' access key, as 32 hexadecimal digits. Set it when several gateways share one address.
    * @default a random key on each start
@@ -145,6 +152,23 @@ const addressOf = Effect.fnUntraced(function*(options: PageServerOptions) {
   return { bindPage, key, ownKey }
 })
 
+/** Parses the page's public URL and the other origins that may connect. */
+const originsOf = Effect.fnUntraced(function*(options: PageServerOptions) {
+  const outside = options.origin === undefined ? null : outsideOf(options.origin)
+  if (outside === null && options.origin !== undefined) {
+    return yield* because(
+      "address",
+      `${options.origin} is not a valid page URL. Write one such as https://game.example/pong/.`
+    )
+  }
+  const listed = (options.allowOrigins ?? []).map((text) => originOf(text) ?? "")
+  if (listed.includes("")) {
+    const wrong = options.allowOrigins![listed.indexOf("")]
+    return yield* because("address", `${wrong} is not an origin. Write one such as https://game.example.`)
+  }
+  return { outside, allowsOther: otherOrigins(listed, options.app !== undefined) }
+})
+
 const refuse = (response: ServerResponse, status: number, reason: string): void => {
   response.writeHead(status, {
     "content-type": "text/plain; charset=utf-8",
@@ -164,13 +188,7 @@ const make = (options: PageServerOptions) =>
     const metrics = yield* GatewayMetrics.make
     const { bindPage, key, ownKey } = yield* addressOf(options)
     let addresses: ReadonlyArray<string> = []
-    const outside = options.origin === undefined ? null : outsideOf(options.origin)
-    if (outside === null && options.origin !== undefined) {
-      return yield* because(
-        "address",
-        `${options.origin} is not a valid page URL. Write one such as https://game.example/pong/.`
-      )
-    }
+    const { allowsOther, outside } = yield* originsOf(options)
     let allowed: AllowLists = allowListsOf([], null)
     let handlers: PageHandlers | null = null
     let refused = 0
@@ -228,7 +246,8 @@ const make = (options: PageServerOptions) =>
     const look = (): void => {
       if (isShared) addresses = Networks.addressesOf(options.address)
       const at = (port: number) => (address: string) => [Networks.inUrl(address), port] as const
-      allowed = allowListsOf([...[own, "localhost"].map(at(port)), ...addresses.map(at(portOutside))], outside)
+      const places = [...[own, "localhost"].map(at(port)), ...addresses.map(at(portOutside))]
+      allowed = { ...allowListsOf(places, outside), allowsOther }
     }
     look()
     if (isShared) yield* Networks.watch(options.address, look)
@@ -261,6 +280,8 @@ const make = (options: PageServerOptions) =>
       visitor: visitorOf,
       ...Tickets.make(),
       scene: options.scene ?? null,
+      app: options.app,
+      allowsOrigin: (origin) => isAllowedOrigin(origin, allowed),
       webRoot: options.webRoot ?? PageFiles.built("index.html"),
       attach: (attached) =>
         Effect.acquireRelease(

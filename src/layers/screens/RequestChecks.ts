@@ -28,7 +28,24 @@ export interface AllowLists {
   readonly hosts: ReadonlySet<string>
   /** Origins that may open a WebSocket. */
   readonly origins: ReadonlySet<string>
+  /** Accepts further origins. */
+  readonly allowsOther?: (origin: string) => boolean
 }
+
+/**
+ * Accepts the `listed` origins. A node that serves an app also accepts pages that came from an IP address or from
+ * localhost: they may have come from another node, which has died since and which this one may never have met. Such a
+ * page still needs this node's key.
+ */
+export const otherOrigins = (listed: ReadonlyArray<string>, servesApp: boolean) => (origin: string): boolean => {
+  if (listed.includes(origin) || listed.includes("*")) return true
+  const [, v6, name] = /^http:\/\/(?:\[([^\]]+)\]|([^:]+))(?::\d+)?$/.exec(origin) ?? []
+  return servesApp && (name === "localhost" || isIP(v6 ?? name ?? "") !== 0)
+}
+
+/** A request without an `Origin` is not from a browser, so it passes. */
+export const isAllowedOrigin = (origin: string | undefined, { allowsOther, origins }: AllowLists): boolean =>
+  origin === undefined || origins.has(origin.toLowerCase()) || allowsOther?.(origin.toLowerCase()) === true
 
 /** Parses the public URL of a page behind a proxy, adding a trailing `/`. Returns null if it is invalid. */
 export const outsideOf = (text: string): URL | null => {
@@ -144,8 +161,7 @@ export const refusalOf = (
   ...keys: ReadonlyArray<string>
 ): readonly [status: number, reason: string] | null => {
   if (!isOwnHost(request, allowed)) return [403, notServed]
-  const origin = request.headers.origin?.toLowerCase()
-  if (origin !== undefined && !allowed.origins.has(origin)) {
+  if (!isAllowedOrigin(request.headers.origin, allowed)) {
     return [403, "pages from other origins may not connect"]
   }
   if (urlOf(request).pathname !== sessionPath) return [404, "no WebSocket is served here"]

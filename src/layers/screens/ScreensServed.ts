@@ -114,6 +114,7 @@ const make = Effect.gen(function*() {
     version: protocolVersion,
     cluster: clusterName,
     game: game.name,
+    gameVersion: game.version,
     tickRate: game.tickRate,
     peerId,
     name,

@@ -30,6 +30,8 @@ const seconds = {
   "test/browser/matches.test.ts": 60,
   "test/browser/maths.long.test.ts": 15,
   "test/browser/olderBrowsers.long.test.ts": 35,
+  "test/browser/ownApp.long.test.ts": 90,
+  "test/client/size.long.test.ts": 10,
   "test/browser/pictures.long.test.ts": 160,
   "test/browser/raftian.test.ts": 60,
   "test/browser/raftianNodes.long.test.ts": 100,

@@ -13,7 +13,8 @@ const help = `Usage: node bin/check-house.js [--root DIR]
 Checks the architecture rules that neither the compiler nor the linter enforces:
 
   imports     modules import in one direction: protocol ← core ← games ← services ← layers ← simulation ← programs;
-              web may import protocol, core, games and services, lab all but programs, and src/index.ts anything;
+              client may import protocol, core and games, react only games and client, and vite only layers;
+              web may import protocol, core, games, services and client, lab all but programs, and src/index.ts anything;
               src imports nothing outside src, and bench may import anything in src
   floors      every file of src/layers is in a folder, and a folder imports only from lower levels (see the table in
               bin/check-house.js)
@@ -49,9 +50,12 @@ const mayImport = {
   layers: ["protocol", "core", "games", "services"],
   simulation: ["protocol", "core", "games", "services", "layers"],
   testing: ["protocol", "core", "games", "services", "layers"],
-  programs: ["protocol", "core", "games", "services", "layers", "simulation", "web"],
+  programs: ["protocol", "core", "games", "services", "layers", "simulation", "web", "client"],
   lab: ["protocol", "core", "games", "services", "layers", "simulation", "web"],
-  web: ["protocol", "core", "games", "services"]
+  client: ["protocol", "core", "games"],
+  react: ["games", "client"],
+  vite: ["layers"],
+  web: ["protocol", "core", "games", "services", "client"]
 }
 
 /** The folders of src/layers by level, lowest first. A folder may import only from lower levels. */
@@ -75,7 +79,7 @@ const floors = [
 const floorOf = (folder) => floors.findIndex((folders) => folders.includes(folder))
 
 /** The modules that run only on Node. */
-const onNode = new Set(["layers", "simulation", "testing", "programs"])
+const onNode = new Set(["layers", "simulation", "testing", "programs", "vite"])
 
 const linesMax = 600
 /** The directories whose file names are checked. */

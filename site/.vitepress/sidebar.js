@@ -15,6 +15,7 @@ const sidebars = {
     "Start": guide("overview", "getting-started", "lab", "guarantees", "performance"),
     "Build": guide(
       "write-your-own-game",
+      "browser-client",
       "actions",
       "rules",
       "test-your-program",

@@ -1,5 +1,6 @@
 /** `window.__hostless`: the page's state, for browser tests. It is not a stable API and contains no secrets. */
 import type { Registry } from "@effect-atom/atom-react"
+import * as Views from "../../core/screen/Views.ts"
 import type { Controller } from "./Controller.ts"
 import * as state from "./state.ts"
 
@@ -55,10 +56,13 @@ const exposed = (controller: Controller, registry: Registry.Registry) => ({
     }
   },
   get counters() {
-    return { ...controller.session.counters, regressions: controller.session.views.regressions }
+    return { ...controller.client.session.counters, regressions: controller.client.session.views.regressions }
   },
   /** Simulates losing the next delta. */
-  dropBase: () => controller.dropBase()
+  dropBase: () => {
+    const { client } = controller
+    client.session = { ...client.session, views: Views.reconnect(client.session.views) }
+  }
 })
 
 declare global {

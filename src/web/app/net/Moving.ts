@@ -1,5 +1,6 @@
 /** Moving to another node's page: handing the seat to that node before leaving, and collecting it on arrival. */
 import { Effect, Schema } from "effect"
+import { answerMsMax } from "../../../client/WebSocketEndpoint.ts"
 import { Luggage, Ticket } from "../../../protocol/Moving.ts"
 import { type Carried, fromText } from "./Carried.ts"
 import * as Place from "./Place.ts"
@@ -12,9 +13,6 @@ export interface Arrival {
   /** What the previous page showed, if this page moved. */
   readonly carried: Carried | null
 }
-
-/** The timeout for requests to a node's page. */
-export const answerMsMax = 1_500
 
 const decodeTicket = Schema.decodeUnknownPromise(Ticket)
 const decodeLuggage = Schema.decodeUnknownPromise(Luggage)

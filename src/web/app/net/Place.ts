@@ -4,7 +4,8 @@
  * The key and token belong to one tab (sessionStorage) and move with it to another node's page (see `Moving`). The
  * token is also saved in localStorage, so that a new tab can offer to resume the seat of a closed one.
  */
-import { Encoding, Option, Schema } from "effect"
+import { Option, Schema } from "effect"
+import { randomToken } from "../../../client/TabStore.ts"
 import * as KeptSeats from "../../../core/screen/KeptSeats.ts"
 import { Profile, RoomId, SeatId, SeatToken } from "../../../protocol/Ids.ts"
 import { Secret } from "../../../protocol/Moving.ts"
@@ -43,9 +44,9 @@ export const token = (): SeatToken => {
   return isToken(known) ? known : renewToken()
 }
 
-/** Gives this tab a new token of 128 random bits. (`randomUUID` is only available over HTTPS.) */
+/** Gives this tab a new token. */
 export const renewToken = (): SeatToken => {
-  const made = SeatToken.make(Encoding.encodeHex(crypto.getRandomValues(new Uint8Array(16))))
+  const made = randomToken()
   write(session, "token", made)
   return made
 }

@@ -2,11 +2,11 @@
  * Chooses the banner: a short notice about the host or the connection. Problems that last more than a few seconds are
  * shown as a `Halt` instead.
  */
+import { waitingAfterMs } from "../../../client/Play.ts"
 import type { Standing } from "../../../core/screen/NodeLink.ts"
 import type { HostChanged, Lost } from "../../../protocol/Session.ts"
 import { words } from "../words/words.ts"
 import { measureForMs } from "./Measures.ts"
-import { waitingAfterMs } from "./Play.ts"
 import { slowness } from "./Slowness.ts"
 
 /** `wait`: the game is stalled. `good`: it continues. `loss`: it continues, but some play was undone. */

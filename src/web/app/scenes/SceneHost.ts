@@ -106,6 +106,12 @@ export class SceneHost {
     }
   }
 
+  /** Shows a mistake of the scene's author without stopping the scene. */
+  report(error: unknown): void {
+    console.error(error)
+    this.show(error)
+  }
+
   private mount(): void {
     if (this.parts === null || this.parent === null || this.mounted !== null) return
     this.mounted = this.parts.scene.mount({ ...this.stage, Phaser: this.parts.Phaser, parent: this.parent })
@@ -114,9 +120,7 @@ export class SceneHost {
   private readonly fail = (error: unknown): void => {
     if (this.hasFailed) return
     this.hasFailed = true
-    // The scene's author needs the stack trace.
-    console.error(error)
-    this.show(error)
+    this.report(error)
   }
 
   private show(error: unknown): void {

@@ -16,6 +16,10 @@ const basicCommand = ({ cluster, game }: typeof Welcome.Type): string =>
     cluster === "lan" ? "" : ` --cluster ${/^[\w.-]+$/.test(cluster) ? cluster : JSON.stringify(cluster)}`
   }`
 
+/** Browsers break lines after hyphens, which would split a flag such as `--ip`. */
+const unbroken = (command: string): ReadonlyArray<JSX.Element | string> =>
+  command.split(/( )/).map((word, at) => word.startsWith("-") ? <span key={at}>{word}</span> : word)
+
 /** Asks the node to share its page on the network. Throws the node's message if it refuses. */
 const share = async (controller: Controller): Promise<PageInfo> => {
   const response = await controller.ask("api/share", "POST")
@@ -123,7 +127,7 @@ export const Invitation = (): JSX.Element => {
       )}
       <p className="share-own">
         {isLocal ? words.invite.localOwn : words.invite.own}{" "}
-        <code>{command ?? (node === null ? "" : basicCommand(node))}</code>
+        <code>{unbroken(command ?? (node === null ? "" : basicCommand(node)))}</code>
       </p>
       <form method="dialog">
         <button className="secondary">{words.invite.close}</button>

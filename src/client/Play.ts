@@ -2,21 +2,43 @@
  * A client's side of a room: turns views into frames to draw, and the player's controls into inputs. It is synchronous
  * and takes the time as an argument.
  */
-import * as InputLedger from "../../../core/InputLedger.ts"
-import { Prediction } from "../../../core/Prediction.ts"
-import * as SeatInputs from "../../../core/screen/SeatInputs.ts"
-import { foresee, type ViewCodec, viewCodec } from "../../../core/screen/ViewCodec.ts"
-import type { ReceivedView } from "../../../core/screen/Views.ts"
-import { foreseenMsMax, type Points, Smoothing } from "../../../core/smoothing/Smoothing.ts"
-import type { SeatId } from "../../../protocol/Ids.ts"
-import type { NumberedInput } from "../../../protocol/Input.ts"
-import type { Inputs } from "../../../protocol/Session.ts"
-import { isShowing } from "../../../protocol/Showing.ts"
-import type { SharedView } from "../../../protocol/View.ts"
-import type { SceneDescription } from "../../Scene.ts"
+import * as InputLedger from "../core/InputLedger.ts"
+import { Prediction } from "../core/Prediction.ts"
+import * as SeatInputs from "../core/screen/SeatInputs.ts"
+import { foresee, type ViewCodec, viewCodec, type Viewed } from "../core/screen/ViewCodec.ts"
+import type { ReceivedView } from "../core/screen/Views.ts"
+import { foreseenMsMax, type Points, Smoothing } from "../core/smoothing/Smoothing.ts"
+import type { SeatId } from "../protocol/Ids.ts"
+import type { NumberedInput } from "../protocol/Input.ts"
+import type { InputRefused, Inputs } from "../protocol/Session.ts"
+import { isShowing } from "../protocol/Showing.ts"
+import type { SharedView } from "../protocol/View.ts"
 
 /** The game counts as stalled after this long without a new view. */
 export const waitingAfterMs = 400
+
+/** How the moving objects of a game are interpolated and predicted. */
+export interface Motion<View> {
+  /** Returns the positions of the moving objects, by name. Name each player's object by its seat number. */
+  readonly track?: ((view: View) => Points) | undefined
+  /**
+   * Which objects are drawn at their predicted positions: only the local player's, or all tracked ones.
+   * @default "own"
+   */
+  readonly predicts?: "own" | "everything" | undefined
+  /** An object that moves farther than this between two views has been teleported, and is not smoothed. */
+  readonly snapBeyond?: number | undefined
+  /**
+   * How far prediction runs ahead while no views arrive, in milliseconds.
+   * @default 750
+   */
+  readonly aheadMsMax?: number | undefined
+}
+
+// oxlint-disable-next-line typescript/no-explicit-any -- each game has its own view type
+export interface Played extends Motion<any> {
+  readonly game: Viewed
+}
 
 export interface Drawn {
   readonly view: unknown
@@ -32,7 +54,7 @@ export class Play {
   private inputs: SeatInputs.SeatInputs | null = null
   private smoothing: Smoothing
   private prediction: Prediction<unknown> | null = null
-  private scene: SceneDescription | null = null
+  private scene: Played | null = null
   private codec: ViewCodec | null = null
   /** The next ticks, extrapolated by the rules. They are drawn, but never count as confirmed. */
   private foreseen: ReadonlyArray<SharedView> = []
@@ -76,7 +98,7 @@ export class Play {
   }
 
   /** Sets the scene and returns the codec for its views. Nothing is smoothed or predicted before this call. */
-  use(scene: SceneDescription, tickRate: number): ViewCodec {
+  use(scene: Played, tickRate: number): ViewCodec {
     this.scene = scene
     this.codec = viewCodec(scene.game)
     this.tickRate = tickRate
@@ -152,6 +174,17 @@ export class Play {
     if (nowMs - this.pushedAtMs >= 700 / this.tickRate) this.push(nowMs)
   }
 
+  /** Drops an input that the node has refused. Returns false if it was already dropped. */
+  refused(refusal: InputRefused, nowMs: number): boolean {
+    const before = this.ledger
+    const ledger = before && InputLedger.withoutRefused(before, refusal)
+    if (ledger === null || ledger === before) return false
+    this.ledger = ledger
+    if (this.wish !== null && InputLedger.fingerprintOf(this.wish.input) === refusal.fingerprint) this.wish = null
+    this.predictAgain(ledger, nowMs)
+    return true
+  }
+
   /** Sends the inputs that are due. Call it often. */
   flush(nowMs: number): void {
     if (this.wish !== null && this.wish !== this.pushed && nowMs - this.pushedAtMs >= 700 / this.tickRate) {
@@ -201,12 +234,14 @@ export class Play {
     if (hearing === "adopted") {
       this.prediction = this.freshPrediction()
       this.pushed = null
-    } else if (hearing !== "ok") {
-      this.prediction?.restart()
-      for (const [number, input] of inputs.ledger.pending) this.prediction?.want(number, input, nowMs)
-    }
+    } else if (hearing !== "ok") this.predictAgain(inputs.ledger, nowMs)
     const { game, clock } = shown.view
     if (nowMs > -Infinity) this.prediction?.push(game, clock, inputs.ledger.acknowledged[0], nowMs)
+  }
+
+  private predictAgain({ pending }: InputLedger.Ledger, nowMs: number): void {
+    this.prediction?.restart()
+    for (const [number, input] of pending) this.prediction?.want(number, input, nowMs)
   }
 
   private freshSmoothing(): Smoothing {
@@ -221,7 +256,7 @@ export class Play {
     return new Prediction<unknown>({
       tickRate: this.tickRate,
       seat,
-      predict: (view, inputs) => predict(view, seat, inputs),
+      predict: (view, inputs) => predict(view, seat, inputs as ReadonlyArray<never>),
       points: (view) => {
         const all = track(view)
         const own = all[seat]

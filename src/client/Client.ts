@@ -1,0 +1,218 @@
+/**
+ * The driver of a client's session, shared by `connect` and the built-in page. It connects the pure session to a
+ * connection and to timers, and handles inputs, actions, readiness and pings.
+ */
+import type { Schema } from "effect"
+import * as Acts from "../core/screen/Acts.ts"
+import type { NodeLink } from "../core/screen/NodeLink.ts"
+import * as Session from "../core/screen/State.ts"
+import { step } from "../core/screen/Step.ts"
+import { protocolVersion } from "../protocol/Discovery.ts"
+import type { RoomId } from "../protocol/Ids.ts"
+import { schemaProblem } from "../protocol/SchemaProblem.ts"
+import type { Cluster } from "../protocol/Session.ts"
+import { guard } from "../protocol/Validation.ts"
+import { RoomView } from "../protocol/View.ts"
+import { ClientError } from "./ClientError.ts"
+import { Connection, type ConnectionEvents } from "./Connection.ts"
+import { Play, type Played } from "./Play.ts"
+import { randomToken } from "./TabStore.ts"
+import type { Endpoint } from "./Transport.ts"
+
+const pingEveryMs = 1_000
+/** Ping interval during a match. The match freezes if the node hears nothing from a player for `freezeAfterMs`. */
+const heardEveryMs = 90
+const pingsKept = 5
+/** Inputs and actions are resent on a timer, because a hidden page draws no frames. */
+const flushEveryMs = 100
+
+const isView = guard(RoomView)
+
+/** The schemas against which inputs and actions are checked before they are sent. */
+export interface Schemas {
+  readonly Input?: Schema.Schema.AnyNoContext | undefined
+  readonly Action?: Schema.Schema.AnyNoContext | undefined
+}
+
+export interface ClientEvents extends Pick<ConnectionEvents, "link" | "seek"> {
+  /** Called after the client itself has handled the output. */
+  readonly output: (output: Exclude<Session.Output, { readonly _tag: "send" | "action-settled" }>) => void
+  /** The node has refused an input. */
+  readonly error: (error: ClientError) => void
+}
+
+export class Client {
+  readonly connection: Connection
+  readonly play: Play
+  session = Session.initial({ version: protocolVersion, isView, foresees: true, sender: randomToken() })
+  /** The latest cluster report, with the host of this client's room. */
+  cluster: Cluster | null = null
+  /** The lowest recent round-trip time. Higher ones mostly measure how busy this client was. */
+  pingMs: number | null = null
+
+  private schemas: Schemas = {}
+  private acts = Acts.initial
+  private pings: ReadonlyArray<number> = []
+  private pingedAtMs = -Infinity
+  private timers: ReadonlyArray<ReturnType<typeof setInterval>> = []
+  private readonly actions = new Map<number, (error: ClientError | null) => void>()
+  private lastAction = 0
+  private readonly outputs: Array<Session.Output> = []
+  private isHandling = false
+
+  constructor(private readonly events: ClientEvents) {
+    this.connection = new Connection({
+      link: events.link,
+      seek: events.seek,
+      connected: () => this.put({ _tag: "connected" }),
+      message: (message) => this.put({ _tag: "received", message })
+    })
+    this.play = new Play(60, this.connection.send)
+  }
+
+  get link(): NodeLink {
+    return this.connection.link
+  }
+
+  /** Whether the player wants the next match to begin. */
+  get isReady(): boolean {
+    return this.acts.wants
+  }
+
+  start(endpoint: Endpoint): void {
+    void this.connection.run(endpoint)
+    this.timers = [setInterval(() => this.ping(), pingEveryMs), setInterval(() => this.flush(), flushEveryMs)]
+  }
+
+  close(): void {
+    for (const timer of this.timers) clearInterval(timer)
+    this.connection.close()
+    this.put({ _tag: "close" })
+  }
+
+  /** Enables packed views, prediction and the checks of inputs and actions. */
+  use(played: Played & { readonly game: Schemas }, tickRate: number): void {
+    this.schemas = played.game
+    this.put({ _tag: "reads", codec: this.play.use(played, tickRate) })
+  }
+
+  /** Shows a room, and plays in it unless `player` is null. */
+  enter(room: RoomId, player: Session.Player | null, spectatorName?: string): void {
+    if (room !== this.session.room) {
+      this.play.enter()
+      this.acts = Acts.initial
+    } else if (player === null) this.play.unseat()
+    this.put({ _tag: "enter", room, player, spectatorName })
+  }
+
+  /** Gives up the seat and keeps watching. */
+  leave(): void {
+    this.play.unseat()
+    this.put({ _tag: "leave" })
+  }
+
+  /** @throws ClientError if the input does not match the game's schema. */
+  setInput(input: unknown): void {
+    const problem = this.schemas.Input && schemaProblem(this.schemas.Input, input, true)
+    if (problem) throw new ClientError("invalid", `The input does not match the game's Input schema: ${problem}`)
+    // The input is kept until it is acknowledged, and the caller may reuse its object.
+    this.play.want(structuredClone(input), performance.now())
+  }
+
+  /** Resolves once the action has been applied. */
+  send(action: unknown): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const id = ++this.lastAction
+      this.actions.set(id, (error) => error === null ? resolve() : reject(error))
+      this.put({ _tag: "action", id, action, schema: this.schemas.Action })
+    })
+  }
+
+  setReady(isReady: boolean): void {
+    this.acts = Acts.want(this.acts, isReady)
+    this.attendMatch()
+  }
+
+  /** How long the game has appeared to be stalled, judging by the last view. */
+  silentMs(nowMs: number): number {
+    const isHosted = this.link.standing._tag === "open" && this.cluster?.host != null
+    return this.play.isRecorded || (this.play.isCommitted && isHosted) ? 0 : nowMs - this.play.viewedAtMs
+  }
+
+  /** Listeners may call back into the client, so outputs are queued to keep them in order. */
+  private put(input: Session.Input): void {
+    const { outputs, state } = step(this.session, input, performance.now())
+    this.session = state
+    this.outputs.push(...outputs)
+    if (this.isHandling) return
+    this.isHandling = true
+    try {
+      for (let next = this.outputs.shift(); next !== undefined; next = this.outputs.shift()) this.handle(next)
+    } finally {
+      this.isHandling = false
+    }
+  }
+
+  private handle(output: Session.Output): void {
+    switch (output._tag) {
+      case "send":
+        return void this.connection.send(output.message)
+      case "action-settled":
+        this.actions.get(output.id)?.(output.error && new ClientError(output.error.reason, output.error.detail))
+        return void this.actions.delete(output.id)
+      case "welcomed":
+        this.pings = []
+        this.play.reconnected()
+        break
+      case "viewed":
+        this.play.viewed(output.shown, Session.seatIn(this.session, output.shown.view), performance.now())
+        this.attendMatch()
+        break
+      case "seated":
+        this.play.seated(output.seat)
+        break
+      case "refused":
+        if (output.reason === "ended" || output.reason === "closed") this.play.enter()
+        else this.play.unseat()
+        break
+      case "passed":
+        this.passed(output.message)
+    }
+    this.events.output(output)
+  }
+
+  private passed(message: Session.Passed): void {
+    const nowMs = performance.now()
+    if (message._tag === "cluster") this.cluster = message
+    else if (message._tag === "pong") {
+      this.pings = [...this.pings, Math.max(0, nowMs - message.at)].slice(-pingsKept)
+      this.pingMs = Math.min(...this.pings)
+    } else if (message._tag === "input-refused" && this.play.refused(message, nowMs)) {
+      this.events.error(new ClientError("invalid", message.detail))
+    }
+  }
+
+  private ping(): void {
+    this.pingedAtMs = performance.now()
+    this.connection.send({ _tag: "ping", at: this.pingedAtMs })
+  }
+
+  private flush(): void {
+    const nowMs = performance.now()
+    this.play.flush(nowMs)
+    if ((Session.wakeAtMs(this.session) ?? Infinity) <= nowMs) this.put({ _tag: "wake" })
+  }
+
+  /** Runs on each view rather than on a timer, because browsers throttle timers in hidden tabs. */
+  private attendMatch(): void {
+    const { seat, shown } = this.play
+    if (shown?.view.match == null) return
+    this.acts = Acts.viewed(this.acts, shown.view)
+    if (seat === null) return
+    const nowMs = performance.now()
+    if (nowMs - this.pingedAtMs >= heardEveryMs) this.ping()
+    const [acts, due] = Acts.due(this.acts, shown.view, seat, nowMs)
+    this.acts = acts
+    if (due !== null) this.connection.send({ _tag: "act", ...due })
+  }
+}

@@ -1,0 +1,116 @@
+/**
+ * A client's connection to a node. It reconnects whenever it breaks, and asks its owner for another node if this one
+ * stays down. `NodeLink` holds the policy.
+ */
+import * as KeepAlive from "../core/screen/KeepAlive.ts"
+import * as NodeLink from "../core/screen/NodeLink.ts"
+import { encodeBody } from "../protocol/Frame.ts"
+import type { ScreenMessage } from "../protocol/Session.ts"
+import { type FromNode, readFromNode } from "../protocol/ViewBits.ts"
+import { Cable } from "./Cable.ts"
+import type { Endpoint, Socket } from "./Transport.ts"
+
+/** The backoff between connection attempts. */
+export const backoffMs = { first: 250, max: 2_000 }
+/** The client pings every second, so silence for `silentMsMax` means that the node or the network is stuck. */
+const times: KeepAlive.Times = {
+  openMsMax: 2_000,
+  silentMsMax: 3_500,
+  pingEveryMs: null,
+  lookEveryMs: 500,
+  // Browsers run a hidden tab's timers only once a second.
+  stalledMs: 1_000
+}
+
+export interface ConnectionEvents {
+  readonly link: (link: NodeLink.NodeLink) => void
+  readonly connected: () => void
+  readonly message: (message: FromNode) => void
+  /** Called after each failure. Returns a node to try at once, or null to retry this one after a pause. */
+  readonly seek: (link: NodeLink.NodeLink) => Promise<Endpoint | null>
+}
+
+export const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms))
+
+export class Connection {
+  readonly cable = new Cable()
+  link = NodeLink.initial(performance.now())
+  private socket: Socket | null = null
+  private hangUp = (): void => {}
+  private isClosed = false
+
+  constructor(private readonly events: ConnectionEvents) {}
+
+  /** Runs until `close` is called. */
+  async run(first: Endpoint): Promise<void> {
+    this.events.link(this.link)
+    for (let endpoint = first; !this.isClosed;) {
+      const beganAtMs = performance.now()
+      const end = await this.attempt(endpoint)
+      if (this.isClosed) return
+      this.put(end)
+      const other = await this.events.seek(this.link)
+      endpoint = other ?? endpoint
+      // The second condition keeps a node that accepts and then drops every connection from causing a busy loop.
+      if (other === null || performance.now() - beganAtMs < backoffMs.first) {
+        await sleep(KeepAlive.againAfterMs(this.link.failures, backoffMs))
+      }
+    }
+  }
+
+  /** Returns false if there is no open connection. */
+  readonly send = (message: ScreenMessage): boolean => {
+    const { socket } = this
+    if (socket === null) return false
+    const body = encodeBody(message, "msgpack")
+    this.cable.up.pass(body.length, () => this.socket === socket && socket.send(body))
+    return true
+  }
+
+  put(input: NodeLink.Input): void {
+    this.link = NodeLink.step(this.link, input, performance.now())
+    this.events.link(this.link)
+  }
+
+  close(): void {
+    this.isClosed = true
+    this.hangUp()
+  }
+
+  /** Runs one socket and returns how it ended. */
+  private attempt(endpoint: Endpoint): Promise<NodeLink.Input> {
+    return new Promise((resolve) => {
+      let isOver = false
+      let alive = KeepAlive.dialing(performance.now())
+      const end = (left = false): void => {
+        if (isOver) return
+        isOver = true
+        clearInterval(watch)
+        this.socket = null
+        socket.close()
+        resolve(alive.isOpen ? { _tag: "broke", left } : { _tag: "failed" })
+      }
+      const watch = setInterval(() => {
+        const [looked, finding] = KeepAlive.look(alive, times, performance.now())
+        alive = looked
+        if (finding !== null) end()
+      }, times.lookEveryMs)
+      const socket = endpoint.open({
+        opened: () => {
+          if (isOver) return
+          this.socket = socket
+          alive = KeepAlive.opened(alive, performance.now())
+          this.put({ _tag: "opened" })
+          this.events.connected()
+        },
+        message: (body) => {
+          alive = KeepAlive.heard(alive, performance.now())
+          const message = readFromNode(body)
+          if (message !== null) this.cable.down.pass(body.length, () => isOver || this.events.message(message))
+        },
+        closed: end
+      })
+      this.hangUp = end
+    })
+  }
+}

@@ -1,0 +1,167 @@
+/** The public types of a connected room. */
+import type { Points } from "../core/smoothing/Smoothing.ts"
+import type { AnyGame } from "../games/Game.ts"
+import type { RoomOptions, Stage } from "../protocol/Match.ts"
+import type { BotLevel } from "../protocol/Session.ts"
+import type { ClientError } from "./ClientError.ts"
+
+/** The type of a game's shared view. */
+export type ViewOf<G extends AnyGame> = ReturnType<G["view"]>
+/** The type of a game's inputs. */
+export type InputOf<G extends AnyGame> = G["Input"]["Type"]
+/** The type of a game's actions. */
+export type ActionOf<G extends AnyGame> = NonNullable<G["Action"]>["Type"]
+/** The type of a game's private views. */
+export type PrivateViewOf<G extends AnyGame> = NonNullable<G["PrivateView"]>["Type"]
+
+/** A seated player. */
+export interface Player {
+  readonly seat: number
+  readonly name: string
+  /** `#rrggbb` */
+  readonly color: string
+  /** Whether the player is disconnected but may return. */
+  readonly away: boolean
+  readonly bot: boolean
+  /** Whether the player is ready for the next match. */
+  readonly ready: boolean
+  /** Whether this is the local player. */
+  readonly self: boolean
+}
+
+/** The state of a room's match. */
+export interface Match {
+  readonly stage: Stage
+  /** Matches begun so far. */
+  readonly round: number
+  /** The seats in the match. */
+  readonly players: ReadonlyArray<number>
+  /** The seats that the match is waiting for. */
+  readonly awaited: ReadonlyArray<number>
+  /** Seconds until the stage ends, rounded up. Null if it has no time limit. */
+  readonly secondsLeft: number | null
+  /** The last value given to `setReady`. It is reset when a match begins. */
+  readonly ready: boolean
+}
+
+/** An entry in the cluster's list of rooms. */
+export interface RoomListing {
+  readonly id: string
+  readonly players: number
+  readonly seatsMax: number
+  /** Null for games without matches. */
+  readonly stage: Stage | null
+  readonly options: RoomOptions | null
+}
+
+/** The client's connection to the cluster. */
+export interface ConnectionState {
+  /**
+   * `waiting`: the node has no host at the moment. `unavailable`: the gateway cannot reach the room's servers. Only
+   * `closed` is final.
+   */
+  readonly status: "connected" | "waiting" | "unavailable" | "reconnecting" | "closed"
+  /** The names of the node that the client uses and of the room's host. */
+  readonly node: string | null
+  readonly host: string | null
+  readonly epoch: number
+  readonly pingMs: number | null
+  /** Why reconnecting has failed so far, or why the connection was closed. */
+  readonly error: ClientError | null
+}
+
+/** Everything needed to draw one frame. */
+export interface Frame<View> {
+  /** The latest view, extrapolated with the game's `ahead`. With `track` and `predict`, the local seat is predicted. */
+  readonly view: View
+  /** Where to draw the objects returned by `track`. Remote objects are interpolated. */
+  readonly points: Points
+  readonly players: ReadonlyArray<Player>
+  readonly seat: number | null
+  /** Whether the game is paused because there is no host or no connection. */
+  readonly waiting: boolean
+  /** A monotonic clock in milliseconds. `passedMs` is the time since the previous frame, up to 250. */
+  readonly nowMs: number
+  readonly passedMs: number
+}
+
+/** A completed failover. */
+export interface HostChange {
+  readonly epoch: number
+  readonly host: string
+  readonly failoverMs: number | null
+}
+
+/** Where to play, and under which name. */
+export interface JoinOptions {
+  /**
+   * The room's name. The room is opened if it does not exist.
+   * @default the room that this tab was in, or "main"
+   */
+  readonly room?: string | undefined
+  /** The match options, if this client opens the room. */
+  readonly options?: RoomOptions | undefined
+  /**
+   * Up to 24 characters. A seat keeps the name that it was taken with.
+   * @default the name that this tab used before, or "Player"
+   */
+  readonly name?: string | undefined
+  /** `#rrggbb`. If it is taken, the player gets another one. */
+  readonly color?: string | undefined
+}
+
+/** The values of a room. Each keeps its identity until it changes. */
+export interface RoomState<G extends AnyGame = AnyGame> {
+  readonly id: string
+  /** The latest view that the host has confirmed. */
+  readonly view: ViewOf<G>
+  /** The local seat's private view, or null. */
+  readonly privateView: PrivateViewOf<G> | null
+  /** Null while spectating. */
+  readonly seat: number | null
+  /** Ordered by seat. */
+  readonly players: ReadonlyArray<Player>
+  /** Null for games without matches. */
+  readonly match: Match | null
+  readonly rooms: ReadonlyArray<RoomListing>
+  readonly connection: ConnectionState
+}
+
+/** A connection to a room. Each method that adds a listener returns a function that removes it. */
+export interface Room<G extends AnyGame = AnyGame> extends RoomState<G> {
+  /** Calls the listener whenever one of the room's values has changed. */
+  subscribe(listener: () => void): () => void
+  /** Calls the listener now, and whenever the view or the private view changes. */
+  onView(listener: (view: ViewOf<G>) => void): () => void
+  /** Calls the listener on each animation frame, or about 60 times a second outside a browser. */
+  onFrame(listener: (frame: Frame<ViewOf<G>>) => void): () => void
+  /** The frame to draw now, for apps with their own render loop. */
+  frame(): Frame<ViewOf<G>>
+  onHostChange(listener: (change: HostChange) => void): () => void
+  /** Reports a lost seat, an ended room or an incompatible node. Without a listener, errors go to the console. */
+  onError(listener: (error: ClientError) => void): () => void
+
+  /**
+   * Sets the held input, such as a direction. At most about one per tick is sent. Ignored while spectating.
+   * @throws ClientError that names the field, if the input does not match the game's `Input`.
+   */
+  setInput(input: InputOf<G>): void
+  /**
+   * Sends an action, which is applied exactly once and in order. Resolves when `view` shows its effect. Rejects with a
+   * `ClientError`, whose reason is `refused` if the rules refused it.
+   */
+  send(action: ActionOf<G>): Promise<void>
+  /** Marks the player as ready, or no longer ready, for a match or rematch. */
+  setReady(isReady?: boolean): void
+  /** Adds a bot, which gives up its seat when another person joins. Only seated players can add one. */
+  addBot(level?: BotLevel): void
+
+  /** Takes a seat. If that is refused, the promise rejects and the client spectates. */
+  join(options?: JoinOptions): Promise<void>
+  /** Gives up the seat, if any, and spectates in this or another room. */
+  watch(room?: string): Promise<void>
+  /** Gives up the seat and disconnects. */
+  leave(): void
+  /** Disconnects. The seat is kept for a while, as it is when a tab closes. */
+  close(): void
+}

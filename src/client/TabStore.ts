@@ -1,0 +1,48 @@
+/** What a tab remembers across reloads. It falls back on memory if storage is missing, disabled or full. */
+import { Encoding } from "effect"
+import type { SeatToken } from "../protocol/Ids.ts"
+
+/** The part of the Web Storage API that the client uses. */
+export type StorageLike = Pick<Storage, "getItem" | "setItem">
+
+export class TabStore {
+  private readonly written = new Map<string, string>()
+
+  /** `storage` defaults to `sessionStorage`, so that each tab is a player of its own. */
+  constructor(private readonly prefix: string, private readonly storage?: StorageLike) {}
+
+  read(name: string): string | null {
+    try {
+      return this.written.get(name) ?? this.backing?.getItem(`${this.prefix}:${name}`) ?? null
+    } catch {
+      return null
+    }
+  }
+
+  write(name: string, value: string): void {
+    this.written.set(name, value)
+    try {
+      this.backing?.setItem(`${this.prefix}:${name}`, value)
+    } catch {
+      // The value lasts until the page is closed.
+    }
+  }
+
+  /** Returns null if the value is missing or invalid. */
+  readJson<A>(name: string, is: (value: unknown) => value is A): A | null {
+    try {
+      const value: unknown = JSON.parse(this.read(name) ?? "null")
+      return is(value) ? value : null
+    } catch {
+      return null
+    }
+  }
+
+  private get backing(): StorageLike | undefined {
+    // Node's own sessionStorage is shared by all the clients in a process.
+    return this.storage ?? globalThis.window?.sessionStorage
+  }
+}
+
+/** 128 random bits. (`randomUUID` is only available over HTTPS.) */
+export const randomToken = (): SeatToken => Encoding.encodeHex(crypto.getRandomValues(new Uint8Array(16))) as SeatToken

@@ -1,0 +1,20 @@
+/**
+ * The client for your own app, in a browser or in Node. Start with `connect`.
+ * @example
+ * ```ts
+ * import { connect } from "hostless/client"
+ * import { Pong } from "hostless/games"
+ *
+ * const room = await connect({ game: Pong })
+ * room.setReady()
+ * ```
+ */
+export type { Point, Points } from "../core/smoothing/Smoothing.ts"
+export * from "./ClientError.ts"
+export * from "./connect.ts"
+export type { Motion } from "./Play.ts"
+export type * from "./Room.ts"
+export type { StorageLike } from "./TabStore.ts"
+export type * from "./Transport.ts"
+export type { WebSocketClass } from "./WebSocketEndpoint.ts"
+export type { WebOptions } from "./WebTransport.ts"

@@ -1,0 +1,114 @@
+/** Each hook renders its component again only when its own value changes. */
+import { useCallback, useEffect, useMemo, useRef, useState, useSyncExternalStore } from "react"
+import type { ClientError } from "../client/ClientError.ts"
+import { connect, type ConnectOptions } from "../client/connect.ts"
+import type { ActionOf, Frame, Room, RoomState, ViewOf } from "../client/Room.ts"
+import type { AnyGame } from "../games/Game.ts"
+
+const useLatest = <A>(value: A): { readonly current: A } => {
+  const latest = useRef(value)
+  useEffect(() => {
+    latest.current = value
+  })
+  return latest
+}
+
+/** The result of `useRoom`. Both are null while it is connecting. */
+export interface RoomResult<G extends AnyGame> {
+  readonly room: Room<G> | null
+  readonly error: ClientError | null
+}
+
+const connecting = { room: null, error: null }
+
+/**
+ * Connects while the component is mounted. It connects again if `game`, `room`, `spectate`, `key` or a `url` that is not
+ * a function changes. The other options are read when it connects.
+ */
+export const useRoom = <G extends AnyGame>(options: Omit<ConnectOptions<G>, "signal">): RoomResult<G> => {
+  const [result, setResult] = useState<RoomResult<G>>(connecting)
+  const latest = useLatest(options)
+  const target = JSON.stringify([options.url, options.key, options.room, options.spectate])
+  useEffect(() => {
+    const ending = new AbortController()
+    const { signal } = ending
+    connect({ ...latest.current, signal }).then(
+      (room) => signal.aborted || setResult({ room, error: null }),
+      (error: ClientError) => signal.aborted || setResult({ room: null, error })
+    )
+    return () => {
+      ending.abort()
+      setResult(connecting)
+    }
+  }, [latest, options.game, target])
+  return result
+}
+
+const useValue = <G extends AnyGame, Name extends keyof RoomState>(room: Room<G>, name: Name): Room<G>[Name] =>
+  useSyncExternalStore(room.subscribe, () => room[name], () => room[name])
+
+/** The latest view. With `select`, the component renders again only if the selected value changes (by `Object.is`). */
+export const useView = <G extends AnyGame, A = ViewOf<G>>(room: Room<G>, select?: (view: ViewOf<G>) => A): A => {
+  const read = useMemo(() => selecting(room, select), [room, select])
+  return useSyncExternalStore(room.subscribe, read, read)
+}
+
+/** React needs the same result for the same view, even from a selector that builds a new object each time. */
+const selecting = <G extends AnyGame, A>(room: Room<G>, select?: (view: ViewOf<G>) => A): () => A => {
+  let last: { readonly view: unknown; readonly selected: A } | null = null
+  return () => {
+    const { view } = room
+    if (last === null || last.view !== view) last = { view, selected: select ? select(view) : view }
+    return last.selected
+  }
+}
+
+/** The local seat's private view, or null. */
+export const usePrivateView = <G extends AnyGame>(room: Room<G>): Room<G>["privateView"] =>
+  useValue(room, "privateView")
+
+/** The local player's seat, or null while spectating. */
+export const useSeat = <G extends AnyGame>(room: Room<G>): RoomState["seat"] => useValue(room, "seat")
+
+/** The seated players, ordered by seat. */
+export const usePlayers = <G extends AnyGame>(room: Room<G>): RoomState["players"] => useValue(room, "players")
+
+/** The state of the match, or null for games without matches. */
+export const useMatch = <G extends AnyGame>(room: Room<G>): RoomState["match"] => useValue(room, "match")
+
+/** The cluster's rooms. */
+export const useRooms = <G extends AnyGame>(room: Room<G>): RoomState["rooms"] => useValue(room, "rooms")
+
+/** The state of the connection. */
+export const useConnection = <G extends AnyGame>(room: Room<G>): RoomState["connection"] => useValue(room, "connection")
+
+/** Calls `draw` on each animation frame, without rendering the component. */
+export const useFrame = <G extends AnyGame>(room: Room<G>, draw: (frame: Frame<ViewOf<G>>) => void): void => {
+  const latest = useLatest(draw)
+  useEffect(() => room.onFrame((frame) => latest.current(frame)), [latest, room])
+}
+
+/** The result of `useAction`. */
+export interface ActionResult<Action> {
+  /** Resolves to whether the action was applied. It never rejects. */
+  readonly send: (action: Action) => Promise<boolean>
+  /** Whether an action from this hook awaits its result. */
+  readonly pending: boolean
+  /** Why the last action failed. It is cleared by the next `send`. */
+  readonly error: ClientError | null
+}
+
+/** Sends actions, and tracks their results for display. */
+export const useAction = <G extends AnyGame>(room: Room<G>): ActionResult<ActionOf<G>> => {
+  const [waiting, setWaiting] = useState(0)
+  const [error, setError] = useState<ClientError | null>(null)
+  const send = useCallback(async (action: ActionOf<G>): Promise<boolean> => {
+    setError(null)
+    setWaiting((count) => count + 1)
+    const failure = await room.send(action).then(() => null, (thrown: ClientError) => thrown)
+    setWaiting((count) => count - 1)
+    if (failure !== null) setError(failure)
+    return failure === null
+  }, [room])
+  return { send, pending: waiting > 0, error }
+}

@@ -1,0 +1,14 @@
+/**
+ * React hooks for `hostless/client`. `useRoom` connects, and the other hooks take its room.
+ * @example
+ * ```ts
+ * import { Pong } from "hostless/games"
+ * import { useRoom } from "hostless/react"
+ *
+ * const Status = () => {
+ *   const { error, room } = useRoom({ game: Pong })
+ *   return error?.message ?? (room === null ? "Connecting…" : "Connected")
+ * }
+ * ```
+ */
+export * from "./hooks.ts"

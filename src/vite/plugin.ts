@@ -1,0 +1,128 @@
+/** Connects a `DevSession` to Vite's hooks. */
+import { existsSync } from "node:fs"
+import { resolve } from "node:path"
+import { normalizePath, type Plugin, type ResolvedConfig, type ViteDevServer } from "vite"
+import type { DevNode } from "./DevCluster.ts"
+import { DevSession } from "./DevSession.ts"
+import { compileRules } from "./Rules.ts"
+
+/** The options of the Vite plugin. */
+export interface HostlessOptions {
+  /** The module that exports the game, relative to Vite's root. It may be TypeScript. */
+  readonly game: string
+  /**
+   * The number of nodes to start, up to 16. The environment variable `HOSTLESS_NODES` overrides it.
+   * @default 1
+   */
+  readonly nodes?: number | undefined
+  /**
+   * The number of bots, up to 16.
+   * @default 0
+   */
+  readonly bots?: number | undefined
+  /**
+   * A file to which `vite build` writes the rules as JavaScript, for nodes to run. Set it if they are TypeScript.
+   * @example "dist-node/game.js"
+   */
+  readonly rulesOutput?: string | undefined
+}
+
+/** Controls the dev server's nodes, for example from tests. */
+export interface HostlessApi {
+  readonly nodes: () => ReadonlyArray<DevNode>
+  readonly start: () => Promise<DevNode>
+  /** Kills the named node, or else the host. */
+  readonly kill: (name?: string) => Promise<void>
+}
+
+const listPath = "/@hostless/nodes"
+
+const countOf = (name: string, value: number, least: number): number => {
+  if (Number.isInteger(value) && value >= least && value <= 16) return value
+  throw new Error(`hostless: ${name} must be an integer from ${least} to 16.`)
+}
+
+const originsOf = ({ config, httpServer }: ViteDevServer): ReadonlyArray<string> => {
+  const address = httpServer?.address()
+  const { https, port = 5173 } = config.server
+  const [scheme, bound] = [https ? "https" : "http", typeof address === "object" ? address : null]
+  const hosts = ["localhost", "127.0.0.1", "[::1]", ...(bound?.family === "IPv4" ? [bound.address] : [])]
+  return [...new Set(hosts)].map((host) => `${scheme}://${host}:${bound?.port ?? port}`)
+}
+
+/**
+ * Runs nodes for the game on this machine while the dev server runs, and reloads their rules when the source changes. In
+ * Vite's terminal, `n` starts another node and `k` kills the host.
+ */
+export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { readonly api: HostlessApi } => {
+  let config: ResolvedConfig
+  let game = ""
+  let session: DevSession | null = null
+  const running = (): DevSession => {
+    if (session === null) throw new Error("hostless: the dev server is not listening.")
+    return session
+  }
+  const api: HostlessApi = {
+    nodes: () => session?.cluster.nodes ?? [],
+    start: async () => running().start(),
+    kill: async (name) => running().cluster.kill(name)
+  }
+  const shortcut = (key: string, description: string, run: () => Promise<unknown>) => ({
+    key,
+    description,
+    action: () => run().then(() => {}, ({ message }: Error) => config.logger.error(`[hostless] ${message}`))
+  })
+
+  return {
+    name: "hostless",
+    api,
+    config: () => ({ resolve: { dedupe: ["effect"] } }),
+    configResolved: (resolved) => {
+      config = resolved
+      if (typeof options?.game !== "string") {
+        throw new Error("hostless: set the game option, such as \"./src/game.js\".")
+      }
+      game = normalizePath(resolve(config.root, options.game))
+      if (!existsSync(game)) throw new Error(`hostless: there is no file ${game}. Check the plugin's game option.`)
+    },
+    configureServer: (server) => {
+      const nodes = countOf(
+        "nodes (or HOSTLESS_NODES)",
+        Number(process.env["HOSTLESS_NODES"] || (options.nodes ?? 1)),
+        1
+      )
+      const bots = countOf("bots", options.bots ?? 0, 0)
+      // Tools such as Vitest create a server that never listens, and need no nodes.
+      server.httpServer?.once("listening", () => {
+        const own = session = new DevSession(server, game, { nodes, bots, origins: originsOf(server) })
+        const { close } = server
+        server.close = async () => void await Promise.all([own.close(), close()])
+        server.httpServer?.once("close", () => void own.close())
+        void own.update()
+        server.bindCLIShortcuts({
+          customShortcuts: [shortcut("n", "start another node", api.start), shortcut("k", "kill the host", api.kill)]
+        })
+      })
+      server.middlewares.use(listPath, (request, response) => {
+        // The list contains keys, and only this machine can reach the nodes.
+        const isLocal = /^(?:::1$|(?:::ffff:)?127\.)/.test(request.socket.remoteAddress ?? "")
+        void Promise.resolve(isLocal ? session?.nodes() : []).then((all = []) => {
+          response.writeHead(200, { "content-type": "application/json", "cache-control": "no-store" })
+          response.end(JSON.stringify(all.map(({ url }) => url)))
+        })
+      })
+    },
+    transformIndexHtml: (_, { server }) =>
+      server === undefined ? [] : [{ tag: "meta", attrs: { name: "hostless-nodes", content: listPath } }],
+    handleHotUpdate: async ({ file, server }) => {
+      if (session === null || !session.sources.has(file)) return
+      await session.update()
+      // The page predicts with the rules too. It gets its seat back after the reload.
+      server.ws.send({ type: "full-reload" })
+      return []
+    },
+    writeBundle: async () => {
+      if (options.rulesOutput !== undefined) await compileRules(config, game, resolve(config.root, options.rulesOutput))
+    }
+  }
+}

@@ -1,0 +1,150 @@
+/** `connect` against three virtual nodes, with fake timers. */
+import { Clock, Effect, Exit, Logger, LogLevel, Scope } from "effect"
+import { afterEach, assert, beforeEach, describe, expect, it, vi } from "vitest"
+import { connect, type ConnectOptions, type Endpoint, type StorageLike } from "../../src/client/index.ts"
+import { sourceOf } from "../../src/core/admission/Source.ts"
+import type { AnyGame } from "../../src/games/Game.ts"
+import { Pong } from "../../src/games/Pong.ts"
+import { notebook } from "../actions/notebook.ts"
+import { type Machine, screensOf, start } from "../actions/shapes.ts"
+
+const game = notebook("tick")
+
+const until = async (isDone: () => boolean): Promise<void> => {
+  for (let waitedMs = 0; !isDone(); waitedMs += 20) {
+    if (waitedMs > 60_000) assert.fail(`timed out waiting until ${isDone}`)
+    await vi.advanceTimersByTimeAsync(20)
+  }
+}
+
+const settled = async <A>(promise: Promise<A>): Promise<A> => {
+  let isSettled = false
+  void Promise.allSettled([promise]).then(() => isSettled = true)
+  await until(() => isSettled)
+  return promise
+}
+
+const run = <A>(effect: Effect.Effect<A>): Promise<A> => {
+  const clock = Object.assign(Clock.make(), { unsafeCurrentTimeNanos: () => BigInt(Date.now()) * 1_000_000n })
+  return settled(Effect.runPromise(effect.pipe(Effect.withClock(clock), Logger.withMinimumLogLevel(LogLevel.None))))
+}
+
+const endpointOf = (machine: Machine): Endpoint => ({
+  address: machine.peerId,
+  probe: async () => machine.isAlive ? "open" : null,
+  open: (events) => {
+    if (!machine.isAlive) return { send: () => {}, close: () => {} }
+    setTimeout(events.opened, 1)
+    const screen = screensOf(machine).attach({
+      isOpen: () => true,
+      bufferedBytes: () => 0,
+      send: (body) => void setTimeout(events.message, 1, body.slice()),
+      sendNewest: null,
+      ask: () => {},
+      end: () => void setTimeout(events.closed, 1, false)
+    }, sourceOf("127.0.0.1"))
+    return {
+      send: (body) => void setTimeout(() => machine.isAlive && screen.receive(body), 1),
+      close: () => void setTimeout(() => machine.isAlive && screen.gone(), 1)
+    }
+  }
+})
+
+const memory = (): StorageLike => {
+  const items = new Map<string, string>()
+  return { getItem: (name) => items.get(name) ?? null, setItem: (name, value) => void items.set(name, value) }
+}
+
+let scope: Scope.CloseableScope
+
+const cluster = async <G extends AnyGame>(played: G) => {
+  const shape = await run(Scope.extend(start("mesh", played), scope))
+  const host = await run(shape.host)
+  const endpoints = [host, ...shape.doors().filter((one) => one !== host)].map(endpointOf)
+  const transport = { endpoints: async () => endpoints }
+  const open = (options: Partial<ConnectOptions<G>> = {}) => settled(connect({ game: played, transport, ...options }))
+  return { host, open }
+}
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "setInterval", "clearInterval", "Date", "performance"] })
+  scope = Effect.runSync(Scope.make())
+})
+
+afterEach(async () => {
+  await run(Scope.close(scope, Exit.void)).finally(() => vi.useRealTimers())
+})
+
+describe("a connected room", () => {
+  it("keeps its seat and applies each action once when its node, the host, dies", async () => {
+    const { host, open } = await cluster(game)
+    const room = await open({ name: "Ada" })
+    const [{ epoch }, { players }] = [room.connection, room]
+    const statuses = new Set<string>()
+    room.subscribe(() => statuses.add(room.connection.status))
+    await settled(room.send({ note: 1 }))
+    assert.deepEqual(room.view[1], [1])
+    assert.strictEqual(room.players, players)
+    const sent = Promise.all([2, 3, 4].map((note) => room.send({ note })))
+    await run(host.kill)
+    await settled(sent)
+    assert.deepEqual([room.seat, room.view[1]], [1, [1, 2, 3, 4]])
+    assert.isAbove(room.connection.epoch, epoch)
+    assert.includeMembers([...statuses], ["reconnecting", "connected"])
+  })
+
+  it("reports refused actions and names the field of a bad input", async () => {
+    const room = await (await cluster(game)).open()
+    await expect(settled(room.send({ note: 7 }))).rejects.toMatchObject({ reason: "refused", message: "7 is unlucky." })
+    await expect(settled(room.send({ note: 0.5 }))).rejects.toMatchObject({ reason: "invalid" })
+    assert.throws(() => room.setInput({ note: 0.5 }), /note: Expected/)
+    room.setInput({ note: 5 })
+    await until(() => room.view["inputs"]?.[0] === 5)
+    room.close()
+    await expect(room.send({ note: 1 })).rejects.toMatchObject({ reason: "cancelled" })
+  })
+
+  it("resumes a seat after a reload, spectates while the room is full, and changes rooms", async () => {
+    const { open } = await cluster(game)
+    const storage = memory()
+    const before = await open({ storage, name: "Ada" })
+    const [second] = [await open(), await open()]
+    before.close()
+    const ada = await open({ storage, autoJoin: false })
+    assert.deepInclude(ada.players[0], { seat: 1, name: "Ada", self: true })
+    await expect(open()).rejects.toMatchObject({ reason: "full" })
+
+    const late = await open({ spectate: "if-full", name: "Bo" })
+    await settled(late.send({ note: 1 }))
+    assert.deepEqual([late.seat, late.view["Bo"]], [null, [1]])
+    await settled(second.join({ room: "Table 2" }))
+    assert.deepEqual([second.id, second.seat], ["table-2", 1])
+    await until(() => late.seat === 4)
+    await settled(late.watch("empty"))
+    assert.deepEqual([late.id, late.seat, late.players], ["empty", null, []])
+  })
+
+  it("starts a match against a bot and draws interpolated frames", async () => {
+    const { open } = await cluster(Pong)
+    const room = await open({ room: "duel", options: { points: 3 }, track: () => ({ ball: [1, 2] }) })
+    room.addBot("easy")
+    room.setReady()
+    await until(() => room.match?.stage === "playing")
+    assert.deepEqual(room.players.map(({ bot }) => bot), [false, true])
+    const points: Array<unknown> = []
+    room.onFrame((frame) => points.push(frame.points["ball"]))
+    await until(() => points.length > 2)
+    assert.deepEqual(points[2], [1, 2])
+  })
+
+  it("explains why it cannot connect", async () => {
+    const { host, open } = await cluster(game)
+    await expect(open({ game: { ...game, name: "other" } })).rejects.toMatchObject({ reason: "game" })
+    await expect(open({ game: { ...game, version: 2 } })).rejects.toMatchObject({ reason: "version" })
+    await expect(open({ color: "red" })).rejects.toMatchObject({ reason: "invalid" })
+    for (const [admission, reason] of [["key", "key"], ["origin", "origin"], [null, "unreachable"]] as const) {
+      const transport = { endpoints: async () => [{ ...endpointOf(host), probe: async () => admission }] }
+      await expect(open({ transport })).rejects.toMatchObject({ reason })
+    }
+  })
+})

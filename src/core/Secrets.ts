@@ -5,7 +5,7 @@
 import type { Schema } from "effect"
 import type { RoomSnapshot as RoomState } from "../protocol/Event.ts"
 import type { RoomId, SeatId, TokenHash } from "../protocol/Ids.ts"
-import { schemaProblem } from "../protocol/SchemaProblem.ts"
+import { schemaProblem, withoutValue } from "../protocol/SchemaProblem.ts"
 import { exactGuard } from "../protocol/Validation.ts"
 import { hasSecrets, type OwnView } from "../protocol/View.ts"
 import type { AnyRules } from "./Rules.ts"
@@ -21,8 +21,7 @@ const guards = new WeakMap<Schema.Schema.AnyNoContext, (value: unknown) => boole
 const checked = (rule: string, name: string, schema: Schema.Schema.AnyNoContext | undefined, view: unknown) => {
   if (schema === undefined) throw new ViewMismatch(`a game with secrets needs a ${name} schema`)
   if ((guards.get(schema) ?? guards.set(schema, exactGuard(schema)).get(schema)!)(view)) return view
-  // The value is left out, because the message is logged.
-  const problem = schemaProblem(schema, view, true)?.replace(/, actual .*/s, "")
+  const problem = withoutValue(schemaProblem(schema, view, true) ?? "")
   throw new ViewMismatch(`the result of ${rule} does not match the ${name} schema: ${problem}`)
 }
 

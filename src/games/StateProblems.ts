@@ -1,18 +1,24 @@
 /** Explains why other nodes could not take over a game's state. */
 import { findNotPlain, statePath } from "../core/Plain.ts"
 import { bodyBytesMax, encodeBody } from "../protocol/Frame.ts"
-import { schemaProblem } from "../protocol/SchemaProblem.ts"
+import { schemaProblem, withoutValue } from "../protocol/SchemaProblem.ts"
 import { guard } from "../protocol/Validation.ts"
+import { hasSecrets } from "../protocol/View.ts"
 import type { AnyGame } from "./Game.ts"
 
 /** Returns a check that names the first value that is not plain data or that `State` refuses, or else returns null. */
-export const contentCheck = ({ State }: Pick<AnyGame, "State">): (state: unknown) => string | null => {
+export const contentCheck = (
+  game: Pick<AnyGame, "hasSecrets" | "PrivateView" | "State">
+): (state: unknown) => string | null => {
+  const { State } = game
   const isState = guard(State)
   return (state) => {
     const found = findNotPlain(state)
     if (found !== null) return `${statePath(found.path)} is ${found.what}, which is not plain data`
     try {
-      return isState(state) ? null : `the state does not match the State schema: ${schemaProblem(State, state)}`
+      if (isState(state)) return null
+      const problem = `the state does not match the State schema: ${schemaProblem(State, state)}`
+      return hasSecrets(game) ? withoutValue(problem) : problem
     } catch (thrown) {
       return `a filter of the State schema threw ${thrown}`
     }

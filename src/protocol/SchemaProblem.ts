@@ -3,6 +3,9 @@ import { Either, ParseResult, type Schema } from "effect"
 
 const lengthMax = 200
 
+/** Removes the offending value from a problem, for logging it in a game with secrets. */
+export const withoutValue = (problem: string): string => problem.replace(/, actual .*/s, "")
+
 /**
  * Names the field and what is wrong with it, such as `move: Expected number, actual "up"`. Returns null if the value is
  * valid. With `isExact`, fields that the schema does not list are an error.

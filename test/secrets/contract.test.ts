@@ -1,4 +1,4 @@
-import { Schema } from "effect"
+import { Effect, Random, Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import { Playback } from "../../src/core/replay/Playback.ts"
 import * as Replay from "../../src/core/replay/Replay.ts"
@@ -7,6 +7,9 @@ import * as Room from "../../src/core/Room.ts"
 import * as Secrets from "../../src/core/Secrets.ts"
 import { Substitutes } from "../../src/core/sequencer/Substitutes.ts"
 import { type AnyGame, define, SecretRandom } from "../../src/games/index.ts"
+import { contentCheck } from "../../src/games/StateProblems.ts"
+import { tokenFor } from "../../src/layers/clients/Tokens.ts"
+import { freshSeeds } from "../../src/layers/ticking/Seeds.ts"
 import type { RoomId, SeatId } from "../../src/protocol/Ids.ts"
 import * as BotMatch from "../../src/simulation/BotMatch.ts"
 import { showdown, type State } from "./showdown.ts"
@@ -57,6 +60,19 @@ describe("a game with secrets", () => {
     const privateView = (now: State) => ({ ...now.hands[1], others: now.hands })
     assert.throws(() => Room.view({ ...game, view }, state), /View schema: hands\.1: Expected [^{]*$/)
     assert.match(String(Room.faultOf({ ...game, privateView }, state)?.thrown), /PrivateView schema: others/)
+  })
+
+  it("takes neither its secret nor its tokens from Effect's 32-bit generator", () => {
+    const draw = () => Effect.runSync(Effect.withRandom(Effect.all([freshSeeds(game), tokenFor(game)]), Random.make(1)))
+    const [[seeds, token], [otherSeeds, otherToken]] = [draw(), draw()]
+    assert.strictEqual(seeds.seed, otherSeeds.seed)
+    assert.notStrictEqual(seeds.secret, otherSeeds.secret)
+    assert.notStrictEqual(token, otherToken)
+  })
+
+  it("names an invalid state by field, without its value", () => {
+    const state = game.initial(1, undefined, SecretRandom.forTest(1))
+    assert.match(contentCheck(game)({ ...state, deck: [77] })!, /deck\.0: Expected [^7]*$/)
   })
 
   it("gives each match a fresh generator, and a private view only to its players", () => {

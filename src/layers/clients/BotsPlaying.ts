@@ -17,9 +17,9 @@ import { GameClient, type HeldSeat, type SeatError, type ShownView } from "../..
 import { every, repeatedly } from "../../services/Organs.ts"
 import { Told } from "../../services/Told.ts"
 import * as ServiceDefaults from "./ServiceDefaults.ts"
-import { freshToken } from "./Tokens.ts"
+import { freshToken, tokenFor } from "./Tokens.ts"
 
-export { freshToken }
+export { freshToken, tokenFor }
 
 /** The game does not define a bot. */
 export class NoBotError extends Told<NoBotError>()("NoBotError", {
@@ -86,6 +86,14 @@ const actEveryMs = 200
 /** The maximum number of buffered views. A slow bot skips the oldest. */
 const unseenMax = 16
 
+/** What a bot sees of one event, and when that arrived. */
+interface Seen {
+  readonly game: unknown
+  readonly own: unknown
+  readonly seq: number
+  readonly atMs: number
+}
+
 /** Sends a bot's actions one at a time. After each, the bot must not think until it sees a view with the result. */
 const turnOf = Effect.fnUntraced(function*(held: HeldSeat, failure: (detail: string) => BotFailedError) {
   const actions = yield* Mailbox.make<unknown>()
@@ -118,7 +126,7 @@ export const play = (
 ): Effect.Effect<never, NoBotError | BotFailedError | SeatError, GameClient | CurrentGame> =>
   Effect.scoped(Effect.gen(function*() {
     const client = ServiceDefaults.ofClient(yield* GameClient)
-    const { Action, bot, Input, name, ordering, tickRate } = yield* CurrentGame
+    const { Action, bot, Input, name, ordering, privateView, tickRate } = yield* CurrentGame
     const isCommitted = ordering === "committed"
     if (bot === undefined) return yield* new NoBotError({ game: name })
     const clock = yield* Clock.clockWith(Effect.succeed)
@@ -126,14 +134,14 @@ export const play = (
     // Each bot has its own random sequence, so that bots on one node behave differently.
     const chance = source(yield* Random.nextIntBetween(1, 0x7fffffff))
 
-    const token = options.token ?? (yield* freshToken)
+    const token = options.token ?? (yield* tokenFor(yield* CurrentGame))
     const held = yield* client.take(options.room, { token, profile: { ...options.profile, bot: true } })
     yield* Effect.addFinalizer(() => held.leave)
     let inputs: SeatInputs.SeatInputs | null = null
     let memory = bot.start
     /** Views held back by the handicap, and the view that the bot currently sees. Both are empty until it is seated. */
-    let coming: Array<{ readonly game: unknown; readonly seq: number; readonly atMs: number }> = []
-    let newest: (typeof coming)[number] | null = null
+    let coming: Array<Seen> = []
+    let newest: Seen | null = null
     let [thoughtAtMs, thoughtAtClock] = [-Infinity, -1]
     const { lateMs, slower, thinkEveryMs } = handicaps[options.level ?? "hard"]
     let actedAtMs = -Infinity
@@ -173,7 +181,7 @@ export const play = (
         }
         if (view.match.stage !== "playing") return
       }
-      coming.push({ game: view.game, seq: view.seq, atMs: nowMs() })
+      coming.push({ game: view.game, own: privateView && held.privateView?.(shown), seq: view.seq, atMs: nowMs() })
       // Actions produce views between ticks. A bot that thought on each of them would act as fast as the network allows.
       const isSameTick = Action !== undefined && view.clock === thoughtAtClock
       thoughtAtClock = view.clock
@@ -193,7 +201,7 @@ export const play = (
         thoughtAtMs = now
         let thought: ReturnType<typeof bot.think>
         try {
-          thought = bot.think(newest.game, seat, memory, chance)
+          thought = bot.think(newest.game, seat, memory, chance, newest.own)
         } catch (thrown) {
           return failure(thrown)
         }

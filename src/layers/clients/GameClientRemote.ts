@@ -31,7 +31,7 @@ import * as DatagramsDgram from "../udp/DatagramsDgram.ts"
 import * as UdpEndpoint from "../udp/UdpEndpoint.ts"
 import { PendingActions } from "./PendingActions.ts"
 import * as ServerSession from "./ServerSession.ts"
-import { freshToken } from "./Tokens.ts"
+import { tokenFor } from "./Tokens.ts"
 
 /** How long a failed server is avoided while there are others, in milliseconds. */
 const shunnedMs = 2_000
@@ -320,7 +320,8 @@ const make = Effect.fnUntraced(function*(
   const servers = yield* ServerList
   const playing = yield* Deferred.make<AnyGame, ServerListError>()
   const run = yield* runner("server list updates")
-  const sender = Object.values(games).some(({ Action }) => Action !== undefined) ? yield* freshToken : undefined
+  const known = Object.values(games)
+  const sender = known.some(({ Action }) => Action !== undefined) ? yield* tokenFor(...known) : undefined
   const screen = new RemoteScreen({
     games,
     inputRefused: (detail) => void run(Effect.annotateLogs(Effect.logWarning("input refused"), { detail })),

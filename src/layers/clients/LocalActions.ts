@@ -12,7 +12,7 @@ import type { ReignRef } from "../../protocol/Reign.ts"
 import { ActionError, type RelayedBatch } from "../../services/GameClient.ts"
 import type { ReplicaService } from "../../services/Replica.ts"
 import { PendingActions } from "./PendingActions.ts"
-import { freshToken, hashToken } from "./Tokens.ts"
+import { hashToken, tokenFor } from "./Tokens.ts"
 
 /** The message that asks the host to apply a batch. */
 export const requestOf =
@@ -89,7 +89,7 @@ export class LocalActions {
 
   private sendAll() {
     return Effect.gen(this, function*() {
-      const sender = this.sender ??= yield* freshToken
+      const sender = this.sender ??= yield* tokenFor(this.deps.game)
       const shown: { state: RoomState | null } = { state: null }
       yield* this.deps.replica.follow(this.room, ({ state }) => {
         if (state.reign.epoch !== shown.state?.reign.epoch) {

@@ -40,7 +40,8 @@ const isExpected = (bot: SavedBot, view: RoomView, self: PeerId): boolean =>
 
 export const make = Effect.gen(function*() {
   const client = yield* GameClient
-  const { name: game } = yield* CurrentGame
+  const rules = yield* CurrentGame
+  const game = rules.name
   const { peerId } = yield* NodeIdentity
   const { seatKeptAfterRestartMs } = yield* ClusterConfig
   const store = yield* PageStore
@@ -112,7 +113,7 @@ export const make = Effect.gen(function*() {
   /** Adds a bot to the view's room, unless the limit has been reached. */
   const add = Effect.fnUntraced(function*(view: RoomView, level: BotLevel) {
     if (isFull()) return
-    const token = yield* BotsPlaying.freshToken
+    const token = yield* BotsPlaying.tokenFor(rules)
     const profile = BotProfiles.choose(token, Object.values(view.seats).map((seat) => seat.profile))
     const bot: SavedBot = { game, room: view.room, token, profile, level }
     saved.add(bot)

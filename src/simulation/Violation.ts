@@ -10,6 +10,7 @@ export const promises = {
   "6": "all input is validated, and all resources are bounded",
   "seen": "clients see only states that survive a crash of the host",
   "exact": "a client's confirmed view equals the server's state at that event, and heartbeats confirm the clock",
+  "private": "a client receives its own seat's private view, and no other hidden information",
   "kept": "a node recovers from its journal everything that its clients saw, or knows that it has not",
   "reported": "undone play that a surviving node had shown is reported to its log and its clients",
   "stored": "a stored match wins over one that has only just begun",

@@ -11,6 +11,7 @@ import { heartbeatMs } from "../../protocol/ViewBits.ts"
 import type { ShownView } from "../../services/GameClient.ts"
 import type { SimulatedPlayer } from "../SimulatedPlayer.ts"
 import { keyOf } from "./Known.ts"
+import { leakIn } from "./Privacy.ts"
 import { Remembered } from "./Remembered.ts"
 import type { World } from "./World.ts"
 
@@ -30,10 +31,10 @@ export class ExactnessOracle {
    */
   private readonly states = new Remembered<ReadonlyArray<Room.RoomState>>(rememberedMin)
   private readonly newest = new WeakMap<SimulatedPlayer, ShownView>()
-  private readonly held: ReturnType<typeof viewCodec>["held"]
+  private readonly codec: ReturnType<typeof viewCodec>
 
   constructor(private readonly game: AnyGame, private readonly world: Pick<World, "disturbances" | "fail" | "nowMs">) {
-    this.held = viewCodec(game).held
+    this.codec = viewCodec(game)
   }
 
   readonly served = (state: Room.RoomState): void => {
@@ -46,7 +47,15 @@ export class ExactnessOracle {
 
   readonly confirmed = (player: SimulatedPlayer, shown: ShownView): void => {
     const { view } = shown
-    const differences = (this.states.get(nameOf(view)) ?? []).map((state) => this.differences(state, view))
+    const states = this.states.get(nameOf(view)) ?? []
+    const { own } = this.codec
+    const leaks = own === undefined
+      ? []
+      : states.map((state) => leakIn(this.game, own, state, `${player.name}-0`, shown))
+    if (leaks.length > 0 && !leaks.includes(null)) {
+      this.world.fail("private", `at event ${view.seq}, ${player.name} received ${leaks[0]}`)
+    }
+    const differences = states.map((state) => this.differences(state, view))
     if (!differences.includes("")) {
       const what = differences.length === 0 ? "which no server has shown" : `which differs in ${differences[0]}`
       this.world.fail("exact", `${player.name} has a view of event ${view.seq}, ${what}`)
@@ -59,7 +68,8 @@ export class ExactnessOracle {
   private differences(state: Room.RoomState, view: RoomView): string {
     const folded = Room.view(this.game, state)
     const acks = Object.fromEntries(Object.keys(view.acks).map((seat) => [seat, folded.acks[seat]!]))
-    return firstDifferences(this.held({ ...folded, acks }), this.held(view), 3).map(({ path }) => path).join(", ")
+    const { held } = this.codec
+    return firstDifferences(held({ ...folded, acks }), held(view), 3).map(({ path }) => path).join(", ")
   }
 
   private beats(player: SimulatedPlayer, { epoch, view }: ShownView): void {

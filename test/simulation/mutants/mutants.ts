@@ -4,6 +4,7 @@ import { elections } from "./elections.ts"
 import { journal } from "./journal.ts"
 import { network } from "./network.ts"
 import { replication } from "./replication.ts"
+import { secrets } from "./secrets.ts"
 import { stored } from "./stored.ts"
 
-export const mutants = [...elections, ...replication, ...network, ...clients, ...journal, ...stored]
+export const mutants = [...elections, ...replication, ...network, ...clients, ...secrets, ...journal, ...stored]

@@ -3,6 +3,7 @@ import { games } from "../../../src/games/index.ts"
 import * as Simulation from "../../../src/simulation/Simulation.ts"
 import { scribbling } from "../../actions/notebook.ts"
 import type { Play } from "../../mutation/Mutant.ts"
+import { showdown } from "../../secrets/showdown.ts"
 import { playCatchUp } from "./catchUp.ts"
 import type { CatchUp, Scenario } from "./scenario.ts"
 
@@ -20,7 +21,7 @@ export const play: Play<Scenario | CatchUp> = (scenario, variation, trace) => {
     mode: "safety",
     ...scenario,
     seed: BigInt(variation + 1),
-    game: game === "notebook" ? scribbling("tick") : games[game]!,
+    game: game === "notebook" ? scribbling("tick") : game === "showdown" ? showdown("tick") : games[game]!,
     durationMs: durationMs + shift,
     script: { ...scenario, faults: shifted }
   }, { kept: 0, write: trace ?? null })

@@ -1,0 +1,16 @@
+/** The simulator's oracles, including the one for private views, accept a card game under random faults. */
+import { assert, it } from "vitest"
+import * as Simulation from "../../src/simulation/Simulation.ts"
+import { showdown } from "./showdown.ts"
+
+it.each([[1, false], [3, true]])(
+  "thin clients see only their own hands (seed %i)",
+  (seed, quorum) => {
+    const settings = { ...Simulation.defaults, nodes: 3, players: 4, quorum, durationMs: 15_000 }
+    const { violation } = Simulation.run({ ...settings, seed: BigInt(seed), game: showdown("tick") }, {
+      kept: 0,
+      write: null
+    })
+    assert.isNull(violation && violation.message)
+  }
+)

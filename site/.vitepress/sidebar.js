@@ -17,6 +17,7 @@ const sidebars = {
       "write-your-own-game",
       "browser-client",
       "actions",
+      "hidden-information",
       "rules",
       "test-your-program",
       "simulate-your-own-program",

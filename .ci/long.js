@@ -17,6 +17,7 @@ const aloneSecondsMax = 160
  */
 const seconds = {
   "test/actions/bursts.long.test.ts": 25,
+  "test/process/secrets.long.test.ts": 25,
   "test/secrets/hidden.long.test.ts": 15,
   "test/secrets/simulated.long.test.ts": 20,
   "test/actions/sequencing.long.test.ts": 15,

@@ -42,7 +42,11 @@ const once = Effect.scoped(Effect.gen(function*() {
     [3, 2, 1],
     (rank) => VirtualNode.start(lan, { rank, game, settings: { quorum, listenMs: 20, preempt: false } })
   )
-  yield* Effect.forEach(nodes, (node) => errand("warm-up player", node.run(seat(`rehearsal ${node.peerId}`))))
+  // If the rules throw, the seat is refused. That must not stop the node, whose own room reports the error.
+  yield* Effect.forEach(
+    nodes,
+    (node) => errand("warm-up player", Effect.ignore(node.run(seat(`rehearsal ${node.peerId}`))))
+  )
   yield* Effect.sleep(play)
   yield* nodes[0]!.kill
   yield* Effect.sleep(interregnum)

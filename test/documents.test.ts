@@ -18,7 +18,9 @@ const examples = filesBelow(root, "docs/examples")
 const fragments = filesBelow(root, "docs/fragments")
 
 test("every block of code is type-checked or run", () => {
-  const checked = [...examples, ...fragments].map(read)
+  // test/browser/templates.long.test.ts runs the templates. The docs quote them from one level of indentation.
+  const templates = filesBelow(root, "program/templates").map((path) => read(path).replace(/^ {2}/gm, ""))
+  const checked = [...[...examples, ...fragments].map(read), ...templates]
   // That test runs the page's first block in each listed language.
   const run = new Set(
     [...read("test/process/eventRelay.test.ts").matchAll(/\bexample\("(\w+)"/g)].map(([, language]) =>

@@ -11,7 +11,7 @@ const examples = join(docs, "examples")
 test("the docs show the examples verbatim", () => {
   const text = [
     "../README.md",
-    "write-your-own-game.md",
+    "from-scratch.md",
     "simulate-your-own-program.md",
     "raft-log.md",
     "test-your-program.md",

@@ -36,8 +36,8 @@ describe("the packages", () => {
     }
   })
 
-  it("scaffold a new game with the versions that they are tested with", () => {
-    const { dependencies, devDependencies } = JSON.parse(read("program/templates/all/package.json"))
+  it.each(["all", "arena", "cards"])("scaffold a new game with the versions that they are tested with: %s", (name) => {
+    const { dependencies, devDependencies } = JSON.parse(read(`program/templates/${name}/package.json`))
     for (const [name, range] of Object.entries({ ...dependencies, ...devDependencies })) {
       assert.strictEqual(range, name === "hostless" ? "file:vendor/hostless.tgz" : library.devDependencies[name], name)
     }

@@ -19,6 +19,8 @@ const sidebars = {
       "actions",
       "hidden-information",
       "rules",
+      "from-scratch",
+      "coming-from",
       "test-your-program",
       "simulate-your-own-program",
       "write-your-own-transport",

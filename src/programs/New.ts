@@ -12,14 +12,19 @@ import * as ExitCode from "./ExitCode.ts"
 /** The project cannot be created. `detail` gives the reason and what to do. */
 export class NewGameError extends Told<NewGameError>()("NewGameError", {}) {}
 
-/** Each is a directory of `program/templates`; `all` has the files they share. */
+/** Each is a directory of `program/templates`. */
 const templates = {
+  cards: "a React app with hidden hands, a turn timer and chat: Crazy Eights with bluffing",
+  arena: "a Vite app with a canvas, mouse and touch: a shooter for 16 players",
   tick: "real time, players join and leave freely: collect coins",
   match: "rounds with a lobby, a countdown and a winner: push each other off the ice",
   committed: "turn-based, moves are never lost: four in a row"
 }
 type Template = keyof typeof templates
 const kinds = Object.keys(templates) as Array<Template>
+
+/** These bring their own web app. The others are scenes in the built-in page, and share the files in `all`. */
+const isApp = (template: Template): boolean => template === "cards" || template === "arena"
 
 /** The game's name in the templates. */
 const placeholder = "my-game"
@@ -65,8 +70,11 @@ const vendorLibrary = (directory: string): Effect.Effect<void, NewGameError> =>
 const copyTemplate = (directory: string, template: Template): Effect.Effect<void, NewGameError> =>
   Effect.try({
     try: () => {
-      for (const folder of ["scene", "vendor"]) mkdirSync(join(directory, folder), { recursive: true })
-      for (const source of [ownFile("templates/all"), ownFile(`templates/${template}`)]) {
+      for (const folder of [isApp(template) ? "src" : "scene", "vendor"]) {
+        mkdirSync(join(directory, folder), { recursive: true })
+      }
+      for (const part of isApp(template) ? [template] : ["all", template]) {
+        const source = ownFile(`templates/${part}`)
         for (const file of readdirSync(source, { recursive: true, encoding: "utf8" })) {
           if (statSync(join(source, file)).isDirectory()) continue
           const text = readFileSync(join(source, file), "utf8").replaceAll(placeholder, basename(directory))
@@ -119,8 +127,10 @@ export const command = Command.make("new", options, ({ name, template }) =>
     }
     const given = Option.isSome(name) ? yield* check(name.value) : yield* askName
     const directory = resolve(given)
-    yield* write(directory, Option.getOrNull(template) ?? (Option.isSome(name) ? "tick" : yield* askTemplate))
-    yield* Console.log(`Created ${basename(directory)}. Next steps:\n\n  cd ${given}\n  npm install\n  npm start`)
+    const chosen = Option.getOrNull(template) ?? (Option.isSome(name) ? "tick" : yield* askTemplate)
+    yield* write(directory, chosen)
+    const play = isApp(chosen) ? "npm run dev" : "npm start"
+    yield* Console.log(`Created ${basename(directory)}. Next steps:\n\n  cd ${given}\n  npm install\n  ${play}`)
   }).pipe(Effect.catchTags({ NewGameError: ExitCode.complain, QuitException: () => ExitCode.failed }))).pipe(
-    Command.withDescription("Creates a game project with rules, a scene, a bot and tests.")
+    Command.withDescription("Creates a game project with rules, a page, a bot and tests.")
   )

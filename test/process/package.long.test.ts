@@ -44,7 +44,7 @@ const makeProject = (directory: string): string => {
   )
   const project = join(directory, "project")
   mkdirSync(project)
-  install(project, "write-your-own-game.md")
+  install(project, "from-scratch.md")
   succeed(project, "npm", ["pkg", "set", "type=module"])
   for (const name of readdirSync(examples)) copyFileSync(join(examples, name), join(project, name))
   copyFileSync(fileURLToPath(new URL("inferred.ts", import.meta.url)), join(project, "inferred.ts"))

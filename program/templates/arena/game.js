@@ -59,7 +59,15 @@ const launch = (world, { x, y } = anywhere(world)) => ({
   tick: world.tick
 })
 const newRock = (world) => ({ ...launch(world), health: rules.rockHealth })
-const spawn = (world) => ({ ...anywhere(world), vx: 0, vy: 0, health: rules.health, spawnAt: world.tick })
+const central = (world) => rules.size / 4 + roll(world, rules.size / 2)
+const spawn = (world) => ({
+  x: central(world),
+  y: central(world),
+  vx: 0,
+  vy: 0,
+  health: rules.health,
+  spawnAt: world.tick
+})
 
 /** The number of gems never changes: those that burst out here disappear elsewhere. */
 const spill = (world, from, count) => {

@@ -133,7 +133,9 @@ export class Liveness {
     for (const { name } of this.cluster.playing()) {
       // A player whose previous room ended may also have an older seat in this one.
       const seats = newest.seats.filter(({ profile }) => profile.name === `${name}-0`)
-      if (seats.length === 0 ? this.hasRoom(newest) : seats.every(({ awaySince }) => awaySince !== null)) {
+      // A player who has given up on that seat is a newcomer, and must wait for the end of a running match.
+      const isNewcomer = seats.length === 0 || this.oracles.isSeatless(`${name}-0`)
+      if (seats.every(({ awaySince }) => awaySince !== null) && (!isNewcomer || this.hasRoom(newest))) {
         return `the player at ${name} has no active seat`
       }
     }

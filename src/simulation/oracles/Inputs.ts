@@ -110,6 +110,8 @@ export class InputOracle {
   /** Each player's process and seat. */
   private readonly processes = new Map<string, SimulatedProcess>()
   private readonly seats = new Map<string, number>()
+  /** Players that have lost or been refused a seat, and have not been given another. */
+  readonly seatless = new Set<string>()
   /** Players whose room has ended and who have no seat in the next one yet. */
   private readonly roomless = new Set<string>()
 
@@ -122,6 +124,7 @@ export class InputOracle {
     if (record._tag === "seated") this.roomless.delete(player)
     else if (this.roomless.has(player)) return
     const account = this.account(player, record.seat)
+    this.seatless.delete(player)
     this.seats.set(player, record.seat)
     if (record._tag === "input") account.send(record.number, record.input, this.world.nowMs())
     else if (record._tag === "rebased") account.settle(Infinity)
@@ -132,6 +135,7 @@ export class InputOracle {
   unseated(process: SimulatedProcess, bot: number): void {
     const player = `${process.name}-${bot}`
     this.accounts.get(`${player}/${this.seats.get(player)}`)?.settle(Infinity)
+    this.seatless.add(player)
   }
 
   private acknowledged(

@@ -135,6 +135,11 @@ export class Oracles {
     this.inputs.unseated(process, bot)
   }
 
+  /** Whether the player is asking for a new seat, after losing one or being refused. */
+  isSeatless(player: string): boolean {
+    return this.inputs.seatless.has(player)
+  }
+
   /** Players with an unacknowledged input that was sent before this time. */
   unheard(beforeMs: number): ReadonlyArray<string> {
     return this.inputs.unheard(beforeMs)

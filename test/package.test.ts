@@ -25,7 +25,9 @@ describe("the packages", () => {
       "ws"
     ])
     for (const [name, range] of Object.entries(library.peerDependencies)) {
-      assert.strictEqual(library.devDependencies[name], range, `${name} is what it is tested with`)
+      // A narrower range would stop npm from installing hostless in an app that has another version and never uses ours.
+      const isInMostApps = name === "react" || name === "vite"
+      assert.strictEqual(range, isInMostApps ? "*" : library.devDependencies[name], name)
     }
     const create = JSON.parse(read("create-hostless/package.json"))
     for (const told of [version, program.version, create.version, create.dependencies["hostless-cli"]]) {

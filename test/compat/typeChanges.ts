@@ -113,8 +113,15 @@ export class TypeChanges {
 
   private isSameContainer(old: Ts.TypeReference, now: Ts.TypeReference): boolean {
     const { checker } = this
+    // Tuples with labelled elements have a different target in each declaration file.
+    const [before, after] = [old, now].map((type) =>
+      checker.isTupleType(type) ? type.target as Ts.TupleType : undefined
+    )
+    if (before && after) {
+      return before.readonly === after.readonly && `${before.elementFlags}` === `${after.elementFlags}`
+    }
     return old.target === now.target
-      ? checker.isTupleType(old) || isFromDependency(old.symbol)
+      ? isFromDependency(old.symbol)
       : checker.isArrayType(old) && checker.isArrayType(now)
   }
 

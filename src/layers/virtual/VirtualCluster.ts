@@ -7,6 +7,7 @@ import type { AnyGame } from "../../games/Game.ts"
 import { ClusterConfig, type ClusterSettings } from "../../services/ClusterConfig.ts"
 import type { ClusterStorage } from "../../services/ClusterStorage.ts"
 import * as ClusterGround from "../cluster/ClusterGround.ts"
+import type { Routes } from "../cluster/Routes.ts"
 import * as GatewayEngine from "../gateway/GatewayEngine.ts"
 import * as BeatChannelNone from "../health/BeatChannelNone.ts"
 import * as NodeIdentityFixed from "../identity/NodeIdentityFixed.ts"
@@ -32,7 +33,11 @@ const groundOf = (lan: VirtualLan, options: Options) =>
   )
 
 /** A cluster storage layer, which may use the runner's links. */
-export type Storage = Layer.Layer<ClusterStorage, unknown, Layer.Layer.Success<ReturnType<typeof groundOf>>>
+export type Storage = Layer.Layer<
+  ClusterStorage,
+  unknown,
+  Exclude<Layer.Layer.Success<ReturnType<typeof groundOf>>, Routes>
+>
 
 export const runnerLayer = (lan: VirtualLan, storage: Storage, options: Options & RunnerEngine.Options) =>
   ClusterGround.apart(

@@ -7,7 +7,6 @@ import * as NodeLink from "../core/screen/NodeLink.ts"
 import { encodeBody } from "../protocol/Frame.ts"
 import type { ScreenMessage } from "../protocol/Session.ts"
 import { type FromNode, readFromNode } from "../protocol/ViewBits.ts"
-import { Cable } from "./Cable.ts"
 import type { Endpoint, Socket } from "./Transport.ts"
 
 /** The backoff between connection attempts. */
@@ -33,7 +32,6 @@ export interface ConnectionEvents {
 export const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms))
 
 export class Connection {
-  readonly cable = new Cable()
   link = NodeLink.initial(performance.now())
   private socket: Socket | null = null
   private hangUp = (): void => {}
@@ -60,11 +58,8 @@ export class Connection {
 
   /** Returns false if there is no open connection. */
   readonly send = (message: ScreenMessage): boolean => {
-    const { socket } = this
-    if (socket === null) return false
-    const body = encodeBody(message, "msgpack")
-    this.cable.up.pass(body.length, () => this.socket === socket && socket.send(body))
-    return true
+    this.socket?.send(encodeBody(message, "msgpack"))
+    return this.socket !== null
   }
 
   put(input: NodeLink.Input): void {
@@ -106,7 +101,7 @@ export class Connection {
         message: (body) => {
           alive = KeepAlive.heard(alive, performance.now())
           const message = readFromNode(body)
-          if (message !== null) this.cable.down.pass(body.length, () => isOver || this.events.message(message))
+          if (message !== null && !isOver) this.events.message(message)
         },
         closed: end
       })

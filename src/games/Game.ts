@@ -13,7 +13,7 @@
 import { Either, ParseResult, type Schema } from "effect"
 import type { Rules } from "../core/Rules.ts"
 import * as Seats from "../core/Seats.ts"
-import { forTest, type SecretRandom } from "../core/SecretRandom.ts"
+import type { SecretRandom } from "../core/SecretRandom.ts"
 import { hasSecrets } from "../core/Secrets.ts"
 import type { SeatId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
@@ -162,7 +162,8 @@ const exactly = (schema: Schema.Schema.AnyNoContext) => (value: unknown) =>
 /** Checks the initial state and view strictly, because fields missing from a schema would be lost in replication. */
 const checkInitial = (game: AnyGame): string | null => {
   const { initial, match, State, View, view } = game
-  const secret = hasSecrets(game) ? forTest(0) : null
+  // A literal keeps the cipher out of the bundles of games that never draw from it.
+  const secret: SecretRandom | null = hasSecrets(game) ? { key: "0".repeat(32), drawn: 0 } : null
   const first = () => secret === null ? initial(0, match?.defaults) : initial(0, match?.defaults, secret)
   const problem = checkRule("initial", "State", () => exactly(State)(first()))
     ?? notPlainField(State, first())

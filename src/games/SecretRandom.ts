@@ -1,7 +1,7 @@
 /** The generator for hidden information, together with the schema for storing it in a game's state. */
 import { Schema } from "effect"
 import type { SecretRandom } from "../core/SecretRandom.ts"
-import { RoomSecret } from "../protocol/Event.ts"
+import { RoomSecret } from "../protocol/Ids.ts"
 
 export { forTest, nextInt, type SecretRandom, shuffle } from "../core/SecretRandom.ts"
 

@@ -6,7 +6,8 @@
  */
 import { Schema } from "effect"
 import { Actions, Actor, Receipts } from "./Action.ts"
-import { Clock, Count, InputNumber, PeerId, Profile, RoomId, SeatId, Seq, TokenHash } from "./Ids.ts"
+import { Clock, Count, InputNumber, PeerId, Profile, RoomId, RoomSecret, SeatId, Seq, TokenHash } from "./Ids.ts"
+import { LineageEntry } from "./Lineage.ts"
 import { Act, Match, RoomOptions } from "./Match.ts"
 import { Measure, Moderation } from "./Moderation.ts"
 import { ReignCause, ReignRef } from "./Reign.ts"
@@ -35,8 +36,7 @@ export const Predecessor = Schema.Struct({
   why: Schema.optionalWith(EndReason, { exact: true })
 })
 
-/** The 128 random bits, in hex, from which a game with secrets deals. Only nodes ever receive them. */
-export const RoomSecret = Schema.String.pipe(Schema.pattern(/^[0-9a-f]{32}$/))
+export { RoomSecret }
 
 /** Creates the room with a seed and the game's options. Always the first event. */
 export const Opened = Schema.TaggedStruct("opened", {
@@ -151,9 +151,7 @@ export const seatsMax = 256
 /** The maximum number of reigns in a room's lineage. */
 export const lineageMax = 32
 
-/** One reign in a room's history, with its first event and the clock before that event. */
-export const LineageEntry = Schema.Struct({ reign: ReignRef, seq: Seq, clock: Clock })
-export type LineageEntry = typeof LineageEntry.Type
+export { LineageEntry }
 
 /** A room's complete state. */
 export const RoomSnapshot = Schema.Struct({

@@ -80,13 +80,4 @@ export const Recording = Schema.Struct({
 })
 export type Recording = typeof Recording.Type
 
-/**
- * A problem that does not stop play: the journal's disk is `slow`, the journal has `stopped`, or the node's state
- * `differed` from the host's.
- */
-export const Trouble = Schema.Struct({
-  what: Schema.Literal("slow", "stopped", "differed"),
-  /** A message for the operator. */
-  detail: Schema.String
-})
-export type Trouble = typeof Trouble.Type
+export { Trouble } from "./Condition.ts"

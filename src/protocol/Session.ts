@@ -11,13 +11,12 @@
  */
 import { Schema } from "effect"
 import * as Action from "./Action.ts"
+import { NodeState, Trouble } from "./Condition.ts"
 import { Port, Unanswered } from "./Discovery.ts"
 import { Count, Epoch, Name, PeerId, Profile, RoomId, SeatId, SeatToken } from "./Ids.ts"
 import { inputsPerMessageMax, NumberedInput, SeatRefusal } from "./Input.ts"
-import { Trouble } from "./Journal.ts"
 import { Act, RoomOptions, Stage } from "./Match.ts"
 import { membersMax, ReignCause } from "./Reign.ts"
-import { NodeState } from "./Status.ts"
 import { OwnView, RoomView } from "./View.ts"
 
 /** Increases with each `join` of a client, across all nodes. It is meaningful only to that client. At most 2³² − 1. */

@@ -1,21 +1,12 @@
 /** `GET /api/status`: the cluster as one node sees it. Stable: fields are added, never changed or removed. */
 import { Schema } from "effect"
+import { NodeState, Trouble } from "./Condition.ts"
 import { OtherProtocol, Unanswered } from "./Discovery.ts"
 import { Clock, Count, Epoch, GroupId, Name, PeerId, RoomId, SeatId, Seq } from "./Ids.ts"
-import { Trouble } from "./Journal.ts"
 import { Stage } from "./Match.ts"
 import { ReignCause } from "./Reign.ts"
 
-/**
- * A peer's state.
- * - `up`: it is playing with this node.
- * - `suspect`: it has stopped responding.
- * - `stalled`: it responds but is not receiving its host's events.
- * - `waiting`: it responds but has no host, or a different host from this node.
- * - `down`: its link has closed.
- */
-export const NodeState = Schema.Literal("up", "suspect", "stalled", "waiting", "down")
-export type NodeState = typeof NodeState.Type
+export { NodeState }
 
 export const PeerStatus = Schema.Struct({
   peerId: PeerId,

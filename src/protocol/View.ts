@@ -1,7 +1,7 @@
 /** The view of a room that clients receive, either in full (a snapshot) or as a delta against an earlier view. */
 import { Schema } from "effect"
-import { LineageEntry } from "./Event.ts"
 import { Clock, Count, InputNumber, PeerId, Profile, RoomId, SeatId, Seq } from "./Ids.ts"
+import { LineageEntry } from "./Lineage.ts"
 import { MatchView } from "./Match.ts"
 import { ModerationView } from "./Moderation.ts"
 import { rare } from "./Wire.ts"

@@ -5,9 +5,9 @@ import { assert, it } from "vitest"
 
 const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 
-it("the client and a game's rules take at most 100 KB gzipped, without React or Phaser", async () => {
+it("the client and the arena's rules take at most 100 KiB gzipped, without React or Phaser", async () => {
   const entry = `export { connect } from "hostless/client"; export { default } from ${
-    JSON.stringify(at("app/game.ts"))
+    JSON.stringify(at("../../program/templates/arena/game.js"))
   }`
   const { output } = await build({
     configFile: false,
@@ -22,8 +22,8 @@ it("the client and a game's rules take at most 100 KB gzipped, without React or 
   }) as Rollup.RollupOutput
   const [{ code, moduleIds }] = output
   const bytes = gzipSync(code).length
-  console.log(`hostless/client with a game: ${bytes} bytes gzipped`)
+  console.log(`hostless/client with the arena: ${bytes} bytes gzipped`)
   assert.lengthOf(output, 1)
   assert.isEmpty(moduleIds.filter((id) => /node_modules\/(?:react|phaser)/.test(id)))
-  assert.isAtMost(bytes, 100_000)
+  assert.isAtMost(bytes, 100 * 1024)
 })

@@ -17,6 +17,7 @@ import type { BotLevel, Cluster, Welcome } from "../../protocol/Session.ts"
 import { isShowing } from "../../protocol/Showing.ts"
 import type { RoomView } from "../../protocol/View.ts"
 import { Controls } from "./controls/Controls.ts"
+import { Cable } from "./net/Cable.ts"
 import type { Carried } from "./net/Carried.ts"
 import type { Arrival } from "./net/Moving.ts"
 import { pageInfo } from "./net/PageInfo.ts"
@@ -33,6 +34,7 @@ import { reducedMotion, theme } from "./theme.ts"
 import { words } from "./words/words.ts"
 
 export class Controller {
+  readonly cable = new Cable()
   readonly client: Client
   readonly controls: Controls
   readonly sounds: Sounds
@@ -50,7 +52,7 @@ export class Controller {
     this.set(state.demoUrl, Place.demoUrl())
     this.set(state.evening, Evening.fromText(Place.evening()))
     this.controls = new Controls(() => this.get(state.presence).stance === "playing")
-    this.node = webSocketEndpoint(Place.beside("./"), arrival.key, WebSocket)
+    this.node = this.cable.to(webSocketEndpoint(Place.beside("./"), arrival.key, WebSocket))
     this.client = new Client({
       link: this.linked,
       seek: () => seek(this.client, this.node, { luggage: this.luggage, carried: this.carried }).then(() => null),

@@ -26,7 +26,7 @@ const Graph = ({ name, values }: { readonly name: string; readonly values: Reado
 
 const Connection = (): JSX.Element => {
   const controller = useController()
-  const { conditions } = controller.client.connection.cable
+  const { conditions } = controller.cable
   const [gauges] = useState(() => new Gauges(controller))
   const [, redraw] = useReducer((count) => count + 1, 0)
   const [pingMs, reigns] = [useAtomValue(state.pingMs), useAtomValue(state.reigns)]

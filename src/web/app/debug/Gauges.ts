@@ -41,7 +41,7 @@ export class Gauges {
   }
 
   sample(nowMs: number, pingMs: number): void {
-    const { connection: { cable: { down, up } }, play } = this.controller.client
+    const { cable: { down, up }, play } = this.controller
     const totals = {
       "Ticks/s": play.shown?.view.clock ?? NaN,
       "Mispredicted px/s": play.mispredicted,

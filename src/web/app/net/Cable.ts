@@ -1,4 +1,5 @@
 /** Counts the traffic between the page and its node, and adds the delay, jitter and loss set in the debug panel. */
+import type { Endpoint } from "../../../client/Transport.ts"
 
 /**
  * A WebSocket never loses messages. TCP retransmits a lost packet after this delay, holding up everything behind it.
@@ -35,4 +36,16 @@ export class Cable {
   readonly conditions = { delay: 0, jitter: 0, loss: 0 }
   readonly up: Channel = new Channel(this.conditions)
   readonly down: Channel = new Channel(this.conditions)
+
+  /** The same node, reached through this cable. */
+  to(endpoint: Endpoint): Endpoint {
+    const open: Endpoint["open"] = (events) => {
+      const socket = endpoint.open({
+        ...events,
+        message: (body) => this.down.pass(body.length, () => events.message(body))
+      })
+      return { ...socket, send: (body) => this.up.pass(body.length, () => socket.send(body)) }
+    }
+    return { ...endpoint, open }
+  }
 }

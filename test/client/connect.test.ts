@@ -1,12 +1,13 @@
 /** `connect` against three virtual nodes, with fake timers. */
-import { Clock, Effect, Exit, Logger, LogLevel, Scope } from "effect"
+import { Clock, Context, Effect, Exit, Logger, LogLevel, Schema, Scope } from "effect"
 import { afterEach, assert, beforeEach, describe, expect, it, vi } from "vitest"
 import { connect, type ConnectOptions, type Endpoint, type StorageLike } from "../../src/client/index.ts"
 import { sourceOf } from "../../src/core/admission/Source.ts"
-import type { AnyGame } from "../../src/games/Game.ts"
+import { type AnyGame, define } from "../../src/games/Game.ts"
 import { Pong } from "../../src/games/Pong.ts"
+import { Screens } from "../../src/services/Screens.ts"
 import { notebook } from "../actions/notebook.ts"
-import { type Machine, screensOf, start } from "../actions/shapes.ts"
+import { type Machine, start } from "../actions/shapes.ts"
 
 const game = notebook("tick")
 
@@ -35,7 +36,7 @@ const endpointOf = (machine: Machine): Endpoint => ({
   open: (events) => {
     if (!machine.isAlive) return { send: () => {}, close: () => {} }
     setTimeout(events.opened, 1)
-    const screen = screensOf(machine).attach({
+    const screen = Context.unsafeGet(machine.services, Screens).attach({
       isOpen: () => true,
       bufferedBytes: () => 0,
       send: (body) => void setTimeout(events.message, 1, body.slice()),
@@ -135,6 +136,19 @@ describe("a connected room", () => {
     room.onFrame((frame) => points.push(frame.points["ball"]))
     await until(() => points.length > 2)
     assert.deepEqual(points[2], [1, 2])
+  })
+
+  it("shows each seat its own private view, and a spectator none", async () => {
+    const { open } = await cluster(define({
+      ...game,
+      View: Schema.Null,
+      view: () => null,
+      PrivateView: Schema.Array(Schema.Int),
+      privateView: (notes, seat) => notes[seat] ?? []
+    } as AnyGame))
+    const [ada, bo, watcher] = [await open(), await open(), await open({ spectate: true })]
+    await settled(Promise.all([ada.send({ note: 1 }), bo.send({ note: 2 })]))
+    assert.deepEqual([ada.privateView, bo.privateView, watcher.privateView], [[1], [2], null])
   })
 
   it("explains why it cannot connect", async () => {

@@ -51,7 +51,7 @@ export const PlayerStatus = Schema.Struct({
   gamesWon: Schema.Number,
   node: PeerId,
   away: Schema.Boolean,
-  /** The number of the last applied input. `inputHash` is the running hash of all applied inputs. */
+  /** The number of the last applied input. `inputHash` is the hash of all of them, or 0 in a game with secrets. */
   lastInput: Count,
   inputHash: Count
 })

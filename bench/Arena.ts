@@ -1,0 +1,95 @@
+/** What the arena template costs with 16 clients: bytes per tick, and the host's CPU relative to the game's `step`. */
+import { Command } from "@effect/cli"
+import { FileSystem } from "@effect/platform"
+import { Console, Effect } from "effect"
+import { join, resolve } from "node:path"
+import { pathToFileURL } from "node:url"
+import { viewCodec } from "../src/core/screen/ViewCodec.ts"
+import type { AnyGame } from "../src/games/Game.ts"
+import * as BenchCluster from "../src/programs/bench/BenchCluster.ts"
+import * as ExitCode from "../src/programs/ExitCode.ts"
+import * as Hosting from "./arena/Hosting.ts"
+import * as Players from "./arena/Players.ts"
+
+const [clients, warmUpMs, measuredMs] = [16, 12_000, 20_000]
+
+/** Served in place of the game. It measures `step` and the whole process with one clock, and logs both every second. */
+const timedGame = `
+import { appendFileSync } from "node:fs"
+import game from "./game.js"
+const cpuMicros = ({ system, user } = process.cpuUsage()) => system + user
+let [ticks, stepMicros] = [0, 0]
+const step = (state, inputs) => {
+  const before = cpuMicros()
+  const next = game.step(state, inputs)
+  const hostMicros = cpuMicros()
+  stepMicros += hostMicros - before
+  if (++ticks % game.tickRate === 0) {
+    const totals = { ticks, stepMicros, hostMicros, ships: Object.keys(next.ships).length }
+    appendFileSync(new URL("totals.jsonl", import.meta.url), JSON.stringify(totals) + "\\n")
+  }
+  return next
+}
+export default { ...game, step }
+`
+
+type Totals = Readonly<Record<"ticks" | "stepMicros" | "hostMicros" | "ships", number>>
+
+/** Copies the template into a temporary project that uses this clone. */
+const project = Effect.gen(function*() {
+  const files = yield* FileSystem.FileSystem
+  const directory = join(yield* files.makeTempDirectoryScoped({ prefix: "hostless-arena-" }), "arena")
+  yield* files.copy(resolve("program/templates/arena"), directory)
+  yield* files.makeDirectory(join(directory, "node_modules"))
+  yield* files.symlink(resolve("."), join(directory, "node_modules/hostless"))
+  yield* files.symlink(resolve("node_modules/effect"), join(directory, "node_modules/effect"))
+  yield* files.writeFileString(join(directory, "package.json"), JSON.stringify({ type: "module" }))
+  yield* files.writeFileString(join(directory, "timed.js"), timedGame)
+  return directory
+}).pipe(Effect.orDie)
+
+const served = Effect.fnUntraced(function*(directory: string, game: AnyGame) {
+  const files = yield* FileSystem.FileSystem
+  const cluster = yield* BenchCluster.make(1, {
+    command: ["serve", "--game", join(directory, "timed.js")],
+    isSettled: () => true
+  })
+  yield* cluster.settle
+  const [codec, traffic] = [viewCodec(game), { bytes: 0, inputs: 0 }]
+  for (let index = 0; index < clients; index++) {
+    yield* Players.start(cluster.nodes()[0]!.page, game, codec, index, traffic)
+  }
+  const look = Effect.map(
+    Effect.orDie(files.readFileString(join(directory, "totals.jsonl"))),
+    (text) => ({ ...JSON.parse(text.trim().split("\n").at(-1)!) as Totals, ...traffic })
+  )
+  const [from, to] = [yield* Effect.delay(look, warmUpMs), yield* Effect.delay(look, measuredMs)]
+  const [stepMicros, hostMicros] = (["stepMicros", "hostMicros"] as const).map((name) =>
+    (to[name] - from[name]) / (to.ticks - from.ticks)
+  ) as [number, number]
+  const ticks = measuredMs / 1_000 * game.tickRate
+  return [
+    `${to.ships} players, ${((to.inputs - from.inputs) / ticks).toFixed(1)} inputs per tick`,
+    `${((to.bytes - from.bytes) / ticks / clients).toFixed(1)} bytes per tick and client`,
+    `step: ${stepMicros.toFixed(0)} µs per tick`,
+    `process: ${hostMicros.toFixed(0)} µs per tick`,
+    `process / step: ${(hostMicros / stepMicros).toFixed(2)}`
+  ].join("\n")
+}, Effect.scoped)
+
+const study = Effect.gen(function*() {
+  const directory = yield* project
+  const { default: game }: { readonly default: AnyGame } = yield* Effect.promise(() =>
+    import(pathToFileURL(join(directory, "game.js")).href)
+  )
+  yield* Console.log(`A server with WebSocket clients\n${yield* served(directory, game)}\n`)
+  yield* Console.log(`The host's parts, without sockets\n${Hosting.measure(game, clients, 20)}`)
+})
+
+export const command = Command.make(
+  "arena",
+  {},
+  () => Effect.catchTag(Effect.scoped(study), "BenchError", ExitCode.complain)
+).pipe(
+  Command.withDescription("Bytes per tick and the host's CPU for the arena template with 16 clients.")
+)

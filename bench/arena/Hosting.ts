@@ -1,0 +1,64 @@
+/** Replays a bot match through the host's code for applying events and producing messages, without sockets. */
+import * as Room from "../../src/core/Room.ts"
+import { RoomFeed } from "../../src/core/screen/RoomFeed.ts"
+import { type ViewCodec, viewCodec } from "../../src/core/screen/ViewCodec.ts"
+import { ViewSender } from "../../src/core/screen/ViewSender.ts"
+import type { AnyGame } from "../../src/games/Game.ts"
+import { guard } from "../../src/protocol/Validation.ts"
+import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
+import { history } from "../../src/simulation/BotMatch.ts"
+
+const rounds = 7
+
+/** Returns the milliseconds spent in each part, and the bytes sent. `step` is a part of `apply`. */
+const host = (rules: AnyGame, codec: ViewCodec, opened: Room.RoomState, events: ReadonlyArray<Room.Event>) => {
+  const ms = { step: 0, apply: 0, validate: 0, hash: 0, view: 0, encode: 0 }
+  const timed = <A>(part: keyof typeof ms, work: () => A): A => {
+    const startMs = performance.now()
+    const result = work()
+    ms[part] += performance.now() - startMs
+    return result
+  }
+  const game: AnyGame = { ...rules, step: (state, inputs) => timed("step", () => rules.step(state, inputs)) }
+  const isInput = guard(game.Input)
+  const feed = new RoomFeed(codec, game.tickRate, { encoded: 0 })
+  const senders = new Map<number, ViewSender>()
+  let [state, bytes] = [opened, 0]
+  let previous: Parameters<typeof Room.view>[2]
+  for (const event of events) {
+    if (event._tag === "seated") {
+      senders.set(event.seat, Object.assign(new ViewSender(false), { readsBits: true, foresees: true }))
+    }
+    if (event._tag === "tick") timed("validate", () => event.inputs.every(([, , input]) => isInput(input)))
+    state = timed("apply", () => Room.apply(game, state, event, state.reign) as Room.RoomState)
+    if (state.seq % ClusterConfig.defaults.digestEvery === 0) timed("hash", () => Room.hash(state))
+    const view = timed("view", () => Room.view(game, state, previous))
+    previous = { state, view }
+    timed("encode", () => {
+      feed.show({ epoch: state.reign.epoch, view })
+      for (const { seat } of state.seats) {
+        const sender = senders.get(seat)!
+        if (sender.isDue(feed, seat)) bytes += sender.take(feed, 1, seat)!.length
+      }
+    })
+  }
+  return { ms, bytes }
+}
+
+/** Reports the round with the median ratio, after one round of warm-up. */
+export const measure = (game: AnyGame, clients: number, seconds: number): string => {
+  const ticks = seconds * game.tickRate
+  const played = [...history(game, clients, ticks)]
+  const [codec, events] = [viewCodec(game), played.map(({ event }) => event)]
+  const all = Array.from({ length: rounds + 1 }, () => {
+    const { bytes, ms: { apply, step, ...others } } = host(game, codec, played[0]!.before, events)
+    const parts = { step, apply: apply - step, ...others }
+    return { bytes, parts, ratio: Object.values(parts).reduce((sum, ms) => sum + ms) / step }
+  }).slice(1).sort((a, b) => a.ratio - b.ratio)
+  const { bytes, parts, ratio } = all[rounds >> 1]!
+  return [
+    `${(bytes / ticks / clients).toFixed(1)} bytes per tick and client`,
+    ...Object.entries(parts).map(([part, ms]) => `${part}: ${(ms * 1_000 / ticks).toFixed(1)} µs per tick`),
+    `host / step: ${ratio.toFixed(2)} (${all[0]!.ratio.toFixed(2)} to ${all.at(-1)!.ratio.toFixed(2)})`
+  ].join("\n")
+}

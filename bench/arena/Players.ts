@@ -1,0 +1,60 @@
+/** A client that connects as a page does, and is played by the game's bot. */
+import { Effect } from "effect"
+import { WebSocket } from "ws"
+import { source } from "../../src/core/Random.ts"
+import * as Session from "../../src/core/screen/State.ts"
+import { step } from "../../src/core/screen/Step.ts"
+import type { ViewCodec } from "../../src/core/screen/ViewCodec.ts"
+import type { ReceivedView } from "../../src/core/screen/Views.ts"
+import type { AnyGame } from "../../src/games/Game.ts"
+import { protocolVersion } from "../../src/protocol/Discovery.ts"
+import { encodeBody } from "../../src/protocol/Frame.ts"
+import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
+import { guard } from "../../src/protocol/Validation.ts"
+import { RoomView } from "../../src/protocol/View.ts"
+import { readFromNode } from "../../src/protocol/ViewBits.ts"
+
+const isView = guard(RoomView)
+
+/** Totals of all clients. `bytes` counts every message received, without WebSocket and TCP headers. */
+export interface Traffic {
+  bytes: number
+  inputs: number
+}
+
+/** Plays until the scope closes. */
+export const start = (page: string, game: AnyGame, codec: ViewCodec, index: number, traffic: Traffic) => {
+  const { hash, host } = new URL(page)
+  const open = (): WebSocket => {
+    const socket = new WebSocket(`ws://${host}/session`, { headers: { "hostless-key": hash.slice(5) } })
+    const send = (message: object): void => socket.send(encodeBody(message, "msgpack"))
+    const chance = source(index + 1)
+    let session = Session.initial({ version: protocolVersion, isView, foresees: true })
+    let [memory, number]: [unknown, number] = [game.bot!.start, 0]
+    const play = ({ epoch, view }: ReceivedView): void => {
+      const seat = Session.seatIn(session, view)
+      if (seat === null) return
+      const thought = game.bot!.think(view.game, seat, memory, chance)
+      memory = thought.memory
+      if (thought.input === null) return
+      traffic.inputs++
+      send({ _tag: "inputs", epoch, inputs: [[++number, thought.input]] })
+    }
+    const put = (input: Session.Input): void => {
+      const { outputs, state } = step(session, input, performance.now())
+      session = state
+      for (const output of outputs) {
+        if (output._tag === "send") send(output.message)
+        if (output._tag === "viewed") play(output.shown)
+      }
+    }
+    const token = `${index}`.padStart(32, "a") as SeatToken
+    put({ _tag: "reads", codec })
+    put({ _tag: "enter", room: mainRoom, player: { token, profile: { name: `Bot ${index}`, color: "#d84a63" } } })
+    return socket.on("error", () => {}).on("message", (data: Buffer) => {
+      traffic.bytes += data.length
+      put({ _tag: "received", message: readFromNode(new Uint8Array(data))! })
+    })
+  }
+  return Effect.acquireRelease(Effect.sync(open), (socket) => Effect.sync(() => socket.terminate()))
+}

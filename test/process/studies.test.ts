@@ -7,6 +7,7 @@ import { run } from "./nodes.ts"
 import * as Studies from "./studies.ts"
 
 const names = [
+  "arena",
   "blackout",
   "broker",
   "broker-failover",

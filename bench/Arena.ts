@@ -1,13 +1,14 @@
 /** What the arena template costs with 16 clients: bytes per tick, and the host's CPU relative to the game's `step`. */
-import { Command } from "@effect/cli"
+import { Command, Options } from "@effect/cli"
 import { FileSystem } from "@effect/platform"
-import { Console, Effect } from "effect"
+import { Effect } from "effect"
 import { join, resolve } from "node:path"
 import { pathToFileURL } from "node:url"
 import { viewCodec } from "../src/core/screen/ViewCodec.ts"
 import type { AnyGame } from "../src/games/Game.ts"
 import * as BenchCluster from "../src/programs/bench/BenchCluster.ts"
 import * as ExitCode from "../src/programs/ExitCode.ts"
+import * as Figures from "../src/programs/Figures.ts"
 import * as Hosting from "./arena/Hosting.ts"
 import * as Players from "./arena/Players.ts"
 
@@ -68,13 +69,14 @@ const served = Effect.fnUntraced(function*(directory: string, game: AnyGame) {
     (to[name] - from[name]) / (to.ticks - from.ticks)
   ) as [number, number]
   const ticks = measuredMs / 1_000 * game.tickRate
-  return [
-    `${to.ships} players, ${((to.inputs - from.inputs) / ticks).toFixed(1)} inputs per tick`,
-    `${((to.bytes - from.bytes) / ticks / clients).toFixed(1)} bytes per tick and client`,
-    `step: ${stepMicros.toFixed(0)} µs per tick`,
-    `process: ${hostMicros.toFixed(0)} µs per tick`,
-    `process / step: ${(hostMicros / stepMicros).toFixed(2)}`
-  ].join("\n")
+  return {
+    players: to.ships,
+    inputs: (to.inputs - from.inputs) / ticks,
+    bytesPerClient: (to.bytes - from.bytes) / ticks / clients,
+    stepMicros,
+    processMicros: hostMicros,
+    ratioToStep: hostMicros / stepMicros
+  }
 }, Effect.scoped)
 
 const study = Effect.gen(function*() {
@@ -82,14 +84,21 @@ const study = Effect.gen(function*() {
   const { default: game }: { readonly default: AnyGame } = yield* Effect.promise(() =>
     import(pathToFileURL(join(directory, "game.js")).href)
   )
-  yield* Console.log(`A server with WebSocket clients\n${yield* served(directory, game)}\n`)
-  yield* Console.log(`The host's parts, without sockets\n${Hosting.measure(game, clients, 20)}`)
+  return { server: yield* served(directory, game), withoutSockets: Hosting.measure(game, clients, 20) }
 })
 
-export const command = Command.make(
-  "arena",
-  {},
-  () => Effect.catchTag(Effect.scoped(study), "BenchError", ExitCode.complain)
-).pipe(
-  Command.withDescription("Bytes per tick and the host's CPU for the arena template with 16 clients.")
-)
+const rows = (figures: Readonly<Record<string, number>>): string =>
+  Object.entries(figures).map(([name, value]) => `  ${name.padEnd(16)} ${value.toFixed(1)}`).join("\n")
+
+const describe = ({ server, withoutSockets }: Effect.Effect.Success<typeof study>): string =>
+  `A server with WebSocket clients, per tick\n${rows(server)}\nThe host's parts, without sockets\n${
+    rows(withoutSockets)
+  }`
+
+const json = Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
+
+export const command = Command.make("arena", { json }, (given) =>
+  Effect.scoped(study).pipe(
+    Effect.flatMap(Figures.tell(given, describe, ({ server }) => server.players === clients)),
+    Effect.catchTag("BenchError", ExitCode.complain)
+  )).pipe(Command.withDescription("Bytes per tick and the host's CPU for the arena template with 16 clients."))

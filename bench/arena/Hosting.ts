@@ -46,7 +46,7 @@ const host = (rules: AnyGame, codec: ViewCodec, opened: Room.RoomState, events: 
 }
 
 /** Reports the round with the median ratio, after one round of warm-up. */
-export const measure = (game: AnyGame, clients: number, seconds: number): string => {
+export const measure = (game: AnyGame, clients: number, seconds: number) => {
   const ticks = seconds * game.tickRate
   const played = [...history(game, clients, ticks)]
   const [codec, events] = [viewCodec(game), played.map(({ event }) => event)]
@@ -56,9 +56,6 @@ export const measure = (game: AnyGame, clients: number, seconds: number): string
     return { bytes, parts, ratio: Object.values(parts).reduce((sum, ms) => sum + ms) / step }
   }).slice(1).sort((a, b) => a.ratio - b.ratio)
   const { bytes, parts, ratio } = all[rounds >> 1]!
-  return [
-    `${(bytes / ticks / clients).toFixed(1)} bytes per tick and client`,
-    ...Object.entries(parts).map(([part, ms]) => `${part}: ${(ms * 1_000 / ticks).toFixed(1)} µs per tick`),
-    `host / step: ${ratio.toFixed(2)} (${all[0]!.ratio.toFixed(2)} to ${all.at(-1)!.ratio.toFixed(2)})`
-  ].join("\n")
+  const micros = Object.fromEntries(Object.entries(parts).map(([part, ms]) => [`${part}Micros`, ms * 1_000 / ticks]))
+  return { bytesPerClient: bytes / ticks / clients, ...micros, ratioToStep: ratio }
 }

@@ -39,7 +39,7 @@ const seconds = {
   "test/browser/raftian.test.ts": 60,
   "test/browser/raftianNodes.long.test.ts": 100,
   "test/browser/site.long.test.ts": 60,
-  "test/browser/templates.long.test.ts": 160,
+  "test/browser/templates.long.test.ts": 200,
   "test/cluster/blackout-cause.long.test.ts": 5,
   "test/cluster/bridges.long.test.ts": 70,
   "test/cluster/stored-matches.long.test.ts": 20,

@@ -36,6 +36,7 @@ const seconds = {
   "test/browser/ownApp.long.test.ts": 90,
   "test/client/size.long.test.ts": 10,
   "test/browser/pictures.long.test.ts": 160,
+  "test/browser/plainScene.long.test.ts": 40,
   "test/browser/raftian.test.ts": 60,
   "test/browser/raftianNodes.long.test.ts": 100,
   "test/browser/site.long.test.ts": 60,

@@ -96,6 +96,11 @@ export class Client {
     this.put({ _tag: "reads", codec: this.play.use(played, tickRate) })
   }
 
+  /** Reads views by the game's rules, for a scene that does not include them. */
+  useRules(rules: Played["game"]): void {
+    this.put({ _tag: "reads", codec: this.play.useRules(rules) })
+  }
+
   /** Shows a room, and plays in it unless `player` is null. */
   enter(room: RoomId, player: Session.Player | null, spectatorName?: string): void {
     if (room !== this.session.room) {

@@ -107,6 +107,12 @@ export class Play {
     return this.codec
   }
 
+  /** Reads views by the game's rules instead of the scene's `game`, and returns their codec. */
+  useRules(rules: Viewed): ViewCodec {
+    this.codec = viewCodec(rules)
+    return this.codec
+  }
+
   private get foreseenTicks(): number {
     return this.codec?.next == null ? 0 : Math.floor(foreseenMsMax * this.tickRate / 1_000)
   }

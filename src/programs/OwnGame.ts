@@ -10,6 +10,7 @@ import { prepare } from "../games/Prepare.ts"
 import * as ChildNode from "./ChildNode.ts"
 import * as MutationWatch from "./MutationWatch.ts"
 import * as Reloading from "./Reloading.ts"
+import * as RulesModules from "./RulesModules.ts"
 
 const isGame = (value: unknown): value is AnyGame =>
   Predicate.isRecord(value) &&
@@ -67,7 +68,7 @@ const read = (file: string) => async (address: string): Promise<AnyGame> => {
 /** Loads the game once. Fails with a message for the user. */
 export const load = (file: string): Effect.Effect<AnyGame, string> =>
   Effect.tryPromise({
-    try: () => read(file)(pathToFileURL(resolve(file)).href),
+    try: async () => RulesModules.attach(await read(file)(pathToFileURL(resolve(file)).href), file, false),
     catch: (error) => loadFailure(file, error)
   })
 
@@ -106,7 +107,8 @@ export const argument = Args.text({ name: "file" }).pipe(
           const watched = (address: string): Promise<AnyGame> =>
             read(file)(address).then((game) => isProduction ? game : MutationWatch.watching(game))
           const game = await watched(pathToFileURL(path).href)
-          return { file, game: Reloading.follow(path, game, watched, (error) => describe(path, error), report) }
+          const followed = Reloading.follow(path, game, watched, (error) => describe(path, error), report)
+          return { file, game: await RulesModules.attach(followed, path, true) }
         },
         catch: (error) => HelpDoc.p(loadFailure(file, error))
       }))

@@ -14,7 +14,10 @@ import type { Stage as MatchStage } from "../protocol/Match.ts"
 
 export type { Point, Points } from "../core/smoothing/Smoothing.ts"
 
-/** The parts of a game that a scene needs. Pass a complete `Game`, or just `{ name }`. */
+/**
+ * The parts of a game that a scene needs. Pass a complete `Game`, or just `{ name }`. Without `View`, the page
+ * takes `View` and `ahead` from the rules if the node was started with a game file.
+ */
 export interface PlayedGame<Input = any, View = any> {
   readonly name: string
   /** Ticks per second. The node's value takes precedence. */

@@ -35,9 +35,9 @@ const sceneSecret = ({ ownKey, page }: PageSocket): string =>
   `hostless-scene-${new URL(page).port}=${createHash("sha256").update(`scene ${ownKey}`).digest("hex")}`
 
 /**
- * A cookie that grants access to the scene's files and nothing else. The browser fetches those itself, without the
- * page's key header. The cookie has no `Path`, so it applies below the URL that set it (RFC 6265, 5.1.4), whatever
- * prefix a proxy adds.
+ * A cookie that grants access to the scene's files and the rules, and nothing else. The browser fetches those itself,
+ * without the page's key header. The cookie has no `Path`, so it applies below the URL that set it (RFC 6265, 5.1.4),
+ * whatever prefix a proxy adds.
  */
 export const sceneCookie = (socket: PageSocket): string => `${sceneSecret(socket)}; HttpOnly; SameSite=Strict`
 
@@ -48,7 +48,7 @@ export const make = (socket: PageSocket) => {
     Effect.flatMap(HttpServerRequest.HttpServerRequest, (request) => may(request) ? answer : Effect.succeed(wrongKey))
   return {
     toLook: closed((request) => mayLook(socket, request)),
-    /** Guards the scene's files. */
+    /** Guards the scene's files and the rules. */
     toLoad: closed((request) =>
       mayLook(socket, request) || (request.headers["cookie"] ?? "").split("; ").some((one) => isSecret(one, secret))
     )

@@ -15,6 +15,7 @@ import * as PageFiles from "./PageFiles.ts"
 import * as PageMoves from "./PageMoves.ts"
 import { decidedHere, fresh } from "./PageOperations.ts"
 import { hasKey, keyHeader, urlOf } from "./RequestChecks.ts"
+import * as RulesFiles from "./RulesFiles.ts"
 
 /** Resources load only from the page's own origin, and inline scripts and styles are forbidden. */
 const contentSecurityPolicy = (host: string): string =>
@@ -103,13 +104,15 @@ const qrCode = (socket: PageSocket) =>
   })
 
 /**
- * Describes the game: whether it has a scene, and the JSON schema of its input (null if it has none), from which the
- * page builds controls for a game without a scene. Also sets the cookie for loading the scene.
+ * Describes the game: whether it has a scene, where its rules are served, and the JSON schema of its input (null if it
+ * has none), from which the page builds controls for a game without a scene. Also sets the cookie for loading the scene
+ * and the rules.
  */
-const aboutGame = (socket: PageSocket, game: AnyGame | null) => {
+const aboutGame = (socket: PageSocket, game: AnyGame | null, { offer }: RulesFiles.RulesFiles) => {
   const input = game && Option.getOrNull(Option.liftThrowable(() => JSONSchema.make(game.Input))())
   const headers = { ...fresh.headers, "set-cookie": PageAccess.sceneCookie(socket) }
-  return HttpServerResponse.unsafeJson({ scene: socket.scene !== null, input }, { headers })
+  const about = { scene: socket.scene !== null, input }
+  return Effect.map(offer, (rules) => HttpServerResponse.unsafeJson({ ...about, ...(rules && { rules }) }, { headers }))
 }
 
 /** Resumes the cluster without its missing members. */
@@ -140,6 +143,8 @@ export const make = (
 ) => {
   const files = PageFiles.make(socket.webRoot, socket.scene)
   const app = socket.app === undefined ? null : AppFiles.make(socket.app)
+  // An app bundles the rules itself.
+  const rules = RulesFiles.make(socket.webRoot, app === null ? game : null)
   const { arrive, move } = PageMoves.make(socket)
   const decided = decidedHere(socket)
   const { toLoad, toLook } = PageAccess.make(socket)
@@ -157,7 +162,7 @@ export const make = (
 
   return others.pipe(
     HttpRouter.get("/", app === null ? index : below("", app)),
-    HttpRouter.get("/game", toLook(Effect.succeed(aboutGame(socket, game)))),
+    HttpRouter.get("/game", toLook(aboutGame(socket, game, rules))),
     HttpRouter.post("/move", move),
     HttpRouter.post("/arrive", arrive),
     HttpRouter.post("/api/share", decided(socket.share)),
@@ -168,6 +173,8 @@ export const make = (
     HttpRouter.get("/qr.svg", qrCode(socket)),
     HttpRouter.get("/scene.js", toLoad(files.scene)),
     HttpRouter.get("/scene/*", toLoad(below("/scene/", files.besideScene))),
+    // An app may have a directory of this name.
+    HttpRouter.get("/rules/*", app === null ? toLoad(below("/rules/", rules.module)) : below("", app)),
     HttpRouter.get("/*", below("", app ?? files.client)),
     Effect.catchTag("RouteNotFound", () => Effect.succeed(PageFiles.notFound)),
     Effect.catchAllCause((cause) =>

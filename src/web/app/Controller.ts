@@ -27,6 +27,7 @@ import { Notices } from "./Notices.ts"
 import * as Evening from "./play/Evening.ts"
 import { Replaying } from "./play/Replaying.ts"
 import { RoomDisplay } from "./RoomDisplay.ts"
+import { loadRules } from "./rules/loadRules.ts"
 import { SceneHost } from "./scenes/SceneHost.ts"
 import { Sounds } from "./sound/Sounds.ts"
 import * as state from "./state.ts"
@@ -195,6 +196,8 @@ export class Controller {
     this.client.use(scene, tickRate)
     this.display.describe()
     this.display.updatePlayers()
+    if (scene.game.View !== undefined) return
+    await loadRules(game, () => this.ask("game"), (rules) => this.client.useRules(rules))
   }
 
   /** An invalid input is reported and dropped, and the scene keeps running. */

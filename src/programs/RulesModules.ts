@@ -1,0 +1,90 @@
+/** Collects a game's file and the modules that it imports, for the built-in page. */
+import { Effect } from "effect"
+import { createHash } from "node:crypto"
+import { readFile, realpath, stat } from "node:fs/promises"
+import { basename } from "node:path"
+import { fileURLToPath, pathToFileURL } from "node:url"
+import type { AnyGame } from "../games/Game.ts"
+import * as RulesFiles from "../layers/screens/RulesFiles.ts"
+
+interface Found {
+  readonly text: string
+  readonly modifiedMs: number
+  /** Static imports in source order. `target` is a real path, or the name of a library. */
+  readonly imports: ReadonlyArray<{ readonly start: number; readonly end: number; readonly target: string }>
+}
+
+/** Reads one module. Throws if a browser could not load it. */
+const read = async (file: string): Promise<Found> => {
+  if (!/\.m?js$/.test(file)) throw new Error(`${basename(file)} is not a JavaScript module.`)
+  const { init, parse } = await import("es-module-lexer")
+  await init
+  const { mtimeMs: modifiedMs } = await stat(file)
+  const text = await readFile(file, "utf8")
+  const statics = parse(text, basename(file))[0].filter(({ d }) => d === -1)
+  const imports = await Promise.all(statics.map(async ({ e: end, n: name = "", s: start }) => {
+    if (RulesFiles.libraries.has(name)) return { start, end, target: name }
+    if (!/^\.\.?\//.test(name)) throw new Error(`${basename(file)} imports "${name}", which the page does not provide.`)
+    return { start, end, target: await realpath(fileURLToPath(new URL(name, pathToFileURL(file)))) }
+  }))
+  return { text, modifiedMs, imports }
+}
+
+/** All modules by real path, starting with the game's own. */
+const collect = async (file: string): Promise<ReadonlyMap<string, Found>> => {
+  const found = new Map<string, Found>()
+  const paths = new Set([await realpath(file)])
+  for (const path of paths) {
+    const module = await read(path)
+    found.set(path, module)
+    for (const { target } of module.imports) if (!RulesFiles.libraries.has(target)) paths.add(target)
+  }
+  return found
+}
+
+/** Gives the modules names that reveal no directories, and rewrites their imports to match. */
+const link = (found: ReadonlyMap<string, Found>): RulesFiles.Modules => {
+  const texts = JSON.stringify([...found.values()].map(({ text }) => text))
+  const version = createHash("sha256").update(texts).digest("hex").slice(0, 12)
+  const paths = [...found.keys()]
+  const nameOf = (target: string): string =>
+    found.has(target)
+      ? `${version}-${paths.indexOf(target)}-${basename(target).replace(/[^\w.-]/g, "_")}`
+      : `${RulesFiles.libraries.get(target)}.js`
+  const rewrite = ({ imports, text }: Found): string =>
+    imports.reduceRight(
+      (all, { end, start, target }) => `${all.slice(0, start)}./${nameOf(target)}${all.slice(end)}`,
+      text
+    )
+  return {
+    entry: nameOf(paths[0]!),
+    sources: new Map([...found].map(([path, module]) => [nameOf(path), rewrite(module)]))
+  }
+}
+
+const sourceOf = (found: ReadonlyMap<string, Found>, isReloaded: boolean): RulesFiles.Source => {
+  const modules = link(found)
+  // The node keeps the view codec that it started with, which may not fit the reloaded rules.
+  return !isReloaded ? Effect.succeed(modules) : Effect.promise(async () => {
+    for (const [path, { modifiedMs }] of found) {
+      if ((await stat(path).catch(() => null))?.mtimeMs !== modifiedMs) {
+        return { problem: `${basename(path)} has changed. Restart the node to use its View and ahead again.` }
+      }
+    }
+    return modules
+  })
+}
+
+/** Lets the page load the game's rules as they are now. `isReloaded` is whether the node follows later changes. */
+export const attach = async (game: AnyGame, file: string, isReloaded: boolean): Promise<AnyGame> =>
+  !RulesFiles.shapesViews(game) ? game : RulesFiles.withSource(
+    game,
+    await collect(file).then(
+      (found) => sourceOf(found, isReloaded),
+      // A system error's message contains a path, which players should not see.
+      (error: NodeJS.ErrnoException) =>
+        Effect.succeed({
+          problem: error.code === undefined ? error.message : `A module is unreadable (${error.code}).`
+        })
+    )
+  )

@@ -16,8 +16,8 @@ export const clients: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "recognising a bot's repeated actions",
     edits: [edit("core/sequencer/Requests.ts", "Actions.resultOf(state, sender, request) !== null", "false")],
-    // Results are held back, so A repeats its batch.
-    scenario: { nodes: 2, game: "notebook", durationMs: 2_500, faults: [at(1_200, stuck(B, A, 1_000))] },
+    // A's batch is held back, so A repeats it, and all copies arrive together.
+    scenario: { nodes: 2, game: "notebook", durationMs: 2_500, faults: [at(1_200, stuck(A, B, 1_000))] },
     caughtBy: /^actions:/
   },
   {

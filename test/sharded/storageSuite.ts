@@ -94,7 +94,8 @@ export const storageSuite = (
     "does not remove a runner that only one other runner suspects",
     Effect.fnUntraced(function*({ a, b, before, c, lan, locks }) {
       yield* lan.cut(a.peerId, b.peerId)
-      yield* until(a.status, ({ peers }) => peers.some(({ state }) => state === "suspect"))
+      // The suspicion ends as soon as the third runner relays the link, which can be between two polls.
+      yield* until(a.status, ({ peers }) => peers.some(({ state, via }) => state === "suspect" || via != null))
       yield* Effect.sleep("3 seconds")
       assert.deepEqual((yield* locks).map(({ epoch }) => epoch), before.map(({ epoch }) => epoch))
       assert.lengthOf((yield* c.storage.registry).members, 3)

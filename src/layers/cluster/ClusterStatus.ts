@@ -8,7 +8,7 @@ import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { PeerLinks } from "../../services/PeerLinks.ts"
+import { carriersOf, PeerLinks } from "../../services/PeerLinks.ts"
 import { playersOf, roomOf } from "../engine/NodeStatusLive.ts"
 import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
@@ -63,9 +63,10 @@ export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>) {
       seq: rooms[0]?.seq ?? 0 as Seq,
       clock: rooms[0]?.clock ?? 0 as Ticks,
       uptimeMs: (yield* Clock.currentTimeMillis) - startedMs,
-      peers: (yield* links.peers).map(({ address, name, peerId }) => {
+      peers: (yield* links.peers).map((peer) => {
+        const { address, name, peerId } = peer
         const { rttMs = null, state = "up" } = health.get(peerId) ?? {}
-        return { peerId, name, address, state, rttMs, behind: null, via: null }
+        return { peerId, name, address, state, rttMs, behind: null, via: carriersOf(peer)[0] ?? null }
       }),
       players: rooms.flatMap((state) => playersOf(game, state)),
       rooms: rooms.map((state) => roomOf(game, state, new Map())),

@@ -317,7 +317,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
     await take(pages[0]!)
     // Its bot taps until the rules fail, however long pages take to open.
     nodes.push(start(1))
-    for (const page of pages) await page.getByText("This game's rules have failed").waitFor()
+    for (const page of pages) await page.getByText("closed by an error in the game's rules").waitFor()
     const told =
       /room main has ended: the rules of taps, version 1, failed\n +RangeError: Nobody taps so often\.\n +at /
     for (const node of nodes) {

@@ -7,10 +7,12 @@ import {
   follower,
   healOffer,
   hostOf,
+  ok,
   refOf,
   refused,
   reignOf,
-  Script
+  Script,
+  withdrawn
 } from "./bully/Script.ts"
 import { defaults } from "./bully/Simulation.ts"
 
@@ -90,6 +92,23 @@ describe("a claim", () => {
     same(node.hears(4, coordinator(other, { after: refOf(9, 4) })), ["4: refused 9.4 for old 3.3"])
     node.beats(3, refOf(9, 4))
     same(node.hears(4, coordinator(other, { after: refOf(9, 4) })).slice(0, 2), ["accepts 9.4", "4: accepted 9.4"])
+  })
+
+  it("from another lineage is followed although a late message has hidden that a member joined it", () => {
+    const [mine, other] = [reignOf(3, 3, [3]), { ...reignOf(9, 1, [1, 3]), root: refOf(8, 1) }]
+    const claim = coordinator(other, { after: refOf(9, 1) })
+    const node = new Script(2, { quorum, acceptedBefore: mine, peers: [1, 3] })
+    node.timeout()
+    node.timeout()
+    // The heartbeat overtakes a refusal that node 3 sent while it still hosted. It is reported only once.
+    node.beats(3, refOf(9, 1))
+    node.hears(3, refused(refOf(4, 2), mine, true))
+    node.hears(3, withdrawn(refOf(3, 3)))
+    same(node.hears(1, claim), ["1: refused 9.1 for old 3.3"])
+    same(node.timeout(), ["3: election"])
+    node.hears(3, ok)
+    node.hears(3, { _tag: "hosted", reign: refOf(9, 1) })
+    same(node.hears(1, claim), ["accepts 9.1", "1: accepted 9.1"])
   })
 
   it("does not count the votes of non-members", () => {

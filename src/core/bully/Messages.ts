@@ -17,7 +17,7 @@ export const onMessage = (draft: Draft, from: PeerId, message: BullyMessage): vo
     case "election":
       return onElection(draft, from, message.epoch)
     case "hosted":
-      return onHosted(draft, message.reign)
+      return onHosted(draft, from, message.reign)
     case "ok":
       if (phase._tag === "electing" && from > self) {
         draft.set({ deferrals: (draft.state.deferrals ?? 0) + 1 })
@@ -85,12 +85,15 @@ const onElection = (draft: Draft, from: PeerId, epoch: number): void => {
 }
 
 /** A peer reports a host that this node cannot reach or does not hear from. */
-const onHosted = (draft: Draft, { epoch, host }: Reigns.ReignRef): void => {
-  draft.see(epoch)
+const onHosted = (draft: Draft, from: PeerId, reign: Reigns.ReignRef): void => {
+  draft.see(reign.epoch)
   const { phase } = draft.state
-  const looking = phase._tag === "electing" || phase._tag === "awaiting" || phase._tag === "waiting"
+  if (phase._tag !== "electing" && phase._tag !== "awaiting" && phase._tag !== "waiting") return
+  // Heartbeats report a reign only when it changes, and a delayed message may have overwritten that report. Without
+  // this correction, a node would never see that a member has joined another line, and would wait for it forever.
+  draft.peer(from, { reported: reign })
   // An unreachable host will soon be linked through other nodes.
-  if (looking && isLive(draft.state, host)) draft.outputs.push({ _tag: "renew", peer: host })
+  if (isLive(draft.state, reign.host)) draft.outputs.push({ _tag: "renew", peer: reign.host })
 }
 
 // -------------------------------------------------------------------- claims

@@ -1,4 +1,6 @@
 /** Exits with a clear message on a Node that is too old, before other modules fail obscurely. Import it first. */
+import module from "node:module"
+
 const [major = 0, minor = 0] = process.versions.node.split(".").map(Number)
 
 if (major < 20 || (major === 20 && minor < 11)) {
@@ -7,3 +9,6 @@ if (major < 20 || (major === 20 && minor < 11)) {
   )
   process.exit(1)
 }
+
+// Node has this from 20.16 and 22.3 on.
+process.getBuiltinModule ??= module.createRequire(import.meta.url)

@@ -11,7 +11,7 @@ import { randomUUID } from "node:crypto"
 import { Broker, type BrokerError, type BrokerService, type SubjectTaker } from "../../services/Broker.ts"
 import { Medium, type MediumService } from "../../services/Medium.ts"
 import { organ, runner } from "../../services/Organs.ts"
-import { attempt } from "../sockets/Guarded.ts"
+import { attempt } from "../sockets/HandlerErrors.ts"
 import { type BrokerDriver, type DriverConnection, type DriverEvents, lost } from "./BrokerDriver.ts"
 import { HeldTimers } from "./HeldTimers.ts"
 

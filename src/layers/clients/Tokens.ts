@@ -1,6 +1,6 @@
 /** The secrets that identify a seat's player or a sender of actions. */
+import { sha256 } from "@noble/hashes/sha2.js"
 import { Effect, Encoding, Random } from "effect"
-import { createHash } from "node:crypto"
 import type { AnyGame } from "../../games/Game.ts"
 import type { SeatToken, TokenHash } from "../../protocol/Ids.ts"
 import { hasSecrets } from "../../protocol/View.ts"
@@ -18,4 +18,5 @@ export const tokenFor = (...games: ReadonlyArray<AnyGame>): Effect.Effect<SeatTo
     : freshToken
 
 /** Hashes a seat token. Rooms store only the hash. */
-export const hashToken = (token: SeatToken): TokenHash => createHash("sha256").update(token).digest("hex") as TokenHash
+export const hashToken = (token: SeatToken): TokenHash =>
+  Encoding.encodeHex(sha256(new TextEncoder().encode(token))) as TokenHash

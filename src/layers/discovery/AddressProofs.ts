@@ -2,6 +2,7 @@
  * Verifies that an announcer really is at its source address, by sending a cookie that it must echo. No state is kept
  * per challenge. Replies are rate limited per port and per address, because the source may be forged.
  */
+import { Either, Encoding } from "effect"
 import { KeyRateLimiter } from "../../core/admission/KeyRateLimiter.ts"
 import { AddressValidation, type Mac } from "../../core/udp/AddressValidation.ts"
 import { protocolVersion, type Prove } from "../../protocol/Discovery.ts"
@@ -37,12 +38,13 @@ export class AddressProofs {
   /** Creates a challenge, or returns null if the rate limit has been reached. */
   question(source: Source, nowMs: number): Prove | null {
     if (!this.mayReply(source, nowMs)) return null
-    const cookie = Buffer.from(this.gate.issue(source.address, 0, nowMs)).toString("hex")
+    const cookie = Encoding.encodeHex(this.gate.issue(source.address, 0, nowMs))
     return { hostless: protocolVersion, kind: "prove", cookie }
   }
 
   /** Whether `proof` is a cookie that was recently sent to this address. */
   check({ address }: Source, proof: string | undefined, nowMs: number): boolean {
-    return proof !== undefined && this.gate.check(address, 0, Buffer.from(proof, "hex"), nowMs)
+    return proof !== undefined &&
+      this.gate.check(address, 0, Either.getOrElse(Encoding.decodeHex(proof), () => new Uint8Array()), nowMs)
   }
 }

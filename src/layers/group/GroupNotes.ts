@@ -1,5 +1,6 @@
 /** The control entries in a group's log: its dissolution, its recoveries, and the latest note from the group's user. */
 import { Packr } from "msgpackr/pack"
+import { joined } from "../../protocol/Bytes.ts"
 import { dissolvedMax } from "../../protocol/Group.ts"
 import { GroupId } from "../../protocol/Ids.ts"
 import type { Note } from "../../services/RaftGroup.ts"
@@ -11,12 +12,14 @@ const kindRecovered = 2
 
 const packr = new Packr({ useRecords: false, copyBuffers: true })
 
-export const dissolved = (into: GroupId): Uint8Array => Buffer.concat([Buffer.of(kindDissolved), Buffer.from(into)])
-/** The entry that marks this log as replacing group `from`, after an operator declared that group's majority lost. */
-export const recovered = (from: GroupId): Uint8Array => Buffer.concat([Buffer.of(kindRecovered), Buffer.from(from)])
-export const note = (body: Uint8Array): Uint8Array => Buffer.concat([Buffer.of(kindNote), body])
+const entry = (kind: number, body: Uint8Array): Uint8Array => joined([Uint8Array.of(kind), body])
 
-const groupIn = (content: Uint8Array): GroupId => GroupId.make(Buffer.from(content).toString())
+export const dissolved = (into: GroupId): Uint8Array => entry(kindDissolved, new TextEncoder().encode(into))
+/** The entry that marks this log as replacing group `from`, after an operator declared that group's majority lost. */
+export const recovered = (from: GroupId): Uint8Array => entry(kindRecovered, new TextEncoder().encode(from))
+export const note = (body: Uint8Array): Uint8Array => entry(kindNote, body)
+
+const groupIn = (content: Uint8Array): GroupId => GroupId.make(new TextDecoder().decode(content))
 
 type Plain = readonly [
   into: string | null,

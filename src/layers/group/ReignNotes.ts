@@ -9,10 +9,10 @@ const Body = Schema.parseJson(Declaration)
 const decode = Schema.decodeUnknownEither(Body)
 const encode = Schema.encodeSync(Body)
 
-export const bodyOf = (declaration: Declaration): Uint8Array => Buffer.from(encode(declaration))
+export const bodyOf = (declaration: Declaration): Uint8Array => new TextEncoder().encode(encode(declaration))
 
 /** Returns null if the note is not a valid reign. */
 export const parse = ({ body, term }: Note): Declared | null => {
-  const found = decode(Buffer.from(body.buffer, body.byteOffset, body.byteLength).toString())
+  const found = decode(new TextDecoder().decode(body))
   return Either.isRight(found) ? { ...found.right, term } : null
 }

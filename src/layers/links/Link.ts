@@ -8,7 +8,7 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import { isOfCluster } from "../../protocol/Reign.ts"
 import type { Offered, Outbox } from "../../services/MessageQueues.ts"
 import type { DownReason, Peer } from "../../services/PeerLinks.ts"
-import { tell } from "../sockets/Guarded.ts"
+import { tell } from "../sockets/HandlerErrors.ts"
 import type { Ends } from "../sockets/Networks.ts"
 import {
   decodeMessage,

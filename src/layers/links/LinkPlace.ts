@@ -1,5 +1,5 @@
 /** Options and helpers for the address where a node accepts links, including readable errors when binding fails. */
-import { Effect, type Layer, type Scope } from "effect"
+import { Effect, Encoding, type Layer, type Scope } from "effect"
 import type { AddressInfo, Server } from "node:net"
 import type { Format } from "../../protocol/Frame.ts"
 import type { Application } from "../../services/Application.ts"
@@ -32,7 +32,7 @@ export type LinkNeeds = NodeIdentity | ClusterConfig | Application | BeatChannel
 export type LinksLayer = Layer.Layer<PeerLinks, LinkError, LinkNeeds>
 
 /** Returns a random 128-bit value in hex. */
-export const nonce = (): string => Buffer.from(crypto.getRandomValues(new Uint8Array(16))).toString("hex")
+export const nonce = (): string => Encoding.encodeHex(crypto.getRandomValues(new Uint8Array(16)))
 
 /** Announces the address to other nodes until the scope closes. */
 export const announce = (discovery: DiscoveryService, place: Place): Effect.Effect<void, LinkError, Scope.Scope> =>

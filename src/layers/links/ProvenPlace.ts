@@ -3,7 +3,6 @@
  * Otherwise it could name any address, and this node would send its players (with their seats), heartbeats and thin
  * clients there.
  */
-import { isIP } from "node:net"
 import type { Introduction } from "../../protocol/Handshake.ts"
 import type { Peer } from "../../services/PeerLinks.ts"
 import * as Networks from "../sockets/Networks.ts"
@@ -15,7 +14,7 @@ const keyed = /^#key=[0-9a-f]{32}$/
  * Whether a URL's host name is an IP address, such as `[fd00::1]`. URL parsing has already turned forms like
  * `2130706433` into 127.0.0.1.
  */
-const isAddress = (host: string): boolean => isIP(host.replace(/^\[|\]$/g, "")) !== 0
+const isAddress = (host: string): boolean => /^(?:\[.*\]|\d+(?:\.\d+){3})$/.test(host)
 
 /**
  * Rewrites the page URL that a peer advertises to use its observed address, `seen`, because a peer cannot know which of

@@ -28,24 +28,31 @@ export type Command =
 
 /** `nonce` is 16 ASCII characters. */
 export const open = (nonce: string): Uint8Array => {
-  const bytes = Buffer.alloc(1 + nonceBytes)
+  const bytes = new Uint8Array(1 + nonceBytes)
   bytes[0] = kindOpen
-  bytes.write(nonce, 1, nonceBytes, "latin1")
+  new TextEncoder().encodeInto(nonce, bytes.subarray(1))
   return bytes
 }
 
+/** Writes an integer in big-endian order. */
+const setInteger = (bytes: Uint8Array, at: number, value: number): void => {
+  for (let i = integerBytes - 1, rest = value; i >= 0; i--, rest = Math.floor(rest / 0x100)) {
+    bytes[at + i] = rest % 0x100
+  }
+}
+
 export const numbered = (session: number, number: number, acknowledged: number, body: Uint8Array): Uint8Array => {
-  const bytes = Buffer.allocUnsafe(headerBytes + body.length)
+  const bytes = new Uint8Array(headerBytes + body.length)
   bytes[0] = kindNumbered
-  bytes.writeUIntBE(session, 1, integerBytes)
-  bytes.writeUIntBE(number, 7, integerBytes)
-  bytes.writeUIntBE(acknowledged, 13, integerBytes)
+  setInteger(bytes, 1, session)
+  setInteger(bytes, 7, number)
+  setInteger(bytes, 13, acknowledged)
   bytes.set(body, headerBytes)
   return bytes
 }
 
 export const note = (body: Uint8Array): Uint8Array => {
-  const bytes = Buffer.allocUnsafe(1 + body.length)
+  const bytes = new Uint8Array(1 + body.length)
   bytes[0] = kindNote
   bytes.set(body, 1)
   return bytes

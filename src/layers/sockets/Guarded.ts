@@ -8,27 +8,7 @@ import * as Dgram from "node:dgram"
 import type { EventEmitter } from "node:events"
 import * as Http from "node:http"
 import * as Net from "node:net"
-
-/** Each distinct error is reported once, up to this many, so that remote clients cannot flood the log. */
-const loggedMax = 64
-const logged = new Set<string>()
-
-/**
- * Reports an exception from a network handler as a process warning. It is a bug in this program, so the stack trace is
- * included.
- */
-export const tell = (thrown: unknown): Error => {
-  const fault = thrown instanceof Error ? thrown : new Error(String(thrown))
-  const detail = fault.stack ?? fault.message
-  if (!logged.has(detail) && logged.size < loggedMax) {
-    logged.add(detail)
-    process.emitWarning(`a network handler threw an exception: ${fault.message}`, {
-      type: "HandlerWarning",
-      detail
-    })
-  }
-  return fault
-}
+import { tell } from "./HandlerErrors.ts"
 
 interface Closable {
   readonly destroy: (error: Error) => unknown
@@ -81,14 +61,3 @@ export const httpServer = (answer: Http.RequestListener): Http.Server => {
 }
 
 export const datagramSocket = (options: Dgram.SocketOptions): Dgram.Socket => guarded(Dgram.createSocket(options))
-
-/**
- * Runs a handler for a connection that another library created. An exception is reported and loses only that message.
- */
-export const attempt = (handle: () => void): void => {
-  try {
-    handle()
-  } catch (thrown) {
-    tell(thrown)
-  }
-}

@@ -2,7 +2,7 @@
  * The machine's network interfaces, shared by everything in the process. Listing them blocks the thread, is slow on
  * Windows and can fail while an adapter changes, so the system is asked at most once a second.
  */
-import { type NetworkInterfaceInfo, networkInterfaces } from "node:os"
+import type { NetworkInterfaceInfo } from "node:os"
 
 export type Interfaces = NodeJS.Dict<
   ReadonlyArray<Pick<NetworkInterfaceInfo, "address" | "family" | "internal" | "netmask">>
@@ -41,5 +41,8 @@ export class InterfaceCache {
   }
 }
 
+/** A browser has no interfaces to list. */
+const ofSystem = (): Interfaces => globalThis.process?.getBuiltinModule?.("node:os").networkInterfaces() ?? {}
+
 /** Uses the real clock, because the interfaces belong to the real machine. */
-export const interfaceCache = new InterfaceCache(() => networkInterfaces(), () => performance.now())
+export const interfaceCache = new InterfaceCache(ofSystem, () => performance.now())

@@ -1,6 +1,5 @@
 /** This machine's current networks and addresses. Both can change while a node is running. */
 import { Effect, Schedule, type Scope } from "effect"
-import { isIPv6 } from "node:net"
 import { periodic } from "../../services/Organs.ts"
 import { interfaceCache, type Interfaces } from "./Interfaces.ts"
 
@@ -9,6 +8,10 @@ const lookEveryMs = 100
 
 /** The wildcard listen address: all of this machine's addresses, present and future. */
 export const everywhere = "0.0.0.0"
+
+/** Ignores a zone such as `%eth0`, which URLs cannot have. */
+const isIPv6 = (address: string): boolean =>
+  /^[\da-f.]*:[\da-f.:]*(?:%.+)?$/i.test(address) && URL.canParse(`http://[${address.replace(/%.*/, "")}]`)
 
 export const isLoopback = (address: string): boolean => address.startsWith("127.") || address === "::1"
 

@@ -117,7 +117,7 @@ export const status = (given: string | undefined): Effect.Effect<Status, NodePag
 /** Sends an operator's command to the node. Fails with the node's reason if it refuses. */
 export const decide = (
   given: string | undefined,
-  path: "api/drain" | "api/recover"
+  path: "api/drain" | "api/recover" | `api/voters/${string}`
 ): Effect.Effect<void, NodePageError> =>
   ask(given, path, (client, url) => client.post(url), (response, url) =>
     response.status === 204

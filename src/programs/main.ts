@@ -17,6 +17,7 @@ import * as Rooms from "./Rooms.ts"
 import * as Serve from "./Serve.ts"
 import * as Simulate from "./Simulate.ts"
 import * as Status from "./Status.ts"
+import * as Voters from "./Voters.ts"
 
 const hostless = (bench: Awaited<ReturnType<typeof Bench.load>>) =>
   Command.make("hostless").pipe(
@@ -41,7 +42,8 @@ const hostless = (bench: Awaited<ReturnType<typeof Bench.load>>) =>
       Rooms.command,
       Serve.command,
       Simulate.command,
-      Status.command
+      Status.command,
+      Voters.command
     ])
   )
 
@@ -51,7 +53,7 @@ void Bench.load(process.argv.slice(2)).then((bench) =>
     Play: ["play", "join", "list", "rooms"],
     Make: ["new"],
     Host: ["serve", "relay", "lobby", "recover"],
-    Cluster: ["runner", "gateway", "drain"],
+    Cluster: ["runner", "gateway", "drain", "voters"],
     Look: ["status", "replay", "trace", "lab", "demo"],
     Measure: ["bench", "simulate", "maelstrom"]
   })

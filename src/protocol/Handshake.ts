@@ -9,7 +9,7 @@
  */
 import { Schema } from "effect"
 import { IpAddress, Port } from "./Discovery.ts"
-import { Count, Name, PeerId } from "./Ids.ts"
+import { Count, GroupId, Name, PeerId } from "./Ids.ts"
 
 export const AuthSuite = Schema.Literal("none")
 
@@ -43,6 +43,10 @@ export const Introduction = Schema.Struct({
   page: Schema.NullOr(Schema.String.pipe(Schema.pattern(/^https?:\/\/[!-~]{1,248}$/))),
   /** Whether the node wants to host when it has the highest id. */
   preempts: Schema.Boolean,
+  /** For runners and gateways, the cluster that the node has found, and whether it holds that cluster's log. */
+  founding: Schema.optionalWith(Schema.NullOr(Schema.Struct({ id: GroupId, by: Name, hasLog: Schema.Boolean })), {
+    exact: true
+  }),
   nonce: Nonce,
   auth: AuthSuite
 })

@@ -129,5 +129,11 @@ export const RaftMessage = Schema.Union(
 export type RaftMessage = typeof RaftMessage.Type
 
 /** A message with the id of its group. Messages for a different group are ignored. */
-export const RaftFrame = Schema.Struct({ group: GroupId, message: RaftMessage })
+export const RaftFrame = Schema.Struct({
+  group: GroupId,
+  message: RaftMessage,
+  /** The sender's and the recipient's ids in the log, where they differ from their peer ids. */
+  from: Schema.optionalWith(PeerId, { exact: true }),
+  to: Schema.optionalWith(PeerId, { exact: true })
+})
 export type RaftFrame = typeof RaftFrame.Type

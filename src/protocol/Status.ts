@@ -5,6 +5,7 @@ import { OtherProtocol, Unanswered } from "./Discovery.ts"
 import { Clock, Count, Epoch, GroupId, Name, PeerId, RoomId, SeatId, Seq } from "./Ids.ts"
 import { Stage } from "./Match.ts"
 import { ReignCause } from "./Reign.ts"
+import { VotersStatus } from "./Voters.ts"
 
 export { NodeState }
 
@@ -101,6 +102,8 @@ export const ShardingStatus = Schema.Struct({
   isReady: Schema.Boolean,
   /** Whether this runner has finished draining and can stop without affecting players. */
   isDrained: Schema.Boolean,
+  /** With Raft storage, once this node has heard from a voter. */
+  voters: Schema.optionalWith(VotersStatus, { exact: true }),
   runners: Schema.Array(
     Schema.Struct({
       peerId: PeerId,

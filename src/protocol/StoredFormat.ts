@@ -8,6 +8,8 @@ export const formats = {
   committed: 1,
   /** The registry of a cluster of runners, and the Raft entries and snapshots that hold it. */
   registry: 1,
+  /** A voter's identity, and the list of voters in the Raft log. */
+  voters: 1,
   /** The tables in PostgreSQL. */
   postgres: 1
 } as const

@@ -33,6 +33,8 @@ describe("help", () => {
     "runner",
     "gateway",
     "drain",
+    "voters",
+    "voters replace",
     "lab",
     "trace",
     "new",

@@ -37,30 +37,32 @@ export const bot = (room: string) =>
 export const fleet = Effect.fnUntraced(function*(storageOf: StorageOf) {
   const lan = yield* VirtualLan.make()
   let ranks = 0
-  const start = Effect.fnUntraced(function*<A>(layerOf: (peerId: PeerId) => Layer.Layer<A | NodeStatus, unknown>) {
-    const [peerId, scope] = [peerIdOf(ranks++), yield* Scope.make()]
-    const services = yield* Layer.buildWithScope(layerOf(peerId), scope)
-    const end = Scope.close(scope, Exit.void)
-    // A runner with a dead supervised fiber stops without handing over.
-    const broken = Logger.withMinimumLogLevel(
-      Context.get(services, Organs).ended("the test", Cause.die("killed")),
-      LogLevel.None
-    )
-    const kill = Effect.all([lan.crash(peerId), broken, end])
-    yield* Effect.addFinalizer(() => kill)
-    return {
-      peerId,
-      services,
-      end,
-      kill,
-      run: Effect.provide(services),
-      status: Context.unsafeGet(services, NodeStatus).status
+  const start = Effect.fnUntraced(
+    function*<A>(layerOf: (peerId: PeerId) => Layer.Layer<A | NodeStatus, unknown>, rank = ranks++) {
+      const [peerId, scope] = [peerIdOf(rank), yield* Scope.make()]
+      const services = yield* Layer.buildWithScope(layerOf(peerId), scope)
+      const end = Scope.close(scope, Exit.void)
+      // A runner with a dead supervised fiber stops without handing over.
+      const broken = Logger.withMinimumLogLevel(
+        Context.get(services, Organs).ended("the test", Cause.die("killed")),
+        LogLevel.None
+      )
+      const kill = Effect.all([lan.crash(peerId), broken, end])
+      yield* Effect.addFinalizer(() => kill)
+      return {
+        peerId,
+        services,
+        end,
+        kill,
+        run: Effect.provide(services),
+        status: Context.unsafeGet(services, NodeStatus).status
+      }
     }
-  })
+  )
   return {
     lan,
-    runner: (own: AnyGame = game) =>
-      start((peerId) => VirtualCluster.runnerLayer(lan, storageOf(peerId), { peerId, game: own })),
+    runner: (own: AnyGame = game, rank?: number) =>
+      start((peerId) => VirtualCluster.runnerLayer(lan, storageOf(peerId), { peerId, game: own }), rank),
     gateway: (own: AnyGame = game) => start((peerId) => VirtualCluster.gatewayLayer(lan, { peerId, game: own }))
   }
 })

@@ -11,6 +11,8 @@ import { Calls } from "../links/Calls.ts"
 import * as MessageQueuesBounded from "../queues/MessageQueuesBounded.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
 import { Routes } from "./Routes.ts"
+import { KnownVoters } from "./voters/KnownVoters.ts"
+import * as Presences from "./voters/Presences.ts"
 
 /**
  * Layers that the links depend on. Application version 0 lets all versions of a game link with each other, but not with
@@ -21,13 +23,14 @@ export const below = (game: AnyGame) =>
     CurrentGame.prepared(game),
     Application.layer({ name: game.name, version: 0 }),
     KnownRegistry.layer,
+    KnownVoters.layer,
     MessageQueuesBounded.layer,
     Rejections.layer,
     Organs.layer
   )
 
 /** Layers that depend on the links. */
-export const above = Layer.merge(Calls.layer, Routes.layer).pipe(
+export const above = Layer.merge(Layer.provideMerge(Presences.layer, Calls.layer), Routes.layer).pipe(
   Layer.provideMerge(Layer.provide(FailureDetectorBeats.layer, StallsWatch.layer))
 )
 

@@ -12,6 +12,7 @@ import { carriersOf, PeerLinks } from "../../services/PeerLinks.ts"
 import { playersOf, roomOf } from "../engine/NodeStatusLive.ts"
 import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
+import { KnownVoters } from "./voters/KnownVoters.ts"
 
 export interface Own extends Pick<Status, "role" | "waitsFor">, Omit<ShardingStatus, "runners"> {
   readonly rooms: ReadonlyArray<RoomState>
@@ -37,11 +38,13 @@ const hostless = {
 export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>) {
   const [{ cluster }, game, { name, peerId }] = yield* Effect.all([ClusterConfig, CurrentGame, NodeIdentity])
   const [links, detector, known] = yield* Effect.all([PeerLinks, FailureDetector, KnownRegistry])
+  const knownVoters = yield* KnownVoters
   const otherProtocols = yield* OtherProtocols.ofNode
   const startedMs = yield* Clock.currentTimeMillis
   const status = Effect.gen(function*() {
     const { counters, isDrained, isReady, role, rooms, waitsFor } = yield* own
     const { inputsInvalid = 0, ...counted } = counters
+    const [voters, promotion] = [knownVoters.status(), knownVoters.waitsFor()]
     const frames = yield* links.counters
     const health = yield* detector.health
     const runners = known.now.members.map(({ group, isDraining, name, number, peerId }) => {
@@ -55,7 +58,7 @@ export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>) {
       name,
       cluster,
       role,
-      waitsFor,
+      waitsFor: waitsFor ?? promotion,
       otherProtocols: otherProtocols.list(),
       game: game.name,
       tickRate: game.tickRate,
@@ -71,7 +74,7 @@ export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>) {
       players: rooms.flatMap((state) => playersOf(game, state)),
       rooms: rooms.map((state) => roomOf(game, state, new Map())),
       counters: { ...zeros, ...frames, framesRejected: frames.framesRejected + inputsInvalid, ...counted },
-      sharding: { isReady, isDrained, runners }
+      sharding: { isReady: isReady && promotion === null, isDrained, runners, ...(voters && { voters }) }
     } satisfies Status as Status
   })
   return { status }

@@ -3,23 +3,22 @@
  * voter.
  */
 import { Effect, Layer, Random, Schema } from "effect"
+import { fitnessOf } from "../../core/voters/Overview.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
-import { GroupId, type PeerId } from "../../protocol/Ids.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { JournalRows, Registry, type StorageRequest } from "../../protocol/Registry.ts"
 import { ClusterStorage, ClusterStorageError, type ClusterStorageService } from "../../services/ClusterStorage.ts"
-import { FailureDetector } from "../../services/FailureDetector.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { RaftStorage, RaftStorageError, type RaftStorageService } from "../../services/RaftStorage.ts"
+import { RaftStorage } from "../../services/RaftStorage.ts"
 import { Calls } from "../links/Calls.ts"
-import * as RaftLogLinks from "../raft/RaftLogLinks.ts"
-import { KnownRegistry } from "./KnownRegistry.ts"
-import { piecesOf, readRequest, refusalOf, StorageMachine } from "./StorageMachine.ts"
+import { piecesOf, readRequest } from "./StorageMachine.ts"
+import { type Known, KnownVoters } from "./voters/KnownVoters.ts"
+import * as VoterLife from "./voters/VoterLife.ts"
+import type { VoterLog } from "./voters/VoterLog.ts"
+import * as VoterRequests from "./voters/VoterRequests.ts"
 
-const away = new ClusterStorageError({
-  reason: "away",
-  detail: "a majority of the runners listed in --storage is unreachable"
-})
+const noMajority = "a majority of the voters is unreachable"
 
 type Ask = <A>(request: StorageRequest, read: (body: Uint8Array) => A | null) => Effect.Effect<A, unknown>
 
@@ -29,9 +28,12 @@ const [readRegistry, readRows, readBoolean] = [
   bodyReader(Schema.Boolean)
 ]
 
-const storageOf = (anyhow: Ask): ClusterStorageService => {
+/** Every runner has this service. It is looked up, because the layers' released requirements cannot grow. */
+const knownVoters = Effect.orDie(Effect.serviceOptional(KnownVoters))
+
+const storageOf = (anyhow: Ask, whyAway: () => string): ClusterStorageService => {
   const ask = <A>(request: StorageRequest, read: (body: Uint8Array) => A | null) =>
-    Effect.orElseFail(anyhow(request, read), () => away)
+    Effect.orElseFail(anyhow(request, read), () => new ClusterStorageError({ reason: "away", detail: whyAway() }))
   return {
     outageMs: 0,
     registry: ask({ _tag: "registry" }, readRegistry),
@@ -41,73 +43,93 @@ const storageOf = (anyhow: Ask): ClusterStorageService => {
   }
 }
 
-/** Sends requests to the live voters, round robin. */
-const byOthers = (voters: ReadonlyArray<PeerId>) =>
-  Effect.map(Effect.all([Calls, FailureDetector]), ([calls, detector]): Ask => {
+/** The most suitable of the other voters, and how suitable they are. */
+const bestOthers = (known: Known, listed: ReadonlyArray<PeerId>) => {
+  const rated = [
+    ...known.live().map((one) => [one.self.peerId, fitnessOf(one)] as const),
+    ...listed.filter((one) => known.older.has(one) && known.health.get(one) === "up").map((one) => [one, 3] as const)
+  ]
+  const fitness = Math.max(0, ...rated.map(([, one]) => one))
+  return { fitness, peers: rated.flatMap(([peer, one]) => one === fitness && one > 0 ? [peer] : []) }
+}
+
+/** Sends requests to the other voters, round robin. */
+const byOthers = (known: Known, listed: ReadonlyArray<PeerId>) =>
+  Effect.map(Calls, (calls): Ask => {
     let turn = 0
     return (request, read) =>
-      detector.health.pipe(
-        Effect.map((health) => voters.filter((voter) => health.get(voter)?.state === "up")),
-        Effect.flatMap((live) => Effect.fromNullable(live[turn++ % live.length])),
+      Effect.sync(() => bestOthers(known, listed).peers).pipe(
+        Effect.flatMap((peers) => Effect.fromNullable(peers[turn++ % peers.length])),
         Effect.flatMap((voter) => calls.ask(voter, "storage", encodeBody(request, "msgpack"))),
         Effect.flatMap((body) => Effect.fromNullable(body && read(body)))
       )
   })
 
-/** Refuses a log from a newer release when it is loaded, before anything is written to it. */
-const checked = (storage: RaftStorageService): RaftStorageService => ({
-  write: (writes) => storage.write(writes),
-  load: Effect.tap(storage.load, (stored) => {
-    const detail = stored && refusalOf(stored)
-    return detail === null ? Effect.void : Effect.fail(new RaftStorageError({ reason: "version", detail }))
-  })
-})
-
-/** The storage for a runner that is one of `voters`. The list must be the same on every runner. */
-export const voterLayer = (voters: ReadonlyArray<PeerId>, options: Partial<RaftLogLinks.Options> = {}) =>
-  Layer.scoped(
-    ClusterStorage,
-    Effect.gen(function*() {
-      const [{ peerId }, known, detector, askOthers] = yield* Effect.all([
-        NodeIdentity,
-        KnownRegistry,
-        FailureDetector,
-        byOthers(voters)
-      ])
-      const machine = new StorageMachine()
-      const settings = { group: GroupId.make("runners"), voters, snapshotEvery: 2_048, committedMax: 1, ...options }
-      const { log } = yield* RaftLogLinks.run(settings, {
-        storage: checked(yield* RaftStorage),
-        machine,
-        turned: () => known.learn(machine.store.registry)
-      })
-      let lastId = (yield* Random.nextIntBetween(0, 2 ** 21)) * 2 ** 26
-
-      const answer = (request: StorageRequest): Effect.Effect<unknown, unknown> => {
+/** Answers requests from this runner's own copy of the log. */
+const byOwnLog = Effect.fnUntraced(function*(own: () => VoterLog | null) {
+  const { peerId } = yield* NodeIdentity
+  let lastId = (yield* Random.nextIntBetween(0, 2 ** 21)) * 2 ** 26
+  return (request: StorageRequest): Effect.Effect<unknown, unknown> =>
+    Effect.flatMap(
+      Effect.suspend(() => Effect.fromNullable(own())),
+      ({ log, machine }): Effect.Effect<unknown, unknown> => {
         if (request._tag === "registry") return log.read(() => machine.store.registry)
         if (request._tag === "journal") return log.read(() => machine.store.journal(request.group, request.room))
         return Effect.map(
-          Effect.suspend(() =>
-            Effect.forEach(piecesOf(peerId, ++lastId, request), log.propose, { concurrency: "unbounded" })
-          ),
+          Effect.forEach(piecesOf(peerId, ++lastId, request), log.propose, { concurrency: "unbounded" }),
           (results) => request._tag === "commit" ? machine.store.registry : results.some(([isDone]) => isDone === 1)
         )
       }
+    )
+})
+
+/**
+ * The storage for a runner with a disk. `voters` only founds the cluster, which takes a majority of them with empty
+ * disks and the same list. After that, the log says who votes, and any runner with this layer can be added.
+ */
+export const voterLayer = (voters: ReadonlyArray<PeerId>, options: VoterLife.Options = {}) =>
+  Layer.scoped(
+    ClusterStorage,
+    Effect.gen(function*() {
+      const known = yield* knownVoters
+      yield* VoterRequests.logChanges(known)
+      const life = yield* VoterLife.make(known, voters, yield* RaftStorage, options)
+      const [answer, askOthers] = yield* Effect.all([byOwnLog(life.log), byOthers(known, voters)])
       const calls = yield* Calls
       calls.serve("storage", (body) =>
         Effect.map(Effect.flatMap(Effect.fromNullable(readRequest(body)), answer), (found) =>
           encodeBody(found, "msgpack")))
-      // If A leads and B can only reach C, B must go through C. Otherwise it could not renew its lease.
-      return storageOf((request, read) =>
-        Effect.flatMap(Effect.zip(log.leader, detector.health), ([leader, health]) => {
-          const isLed = voters.length === 1 || leader === peerId ||
-            (leader !== null && health.get(leader)?.state === "up")
-          return (isLed ? answer as Ask : askOthers)(request, read)
-        })
+
+      const route = (): Ask | null => {
+        const own = known.own!
+        const leader = own.log?.leader ?? null
+        // If A leads and B can only reach C, B must go through C. Otherwise it could not renew its lease.
+        const isLed = leader === own.self.id || (leader !== null && known.health.get(known.linkOf(leader)!) === "up")
+        const fitness = isLed ? fitnessOf(own) : Math.min(fitnessOf(own), 0.5)
+        const others = fitness === 3 ? 0 : bestOthers(known, voters).fitness
+        return others > fitness ? askOthers : fitness > 0 ? answer as Ask : null
+      }
+      // While the cluster is being founded or found, requests wait for it instead of reporting an outage.
+      const starting = Effect.unsafeMakeLatch(route() !== null)
+      known.watch(() =>
+        route() !== null && starting.unsafeOpen()
       )
+      const whenStarted = Effect.ignore(Effect.timeout(starting.await, 1_500))
+      const ask: Ask = (request, read) =>
+        Effect.suspend(() =>
+          route()?.(request, read) ?? Effect.flatMap(whenStarted, () => (route() ?? askOthers)(request, read))
+        )
+      known.change = yield* VoterRequests.make(known, life.log)
+      return storageOf(ask, () => known.cluster === null ? life.obstacle() : noMajority)
     })
   )
 
-/** The storage for a runner that is not a voter. */
+/** The storage for a runner without a disk, which can never become a voter. */
 export const clientLayer = (voters: ReadonlyArray<PeerId>) =>
-  Layer.effect(ClusterStorage, Effect.map(byOthers(voters), storageOf))
+  Layer.effect(
+    ClusterStorage,
+    Effect.map(
+      Effect.flatMap(knownVoters, (known) => byOthers(known, voters)),
+      (ask) => storageOf(ask, () => noMajority)
+    )
+  )

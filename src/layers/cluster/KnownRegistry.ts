@@ -8,6 +8,7 @@ import type { ShardMessageOf } from "../../protocol/Shards.ts"
 import { ClusterStorageError } from "../../services/ClusterStorage.ts"
 import { Discovery } from "../../services/Discovery.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { KnownVoters } from "./voters/KnownVoters.ts"
 
 const dialEveryMs = 500
 
@@ -57,17 +58,17 @@ class Known {
 export class KnownRegistry extends Context.Tag("hostless/cluster/KnownRegistry")<KnownRegistry, Known>() {
   static readonly layer = Layer.sync(KnownRegistry, () => new Known())
 
-  /** Adds the registry's runners to the addresses found by the underlying discovery layer. */
+  /** Adds the registry's runners and the voters to the addresses found by the underlying discovery layer. */
   static readonly discovery = Layer.effect(
     Discovery,
-    Effect.map(Effect.all([Discovery, KnownRegistry, NodeIdentity]), ([found, known, self]) => {
+    Effect.map(Effect.all([Discovery, KnownRegistry, KnownVoters, NodeIdentity]), ([found, known, voters, self]) => {
       const places = Stream.mapConcat(
         Stream.tick(dialEveryMs),
         () =>
-          known.now.members.filter(({ peerId }) => peerId !== self.peerId).map(({ address, port }) => ({
-            address,
-            port
-          }))
+          [...known.now.members.map((one) => ({ ...one, place: one })), ...voters.log?.roster ?? []].flatMap(
+            ({ peerId, place }) =>
+              place === null || peerId === self.peerId ? [] : [{ address: place.address, port: place.port }]
+          )
       )
       return { ...found, places: Stream.merge(found.places, places) }
     })

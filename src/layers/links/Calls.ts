@@ -11,7 +11,8 @@ const answerWithinMs = 2_000
 const servedAtOnceMax = 1_024
 
 type Answer = Uint8Array | null
-type Handler = (body: Uint8Array) => Effect.Effect<Answer, unknown>
+/** Called in the order in which the calls arrive. The effects that it returns run concurrently. */
+type Handler = (body: Uint8Array, from: PeerId) => Effect.Effect<Answer, unknown>
 
 const inTime = (answer: Effect.Effect<Answer, unknown>) =>
   Effect.orElseSucceed(Effect.timeout(Effect.interruptible(answer), answerWithinMs), () => null)
@@ -35,7 +36,9 @@ const make = Effect.gen(function*() {
     const handler = handlers.get(message.callee)
     if (handler === undefined || served >= servedAtOnceMax) return reply(null)
     served++
-    return Effect.sync(() => run(Effect.flatMap(inTime(handler(message.body)), reply)).addObserver(() => served--))
+    return Effect.sync(() =>
+      run(Effect.flatMap(inTime(handler(message.body, from)), reply)).addObserver(() => served--)
+    )
   })
   yield* links.watch((change) =>
     Effect.forEach(

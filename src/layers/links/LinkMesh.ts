@@ -29,6 +29,7 @@ import { MessageTap, type Tap } from "../../services/Tracing.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import * as Networks from "../sockets/Networks.ts"
 import * as OtherProtocols from "../sockets/OtherProtocols.ts"
+import { Affiliation, type AffiliationService } from "./Affiliation.ts"
 import { type DialOutcome, Link, type LinkEnd, type LinkOwner, type Wire } from "./Link.ts"
 import {
   handshakeTimeoutMs,
@@ -78,6 +79,7 @@ export interface MeshOptions {
    */
   readonly perAddressMax?: number | undefined
   readonly tap?: Tap | null
+  readonly affiliation?: AffiliationService
   readonly otherProtocols?: OtherProtocols.OtherProtocols
 }
 
@@ -142,7 +144,7 @@ export class LinkMesh implements LinkOwner {
     via: Carriers = []
   ): Link {
     const [address] = Networks.addressesOf(this.options.place.address)
-    const me = { ...this.me, address, nonce: this.options.nonce() }
+    const me = { ...this.me, ...this.options.affiliation?.introduce(), address, nonce: this.options.nonce() }
     const link = new Link(this, role, expected, this.queues.outbox(), ++this.serial, me, settled, via)
     link.wire = wire(link)
     if (this.closed) {
@@ -238,6 +240,8 @@ export class LinkMesh implements LinkOwner {
 
   judge(link: Link, other: Introduction, stage: Stage): Refusal | null {
     if (other.peerId === this.me.peerId) return TwinCheck.ofSelf(this.twinOwner, link.handshake.me, other, stage)
+    const foreign = this.options.affiliation?.judge(other) ?? null
+    if (foreign !== null) return { reason: "settings", detail: foreign }
     const linked = this.links.get(other.peerId)
     const verdict = linked && TwinCheck.ofPeer(this.twinOwner, linked, link, other, stage)
     if (verdict !== undefined) return verdict
@@ -582,8 +586,9 @@ export const make = Effect.fnUntraced(function*(options: MeshOptions) {
     return link
   }
   const { links: perAddressMax } = yield* AddressLimits
+  const affiliation = yield* Affiliation
   const mesh = new LinkMesh(
-    { perAddressMax, tap: yield* MessageTap, otherProtocols: yield* OtherProtocols.ofNode, ...options },
+    { perAddressMax, affiliation, tap: yield* MessageTap, otherProtocols: yield* OtherProtocols.ofNode, ...options },
     me,
     yield* MessageQueues,
     nowNanos,

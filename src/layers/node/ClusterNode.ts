@@ -2,11 +2,10 @@
  * Complete runners and gateways, as started by `hostless runner` and `hostless gateway`. Runners host rooms, and
  * gateways serve players. See docs/run-a-cluster.md.
  */
-import { HttpServerResponse } from "@effect/platform"
+import { HttpRouter, HttpServerResponse } from "@effect/platform"
 import { NodeHttpServer } from "@effect/platform-node"
 import { Clock, Effect, Layer } from "effect"
 import { createHash } from "node:crypto"
-import { join } from "node:path"
 import { nameOf, PeerId } from "../../protocol/Ids.ts"
 import { usualPorts } from "../../protocol/Ports.ts"
 import { ofServer } from "../../services/Capacity.ts"
@@ -21,6 +20,7 @@ import * as ClusterGround from "../cluster/ClusterGround.ts"
 import * as ClusterStoragePostgres from "../cluster/ClusterStoragePostgres.ts"
 import * as ClusterStorageRaft from "../cluster/ClusterStorageRaft.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
+import * as RunnerDirectory from "../cluster/voters/RunnerDirectory.ts"
 import * as DiscoveryStatic from "../discovery/DiscoveryStatic.ts"
 import * as DiscoveryUdp from "../discovery/DiscoveryUdp.ts"
 import * as GatewayEngine from "../gateway/GatewayEngine.ts"
@@ -28,7 +28,6 @@ import * as BeatChannelNone from "../health/BeatChannelNone.ts"
 import * as NodeIdentityFixed from "../identity/NodeIdentityFixed.ts"
 import * as NodeIdentityFresh from "../identity/NodeIdentityFresh.ts"
 import * as PeerLinksTcp from "../links/PeerLinksTcp.ts"
-import * as RaftStorageSqlite from "../raft/RaftStorageSqlite.ts"
 import * as RunnerEngine from "../runner/RunnerEngine.ts"
 import * as ClientGatewayUdp from "../screens/ClientGatewayUdp.ts"
 import * as PageOperations from "../screens/PageOperations.ts"
@@ -37,6 +36,7 @@ import * as ScreensServed from "../screens/ScreensServed.ts"
 import * as WebGatewayHttp from "../screens/WebGatewayHttp.ts"
 import { withPort } from "../sockets/Networks.ts"
 import * as LanNode from "./LanNode.ts"
+import * as VoterRoutes from "./VoterRoutes.ts"
 
 interface Options
   extends
@@ -52,10 +52,26 @@ export interface RunnerOptions extends Options, Pick<RunnerEngine.Options, "jour
    */
   readonly linkPort?: number | undefined
   /**
-   * Where the cluster's state is stored: in PostgreSQL, or in a Raft log kept by the runners listed in `voters`. All
-   * runners must use the same database or voters. `dataDir` holds this runner's copy of the log.
+   * Where the cluster's state is stored: in PostgreSQL, which must be the same database on all runners, or in a Raft log.
    */
-  readonly storage: ClusterStoragePostgres.Options | { readonly voters: ReadonlyArray<Place>; readonly dataDir: string }
+  readonly storage: ClusterStoragePostgres.Options | RaftOptions
+}
+
+export interface RaftOptions {
+  /** The runners that found the cluster. Once it exists, any running voter is enough to find it. */
+  readonly voters: ReadonlyArray<Place>
+  /** Holds this runner's identity and its copy of the log, if it is a voter. */
+  readonly dataDir: string
+  /**
+   * How long runners with empty disks wait for a running cluster to reach them before they found a new one.
+   * @default 1000
+   */
+  readonly foundAfterMs?: number | undefined
+  /**
+   * The address at which a release without stored identities wrote `dataDir`.
+   * @default this runner's address
+   */
+  readonly formerPlace?: Place | undefined
 }
 
 export interface GatewayOptions
@@ -91,18 +107,25 @@ const selfOf = (options: Options, identity: Layer.Layer<NodeIdentity>) =>
     PageServerHttp.layer({ ...options, port: options.httpPort })
   )
 
-type Storage = ReturnType<typeof ClusterStoragePostgres.layer | typeof ClusterStorageRaft.clientLayer | typeof voterOf>
-const voterOf = (voters: ReadonlyArray<PeerId>, dataDir: string) =>
-  Layer.provide(ClusterStorageRaft.voterLayer(voters), RaftStorageSqlite.layer({ directory: join(dataDir, "runners") }))
+const raftOf = ({ dataDir, formerPlace, foundAfterMs, voters }: RaftOptions, self: Place) => {
+  const places = new Map(voters.map((place) => [idAt(place), place]))
+  return Layer.provide(
+    ClusterStorageRaft.voterLayer([...places.keys()], {
+      places,
+      foundAfterMs,
+      formerId: formerPlace && idAt(formerPlace)
+    }),
+    RunnerDirectory.layer(dataDir, self, places.has(idAt(self)))
+  )
+}
+
+type Storage = ReturnType<typeof ClusterStoragePostgres.layer | typeof raftOf>
 
 const storageOf = (
   { storage }: RunnerOptions,
-  self: PeerId
-): Layer.Layer<Layer.Layer.Success<Storage>, Layer.Layer.Error<Storage>, Layer.Layer.Context<Storage>> => {
-  if ("url" in storage) return ClusterStoragePostgres.layer(storage)
-  const voters = storage.voters.map(idAt)
-  return voters.includes(self) ? voterOf(voters, storage.dataDir) : ClusterStorageRaft.clientLayer(voters)
-}
+  self: Place
+): Layer.Layer<Layer.Layer.Success<Storage>, Layer.Layer.Error<Storage>, Layer.Layer.Context<Storage>> =>
+  "url" in storage ? ClusterStoragePostgres.layer(storage) : raftOf(storage, self)
 
 const noPage = HttpServerResponse.text(
   "This is a runner. It serves /alive, /ready, /metrics and /api/status. Players connect to a gateway.\n",
@@ -111,8 +134,9 @@ const noPage = HttpServerResponse.text(
 
 const operations = Layer.scopedDiscard(Effect.gen(function*() {
   const socket = yield* PageServer
+  const routes = HttpRouter.concat(yield* PageOperations.make(socket), yield* VoterRoutes.make(socket))
   const request = yield* NodeHttpServer.makeHandler(
-    Effect.catchTag(yield* PageOperations.make(socket), "RouteNotFound", () => noPage)
+    Effect.catchTag(routes, "RouteNotFound", () => noPage)
   )
   yield* socket.attach({ request, upgrade: (_, duplex) => duplex.destroy() })
 }))
@@ -138,7 +162,7 @@ export const runnerLayer = (options: RunnerOptions) => {
   )
   return operations.pipe(
     Layer.provideMerge(RunnerEngine.layer(options)),
-    Layer.provide(storageOf(options, peerId)),
+    Layer.provide(storageOf(options, place)),
     Layer.provide(
       linksOf(
         place,

@@ -40,6 +40,14 @@ const tooLarge = Effect.fail(
   new RaftLogError({ reason: "too-large", detail: `a command may have at most ${commandBytesMax} bytes` })
 )
 
+/** Carries the messages of a log whose members have ids of their own. Its owner reports their links to the node. */
+export interface Channel {
+  readonly self: PeerId
+  readonly send: (to: PeerId, message: RaftMessage) => Effect.Effect<unknown>
+  readonly take: Effect.Effect<ReadonlyArray<Envelope<"raft">>>
+  readonly linkOf: (member: PeerId) => PeerId
+}
+
 /** The dependencies of `run`, which `layer` takes from the context instead. */
 export interface Ground extends Pick<Owner, "notes" | "turned"> {
   readonly storage: RaftStorageService
@@ -51,17 +59,27 @@ export interface Ground extends Pick<Owner, "notes" | "turned"> {
   readonly first?: Stored | undefined
   /** Filters incoming messages. A rejected message is treated as lost. */
   readonly accepts?: (message: RaftMessage) => boolean
+  /** By default, members are identified by their peer ids. */
+  readonly channel?: Channel | undefined
 }
 
+const byPeerIds = (group: Options["group"]) =>
+  Effect.map(Effect.all([NodeIdentity, PeerLinks, MessageQueues]), ([{ peerId }, links, queues]): Channel => ({
+    self: peerId,
+    send: (to, message) => links.send(to, "raft", { group, message }),
+    take: queues.take("raft"),
+    linkOf: (member) => member
+  }))
+
 /** Sends the node's outgoing messages. Only one fiber sends at a time, which keeps them in order. */
-const sender = (node: RaftNode, links: Links, group: Options["group"]): () => Effect.Effect<void> => {
+const sender = (node: RaftNode, channel: Channel): () => Effect.Effect<void> => {
   let isSending = false
   const send = (): Effect.Effect<void> => {
     const { outgoing } = node
     isSending = outgoing.length > 0
     if (!isSending) return Effect.void
     node.outgoing = []
-    return Effect.flatMap(inOrder(outgoing, ({ message, to }) => links.send(to, "raft", { group, message })), send)
+    return Effect.flatMap(inOrder(outgoing, ({ message, to }) => channel.send(to, message)), send)
   }
   return () => isSending ? Effect.void : send()
 }
@@ -72,14 +90,29 @@ const disconnectInvalid = (links: Links, group: Options["group"]) => ([peerId, w
     links.disconnect(peerId, "invalid")
   )
 
+/** Stores the node's writes each time `disk` opens, and then releases the messages that waited for them. */
+const writer = (node: RaftNode, storage: RaftStorageService, disk: Effect.Latch) =>
+  Effect.gen(function*() {
+    while (true) {
+      yield* disk.await
+      disk.unsafeClose()
+      const { writes } = node
+      node.writes = []
+      const stored = writes.filter(({ hardState }) => hardState !== null)
+      if (stored.length > 0) yield* storage.write(stored)
+      for (const { messages } of writes) for (const envelope of messages) node.post(envelope)
+      const last = writes.at(-1)
+      if (last !== undefined) node.persisted(last.number)
+    }
+  })
+
 /** Runs one node of the log until the scope closes. It must be the only consumer of the `raft` conversation. */
 export const run = Effect.fnUntraced(function*(given: Partial<Options>, ground: Ground) {
   const { accepts = () => true, first, machine, notes, storage, turned } = ground
   const options: Options = { ...defaults, ...given, core: { ...defaults.core, ...given.core } }
   const { group } = options
-  const { peerId } = yield* NodeIdentity
-  const links = yield* PeerLinks
-  const queues = yield* MessageQueues
+  const [links, queues] = yield* Effect.all([PeerLinks, MessageQueues])
+  const channel = ground.channel ?? (yield* byPeerIds(group))
 
   const kept = yield* storage.load
   const stored = kept ?? first ?? fresh(initial(options.voters))
@@ -87,8 +120,7 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, ground: 
   if (kept === null) yield* storage.write([{ ...stored, keepTo: 0 }])
 
   const changes = new Subscribers<Leadership>("Raft leader changes", changesMax, "sliding")
-  const work = Effect.unsafeMakeLatch(false)
-  const disk = Effect.unsafeMakeLatch(false)
+  const [work, disk] = [Effect.unsafeMakeLatch(false), Effect.unsafeMakeLatch(false)]
   /** True while an input is being fed in. A turn follows anyway, so there is no need to wake the fiber. */
   let isTurning = false
   const wake = (): void => void (isTurning || work.unsafeOpen())
@@ -96,7 +128,7 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, ground: 
 
   const makeNonce = yield* nonces
   const node = new RaftNode(
-    peerId,
+    channel.self,
     stored,
     CoreRandom.make(yield* word),
     // A random start keeps read ids from colliding with those used before a restart.
@@ -115,7 +147,7 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, ground: 
     Effect.sync(() => stop(new RaftLogError({ reason: "stopped", detail: "this node is shutting down" })))
   )
 
-  const send = sender(node, links, group)
+  const send = sender(node, channel)
   /** Feeds an input to the node, runs a turn and carries out its output. */
   const turnAfter = (input: () => void): Effect.Effect<void> => {
     if (stopped !== null) return Effect.void
@@ -135,26 +167,12 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, ground: 
     })
   )
 
-  const writing = Effect.gen(function*() {
-    while (true) {
-      yield* disk.await
-      disk.unsafeClose()
-      const { writes } = node
-      node.writes = []
-      const stored = writes.filter(({ hardState }) => hardState !== null)
-      if (stored.length > 0) yield* storage.write(stored)
-      for (const { messages } of writes) for (const envelope of messages) node.post(envelope)
-      const last = writes.at(-1)
-      if (last !== undefined) node.persisted(last.number)
-    }
-  })
-
   const receive = (envelopes: ReadonlyArray<Envelope<"raft">>): Effect.Effect<void> => {
     const invalid: Array<readonly [PeerId, string]> = []
     const sent = turnAfter(() => {
       for (const { from, message: { group: about, message } } of envelopes) {
         const wrong = about === group && accepts(message) ? node.receive(from, message) : null
-        if (wrong !== null) invalid.push([from, wrong])
+        if (wrong !== null) invalid.push([channel.linkOf(from), wrong])
       }
     })
     return invalid.length === 0 ? sent : Effect.zipRight(inOrder(invalid, disconnectInvalid(links, group)), sent)
@@ -172,12 +190,17 @@ export const run = Effect.fnUntraced(function*(given: Partial<Options>, ground: 
     Effect.suspend(() => stopped === null ? Effect.asVoid(effect) : Effect.void)
 
   yield* orStop(turns)
-  yield* orStop(writing)
-  yield* orStop(repeatedly(Effect.flatMap(queues.take("raft"), receive)))
+  yield* orStop(writer(node, storage, disk))
+  yield* orStop(repeatedly(Effect.flatMap(channel.take, receive)))
   yield* orStop(every(options.tickMs, Effect.suspend(() => turnAfter(() => node.tick()))))
   // Links are watched because messages in flight are lost with them, not to detect failures: a log also runs without a
   // failure detector.
   yield* links.watch((change) => {
+    if (ground.channel !== undefined) {
+      const { leader } = node.raft
+      const isRenewed = change._tag === "down" && leader !== null && channel.linkOf(leader) === change.peerId
+      return isRenewed ? Effect.sync(() => node.linkRenewed(leader)) : Effect.void
+    }
     if (change._tag === "up") return Effect.sync(() => node.linkUp(change.peer.peerId))
     // Process the peer's remaining messages before its disconnection.
     return unlessStopped(Effect.zipRight(

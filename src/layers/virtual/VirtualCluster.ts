@@ -8,9 +8,11 @@ import { ClusterConfig, type ClusterSettings } from "../../services/ClusterConfi
 import type { ClusterStorage } from "../../services/ClusterStorage.ts"
 import * as ClusterGround from "../cluster/ClusterGround.ts"
 import type { Routes } from "../cluster/Routes.ts"
+import type { KnownVoters } from "../cluster/voters/KnownVoters.ts"
 import * as GatewayEngine from "../gateway/GatewayEngine.ts"
 import * as BeatChannelNone from "../health/BeatChannelNone.ts"
 import * as NodeIdentityFixed from "../identity/NodeIdentityFixed.ts"
+import type { Affiliation } from "../links/Affiliation.ts"
 import * as RunnerEngine from "../runner/RunnerEngine.ts"
 import type { VirtualLan } from "./VirtualLan.ts"
 
@@ -36,7 +38,7 @@ const groundOf = (lan: VirtualLan, options: Options) =>
 export type Storage = Layer.Layer<
   ClusterStorage,
   unknown,
-  Exclude<Layer.Layer.Success<ReturnType<typeof groundOf>>, Routes>
+  Exclude<Layer.Layer.Success<ReturnType<typeof groundOf>>, Affiliation | KnownVoters | Routes>
 >
 
 export const runnerLayer = (lan: VirtualLan, storage: Storage, options: Options & RunnerEngine.Options) =>

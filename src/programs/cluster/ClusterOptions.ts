@@ -1,6 +1,6 @@
 /** Options for runners and gateways. */
 import { Options } from "@effect/cli"
-import { Config, Effect, Hash, Option } from "effect"
+import { Config, Effect, Option } from "effect"
 import { lookup } from "node:dns/promises"
 import { join } from "node:path"
 import * as StaticPlaces from "../../layers/discovery/StaticPlaces.ts"
@@ -82,19 +82,19 @@ export const placement = Effect.fnUntraced(function*(given: Given, game: string)
     address: isAnywhere && Option.isNone(given.storage) ? "127.0.0.1" : Networks.addressesOf(asked)[0],
     port: Option.getOrElse(given.linkPort, () => usualPorts.linksTcp)
   }
+  if ("url" in chosen) {
+    return { address: place.address, linkPort: place.port, storage: chosen as RunnerOptions["storage"] }
+  }
   const voters = named.length > 0 ? named : [place]
-  // A different set of voters needs a different log.
-  const name = [
+  const { find } = yield* Effect.promise(() => import("./RunnerData.ts"))
+  const data = yield* find(Option.getOrNull(given.dataDir) ?? join(yield* stateDirectory, "runners"), {
     game,
-    given.cluster,
-    place.address,
-    place.port,
-    Hash.string(voters.map(({ address, port }) => `${address} ${port}`).sort().join()) >>> 0
-  ]
-  const dataDir = join(
-    Option.getOrNull(given.dataDir) ?? join(yield* stateDirectory, "runners"),
-    encodeURIComponent(name.join("-"))
-  )
-  const storage: RunnerOptions["storage"] = "url" in chosen ? chosen : { voters, dataDir }
+    cluster: given.cluster,
+    place,
+    voters,
+    isChosen: Option.isSome(given.dataDir)
+  })
+  // Without a list, the runner is not looking for a cluster.
+  const storage: RunnerOptions["storage"] = { voters, ...data, ...(named.length === 0 && { foundAfterMs: 0 }) }
   return { address: place.address, linkPort: place.port, storage }
 })

@@ -1,0 +1,98 @@
+/**
+ * A voter's Raft storage, labelled with its voter id and its cluster. The label is a header of the stored snapshot, so
+ * it is written atomically with the log and cannot outlive it.
+ */
+import { Effect, Schema } from "effect"
+import { initial } from "../../../core/raft/Configuration.ts"
+import { fresh, type Snapshot, type Stored } from "../../../core/raft/Entry.ts"
+import { joined } from "../../../protocol/Bytes.ts"
+import { encodeBody } from "../../../protocol/Frame.ts"
+import { PeerId } from "../../../protocol/Ids.ts"
+import { bodyReader } from "../../../protocol/Reading.ts"
+import { formatOfBody, formats, formatUpTo, tooNew } from "../../../protocol/StoredFormat.ts"
+import { Origin } from "../../../protocol/Voters.ts"
+import { RaftStorageError, type RaftStorageService } from "../../../services/RaftStorage.ts"
+import { refusalOf } from "../StorageMachine.ts"
+
+export interface Label {
+  readonly id: PeerId
+  readonly origin: Origin
+}
+
+/** MessagePack never uses this byte, so no unlabelled snapshot starts with it. The label's length follows. */
+const marker = 0xc1
+const prefixBytes = 5
+const format = formats.voters
+const readLabel = bodyReader(Schema.Struct({ format: formatUpTo(format), id: PeerId, origin: Origin }))
+
+const withLabel = (label: Label, snapshot: Snapshot): Snapshot => {
+  const [prefix, body] = [Buffer.alloc(prefixBytes, marker), encodeBody({ format, ...label }, "msgpack")]
+  prefix.writeUInt32BE(body.length, 1)
+  return { ...snapshot, data: joined([prefix, body, snapshot.data]) }
+}
+
+const refuseNewer = (detail: string | null) =>
+  detail === null ? Effect.void : Effect.fail(new RaftStorageError({ reason: "version", detail }))
+
+const splitLabel = Effect.fnUntraced(function*(found: Stored) {
+  const { data } = found.snapshot
+  if (data[0] !== marker) return { label: null, stored: found }
+  const end = prefixBytes + new DataView(data.buffer, data.byteOffset).getUint32(1)
+  const body = data.subarray(prefixBytes, end)
+  const what = "The voter identity in this runner's data directory"
+  yield* refuseNewer(tooNew(what, formatOfBody(body), format))
+  const label = readLabel(body)
+  if (label === null) {
+    return yield* new RaftStorageError({
+      reason: "corrupt",
+      detail: `${what} is damaged. Start with an empty --data-dir.`
+    })
+  }
+  return {
+    label: { id: label.id, origin: label.origin },
+    stored: { ...found, snapshot: { ...found.snapshot, data: data.subarray(end) } }
+  }
+})
+
+/** A log that is ready to run. */
+export interface Opened extends Label {
+  readonly storage: RaftStorageService
+}
+
+const opened = (disk: RaftStorageService, label: Label, stored: Stored): Opened => ({
+  ...label,
+  storage: {
+    load: Effect.succeed(stored),
+    write: (writes) =>
+      disk.write(writes.map((one) => ({ ...one, snapshot: one.snapshot && withLabel(label, one.snapshot) })))
+  }
+})
+
+const write = (disk: RaftStorageService, label: Label, stored: Stored) => {
+  const log = opened(disk, label, stored)
+  const keepTo = stored.entries.at(-1)?.index ?? stored.snapshot.index
+  return Effect.as(log.storage.write([{ ...stored, entries: [], keepTo }]), log)
+}
+
+/**
+ * Returns null if the disk is empty. A log of an earlier release is given the label that `migrate` makes from its
+ * voters. One from a newer release is refused before anything is written to it.
+ */
+export const load = Effect.fnUntraced(
+  function*(disk: RaftStorageService, migrate: (voters: ReadonlyArray<PeerId>) => Label) {
+    const found = yield* disk.load
+    if (found === null) return null
+    const { label, stored } = yield* splitLabel(found)
+    yield* refuseNewer(refusalOf(stored))
+    return label === null
+      ? yield* write(disk, migrate(stored.snapshot.configuration.voters), stored)
+      : opened(disk, label, stored)
+  }
+)
+
+/** Starts an empty log. `term` is that of an abandoned log on the same disk, because a stored term never decreases. */
+export const begin = (disk: RaftStorageService, label: Label, term: number) =>
+  write(disk, label, {
+    ...fresh(initial(label.origin.founders.map(({ id }) => id))),
+    hardState: { term, vote: null, commit: 0 }
+  })

@@ -1,0 +1,133 @@
+/** Drives `core/voters`: a runner founds or finds its cluster, starts its log when it is to vote, and leads. */
+import { Clock, Effect, ExecutionStrategy, Exit, Hash, Random, Scope } from "effect"
+import * as Joining from "../../../core/voters/Joining.ts"
+import { addressOf, labelOf, shortId } from "../../../core/voters/Names.ts"
+import { GroupId, nameOf, PeerId } from "../../../protocol/Ids.ts"
+import type { Origin, Runner } from "../../../protocol/Voters.ts"
+import type { Place } from "../../../services/Discovery.ts"
+import { MessageQueues } from "../../../services/MessageQueues.ts"
+import { NodeIdentity } from "../../../services/NodeIdentity.ts"
+import { every, organ } from "../../../services/Organs.ts"
+import { PeerLinks } from "../../../services/PeerLinks.ts"
+import { RaftStorageError, type RaftStorageService } from "../../../services/RaftStorage.ts"
+import type * as RaftLogLinks from "../../raft/RaftLogLinks.ts"
+import type { Known } from "./KnownVoters.ts"
+import * as VoterDisk from "./VoterDisk.ts"
+import * as VoterLog from "./VoterLog.ts"
+
+export interface Options extends Partial<RaftLogLinks.Options> {
+  /**
+   * How long runners with empty disks wait for a running cluster to reach them before they found a new one.
+   * @default 1000
+   */
+  readonly foundAfterMs?: number | undefined
+  /** The addresses of the listed runners. */
+  readonly places?: ReadonlyMap<PeerId, Place> | undefined
+  /**
+   * The peer id under which an earlier release wrote the log.
+   * @default this runner's peer id
+   */
+  readonly formerId?: PeerId | undefined
+}
+
+const stepEveryMs = 100
+
+/** Includes the time, because Effect's generator has only a 32-bit seed. */
+const randomHex = Effect.map(
+  Effect.zip(Effect.replicateEffect(Random.nextIntBetween(0, 2 ** 32), 3), Clock.currentTimeMillis),
+  ([words, nowMs]) => [...words, nowMs >>> 0].map((word) => word.toString(16).padStart(8, "0")).join("")
+)
+const newId = Effect.map(randomHex, (hex) => PeerId.make(hex.replace(/^(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-")))
+
+const copied = (original: Runner) =>
+  new RaftStorageError({
+    reason: "locked",
+    detail: `This runner's data directory is a copy of that of the running voter ${labelOf(original)}. `
+      + "Start this runner with an empty --data-dir."
+  })
+
+export type VoterLife = Effect.Effect.Success<ReturnType<typeof make>>
+
+export const make = Effect.fnUntraced(
+  function*(known: Known, listed: ReadonlyArray<PeerId>, disk: RaftStorageService, options: Options) {
+    const [{ name, peerId }, links, queues] = yield* Effect.all([NodeIdentity, PeerLinks, MessageQueues])
+    const { formerId = peerId, foundAfterMs = 1_000, places, ...logOptions } = options
+    const [list, scope, clock] = [[...new Set(listed)].sort(), yield* Effect.scope, yield* Effect.clock]
+    const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+    const unseen = (id: PeerId): Runner => ({ id, peerId: id, name: null, place: places?.get(id) ?? null })
+    let self: Runner = {
+      id: yield* newId,
+      peerId,
+      name,
+      place: { address: links.place.address, port: links.place.port }
+    }
+    let running: { readonly log: VoterLog.VoterLog; readonly scope: Scope.CloseableScope } | null = null
+    let [startedMs, term] = [nowMs(), 0]
+
+    const report = () =>
+      known.report({ _tag: "presence", self, list, hasDisk: true, log: running?.log.report() ?? null })
+    const start = Effect.fnUntraced(function*(opened: VoterDisk.Opened) {
+      const own = yield* Scope.fork(scope, ExecutionStrategy.sequential)
+      self = { ...self, id: opened.id }
+      running = { log: yield* Scope.extend(VoterLog.run(opened, known, logOptions, report), own), scope: own }
+      report()
+      return running.log
+    })
+    const enter = (origin: Origin) => Effect.flatMap(VoterDisk.begin(disk, { id: self.id, origin }, term), start)
+
+    const found = Effect.fnUntraced(function*(present: ReadonlyArray<Runner>) {
+      const founders = list.map((one) => present.find(({ peerId }) => peerId === one) ?? unseen(one))
+      const origin = { id: GroupId.make(yield* randomHex), by: nameOf(addressOf(self)!, 48), founders }
+      const { node } = yield* enter(origin)
+      node.campaign()
+      yield* Effect.annotateLogs(Effect.logInfo("cluster founded"), {
+        founding: shortId(origin.id),
+        voters: founders.map(labelOf).join(",")
+      })
+    })
+    const abandon = Effect.fnUntraced(function*(id: PeerId) {
+      const { log, scope } = running!
+      running = null
+      self = { ...self, id }
+      report()
+      yield* Scope.close(scope, Exit.void)
+      term = log.node.raft.term
+      startedMs = nowMs()
+    })
+
+    const situation = (): Joining.Situation => ({
+      own: known.own!,
+      peers: known.live(),
+      meetsOlderVoter: list.some((one) => known.older.has(one)),
+      waitedMs: nowMs() - startedMs,
+      foundAfterMs
+    })
+    const step = Effect.gen(function*() {
+      const original = known.log?.roster.find((one) => one.id === self.id && one.peerId !== peerId)
+      if (original && known.live().some((one) => one.self.id === self.id && one.self.peerId === original.peerId)) {
+        return yield* copied(original)
+      }
+      if (running === null) yield* queues.drain("raft")
+      else running.log.lead()
+      const next = Joining.next(situation())
+      if (next?._tag === "found") yield* found(next.present)
+      if (next?._tag === "enter") yield* enter(next.origin)
+      if (next?._tag === "abandon") yield* abandon(yield* newId)
+    })
+
+    // Earlier releases derived voter ids from addresses and could not change them, so they identify the cluster.
+    const stored = yield* VoterDisk.load(disk, (voters) => ({
+      id: voters.includes(formerId) ? formerId : voters.length === 1 ? voters[0]! : self.id,
+      origin: {
+        id: GroupId.make(VoterLog.olderGroup + (Hash.string(voters.join()) >>> 0).toString(36)),
+        by: "an earlier release",
+        founders: voters.map(unseen)
+      }
+    }))
+    if (stored === null) report()
+    else yield* start(stored)
+    known.watch(() => running?.log.relink())
+    yield* organ("voter membership", every(stepEveryMs, step))
+    return { log: (): VoterLog.VoterLog | null => running?.log ?? null, obstacle: () => Joining.obstacle(situation()) }
+  }
+)

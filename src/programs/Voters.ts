@@ -1,0 +1,91 @@
+/** `hostless voters`: lists and changes the runners that keep a cluster's Raft log (docs/run-a-cluster.md). */
+import { Args, Command, Options } from "@effect/cli"
+import { Console, Effect, Option } from "effect"
+import type { VoterChange, VotersStatus } from "../protocol/Voters.ts"
+import * as ExitCode from "./ExitCode.ts"
+import * as NodePage from "./NodePage.ts"
+
+const url = NodePage.urlOption
+const noWait = Options.boolean("no-wait").pipe(
+  Options.withDescription("returns without waiting for the change to finish")
+)
+const named = (name: string, what: string) =>
+  Args.text({ name }).pipe(Args.withDescription(`${what}: its name, its IP address, or IP:PORT`))
+
+const votersAt = (page: string | undefined) =>
+  Effect.flatMap(NodePage.status(page), ({ name, sharding }) =>
+    sharding?.voters
+      ? Effect.succeed(sharding.voters)
+      : new NodePage.NodePageError({
+        detail: `${name} knows no voters. Only runners with Raft storage have them, once their cluster is founded.`
+      }))
+
+const textOf = ({ cluster, isChanging, members, survives }: VotersStatus): string => {
+  const rows = [
+    ["name", "address", "id", "role", "state"],
+    ...members.map(({ address, id, isLeader, isLeaving, isUp, name, role }) => [
+      name,
+      address ?? "unknown",
+      id.slice(0, 8),
+      isLeader ? "leader" : role,
+      (isUp ? "up" : "down") + (isLeaving ? ", leaving" : "")
+    ])
+  ]
+  const pad = (cell: string, column: number) => cell.padEnd(Math.max(...rows.map((row) => row[column]!.length)))
+  const outlook = survives < 0
+    ? "has no majority"
+    : `survives ${survives} more ${survives === 1 ? "failure" : "failures"}`
+  return [
+    ...rows.map((row) => row.map(pad).join("  ").trimEnd()),
+    `Cluster ${cluster.slice(0, 8)} ${outlook}.${isChanging ? " A change is in progress." : ""}`
+  ].join("\n")
+}
+
+const list = Command.make(
+  "list",
+  { url, json: Options.boolean("json").pipe(Options.withDescription("prints JSON")) },
+  ({ json, url }) =>
+    votersAt(Option.getOrUndefined(url)).pipe(
+      Effect.flatMap((voters) => Console.log(json ? JSON.stringify(voters) : textOf(voters))),
+      Effect.catchAll(ExitCode.complain)
+    )
+).pipe(Command.withDescription("Lists the voters, the leader and who is down."))
+
+const change = (given: { readonly url: Option.Option<string>; readonly noWait: boolean }, wanted: VoterChange) =>
+  Effect.gen(function*() {
+    const [page, { _tag, ...names }] = [Option.getOrUndefined(given.url), wanted]
+    yield* NodePage.decide(page, `api/voters/${_tag}?${new URLSearchParams(names)}`)
+    if (given.noWait) return
+    for (let previous = "";;) {
+      const voters = yield* Effect.delay(votersAt(page), 250)
+      if (!voters.isChanging) return yield* Console.log(textOf(voters))
+      const learners = voters.members.filter(({ isLeaving, role }) => role === "learner" && !isLeaving)
+      const progress = voters.leader === null
+        ? "Waiting for a leader."
+        : learners.map(({ isUp, name }) => `Waiting for ${name} to ${isUp ? "catch up" : "return"}.`).join(" ")
+      if (progress !== previous && progress !== "") yield* Console.error(previous = progress)
+    }
+  }).pipe(Effect.catchAll(ExitCode.complain))
+
+const add = Command.make(
+  "add",
+  { url, noWait, runner: named("runner", "a running runner") },
+  (given) => change(given, { _tag: "add", runner: given.runner })
+).pipe(Command.withDescription("Makes a runner a voter, once it has caught up."))
+
+const remove = Command.make(
+  "remove",
+  { url, noWait, voter: named("voter", "a voter, running or not") },
+  (given) => change(given, { _tag: "remove", voter: given.voter })
+).pipe(Command.withDescription("Takes a runner's vote away. If it is running, it keeps hosting rooms."))
+
+const replace = Command.make(
+  "replace",
+  { url, noWait, voter: named("voter", "a voter, running or not"), by: named("runner", "a running runner") },
+  (given) => change(given, { _tag: "replace", voter: given.voter, by: given.by })
+).pipe(Command.withDescription("Gives a voter's place to another runner, once that has caught up."))
+
+export const command = Command.make("voters").pipe(
+  Command.withDescription("Lists, adds, removes and replaces the voters of a cluster with Raft storage."),
+  Command.withSubcommands([list, add, remove, replace])
+)

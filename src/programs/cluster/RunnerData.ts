@@ -1,0 +1,105 @@
+/** Finds a runner's own directory in `--data-dir`, which several games, clusters and runners may share. */
+import { Effect, Hash } from "effect"
+import { createHash, randomBytes } from "node:crypto"
+import { existsSync } from "node:fs"
+import * as Fs from "node:fs/promises"
+import { isIP } from "node:net"
+import { join } from "node:path"
+import { lastPlace, logOf } from "../../layers/cluster/voters/RunnerDirectory.ts"
+import * as DirectoryLock from "../../layers/identity/DirectoryLock.ts"
+import { expandHome } from "../../layers/identity/UserPath.ts"
+import * as Networks from "../../layers/sockets/Networks.ts"
+import type { Place } from "../../services/Discovery.ts"
+
+export interface Wanted {
+  readonly game: string
+  readonly cluster: string
+  readonly place: Place
+  readonly voters: ReadonlyArray<Place>
+  /** Whether the user named the parent directory. The default one is shared by all of this user's runners. */
+  readonly isChosen: boolean
+}
+
+const prefixOf = ({ cluster, game }: Wanted): string =>
+  `runner-${createHash("sha256").update(JSON.stringify([game, cluster])).digest("hex").slice(0, 16)}-`
+
+const hashOf = (voters: ReadonlyArray<Place>): number =>
+  Hash.string(voters.map(({ address, port }) => `${address} ${port}`).sort().join()) >>> 0
+
+/** The limit of eCryptfs. Most file systems allow 255. */
+const nameBytesMax = 143
+
+/**
+ * A new directory is named after the game, the cluster, the runner's first address and its first list of voters. If that
+ * name is too long or taken, it is a hash of the game and the cluster with a random suffix.
+ */
+const newDirectory = (parent: string, wanted: Wanted): string => {
+  const { cluster, game, place: { address, port }, voters } = wanted
+  const name = encodeURIComponent([game, cluster, address, port, hashOf(voters)].join("-"))
+  const isUsable = name.length <= nameBytesMax && !existsSync(join(parent, name))
+  return join(parent, isUsable ? name : prefixOf(wanted) + randomBytes(4).toString("hex"))
+}
+
+const parseName = (name: string, { cluster, game, voters }: Wanted) => {
+  const prefix = encodeURIComponent(`${game}-${cluster}-`)
+  const [, text = "", port, hash] = /^([^-]+)-(\d+)-(\d+)$/.exec(name.slice(prefix.length)) ?? []
+  const address = text.replaceAll("%3A", ":")
+  if (!name.startsWith(prefix) || isIP(address) === 0) return null
+  return { place: { address, port: Number(port) }, hasSameVoters: Number(hash) === hashOf(voters) }
+}
+
+interface Candidate {
+  readonly dataDir: string
+  readonly first: ReturnType<typeof parseName>
+  readonly place: Place | null
+  readonly writtenMs: number
+}
+
+/** The directories of this game and cluster, best first: by their list of voters, then by their last write. */
+const candidatesIn = Effect.fnUntraced(function*(parent: string, wanted: Wanted) {
+  const found: Array<Candidate> = []
+  for (const name of yield* Effect.promise(() => Fs.readdir(parent).catch(() => []))) {
+    const [dataDir, first] = [join(parent, name), parseName(name, wanted)]
+    if (first === null && !name.startsWith(prefixOf(wanted))) continue
+    const mark = yield* Effect.promise(() => Fs.stat(join(logOf(dataDir), "raft.mark")).catch(() => null))
+    const place = (yield* lastPlace(dataDir)) ?? first?.place ?? null
+    if (mark !== null || place !== null) found.push({ dataDir, first, place, writtenMs: mark?.mtimeMs ?? 0 })
+  }
+  const rank = (one: Candidate) => Number(one.first?.hasSameVoters === true)
+  return found.sort((a, b) => rank(b) - rank(a) || b.writtenMs - a.writtenMs)
+})
+
+const isUnlocked = ({ dataDir }: { readonly dataDir: string }) =>
+  Effect.match(Effect.scoped(DirectoryLock.acquire(logOf(dataDir))), {
+    onSuccess: () => true,
+    onFailure: ({ reason }) => reason !== "locked"
+  })
+
+/**
+ * Prefers the directory that was last used at this address. Otherwise the runner has moved, and takes the only directory
+ * in `--data-dir`, or one whose address has left this machine. Any other may belong to a runner that is restarting.
+ */
+export const find = Effect.fnUntraced(function*(given: string, wanted: Wanted) {
+  const parent = expandHome(given)
+  const all = yield* candidatesIn(parent, wanted)
+  const result = ({ dataDir, first }: Candidate) => ({ dataDir, formerPlace: first?.place })
+  const same = all.find(({ place }) => place?.address === wanted.place.address && place.port === wanted.place.port)
+  if (same !== undefined) return result(same)
+
+  const unused = yield* Effect.filter(all, isUnlocked)
+  const isHere = ({ address }: Place) => Networks.isLoopback(address) || Networks.ownAddresses().includes(address)
+  const moved = unused.find(({ place }) => (wanted.isChosen && all.length === 1) || place === null || !isHere(place))
+  const annotate = ({ dataDir, place }: Candidate) =>
+    Effect.annotateLogs({ directory: dataDir, last_address: place && Networks.withPort(place.address, place.port) })
+  if (moved !== undefined) {
+    yield* annotate(moved)(Effect.logWarning("This runner has a new address, and continues with its stored data."))
+    return result(moved)
+  }
+  if (unused[0] !== undefined) {
+    yield* annotate(unused[0])(Effect.logWarning(
+      "This runner starts without data. The data of a runner at another address of this machine was left untouched. "
+        + "To use it here, move that directory into a --data-dir of its own."
+    ))
+  }
+  return { dataDir: newDirectory(parent, wanted), formerPlace: undefined }
+})

@@ -82,6 +82,13 @@ const rejects = async ({ host }: Scene, what: string, least: number, throwing: (
 /** Asserts that the nodes are unharmed. */
 const aftermath = async ({ host, metrics, peer }: Scene, what: string): Promise<void> => {
   assert.deepEqual([host.stderr, peer.stderr].map(withoutRefusals), ["", ""])
+  // Connections beyond the rate limit wait in a queue, so some outlive the flood by a few seconds.
+  const handles = "hostless_handles"
+  await eventually(
+    "the connections to be released",
+    async () => (await host.metrics()).get(handles)! - metrics.get(handles)! <= 4 || null,
+    { everyMs: 250, timeoutMs: 20_000 }
+  )
   const after = await collected(host)
   const more = (name: string) => after.get(name)! - metrics.get(name)!
   figure(`heap after ${what}, from ${Math.round(metrics.get(heap)! / mebi)} MiB`, more(heap) / mebi, "MiB more")
@@ -90,7 +97,6 @@ const aftermath = async ({ host, metrics, peer }: Scene, what: string): Promise<
     more("hostless_external_bytes") <= growthBytesMax,
     `buffers grew by ${more("hostless_external_bytes")} bytes`
   )
-  assert.ok(more("hostless_handles") <= 4, `${more("hostless_handles")} more handles`)
   const { clock } = await host.status()
   const statuses = await untilAll(
     "the game to go on",
@@ -289,13 +295,16 @@ const kinds = (count: number): Readonly<Record<string, (scene: Scene) => Promise
     const own = `${place.address}:${place.port}`
     const agent = new Agent({ keepAlive: true, maxSockets: 8 })
     onTestFinished(() => agent.destroy())
-    const asked = (path: string, headers: Record<string, string>, expected: number): Promise<void> =>
-      new Promise((done, failed) => {
-        const asking = request({ host: place.address, port: place.port, path, headers, agent }, (response) => {
-          response.resume().once(
-            "end",
-            () => response.statusCode === expected ? done() : failed(new Error(`${path}: ${response.statusCode}`))
-          )
+    /** Resolves to false if the request was over the rate limit, which a fast machine reaches. */
+    const asked = (path: string, headers: Record<string, string>, expected: number) => (localAddress: string) =>
+      new Promise<boolean>((done, failed) => {
+        const to = { host: place.address, port: place.port, localAddress }
+        const asking = request({ ...to, path, headers, agent }, (response) => {
+          const { statusCode } = response
+          response.resume().once("end", () => {
+            if (statusCode === expected || statusCode === 429) done(statusCode === expected)
+            else failed(new Error(`${path}: ${statusCode}`))
+          })
         })
         asking.once("error", failed).end()
       })
@@ -308,17 +317,22 @@ const kinds = (count: number): Readonly<Record<string, (scene: Scene) => Promise
     const kinds: { readonly [kind: string]: (from: string) => Promise<unknown> } = {
       "random bytes": (from) => Garbage.throwAt(place, from, Garbage.randomBytes(1 + Garbage.random(600))),
       "headers without end": (from) => Garbage.throwAt(place, from, `GET / HTTP/1.1\r\nHost: ${own}\r\nX: ${tooLong}`),
-      "requests for another host": () => asked("/", { host: "evil.example" }, 403),
-      "WebSockets without the key": () => asked("/session", { ...upgrade, "hostless-key": "0".repeat(32) }, 401),
-      "WebSockets of a foreign page": () => asked("/session", { ...upgrade, origin: "http://evil.example" }, 403),
-      "keys with more bytes than characters": () =>
-        asked("/session", { ...upgrade, "hostless-key": "é".repeat(32) }, 401),
-      "paths like addresses": () => asked("//:80", {}, 404),
-      "paths that lead out": () => asked("/%2e%2e/%2e%2e/etc/passwd", {}, 404),
-      "paths that are none": () => asked("/%ff%", {}, 404)
+      "requests for another host": asked("/", { host: "evil.example" }, 403),
+      "WebSockets without the key": asked("/session", { ...upgrade, "hostless-key": "0".repeat(32) }, 401),
+      "WebSockets of a foreign page": asked("/session", { ...upgrade, origin: "http://evil.example" }, 403),
+      "keys with more bytes than characters": asked("/session", { ...upgrade, "hostless-key": "é".repeat(32) }, 401),
+      "paths like addresses": asked("//:80", {}, 404),
+      "paths that lead out": asked("/%2e%2e/%2e%2e/etc/passwd", {}, 404),
+      "paths that are none": asked("/%ff%", {}, 404)
     }
     await during(scene, "garbage over HTTP", async () => {
-      for (const one of Object.values(kinds)) await many(scene, count, one, 8)
+      for (const [kind, one] of Object.entries(kinds)) {
+        let limited = 0
+        await many(scene, count, async (from) => {
+          if (await one(from) === false) limited++
+        }, 8)
+        assert.ok(limited < count, `all ${kind} were over the rate limit`)
+      }
     })
     // Keep-alive connections are not a leak.
     agent.destroy()

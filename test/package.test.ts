@@ -19,6 +19,8 @@ describe("the packages", () => {
   it("declare Effect and optional integrations as peer dependencies", () => {
     assert.deepStrictEqual(Object.keys(library.dependencies), [
       "@noble/ciphers",
+      "@noble/curves",
+      "@noble/hashes",
       "fflate",
       "msgpackr",
       "node-sqlite3-wasm",

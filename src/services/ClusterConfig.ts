@@ -3,6 +3,7 @@ import { Config, ConfigError, Context, Effect, Either, Layer } from "effect"
 import type * as Bully from "../core/bully/State.ts"
 import type * as Health from "../core/health/State.ts"
 import { tidy } from "../core/text/Typed.ts"
+import * as Invitation from "../protocol/Invitation.ts"
 
 /** The options of the election and the failure detector, plus the settings below. */
 export interface ClusterSettings extends Bully.Options, Health.Options {
@@ -11,6 +12,12 @@ export interface ClusterSettings extends Bully.Options, Health.Options {
    * @default "lan"
    */
   readonly cluster: string
+  /**
+   * Makes the cluster private: only nodes with this invitation can link, and their traffic is encrypted. Create one with
+   * `Invitation.create` from `hostless/protocol`.
+   * @default none, so the cluster is open to everybody who can reach it
+   */
+  readonly invitation?: Invitation.Invitation | undefined
   /**
    * The algorithm that elects the host. It must be the same on all nodes of a cluster.
    * @default "bully"
@@ -97,6 +104,18 @@ const settingOf = (name: string, usual: Setting): Config.Config<Setting> =>
     Config.withDefault(usual)
   )
 
+/** An empty value counts as not set. */
+const invitationSetting: Config.Config<Pick<ClusterSettings, "invitation">> = Config.string().pipe(
+  Config.mapOrFail((given) =>
+    tidy(given) === "" ? Either.right({}) : Either.mapBoth(Invitation.parse(tidy(given)), {
+      onLeft: (problem) => ConfigError.InvalidData([], problem),
+      onRight: (invitation) => ({ invitation })
+    })
+  ),
+  Config.nested("INVITATION"),
+  Config.withDefault({})
+)
+
 /** Provides this node's `ClusterSettings`. */
 export class ClusterConfig extends Context.Tag("hostless/ClusterConfig")<ClusterConfig, ClusterSettings>() {
   static readonly defaults: ClusterSettings = {
@@ -128,12 +147,19 @@ export class ClusterConfig extends Context.Tag("hostless/ClusterConfig")<Cluster
 
   /**
    * Reads each setting from its upper-case name with the prefix `HOSTLESS_`, such as `HOSTLESS_CLUSTER` or
-   * `HOSTLESS_SUSPECT_AFTER_MS`. Missing settings take their values from `defaults`.
+   * `HOSTLESS_SUSPECT_AFTER_MS`. Missing settings take their values from `defaults`. `HOSTLESS_INVITATION` makes the
+   * cluster private.
    */
   static readonly config: Config.Config<ClusterSettings> = Config.nested(
-    Config.all(
-      Object.fromEntries(Object.entries(ClusterConfig.defaults).map(([name, usual]) => [name, settingOf(name, usual)]))
-    ) as Config.Config<object> as Config.Config<ClusterSettings>,
+    Config.zipWith(
+      Config.all(
+        Object.fromEntries(
+          Object.entries(ClusterConfig.defaults).map(([name, usual]) => [name, settingOf(name, usual)])
+        )
+      ) as Config.Config<object> as Config.Config<ClusterSettings>,
+      Config.zip(invitationSetting, settingOf("guest", false)),
+      (settings, [invitation, guest]) => ({ ...settings, ...invitation, ...(guest === true && { guest }) })
+    ),
     "HOSTLESS"
   )
 

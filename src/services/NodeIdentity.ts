@@ -1,5 +1,6 @@
 /** This node's identity and the last reign it accepted, both of which may persist across restarts. */
 import { Context, type Effect, Schema } from "effect"
+import type { KeyPair } from "../core/noise/KeyPair.ts"
 import type { PeerId } from "../protocol/Ids.ts"
 import type { Reign } from "../protocol/Reign.ts"
 import { Told } from "./Told.ts"
@@ -13,6 +14,11 @@ export interface Identity {
   readonly peerId: PeerId
   /** The node's display name. */
   readonly name: string
+  /**
+   * The X25519 key with which the node proves its id in a private cluster.
+   * @default a key derived from the invitation and the id, which any other invited node could also derive
+   */
+  readonly keyPair?: KeyPair | undefined
   /** Increases with each restart that keeps the id. It is 0 for a new id. */
   readonly incarnation: number
   /** The reign accepted before this start, or null. */

@@ -32,6 +32,29 @@ export interface Peer extends
    */
   // oxlint-disable-next-line typescript/no-explicit-any -- no other type is both an array and `PeerId | null`
   readonly via: any
+  /** In a private cluster: the public key that the peer proved in the handshake, as 64 hex digits. */
+  readonly key?: string | undefined
+}
+
+/** Decides which invited nodes may link. Returns the reason to refuse a node, which is sent to it, or null. */
+export type Gate = (node: { readonly peerId: PeerId; readonly name: string; readonly key: string }) => string | null
+
+/** A peer's gate has refused this node. */
+export interface TurnedAway {
+  /** The peer's public key. */
+  readonly key: string
+  /** The reason that its gate returned. */
+  readonly detail: string
+}
+
+/** Admission to a private cluster. */
+export interface Admission {
+  /** This node's public key, as 64 hex digits. */
+  readonly key: string
+  /** Replaces the gate, which at first admits every invited node, and closes the links that the new one refuses. */
+  readonly guard: (gate: Gate) => Effect.Effect<void>
+  /** Reports each time that a peer's gate refuses this node. */
+  readonly watchTurnedAway: Watch<TurnedAway>
 }
 
 /**
@@ -57,6 +80,8 @@ export interface Links {
   readonly place: Place
   /** Whether messages must stay human-readable (`--wire json`) rather than bit-packed. */
   readonly isReadable?: boolean
+  /** Present in a private cluster only. */
+  readonly admission?: Admission | undefined
   /** All peers whose link is up. Each peer has at most one link. */
   readonly peers: Effect.Effect<ReadonlyArray<Peer>>
   /** Emits `up` for each linked peer, then every change in order. */

@@ -19,6 +19,12 @@ export interface Options {
   readonly quorum: boolean
   /** How long a node without state listens before it hosts. */
   readonly listenMs: number
+  /**
+   * Whether this node only joins a game that exists. It keeps listening until it finds a host, unless it has a stored
+   * match to continue.
+   * @default false
+   */
+  readonly guest?: boolean | undefined
   /** How long a higher node may take to claim by itself before ELECTION is sent to it. */
   readonly headStartMs: number
   /** How long to wait for OK. */

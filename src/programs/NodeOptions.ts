@@ -152,6 +152,11 @@ export const all = {
   noPreempt: Options.boolean("no-preempt").pipe(
     Options.withDescription("keeps the current host even if this node has a higher id")
   ),
+  textbook: Options.boolean("textbook").pipe(
+    Options.withDescription(
+      "runs the bully election without its shortcut, and logs ELECTION, OK and COORDINATOR at --log-level info"
+    )
+  ),
   noTrace: Options.boolean("no-trace").pipe(
     Options.withDescription("does not record the trace of the last 30 s that the page and \"hostless trace\" show")
   ),
@@ -231,6 +236,7 @@ export const layerOptions = (
   perAddress: given.perAddress,
   roomsMax: Option.getOrUndefined(given.roomsMax),
   preempt: !given.noPreempt,
+  textbook: given.textbook,
   quorum: given.quorum,
   trace: !given.noTrace,
   election: Option.getOrUndefined(given.election),

@@ -84,6 +84,7 @@ const options = {
   noPreempt: Options.boolean("no-preempt").pipe(
     Options.withDescription("keeps the host even if a node has a higher id")
   ),
+  textbook: Options.boolean("textbook").pipe(Options.withDescription("runs the bully election without its shortcut")),
   only: OptionChecks.optional(
     OptionChecks.parsed("only", "fault numbers, such as 3,17", parseNumbers),
     "LIST",
@@ -175,6 +176,7 @@ const simulate = (given: Given) =>
       election: isCommitted ? "raft" : given.election,
       quorum: given.quorum,
       preempt: !given.noPreempt,
+      ...(given.textbook && { textbook: true }),
       only: Option.getOrNull(given.only)
     }
     const report = yield* Effect.scoped(run(given, setup, chosen))

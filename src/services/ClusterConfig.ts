@@ -122,6 +122,7 @@ export class ClusterConfig extends Context.Tag("hostless/ClusterConfig")<Cluster
     cluster: "lan",
     preempt: true,
     quorum: false,
+    textbook: false,
     election: "bully",
     announceEveryMs: 2_000,
     listenMs: 300,

@@ -44,7 +44,7 @@ export interface Options {
   /** Whether random ids increase with the slot. */
   readonly ranked?: boolean
   /** Adds to or replaces parts of a node. */
-  readonly extras?: (slot: number) => Pick<ConstructorParameters<typeof SimulatedNode>[0], "beside" | "journal">
+  readonly extras?: (slot: number) => Pick<ConstructorParameters<typeof SimulatedNode>[0], "beside" | "journal" | "log">
 }
 
 interface Slot {

@@ -43,6 +43,8 @@ export interface Options extends ProcessOptions, Layers {
   readonly bots: number
   /** Whether the node accepts thin clients. */
   readonly serves: boolean
+  /** For a committed game: options for its Raft group. */
+  readonly log?: VirtualNode.Options["log"]
   /** Runs with the node's services before the bots start. */
   readonly beside?: Effect.Effect<unknown, never, VirtualNode.Services | Scope.Scope>
 }

@@ -57,6 +57,11 @@ export interface Settings {
   readonly election: ElectionBy
   readonly quorum: boolean
   readonly preempt: boolean
+  /**
+   * Runs the bully election without the head start for the highest node.
+   * @default false
+   */
+  readonly textbook?: boolean
   /** The indexes of the planned faults to inject, or null for all. */
   readonly only: ReadonlyArray<number> | null
   /** A hand-written scenario. If it is given, `kinds` and `every` are ignored. */
@@ -299,7 +304,7 @@ const clusterOptionsOf = (
   chance: Chance,
   verbose: boolean
 ): ClusterOptions => {
-  const { nodes, players, preempt, script } = settings
+  const { nodes, players, preempt, script, textbook = false } = settings
   const { election, isCommitted, quorum } = rulesOf(settings)
   const disks = script === undefined ? disksOf(settings, plan, chance) : script.disks ?? "identity"
   return {
@@ -307,7 +312,7 @@ const clusterOptionsOf = (
     players,
     game: gameOf(settings),
     mayThrow: plan.some(({ fault }) => fault.kind === "rules"),
-    settings: { quorum, preempt: preempt && election === "bully" },
+    settings: { quorum, preempt: preempt && election === "bully", textbook },
     election,
     bots: players === 0 ? 1 : 0,
     kept: disks !== "none",

@@ -142,8 +142,9 @@ export class Draft {
 
   // ------------------------------------------------------------------ electing
 
-  elect(): void {
-    const higher = livePeers(this.state).filter((id) => id > this.state.self && !this.isForeign(id))
+  /** Sends ELECTION to the higher nodes among `candidates`, or claims if there are none. */
+  elect(candidates: Iterable<PeerId> = livePeers(this.state)): void {
+    const higher = [...candidates].filter((id) => id > this.state.self && !this.isForeign(id))
     const isOverdue = !this.state.options.quorum && (this.state.deferrals ?? 0) >= deferralsMax
     if (higher.length === 0 || isOverdue) return this.claim(this.state.lossCause)
     this.withdraw()
@@ -357,12 +358,14 @@ export class Draft {
 
   /**
    * The host is gone: accepts the pending claim if there is one, or else starts an election. A higher live node gets a
-   * head start, since it will claim by itself; ELECTION is sent only if it does not.
+   * head start, since it will claim by itself; ELECTION is sent only if it does not. The textbook algorithm asks all
+   * higher nodes at once, including the lost host.
    */
   lose(cause: ReignCause): void {
     this.set({ lossCause: cause, askers: new Set() })
-    const { options, pending, self } = this.state
+    const { accepted, options, pending, self } = this.state
     if (pending !== null) this.follow(pending.reign, pending)
+    else if (options.textbook === true) this.elect(new Set(livePeers(this.state)).add(accepted?.host ?? self))
     else if (livePeers(this.state).some((id) => id > self)) this.enter({ _tag: "awaiting" }, options.headStartMs)
     else this.elect()
   }

@@ -35,7 +35,11 @@ const inPhase = (state: State, must: (holds: boolean, what: string) => unknown):
       break
     case "electing":
     case "awaiting":
-      must(livePeers(state).some((id) => id > self), "a node waits only while a higher peer is alive")
+      // The textbook algorithm also waits for the host that it has lost.
+      must(
+        state.options.textbook === true || livePeers(state).some((id) => id > self),
+        "a node waits only while a higher peer is alive"
+      )
       break
     case "claiming":
       must(

@@ -17,6 +17,12 @@ export interface Options {
   readonly preempt: boolean
   /** Whether a host needs a majority of the last reign's members. All nodes of a cluster must agree on it. */
   readonly quorum: boolean
+  /**
+   * Whether to run the algorithm as published: a node that loses its host sends ELECTION at once, and claims only when
+   * `okMs` passes without an OK. Nodes of one cluster may differ in this.
+   * @default false
+   */
+  readonly textbook?: boolean
   /** How long a node without state listens before it hosts. */
   readonly listenMs: number
   /**

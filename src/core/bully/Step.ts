@@ -144,6 +144,8 @@ const onLoss = (draft: Draft, id: PeerId, cause: "crash" | "silence"): void => {
     }
     case "electing":
     case "awaiting":
+      // The textbook algorithm learns only from its timeout that no OK will come.
+      if (phase._tag === "electing" && draft.state.options.textbook === true) return
       // No higher node is left to wait for.
       if (livePeers(draft.state).every((other) => other < draft.state.self)) draft.claim(draft.state.lossCause)
       return

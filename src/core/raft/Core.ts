@@ -15,6 +15,9 @@ export type Role = "follower" | "pre-candidate" | "candidate" | "leader"
 /** What must be on disk before a message is sent: nothing, the term that it carries, or all of the node's state. */
 export type Needs = "nothing" | "term" | "all"
 
+/** Why a valid message is not acted on: its term is over, or it asks for a vote while a leader is alive. */
+export type Ignoring = "old-term" | "has-leader"
+
 export class Core {
   role: Role = "follower"
   term: number
@@ -49,6 +52,7 @@ export class Core {
   settledReads: Array<Read> = []
   /** Whether a snapshot is waiting to be output to the state machine. */
   restoring = false
+  onIgnored: ((from: PeerId, message: Message, why: Ignoring) => void) | null = null
 
   constructor(readonly self: PeerId, readonly options: Options, stored: Stored, public random: Random) {
     this.log = new Log(stored)

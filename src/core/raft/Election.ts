@@ -98,7 +98,7 @@ export const hasLeader = (core: Core): boolean =>
 
 export const onPreVote = (core: Core, from: PeerId, message: MessageOf<"pre-vote">): void => {
   const { lastIndex, lastTerm, term } = message
-  if (term > core.term && hasLeader(core)) return
+  if (term > core.term && hasLeader(core)) return core.onIgnored?.(from, message, "has-leader")
   const granted = term > core.term && core.log.isNotAheadOf(lastIndex, lastTerm)
   const rivals = granted && core.role === "pre-candidate" && term === core.term + 1
     && core.electionElapsed < youngTicks

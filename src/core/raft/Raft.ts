@@ -13,7 +13,7 @@ import type { Random } from "../Random.ts"
 import { type Configuration, isVoter } from "./Configuration.ts"
 import type { ChangeRefusal, ChangeRequest } from "./ConfigurationChange.ts"
 import { contradiction } from "./Contradiction.ts"
-import { Core, type Role } from "./Core.ts"
+import { Core, type Ignoring, type Role } from "./Core.ts"
 import * as Election from "./Election.ts"
 import type { Stored } from "./Entry.ts"
 import * as Leader from "./Leader.ts"
@@ -77,6 +77,16 @@ export class Raft {
     return this.core.term
   }
 
+  /** The node that this one has voted for in the current term. */
+  get vote(): PeerId | null {
+    return this.core.vote
+  }
+
+  /** The election timer, in ticks. It is meaningless on a leader. */
+  get timer(): { readonly elapsed: number; readonly timeout: number } {
+    return { elapsed: this.core.electionElapsed, timeout: this.core.electionTimeout }
+  }
+
   /** The current leader, which may be this node. */
   get leader(): PeerId | null {
     return this.core.leader
@@ -136,6 +146,11 @@ export class Raft {
   /** On the leader, the progress of each member, including itself. */
   get followers(): ReadonlyMap<PeerId, Follower> {
     return this.core.progress
+  }
+
+  /** Calls `listener` for each valid message that is not acted on. It replaces the previous listener. */
+  watchIgnored(listener: (from: PeerId, message: Message, why: Ignoring) => void): void {
+    this.core.onIgnored = listener
   }
 
   // ------------------------------------------------------------------------------------------------------- inputs

@@ -17,7 +17,9 @@ export const receive = (core: Core, from: PeerId, message: Message): void => {
   if (message._tag === "pre-vote") return Election.onPreVote(core, from, message)
   if (message.term > core.term) {
     // A node with a live leader ignores vote requests, including their terms (dissertation, 4.2.3).
-    if (message._tag === "vote" && !message.transfer && Election.hasLeader(core)) return
+    if (message._tag === "vote" && !message.transfer && Election.hasLeader(core)) {
+      return core.onIgnored?.(from, message, "has-leader")
+    }
     // A granted pre-vote carries a term that begins only if the pre-vote succeeds.
     const ahead = message._tag === "pre-vote-answer" && message.granted
     const furthest = core.term + termsAtOnceMax
@@ -51,6 +53,7 @@ export const receive = (core: Core, from: PeerId, message: Message): void => {
 
 /** Tells the sender that its term is over, since it may still be leading or waiting for votes. */
 const onOld = (core: Core, from: PeerId, message: Message): void => {
+  core.onIgnored?.(from, message, "old-term")
   if (message._tag === "vote") return core.send(from, { _tag: "vote-answer", term: core.term, granted: false }, "term")
   if (isFromLeader(message) && message._tag !== "read-answer") {
     core.send(from, { _tag: "outdated", term: core.term }, "term")

@@ -12,6 +12,7 @@ import { ref } from "../../protocol/Reign.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { Election, type ElectionService, type Standing } from "../../services/Election.ts"
 import { FailureDetector, type HealthChange } from "../../services/FailureDetector.ts"
+import { Inspector } from "../../services/Inspector.ts"
 import { Invariants } from "../../services/Invariants.ts"
 import { Medium } from "../../services/Medium.ts"
 import { type Envelope, MessageQueues } from "../../services/MessageQueues.ts"
@@ -75,6 +76,20 @@ const mailOf = (change: HealthChange): ReadonlyArray<Mail> => {
   }
 }
 
+const textbookMessages: ReadonlySet<string> = new Set(["election", "ok", "coordinator"])
+
+/** Logs outgoing messages. With the textbook algorithm, its three messages are logged at `info`, with the peer's name. */
+const makeLogSent = Effect.map(
+  Effect.all([ClusterConfig, PeerLinks]),
+  ([{ textbook }, links]) => ({ message: { _tag }, to }: Extract<Bully.Output, { readonly _tag: "send" }>) =>
+    textbook === true && textbookMessages.has(_tag)
+      ? Effect.flatMap(links.peers, (peers) =>
+        Effect.annotateLogs(Effect.logInfo(`${_tag.toUpperCase()} sent`), {
+          to: peers.find(({ peerId }) => peerId === to)?.name ?? to.slice(0, 8)
+        }))
+      : Effect.logDebug(`${_tag} to ${to}`)
+)
+
 /** Provides `Election`. The live node with the highest id becomes the host. */
 export const layer = Layer.scoped(
   Election,
@@ -88,6 +103,7 @@ export const layer = Layer.scoped(
     const stalls = yield* Stalls
     const medium = yield* Medium
     const { check } = yield* Invariants
+    const [inspector, logSent] = [yield* Inspector, yield* makeLogSent]
     const clock = yield* Clock.clockWith(Effect.succeed)
 
     let state = Bully.initial(peerId, config, acceptedBefore)
@@ -101,6 +117,7 @@ export const layer = Layer.scoped(
     const timers = yield* Timers.make<Bully.TimerName>((name, setting) =>
       mailbox.offer({ input: { _tag: "timer", name }, setting })
     )
+    inspector?.bully(() => ({ state, timer: timers.progress("phase") }))
 
     const publish = Effect.suspend(() =>
       standings.update(standingOf(state)) ? Effect.logDebug(standings.description) : Effect.void
@@ -109,10 +126,7 @@ export const layer = Layer.scoped(
     const carryOut = (output: Bully.Output): Effect.Effect<unknown> => {
       switch (output._tag) {
         case "send":
-          return Effect.zipRight(
-            Effect.logDebug(`${output.message._tag} to ${output.to}`),
-            links.send(output.to, "bully", output.message)
-          )
+          return Effect.zipRight(logSent(output), links.send(output.to, "bully", output.message))
         case "timer":
           return timers.set(output.name, output.ms)
         case "cancel":

@@ -16,7 +16,7 @@ export const make = Effect.fnUntraced(function*<Name extends string>(
   over: (name: Name, setting: object) => Effect.Effect<unknown>
 ) {
   const { ranMs, run } = yield* Stalls
-  const settings = new Map<Name, { dueAtMs: number }>()
+  const settings = new Map<Name, { dueAtMs: number; readonly ms: number }>()
   const work = Effect.unsafeMakeLatch(false)
 
   const next = Effect.gen(function*() {
@@ -39,10 +39,15 @@ export const make = Effect.fnUntraced(function*<Name extends string>(
   return {
     set: (name: Name, ms: number): Effect.Effect<void> =>
       Effect.sync(() => {
-        settings.set(name, { dueAtMs: ranMs() + ms })
+        settings.set(name, { dueAtMs: ranMs() + ms, ms })
         work.unsafeOpen()
       }),
     cancel: (name: Name): Effect.Effect<unknown> => Effect.sync(() => settings.delete(name)),
+    /** How far a timer has run, or null if it is not running. */
+    progress: (name: Name): { readonly elapsedMs: number; readonly timeoutMs: number } | null => {
+      const { dueAtMs = Infinity, ms = 0 } = settings.get(name) ?? {}
+      return dueAtMs === Infinity ? null : { elapsedMs: ms - (dueAtMs - ranMs()), timeoutMs: ms }
+    },
     /** Whether `setting` is the timer's current one. A timeout from an earlier setting may still be in the mailbox. */
     isSet: (name: Name, setting: object): boolean => settings.get(name) === setting
   }

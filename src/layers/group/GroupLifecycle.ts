@@ -4,6 +4,7 @@ import { initial } from "../../core/raft/Configuration.ts"
 import { fresh, type Stored } from "../../core/raft/Entry.ts"
 import { alone } from "../../core/raft/Recovery.ts"
 import { GroupId } from "../../protocol/Ids.ts"
+import { Inspector } from "../../services/Inspector.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
 import type { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { watched } from "../../services/Organs.ts"
@@ -22,6 +23,7 @@ export const make = Effect.fnUntraced(function*(state: GroupState) {
   const { peers, look, nowMs, options, self } = state
   const queues = yield* MessageQueues
   const storage = yield* RaftGroupStorage
+  const inspector = yield* Inspector
   const context = yield* Effect.context<PeerLinks | MessageQueues | NodeIdentity>()
   /** While this node is in no group, this fiber discards Raft messages. */
   const dropping = yield* FiberHandle.make()
@@ -56,6 +58,7 @@ export const make = Effect.fnUntraced(function*(state: GroupState) {
       runs,
       scope
     )
+    inspector?.raft({ raft: node.raft, tickMs: options.raft.tickMs ?? RaftLogLinks.defaults.tickMs })
     state.sinceMs = nowMs()
     peers.missNobody()
     yield* Effect.logDebug(`entered group ${kept.group}`)
@@ -67,6 +70,7 @@ export const make = Effect.fnUntraced(function*(state: GroupState) {
 
   const leave = Effect.fnUntraced(function*(left: GroupMembership) {
     state.membership = null
+    inspector?.raft(null)
     state.sinceMs = nowMs()
     yield* Scope.close(left.scope, Exit.void)
     yield* drop

@@ -91,6 +91,12 @@ export interface Options extends NodeTransport.Options {
    */
   readonly preempt?: boolean | undefined
   /**
+   * Whether to run the bully algorithm as the textbook describes it, without a head start for the highest node. Every
+   * failover then takes 100 ms longer. It has no effect with Raft.
+   * @default false
+   */
+  readonly textbook?: boolean | undefined
+  /**
    * Whether a host needs a majority of the previous epoch's members. It must be the same on all nodes.
    * @default false
    */
@@ -196,6 +202,7 @@ const selfOf = (options: Options, capacity = ofPlayer) =>
         ...options.timeouts,
         cluster: options.cluster ?? ClusterConfig.defaults.cluster,
         preempt: !byRaft(options) && (options.preempt ?? ClusterConfig.defaults.preempt),
+        textbook: options.textbook ?? false,
         election: byRaft(options) ? "raft" : "bully",
         quorum: byRaft(options) || (options.quorum ?? ClusterConfig.defaults.quorum)
       }),

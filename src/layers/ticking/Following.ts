@@ -29,7 +29,7 @@ export interface Dependencies {
   /** A snapshot from this reign has replaced the room. */
   readonly restored: (state: Room.RoomState, reign: ReignRef) => void
   /** A message from another reign was ignored. */
-  readonly fenced: () => void
+  readonly fenced: (message: ReplicationMessage, sent: ReignRef) => void
 }
 
 const acknowledgement = (_tag: "held" | "holds", reign: ReignRef, held: ReadonlyArray<Cut>): ProgressMessage =>
@@ -107,16 +107,18 @@ export const make = (
     return role === "peer" && from === said.host && equals(reign, said)
   }
 
-  const onPacked = (from: PeerId, { asks, bits }: MessageOf<"packed">): Effect.Effect<void> => {
-    const said = codec.unpack(bits)
+  const onPacked = (from: PeerId, message: MessageOf<"packed">): Effect.Effect<void> => {
+    const said = codec.unpack(message.bits)
     if (said instanceof Unreadable) return links.reject(from, `packed events: ${said.reason}`)
     const reign = { epoch: said.epoch, host: from }
-    return isFollowed(from, reign) ? onEvents(from, reign, said.logs, asks ? "holds" : null) : Effect.sync(fenced)
+    return isFollowed(from, reign)
+      ? onEvents(from, reign, said.logs, message.asks ? "holds" : null)
+      : Effect.sync(() => fenced(message, reign))
   }
 
   return (from, message) => {
     if (message._tag === "packed") return onPacked(from, message)
-    if (!isFollowed(from, message.reign)) return Effect.sync(fenced)
+    if (!isFollowed(from, message.reign)) return Effect.sync(() => fenced(message, message.reign))
     switch (message._tag) {
       case "events":
         return onEvents(from, message.reign, message.logs, "held")

@@ -13,6 +13,7 @@ import { ref } from "../../protocol/Reign.ts"
 import { guard } from "../../protocol/Validation.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
+import { Inspector } from "../../services/Inspector.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { Replica, type ReplicaService } from "../../services/Replica.ts"
@@ -93,7 +94,20 @@ export const layer = Layer.scopedContext(
     const keeping = yield* Keeping.make(folding, undone)
     const desyncs = yield* Desyncs.make(rooms)
     const fenced = () => void framesFenced++
-    const follow = Following.make({ game, election, links, folding, keeping, desyncs, fenced, restored: folded })
+    const inspector = yield* Inspector
+    const follow = Following.make({
+      game,
+      election,
+      links,
+      folding,
+      keeping,
+      desyncs,
+      restored: folded,
+      fenced: (message, sent) => {
+        fenced()
+        inspector?.fenced(message, sent)
+      }
+    })
     const answers = SyncAnswers.make({ rooms, election, links, keeping, fenced, codec: logsCodec(game.Input).hash })
     yield* handleEach("replication", queues.take("replication"), ({ from, message }) => follow(from, message))
     yield* handleEach(

@@ -40,6 +40,7 @@ const commandOf = ({ setup }: Report, seed: string, only: ReadonlyArray<number> 
     ...(setup.election === "bully" ? [] : [`--election ${setup.election}`]),
     ...(setup.quorum ? ["--quorum"] : []),
     ...(setup.preempt ? [] : ["--no-preempt"]),
+    ...(setup.textbook === true ? ["--textbook"] : []),
     ...(only === null || only.length === 0 ? [] : [`--only ${only.join(",")}`])
   ].join(" ")
 
@@ -54,9 +55,9 @@ export const describe = (report: Report, ink: Ink): string => {
   const lines = [
     `${totals.runs} runs of ${clusterOf(setup)} playing ${setup.game}${
       setup.election === "raft" ? " by Raft" : setup.quorum ? " with a quorum" : ""
-    }${setup.preempt ? "" : " without preemption"}, ${setup.mode}: ${hours(totals.simulatedMs)} simulated, ${
-      report.speed.toFixed(1)
-    } times real time`,
+    }${setup.textbook === true ? " by the textbook" : ""}${
+      setup.preempt ? "" : " without preemption"
+    }, ${setup.mode}: ${hours(totals.simulatedMs)} simulated, ${report.speed.toFixed(1)} times real time`,
     "",
     ...Table.format(
       [

@@ -34,7 +34,7 @@ export const built = (outDir: string, input: Readonly<Record<string, string>>): 
     minifyWhitespace: true
   },
   // SQLite loads its WebAssembly from next to its own file. Only Raft's storage thread imports it.
-  ssr: { noExternal: true, external: ["@parcel/watcher", "node-sqlite3-wasm", "pg-native"] },
+  ssr: { noExternal: true, external: ["@parcel/watcher", "node-datachannel", "node-sqlite3-wasm", "pg-native"] },
   build: {
     ssr: true,
     outDir,
@@ -69,7 +69,7 @@ const withoutLibrary: Plugin = {
     if (importer === undefined || !id.startsWith(".")) return null
     const path = normalizePath(resolve(dirname(importer), id))
     const [, file] = path.startsWith(source) &&
-        /^((?:core|games|layers|protocol|services|simulation)\/.*)\.ts$/.exec(path.slice(source.length))
+        /^((?:core|games|layers|protocol|services|simulation|webrtc)\/.*)\.ts$/.exec(path.slice(source.length))
       || []
     return file === undefined ? null : { id: `hostless/dist/${file}.js`, external: true }
   }

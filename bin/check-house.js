@@ -15,6 +15,7 @@ Checks the architecture rules that neither the compiler nor the linter enforces:
   imports     modules import in one direction: protocol ← core ← games ← services ← layers ← simulation ← programs;
               client may import protocol, core and games, react only games and client, and vite only layers;
               web may import protocol, core, games, services and client, lab all but programs, and src/index.ts anything;
+              webrtc imports nothing, and is open to client, services and all that may import services;
               src imports nothing outside src, and bench may import anything in src
   floors      every file of src/layers is in a folder, and a folder imports only from lower levels (see the table in
               bin/check-house.js)
@@ -46,16 +47,17 @@ const mayImport = {
   protocol: [],
   core: ["protocol"],
   games: ["protocol", "core"],
-  services: ["protocol", "core", "games"],
-  layers: ["protocol", "core", "games", "services"],
-  simulation: ["protocol", "core", "games", "services", "layers"],
-  testing: ["protocol", "core", "games", "services", "layers"],
-  programs: ["protocol", "core", "games", "services", "layers", "simulation", "web", "client"],
-  lab: ["protocol", "core", "games", "services", "layers", "simulation", "web"],
-  client: ["protocol", "core", "games"],
+  webrtc: [],
+  services: ["protocol", "core", "games", "webrtc"],
+  layers: ["protocol", "core", "games", "webrtc", "services"],
+  simulation: ["protocol", "core", "games", "webrtc", "services", "layers"],
+  testing: ["protocol", "core", "games", "webrtc", "services", "layers"],
+  programs: ["protocol", "core", "games", "webrtc", "services", "layers", "simulation", "web", "client"],
+  lab: ["protocol", "core", "games", "webrtc", "services", "layers", "simulation", "web"],
+  client: ["protocol", "core", "games", "webrtc"],
   react: ["games", "client"],
   vite: ["layers"],
-  web: ["protocol", "core", "games", "services", "client"]
+  web: ["protocol", "core", "games", "webrtc", "services", "client"]
 }
 
 /** The folders of src/layers by level, lowest first. A folder may import only from lower levels. */
@@ -63,13 +65,13 @@ const floors = [
   ["queues", "sockets"],
   ["udp"],
   ["identity", "discovery", "health", "links"],
-  ["raft", "broker", "journal"],
+  ["raft", "broker", "journal", "webrtc"],
   ["group"],
   ["election", "ticking"],
   ["committed"],
   ["clients"],
   ["screens"],
-  ["engine", "eventrelay"],
+  ["engine", "eventrelay", "meet"],
   ["cluster"],
   ["runner", "gateway"],
   ["virtual"],

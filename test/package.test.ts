@@ -24,6 +24,7 @@ describe("the packages", () => {
       "fflate",
       "msgpackr",
       "node-sqlite3-wasm",
+      "nostr-tools",
       "ws"
     ])
     for (const [name, range] of Object.entries(library.peerDependencies)) {

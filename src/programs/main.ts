@@ -8,6 +8,7 @@ import * as Join from "./Join.ts"
 import * as Lab from "./Lab.ts"
 import * as List from "./List.ts"
 import * as Lobby from "./Lobby.ts"
+import * as Meet from "./Meet.ts"
 import * as New from "./New.ts"
 import * as Play from "./Play.ts"
 import * as Recover from "./Recover.ts"
@@ -34,6 +35,7 @@ const hostless = (bench: Awaited<ReturnType<typeof Bench.load>>) =>
       Lab.trace,
       List.command,
       Lobby.command,
+      Meet.command,
       New.command,
       Play.command,
       Recover.command,
@@ -52,7 +54,7 @@ void Bench.load(process.argv.slice(2)).then((bench) =>
   CommandLine.run(hostless(bench), "hostless", {
     Play: ["play", "join", "list", "rooms"],
     Make: ["new"],
-    Host: ["serve", "relay", "lobby", "recover"],
+    Host: ["serve", "meet", "relay", "lobby", "recover"],
     Cluster: ["runner", "gateway", "drain", "voters"],
     Look: ["status", "replay", "trace", "lab", "demo"],
     Measure: ["bench", "simulate", "maelstrom"]

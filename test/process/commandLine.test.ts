@@ -30,6 +30,7 @@ describe("help", () => {
     "join",
     "rooms",
     "relay",
+    "meet",
     "runner",
     "gateway",
     "drain",

@@ -35,6 +35,11 @@ export interface Dialling<Connection> {
     failed: (detail: string) => void
   ) => () => void
   readonly wire: (connection: Connection, end: LinkEnd) => Wire
+  /**
+   * For a transport that negotiates its connections, as WebRTC does: how long `connect` may take, in milliseconds. Such
+   * a transport reports unreachable peers itself.
+   */
+  readonly negotiateMs?: number | undefined
 }
 
 /** When a peer is known to be reachable, a dial that has not connected within this many milliseconds is restarted. */
@@ -46,7 +51,7 @@ const overdueMs = 250
 /** One dial: connect, then handshake. The span's `connected` event separates the two phases. */
 const attempt = <Connection>(
   { attach, mesh }: ManagedMesh,
-  { connect, wire }: Dialling<Connection>,
+  { connect, negotiateMs = 0, wire }: Dialling<Connection>,
   target: Target,
   now: () => bigint
 ): Effect.Effect<{ readonly outcome: DialOutcome; readonly isReached: boolean }> =>
@@ -73,7 +78,7 @@ const attempt = <Connection>(
       })
     }).pipe(
       Effect.timeoutTo({
-        duration: handshakeTimeoutMs,
+        duration: negotiateMs + handshakeTimeoutMs,
         onSuccess: (outcome) => outcome,
         onTimeout: (): DialOutcome => {
           isReached ||= now() - beganAt > BigInt(handshakeTimeoutMs + overdueMs) * 1_000_000n
@@ -117,7 +122,8 @@ export const run = Effect.fnUntraced(function*<Connection>(
     nowNanos: now,
     reaches: (peerId) => peerId === mesh.peerId || mesh.reaches(peerId)
   })
-  mesh.unanswered = unanswered.all
+  const isNegotiated = transport.negotiateMs !== undefined
+  if (!isNegotiated) mesh.unanswered = unanswered.all
 
   const dial = Effect.fnUntraced(function*(target: Target) {
     const failing = yield* Schedule.driver(backoff)
@@ -144,7 +150,7 @@ export const run = Effect.fnUntraced(function*<Connection>(
           return
         }
         if (outcome._tag === "refused") target.failingSinceNanos = null
-        else yield* unanswered.failed(target, beganAt, isReached)
+        else if (!isNegotiated) yield* unanswered.failed(target, beganAt, isReached)
         if (outcome._tag === "refused" && outcome.refusal.reason === "self") target.found = mesh.peerId
         const why = outcome._tag === "refused" ? outcome.refusal : outcome
         yield* Effect.logDebug("dial failed", { ...target.place, peerId: target.expected, detail: why.detail })
@@ -168,7 +174,8 @@ export const run = Effect.fnUntraced(function*<Connection>(
     Effect.suspend(() => {
       target.heard.unsafeOpen()
       const { connectingSince, key } = target
-      const isLost = connectingSince !== null && now() - connectingSince >= BigInt(lostAfterMs) * 1_000_000n
+      const isLost = !isNegotiated && connectingSince !== null
+        && now() - connectingSince >= BigInt(lostAfterMs) * 1_000_000n
       return Effect.zipRight(isLost ? FiberMap.remove(dials, key) : Effect.void, dialUntilLinked(target, 0))
     })
 

@@ -1,10 +1,11 @@
 /** The interface that a transport implements, and the function that builds links on it. */
-import { Effect } from "effect"
+import { Context, Effect, type Scope } from "effect"
 import type { Format } from "../../protocol/Frame.ts"
-import { Discovery, type Place } from "../../services/Discovery.ts"
+import { Discovery, type DiscoveryService, type Place } from "../../services/Discovery.ts"
+import type { LinkError } from "../../services/PeerLinks.ts"
 import * as LinkDialer from "./LinkDialer.ts"
 import * as LinkMesh from "./LinkMesh.ts"
-import { announce, nonce as randomNonce } from "./LinkPlace.ts"
+import { announce, type LinkNeeds, nonce as randomNonce } from "./LinkPlace.ts"
 
 /** A source of connections that deliver bytes in order and report when they close. */
 export interface Transport<Connection> extends LinkDialer.Dialling<Connection> {
@@ -24,16 +25,40 @@ export interface Options {
   readonly nonce?: () => string
 }
 
+/** A transport, and the discovery that announces its addresses. */
+export interface Network<Connection> {
+  readonly transport: Transport<Connection>
+  readonly discovery: DiscoveryService
+}
+
+// oxlint-disable-next-line typescript/no-explicit-any -- the mesh only hands a connection back to its own transport
+type AnyNetwork = Effect.Effect<Network<any>, LinkError, Scope.Scope | LinkNeeds>
+
+/** Another network on which the mesh also links. A peer on both gets the link that comes up first. */
+export class SecondTransport extends Context.Reference<SecondTransport>()("hostless/SecondTransport", {
+  defaultValue: (): AnyNetwork | null => null
+}) {}
+
+const join = Effect.fnUntraced(function*<Connection>(
+  managed: LinkMesh.ManagedMesh,
+  { discovery, transport }: Network<Connection>
+) {
+  const { listen, place, wire } = transport
+  listen((connection) => void managed.attach("acceptor", null, (end) => wire(connection, end), null))
+  yield* LinkDialer.run(managed, discovery, transport)
+  yield* announce(discovery, place)
+})
+
 /** Creates this node's link mesh, which closes with the scope. Its `service()` implements `PeerLinks`. */
 export const make = Effect.fnUntraced(function*<Connection>(
   transport: Transport<Connection>,
   { format = "msgpack", nonce = randomNonce }: Options
 ) {
-  const { listen, place, wire } = transport
   const discovery = yield* Discovery
-  const managed = yield* LinkMesh.make({ place, format, nonce })
-  listen((connection) => void managed.attach("acceptor", null, (end) => wire(connection, end), null))
-  yield* LinkDialer.run(managed, discovery, transport)
-  yield* announce(discovery, place)
+  // Opened before the mesh, so that it is still there for the mesh's goodbyes.
+  const second = yield* (yield* SecondTransport) ?? Effect.succeed(null)
+  const managed = yield* LinkMesh.make({ place: transport.place, format, nonce })
+  yield* join(managed, { transport, discovery })
+  if (second !== null) yield* join(managed, second)
   return managed.mesh
 })

@@ -8,6 +8,7 @@ import { Discovery, type DiscoveryError } from "../../services/Discovery.ts"
 import type { MessageQueues } from "../../services/MessageQueues.ts"
 import { labelled } from "../../services/NodeLabels.ts"
 import type { LinkError, PeerLinks } from "../../services/PeerLinks.ts"
+import type { Servers } from "../../webrtc/Driver.ts"
 import * as BrokerTransport from "../broker/BrokerTransport.ts"
 import type { BrokerUrl } from "../broker/BrokerUrl.ts"
 import * as DiscoveryBroker from "../broker/DiscoveryBroker.ts"
@@ -21,6 +22,7 @@ import * as PeerLinksTcp from "../links/PeerLinksTcp.ts"
 import * as PeerLinksUdp from "../links/PeerLinksUdp.ts"
 import * as MessageQueuesBounded from "../queues/MessageQueuesBounded.ts"
 import * as Networks from "../sockets/Networks.ts"
+import * as WebRtcNode from "../webrtc/WebRtcNode.ts"
 
 export type { Needs } from "../discovery/DiscoveryCore.ts"
 
@@ -60,6 +62,12 @@ export interface Options {
    * @default "msgpack"
    */
   readonly format?: Format | undefined
+  /**
+   * Also links over WebRTC, to the browser tabs and nodes that meet at these relays. It needs an invitation and the
+   * package `node-datachannel`.
+   * @example { relays: ["wss://relay.example"], iceServers: [{ urls: "stun:stun.example:3478" }] }
+   */
+  readonly webrtc?: Servers | undefined
 }
 
 type Transport = Layer.Layer<
@@ -103,7 +111,11 @@ const throughBroker = (options: Options, url: BrokerUrl, servesClients: boolean)
  * ```
  */
 export const layer = (options: Options, servesClients = false): Transport =>
-  labelled(transportOf(options, servesClients))
+  labelled(
+    options.webrtc === undefined
+      ? transportOf(options, servesClients)
+      : Layer.provide(transportOf(options, servesClients), WebRtcNode.layer(options.webrtc, options.address))
+  )
 
 const transportOf = (options: Options, servesClients: boolean): Transport => {
   const { address, beatPort, discoveryPort, format, linkPort, peers = [], transport = "tcp" } = options

@@ -1,0 +1,110 @@
+/** Implements `Meeting` over a driver and over the node's open connections. */
+import { Effect, Layer } from "effect"
+import { ReplayWindow } from "../../core/ReplayWindow.ts"
+import { encodeBody } from "../../protocol/Frame.ts"
+import { keysOf } from "../../protocol/Invitation.ts"
+import { MeshEnvelope } from "../../protocol/Meeting.ts"
+import { bodyReader } from "../../protocol/Reading.ts"
+import { membersMax } from "../../protocol/Reign.ts"
+import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import { Meeting, type MeetingListener, type MeetingService } from "../../services/Meeting.ts"
+import { runner } from "../../services/Organs.ts"
+import { LinkError } from "../../services/PeerLinks.ts"
+import { SecureRandom } from "../../services/SecureRandom.ts"
+import type { MeetingDriver, RelayStatus } from "../../webrtc/Driver.ts"
+import * as Endpoints from "./Endpoints.ts"
+import * as MeetingCipher from "./MeetingCipher.ts"
+
+const readEnvelope = bodyReader(MeshEnvelope)
+
+export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
+  const { invitation } = yield* ClusterConfig
+  if (invitation === undefined) {
+    return yield* new LinkError({
+      reason: "network",
+      detail: "WebRTC needs a private cluster. Give the node an invitation."
+    })
+  }
+  const { signalling, topic } = keysOf(invitation)
+  const randomBytes = yield* SecureRandom
+  const run = yield* runner("meeting")
+  const cipher = MeetingCipher.make(signalling, randomBytes)
+  const endpoint = Endpoints.random(randomBytes)
+  // These are separate, so that a copy from a server does not stop the one in the mesh.
+  const senders = new Endpoints.Table(() => ({ delivered: new ReplayWindow(128), forwarded: new ReplayWindow(128) }))
+  const listeners = new Set<MeetingListener>()
+  const neighbours = new Set<{ readonly endpoint: string; readonly send: (bytes: Uint8Array) => void }>()
+  const relays = new Map<string, RelayStatus>()
+  let number = 0
+
+  /**
+   * Sends a message to the neighbours that have not been sent it yet, so in a full mesh nobody forwards a broadcast.
+   * The addressee never counts as covered, because it may be the connection to it that has failed.
+   */
+  const spread = (sealed: Uint8Array, to: string | null, before: ReadonlyArray<string>): void => {
+    const targets = Array.from(neighbours).filter((one) => !before.includes(one.endpoint))
+    if (targets.length === 0) return
+    const covered = Array.from(new Set([...before, endpoint, ...targets.map((one) => one.endpoint)]))
+      .filter((one) => one !== to).slice(0, membersMax + 1)
+    const bytes = encodeBody({ covered, sealed }, "msgpack")
+    for (const target of targets) target.send(bytes)
+  }
+
+  /** `covered` is null for a message from a meeting server. */
+  const receive = (sealed: Uint8Array, covered: ReadonlyArray<string> | null): void => {
+    const message = cipher.open(sealed)
+    if (message === null || message.from === endpoint) return
+    const { body, from, to } = message
+    const { delivered, forwarded } = senders.get(from)
+    if (covered !== null && to !== endpoint && forwarded.accept(message.number)) spread(sealed, to, covered)
+    if ((to !== null && to !== endpoint) || !delivered.accept(message.number)) return
+    for (const listener of listeners) listener.message?.(from, body)
+  }
+
+  const onRelay = (status: RelayStatus): void => {
+    const { detail, state, url } = status
+    const before = relays.get(url)
+    relays.set(url, status)
+    if (state === "failed" && before?.state !== "failed") {
+      run(Effect.logWarning(`Cannot reach the relay ${url}: ${detail}. Retrying. Linked players are not affected.`))
+    } else if (state === "connected" && detail !== null) {
+      run(Effect.logDebug("relay refused a message", { url, detail }))
+    }
+    for (const listener of listeners) listener.relay?.(status, state === "connected" && before?.state !== "connected")
+  }
+
+  const control = yield* Effect.acquireRelease(
+    Effect.sync(() =>
+      driver(topic, (event) => event._tag === "relay" ? onRelay(event.status) : receive(event.bytes, null))
+    ),
+    (control) => Effect.sync(() => control({ _tag: "close" }))
+  )
+
+  const service: MeetingService = {
+    endpoint,
+    send: (to, body, route = "everywhere") => {
+      const sealed = cipher.seal({ from: endpoint, to, number: ++number, body })
+      spread(sealed, to, [])
+      if (route === "everywhere") control({ _tag: "publish", bytes: sealed })
+    },
+    listen: (listener) => void listeners.add(listener),
+    addNeighbour: (endpoint, send) => {
+      const neighbour = { endpoint, send }
+      neighbours.add(neighbour)
+      return {
+        receive: (bytes) => {
+          const envelope = readEnvelope(bytes)
+          if (envelope !== null) receive(envelope.sealed, envelope.covered)
+        },
+        remove: () => void neighbours.delete(neighbour)
+      }
+    },
+    isNeighbour: (endpoint) => Array.from(neighbours).some((one) => one.endpoint === endpoint),
+    relays: () => Array.from(relays.values())
+  }
+  return service
+})
+
+/** Joins the meeting of the cluster's invitation. Fails with `LinkError` if the cluster is not private. */
+export const layer = (driver: MeetingDriver): Layer.Layer<Meeting, LinkError, ClusterConfig> =>
+  Layer.scoped(Meeting, make(driver))

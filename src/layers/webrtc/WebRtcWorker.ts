@@ -1,0 +1,32 @@
+/** The Worker's half of a tab's transport. The other half is `webrtc/PageBridge`. */
+import { Layer } from "effect"
+import type { BeatChannel } from "../../services/BeatChannel.ts"
+import type { Discovery } from "../../services/Discovery.ts"
+import type { Meeting } from "../../services/Meeting.ts"
+import type { MessageQueues } from "../../services/MessageQueues.ts"
+import { labelled } from "../../services/NodeLabels.ts"
+import type { LinkError, PeerLinks } from "../../services/PeerLinks.ts"
+import * as Bridge from "../../webrtc/Bridge.ts"
+import type { Needs } from "../discovery/DiscoveryCore.ts"
+import * as BeatChannelNone from "../health/BeatChannelNone.ts"
+import * as MessageQueuesBounded from "../queues/MessageQueuesBounded.ts"
+import * as DiscoveryMeeting from "./DiscoveryMeeting.ts"
+import * as MeetingOver from "./MeetingOver.ts"
+import * as PeerLinksWebRtc from "./PeerLinksWebRtc.ts"
+
+export interface Options extends Pick<PeerLinksWebRtc.Options, "onProgress"> {
+  /** The port whose other end was given to `PageBridge.serve`. */
+  readonly port: MessagePort
+}
+
+/** Provides a tab's links, discovery and heartbeats. Fails with `LinkError` if the cluster is not private. */
+export const layer = (
+  { onProgress, port }: Options
+): Layer.Layer<PeerLinks | Discovery | BeatChannel | MessageQueues | Meeting, LinkError, Needs> =>
+  labelled(Layer.suspend(() => {
+    const { meeting, rtc } = Bridge.remote(port)
+    return PeerLinksWebRtc.layer({ driver: rtc, onProgress }).pipe(
+      Layer.provideMerge(DiscoveryMeeting.layer),
+      Layer.provideMerge(Layer.mergeAll(MeetingOver.layer(meeting), BeatChannelNone.layer, MessageQueuesBounded.layer))
+    )
+  }))

@@ -1,0 +1,77 @@
+/** `hostless meet`: the server at which tabs find each other. */
+import { Args, Command, Options } from "@effect/cli"
+import { Console, Effect, Option } from "effect"
+import { existsSync } from "node:fs"
+import { join, resolve } from "node:path"
+import * as MeetServer from "../layers/meet/MeetServer.ts"
+import * as Networks from "../layers/sockets/Networks.ts"
+import * as ExitCode from "./ExitCode.ts"
+import * as NodeOptions from "./NodeOptions.ts"
+import * as NodeProgram from "./NodeProgram.ts"
+import * as OptionChecks from "./OptionChecks.ts"
+import * as OwnAddress from "./OwnAddress.ts"
+
+const { defaults } = MeetServer
+
+const options = {
+  directory: Args.text({ name: "folder" }).pipe(
+    Args.withDescription("a folder from \"hostless build\" to serve; its page then uses this relay"),
+    Args.optional
+  ),
+  port: OptionChecks.integer("port", 0, NodeOptions.portMax).pipe(
+    Options.withPseudoName("PORT"),
+    Options.withDescription(`the port for the relay and the page; 0 picks any free port (default: ${defaults.port})`),
+    Options.withDefault(defaults.port)
+  ),
+  ip: NodeOptions.ip,
+  connections: OptionChecks.count("connections", 1, 100_000, defaults.connectionsMax, "the maximum number of clients"),
+  perAddress: OptionChecks.count(
+    "per-address",
+    1,
+    100_000,
+    defaults.perAddressMax,
+    "the maximum number of clients per remote address"
+  ),
+  rate: OptionChecks.count(
+    "rate",
+    1,
+    1_000,
+    defaults.perSecondMax,
+    "the rate limit per client, in messages per second"
+  ),
+  trustProxy: NodeOptions.all.trustProxy,
+  proxyIp: NodeOptions.all.proxyIp
+}
+
+/** Everybody can download the folder's files, so it must not be a project. */
+const problemOf = (directory: string): string | null =>
+  !existsSync(join(directory, "index.html"))
+    ? `There is no index.html in ${directory}. Give the folder that "hostless build" wrote.`
+    : existsSync(join(directory, "package.json"))
+    ? `${directory} is a project, and serving it would publish its files. Give the folder that "hostless build" wrote.`
+    : null
+
+const meet = Effect.fnUntraced(function*(given: Command.Command.ParseConfig<typeof options>) {
+  const directory = Option.getOrUndefined(given.directory)
+  const detail = directory === undefined ? null : problemOf(directory)
+  if (detail !== null) return yield* new NodeProgram.StartError({ detail })
+  const address = yield* OwnAddress.find(Option.getOrUndefined(given.ip))
+  const port = yield* MeetServer.serve({
+    address,
+    port: given.port,
+    directory: directory === undefined ? undefined : resolve(directory),
+    connectionsMax: given.connections,
+    perAddressMax: given.perAddress,
+    perSecondMax: given.rate,
+    proxies: given.trustProxy || given.proxyIp.length > 0 ? given.proxyIp : undefined
+  })
+  const scheme = directory === undefined ? "ws" : "http"
+  const urls = Networks.addressesOf(address).map((one) => `${scheme}://${Networks.withPort(one, port)}/`)
+  yield* NodeProgram.untilInterrupted(Console.log(urls.join("\n")))
+})
+
+export const command = Command.make(
+  "meet",
+  options,
+  (given) => Effect.catchAll(Effect.scoped(meet(given)), ExitCode.complainOf({ "LinkError:port": "--port" }))
+).pipe(Command.withDescription("Runs the relay at which browser tabs find each other, and can serve their page."))

@@ -1,0 +1,55 @@
+/** The messages with which nodes find each other and negotiate WebRTC connections. They always travel encrypted. */
+import { Schema } from "effect"
+import { announcementBytesMax } from "./Discovery.ts"
+import { Count } from "./Ids.ts"
+import { membersMax } from "./Reign.ts"
+
+/**
+ * Names one run of a node at the meeting. It is random, and has the form of an address and port in the reserved range
+ * 240.0.0.0/4, so that it fits wherever a `Place` does.
+ */
+export const Endpoint = Schema.String.pipe(Schema.pattern(/^240(?:\.\d{1,3}){3}:\d{1,5}$/))
+
+/** The maximum size of an encrypted message. With its envelope, it fits one data channel message. */
+export const sealedBytesMax = 14 * 1024
+export const candidatesMax = 24
+export const candidateLengthMax = 256
+
+const bytes = (most: number) => Schema.Uint8ArrayFromSelf.pipe(Schema.filter(({ length }) => length <= most))
+
+/**
+ * All that one side knows about its end of a connection so far. Each signal repeats the earlier ones, so signals may be
+ * lost or reordered.
+ */
+export const Signal = Schema.TaggedStruct("signal", {
+  /** Numbers the connections that the offering side has opened. */
+  connection: Count,
+  role: Schema.Literal("offer", "answer"),
+  sdp: Schema.String.pipe(Schema.maxLength(6_144)),
+  candidates: Schema.Array(Schema.String.pipe(Schema.maxLength(candidateLengthMax))).pipe(
+    Schema.maxItems(candidatesMax)
+  )
+})
+export type Signal = typeof Signal.Type
+
+export const MeetingBody = Schema.Union(
+  Schema.TaggedStruct("discovery", { datagram: bytes(2 * announcementBytesMax) }),
+  Signal
+)
+export type MeetingBody = typeof MeetingBody.Type
+
+export const MeetingMessage = Schema.Struct({
+  from: Endpoint,
+  /** Null for a broadcast. */
+  to: Schema.NullOr(Endpoint),
+  /** Counts the sender's messages, so that copies and replays can be dropped. */
+  number: Count,
+  body: MeetingBody
+})
+export type MeetingMessage = typeof MeetingMessage.Type
+
+/** An encrypted message on its way through the mesh. It is forwarded only to endpoints that are not yet `covered`. */
+export const MeshEnvelope = Schema.Struct({
+  covered: Schema.Array(Endpoint).pipe(Schema.maxItems(membersMax + 1)),
+  sealed: bytes(sealedBytesMax)
+})

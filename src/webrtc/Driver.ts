@@ -1,0 +1,100 @@
+/**
+ * The two platform interfaces below the WebRTC transport: peer connections and meeting servers. Both exchange plain
+ * data only, so a driver can run on a page's main thread while its node runs in a Worker.
+ */
+
+/** A STUN or TURN server, as in `RTCConfiguration`. */
+export interface IceServer {
+  readonly urls: string | ReadonlyArray<string>
+  readonly username?: string | undefined
+  readonly credential?: string | undefined
+}
+
+/** The servers through which peers find each other. None is contacted unless it is named here. */
+export interface Servers {
+  /** The URLs of Nostr relays, which are all used at once. */
+  readonly relays: ReadonlyArray<string>
+  readonly iceServers?: ReadonlyArray<IceServer> | undefined
+}
+
+/** Travels in both directions: a command carries it to the peer, and an event brings it from there. */
+type Traffic =
+  /** A message on the reliable, ordered channel. */
+  | { readonly _tag: "message"; readonly bytes: Uint8Array }
+  /** A message on the unordered channel, which never retransmits. */
+  | { readonly _tag: "hint"; readonly bytes: Uint8Array }
+
+/** As an event it is the local side's, and as a command the remote side's. Candidates follow their description. */
+type Negotiation =
+  | { readonly _tag: "description"; readonly sdp: string }
+  | { readonly _tag: "candidate"; readonly candidate: string }
+
+export type RtcCommand = Traffic | Negotiation | { readonly _tag: "close" }
+export type RtcEvent =
+  | Traffic
+  | Negotiation
+  | { readonly _tag: "open" }
+  | { readonly _tag: "closed"; readonly detail: string }
+
+export type RtcRole = "offer" | "answer"
+
+/**
+ * Creates a peer connection with both data channels, and returns the function that controls it. It never throws: a
+ * failure is a `closed` event. Events are asynchronous.
+ */
+export type RtcDriver = (role: RtcRole, emit: (event: RtcEvent) => void) => (command: RtcCommand) => void
+
+/** The first byte of a message on the reliable channel. */
+export const Kind = {
+  /** The next piece of the byte stream. */
+  piece: 0,
+  /** The number of stream bytes read since the last credit. */
+  credit: 1,
+  /** The stream is complete. */
+  end: 2,
+  /** The stream was cut short. */
+  reset: 3,
+  /** The sender's tab is closing. */
+  goodbye: 4,
+  /** A meeting message, sent through the mesh. */
+  meeting: 5
+} as const
+
+/** A hint is dropped if its channel has this many bytes waiting, since it would arrive stale. */
+export const hintBacklogBytesMax = 16 * 1024
+
+export interface RelayStatus {
+  readonly url: string
+  /** A relay that has `failed` is retried. */
+  readonly state: "connecting" | "connected" | "failed"
+  /** Why the relay failed, or why it refused the last message. */
+  readonly detail: string | null
+}
+
+export type MeetingCommand = { readonly _tag: "publish"; readonly bytes: Uint8Array } | { readonly _tag: "close" }
+export type MeetingEvent =
+  | { readonly _tag: "message"; readonly bytes: Uint8Array }
+  | { readonly _tag: "relay"; readonly status: RelayStatus }
+
+/**
+ * Joins a topic, and returns the function that publishes to its other members. Messages are already encrypted, and may
+ * be lost, repeated or reordered. Events are asynchronous.
+ */
+export type MeetingDriver = (topic: string, emit: (event: MeetingEvent) => void) => (command: MeetingCommand) => void
+
+/** Uses several drivers at once, so that any one of them is enough. */
+export const allOf = (drivers: ReadonlyArray<MeetingDriver>): MeetingDriver => (topic, emit) => {
+  const joined = drivers.map((driver) => driver(topic, emit))
+  return (command) => joined.forEach((control) => control(command))
+}
+
+/** How far a node has got with finding its peers. */
+export interface Progress {
+  readonly relays: ReadonlyArray<RelayStatus>
+  /** The other nodes that have been heard recently. */
+  readonly heard: number
+  /** The connections that are being negotiated. */
+  readonly connecting: number
+  /** The nodes that are heard, but whose last connection attempt failed. */
+  readonly failed: number
+}

@@ -9,6 +9,10 @@ import { ReignRef } from "./Reign.ts"
 /** The maximum size of a heartbeat datagram, in bytes. */
 export const beatBytesMax = 512
 
+/** The state of a node's browser tab. `suspending`: it is frozen, or hidden on a device that is about to freeze it. */
+export const TabState = Schema.Literal("visible", "hidden", "suspending")
+export type TabState = typeof TabState.Type
+
 export const Beat = Schema.Struct({
   hostless: Schema.Int,
   cluster: Name,
@@ -37,6 +41,8 @@ export const Beat = Schema.Struct({
    * follower.
    */
   rests: Schema.optionalWith(Schema.Literal(true), { exact: true }),
+  /** Set if the sender runs in a browser tab. */
+  tab: Schema.optionalWith(TabState, { exact: true }),
   /** Reserved for a message authentication code. */
   mac: Schema.NullOr(Schema.String.pipe(Schema.maxLength(64)))
 })

@@ -1,5 +1,6 @@
 /** Tracks which linked peers are alive. Subscribe here rather than to `PeerLinks` to get all changes in one order. */
 import { Context, type Effect, type Stream } from "effect"
+import type { TabState } from "../protocol/Beat.ts"
 import type { PeerId } from "../protocol/Ids.ts"
 import type { ReignRef } from "../protocol/Reign.ts"
 import type { LinkChange } from "./PeerLinks.ts"
@@ -20,6 +21,8 @@ export interface PeerHealth {
   readonly behind: number | null
   /** Whether the peer is shutting down. */
   readonly leaving: boolean
+  /** The state of the peer's browser tab, if it runs in one. */
+  readonly tab?: TabState
 }
 
 /** A change in a peer's health. `up` comes first, and again after `down`; all other changes fall between the two. */

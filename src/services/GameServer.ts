@@ -27,6 +27,11 @@ export interface Server {
    * that follower has taken over, or after a timeout.
    */
   readonly retire: Effect.Effect<void>
+  /**
+   * Offers to hand over to one of the `followers`, without this node stopping. Returns false, and changes nothing, if
+   * this node is not the host or the peer cannot take over now.
+   */
+  readonly handOver?: (to: PeerId) => Effect.Effect<boolean>
   readonly counters: Effect.Effect<ServerCounters>
 }
 

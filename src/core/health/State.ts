@@ -8,7 +8,7 @@
  * All times are milliseconds of this node's running time (`RunningTime`), so its own pauses never make it suspect a
  * peer.
  */
-import type { Beat } from "../../protocol/Beat.ts"
+import type { Beat, TabState } from "../../protocol/Beat.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import { mostMs, type Patience } from "./Patience.ts"
@@ -78,6 +78,8 @@ export interface Watched<P extends Linked> {
   eventsBehind: number | null
   /** Whether the peer is shutting down. */
   leaving: boolean
+  /** The state of the peer's browser tab, if it runs in one. */
+  tab?: TabState | undefined
   /**
    * Whether the peer's last heartbeat offered rest. `offeredSince` is this node's first heartbeat that did (see
    * `Resting`).
@@ -137,7 +139,7 @@ export type Input<P extends Linked> =
 /** A heartbeat without its addressing fields. */
 export type BeatContent = Pick<
   Beat,
-  "number" | "echo" | "echoAgeMs" | "passed" | "reign" | "held" | "behind" | "leaving" | "rests"
+  "number" | "echo" | "echoAgeMs" | "passed" | "reign" | "held" | "behind" | "leaving" | "rests" | "tab"
 >
 
 /** The actions that the driver must perform, in order. */

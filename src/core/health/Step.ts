@@ -138,6 +138,7 @@ const onHeard = <P extends Linked>(
   entry.heardNumber = beat.number
   entry.heardNumberAt = now
   entry.rests = beat.rests === true
+  entry.tab = beat.tab
   entry.echoed = Math.max(entry.echoed, beat.echo)
   measure(state, entry, beat, now)
   entry.held = beat.held ?? 0

@@ -148,6 +148,8 @@ export const layer = Layer.scoped(
         detector,
         withinMs: config.handoverMs
       }),
+      handOver: (to) =>
+        Effect.flatMap(heirs, (peers) => peers.includes(to) ? election.handOver(to, []) : Effect.succeed(false)),
       counters: Effect.sync(() => ({ ...requests.counters, eventsResent: 0, snapshotsSent: 0 }))
     }
   })

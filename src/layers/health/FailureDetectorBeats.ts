@@ -18,6 +18,7 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { organ, repeatedly } from "../../services/Organs.ts"
 import { carriersOf, type Peer, PeerLinks } from "../../services/PeerLinks.ts"
 import { Stalls } from "../../services/Stalls.ts"
+import { TabPresence } from "../../services/TabPresence.ts"
 import { MessageTap, type Tap } from "../../services/Tracing.ts"
 import { handleEach } from "../queues/HandleEach.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
@@ -38,9 +39,9 @@ const noEvents = "The host's heartbeats arrive, but its events do not. The netwo
 
 const healthOf = ({ peers }: Health.State<Peer>, now: number): ReadonlyMap<PeerId, PeerHealth> => {
   const health = new Map<PeerId, PeerHealth>()
-  for (const [peerId, { eventsBehind: behind, heardAt, leaving, reign, rttMs, suspect }] of peers) {
+  for (const [peerId, { eventsBehind: behind, heardAt, leaving, reign, rttMs, suspect, tab }] of peers) {
     const state = suspect ? "suspect" : "up"
-    health.set(peerId, { peerId, state, rttMs, silentMs: now - heardAt, reign, behind, leaving })
+    health.set(peerId, { peerId, state, rttMs, silentMs: now - heardAt, reign, behind, leaving, ...(tab && { tab }) })
   }
   return health
 }
@@ -70,6 +71,7 @@ export const layer = Layer.scoped(
     const queues = yield* MessageQueues
     const channel = yield* BeatChannel
     const { ranMs } = yield* Stalls
+    const presence = yield* TabPresence
     const [invariants, tap] = [yield* Invariants, yield* MessageTap]
 
     const state = Health.initial<Peer>(config, identity.acceptedBefore)
@@ -80,12 +82,14 @@ export const layer = Layer.scoped(
     const changes = new Subscribers<HealthChange>("peer health", changesMax, "dying")
 
     const beatTo = ({ beat, to, way }: Extract<Health.Output<Peer>, { readonly _tag: "beat" }>) => {
+      const tab = presence()
       const whole: Beat = {
         hostless: protocolVersion,
         cluster: config.cluster,
         from: identity.peerId,
         to: to.peerId,
         ...beat,
+        ...(tab && { tab }),
         mac: null
       }
       tap?.(true, to.peerId, beat.number, "beat", whole)

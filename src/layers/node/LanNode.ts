@@ -143,12 +143,6 @@ type EngineServices = Extract<
   Layer.Layer.Success<ReturnType<typeof EngineCommitted.layer>>
 >
 
-/**
- * Raft settings for committed games. The links detect a dead leader process at once, so a long timeout for a silent
- * leader costs little. Such a leader may only be slowed by a browser on the same machine.
- */
-const committedLog: EngineCommitted.Options = { raft: { tickMs: 30, snapshotEvery: 1_024 } }
-
 const journalOf = ({ dataDir, game, journal }: Options) =>
   dataDir === undefined || game.ordering === "committed"
     ? Layer.succeed(Journal, noJournal)
@@ -173,7 +167,7 @@ const engineOf = (
   options: Options
 ): Layer.Layer<EngineServices, RaftStorageError, Layer.Layer.Context<typeof Engine.layer>> =>
   options.game.ordering === "committed"
-    ? EngineCommitted.layer(committedLog).pipe(Layer.provide(groupOf(options)))
+    ? EngineCommitted.layer(EngineCommitted.forPlayers).pipe(Layer.provide(groupOf(options)))
     : byRaft(options)
     ? Engine.raftLayer.pipe(Layer.provide(groupOf(options)))
     : Engine.layer

@@ -188,6 +188,7 @@ export const layer = Layer.scoped(
           withinMs: config.handoverMs
         })
       ),
+      handOver: (to) => alone(handOverTo(to)),
       counters: Effect.sync(() => ({ ...seating.counters, ...syncing.counters }))
     } satisfies Server
   })

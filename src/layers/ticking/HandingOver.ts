@@ -9,27 +9,28 @@ import type { Syncing } from "./Syncing.ts"
 export const heirs = ({ hosting, store }: HostContext): ReadonlyArray<PeerId> =>
   hosting === null ? [] : hosting.followers.inStep(store)
 
-/** Does nothing if the peer lags or is gone. `running` is reopened if this node keeps hosting. */
+/** Returns false if the peer lags or is gone. `running` is reopened if this node keeps hosting. */
 export const handOverTo = (
   context: HostContext,
   { step }: Syncing,
   election: ElectionService,
   running: Effect.Latch
-): (to: PeerId) => Effect.Effect<void> => {
+): (to: PeerId) => Effect.Effect<boolean> => {
   const { buffers, links, store } = context
   return Effect.fnUntraced(function*(to: PeerId) {
     const mine = context.hosting
-    if (mine === null || !mine.running || !mine.followers.inStep(store).includes(to)) return
+    if (mine === null || !mine.running || !mine.followers.inStep(store).includes(to)) return false
     yield* step(mine, { _tag: "suspended" })
     const cuts = store.ids().map((room) => ({ room, seq: store.get(room)!.state.seq }))
     if (!(yield* election.handOver(to, cuts))) {
       yield* step(mine, { _tag: "resumed" })
-      return yield* running.open
+      return yield* Effect.as(running.open, false)
     }
     for (const [room, buffer] of buffers) {
       for (const [seat, inputs] of buffer.drain()) {
         yield* links.send(to, "input", { _tag: "inputs", reign: mine.reign, room, seat, inputs })
       }
     }
+    return true
   })
 }

@@ -7,6 +7,7 @@ import * as Acts from "../core/screen/Acts.ts"
 import type { NodeLink } from "../core/screen/NodeLink.ts"
 import * as Session from "../core/screen/State.ts"
 import { step } from "../core/screen/Step.ts"
+import { confirm, renewing, type TokenStore } from "../core/screen/TokenChain.ts"
 import { protocolVersion } from "../protocol/Discovery.ts"
 import type { RoomId } from "../protocol/Ids.ts"
 import { schemaProblem } from "../protocol/SchemaProblem.ts"
@@ -60,7 +61,7 @@ export class Client {
   private readonly outputs: Array<Session.Output> = []
   private isHandling = false
 
-  constructor(private readonly events: ClientEvents) {
+  constructor(private readonly events: ClientEvents, private readonly tokens: TokenStore) {
     this.connection = new Connection({
       link: events.link,
       seek: events.seek,
@@ -161,7 +162,7 @@ export class Client {
   private handle(output: Session.Output): void {
     switch (output._tag) {
       case "send":
-        return void this.connection.send(output.message)
+        return void this.connection.send(renewing(this.tokens, output.message, this.session.node, randomToken))
       case "action-settled":
         this.actions.get(output.id)?.(output.error && new ClientError(output.error.reason, output.error.detail))
         return void this.actions.delete(output.id)
@@ -174,6 +175,7 @@ export class Client {
         this.attendMatch()
         break
       case "seated":
+        confirm(this.tokens)
         this.play.seated(output.seat)
         break
       case "refused":

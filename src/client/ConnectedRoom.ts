@@ -11,7 +11,7 @@ import { type Motion, waitingAfterMs } from "./Play.ts"
 import type { Frame, HostChange, JoinOptions, Room, RoomState } from "./Room.ts"
 import { stateOf } from "./RoomState.ts"
 import { Seating } from "./Seating.ts"
-import type { TabStore } from "./TabStore.ts"
+import { type TabStore, tokensIn } from "./TabStore.ts"
 import type { Endpoint } from "./Transport.ts"
 
 export interface Setup extends Motion<unknown> {
@@ -54,7 +54,10 @@ export class ConnectedRoom implements Room {
   private readonly errors = new Listeners<ClientError>()
 
   constructor(private readonly setup: Setup, private readonly nodes: Nodes, store: TabStore) {
-    this.client = new Client({ link: () => this.refresh(), seek: this.seek, output: this.handle, error: this.report })
+    this.client = new Client(
+      { link: () => this.refresh(), seek: this.seek, output: this.handle, error: this.report },
+      tokensIn(store)
+    )
     this.client.use(setup, setup.game.tickRate)
     this.seating = new Seating(this.client, setup.game, store)
   }

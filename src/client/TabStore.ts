@@ -1,6 +1,9 @@
 /** What a tab remembers across reloads. It falls back on memory if storage is missing, disabled or full. */
 import { Encoding } from "effect"
+import type { TokenStore } from "../core/screen/TokenChain.ts"
 import type { SeatToken } from "../protocol/Ids.ts"
+import { TokenChain } from "../protocol/SeatTokens.ts"
+import { guard } from "../protocol/Validation.ts"
 
 /** The part of the Web Storage API that the client uses. */
 export type StorageLike = Pick<Storage, "getItem" | "setItem">
@@ -43,6 +46,14 @@ export class TabStore {
     return this.storage ?? globalThis.window?.sessionStorage
   }
 }
+
+const isTokenChain = guard(TokenChain)
+
+/** The tokens that have replaced the first one of this tab's seat. */
+export const tokensIn = (store: TabStore): TokenStore => ({
+  read: () => store.readJson("tokens", isTokenChain),
+  write: (chain) => store.write("tokens", JSON.stringify(chain))
+})
 
 /** 128 random bits. (`randomUUID` is only available over HTTPS.) */
 export const randomToken = (): SeatToken => Encoding.encodeHex(crypto.getRandomValues(new Uint8Array(16))) as SeatToken

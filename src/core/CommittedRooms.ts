@@ -12,6 +12,9 @@ import * as Inputs from "./sequencer/Inputs.ts"
 import { opening } from "./sequencer/Opening.ts"
 import { decide, type OrderedRules, type Request } from "./sequencer/Requests.ts"
 
+/** From the first command of this format on, moving a seat needs its token. */
+const provingFormat = 2
+
 type EndedRoom = NonNullable<CommittedSnapshot["ended"]>[number]
 
 /** Notified of each event that a command produces, in order. */
@@ -28,6 +31,8 @@ export class CommittedRooms {
   private present: ReignRef | null = null
   /** The hash of the moderator's secret, set by the first `open` request that carries one. */
   private moderator: TokenHash | undefined
+  /** The newest format of any command so far. A later command cannot bring back the rules of an older one. */
+  private format = 1
 
   /** `isInput` checks an input against the game's schema. */
   constructor(
@@ -46,13 +51,15 @@ export class CommittedRooms {
   }
 
   /** Applies a command and returns the outcome of each of its requests. */
-  apply({ node, wishes }: Command): ReadonlyArray<Outcome> {
+  apply({ format = 1, node, wishes }: Command): ReadonlyArray<Outcome> {
+    this.format = Math.max(this.format, format)
     return wishes.map((wish) => this.carryOut(node, wish))
   }
 
   /** Rooms are sorted, so equal states produce equal snapshots. */
   snapshot(): CommittedSnapshot {
     return {
+      format: this.format,
       reign: this.present,
       ...(this.moderator !== undefined && { moderator: this.moderator }),
       rooms: this.ids().map((room) => this.states.get(room)!),
@@ -60,7 +67,8 @@ export class CommittedRooms {
     }
   }
 
-  restore({ ended = [], moderator, reign, rooms }: CommittedSnapshot): void {
+  restore({ ended = [], format = 1, moderator, reign, rooms }: CommittedSnapshot): void {
+    this.format = format
     this.ends = new Map(ended.map((end) => [end.room, end]))
     this.present = reign
     this.moderator = moderator
@@ -168,7 +176,7 @@ export class CommittedRooms {
   }
 
   private request(state: Room.RoomState, node: PeerId, request: Request): Outcome {
-    const decision = decide(this.rules, state, node, request)
+    const decision = decide(this.rules, state, node, request, this.format >= provingFormat)
     // A committed game has no matches, so none can have started.
     return typeof decision !== "string" ? this.append(state, decision) : decision === "started" ? "full" : decision
   }

@@ -68,7 +68,7 @@ export const apply = (
       )
     case "back":
       return withMatch(
-        withSeat(next, event.seat, (record) => ({ ...record, awaySince: null, node: event.node }), rules.back),
+        withSeat(next, event.seat, (record) => returned(record, event), rules.back),
         (match, after) => Match.back(match, event.seat, around(rules, after))
       )
     case "left":
@@ -183,6 +183,12 @@ const withSeat = (
   game: rule === undefined ? state.game : rule(state.game, seat)
 })
 
+/** Only a host of an earlier release moves a seat without replacing its token. The first token then counts again. */
+const returned = ({ current: before, ...record }: SeatRecord, { current, node }: EventOf<"back">): SeatRecord => {
+  const token = current ?? (node === record.node ? before : undefined)
+  return { ...record, awaySince: null, node, ...(token !== undefined && { current: token }) }
+}
+
 /** In a game of matches, a new seat joins the game only when the next match begins. */
 const seated = (rules: AnyRules, state: RoomState, event: EventOf<"seated">): RoomState => ({
   ...state,
@@ -190,6 +196,7 @@ const seated = (rules: AnyRules, state: RoomState, event: EventOf<"seated">): Ro
   seats: [...state.seats, {
     seat: event.seat,
     tokenHash: event.tokenHash,
+    ...(event.current !== undefined && { current: event.current }),
     profile: event.profile,
     node: event.node,
     awaySince: null,
@@ -311,10 +318,13 @@ const played = (
     .sort((a, b) => a.seat - b.seat)
 }
 
-/** The state hash that nodes compare periodically. It omits the reign, which is not part of the game. */
+/**
+ * The state hash that nodes compare periodically. It omits the reign and the seats' current tokens, which are not part
+ * of the game.
+ */
 export const hash = (state: RoomState): number => {
   const { reign: _, ...rest } = state
-  return StateHash.hash(rest)
+  return StateHash.hash({ ...rest, seats: rest.seats.map(({ current: _, ...record }) => record) })
 }
 
 /**

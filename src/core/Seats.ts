@@ -1,10 +1,12 @@
 /** Seat assignment. Pure, so a host and a committed log reach the same decisions. */
 import type { EventOf, SeatRecord } from "../protocol/Event.ts"
-import type { PeerId, Profile, TokenHash } from "../protocol/Ids.ts"
+import type { PeerId, Profile, SeatToken, TokenHash } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
+import type { CurrentToken } from "../protocol/SeatTokens.ts"
 import * as Moderation from "./Moderation.ts"
 import { unlike } from "./PlayerColors.ts"
 import type { AnyRules, Draft, RoomState } from "./Room.ts"
+import { proves } from "./SeatTokens.ts"
 
 /** The rules of a game together with its number of seats. */
 export interface SeatedRules extends AnyRules {
@@ -26,19 +28,31 @@ export interface Taker {
   readonly profile: Profile
   /** The node that serves the player's client. */
   readonly node: PeerId
+  /** The seat's current token. */
+  readonly proof?: SeatToken
+  /** The token that replaces it. */
+  readonly next?: CurrentToken
 }
 
 /**
- * The events that return a token's existing seat to it: none if it is already active on that node. Null if the token
- * has no seat.
+ * The events that return a player's existing seat: none if it is already active on that node, or if it is on another
+ * node and the request does not replace its current token. Null if the player has no seat.
+ *
+ * A repeated move finds its proof spent and the seat already there, so it changes nothing. `needsProof` is false only
+ * for the stored requests of releases in which the hash was enough.
  */
 export const back = (
   state: RoomState,
-  { node, tokenHash }: Taker
+  { next, node, proof, tokenHash }: Taker,
+  needsProof = true
 ): ReadonlyArray<Omit<EventOf<"back">, "seq">> | null => {
   const record = state.seats.find((one) => one.tokenHash === tokenHash)
   if (record === undefined) return null
-  return record.node === node && record.awaySince === null ? [] : [{ _tag: "back", seat: record.seat, node }]
+  const event = { _tag: "back", seat: record.seat, node } as const
+  const isThere = record.node === node
+  const isNew = !isThere || next?.hash !== record.current?.hash
+  if (next !== undefined && isNew && proves(proof, record)) return [{ ...event, current: next }]
+  return (isThere ? record.awaySince === null : needsProof) ? [] : [event]
 }
 
 /**
@@ -47,7 +61,7 @@ export const back = (
  */
 export const fresh = (
   state: RoomState,
-  { node, profile, tokenHash }: Taker,
+  { next, node, profile, tokenHash }: Taker,
   seatsMax: number
 ): ReadonlyArray<Draft> | "full" | "locked" | "removed" => {
   const refusal = Moderation.refusalOf(state, tokenHash)
@@ -67,7 +81,8 @@ export const fresh = (
       seat: state.nextSeat,
       tokenHash,
       profile: { ...profile, color: unlike(profile.color, colors) },
-      node
+      node,
+      ...(next !== undefined && { current: next })
     }
   ]
 }

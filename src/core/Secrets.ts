@@ -4,11 +4,12 @@
  */
 import type { Schema } from "effect"
 import type { RoomSnapshot as RoomState } from "../protocol/Event.ts"
-import type { RoomId, SeatId, TokenHash } from "../protocol/Ids.ts"
+import type { RoomId, SeatId } from "../protocol/Ids.ts"
 import { schemaProblem, withoutValue } from "../protocol/SchemaProblem.ts"
 import { exactGuard } from "../protocol/Validation.ts"
 import { hasSecrets, type OwnView } from "../protocol/View.ts"
 import type { AnyRules } from "./Rules.ts"
+import type { Claim } from "./SeatTokens.ts"
 import { firstDifferences } from "./StateHash.ts"
 
 export { hasSecrets }
@@ -50,7 +51,7 @@ export const privateView = (
  */
 export const viewer = (
   rules: AnyRules,
-  tokenHash: TokenHash,
+  claim: Pick<Claim, "owns">,
   threw: (room: RoomId, thrown: unknown) => void
 ): (state: RoomState) => OwnView | null => {
   let last: { readonly state: RoomState; readonly own: OwnView } | null = null
@@ -68,7 +69,7 @@ export const viewer = (
   }
 
   return (state) => {
-    const record = state.seats.find((one) => one.tokenHash === tokenHash)
+    const record = state.seats.find((one) => claim.owns(one))
     if (record === undefined) return null
     const { inputHash, lastInput, seat } = record
     const view = privateViewOf(state, seat)

@@ -7,7 +7,8 @@
 import { Schema } from "effect"
 import * as Action from "./Action.ts"
 import { AppliedInput, inputsPerTickMax, Predecessor, RoomSecret, roomsMax, RoomSnapshot } from "./Event.ts"
-import { PeerId, Profile, RoomId, SeatId, Seq, TokenHash } from "./Ids.ts"
+import { PeerId, RoomId, SeatId, Seq, TokenHash } from "./Ids.ts"
+import { TakeSeat } from "./Input.ts"
 import { Measure } from "./Moderation.ts"
 import { ReignCause, ReignRef } from "./Reign.ts"
 import { formats, formatUpTo } from "./StoredFormat.ts"
@@ -24,7 +25,7 @@ export const Wish = Schema.Union(
   /** A batch of game actions from a client of the node. */
   Schema.TaggedStruct("actions", { room: RoomId, ...Action.Request.fields }),
   /** A client of the node wants a new seat, or the seat that its token already holds. */
-  Schema.TaggedStruct("take", { room: RoomId, tokenHash: TokenHash, profile: Profile }),
+  Schema.TaggedStruct("take", TakeSeat.pick("room", "tokenHash", "profile", "proof", "next").fields),
   /** A seat's client has disconnected (`away`) or left for good (`leave`). */
   Schema.TaggedStruct("quit", { room: RoomId, seat: SeatId, for: Schema.Literal("away", "leave") }),
   /** Opens the room unless it already exists. */

@@ -11,11 +11,13 @@ import { LineageEntry } from "./Lineage.ts"
 import { Act, Match, RoomOptions } from "./Match.ts"
 import { Measure, Moderation } from "./Moderation.ts"
 import { ReignCause, ReignRef } from "./Reign.ts"
+import { CurrentToken } from "./SeatTokens.ts"
 
 /** The maximum number of inputs in one tick, across all seats. */
 export const inputsPerTickMax = 512
 
 const numbered = { seq: Seq }
+const current = Schema.optionalWith(CurrentToken, { exact: true })
 
 /**
  * Why a room ended while it still had players.
@@ -60,14 +62,15 @@ export const Seated = Schema.TaggedStruct("seated", {
   seat: SeatId,
   tokenHash: TokenHash,
   profile: Profile,
-  node: PeerId
+  node: PeerId,
+  current
 })
 
 /** The seat's node or client disconnected. The seat is kept for a while. */
 export const Away = Schema.TaggedStruct("away", { ...numbered, seat: SeatId })
 
-/** The seat's player reconnected at `node`. */
-export const Back = Schema.TaggedStruct("back", { ...numbered, seat: SeatId, node: PeerId })
+/** The seat's player reconnected at `node`. `current` replaces the seat's token. */
+export const Back = Schema.TaggedStruct("back", { ...numbered, seat: SeatId, node: PeerId, current })
 
 /** The seat was given up or expired. */
 export const Left = Schema.TaggedStruct("left", { ...numbered, seat: SeatId })
@@ -133,7 +136,10 @@ export type EventOf<T extends Event["_tag"]> = Extract<Event, { readonly _tag: T
 /** A seat in the room's state. */
 export const SeatRecord = Schema.Struct({
   seat: SeatId,
+  /** The hash of the player's first token, which names the seat. */
   tokenHash: TokenHash,
+  /** The token that moves the seat. Missing if that is still the first one. */
+  current,
   profile: Profile,
   node: PeerId,
   /** The tick at which the player went away, or null while the player is present. */

@@ -1,10 +1,11 @@
 /** The messages that a node forwards to the host for its clients. They are rate-limited per seat and tick. */
 import { Schema } from "effect"
 import * as Action from "./Action.ts"
-import { Count, InputNumber, PeerId, Profile, RoomId, SeatId, TokenHash } from "./Ids.ts"
+import { Count, InputNumber, PeerId, Profile, RoomId, SeatId, SeatToken, TokenHash } from "./Ids.ts"
 import { Act, RoomOptions } from "./Match.ts"
 import { Measure } from "./Moderation.ts"
 import { ReignRef } from "./Reign.ts"
+import { CurrentToken } from "./SeatTokens.ts"
 
 /** The maximum number of inputs in one message, and of unacknowledged inputs that a client keeps. */
 export const inputsPerMessageMax = 64
@@ -28,7 +29,11 @@ export const TakeSeat = Schema.TaggedStruct("take-seat", {
   ...ofRoom,
   tokenHash: TokenHash,
   profile: Profile,
-  node: PeerId
+  node: PeerId,
+  /** The seat's current token, without which an existing seat does not move. */
+  proof: Schema.optionalWith(SeatToken, { exact: true }),
+  /** The token that the seat has afterwards. */
+  next: Schema.optionalWith(CurrentToken, { exact: true })
 })
 
 /** Opens a room with the given game options unless it exists. Repeated until the log shows it. */

@@ -5,6 +5,7 @@
  */
 import { Schema } from "effect"
 import { Profile, RoomId, SeatToken } from "./Ids.ts"
+import { TokenChain } from "./SeatTokens.ts"
 
 /** 128 random bits in hex: a page's key, or a ticket. */
 export const Secret = Schema.String.pipe(Schema.pattern(/^[0-9a-f]{32}$/))
@@ -14,7 +15,14 @@ export const Luggage = Schema.Struct({
   /** The other page's key, which authorises the request. */
   key: Secret,
   /** The room being played or watched, and the player. Null in the lobby. */
-  seat: Schema.NullOr(Schema.Struct({ room: RoomId, token: Schema.NullOr(SeatToken), profile: Profile }))
+  seat: Schema.NullOr(
+    Schema.Struct({
+      room: RoomId,
+      token: Schema.NullOr(SeatToken),
+      profile: Profile,
+      tokens: Schema.optionalWith(TokenChain, { exact: true })
+    })
+  )
 })
 export type Luggage = typeof Luggage.Type
 

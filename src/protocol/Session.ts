@@ -17,6 +17,7 @@ import { Count, Epoch, Name, PeerId, Profile, RoomId, SeatId, SeatToken } from "
 import { inputsPerMessageMax, NumberedInput, SeatRefusal } from "./Input.ts"
 import { Act, RoomOptions, Stage } from "./Match.ts"
 import { membersMax, ReignCause } from "./Reign.ts"
+import { Renewal } from "./SeatTokens.ts"
 import { OwnView, RoomView } from "./View.ts"
 
 /** Increases with each `join` of a client, across all nodes. It is meaningful only to that client. At most 2³² − 1. */
@@ -34,7 +35,9 @@ export const Join = Schema.TaggedStruct("join", {
   version: Schema.Int,
   subscription: Subscription,
   room: RoomId,
-  seat: Schema.NullOr(Schema.Struct({ token: SeatToken, profile: Profile })),
+  seat: Schema.NullOr(
+    Schema.Struct({ token: SeatToken, profile: Profile, renewal: Schema.optionalWith(Renewal, { exact: true }) })
+  ),
   /**
    * The client's previous seat. Views acknowledge its inputs until `seated` arrives, so a player who changes node has
    * no gap.

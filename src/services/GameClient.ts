@@ -11,6 +11,7 @@ import type { RoomId, SeatId, SeatToken } from "../protocol/Ids.ts"
 import { type NumberedInput, SeatRefusal } from "../protocol/Input.ts"
 import type { Act, RoomOptions } from "../protocol/Match.ts"
 import type { Measure } from "../protocol/Moderation.ts"
+import type { Renewal } from "../protocol/SeatTokens.ts"
 import type { Cluster, HostChanged, Lost } from "../protocol/Session.ts"
 import type { OwnView } from "../protocol/View.ts"
 import { Told } from "./Told.ts"
@@ -20,7 +21,7 @@ import { Told } from "./Told.ts"
  * - `ended`: the room ended while it still had players.
  * - `closed`: the moderator closed the room.
  * - `version`: the server uses a different protocol version.
- * - `token`: another client is now playing with this token.
+ * - `token`: another client is now playing with this token, or has replaced it.
  * - `address`: the client's address has reached its quota.
  */
 export class SeatError extends Schema.TaggedError<SeatError>()("SeatError", {
@@ -171,7 +172,9 @@ export interface Client {
    * For gateways: returns a function that finds a token's own part of each view, or null if the token has no seat there.
    * Missing unless the game has secrets.
    */
-  readonly viewer?: (token: SeatToken) => (shown: ShownView) => OwnView | null
+  readonly viewer?: (token: SeatToken, renewal?: Renewal) => (shown: ShownView) => OwnView | null
+  /** For gateways: whether the player's seat has moved on with a token that the player lacks, so that `take` would fail. */
+  readonly isOutdated?: (room: RoomId, player: Player) => boolean
   /** Records a client's report that its acknowledged inputs were not applied exactly once. The status counts these. */
   readonly dispute: (room: RoomId, seat: SeatId, detail: string) => Effect.Effect<void>
   /** The number of `dispute` reports so far. */

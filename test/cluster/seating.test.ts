@@ -1,6 +1,7 @@
 /** How a real host handles seat requests from a test-controlled peer. */
 import { Context, Effect } from "effect"
 import { assert, describe } from "vitest"
+import { hashToken } from "../../src/core/SeatTokens.ts"
 import type { AnyGame } from "../../src/games/Game.ts"
 import type { SeatRecord } from "../../src/protocol/Event.ts"
 import {
@@ -9,7 +10,7 @@ import {
   type Profile,
   RoomId,
   type SeatId,
-  type TokenHash
+  type SeatToken
 } from "../../src/protocol/Ids.ts"
 import type { InputMessage } from "../../src/protocol/Input.ts"
 import type { ReignRef } from "../../src/protocol/Reign.ts"
@@ -21,7 +22,8 @@ import * as Puppet from "./puppet.ts"
 import { raceOf } from "./race.ts"
 import { tallyOf } from "./tally.ts"
 
-const hashOf = (n: number) => `${n}`.repeat(64) as TokenHash
+const tokenOf = (n: number) => `${n}`.repeat(32) as SeatToken
+const hashOf = (n: number) => hashToken(tokenOf(n))
 const profile: Profile = { name: "Mia", color: "#abcdef" }
 const tickMs = 60
 
@@ -108,7 +110,11 @@ describe("a host", () => {
       const [, other] = yield* seatsAt(cluster)
       assert.deepStrictEqual(other, theirs)
       // The seat has moved, so messages from its old node are ignored and its queued inputs are dropped.
-      yield* host.submit((present) => taking(present, 1, idOf(2)))
+      yield* host.submit((present) => ({
+        ...taking(present, 1, idOf(2)),
+        proof: tokenOf(1),
+        next: { hash: hashOf(9) }
+      }))
       assert.deepInclude((yield* seatsAt(cluster))[0], { seat: mine.seat, node: idOf(2) })
       yield* say(inputsOf(reign, mine.seat, [1, { add: 9 }]), quitting(reign, mine.seat, "leave"))
       assert.deepInclude((yield* seatsAt(cluster))[0], { node: idOf(2), lastInput: 0 as InputNumber, awaySince: null })

@@ -1,6 +1,9 @@
 import { Effect } from "effect"
 import { assert } from "vitest"
+import { freshToken } from "../../src/layers/clients/Tokens.ts"
 import type { GroupDisk } from "../../src/layers/group/RaftGroupStorageMemory.ts"
+import { mainRoom } from "../../src/protocol/Ids.ts"
+import { GameClient } from "../../src/services/GameClient.ts"
 import { inTime } from "../cluster/checks.ts"
 import { advance, stateOf } from "../cluster/cluster.ts"
 import { founded, make, together } from "./playing.ts"
@@ -11,7 +14,13 @@ inTime(
     Effect.gen(function*() {
       const cluster = yield* make({ settings: { seatKeptMs: 300, seatKeptAfterRestartMs: 4_000 } })
       const disks = new Map<number, GroupDisk>()
-      yield* founded(cluster, [1, 2, 3], { bots: 1 }, disks)
+      yield* founded(cluster, [1, 2, 3], {}, disks)
+      // Not bots, which give up their seats as their node ends. A leader could still write that to its own disk.
+      for (const node of cluster.live()) {
+        const player = { token: yield* freshToken, profile: { name: `player ${node.n}`, color: "#123456" } }
+        const seated = Effect.flatMap(GameClient, (client) => client.take(mainRoom, player))
+        yield* cluster.inside(node, Effect.scoped(Effect.zipRight(seated, Effect.never)))
+      }
       yield* advance(200)
       const nodes = cluster.live()
       const acceptedBefore = nodes[0]!.standings.at(-1)!.reign!

@@ -29,12 +29,14 @@ const then = (state: RoomState, event: { readonly _tag: "away" | "left"; readonl
   foldAll([{ ...event, seq: state.seq + 1 } as unknown as Event], state)
 
 describe("a player with a token", () => {
-  it("gets the same seat back from any node, once; an unknown token reclaims nothing", () => {
+  it("gets the same seat back at its node, once; an unknown token reclaims nothing", () => {
     const state = roomOf(1, 2)
     assert.isNull(Seats.back(state, taker(3)))
     assert.deepStrictEqual(Seats.back(state, taker(2)), [])
     const moved = [{ _tag: "back", seat: 2, node: there }]
-    assert.deepStrictEqual(Seats.back(state, taker(2, there)) as unknown, moved)
+    assert.deepStrictEqual(Seats.back(state, taker(2, there)), [])
+    // As in the stored logs of earlier releases.
+    assert.deepStrictEqual(Seats.back(state, taker(2, there), false) as unknown, moved)
     const away = then(state, { _tag: "away", seat: 2 })
     assert.deepStrictEqual(Seats.back(away, taker(2)) as unknown, [{ ...moved[0], node: here }])
   })

@@ -37,11 +37,15 @@ export const after = (game: Room.AnyRules, state: Room.RoomState, event: Event):
 
 const nobody = "0".repeat(64) as TokenHash
 
-/** Replays get shared, and a node accepts a token's hash in place of the token. */
+/** Replays get shared, and the moderator's hash is enough to moderate. */
 export const withoutSecrets = ({ moderation, seats, ...state }: Room.RoomState): Room.RoomState => ({
   ...state,
-  seats: seats.map((record) => ({ ...record, tokenHash: nobody })),
+  seats: seats.map(({ current: _, ...record }) => ({ ...record, tokenHash: nobody })),
   ...(moderation && { moderation: { ...moderation, moderator: nobody, barred: moderation.barred.map(() => nobody) } })
 })
 
-export const withoutSecret = (event: Event): Event => event._tag === "seated" ? { ...event, tokenHash: nobody } : event
+export const withoutSecret = (event: Event): Event => {
+  if (event._tag !== "seated" && event._tag !== "back") return event
+  const { current: _, ...rest } = event
+  return rest._tag === "seated" ? { ...rest, tokenHash: nobody } : rest
+}

@@ -79,5 +79,8 @@ export const present = (held: HeldSeat, isPresent: boolean): Looked =>
 export const refused = (held: HeldSeat, standing: Standing): HeldSeat =>
   held.end === null && standing._tag === "missing" ? { ...held, end: "gone" } : held
 
+/** No seat is available for this player any more. */
+export const lost = (held: HeldSeat): HeldSeat => ({ ...held, end: held.end ?? "gone" })
+
 /** Gives up the seat permanently. */
 export const left = (held: HeldSeat): HeldSeat => ({ ...held, end: held.end ?? "left" })

@@ -2,10 +2,13 @@
  * The seats used in one browser, so that a player who closed the page can resume while the room still keeps the seat.
  */
 import type { RoomId, SeatId } from "../../protocol/Ids.ts"
+import type { TokenChain } from "../../protocol/SeatTokens.ts"
 import type { RoomView } from "../../protocol/View.ts"
 import type { Player } from "./State.ts"
 
-export interface KeptSeat extends Player {
+export interface KeptSeat extends Pick<Player, "profile" | "token"> {
+  /** The tokens that have replaced the first one. */
+  readonly tokens?: TokenChain
   readonly room: RoomId
   readonly seat: SeatId
 }

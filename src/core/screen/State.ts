@@ -4,6 +4,7 @@
  */
 import type { Schema } from "effect"
 import type { Profile, RoomId, SeatId, SeatToken } from "../../protocol/Ids.ts"
+import type { Renewal } from "../../protocol/SeatTokens.ts"
 import type { Cluster, NodeMessage, ScreenMessage, Welcome } from "../../protocol/Session.ts"
 import type { RoomView, SharedView } from "../../protocol/View.ts"
 import type { FromNode } from "../../protocol/ViewBits.ts"
@@ -11,6 +12,7 @@ import type { Codec } from "../codec/Codec.ts"
 import * as ActionQueue from "./ActionQueue.ts"
 import type * as HeldSeat from "./HeldSeat.ts"
 import * as Losses from "./Losses.ts"
+import type { TokenStore } from "./TokenChain.ts"
 import * as Views from "./Views.ts"
 
 /** A seat that is missing from the views for this long is requested again. */
@@ -32,8 +34,16 @@ export interface Options {
 
 /** A player's seat token and profile. */
 export interface Player {
+  /** The player's first token, which names the seat. */
   readonly token: SeatToken
   readonly profile: Profile
+  /**
+   * For a thin client: where to keep the tokens that replace the first one. With it, a node that the player has left
+   * cannot take the seat back. Without it, `token` stays valid, and the nodes derive a new token from it for each move.
+   */
+  readonly tokens?: TokenStore | undefined
+  /** For a gateway: the tokens that its client has presented. */
+  readonly renewal?: Renewal
 }
 
 /** The seat that the client holds or has requested. */

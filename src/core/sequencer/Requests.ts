@@ -31,8 +31,8 @@ export interface OrderedRules extends Seats.SeatedRules {
 export const seatOf = ({ seats }: RoomState, node: PeerId, seat: SeatId): SeatRecord | undefined =>
   seats.find((record) => record.seat === seat && record.node === node)
 
-const take = (rules: OrderedRules, state: RoomState, taker: Seats.Taker): Decision => {
-  const back = Seats.back(state, taker)
+const take = (rules: OrderedRules, state: RoomState, taker: Seats.Taker, needsProof: boolean): Decision => {
+  const back = Seats.back(state, taker, needsProof)
   if (back !== null) return back
   if (state.match !== null && !Match.isOpen(state.match)) return "started"
   return Seats.fresh(state, taker, Seats.limit(rules, state.options))
@@ -55,11 +55,20 @@ const takeActions = (rules: OrderedRules, state: RoomState, from: PeerId, reques
   return rules.ordering === "committed" ? [taken, { _tag: "tick", inputs: [] }] : [taken]
 }
 
-/** Clients repeat their requests until they see the effect, so most requests produce no event. */
-export const decide = (rules: OrderedRules, state: RoomState, from: PeerId, request: Request): Decision => {
+/**
+ * Clients repeat their requests until they see the effect, so most requests produce no event. For `needsProof`, see
+ * `Seats.back`.
+ */
+export const decide = (
+  rules: OrderedRules,
+  state: RoomState,
+  from: PeerId,
+  request: Request,
+  needsProof = true
+): Decision => {
   switch (request._tag) {
     case "take-seat":
-      return request.node === from ? take(rules, state, request) : []
+      return request.node === from ? take(rules, state, request, needsProof) : []
     case "quit-seat": {
       const { seat } = request
       const record = seatOf(state, from, seat)

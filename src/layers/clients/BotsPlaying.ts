@@ -7,6 +7,7 @@ import * as InputLedger from "../../core/InputLedger.ts"
 import * as Match from "../../core/Match.ts"
 import { source } from "../../core/Random.ts"
 import * as SeatInputs from "../../core/screen/SeatInputs.ts"
+import type { TokenStore } from "../../core/screen/TokenChain.ts"
 import type { Profile, RoomId, SeatId, SeatToken } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
 import { schemaProblem } from "../../protocol/SchemaProblem.ts"
@@ -17,7 +18,7 @@ import { GameClient, type HeldSeat, type SeatError, type ShownView } from "../..
 import { every, repeatedly } from "../../services/Organs.ts"
 import { Told } from "../../services/Told.ts"
 import * as ServiceDefaults from "./ServiceDefaults.ts"
-import { freshToken, tokenFor } from "./Tokens.ts"
+import { freshToken, tokenFor, tokensInMemory } from "./Tokens.ts"
 
 export { freshToken, tokenFor }
 
@@ -65,6 +66,8 @@ export interface BotOptions {
    * @default a new random token
    */
   readonly token?: SeatToken
+  /** For a thin client: where to keep the tokens that replace `token`. */
+  readonly tokens?: TokenStore | undefined
   /** Called synchronously, before each input is sent and after each acknowledgement is seen. */
   readonly record?: (entry: BotRecord) => void
 }
@@ -134,8 +137,9 @@ export const play = (
     // Each bot has its own random sequence, so that bots on one node behave differently.
     const chance = source(yield* Random.nextIntBetween(1, 0x7fffffff))
 
-    const token = options.token ?? (yield* tokenFor(yield* CurrentGame))
-    const held = yield* client.take(options.room, { token, profile: { ...options.profile, bot: true } })
+    const token = options.token ?? (yield* freshToken)
+    const tokens = options.tokens ?? (options.token === undefined ? tokensInMemory() : undefined)
+    const held = yield* client.take(options.room, { token, tokens, profile: { ...options.profile, bot: true } })
     yield* Effect.addFinalizer(() => held.leave)
     let inputs: SeatInputs.SeatInputs | null = null
     let memory = bot.start

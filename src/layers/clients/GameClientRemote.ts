@@ -5,6 +5,7 @@
 import { Context, Deferred, Effect, Layer, Random, type Scope, Stream } from "effect"
 import * as Session from "../../core/screen/State.ts"
 import { step } from "../../core/screen/Step.ts"
+import { confirm, renewing, type TokenStore } from "../../core/screen/TokenChain.ts"
 import { viewCodec } from "../../core/screen/ViewCodec.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
@@ -31,7 +32,7 @@ import * as DatagramsDgram from "../udp/DatagramsDgram.ts"
 import * as UdpEndpoint from "../udp/UdpEndpoint.ts"
 import { PendingActions } from "./PendingActions.ts"
 import * as ServerSession from "./ServerSession.ts"
-import { tokenFor } from "./Tokens.ts"
+import { randomToken } from "./Tokens.ts"
 
 /** How long a failed server is avoided while there are others, in milliseconds. */
 const shunnedMs = 2_000
@@ -62,6 +63,7 @@ const viewOf = ({ _tag: _, elsewhere, ...rest }: Cluster): ClusterView => ({ ...
 
 /** The pending results of `take`: getting the seat, and losing it. */
 interface Holder {
+  readonly tokens: TokenStore | undefined
   readonly got: Deferred.Deferred<SeatId, SeatError>
   readonly gone: Deferred.Deferred<never, SeatError>
 }
@@ -123,9 +125,10 @@ class RemoteScreen {
 
   private heed(output: Session.Output): void {
     const { room } = this.session
+    const tokens = this.holder?.tokens
     switch (output._tag) {
       case "send":
-        return this.say(output.message)
+        return this.say(tokens ? renewing(tokens, output.message, this.session.node, randomToken) : output.message)
       case "welcomed":
         return this.deps.told(output.node.game)
       case "stranger":
@@ -133,6 +136,7 @@ class RemoteScreen {
       case "viewed":
         return this.views.publish(output.shown)
       case "seated":
+        if (tokens !== undefined) confirm(tokens)
         if (this.holder !== null) Deferred.unsafeDone(this.holder.got, Effect.succeed(output.seat))
         return this.seats.publish(output.seat)
       case "refused":
@@ -217,6 +221,7 @@ const take = (screen: RemoteScreen): Client["take"] =>
   Effect.fnUntraced(function*(room, player) {
     if (screen.holder !== null) return yield* Effect.dieMessage("a remote client holds one seat at a time")
     const holder: Holder = {
+      tokens: player.tokens,
       got: yield* Deferred.make<SeatId, SeatError>(),
       gone: yield* Deferred.make<never, SeatError>()
     }
@@ -321,7 +326,7 @@ const make = Effect.fnUntraced(function*(
   const playing = yield* Deferred.make<AnyGame, ServerListError>()
   const run = yield* runner("server list updates")
   const known = Object.values(games)
-  const sender = known.some(({ Action }) => Action !== undefined) ? yield* tokenFor(...known) : undefined
+  const sender = known.some(({ Action }) => Action !== undefined) ? randomToken() : undefined
   const screen = new RemoteScreen({
     games,
     inputRefused: (detail) => void run(Effect.annotateLogs(Effect.logWarning("input refused"), { detail })),

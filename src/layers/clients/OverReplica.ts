@@ -3,6 +3,7 @@ import { Duration, Effect, Option, Stream, Struct } from "effect"
 import * as Actions from "../../core/Actions.ts"
 import type { Shown } from "../../core/replica/Folding.ts"
 import * as Room from "../../core/Room.ts"
+import { Claim } from "../../core/SeatTokens.ts"
 import * as Secrets from "../../core/Secrets.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { RoomView } from "../../protocol/View.ts"
@@ -51,7 +52,7 @@ export const make = Effect.fnUntraced(
     const { peerId } = yield* NodeIdentity
     const acting = { game, replica, run: yield* runner("action sender") }
     const spectators = new Map<RoomId, LocalActions>()
-    const { giveUpOrphans, take } = yield* SeatsHeld.make(replica, server, LocalView.stateOf, acting)
+    const { giveUpOrphans, isOutdated, take } = yield* SeatsHeld.make(replica, server, LocalView.stateOf, acting)
     const disputes = { count: 0 }
 
     const withheld = yield* withheldViews(acting.run)
@@ -70,8 +71,8 @@ export const make = Effect.fnUntraced(
       }
     }
 
-    const viewer: NonNullable<Client["viewer"]> = (token) => {
-      const ownIn = Secrets.viewer(game, hashToken(token), withheld)
+    const viewer: NonNullable<Client["viewer"]> = (token, renewal) => {
+      const ownIn = Secrets.viewer(game, new Claim(token, renewal), withheld)
       return (shown) => {
         const state = LocalView.stateOf(shown)
         return state === undefined ? null : ownIn(state)
@@ -113,9 +114,10 @@ export const make = Effect.fnUntraced(
         }),
       take: (room, player) =>
         Effect.map(take(room, player), (held) => {
-          const ownIn = viewer(player.token)
+          const ownIn = viewer(player.token, player.renewal)
           return { ...held, privateView: (shown) => ownIn(shown)?.privateView ?? null }
         }),
+      isOutdated,
       ...(Secrets.hasSecrets(game) && { viewer }),
       spectatorAction: (room, name, action) =>
         Effect.suspend(() => {

@@ -7,15 +7,18 @@
  */
 import { Clock, Effect, Either, Schedule, Schema, type Scope } from "effect"
 import { createHash } from "node:crypto"
+import { renameSync, writeFileSync } from "node:fs"
 import * as Fs from "node:fs/promises"
 import { hostname } from "node:os"
 import { join } from "node:path"
 import type { Player } from "../../core/screen/State.ts"
 import { Profile, SeatToken } from "../../protocol/Ids.ts"
+import { TokenChain } from "../../protocol/SeatTokens.ts"
 import { formatOfJson } from "../../protocol/StoredFormat.ts"
-import { periodic } from "../../services/Organs.ts"
+import { periodic, runner } from "../../services/Organs.ts"
 import * as OwnDirectory from "../identity/OwnDirectory.ts"
 import * as WholeFile from "../identity/WholeFile.ts"
+import { tokensInMemory } from "./Tokens.ts"
 
 /** Files older than this are deleted, since no room reserves a seat for so long. */
 const keptMs = 24 * 60 * 60 * 1_000
@@ -25,8 +28,14 @@ const untouchedMs = 30_000
 /** Larger files are not seat files. */
 const fileBytesMax = 4_096
 
-const Kept = Schema.parseJson(Schema.Struct({ hostless: Schema.Literal(1), token: SeatToken, profile: Profile }))
-const decode = Schema.decodeUnknownEither(Kept)
+const Kept = Schema.Struct({
+  hostless: Schema.Literal(1),
+  token: SeatToken,
+  profile: Profile,
+  tokens: Schema.optionalWith(TokenChain, { exact: true })
+})
+type Kept = typeof Kept.Type
+const decode = Schema.decodeUnknownEither(Schema.parseJson(Kept))
 const fileName = /^seat-[0-9a-f]{16}-(\d{1,10})\.json$/
 
 const isRunning = (pid: number): boolean => {
@@ -40,8 +49,10 @@ const isRunning = (pid: number): boolean => {
   }
 }
 
+const messageOf = (error: unknown): string => error instanceof Error ? error.message : String(error)
+
 /** Claims this player's first abandoned file, and returns its contents. */
-const takeOver = async (directory: string, prefix: string, own: string, nowMs: number): Promise<Player | null> => {
+const takeOver = async (directory: string, prefix: string, own: string, nowMs: number): Promise<Kept | null> => {
   for (const name of await Fs.readdir(directory)) {
     const pid = fileName.exec(name)?.[1]
     if (pid === undefined) continue
@@ -55,13 +66,22 @@ const takeOver = async (directory: string, prefix: string, own: string, nowMs: n
       else if (name.startsWith(prefix)) {
         await Fs.rename(path, join(directory, own))
         const kept = decode(await WholeFile.read(directory, own, fileBytesMax))
-        if (Either.isRight(kept)) return { token: kept.right.token, profile: kept.right.profile }
+        if (Either.isRight(kept)) return kept.right
       }
     } catch {
       // Another process claimed or deleted the file first.
     }
   }
   return null
+}
+
+/**
+ * Synchronous, because the move that needs the new token follows at once. The file only has to outlive the process, so
+ * it is not flushed to disk.
+ */
+const save = (path: string, kept: Kept): void => {
+  writeFileSync(`${path}.tmp`, `${JSON.stringify(kept)}\n`, { mode: 0o600 })
+  renameSync(`${path}.tmp`, path)
 }
 
 /**
@@ -80,23 +100,23 @@ export const hold = <E, R>(
     const nowMs = yield* Clock.currentTimeMillis
     const told = (why: string) =>
       Effect.logWarning(`cannot save the seat, so it will be lost if this program is killed: ${why}`)
-    const attempt = <A>(run: () => Promise<A>) =>
-      Effect.tryPromise({ try: run, catch: (error) => error instanceof Error ? error.message : String(error) })
+    const attempt = <A>(run: () => Promise<A>) => Effect.tryPromise({ try: run, catch: messageOf })
 
     const isMade = yield* attempt(() => OwnDirectory.make(directory)).pipe(
       Effect.flatMap((open) => open === null ? Effect.void : Effect.logWarning(open)),
       Effect.as(true),
       Effect.catchAll((why) => Effect.as(told(why), false))
     )
-    if (!isMade) return yield* fresh
+    if (!isMade) return { tokens: tokensInMemory(), ...yield* fresh }
     const before = yield* Effect.orElseSucceed(
       attempt(() => takeOver(directory, `seat-${id}-`, own, nowMs)),
       () => null
     )
-    const player = before ?? (yield* fresh)
+    const { profile, token } = before ?? (yield* fresh)
+    let kept: Kept = before ?? { hostless: 1, token, profile }
     const path = join(directory, own)
     yield* Effect.addFinalizer(() => Effect.promise(() => Fs.rm(path, { force: true }).catch(() => {})))
-    yield* attempt(() => WholeFile.replace(directory, own, `${JSON.stringify({ hostless: 1, ...player })}\n`)).pipe(
+    yield* attempt(() => WholeFile.replace(directory, own, `${JSON.stringify(kept)}\n`)).pipe(
       Effect.catchAll(told)
     )
     const touch = Effect.flatMap(
@@ -104,5 +124,14 @@ export const hold = <E, R>(
       (ms) => attempt(() => Fs.utimes(path, ms / 1_000, ms / 1_000))
     )
     yield* periodic("seat file refresh", Schedule.spaced(touchEveryMs), Effect.ignore(touch))
-    return player
+    const run = yield* runner("seat file warnings")
+    const write = (tokens: TokenChain): void => {
+      kept = { ...kept, tokens }
+      try {
+        save(path, kept)
+      } catch (error) {
+        run(told(messageOf(error)))
+      }
+    }
+    return { token, profile, tokens: { read: () => kept.tokens ?? null, write } }
   })

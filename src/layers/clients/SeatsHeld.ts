@@ -5,6 +5,8 @@
 import { Clock, Deferred, Duration, Effect, Scope, Stream, SubscriptionRef } from "effect"
 import type * as Room from "../../core/Room.ts"
 import * as HeldSeats from "../../core/screen/HeldSeat.ts"
+import type { Player } from "../../core/screen/State.ts"
+import { Claim } from "../../core/SeatTokens.ts"
 import type { SeatRecord } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, SeatId, TokenHash } from "../../protocol/Ids.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
@@ -21,7 +23,7 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, every, organ } from "../../services/Organs.ts"
 import type { Replica } from "../../services/Replica.ts"
 import { type Dependencies, LocalActions, requestOf } from "./LocalActions.ts"
-import { hashToken } from "./Tokens.ts"
+import { randomToken } from "./Tokens.ts"
 
 /** Read access to rooms, on a node or a gateway. */
 export interface Rooms extends Omit<Replica["Type"], "counters" | "reigns"> {
@@ -36,16 +38,23 @@ export interface Wishes extends Pick<GameServer["Type"], "submit"> {
   >
 }
 
-const standingAt = (self: PeerId, record: SeatRecord | undefined): HeldSeats.Standing => {
+const standingAt = (self: PeerId, claim: Claim, record: SeatRecord | undefined): HeldSeats.Standing => {
   if (record === undefined) return { _tag: "missing" }
-  const { awaySince, node, seat } = record
-  return { _tag: awaySince !== null ? "away" : node === self ? "here" : "elsewhere", seat }
+  const { awaySince, seat } = record
+  const isHere = claim.owns(record) && claim.hasArrived(record, self)
+  return { _tag: awaySince !== null ? "away" : isHere ? "here" : "elsewhere", seat }
 }
 
 /** The room's seat record for a token. */
 const recordIn = (replica: Rooms, room: RoomId, tokenHash: TokenHash) => {
   const state = replica.now(room)
   return state?.ended === false ? state.seats.find((one) => one.tokenHash === tokenHash) : undefined
+}
+
+/** Whether the seat has moved on with a token that this player lacks. */
+const isOutdated = (replica: Rooms, room: RoomId, claim: Claim): boolean => {
+  const record = recordIn(replica, room, claim.tokenHash)
+  return record !== undefined && !claim.owns(record)
 }
 
 interface SeatDeps {
@@ -138,9 +147,10 @@ const countHolder = (
 const take = (deps: SeatDeps): Client["take"] =>
   Effect.fnUntraced(function*(room, player) {
     const { config, looks, peerId, replica, server, stateOf } = deps
-    const tokenHash = hashToken(player.token)
-    const record = Effect.sync(() => recordIn(replica, room, tokenHash))
-    const standing = () => standingAt(peerId, recordIn(replica, room, tokenHash))
+    const claim = new Claim(player.token, player.renewal)
+    const { tokenHash } = claim
+    const record = () => recordIn(replica, room, tokenHash)
+    const standing = () => standingAt(peerId, claim, record())
     const told = yield* SubscriptionRef.make<SeatId | null>(null)
     const gone = yield* Deferred.make<never, SeatError>()
     let held = HeldSeats.asked
@@ -152,14 +162,14 @@ const take = (deps: SeatDeps): Client["take"] =>
       _tag: "take-seat",
       reign,
       room,
-      tokenHash,
       profile: player.profile,
-      node: peerId
+      node: peerId,
+      ...claim.request(record(), peerId, randomToken())
     }))
     // Look the seat number up in the log: after a network split heals, the old number may belong to another player.
     const quit = (why: "away" | "leave") =>
-      Effect.flatMap(record, (found) =>
-        found?.node !== peerId
+      Effect.flatMap(Effect.sync(record), (found) =>
+        found?.node !== peerId || !claim.owns(found)
           ? Effect.void
           : server.submit((reign) => ({ _tag: "quit-seat", reign, room, seat: found.seat, for: why })))
     const heed = ([next, wanted]: ReturnType<typeof HeldSeats.look>): Effect.Effect<void> => {
@@ -172,8 +182,16 @@ const take = (deps: SeatDeps): Client["take"] =>
         ? quit("away")
         : SubscriptionRef.set(told, held.seat)
     }
+    const lose = (error: SeatError): Effect.Effect<void> => {
+      held = HeldSeats.lost(held)
+      actions.close(`the seat was lost (${error.reason})`)
+      return Deferred.fail(gone, error)
+    }
     // A node that was cut off finds its seats marked away or removed, and takes them again at once.
-    const look = () => heed(HeldSeats.look(held, standing(), 0, 0))
+    const look = () =>
+      held.end === null && isOutdated(replica, room, claim)
+        ? lose(new SeatError({ reason: "token" }))
+        : heed(HeldSeats.look(held, standing(), 0, 0))
 
     /** Repeats the request until the log shows the seat, because the host may change in the meantime. */
     const acquire = Effect.gen(function*() {
@@ -181,6 +199,7 @@ const take = (deps: SeatDeps): Client["take"] =>
         yield* look()
         // If this node is the host, the seat is granted immediately.
         if (held.seat === null && standing()._tag === "here") yield* look()
+        if (held.end !== null) return yield* Deferred.await(gone)
         if (held.seat !== null) return held.seat
         yield* Effect.sleep(Duration.millis(config.repeatMs / 4))
       }
@@ -197,9 +216,7 @@ const take = (deps: SeatDeps): Client["take"] =>
     const lookAtRefusal = Effect.catchAll(refused, (error) =>
       Effect.suspend(() => {
         held = HeldSeats.refused(held, standing())
-        if (held.end !== "gone") return Effect.void
-        actions.close(`the seat was lost (${error.reason})`)
-        return Deferred.fail(gone, error)
+        return held.end === "gone" ? lose(error) : Effect.void
       }))
     yield* organ("seat refusal watcher", Effect.forever(lookAtRefusal))
     yield* countHolder(deps, room, tokenHash, quit("away"), () => held.end === "left")
@@ -220,7 +237,7 @@ const take = (deps: SeatDeps): Client["take"] =>
         Stream.fromEffect(Deferred.await(gone)),
         { haltStrategy: "either" }
       ),
-      within: (shown) => stateOf(shown)?.seats.find((one) => one.tokenHash === tokenHash)?.seat ?? null,
+      within: (shown) => stateOf(shown)?.seats.find((one) => claim.owns(one))?.seat ?? null,
       input: (inputs) =>
         inputs.length === 0
           ? Effect.void
@@ -288,6 +305,7 @@ export const make = Effect.fnUntraced(
 
     return {
       giveUpOrphans,
+      isOutdated: (room: RoomId, { renewal, token }: Player) => isOutdated(replica, room, new Claim(token, renewal)),
       take: take({ acting, config, holders, layerScope, looks, peerId, refused, replica, server, stateOf })
     }
   }

@@ -1,22 +1,23 @@
 /** The secrets that identify a seat's player or a sender of actions. */
-import { sha256 } from "@noble/hashes/sha2.js"
-import { Effect, Encoding, Random } from "effect"
+import { Effect, Encoding } from "effect"
+import type { TokenStore } from "../../core/screen/TokenChain.ts"
 import type { AnyGame } from "../../games/Game.ts"
-import type { SeatToken, TokenHash } from "../../protocol/Ids.ts"
-import { hasSecrets } from "../../protocol/View.ts"
+import type { SeatToken } from "../../protocol/Ids.ts"
+import type { TokenChain } from "../../protocol/SeatTokens.ts"
 
-/** Generates a seat token from Effect's generator, which has only a 32-bit seed. Prefer `tokenFor`. */
-export const freshToken: Effect.Effect<SeatToken> = Effect.map(
-  Effect.replicateEffect(Random.nextIntBetween(0, 0x10000), 8),
-  (parts) => parts.map((part) => part.toString(16).padStart(4, "0")).join("") as SeatToken
-)
+export { hashToken } from "../../core/SeatTokens.ts"
 
-/** Generates a token for these games. One that unlocks a private view comes from the system's generator. */
-export const tokenFor = (...games: ReadonlyArray<AnyGame>): Effect.Effect<SeatToken> =>
-  games.some(hasSecrets)
-    ? Effect.sync(() => Encoding.encodeHex(crypto.getRandomValues(new Uint8Array(16))) as SeatToken)
-    : freshToken
+/** 128 bits from the system's secure generator, which the simulator replaces with a seeded one. */
+export const randomToken = (): SeatToken => Encoding.encodeHex(crypto.getRandomValues(new Uint8Array(16))) as SeatToken
 
-/** Hashes a seat token. Rooms store only the hash. */
-export const hashToken = (token: SeatToken): TokenHash =>
-  Encoding.encodeHex(sha256(new TextEncoder().encode(token))) as TokenHash
+/** Generates a seat token: 128 bits from the system's secure generator. */
+export const freshToken: Effect.Effect<SeatToken> = Effect.sync(randomToken)
+
+/** The same as `freshToken`, for every game. */
+export const tokenFor = (..._games: ReadonlyArray<AnyGame>): Effect.Effect<SeatToken> => freshToken
+
+/** Keeps a seat's tokens for as long as the process runs. */
+export const tokensInMemory = (): TokenStore => {
+  let kept: TokenChain | null = null
+  return { read: () => kept, write: (chain) => void (kept = chain) }
+}

@@ -52,9 +52,10 @@ export class ClientRequests {
     }
   }
 
-  private seat({ profile, reign, room, tokenHash }: MessageOf<"take-seat">, opening: Opening): void {
+  private seat({ node: _, reign, ...request }: MessageOf<"take-seat">, opening: Opening): void {
+    const { room, tokenHash } = request
     if (!this.rooms.present().has(room)) this.queue.add({ _tag: "open", room, ...opening })
-    this.queue.add({ _tag: "take", room, tokenHash, profile }, (outcome) => {
+    this.queue.add({ ...request, _tag: "take" }, (outcome) => {
       const reason = refusalOf(outcome)
       if (reason !== null) this.refused({ _tag: "seat-refused", reign, room, tokenHash, reason })
     })

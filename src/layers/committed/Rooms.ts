@@ -71,7 +71,7 @@ export const layer = Layer.effect(
           const command = readCommand(bytes)
           return encodeBody(command === null ? [] : rooms.apply(command), "msgpack")
         },
-        snapshot: () => encodeBody({ format, ...rooms.snapshot() }, "msgpack"),
+        snapshot: () => encodeBody(rooms.snapshot(), "msgpack"),
         restore: (bytes) => {
           // The snapshot before the first command is empty.
           if (bytes.length === 0) return

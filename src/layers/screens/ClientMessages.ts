@@ -111,7 +111,7 @@ export const make = Effect.fnUntraced(function*(
     screen.views.foresees = join.foresees === true && !isShowing(room)
     screen.had = join.had ?? null
     // The token identifies the seat before `take` has finished, so a player who reconnects sees no gap.
-    screen.views.own.viewer = seat === null ? null : client.viewer?.(seat.token) ?? null
+    screen.views.own.viewer = seat === null ? null : client.viewer?.(seat.token, seat.renewal) ?? null
     feeds.watch(screen, room)
     if (seat === null) seats.release(screen)
     else seats.take(screen, { ...join, seat })

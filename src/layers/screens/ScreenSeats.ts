@@ -71,6 +71,11 @@ export const make = Effect.fnUntraced(function*(holdings: Holdings) {
     const other = playing.get(seat.token)
     const { viewer } = screen.views.own
     let released = releaseSeat(screen)
+    // A replaced token must not even interrupt the client that has the seat.
+    if (client.isOutdated?.(room, seat) === true) {
+      run(released)
+      return refuse(screen, subscription, "token")
+    }
     if (other !== undefined && other !== screen) {
       refuse(other, other.subscription, "token")
       released = Effect.zipRight(released, releaseSeat(other))

@@ -59,7 +59,7 @@ export class Controller {
       seek: () => seek(this.client, this.node, { luggage: this.luggage, carried: this.carried }).then(() => null),
       output: this.handle,
       error: (error) => this.field.report(error)
-    })
+    }, Place.tokens)
     this.play = this.client.play
     const { controls, play } = this
     this.field = new SceneHost(registry, {
@@ -122,8 +122,8 @@ export class Controller {
   }
 
   /** Resumes a seat whose tab was closed. */
-  goOn({ profile, room, token }: KeptSeat): void {
-    Place.useToken(token)
+  goOn({ profile, room, token, tokens }: KeptSeat): void {
+    Place.useToken(token, tokens)
     this.join(room, profile)
   }
 
@@ -253,7 +253,7 @@ export class Controller {
     if (this.room === null || isShowing(this.room) || profile === null || this.get(state.presence).stance === "lobby") {
       return null
     }
-    return { room: this.room, token: seat?.token ?? null, profile }
+    return { room: this.room, token: seat?.token ?? null, profile, ...Place.tokensOf(seat?.token) }
   }
 
   private readonly carried = (): Carried => ({
@@ -317,7 +317,7 @@ export class Controller {
   private keepSeat(number: SeatId): void {
     const { room, seat } = this.client.session
     if (room !== null && seat !== null && !isShowing(room)) {
-      Place.keepSeat({ room, seat: number, token: seat.token, profile: seat.profile })
+      Place.keepSeat({ room, seat: number, token: seat.token, profile: seat.profile, ...Place.tokensOf(seat.token) })
     }
   }
 

@@ -5,6 +5,7 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { afterEach, assert, beforeEach, describe, it } from "vitest"
 import type { Player } from "../../../src/core/screen/State.ts"
+import { advanced } from "../../../src/core/screen/TokenChain.ts"
 import * as SeatFile from "../../../src/layers/clients/SeatFile.ts"
 import type { SeatToken } from "../../../src/protocol/Ids.ts"
 
@@ -28,7 +29,11 @@ describe("a seat file", () => {
     const held = Effect.runPromise(
       Scope.extend(SeatFile.hold(directory, whose, Effect.succeed(player(n))), scope)
     )
-    return { held, end: () => Effect.runPromise(Scope.close(scope, Exit.void)) }
+    return {
+      held: held.then(({ profile, token }) => ({ profile, token })),
+      tokens: held.then(({ tokens }) => tokens!),
+      end: () => Effect.runPromise(Scope.close(scope, Exit.void))
+    }
   }
   /** Pretends that all files belong to a killed process with this pid. */
   const killed = (pid = gone()): void => {
@@ -44,6 +49,16 @@ describe("a seat file", () => {
     killed()
     assert.deepStrictEqual(await hold(["lan", "garden"], 2).held, player(2))
     assert.deepStrictEqual(await hold(["lan", "main"], 3).held, player(1))
+  })
+
+  it("holds the next token as soon as it has been chosen", async () => {
+    const tokens = await hold(["lan", "main"], 1).tokens
+    assert.isNull(tokens.read())
+    const chain = advanced(null, player(1).token, "a node", player(2).token)
+    tokens.write(chain)
+    assert.deepStrictEqual(readdirSync(directory).map((name) => statSync(join(directory, name)).mode & 0o777), [0o600])
+    killed()
+    assert.deepStrictEqual((await hold(["lan", "main"], 3).tokens).read(), chain)
   })
 
   it("is not taken from a player who is still running", async () => {
@@ -83,6 +98,6 @@ describe("a seat file", () => {
     const file = join(directory, "..", "file")
     writeFileSync(file, "")
     const nowhere = Effect.scoped(SeatFile.hold(join(file, "seats"), [], Effect.succeed(player(3))))
-    assert.deepStrictEqual(await Effect.runPromise(nowhere), player(3))
+    assert.deepInclude(await Effect.runPromise(nowhere), player(3))
   })
 })

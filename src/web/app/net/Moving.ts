@@ -57,7 +57,7 @@ export const arrive = async (): Promise<Arrival> => {
   if (luggage === null) return { key, moved: null, carried: null }
   Place.rememberKey(luggage.key)
   const token = luggage.seat?.token ?? null
-  if (token !== null) Place.useToken(token)
+  if (token !== null) Place.useToken(token, luggage.seat?.tokens)
   return { key: luggage.key, moved: luggage.seat, carried: fromText(shown) }
 }
 

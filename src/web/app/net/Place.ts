@@ -5,10 +5,12 @@
  * token is also saved in localStorage, so that a new tab can offer to resume the seat of a closed one.
  */
 import { Option, Schema } from "effect"
-import { randomToken } from "../../../client/TabStore.ts"
+import { randomToken, TabStore, tokensIn } from "../../../client/TabStore.ts"
 import * as KeptSeats from "../../../core/screen/KeptSeats.ts"
+import type { TokenStore } from "../../../core/screen/TokenChain.ts"
 import { Profile, RoomId, SeatId, SeatToken } from "../../../protocol/Ids.ts"
 import { Secret } from "../../../protocol/Moving.ts"
+import { TokenChain } from "../../../protocol/SeatTokens.ts"
 import { guard } from "../../../protocol/Validation.ts"
 
 type Name = "key" | "token" | "profile" | "room" | "seats" | "muted" | "evening" | "demo"
@@ -51,10 +53,39 @@ export const renewToken = (): SeatToken => {
   return made
 }
 
-/** Adopts the token of another tab. */
-export const useToken = (token: SeatToken): void => write(session, "token", token)
+const tabTokens = tokensIn(new TabStore("hostless"))
 
-const SeatsKept = Schema.Array(Schema.Struct({ token: SeatToken, profile: Profile, room: RoomId, seat: SeatId }))
+/** The tokens that have replaced this tab's first one. The copy for resuming the seat in a new tab follows them. */
+export const tokens: TokenStore = {
+  read: tabTokens.read,
+  write: (chain) => {
+    tabTokens.write(chain)
+    const kept = keptSeats().find(({ token }) => token === chain.token)
+    if (kept !== undefined) keepSeat({ ...kept, tokens: chain })
+  }
+}
+
+/** `{ tokens }` if the given token has been replaced, for a seat that continues in another tab or at another node. */
+export const tokensOf = (token: SeatToken | undefined): { readonly tokens?: TokenChain } => {
+  const chain = tokens.read()
+  return chain !== null && chain.token === token ? { tokens: chain } : {}
+}
+
+/** Adopts the tokens of another tab. */
+export const useToken = (token: SeatToken, chain: TokenChain | undefined): void => {
+  write(session, "token", token)
+  if (chain !== undefined) tokens.write(chain)
+}
+
+const SeatsKept = Schema.Array(
+  Schema.Struct({
+    token: SeatToken,
+    profile: Profile,
+    room: RoomId,
+    seat: SeatId,
+    tokens: Schema.optionalWith(TokenChain, { exact: true })
+  })
+)
 const readSeats = Schema.decodeUnknownOption(Schema.parseJson(SeatsKept))
 
 /** The seats that this browser's tabs have used, including closed tabs. */

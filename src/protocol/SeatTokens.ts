@@ -1,0 +1,43 @@
+/**
+ * The tokens that move a seat from one node to another.
+ *
+ * A player's first token names the seat for as long as it exists. Every node that has served the player knows that
+ * token, and every replica knows its hash, so neither may be enough to take the seat. A move therefore reveals the
+ * seat's current token, and replaces it with one of which the log holds only the hash.
+ */
+import { Schema } from "effect"
+import { Count, SeatToken, TokenHash } from "./Ids.ts"
+
+/** The token that the seat's next move must reveal. */
+export const CurrentToken = Schema.Struct({
+  hash: TokenHash,
+  /** Set if the client does not replace its own token. A node then derives this one from the first token and the salt. */
+  salt: Schema.optionalWith(Schema.String.pipe(Schema.pattern(/^[0-9a-f]{32}$/)), { exact: true })
+})
+export type CurrentToken = typeof CurrentToken.Type
+
+/** The number of earlier tokens that a client keeps. */
+export const earlierMax = 16
+
+/**
+ * What a client presents when it asks a node for its seat: the token that the seat is to have from now on, and those
+ * that it may have at present, newest first. There are several, because a reply can be lost and a move can be rolled
+ * back.
+ */
+export const Renewal = Schema.Struct({
+  next: SeatToken,
+  earlier: Schema.Array(SeatToken).pipe(Schema.maxItems(earlierMax))
+})
+export type Renewal = typeof Renewal.Type
+
+/** What a client stores about the tokens of one seat. */
+export const TokenChain = Schema.Struct({
+  ...Renewal.fields,
+  /** The seat's first token. */
+  token: SeatToken,
+  /** The node and room for which `next` was chosen. */
+  at: Schema.String.pipe(Schema.maxLength(128)),
+  /** The number of tokens chosen since a node last confirmed one. */
+  unconfirmed: Count
+})
+export type TokenChain = typeof TokenChain.Type

@@ -6,7 +6,7 @@ import { Told } from "./Told.ts"
 
 /**
  * A storage operation failed.
- * - `away`: the storage is not responding. The operation may still take effect.
+ * - `away`: the storage is not responding, or cannot do this at present. The operation may still take effect.
  * - `refused`: the storage will keep refusing until the problem in `detail` is fixed.
  */
 export class ClusterStorageError
@@ -30,6 +30,11 @@ export interface ClusterStorageService {
   readonly append: (group: string, rows: ReadonlyArray<JournalRow>) => Effect.Effect<boolean, ClusterStorageError>
   /** A room's rows, ordered by epoch and then by sequence number. */
   readonly journal: (group: string, room: RoomId) => Effect.Effect<ReadonlyArray<JournalRow>, ClusterStorageError>
+  /**
+   * Fails if a `commit` or an `append` would fail now, and changes nothing. Runners call it about once a second. Without
+   * it, an idle runner appends an empty list of rows instead.
+   */
+  readonly probe?: Effect.Effect<void, ClusterStorageError> | undefined
 }
 
 export class ClusterStorage extends Context.Tag("hostless/ClusterStorage")<ClusterStorage, ClusterStorageService>() {}

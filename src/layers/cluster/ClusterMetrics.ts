@@ -14,7 +14,9 @@ const metrics = {
     "Rooms hosted by this runner that have no standby."
   ),
   lag: gauge("standby_lag_seconds", "Age of the oldest event that a standby has not acknowledged."),
-  storage: gauge("storage_up", "Whether the last request to the cluster storage succeeded."),
+  storage: gauge("storage_up", "Whether this runner can both read and write the cluster storage."),
+  readable: gauge("storage_readable", "Whether this runner can read the cluster storage."),
+  writable: gauge("storage_writable", "Whether this runner can write to the cluster storage."),
   takeovers: counter("takeovers", "Rooms that this runner took over as their standby, by cause."),
   placements: counter("placements", "Rooms started on this runner, by cause: opened, or woken from the journal."),
   passivations: counter("passivations", "Idle rooms unloaded to the journal."),

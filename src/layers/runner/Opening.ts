@@ -29,7 +29,7 @@ const isRoom = Schema.is(RoomId)
 export const layer = (
   { game, group, measure, nowMs, threw }: RunnerContext,
   shards: Shards,
-  { ask, storage }: Storing
+  { journal }: Storing
 ) =>
   RoomEntity.toLayer(Effect.gen(function*() {
     const known = yield* KnownRegistry
@@ -70,7 +70,7 @@ export const layer = (
       // An ended room is unloaded as soon as its last event is in the journal.
       if (hosted !== undefined) return yield* hosted.state.ended ? away : status
       const seeds = yield* freshSeeds(game)
-      const rows = shard && (yield* ask(storage.journal(group, room)))
+      const rows = shard && (yield* journal(group, room))
       if (
         shard === undefined || rows == null || owned() !== shard || shards.rooms.has(room) ||
         !shards.mayOrder(shard, nowMs())

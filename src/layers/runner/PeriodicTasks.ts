@@ -41,18 +41,18 @@ export const ticking = Effect.fnUntraced(
 export const journaling = (
   { group }: RunnerContext,
   shards: Shards,
-  { ask, storage, trouble }: Storing
+  { append, mayAppend }: Storing
 ): Effect.Effect<void> =>
   Effect.suspend(() => {
     const taken = new Map<HostedRoom, JournalRow>()
     let bytes = 0
-    for (const room of trouble() === null ? shards.rooms.values() : []) {
+    for (const room of mayAppend() ? shards.rooms.values() : []) {
       if (room.journal.kept === room.state.seq) continue
       const row = room.journal.take(room.state)
       taken.set(room, row)
       if ((bytes += row.bytes.length) > writeBytesMax) break
     }
-    return taken.size === 0 ? Effect.void : Effect.map(ask(storage.append(group, [...taken.values()])), (isKept) => {
+    return taken.size === 0 ? Effect.void : Effect.map(append(group, [...taken.values()]), (isKept) => {
       for (const [room, row] of taken) {
         room.journal.written(row, isKept === true)
         if (shards.owned.get(row.shard) === room.shard) shards.touch(room.shard)

@@ -1,54 +1,89 @@
 /**
- * A runner's access to the cluster storage. Each response updates the known registry and renews the lease; an outage is
- * logged once.
+ * A runner's access to the cluster storage. Each response updates the known registry and renews the lease. The start and
+ * the end of a problem with reads or writes are each logged once.
  */
 import { Effect } from "effect"
-import { leaseMs, type Membership } from "../../core/standby/Membership.ts"
-import type { Command, Registry } from "../../protocol/Registry.ts"
+import type { Membership } from "../../core/standby/Membership.ts"
+import {
+  type Access,
+  accessOf,
+  type Operation,
+  StorageHealth,
+  type StorageProblems
+} from "../../core/standby/StorageHealth.ts"
+import type { RoomId } from "../../protocol/Ids.ts"
+import type { Command, JournalRow, Registry } from "../../protocol/Registry.ts"
 import { ClusterStorage, ClusterStorageError } from "../../services/ClusterStorage.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
+import { every, organ } from "../../services/Organs.ts"
 import type { Measure } from "../cluster/ClusterMetrics.ts"
 import { emptied, KnownRegistry } from "../cluster/KnownRegistry.ts"
+import { groupOf } from "../cluster/Ring.ts"
 
 const answerWithinMs = 2_000
+const probeEveryMs = 750
+/** Pause between journal writes while they fail. Each retry has to encode a snapshot of every room. */
+const retryEveryMs = 500
+
 const late = new ClusterStorageError({
   reason: "away",
   detail: `the storage did not respond within ${answerWithinMs / 1_000} s`
 })
 
+/** Returns a function that logs and measures a change in `health`. */
+const reporter = (health: StorageHealth, nowMs: () => number, measure: Measure) => {
+  const sinceMs = new Map<Access, number>()
+  const update = (): void => {
+    measure("storage", Number(sinceMs.size === 0))
+    measure("readable", Number(!sinceMs.has("read")))
+    measure("writable", Number(!sinceMs.has("write")))
+  }
+  update()
+  return (access: Access): Effect.Effect<void> => {
+    const [reason, beganMs] = [health.problem(access), sinceMs.get(access)]
+    if ((reason === null) === (beganMs === undefined)) return Effect.void
+    if (beganMs === undefined) sinceMs.set(access, nowMs())
+    else sinceMs.delete(access)
+    update()
+    return beganMs === undefined
+      ? Effect.annotateLogs(Effect.logWarning("storage problem"), { access, reason })
+      : Effect.annotateLogs(Effect.logInfo("storage recovered"), { access, down_ms: Math.round(nowMs() - beganMs) })
+  }
+}
+
 export type Storing = Effect.Effect.Success<ReturnType<typeof make>>
 
 export const make = Effect.fnUntraced(function*(membership: Membership, nowMs: () => number, measure: Measure) {
-  const storage = yield* ClusterStorage
-  const known = yield* KnownRegistry
-  let answeredAtMs = nowMs()
-  let trouble: string | null = null
+  const [storage, known, game] = yield* Effect.all([ClusterStorage, KnownRegistry, CurrentGame])
+  const health = new StorageHealth()
+  const report = reporter(health, nowMs, measure)
 
-  const report = (now: string | null) =>
+  /** Returns null if the request fails. A refusal stops the runner. */
+  const ask = <A>(operation: Operation, request: Effect.Effect<A, ClusterStorageError>): Effect.Effect<A | null> =>
     Effect.suspend(() => {
-      const before = trouble
-      if (now === null) answeredAtMs = nowMs()
-      // Other requests have succeeded recently, so this is not an outage yet.
-      else if (nowMs() - answeredAtMs < leaseMs) return Effect.void
-      trouble = now
-      if ((before === null) === (now === null)) return Effect.void
-      measure("storage", Number(now === null))
-      return now === null
-        ? Effect.logInfo("The cluster storage is reachable again.")
-        : Effect.logWarning(`Rooms cannot open or move: ${now}.`)
-    })
-
-  /** Returns null if the storage is unreachable. A refusal stops the runner. */
-  const ask = <A>(question: Effect.Effect<A, ClusterStorageError>): Effect.Effect<A | null> =>
-    Effect.matchEffect(Effect.timeoutFail(question, { duration: answerWithinMs, onTimeout: () => late }), {
-      onSuccess: (answer) => Effect.as(report(null), answer),
-      onFailure: (error) => error.reason === "refused" ? Effect.die(error) : Effect.as(report(error.detail), null)
+      const askedMs = nowMs()
+      health.asked(operation)
+      return Effect.timeoutFail(request, { duration: answerWithinMs, onTimeout: () => late }).pipe(
+        Effect.ensuring(Effect.sync(() => health.settled(operation))),
+        Effect.matchEffect({
+          onSuccess: (answer) => {
+            health.succeeded(operation, askedMs, nowMs())
+            return Effect.as(report(accessOf[operation]), answer)
+          },
+          onFailure: (error) => {
+            if (error.reason === "refused") return Effect.die(error)
+            health.failed(operation, askedMs, nowMs(), error.detail)
+            return Effect.as(report(accessOf[operation]), null)
+          }
+        })
+      )
     })
 
   /** Returns whether the storage responded. */
-  const learn = (question: Effect.Effect<Registry, ClusterStorageError>): Effect.Effect<boolean> =>
+  const learn = (operation: Operation, request: Effect.Effect<Registry, ClusterStorageError>): Effect.Effect<boolean> =>
     Effect.suspend(() => {
       const [askedMs, before] = [nowMs(), known.now.version]
-      return Effect.map(ask(question), (registry) => {
+      return Effect.map(ask(operation, request), (registry) => {
         if (registry === null) return false
         if (registry.version < before) throw emptied()
         known.learn(registry)
@@ -57,12 +92,27 @@ export const make = Effect.fnUntraced(function*(membership: Membership, nowMs: (
       })
     })
 
-  measure("storage", 1)
+  // Without this, an idle runner would only notice that it cannot write when it has to take over.
+  const probe = Effect.suspend(() => {
+    if (storage.probe !== undefined) return ask("probe", storage.probe)
+    const isIdle = nowMs() - health.answeredAtMs("write") >= probeEveryMs
+    return isIdle ? ask("append", storage.append(groupOf(game), [])) : Effect.void
+  })
+  yield* organ("storage probe", every(probeEveryMs, probe))
+
   return {
-    ask,
-    storage,
-    trouble: () => trouble,
-    read: learn(storage.registry),
-    commit: (command: Command) => learn(storage.commit(command))
+    problems: (): StorageProblems => ({ read: health.problem("read"), write: health.problem("write") }),
+    /** Why reads or writes fail, or null if both work. */
+    trouble: (): string | null => health.problem("read") ?? health.problem("write"),
+    /** Whether a journal write is worth trying now. */
+    mayAppend: (): boolean => {
+      const failedMs = health.failingAtMs("append")
+      if (health.failingAtMs("registry") !== null) return false
+      return failedMs === null || (health.failingAtMs("probe") === null && nowMs() - failedMs >= retryEveryMs)
+    },
+    read: learn("registry", storage.registry),
+    commit: (command: Command) => learn("commit", storage.commit(command)),
+    append: (group: string, rows: ReadonlyArray<JournalRow>) => ask("append", storage.append(group, rows)),
+    journal: (group: string, room: RoomId) => ask("journal", storage.journal(group, room))
   }
 })

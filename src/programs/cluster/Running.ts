@@ -1,7 +1,5 @@
 /** Runs runners and gateways. Imported lazily, because a LAN node does not need the cluster engine. */
-import * as Otlp from "@effect/opentelemetry/Otlp"
-import { FetchHttpClient } from "@effect/platform"
-import { Config, Console, Context, Effect, Layer } from "effect"
+import { Console, Context, Effect, Layer } from "effect"
 import * as ClusterNode from "../../layers/node/ClusterNode.ts"
 import * as ProcessMetrics from "../../layers/node/ProcessMetrics.ts"
 import { withPort } from "../../layers/sockets/Networks.ts"
@@ -11,28 +9,9 @@ import { PageServer } from "../../services/PageServer.ts"
 import * as Commentary from "../Commentary.ts"
 import * as NodeProgram from "../NodeProgram.ts"
 import * as RunningNodes from "../RunningNodes.ts"
-import { version } from "../Version.ts"
+import * as Telemetry from "./Telemetry.ts"
 
-/** Exports metrics, spans and logs by OTLP over HTTP, as configured by the standard OpenTelemetry variables. */
-const telemetry = (serviceName: string) =>
-  Layer.unwrapEffect(
-    Effect.gen(function*() {
-      const baseUrl = yield* Config.withDefault(Config.string("OTEL_EXPORTER_OTLP_ENDPOINT"), "")
-      const metricsExportInterval = yield* Config.withDefault(Config.integer("OTEL_METRIC_EXPORT_INTERVAL"), 10_000)
-      return baseUrl === "" ?
-        Layer.empty
-        : Layer.provide(
-          Otlp.layerJson({ baseUrl, metricsExportInterval, resource: { serviceName, serviceVersion: version } }),
-          FetchHttpClient.layer
-        )
-    }).pipe(
-      Effect.mapError(() =>
-        new NodeProgram.StartError({ detail: "OTEL_METRIC_EXPORT_INTERVAL takes a whole number of milliseconds." })
-      )
-    )
-  )
-
-const around = (role: string) => Effect.provide(Layer.merge(telemetry(`hostless-${role}`), ProcessMetrics.layer))
+const around = (role: string) => Effect.provide(Layer.merge(Telemetry.layer(`hostless-${role}`), ProcessMetrics.layer))
 
 /** Registers the runner so that `hostless drain` and `hostless status` can find it. */
 const registerRunner = Effect.gen(function*() {

@@ -78,6 +78,7 @@ const seconds = {
   "test/sharded/voters/replacing.long.test.ts": 10,
   "test/process/runACluster.long.test.ts": 50,
   "test/process/sharded.long.test.ts": 90,
+  "test/process/postgresStorage.long.test.ts": 60,
   "test/process/shardedPostgres.long.test.ts": 130,
   "test/process/simulate.test.ts": 30,
   "test/process/studies.test.ts": 30,

@@ -27,7 +27,7 @@ const sidebars = {
       "raft-log",
       "event-relay"
     ),
-    "Run": guide("operations", "run-a-cluster", "brokers", "journal", "containers", "one-file"),
+    "Run": guide("operations", "run-a-cluster", "postgresql", "brokers", "journal", "containers", "one-file"),
     "Internals": [
       "guide/architecture/index.md",
       "guide/architecture/",

@@ -57,7 +57,11 @@ describe.each(releases())("data stored by %s", (release) => {
     test(`${title} opens with the same ids, rooms, seats and scores`, async ({ skip }) => {
       if (scenario.isPostgres && !hasPostgres) skip("PostgreSQL is not installed")
       const storage = scenario.isPostgres ? (await postgres()).url : unzip(data(file))
-      if (scenario.isPostgres) await query(storage, readFileSync(data(file), "utf8"))
+      if (scenario.isPostgres) {
+        await query(storage, readFileSync(data(file), "utf8"))
+        // Otherwise the frozen rooms would expire 30 days after their release.
+        await query(storage, "UPDATE hostless_journal SET written = now()")
+      }
       assert.deepEqual(await open(head, scenario, storage), json(`${title}.json`))
       if (scenario.isPostgres) await refusesNewer(storage)
     })

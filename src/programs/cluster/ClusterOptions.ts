@@ -3,6 +3,7 @@ import { Options } from "@effect/cli"
 import { Config, Effect, Option } from "effect"
 import { lookup } from "node:dns/promises"
 import { join } from "node:path"
+import { isAddress } from "../../layers/cluster/PostgresAddress.ts"
 import * as StaticPlaces from "../../layers/discovery/StaticPlaces.ts"
 import type { RunnerOptions } from "../../layers/node/ClusterNode.ts"
 import * as Networks from "../../layers/sockets/Networks.ts"
@@ -16,7 +17,7 @@ import { stateDirectory } from "../StateDirectory.ts"
 export type Storage = { readonly url: string } | { readonly voters: ReadonlyArray<string> }
 
 const parse = (text: string): Storage | null => {
-  if (/^postgres(?:ql)?:\/\//i.test(text)) return { url: text.replace(/^\w+/, (scheme) => scheme.toLowerCase()) }
+  if (isAddress(text)) return { url: text }
   if (text.toLowerCase() === "raft") return { voters: [] }
   const voters = /^raft:(?:\/\/)?(.+)/i.exec(text)?.[1]!.split(",").map((one) => one.trim())
   return voters?.every((one) => StaticPlaces.parse(one) !== null) ? { voters } : null

@@ -1,0 +1,80 @@
+/** Runs SQL on a database that has the cluster's tables, and decides which failures stop the runner. */
+import { Effect } from "effect"
+import type { Access } from "../../core/standby/StorageHealth.ts"
+import { formats, tooNew } from "../../protocol/StoredFormat.ts"
+import { ClusterStorageError } from "../../services/ClusterStorage.ts"
+import { isMissing } from "../sockets/Missing.ts"
+import { answerWithinMs, connector } from "./PostgresConnect.ts"
+import { codeOf, Problem, problemOf, refused } from "./PostgresErrors.ts"
+import { Pool, type Rows } from "./PostgresPool.ts"
+import { resolve } from "./PostgresSettings.ts"
+import { createTables, findTables, missingPrivileges, readFormat } from "./PostgresStatements.ts"
+
+export type Run = (statements: string) => Effect.Effect<Rows, ClusterStorageError>
+
+const undefinedTable = "42P01"
+
+const driver = Effect.tryPromise({
+  try: async () => (await import("pg")).default,
+  catch: (error) =>
+    refused(isMissing(error, "pg") ? `PostgreSQL storage needs the pg package. Run "npm install pg".` : String(error))
+})
+
+/** Creates the tables only if they are missing, so a role that may not create any can use existing ones. */
+const prepare = async (pool: Pool): Promise<void> => {
+  const read = (statements: string): Promise<Rows> => pool.run("read", statements, answerWithinMs)
+  const { hasData, hasFormat } = (await read(findTables))[0]!
+  const format = hasFormat ? Number((await read(readFormat))[0]!["version"]) : 1
+  const refusal = tooNew("The PostgreSQL storage", format, formats.postgres)
+  if (refusal !== null) throw refused(refusal)
+  if (!hasData || !hasFormat) await pool.run("write", createTables, answerWithinMs)
+  const missing = (await read(missingPrivileges)).map((row) => row["missing"])
+  if (missing.length > 0) throw new Problem(`The PostgreSQL user lacks permission to ${missing.join(", ")}`, true)
+}
+
+/**
+ * A mistake in the configuration, such as a wrong password, is a refusal until the database has worked once. After that
+ * it counts as an outage: stopping every runner would end all games, and the restarted runners would fail too.
+ */
+export const make = Effect.fnUntraced(function*(address: string) {
+  const [pg, settings, clock] = [yield* driver, yield* resolve(address), yield* Effect.clock]
+  const pool = yield* Effect.acquireRelease(
+    Effect.sync(() => new Pool(connector(pg, settings), () => clock.unsafeCurrentTimeMillis())),
+    (opened) => Effect.sync(() => opened.close())
+  )
+  let prepared: Promise<void> | null = null
+  let hasWorked = false
+
+  const run = async (access: Access, statements: string, withinMs: number): Promise<Rows> => {
+    await (prepared ??= prepare(pool).catch((error: unknown) => {
+      prepared = null
+      throw error
+    }))
+    hasWorked = true
+    return pool.run(access, statements, withinMs)
+  }
+
+  const errorOf = (error: unknown): ClusterStorageError => {
+    if (error instanceof ClusterStorageError) return error
+    if (codeOf(error) === undefinedTable) prepared = null
+    const { isMistake, message } = problemOf(error)
+    return isMistake && !hasWorked
+      ? refused(`${message}. Fix the database or the address in --storage.`)
+      : new ClusterStorageError({ reason: "away", detail: message })
+  }
+
+  /**
+   * Runs up to `width` requests at once. One that its caller abandons keeps its slot until the server has answered or
+   * given up, so retries cannot pile up there.
+   */
+  const lane = (access: Access, width: number, withinMs = answerWithinMs): Run => {
+    const slots = Effect.unsafeMakeSemaphore(width)
+    return (statements) =>
+      Effect.tryPromise({ try: () => run(access, statements, withinMs), catch: errorOf }).pipe(
+        Effect.uninterruptible,
+        slots.withPermits(1),
+        Effect.disconnect
+      )
+  }
+  return { lane, quote: pg.escapeLiteral }
+})

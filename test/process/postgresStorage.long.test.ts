@@ -1,0 +1,222 @@
+/** The PostgreSQL storage against real servers: fencing, faults, failover, TLS and PgBouncer. */
+import { Context, Effect, Exit, Layer, Logger, Scope } from "effect"
+import { spawnSync } from "node:child_process"
+import { writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { assert, describe, onTestFinished, test } from "vitest"
+import * as ClusterStoragePostgres from "../../src/layers/cluster/ClusterStoragePostgres.ts"
+import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
+import { type Epoch, mainRoom, Seq } from "../../src/protocol/Ids.ts"
+import type { Applicant } from "../../src/protocol/Registry.ts"
+import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
+import { ClusterStorage, type ClusterStorageError } from "../../src/services/ClusterStorage.ts"
+import { CurrentGame } from "../../src/services/CurrentGame.ts"
+import { game } from "../sharded/fleet.ts"
+import { complete } from "./commands.ts"
+import { eventually, Run } from "./nodes.ts"
+import { asUser, hasPostgres, postgres, session } from "./postgres.ts"
+
+type Request<A> = Effect.Effect<A, ClusterStorageError>
+
+const group = "v1-1"
+const layerOf = (url: string) =>
+  Layer.provide(ClusterStoragePostgres.layer({ url }), [ClusterConfig.layer(), CurrentGame.layer(game)])
+
+const open = async (url: string, log: Array<string> = []) => {
+  const scope = Effect.runSync(Scope.make())
+  onTestFinished(() => Effect.runPromise(Scope.close(scope, Exit.void)))
+  const logger = Logger.replace(Logger.defaultLogger, Logger.map(Logger.logfmtLogger, (line) => void log.push(line)))
+  const built = Effect.provide(Layer.buildWithScope(layerOf(url), scope), logger)
+  return Context.get(await Effect.runPromise(built), ClusterStorage)
+}
+
+/** Any request can time out on a busy machine, so these repeat it as a runner would. */
+const works = async <A>(request: Request<A>): Promise<A> =>
+  (await eventually(
+    "a success",
+    () => Effect.runPromise(Effect.match(request, { onFailure: () => null, onSuccess: (value) => ({ value }) }))
+  )).value
+const fails = (request: Request<unknown>, cause: RegExp, expected = "away") =>
+  eventually(`a failure with ${cause}`, () =>
+    Effect.runPromise(Effect.match(request, {
+      onFailure: ({ detail, reason }) => reason === expected && cause.test(detail) ? detail : null,
+      onSuccess: () => null
+    })))
+const starting = (url: string) =>
+  Effect.provide(Effect.flatMap(ClusterStorage, ({ registry }) => registry), layerOf(url))
+
+const row = (epoch: Epoch, seq: number, shard = 0) => ({
+  room: mainRoom,
+  shard,
+  epoch,
+  seq: Seq.make(seq),
+  isSnapshot: false,
+  bytes: Uint8Array.of(0, 39, 92, 255)
+})
+
+/** Replaces the owner of shard 0, and returns the new epoch. */
+const takeOver = async ({ commit, registry }: ClusterStorage["Type"]): Promise<Epoch> => {
+  const place = { name: "it's \\", address: "127.0.0.1", port: 1, group }
+  const applicant = { ...place, peerId: peerIdOf(0), process: "0".repeat(32) } as Applicant
+  const { joined } = await works(
+    Effect.flatMap(registry, ({ joined }) => commit({ _tag: "join", applicant, joined, atMs: 1 }))
+  )
+  return (await works(commit({ _tag: "acquire", by: joined, shards: [0] }))).locks[group]![0]!.epoch
+}
+
+const bouncerAt = ["/usr/sbin/pgbouncer", "pgbouncer"].find((path) => spawnSync(path, ["--version"]).status === 0)
+
+describe.skipIf(!hasPostgres)("the PostgreSQL storage (skipped where none is installed)", () => {
+  test("never stores a row of an old epoch after a takeover, whatever the default isolation", async () => {
+    const { url } = await postgres()
+    const sql = await session(url)
+    await sql("ALTER ROLE ada SET default_transaction_isolation = 'repeatable read'")
+    const storage = await open(url)
+    let epoch = await takeOver(storage)
+    // Slow commits on both tables widen the windows in which a write and a takeover overlap.
+    await sql(`
+      CREATE FUNCTION slow() RETURNS trigger AS 'BEGIN PERFORM pg_sleep(0.03); RETURN NULL; END' LANGUAGE plpgsql;
+      CREATE CONSTRAINT TRIGGER slow AFTER UPDATE ON hostless_registry INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION slow();
+      CREATE FUNCTION late() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+        PERFORM pg_sleep(0.05);
+        RETURN NULL;
+      END $$;
+      CREATE CONSTRAINT TRIGGER late AFTER INSERT ON hostless_journal INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION late()`)
+    const count = async (of: Epoch) => (await sql(`SELECT FROM hostless_journal WHERE epoch = ${of}`)).length
+    const state = { seq: 0, isRunning: true }
+    const writers = Array.from({ length: 5 }, async () => {
+      const { append } = await open(url)
+      while (state.isRunning) await Effect.runPromise(Effect.ignore(append(group, [row(epoch, ++state.seq)])))
+    })
+    const atTakeover = new Map<Epoch, number>()
+    for (let round = 0; round < 15; round++) {
+      const old = epoch
+      await eventually("writes", async () => await count(old) > 5 || null, { everyMs: 7 })
+      const { joined } = await works(storage.registry)
+      await works(storage.commit({ _tag: "say", by: joined, what: "leaving" }))
+      atTakeover.set(old, await count(old))
+      epoch = await takeOver(storage)
+    }
+    state.isRunning = false
+    await Promise.all(writers)
+    for (const [old, rows] of atTakeover) assert.equal(await count(old), rows)
+  })
+
+  test("names each fault of a running database, keeps reading, and recovers", async () => {
+    const { url } = await postgres()
+    const sql = await session(url)
+    await sql("CREATE ROLE bo LOGIN PASSWORD 'secret'; GRANT CREATE ON SCHEMA public TO bo")
+    const storage = await open(url.replace("ada", "bo"))
+    const epoch = await takeOver(storage)
+    await sql(`CREATE FUNCTION no_space() RETURNS trigger AS 'BEGIN RAISE disk_full; END' LANGUAGE plpgsql`)
+    const set = (setting: string) => [`ALTER SYSTEM SET ${setting}`, "SELECT pg_reload_conf()"]
+    const faults: ReadonlyArray<readonly [RegExp, ReadonlyArray<string>, ReadonlyArray<string>]> = [
+      [/read-only/, set("default_transaction_read_only = on"), set("default_transaction_read_only = off")],
+      [/permission denied/, ["REVOKE UPDATE ON hostless_registry FROM bo"], ["GRANT ALL ON hostless_registry TO bo"]],
+      [/lock/, ["BEGIN; SELECT FROM hostless_registry FOR UPDATE"], ["COMMIT"]],
+      [/lock/, ["BEGIN; LOCK hostless_journal"], ["COMMIT"]],
+      [
+        /disk is full/,
+        ["CREATE TRIGGER t BEFORE INSERT ON hostless_journal FOR EACH ROW EXECUTE FUNCTION no_space()"],
+        [
+          "DROP TRIGGER t ON hostless_journal"
+        ]
+      ],
+      [/synchronous replica/, set("synchronous_standby_names = gone"), set("synchronous_standby_names = ''")]
+    ]
+    for (const [cause, begin, end] of faults) {
+      for (const statement of begin) await sql(statement)
+      for (const _ of [1, 2]) await fails(storage.probe!, cause)
+      await works(storage.registry)
+      assert.isAtMost((await sql("SELECT FROM pg_stat_activity WHERE wait_event = 'SyncRep'")).length, 1)
+      for (const statement of end) await sql(statement)
+      await works(storage.probe!)
+    }
+    assert.isTrue(await works(storage.append(group, [row(epoch, 1)])))
+    assert.deepEqual(await sql("SELECT bytes FROM hostless_journal"), [{ bytes: Buffer.from(row(epoch, 1).bytes) }])
+  })
+
+  test("never reads from a standby, and follows a failover to it", async () => {
+    const primary = await postgres()
+    const epoch = await takeOver(await open(primary.url))
+    const standby = await postgres(undefined, [], primary.url)
+    const storage = await open(`postgres://ada:secret@${standby.address},${primary.address}/postgres`)
+    await works(storage.probe!)
+    await primary.crash()
+    await fails(storage.registry, /standby/)
+    await standby.run("pg_ctl", "promote")
+    assert.isTrue(await works(storage.append(group, [row(epoch, 1)])))
+  })
+
+  test("connects as psql does, or stops with the cause", async () => {
+    const { address, directory, url } = await postgres()
+    const sql = await session(url)
+    await fails(starting(`${url}?sslmode=require`), /does not offer TLS/, "refused")
+    for (const name of ["server", "other"]) {
+      const files = ["-keyout", `data/${name}.key`, "-out", `data/${name}.crt`]
+      await complete(directory, ...asUser, "openssl", "req", "-x509", "-nodes", "-subj", `/CN=${name}`, ...files)
+    }
+    await sql("ALTER SYSTEM SET ssl = on")
+    await sql("SELECT pg_reload_conf(); CREATE ROLE bo LOGIN PASSWORD 'secret'")
+    const [root, passfile] = [join(directory, "data/server.crt"), join(directory, "pgpass")]
+    writeFileSync(passfile, "*:*:*:bo:wrong\n*:5432:postgres:ada:secret\n", { mode: 0o600 })
+    for (
+      const good of [
+        `${url}?sslmode=require&channel_binding=require`,
+        `${url}?sslmode=verify-ca&sslrootcert=${root}`,
+        `${url}?sslmode=verify-full&sslrootcert=${root}&host=server&hostaddr=${address}`,
+        `host=${directory} user=ada dbname=postgres passfile=${passfile} sslmode=require`
+      ]
+    ) await works(starting(good))
+    for (
+      const [bad, cause] of [
+        [`${url}?sslmode=verify-full&sslrootcert=${root}`, /TLS .* failed/],
+        [`${url}?sslmode=require&sslrootcert=${root.replace("server.crt", "other.crt")}`, /TLS .* failed/],
+        [`${url}?sslmode=verify-full&sslrootcert=none.pem`, /sslrootcert/],
+        [`${url}?sslmode=disable&channel_binding=require`, /channel binding/],
+        [`${url}?passfile=none`.replace(":secret", ""), /asks for a password/],
+        [`${url}2`, /does not exist/],
+        [url.replace("ada", "bo"), /permission/]
+      ] as const
+    ) assert.notInclude(await fails(starting(bad), cause, "refused"), "secret")
+    await sql("GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA public TO bo")
+    await works((await open(url.replace("ada", "bo"))).probe!)
+  })
+
+  test("deletes expired rooms at the start, and reports if it cannot", async () => {
+    const { url } = await postgres()
+    const [sql, log] = [await session(url), [] as Array<string>]
+    const first = await open(url)
+    await works(first.append(group, [row(await takeOver(first), 1)]))
+    await sql(`
+      INSERT INTO hostless_journal SELECT cluster, shard_group, 'old' || n, 1, 1, true, 0, '', now() - interval '31 days'
+        FROM hostless_journal, generate_series(1, 450) AS n;
+      CREATE FUNCTION veto() RETURNS trigger AS $$ BEGIN RAISE 'vetoed'; END $$ LANGUAGE plpgsql;
+      CREATE TRIGGER veto BEFORE DELETE ON hostless_journal FOR EACH ROW EXECUTE FUNCTION veto()`)
+    await open(url, log)
+    await eventually("a warning", async () => log.find((line) => /room cleanup failed.*vetoed/.test(line)) ?? null)
+    await sql("DROP TRIGGER veto ON hostless_journal")
+    await open(url)
+    await eventually("the cleanup", async () => (await sql("TABLE hostless_journal")).length === 1 || null)
+    assert.lengthOf(await works(first.journal(group, mainRoom)), 1)
+  })
+
+  test.skipIf(bouncerAt === undefined)("works behind PgBouncer in transaction mode (skipped without it)", async () => {
+    const { address, directory, url } = await postgres()
+    const [users, ini] = [join(directory, "users"), join(directory, "bouncer.ini")]
+    writeFileSync(users, `"ada" "secret"\n`)
+    writeFileSync(
+      ini,
+      `[databases]\npostgres = host=${address}\n[pgbouncer]\nlisten_addr = ${address}\nunix_socket_dir =\n`
+        + `auth_type = md5\nauth_file = ${users}\npool_mode = transaction\ndefault_pool_size = 1\n`
+    )
+    const bouncer = new Run([...asUser.length > 0 ? ["-u", "postgres"] : [], ini], {}, [bouncerAt!])
+    await eventually("PgBouncer", async () => bouncer.stderr.includes("process up") || null)
+    const pooled = url.replace(address, `${address}:6432`)
+    for (const storage of [await open(pooled), await open(pooled)]) {
+      assert.isTrue(await works(storage.append(group, [row(await takeOver(storage), 1)])))
+      await works(storage.probe!)
+    }
+    await fails(starting(pooled.replace("secret", "guess")), /authentication failed/, "refused")
+  })
+})

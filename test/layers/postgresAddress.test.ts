@@ -18,13 +18,24 @@ describe("a PostgreSQL address", () => {
     ["postgres:///x?host=/run/pg&port=7&password=a+b", "/run/pg 7", { password: "a+b" }],
     ["postgres://db?user=ada@corp", "db 5432", { user: "ada@corp" }],
     ["postgres://ada:p@db?application_name=a@b", "db 5432", { password: "p", application_name: "a@b" }],
-    ["postgres://db/x?ssl=true&schema=other", "db 5432", { sslmode: "require" }],
+    ["postgres://db/x?ssl=true&schema=other", "db 5432", { sslmode: "verify-full" }],
     [String.raw`host = db port=7 password='a \'b' user=c\ d`, "db 7", { password: "a 'b", user: "c d" }],
     ["host=db hostaddr=127.0.0.2 sslrootcert=system", "127.0.0.2 5432", { sslmode: "verify-full" }]
   ])("reads %s", (address, places, expected) => {
     const { keywords, servers } = Effect.runSync(resolving(address))
     assert.equal(servers.map(({ host, port }) => `${host} ${port}`).join(), places)
     assert.deepInclude(keywords, expected)
+  })
+
+  it.each([
+    ["sslmode=require", true],
+    ["sslmode=prefer", true],
+    ["sslrootcert=ca.pem", true],
+    ["sslmode=no-verify", false],
+    ["ssl=false", false],
+    ["", false]
+  ])("with %j asks for TLS: %s", (query, expected) => {
+    assert.equal(Effect.runSync(resolving(`postgres://db/x?${query}`)).asksForTls, expected)
   })
 
   it("takes only what it leaves out from the environment", () => {

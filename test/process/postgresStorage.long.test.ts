@@ -4,6 +4,7 @@ import { spawnSync } from "node:child_process"
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { assert, describe, onTestFinished, test } from "vitest"
+import { apply } from "../../src/core/standby/Registry.ts"
 import * as ClusterStoragePostgres from "../../src/layers/cluster/ClusterStoragePostgres.ts"
 import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
 import { type Epoch, mainRoom, Seq } from "../../src/protocol/Ids.ts"
@@ -67,7 +68,7 @@ const takeOver = async ({ commit, registry }: ClusterStorage["Type"]): Promise<E
 const bouncerAt = ["/usr/sbin/pgbouncer", "pgbouncer"].find((path) => spawnSync(path, ["--version"]).status === 0)
 
 describe.skipIf(!hasPostgres)("the PostgreSQL storage (skipped where none is installed)", () => {
-  test("never stores a row of an old epoch after a takeover, whatever the default isolation", async () => {
+  test("never stores a row of an old epoch after a takeover by any release, whatever the default isolation", async () => {
     const { url } = await postgres()
     const sql = await session(url)
     await sql("ALTER ROLE ada SET default_transaction_isolation = 'repeatable read'")
@@ -77,10 +78,7 @@ describe.skipIf(!hasPostgres)("the PostgreSQL storage (skipped where none is ins
     await sql(`
       CREATE FUNCTION slow() RETURNS trigger AS 'BEGIN PERFORM pg_sleep(0.03); RETURN NULL; END' LANGUAGE plpgsql;
       CREATE CONSTRAINT TRIGGER slow AFTER UPDATE ON hostless_registry INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION slow();
-      CREATE FUNCTION late() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
-        PERFORM pg_sleep(0.05);
-        RETURN NULL;
-      END $$;
+      CREATE FUNCTION late() RETURNS trigger AS 'BEGIN PERFORM pg_sleep(0.05); RETURN NULL; END' LANGUAGE plpgsql;
       CREATE CONSTRAINT TRIGGER late AFTER INSERT ON hostless_journal INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION late()`)
     const count = async (of: Epoch) => (await sql(`SELECT FROM hostless_journal WHERE epoch = ${of}`)).length
     const state = { seq: 0, isRunning: true }
@@ -92,8 +90,12 @@ describe.skipIf(!hasPostgres)("the PostgreSQL storage (skipped where none is ins
     for (let round = 0; round < 15; round++) {
       const old = epoch
       await eventually("writes", async () => await count(old) > 5 || null, { everyMs: 7 })
-      const { joined } = await works(storage.registry)
-      await works(storage.commit({ _tag: "say", by: joined, what: "leaving" }))
+      const registry = await works(storage.registry)
+      const leaving = { _tag: "say", by: registry.joined, what: "leaving" } as const
+      const next = apply(registry, leaving)
+      // A runner of an older release just updates the row.
+      const update = `UPDATE hostless_registry SET version = ${next.version}, registry = $$${JSON.stringify(next)}$$`
+      await (round % 2 === 0 ? works(storage.commit(leaving)) : sql(update))
       atTakeover.set(old, await count(old))
       epoch = await takeOver(storage)
     }
@@ -113,6 +115,7 @@ describe.skipIf(!hasPostgres)("the PostgreSQL storage (skipped where none is ins
     const faults: ReadonlyArray<readonly [RegExp, ReadonlyArray<string>, ReadonlyArray<string>]> = [
       [/read-only/, set("default_transaction_read_only = on"), set("default_transaction_read_only = off")],
       [/permission denied/, ["REVOKE UPDATE ON hostless_registry FROM bo"], ["GRANT ALL ON hostless_registry TO bo"]],
+      [/lacks permission/, ["REVOKE INSERT ON hostless_registry FROM bo"], ["GRANT ALL ON hostless_registry TO bo"]],
       [/lock/, ["BEGIN; SELECT FROM hostless_registry FOR UPDATE"], ["COMMIT"]],
       [/lock/, ["BEGIN; LOCK hostless_journal"], ["COMMIT"]],
       [
@@ -169,7 +172,22 @@ describe.skipIf(!hasPostgres)("the PostgreSQL storage (skipped where none is ins
       ]
     ) await works(starting(good))
     for (
+      const [query, warning] of [
+        ["sslmode=require", /not verified.*SELF_SIGNED.*verify-full/],
+        [`sslmode=verify-ca&sslrootcert=${root}`, /not verified.*does not match/],
+        [`sslrootcert=${root.replace("server.crt", "other.crt")}`, /not verified.*not encrypted/],
+        [`sslmode=require&sslrootcert=${root}&host=server&hostaddr=${address}`, null],
+        ["sslmode=no-verify", null]
+      ] as const
+    ) {
+      const log: Array<string> = []
+      await works((await open(`${url}?${query}`, log)).probe!)
+      const warnings = log.filter((line) => line.includes("certificate"))
+      assert.deepEqual(warnings.map((line) => warning?.test(line)), warning === null ? [] : [true], log.join())
+    }
+    for (
       const [bad, cause] of [
+        [`${url}?ssl=true`, /TLS .* failed: self.signed/],
         [`${url}?sslmode=verify-full&sslrootcert=${root}`, /TLS .* failed/],
         [`${url}?sslmode=require&sslrootcert=${root.replace("server.crt", "other.crt")}`, /TLS .* failed/],
         [`${url}?sslmode=verify-full&sslrootcert=none.pem`, /sslrootcert/],

@@ -9,12 +9,12 @@ import { JournalRows, Registry } from "../../protocol/Registry.ts"
 import { formats, tooNew, Versioned } from "../../protocol/StoredFormat.ts"
 import { decoder, guard } from "../../protocol/Validation.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
-import { ClusterStorage, type ClusterStorageError, type ClusterStorageService } from "../../services/ClusterStorage.ts"
+import { ClusterStorage, ClusterStorageError, type ClusterStorageService } from "../../services/ClusterStorage.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { organ } from "../../services/Organs.ts"
 import { nonce } from "../links/LinkPlace.ts"
 import * as PostgresDatabase from "./PostgresDatabase.ts"
-import { refused } from "./PostgresErrors.ts"
+import { lackOf, refused } from "./PostgresErrors.ts"
 import { keptDays, roomsPerCleanup, statementsOf } from "./PostgresStatements.ts"
 
 export interface Options {
@@ -110,14 +110,17 @@ export const layer = ({ outageMs = 60_000, url }: Options) =>
           // The cached registry is almost always current. Trying it first saves a round trip during a takeover.
           for (let before = last, isFresh = false;; isFresh = true) {
             const next = apply(before, command)
-            if (next === before ? isFresh : (yield* run.commit(sql.commit(before, next))).length > 0) return last = next
+            if (next === before ? isFresh : (yield* run.commit(sql.commit(next))).length > 0) return last = next
             before = yield* registry
           }
         }),
         append: (group, rows) =>
           Effect.map(run.append(sql.append(group, rows)), ([row]) => row!["count"] === rows.length),
         journal: (group, room) => Effect.flatMap(run.journal(sql.journal(group, room)), asRows),
-        probe: Effect.asVoid(Effect.zipRight(run.probe(sql.probeRegistry), run.probe(sql.probeJournal)))
+        probe: Effect.gen(function*() {
+          const detail = lackOf(yield* run.probe(sql.probeRegistry))
+          yield* detail === null ? run.probe(sql.probeJournal) : new ClusterStorageError({ reason: "away", detail })
+        })
       } satisfies ClusterStorageService
     })
   )

@@ -45,8 +45,8 @@ export interface Address {
 /** Keywords that need no warning, because they could not change anything for hostless. */
 const harmless =
   /^(?:keepalives\w*|tcp_user_timeout|client_encoding|sslcompression|sslsni|load_balance_hosts|krbsrvname|gsslib|uselibpqcompat|pgbouncer)$/
-/** What the `ssl` parameter of JDBC and node-postgres means as an `sslmode`. */
-const sslModes = new Map([["true", "require"], ["1", "require"], ["false", "disable"], ["0", "disable"]])
+/** What the `ssl` parameter of JDBC and node-postgres means as an `sslmode`. Both verify the certificate. */
+const sslModes = new Map([["true", "verify-full"], ["1", "verify-full"], ["false", "disable"], ["0", "disable"]])
 
 const scheme = /^postgres(?:ql)?:\/\//i
 const encodeIt = "Percent-encode special characters in the user name and password, such as / (%2F) and @ (%40)"

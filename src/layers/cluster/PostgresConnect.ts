@@ -3,8 +3,9 @@
  * connection, so they can be replaced while a runner is running.
  */
 import { readFile, stat } from "node:fs/promises"
-import { checkServerIdentity, type ConnectionOptions, type SecureVersion } from "node:tls"
+import type { ConnectionOptions, SecureVersion } from "node:tls"
 import type Pg from "pg"
+import { nameMismatch, whyUnverified } from "../sockets/Certificates.ts"
 import { withPort } from "../sockets/Networks.ts"
 import { codeOf, dependsOnTls, lacksTls, Problem, problemOf, standby } from "./PostgresErrors.ts"
 import type { Server, Settings } from "./PostgresSettings.ts"
@@ -16,6 +17,8 @@ export interface Connection {
   /** Differs between servers, even behind one host name, and after a restart. */
   readonly instance: string
   readonly isReadOnly: boolean
+  /** Why `sslmode=verify-full` would have refused this connection, or null if it would not. */
+  readonly unverified: string | null
 }
 
 /** Does not wait for the server, which may never answer. */
@@ -47,7 +50,7 @@ const tlsOf = async ({ keywords }: Settings, { name }: Server): Promise<Connecti
     minVersion: keywords.ssl_min_protocol_version as SecureVersion | undefined,
     maxVersion: keywords.ssl_max_protocol_version as SecureVersion | undefined,
     rejectUnauthorized: isVerified,
-    checkServerIdentity: (_, certificate) => checksName ? checkServerIdentity(name, certificate) : undefined
+    checkServerIdentity: (_, certificate) => checksName ? nameMismatch(name, certificate) : undefined
   }
 }
 
@@ -99,7 +102,8 @@ const open = async (pg: typeof Pg, settings: Settings, server: Server, withTls: 
       SELECT extract(epoch FROM pg_postmaster_start_time())::text AS instance, pg_is_in_recovery() AS "isStandby",
         current_setting('transaction_read_only')::boolean AS "isReadOnly"`)
     if (isStandby) throw standby()
-    return { client, instance, isReadOnly }
+    const unverified = server.host.startsWith("/") ? null : whyUnverified(client.connection.stream, server.name)
+    return { client, instance, isReadOnly, unverified }
   } catch (error) {
     close(client)
     throw error

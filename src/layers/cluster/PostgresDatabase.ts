@@ -1,13 +1,13 @@
 /** Runs SQL on a database that has the cluster's tables, and decides which failures stop the runner. */
-import { Effect } from "effect"
+import { Effect, Runtime } from "effect"
 import type { Access } from "../../core/standby/StorageHealth.ts"
 import { formats, tooNew } from "../../protocol/StoredFormat.ts"
 import { ClusterStorageError } from "../../services/ClusterStorage.ts"
 import { isMissing } from "../sockets/Missing.ts"
-import { answerWithinMs, connector } from "./PostgresConnect.ts"
-import { codeOf, Problem, problemOf, refused } from "./PostgresErrors.ts"
+import { answerWithinMs, type Connection, connector } from "./PostgresConnect.ts"
+import { codeOf, lackOf, Problem, problemOf, refused } from "./PostgresErrors.ts"
 import { Pool, type Rows } from "./PostgresPool.ts"
-import { resolve } from "./PostgresSettings.ts"
+import { resolve, type Settings } from "./PostgresSettings.ts"
 import { createTables, findTables, missingPrivileges, readFormat } from "./PostgresStatements.ts"
 
 export type Run = (statements: string) => Effect.Effect<Rows, ClusterStorageError>
@@ -28,9 +28,28 @@ const prepare = async (pool: Pool): Promise<void> => {
   const refusal = tooNew("The PostgreSQL storage", format, formats.postgres)
   if (refusal !== null) throw refused(refusal)
   if (!hasData || !hasFormat) await pool.run("write", createTables, answerWithinMs)
-  const missing = (await read(missingPrivileges)).map((row) => row["missing"])
-  if (missing.length > 0) throw new Problem(`The PostgreSQL user lacks permission to ${missing.join(", ")}`, true)
+  const lack = lackOf(await read(missingPrivileges))
+  if (lack !== null) throw new Problem(lack, true)
 }
+
+/** Warns, once for each reason, if the address asks for TLS but a connection does not prove the server's identity. */
+const warningIfUnverified = Effect.fnUntraced(function*(settings: Settings, connect: () => Promise<Connection>) {
+  const [runSync, warned] = [Runtime.runSync(yield* Effect.runtime()), new Set<string>()]
+  return !settings.asksForTls ? connect : async (): Promise<Connection> => {
+    const connection = await connect()
+    const reason = connection.unverified
+    if (reason !== null && !warned.has(reason)) {
+      warned.add(reason)
+      runSync(Effect.annotateLogs(Effect.logWarning("PostgreSQL's certificate was not verified"), {
+        reason,
+        advice:
+          "Anyone on the network path could pose as the database. Set sslmode=verify-full, with sslrootcert for " +
+          "a private authority, or accept the risk with sslmode=no-verify."
+      }))
+    }
+    return connection
+  }
+})
 
 /**
  * A mistake in the configuration, such as a wrong password, is a refusal until the database has worked once. After that
@@ -38,8 +57,9 @@ const prepare = async (pool: Pool): Promise<void> => {
  */
 export const make = Effect.fnUntraced(function*(address: string) {
   const [pg, settings, clock] = [yield* driver, yield* resolve(address), yield* Effect.clock]
+  const connect = yield* warningIfUnverified(settings, connector(pg, settings))
   const pool = yield* Effect.acquireRelease(
-    Effect.sync(() => new Pool(connector(pg, settings), () => clock.unsafeCurrentTimeMillis())),
+    Effect.sync(() => new Pool(connect, () => clock.unsafeCurrentTimeMillis())),
     (opened) => Effect.sync(() => opened.close())
   )
   let prepared: Promise<void> | null = null

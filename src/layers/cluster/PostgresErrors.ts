@@ -13,6 +13,10 @@ export class Problem extends Error {
 export const standby = (): Problem =>
   new Problem("PostgreSQL is a read-only standby. Promote it, or add the primary to the address", false)
 
+/** Describes the result of the query `missingPrivileges`, or returns null if none is missing. */
+export const lackOf = (rows: ReadonlyArray<Record<string, unknown>>): string | null =>
+  rows.length === 0 ? null : `The PostgreSQL user lacks permission to ${rows.map((row) => row["missing"]).join(", ")}`
+
 interface DriverError {
   readonly message: string
   /** A SQLSTATE if the server sent the error, otherwise one of Node's codes. */

@@ -16,6 +16,8 @@ export interface Server {
 export interface Settings {
   readonly keywords: Keywords & Record<"user" | "dbname" | "sslmode" | "passfile", string>
   readonly servers: ReadonlyArray<Server>
+  /** Whether the address asks for TLS without waiving verification. node-postgres verifies every such address in full. */
+  readonly asksForTls: boolean
 }
 
 const tlsVersions = ["TLSv1", "TLSv1.1", "TLSv1.2", "TLSv1.3"]
@@ -112,7 +114,10 @@ export const resolve = Effect.fnUntraced(function*(address: string) {
   const merged: Keywords = { ...defaults, ...service && (yield* ofService(service, home)), ...given }
 
   const user = merged.user ?? ((yield* variable("USER")) || ofSystem(() => userInfo().username))
-  const sslmode = merged.sslmode ?? (merged.sslrootcert === "system" ? "verify-full" : "prefer")
+  const isStrict = merged.sslrootcert === "system" || merged.sslnegotiation === "direct"
+  const sslmode = merged.sslmode ?? (isStrict ? "verify-full" : "prefer")
+  const asksForTls = (merged.sslmode ?? given.sslrootcert ?? given.sslcert ?? given.sslkey) !== undefined &&
+    !["disable", "allow", "no-verify"].includes(sslmode)
   const keywords: Settings["keywords"] = {
     dbname: user,
     passfile: join(home, ".pgpass"),
@@ -123,5 +128,6 @@ export const resolve = Effect.fnUntraced(function*(address: string) {
   }
   const problem = user === "" ? "it has no user name" : problemOf(keywords)
   if (problem !== null) return yield* unusable(problem)
-  return { keywords, servers: yield* Either.mapLeft(serversOf(keywords), unusable) } satisfies Settings as Settings
+  const servers = yield* Either.mapLeft(serversOf(keywords), unusable)
+  return { keywords, servers, asksForTls } satisfies Settings as Settings
 })

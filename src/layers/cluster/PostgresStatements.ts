@@ -1,16 +1,15 @@
 /**
  * The SQL of the cluster storage. Each entry runs as one transaction; see `PostgresPool`.
  *
- * **Fencing.** A shard's epoch must not change between a journal write's check and its commit. So the write holds a
- * shared advisory lock on each of its shards, and a registry change holds an exclusive one on each shard whose epoch it
- * changes. The check is a later statement than the lock, so it sees any change that it waited for. Unlike row locks,
- * these locks are granted in order of arrival, so a stream of writes cannot starve a takeover.
+ * **Fencing.** A shard's epoch must not change between a journal write's check and its commit. So the write locks the
+ * registry table in SHARE mode, which admits other writes but no change to the table. The check is a later statement
+ * than the lock, so it sees any change that it waited for. Unlike row locks, table locks are granted in order of arrival,
+ * so a stream of writes cannot starve a takeover. Unlike advisory locks, they also bind the runners of older releases.
  *
  * **Stuck commits.** No timeout applies to a commit that waits for a synchronous replica, and cancelling it would
- * publish data that the replica lacks. Instead, each runner's journal writes queue behind one lock, and registry changes
+ * publish data that the replica lacks. Instead, each runner's journal writes queue behind its own lock, and registry changes
  * behind their row. Only the first is stuck, and the rest time out.
  */
-import { locksOf } from "../../core/standby/Registry.ts"
 import type { JournalRow, Registry } from "../../protocol/Registry.ts"
 import { formats } from "../../protocol/StoredFormat.ts"
 
@@ -43,33 +42,25 @@ export const missingPrivileges = `
 /** The statements of one runner. `quote` makes a string literal, and `runner` is unique to this process. */
 export const statementsOf = (quote: (text: string) => string, clusterName: string, runner: string) => {
   const cluster = quote(clusterName)
-  const queue = `SELECT pg_advisory_xact_lock(hashtextextended(${quote(runner)}, 0));`
-  /** Locks are taken in ascending order, which rules out deadlocks. */
-  const lock = (how: string, group: string, shards: ReadonlyArray<number>): string => `
-    SELECT ${how}(hashtext(${quote(`${clusterName}/${group}`)}), shard)
-    FROM unnest(ARRAY[${[...new Set(shards)].sort((a, b) => a - b).join()}]::integer[]) AS shard;`
+  // The registry is locked last, so that a write that is blocked elsewhere does not hold up takeovers.
+  const beforeWrite = `
+    SELECT pg_advisory_xact_lock(hashtextextended(${quote(runner)}, 0));
+    LOCK hostless_journal IN ROW EXCLUSIVE MODE;
+    LOCK hostless_registry IN SHARE MODE;`
 
   return {
     /** The registry, or null in its place if it still has this version. */
     registry: (version: number): string => `
       SELECT CASE WHEN version <> ${version} THEN registry END AS registry FROM hostless_registry WHERE cluster = ${cluster}`,
 
-    /** Returns a row if the registry was still `before`. */
-    commit: (before: Registry, next: Registry): string => {
-      const fences = Object.keys({ ...before.locks, ...next.locks }).sort().map((group) => {
-        const changed = locksOf(before, group).flatMap((held, shard) =>
-          held?.epoch === locksOf(next, group)[shard]?.epoch ? [] : [shard]
-        )
-        return changed.length === 0 ? "" : lock("pg_advisory_xact_lock", group, changed)
-      })
-      return `${fences.join("")}
-        SELECT set_config('synchronous_commit', 'on', true) WHERE current_setting('synchronous_commit') = 'off';
-        INSERT INTO hostless_registry AS kept
-        SELECT ${cluster}, ${next.version}, ${quote(JSON.stringify({ format: formats.registry, ...next }))}::jsonb
-        WHERE ${next.version} = 1 OR EXISTS (SELECT FROM hostless_registry WHERE cluster = ${cluster})
-        ON CONFLICT (cluster) DO UPDATE SET version = excluded.version, registry = excluded.registry
-        WHERE kept.version = excluded.version - 1 RETURNING version`
-    },
+    /** Returns a row if the registry still had the version before `next`. */
+    commit: (next: Registry): string => `
+      SELECT set_config('synchronous_commit', 'on', true) WHERE current_setting('synchronous_commit') = 'off';
+      INSERT INTO hostless_registry AS kept
+      SELECT ${cluster}, ${next.version}, ${quote(JSON.stringify({ format: formats.registry, ...next }))}::jsonb
+      WHERE ${next.version} = 1 OR EXISTS (SELECT FROM hostless_registry WHERE cluster = ${cluster})
+      ON CONFLICT (cluster) DO UPDATE SET version = excluded.version, registry = excluded.registry
+      WHERE kept.version = excluded.version - 1 RETURNING version`,
 
     /** Returns the `count` of rows that were not fenced off. */
     append: (group: string, rows: ReadonlyArray<JournalRow>): string => {
@@ -83,7 +74,7 @@ export const statementsOf = (quote: (text: string) => string, clusterName: strin
         column("integer", ({ shard }) => shard),
         column("bytea", ({ bytes }) => `decode('${Buffer.from(bytes).toString("base64")}', 'base64')`)
       ]
-      return `${queue}${lock("pg_advisory_xact_lock_shared", group, rows.map(({ shard }) => shard))}
+      return `${beforeWrite}
         WITH held AS MATERIALIZED (
           SELECT registry -> 'locks' -> ${quote(group)}::text AS locks FROM hostless_registry WHERE cluster = ${cluster}
         ),
@@ -103,18 +94,19 @@ export const statementsOf = (quote: (text: string) => string, clusterName: strin
 
     journal: (group: string, room: string): string => `
       SELECT room, shard, epoch::float8, seq::float8, is_snapshot AS "isSnapshot", bytes FROM hostless_journal
-      WHERE (cluster, shard_group, room) = (${cluster}, ${quote(group)}, ${
-      quote(room)
-    }) ORDER BY epoch, seq, is_snapshot`,
+      WHERE (cluster, shard_group, room) = (${cluster}, ${quote(group)}, ${quote(room)})
+      ORDER BY epoch, seq, is_snapshot`,
 
-    /** Needs the privileges and locks of a registry change. It commits asynchronously, to release the row at once. */
+    /**
+     * Locks the row as a registry change does, but not the table, which would hold up journal writes. It commits
+     * asynchronously, to release the row at once. Returns the `missing` privileges.
+     */
     probeRegistry: `
       SET LOCAL synchronous_commit = off;
-      INSERT INTO hostless_registry SELECT * FROM hostless_registry WHERE false;
-      SELECT FROM hostless_registry WHERE cluster = ${cluster} FOR NO KEY UPDATE`,
+      SELECT FROM hostless_registry WHERE cluster = ${cluster} FOR NO KEY UPDATE;${missingPrivileges}`,
 
     /** A real write, which has to reach the disk and the synchronous replicas, but which nobody ever sees. */
-    probeJournal: `${queue}
+    probeJournal: `${beforeWrite}
       INSERT INTO hostless_journal VALUES (${cluster}, '', ${quote(runner)}, 0, 0, false, 0, '');
       DELETE FROM hostless_journal WHERE (cluster, shard_group, room) = (${cluster}, '', ${quote(runner)})`,
 

@@ -25,6 +25,8 @@ export const startOptions = [
   "--name",
   "--no-preempt",
   "--no-trace",
+  "--operator-token",
+  "--operator-token-file",
   "--origin",
   "--peer",
   "--per-address",

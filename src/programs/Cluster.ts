@@ -6,9 +6,11 @@ import type { Status } from "../protocol/Status.ts"
 import * as ClusterOptions from "./cluster/ClusterOptions.ts"
 import * as ExitCode from "./ExitCode.ts"
 import * as LogFile from "./LogFile.ts"
+import * as Logging from "./Logging.ts"
 import * as NodeOptions from "./NodeOptions.ts"
 import * as NodePage from "./NodePage.ts"
 import * as NodeProgram from "./NodeProgram.ts"
+import * as OperatorToken from "./OperatorToken.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 import { gameOf } from "./replay/Files.ts"
 import * as RunningNodes from "./RunningNodes.ts"
@@ -23,13 +25,14 @@ const both = {
     ),
     Options.withDefault("gather")
   ),
-  ...Struct.pick(NodeOptions.all, "name", "cluster", "ip", "httpPort", "perAddress", "roomsMax", "logFile")
+  ...Struct.pick(NodeOptions.all, "name", "cluster", "ip", "httpPort", "perAddress", "roomsMax", "logFile"),
+  operatorToken: OperatorToken.ofNode
 }
 
 const shared = Effect.fnUntraced(
   function*(given: Command.Command.ParseConfig<typeof both> & { readonly share: boolean }) {
     return {
-      ...Struct.pick(given, "cluster", "perAddress", "share"),
+      ...Struct.pick(given, "cluster", "operatorToken", "perAddress", "share"),
       game: yield* gameOf(given.game),
       key: yield* ClusterOptions.key,
       name: Option.getOrUndefined(given.name),
@@ -64,7 +67,9 @@ const runnerOptions = {
     "how much play can be lost if a room's owner and standby fail together; with ack nothing is lost, but clients wait for the storage (default: 100ms)"
   ),
   share: Options.boolean("share").pipe(
-    Options.withDescription("lets other machines read the health check, and the metrics if they have GAME_KEY")
+    Options.withDescription(
+      "lets other machines read the health checks, and the metrics if they have the operator token"
+    )
   )
 }
 
@@ -74,7 +79,7 @@ export const runner = Command.make("runner", runnerOptions, (given) =>
     const where = yield* ClusterOptions.placement(given, options.game.name)
     const run = (yield* running).runner({ ...options, ...where, journalSync: Option.getOrUndefined(given.journalSync) })
     yield* Effect.provide(run, yield* LogFile.layerOf(given.logFile))
-  }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
+  }).pipe(Logging.withInfoByDefault, Effect.catchAll(ExitCode.complain))).pipe(
     Command.withDescription("Hosts some of a cluster's rooms and acts as a standby for other runners.")
   )
 
@@ -110,7 +115,7 @@ export const gateway = Command.make("gateway", gatewayOptions, (given) =>
       peers: given.peer.length > 0 ? given.peer : [Option.getOrElse(given.ip, () => "127.0.0.1")]
     })
     yield* Effect.provide(run, yield* LogFile.layerOf(given.logFile))
-  }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
+  }).pipe(Logging.withInfoByDefault, Effect.catchAll(ExitCode.complain))).pipe(
     Command.withDescription("Serves the page for the rooms of all runners. Players stay connected when a runner fails.")
   )
 
@@ -133,10 +138,11 @@ const drainOptions = {
     "URL",
     "the address that the runner printed (default: your only runner on this machine)"
   ),
+  ...OperatorToken.options,
   noWait: Options.boolean("no-wait").pipe(Options.withDescription("returns without waiting for the rooms to move"))
 }
 
-export const drain = Command.make("drain", drainOptions, ({ noWait, url }) =>
+export const drain = Command.make("drain", drainOptions, ({ noWait, operatorToken, url }) =>
   Effect.gen(function*() {
     const page = Option.getOrNull(url) ?? (yield* onlyRunner)
     yield* NodePage.decide(page, "api/drain")
@@ -148,7 +154,7 @@ export const drain = Command.make("drain", drainOptions, ({ noWait, url }) =>
         `${status.rooms.length} rooms with ${status.players.length} players are still on this runner`
       if (progress !== previous) yield* Console.error(previous = progress)
     }
-  }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
+  }).pipe(OperatorToken.using({ operatorToken }), Effect.catchAll(ExitCode.complain))).pipe(
     Command.withDescription(
       "Moves a runner's rooms to other runners. If none runs the same version of the game, waits until the rooms are empty."
     )

@@ -141,7 +141,8 @@ const globalOptions: ReadonlyArray<Entry> = [
   { name: "--version", text: "prints the version" },
   {
     name: "--log-level LEVEL",
-    text: "how much to log to standard error: debug, info, warning, error or none (default: warning)"
+    text:
+      "how much to log to standard error: debug, info, warning, error or none (default: warning; info for runners and gateways)"
   },
   { name: "--completions SHELL", text: "prints a completion script for sh, bash, fish or zsh" }
 ]

@@ -9,6 +9,7 @@ import * as Demo from "./Demo.ts"
 import * as ExitCode from "./ExitCode.ts"
 import * as NodePage from "./NodePage.ts"
 import * as NodeProgram from "./NodeProgram.ts"
+import * as OperatorToken from "./OperatorToken.ts"
 
 const built = fileURLToPath(new URL("../lab/", import.meta.url))
 
@@ -44,7 +45,7 @@ const from = Options.text("from").pipe(
   Options.repeated
 )
 
-export const trace = Command.make("trace", { from }, (given) =>
+export const trace = Command.make("trace", { from, ...OperatorToken.options }, (given) =>
   Effect.gen(function*() {
     if (process.stdout.isTTY) {
       return yield* new NodePage.NodePageError({
@@ -58,6 +59,6 @@ export const trace = Command.make("trace", { from }, (given) =>
     yield* Effect.async<void>((resume) =>
       void process.stdout.write(JSON.stringify(merge(records.flat())), () => resume(Effect.void))
     )
-  }).pipe(Effect.catchAll(ExitCode.complain))).pipe(
+  }).pipe(OperatorToken.using(given), Effect.catchAll(ExitCode.complain))).pipe(
     Command.withDescription("Prints a trace of a running cluster's last 30 s, to open in the lab.")
   )

@@ -1,8 +1,8 @@
 /**
- * Logs go to standard error, one structured line each, leaving standard output for results. Only warnings and errors
- * are logged unless `--log-level` is given.
+ * Logs go to standard error, one structured line each, leaving standard output for results. Without `--log-level`,
+ * runners and gateways log at `info`, and other commands log only warnings and errors.
  */
-import { Layer, Logger, LogLevel } from "effect"
+import { Context, Effect, Layer, Logger, LogLevel } from "effect"
 
 export const toStandardError = Logger.withConsoleError(Logger.logfmtLogger)
 
@@ -20,10 +20,23 @@ const levelOf: Readonly<Record<string, LogLevel.LogLevel>> = {
 /** The levels, as listed in error messages. */
 export const levels = "debug, info, warning, error or none"
 
+/** Whether the user gave `--log-level`. */
+class IsChosen
+  extends Context.Reference<IsChosen>()("hostless/Logging/IsChosen", { defaultValue: (): boolean => false })
+{}
+
+/** Logs at `info` unless the user chose a level. */
+export const withInfoByDefault = <A, E, R>(command: Effect.Effect<A, E, R>): Effect.Effect<A, E, R> =>
+  Effect.flatMap(IsChosen, (isChosen) => isChosen ? command : Logger.withMinimumLogLevel(command, LogLevel.Info))
+
 /** Logs at the given level and above (`warning` if null). Returns null for an unknown level. */
 export const layerOf = (level: string | null): Layer.Layer<never> | null => {
   const name = level?.toLowerCase() ?? "warning"
   return Object.hasOwn(levelOf, name)
-    ? Layer.merge(Logger.replace(Logger.defaultLogger, toStandardError), Logger.minimumLogLevel(levelOf[name]!))
+    ? Layer.mergeAll(
+      Logger.replace(Logger.defaultLogger, toStandardError),
+      Logger.minimumLogLevel(levelOf[name]!),
+      Layer.succeed(IsChosen, level !== null)
+    )
     : null
 }

@@ -12,6 +12,7 @@ import { roomsMax } from "../protocol/Event.ts"
 import { ofPlayer, ofServer } from "../services/Capacity.ts"
 import { meant } from "./Guess.ts"
 import * as JournalOptions from "./JournalOptions.ts"
+import * as OperatorToken from "./OperatorToken.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 import * as PerAddress from "./PerAddress.ts"
 
@@ -138,6 +139,7 @@ export const all = {
     Options.withPseudoName("IP"),
     Options.withDescription("like --trust-proxy, and also trusts a proxy at this address; repeatable")
   ),
+  operatorToken: OperatorToken.ofNode,
   perAddress: PerAddress.option,
   screensMax: OptionChecks.optional(
     OptionChecks.integer("max-screens", 1, 65_536),
@@ -233,6 +235,7 @@ export const layerOptions = (
   dataDir: Option.getOrUndefined(given.dataDir),
   journal: { sync: Option.getOrUndefined(given.journalSync), keep: Option.getOrUndefined(given.journalKeep) },
   share: given.share,
+  operatorToken: given.operatorToken,
   perAddress: given.perAddress,
   roomsMax: Option.getOrUndefined(given.roomsMax),
   preempt: !given.noPreempt,

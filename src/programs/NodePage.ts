@@ -12,6 +12,7 @@ import { recordsIn } from "../core/trace/Merge.ts"
 import { keyHeader } from "../layers/screens/RequestChecks.ts"
 import { Status } from "../protocol/Status.ts"
 import { Told } from "../services/Told.ts"
+import * as OperatorToken from "./OperatorToken.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 import * as RunningNodes from "./RunningNodes.ts"
 
@@ -83,8 +84,10 @@ const ask = <A>(
 ): Effect.Effect<A, NodePageError> =>
   Effect.gen(function*() {
     const { key, url } = yield* urlOf(given ?? (yield* RunningNodes.all)[0] ?? usualUrl, path)
+    const token = yield* OperatorToken.Sent
     const client = (yield* HttpClient.HttpClient).pipe(
-      HttpClient.mapRequest(key === null ? identity : HttpClientRequest.setHeader(keyHeader, key))
+      HttpClient.mapRequest(key === null ? identity : HttpClientRequest.setHeader(keyHeader, key)),
+      HttpClient.mapRequest(token === undefined ? identity : HttpClientRequest.bearerToken(token))
     )
     const response = yield* send(client, url).pipe(
       Effect.mapError((error) => noAnswer(url, given !== undefined, reasonOf(error.cause))),

@@ -3,10 +3,12 @@ import { Command, Options, Prompt } from "@effect/cli"
 import { Console, Effect, Option } from "effect"
 import * as ExitCode from "./ExitCode.ts"
 import * as NodePage from "./NodePage.ts"
+import * as OperatorToken from "./OperatorToken.ts"
 import * as RunningNodes from "./RunningNodes.ts"
 
 const options = {
   url: NodePage.urlOption,
+  ...OperatorToken.options,
   yes: Options.boolean("yes").pipe(Options.withDescription("does not ask for confirmation"))
 }
 
@@ -29,7 +31,7 @@ const isSure = (missing: ReadonlyArray<string>) =>
     initial: false
   })
 
-export const command = Command.make("recover", options, ({ url, yes }) =>
+export const command = Command.make("recover", options, ({ operatorToken, url, yes }) =>
   Effect.gen(function*() {
     const page = Option.getOrUndefined(url) ?? (yield* waiting)
     const { missing } = yield* NodePage.status(page)
@@ -47,6 +49,7 @@ export const command = Command.make("recover", options, ({ url, yes }) =>
       `The cluster continues without ${list.format(missing)}. Any node that comes back will rejoin it.`
     )
   }).pipe(
+    OperatorToken.using({ operatorToken }),
     Effect.catchTag("NodePageError", ExitCode.complain),
     Effect.catchTag("QuitException", () => Effect.void)
   )).pipe(

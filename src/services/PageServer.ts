@@ -42,6 +42,8 @@ export interface PageSocket {
   readonly key: string
   /** The key of the user who started the node. It also grants control of the node. */
   readonly ownKey: string
+  /** If set, the status, the metrics and administrative actions require this token or `ownKey`. */
+  readonly operatorToken?: string | undefined
   /** Whether remote requests arrive through a proxy and therefore appear to be local. */
   readonly isProxied: boolean
   /**

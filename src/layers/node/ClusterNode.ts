@@ -41,7 +41,7 @@ import * as VoterRoutes from "./VoterRoutes.ts"
 interface Options
   extends
     Pick<LanNode.Options, "address" | "cluster" | "game" | "httpPort" | "name" | "perAddress" | "roomsMax" | "share">,
-    Pick<PageServerHttp.PageServerOptions, "key">
+    Pick<PageServerHttp.PageServerOptions, "key" | "operatorToken">
 {}
 
 export interface RunnerOptions extends Options, Pick<RunnerEngine.Options, "journalSync"> {

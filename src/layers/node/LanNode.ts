@@ -71,6 +71,11 @@ export interface Options extends NodeTransport.Options {
    */
   readonly proxies?: ReadonlyArray<string> | undefined
   /**
+   * A secret of at least 16 characters, sent as `Authorization: Bearer …`. If set, the status, the metrics and
+   * administrative actions require it or the owner's key, and the players' key only lets them play.
+   */
+  readonly operatorToken?: string | undefined
+  /**
    * Quotas per IP address. `screens` are client connections.
    * @default 16 clients, 8 seats, 4 rooms and 16 idle connections
    */
@@ -210,8 +215,8 @@ const selfOf = (options: Options, capacity = ofPlayer) =>
     )
   )
 
-const pageOf = ({ address, allowOrigins, app, httpPort, origin, proxies, scene, share }: Options) =>
-  PageServerHttp.layer({ port: httpPort, address, share, origin, proxies, scene, app, allowOrigins })
+const pageOf = ({ address, allowOrigins, app, httpPort, operatorToken, origin, proxies, scene, share }: Options) =>
+  PageServerHttp.layer({ port: httpPort, address, share, origin, proxies, scene, app, allowOrigins, operatorToken })
 
 /**
  * Everything except the node's identity and its thin client port. `gateways` is the web gateway, plus the UDP one for a

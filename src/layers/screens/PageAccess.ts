@@ -1,13 +1,13 @@
 /**
  * Authorisation for the page's routes. The client's static files are public, since they are the same on every node.
  * Information about this node requires a key or a local user. Administrative actions require the owner's key or a local
- * user.
+ * user. Once an operator token is set, the status, the metrics and those actions require it or the owner's key.
  */
 import { HttpServerRequest, HttpServerResponse } from "@effect/platform"
 import { Effect, Option } from "effect"
 import { createHash } from "node:crypto"
 import type { PageSocket } from "../../services/PageServer.ts"
-import { hasKey, isAtThisMachine, isSecret } from "./RequestChecks.ts"
+import { hasKey, hasOperatorToken, isAtThisMachine, isSecret } from "./RequestChecks.ts"
 
 type Request = HttpServerRequest.HttpServerRequest
 
@@ -21,7 +21,10 @@ const isHere = ({ isProxied }: PageSocket, { headers, remoteAddress }: Request):
 export const mayPlay = ({ key, ownKey }: PageSocket, { headers }: Request): boolean => hasKey(headers, key, ownKey)
 
 export const mayDecide = (socket: PageSocket, request: Request): boolean =>
-  hasKey(request.headers, socket.ownKey) || isHere(socket, request)
+  hasKey(request.headers, socket.ownKey) ||
+  (socket.operatorToken === undefined
+    ? isHere(socket, request)
+    : hasOperatorToken(request.headers, socket.operatorToken))
 
 const mayLook = (socket: PageSocket, request: Request): boolean => mayPlay(socket, request) || isHere(socket, request)
 
@@ -30,6 +33,15 @@ export const wrongKey = HttpServerResponse.text(
     + "hostless-key.\n",
   { status: 401, headers: { "cache-control": "no-store" } }
 )
+
+/** How to authenticate on a node that has an operator token. */
+export const needsToken = "The operator token is wrong or missing. Give it with --operator-token-file or " +
+  "GAME_OPERATOR_TOKEN, or send the header \"Authorization: Bearer TOKEN\".\n"
+
+const wrongToken = HttpServerResponse.text(needsToken, {
+  status: 401,
+  headers: { "cache-control": "no-store", "www-authenticate": "Bearer" }
+})
 
 const sceneSecret = ({ ownKey, page }: PageSocket): string =>
   `hostless-scene-${new URL(page).port}=${createHash("sha256").update(`scene ${ownKey}`).digest("hex")}`
@@ -44,10 +56,16 @@ export const sceneCookie = (socket: PageSocket): string => `${sceneSecret(socket
 /** Route guards that answer 401 to unauthorised requests. */
 export const make = (socket: PageSocket) => {
   const secret = sceneSecret(socket)
-  const closed = (may: (request: Request) => boolean) => <E, R>(answer: Effect.Effect<typeof wrongKey, E, R>) =>
-    Effect.flatMap(HttpServerRequest.HttpServerRequest, (request) => may(request) ? answer : Effect.succeed(wrongKey))
+  const closed =
+    (may: (request: Request) => boolean, refusal = wrongKey) => <E, R>(answer: Effect.Effect<typeof wrongKey, E, R>) =>
+      Effect.flatMap(HttpServerRequest.HttpServerRequest, (request) => may(request) ? answer : Effect.succeed(refusal))
+  const toLook = closed((request) => mayLook(socket, request))
   return {
-    toLook: closed((request) => mayLook(socket, request)),
+    toLook,
+    /** Guards information for operators. Players may read it only while there is no operator token. */
+    toInspect: socket.operatorToken === undefined
+      ? toLook
+      : closed((request) => mayDecide(socket, request), wrongToken),
     /** Guards the scene's files and the rules. */
     toLoad: closed((request) =>
       mayLook(socket, request) || (request.headers["cookie"] ?? "").split("; ").some((one) => isSecret(one, secret))

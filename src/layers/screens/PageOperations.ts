@@ -54,7 +54,9 @@ export const decidedHere =
   (socket: PageSocket) => <R>(decision: Effect.Effect<unknown, { readonly detail: string }, R>) =>
     Effect.gen(function*() {
       if (!PageAccess.mayDecide(socket, yield* HttpServerRequest.HttpServerRequest)) {
-        return HttpServerResponse.text(decidedWhere, { status: 403 })
+        return HttpServerResponse.text(socket.operatorToken === undefined ? decidedWhere : PageAccess.needsToken, {
+          status: 403
+        })
       }
       return yield* Effect.match(decision, {
         onSuccess: (answer) =>
@@ -95,25 +97,25 @@ export const make = Effect.fnUntraced(function*(socket: PageSocket) {
       : inTurn(Effect.zipLeft(traces.value.collect(lastMs), Effect.sleep(lastMs / 100))).pipe(
         Effect.map((records) => HttpServerResponse.uint8Array(encodeBody(records, "msgpack"), fresh))
       )
-  const { toLook } = PageAccess.make(socket)
+  const { toInspect } = PageAccess.make(socket)
   const decided = decidedHere(socket)
   return HttpRouter.empty.pipe(
     HttpRouter.get("/alive", Effect.succeed(alive)),
     HttpRouter.get(
       "/api/status",
-      toLook(
+      toInspect(
         shared(Effect.map(Effect.flatMap(status, encodeStatus), (body) => HttpServerResponse.unsafeJson(body, fresh)))
       )
     ),
     HttpRouter.get(
       "/metrics",
-      toLook(shared(Effect.map(
+      toInspect(shared(Effect.map(
         Metric.snapshot,
         (pairs) => HttpServerResponse.text(Prometheus.format(pairs), { ...fresh, contentType: Prometheus.contentType })
       )))
     ),
-    HttpRouter.get("/api/trace", toLook(trace(traceKeptMs))),
-    HttpRouter.get("/api/trace/newest", toLook(trace(traceNewestMs))),
+    HttpRouter.get("/api/trace", toInspect(trace(traceKeptMs))),
+    HttpRouter.get("/api/trace/newest", toInspect(trace(traceNewestMs))),
     HttpRouter.get("/ready", shared(Effect.map(status, readiness))),
     HttpRouter.post("/api/drain", decided(Effect.flatMap(drain, ({ begin }) => begin))),
     HttpRouter.post(

@@ -23,10 +23,12 @@ import {
   type AllowLists,
   allowListsOf,
   closedWithScope,
+  hasOperatorToken,
   inside,
   isAllowedOrigin,
   isOwnHost,
   notServed,
+  operatorTokenProblem,
   otherOrigins,
   outsideOf,
   refusalOf,
@@ -73,6 +75,12 @@ export interface PageServerOptions {
    * @default a random key on each start
    */
   readonly key?: string | undefined
+  /**
+   * A secret of at least 16 characters, sent as `Authorization: Bearer …`. If set, the status, the metrics and
+   * administrative actions require it or the owner's key, even from this machine.
+   * @default none: the players' key reads the status and the metrics, and local users administer the node
+   */
+  readonly operatorToken?: string | undefined
   /** The directory of the built browser client. By default it is found in the package. */
   readonly webRoot?: string | undefined
 }
@@ -169,6 +177,17 @@ const originsOf = Effect.fnUntraced(function*(options: PageServerOptions) {
   return { outside, allowsOther: otherOrigins(listed, options.app !== undefined) }
 })
 
+const operatorTokenOf = (
+  { operatorToken }: PageServerOptions,
+  key: string
+): Effect.Effect<string | undefined, GatewayError> => {
+  if (operatorToken === undefined) return Effect.succeed(undefined)
+  const problem = operatorToken.toLowerCase() === key.toLowerCase()
+    ? "is the same as the players' key, which is in every player's link. Choose a different token."
+    : operatorTokenProblem(operatorToken)
+  return problem === null ? Effect.succeed(operatorToken) : because("address", `The operator token ${problem}`)
+}
+
 const refuse = (response: ServerResponse, status: number, reason: string): void => {
   response.writeHead(status, {
     "content-type": "text/plain; charset=utf-8",
@@ -187,6 +206,7 @@ const make = (options: PageServerOptions) =>
     const host = isShared && !Networks.isLoopback(options.address) ? "0.0.0.0" : own
     const metrics = yield* GatewayMetrics.make
     const { bindPage, key, ownKey } = yield* addressOf(options)
+    const operatorToken = yield* operatorTokenOf(options, key)
     let addresses: ReadonlyArray<string> = []
     const { allowsOther, outside } = yield* originsOf(options)
     let allowed: AllowLists = allowListsOf([], null)
@@ -202,7 +222,10 @@ const make = (options: PageServerOptions) =>
       if (!asked.passes(visitorOf(request.socket.remoteAddress ?? "", request.headers).name, performance.now())) {
         return refuse(response, 429, "Too many requests from your address.")
       }
-      if (!isOwnHost(request, allowed)) return refuse(response, 403, notServed)
+      // Monitoring may use any host name: a page that rebinds DNS does not know the token.
+      if (!isOwnHost(request, allowed) && !hasOperatorToken(request.headers, operatorToken)) {
+        return refuse(response, 403, notServed)
+      }
       if (handlers === null) return refuse(response, 503, "The node is starting.")
       request.url = inside(request.url ?? "/", outside)
       handlers.request(request, response)
@@ -276,6 +299,7 @@ const make = (options: PageServerOptions) =>
       share,
       key,
       ownKey,
+      operatorToken,
       isProxied: outside !== null || proxies !== null,
       visitor: visitorOf,
       ...Tickets.make(),
@@ -299,7 +323,7 @@ const make = (options: PageServerOptions) =>
 
 /**
  * Binds the page's port and provides `PageServer`, along with the `SharedPage` URL that is sent to peers. Fails with
- * `GatewayError` if the port cannot be bound or `origin` is invalid.
+ * `GatewayError` if the port cannot be bound or `origin` or `operatorToken` is invalid.
  *
  * @example
  * ```ts

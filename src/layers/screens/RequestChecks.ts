@@ -151,6 +151,19 @@ export const hasKey = (headers: Headers, ...keys: ReadonlyArray<string>): boolea
   return given !== null && keys.some((key) => isSecret(foldHex(given), foldHex(key)))
 }
 
+/** Whether a request carries the operator token, as a bearer token (RFC 6750) or in place of a key. */
+export const hasOperatorToken = (headers: Headers, token: string | undefined): boolean => {
+  if (token === undefined) return false
+  const bearer = /^bearer +(\S+)$/i.exec(String(headers["authorization"]))?.[1]
+  return [bearer, headers[keyHeader]].some((given) => typeof given === "string" && isSecret(given, token))
+}
+
+/** Why a text cannot be the operator token, as the rest of a sentence, or null if it can. */
+export const operatorTokenProblem = (token: string): string | null =>
+  /^[!-~]{16,512}$/.test(token)
+    ? null
+    : "must have 16 to 512 ASCII characters and no spaces. Generate one with \"openssl rand -hex 32\"."
+
 /**
  * Returns the HTTP status and reason for refusing a WebSocket request, or null to accept it. A request without an
  * `Origin` is not from a browser, so it skips the origin check.

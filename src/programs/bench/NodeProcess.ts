@@ -82,7 +82,7 @@ export const start = Effect.fnUntraced(
         const [command, ...args] = commandOf(options)
         return spawn(command!, args, {
           stdio: ["ignore", "pipe", "inherit"],
-          env: { ...process.env, GAME_QUIET: "1", ...env }
+          env: { ...process.env, GAME_QUIET: "1", GAME_OPERATOR_TOKEN: "", GAME_OPERATOR_TOKEN_FILE: "", ...env }
         })
       }),
       (child) =>

@@ -1,7 +1,8 @@
 /** Access control for the page's endpoints. */
 import { assert, describe, it } from "@effect/vitest"
-import { Effect, TestClock } from "effect"
+import { Effect, Layer, TestClock } from "effect"
 import { join } from "node:path"
+import * as PageServerHttp from "../../../src/layers/screens/PageServerHttp.ts"
 import * as Tickets from "../../../src/layers/screens/Tickets.ts"
 import { get, house, token } from "./gatewayHouse.ts"
 import { shelf } from "./sceneShelf.ts"
@@ -61,6 +62,62 @@ describe("access to a node's information", () => {
       assert.strictEqual((yield* get(port, "/scene/coins.js", { ...away, cookie })).status, 200)
       assert.strictEqual((yield* get(port, "/scene/coins.js", { ...away, cookie: `${cookie}0` })).status, 401)
       assert.strictEqual((yield* get(port, "/api/status", { ...away, cookie })).status, 401)
+    }))
+})
+
+describe("with an operator token", () => {
+  const operatorToken = "an-Operator.token/0123"
+  const routes = [
+    ["GET", "/api/status", 401, 200],
+    ["GET", "/metrics", 401, 200],
+    ["GET", "/api/trace", 401, 404],
+    ["POST", "/api/drain", 403, 409],
+    ["POST", "/api/rooms", 403, 409],
+    ["DELETE", "/api/rooms/main", 403, 409],
+    ["POST", "/api/recover", 403, 409]
+  ] as const
+
+  it.scoped("only the token and the owner's key inspect or administer a node", () =>
+    Effect.gen(function*() {
+      const { gateway, key, port } = yield* house({}, { share: true, operatorToken })
+      const [host, guest] = [`127.0.0.1:${port}`, keyOf(gateway.sharedPages[0]!)]
+      const refused: ReadonlyArray<Record<string, string>> = [
+        {},
+        { "hostless-key": guest },
+        { authorization: `Bearer ${guest}` },
+        { authorization: `Bearer ${operatorToken.toLowerCase()}` },
+        { authorization: `Basic ${operatorToken}` }
+      ]
+      const accepted: ReadonlyArray<Record<string, string>> = [
+        { authorization: `Bearer ${operatorToken}` },
+        { authorization: `bearer ${operatorToken}`, "x-forwarded-for": "203.0.113.5", host: "runner-1.internal" },
+        { "hostless-key": operatorToken },
+        { "hostless-key": key }
+      ]
+      for (const [method, path, no, yes] of routes) {
+        for (const headers of refused) {
+          const { body, status } = yield* get(port, path, { host, ...headers }, method)
+          assert.strictEqual(status, no, path)
+          assert.include(body, "operator token")
+        }
+        for (const headers of accepted) {
+          assert.strictEqual((yield* get(port, path, { host, ...headers }, method)).status, yes, path)
+        }
+      }
+      assert.strictEqual((yield* get(port, "/game", { host, "hostless-key": guest })).status, 200)
+      assert.strictEqual((yield* get(port, "/alive", { host })).status, 204)
+      assert.strictEqual((yield* get(port, "/alive", { host: "runner-1.internal" })).status, 403)
+    }))
+
+  it.scoped("a node does not start if the token is short or is the players' key", () =>
+    Effect.gen(function*() {
+      const key = "ab".repeat(16)
+      for (
+        const [given, problem] of [["short", /16 to 512/], [key.toUpperCase(), /same as the players' key/]] as const
+      ) {
+        const server = PageServerHttp.layer({ address: "127.0.0.1", port: 0, key, operatorToken: given })
+        assert.match((yield* Effect.flip(Layer.build(server))).detail, problem)
+      }
     }))
 })
 

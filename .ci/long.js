@@ -80,6 +80,7 @@ const seconds = {
   "test/process/sharded.long.test.ts": 90,
   "test/process/postgresStorage.long.test.ts": 60,
   "test/process/shardedPostgres.long.test.ts": 130,
+  "test/process/signals.long.test.ts": 80,
   "test/process/simulate.test.ts": 30,
   "test/process/studies.test.ts": 30,
   "test/process/strangers.test.ts": 15,

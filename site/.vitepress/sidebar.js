@@ -27,7 +27,16 @@ const sidebars = {
       "raft-log",
       "event-relay"
     ),
-    "Run": guide("operations", "run-a-cluster", "postgresql", "brokers", "journal", "containers", "one-file"),
+    "Run": guide(
+      "operations",
+      "run-a-cluster",
+      "monitoring",
+      "postgresql",
+      "brokers",
+      "journal",
+      "containers",
+      "one-file"
+    ),
     "Internals": [
       "guide/architecture/index.md",
       "guide/architecture/",

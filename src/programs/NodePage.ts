@@ -10,6 +10,7 @@ import {
 import { Duration, Effect, identity, type Scope } from "effect"
 import { recordsIn } from "../core/trace/Merge.ts"
 import { keyHeader } from "../layers/screens/RequestChecks.ts"
+import { RoomList } from "../protocol/RoomList.ts"
 import { Status } from "../protocol/Status.ts"
 import { Told } from "../services/Told.ts"
 import * as OperatorToken from "./OperatorToken.ts"
@@ -116,6 +117,14 @@ export const status = (given: string | undefined): Effect.Effect<Status, NodePag
         HttpClientResponse.schemaBodyJson(Status)(response),
         () => wrongAnswer(url, "the response is not a node status")
       ))
+
+/** The rooms of all runners, from a runner or gateway. */
+export const rooms = (given: string): Effect.Effect<RoomList, NodePageError> =>
+  ask(given, "api/rooms", (client, url) => client.get(url), (response, url) =>
+    Effect.mapError(
+      HttpClientResponse.schemaBodyJson(RoomList)(response),
+      () => wrongAnswer(url, "it is not a runner or gateway that lists rooms")
+    ))
 
 /** Sends an operator's command to the node. Fails with the node's reason if it refuses. */
 export const decide = (

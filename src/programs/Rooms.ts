@@ -1,6 +1,7 @@
-/** `hostless rooms`: the rooms of a cluster of servers. */
+/** `hostless rooms`: the rooms of a cluster of servers or runners. */
 import { Command, Options } from "@effect/cli"
 import { Console, Duration, Effect, Option, Stream } from "effect"
+import type { RoomList } from "../protocol/RoomList.ts"
 import type { RoomSummary } from "../protocol/Session.ts"
 import { CurrentGame } from "../services/CurrentGame.ts"
 import { GameClient } from "../services/GameClient.ts"
@@ -8,8 +9,12 @@ import * as AtServers from "./AtServers.ts"
 import * as ExitCode from "./ExitCode.ts"
 import * as Ink from "./Ink.ts"
 import * as List from "./List.ts"
+import * as NodePage from "./NodePage.ts"
 import * as NodeProgram from "./NodeProgram.ts"
+import * as OperatorToken from "./OperatorToken.ts"
+import * as OptionChecks from "./OptionChecks.ts"
 import * as RoomSet from "./RoomSet.ts"
+import * as RunningNodes from "./RunningNodes.ts"
 import * as Table from "./Table.ts"
 
 /** Ample, since servers answer immediately and the request is retried. */
@@ -17,6 +22,12 @@ const answerWithinMs = 5_000
 
 const options = {
   ...AtServers.options,
+  url: OptionChecks.optional(
+    Options.text("url"),
+    "URL",
+    "the address that a runner or gateway printed (default: one of yours on this machine, unless --peer is given)"
+  ),
+  ...OperatorToken.options,
   json: Options.boolean("json").pipe(Options.withDescription("prints a JSON array"))
 }
 
@@ -35,7 +46,8 @@ const find = (given: Given) =>
       duration: Duration.millis(answerWithinMs),
       onTimeout: () =>
         new NodeProgram.StartError({
-          detail: `No server of ${given.cluster} answered within ${answerWithinMs / 1_000} s. ${AtServers.advice}`
+          detail: `No server of ${given.cluster} answered within ${answerWithinMs / 1_000} s. ${AtServers.advice} ` +
+            "For runners, give the address of a runner or gateway with --url."
         })
     })
   )
@@ -43,15 +55,19 @@ const find = (given: Given) =>
 const stateOf = ({ players, seatsMax, stage }: RoomSummary): string =>
   stage !== null && stage !== "lobby" && stage !== "over" ? stage : players < seatsMax ? "open" : "full"
 
+const columnsOf = (ink: Ink.Ink): ReadonlyArray<Table.Column<RoomSummary>> => [
+  { title: "room", cell: ({ room }) => room, ink: () => ink.bold },
+  { title: "players", cell: ({ players, seatsMax }) => `${players} of ${seatsMax}`, align: "right" },
+  { title: "state", cell: stateOf, ink: (room) => stateOf(room) === "open" ? ink.good : ink.quiet },
+  { title: "options", cell: ({ options }) => RoomSet.written(options ?? {}) }
+]
+
 const describe = (game: string, cluster: string, rooms: ReadonlyArray<RoomSummary>, ink: Ink.Ink): string => {
   const join = `hostless join${cluster === "lan" ? "" : ` --cluster ${List.quoted(cluster)}`}`
   if (rooms.length === 0) return `No ${game} room is open. Open one with "${join}".`
   return Table.format<RoomSummary>(
     [
-      { title: "room", cell: ({ room }) => room, ink: () => ink.bold },
-      { title: "players", cell: ({ players, seatsMax }) => `${players} of ${seatsMax}`, align: "right" },
-      { title: "state", cell: stateOf, ink: (room) => stateOf(room) === "open" ? ink.good : ink.quiet },
-      { title: "options", cell: ({ options }) => RoomSet.written(options ?? {}) },
+      ...columnsOf(ink),
       { title: "to join", cell: ({ room }) => `${join} --room ${List.quoted(room)}` }
     ],
     rooms,
@@ -59,12 +75,46 @@ const describe = (game: string, cluster: string, rooms: ReadonlyArray<RoomSummar
   ).join("\n")
 }
 
+const atServers = (given: Given) =>
+  Effect.flatMap(
+    find(given),
+    ({ game, rooms }) =>
+      Console.log(given.json ? JSON.stringify(rooms, null, 2) : describe(game, given.cluster, rooms, Ink.ofOutput()))
+  )
+
+const atRunners = Effect.fnUntraced(function*(page: string, json: boolean) {
+  const [{ rooms, unanswered }, ink] = [yield* NodePage.rooms(page), Ink.ofOutput()]
+  const table = Table.format<RoomList["rooms"][number]>(
+    [...columnsOf(ink), { title: "runner", cell: ({ runner }) => runner }],
+    rooms,
+    ink
+  )
+  if (json || rooms.length > 0) yield* Console.log(json ? JSON.stringify(rooms, null, 2) : table.join("\n"))
+  else if (unanswered.length === 0) yield* Console.log("No room is open.")
+  if (unanswered.length > 0) {
+    return yield* new NodePage.NodePageError({
+      detail: `The list is incomplete: no answer from ${unanswered.join(", ")}.`
+    })
+  }
+})
+
+/** One of this user's runners or gateways of the cluster on this machine. They do not answer broadcasts. */
+const nearby = ({ cluster, peer }: Given): Effect.Effect<Option.Option<string>> =>
+  Effect.flatMap(
+    RunningNodes.all,
+    (pages) =>
+      Effect.findFirst(peer.length > 0 ? [] : pages, (page) =>
+        Effect.match(NodePage.status(page), {
+          onSuccess: (status) => status.sharding !== undefined && status.cluster === cluster,
+          onFailure: () => false
+        }))
+  )
+
 export const command = Command.make("rooms", options, (given) =>
-  find(given).pipe(
-    Effect.flatMap(({ game, rooms }) =>
-      Console.log(
-        given.json ? JSON.stringify(rooms, null, 2) : describe(game, given.cluster, rooms, Ink.ofOutput())
-      )
-    ),
-    Effect.catchAll(ExitCode.complain)
-  )).pipe(Command.withDescription("Lists the rooms of a cluster of servers."))
+  Effect.gen(function*() {
+    const page = Option.isSome(given.url) ? given.url : yield* nearby(given)
+    if (Option.isSome(page)) yield* atRunners(page.value, given.json)
+    else yield* atServers(given)
+  }).pipe(OperatorToken.using(given), Effect.catchAll(ExitCode.complain))).pipe(
+    Command.withDescription("Lists the rooms of a cluster of servers or runners.")
+  )

@@ -19,6 +19,7 @@ import * as ExitCode from "./ExitCode.ts"
 import * as Introduction from "./Introduction.ts"
 import * as JournalOptions from "./JournalOptions.ts"
 import * as LogFile from "./LogFile.ts"
+import * as Logging from "./Logging.ts"
 import * as ModeratorKey from "./ModeratorKey.ts"
 import * as NodeOptions from "./NodeOptions.ts"
 import * as NodeProgram from "./NodeProgram.ts"
@@ -96,7 +97,8 @@ const sharded = Effect.fnUntraced(function*(given: Given, node: LanNode.Options)
   const setup = setupOf(given, node.address)
   yield* server(runner, gateway, setup).pipe(
     Effect.provideService(JoinCommand, Introduction.joinCommand(setup)),
-    Effect.provide(yield* LogFile.layerOf(given.logFile))
+    Effect.provide(yield* LogFile.layerOf(given.logFile)),
+    (serving) => given.quiet ? serving : Logging.withInfoByDefault(serving)
   )
 })
 

@@ -2,6 +2,7 @@
 import * as Advice from "../core/Advice.ts"
 import { readable } from "../protocol/Ids.ts"
 import type { PeerStatus, ReignStatus, Status } from "../protocol/Status.ts"
+import type { VotersStatus } from "../protocol/Voters.ts"
 import { slowness } from "../web/app/play/Slowness.ts"
 import { asIs, type Ink } from "./Ink.ts"
 import * as Table from "./Table.ts"
@@ -157,14 +158,60 @@ const otherProtocols = (status: Status, ink: Ink): ReadonlyArray<string> =>
 
 const seat = (many: number): string => many === 1 ? "1 player" : `${many} players`
 
+/** The state of this node's link to a runner. */
+const linkTo = (status: Status, runner: string): string => {
+  if (runner === status.peerId) return states.self
+  const peer = status.peers.find(({ peerId }) => peerId === runner)
+  if (peer === undefined) return "down"
+  return states[peer.state] + (peer.via === null ? "" : `, through ${nameOf(status)(peer.via)}`)
+}
+
+const margin = (survives: number, ink: Ink): string =>
+  survives < 0
+    ? ink.bad("no majority is up")
+    : survives === 0
+    ? ink.odd("the cluster survives no further failure")
+    : ink.good(`the cluster survives ${survives} more ${survives === 1 ? "failure" : "failures"}`)
+
+const voting = ({ members, survives, term }: VotersStatus, ink: Ink): ReadonlyArray<string> => {
+  const voters = members.filter(({ role }) => role === "voter")
+  const leader = members.find(({ isLeader, isUp }) => isLeader && isUp)
+  return [
+    "",
+    `${voters.filter(({ isUp }) => isUp).length} of ${voters.length} voters up, ${
+      leader === undefined ? "no leader" : `leader ${readable(leader.name)} in term ${term}`
+    }; ${margin(survives, ink)}`,
+    ...Table.format<typeof members[number]>(
+      [
+        { title: "voter", cell: ({ name }) => readable(name) },
+        { title: "address", cell: ({ address }) => readable(address ?? none) },
+        { title: "role", cell: (one) => (one === leader ? "leader" : one.role) + (one.isLeaving ? " (leaving)" : "") },
+        { title: "state", cell: ({ isUp }) => isUp ? "up" : "down", ink: ({ isUp }) => isUp ? ink.good : ink.bad }
+      ],
+      members,
+      ink
+    )
+  ]
+}
+
+/** Without voters, any one runner can host every room. */
+const spare = (
+  status: Status,
+  runners: NonNullable<Status["sharding"]>["runners"],
+  ink: Ink
+): ReadonlyArray<string> => {
+  const up = runners.filter(({ peerId }) => !/^(?:down|silent)/.test(linkTo(status, peerId))).length
+  return up === 0 ? [] : ["", `${up} of ${runners.length} runners up; while the storage works, ${margin(up - 1, ink)}`]
+}
+
 /** The status of a runner or gateway. */
 const sharded = (
   status: Status,
-  { isReady, runners }: NonNullable<Status["sharding"]>,
+  { isReady, notReady, runners, voters }: NonNullable<Status["sharding"]>,
   ink: Ink
 ): ReadonlyArray<string> => [
   `${ink.bold(status.game)} in cluster ${ink.bold(status.cluster)}: ${status.name} is ${
-    isReady ? ink.good("ready") : ink.odd("not ready")
+    isReady ? ink.good("ready") : ink.odd(notReady === undefined ? "not ready" : `not ready: ${readable(notReady)}`)
   }`,
   ink.quiet(`rooms here: ${status.rooms.length}, with ${seat(status.players.length)}; up for ${span(status.uptimeMs)}`),
   ...(status.waitsFor === null ? [] : [ink.odd(`waiting: ${readable(status.waitsFor)}`)]),
@@ -173,13 +220,15 @@ const sharded = (
   ...Table.format<typeof runners[number]>(
     [
       { title: "runner", cell: ({ isDraining, name }) => isDraining ? `${name} (draining)` : name },
+      { title: "state", cell: ({ peerId }) => linkTo(status, peerId) },
       { title: "version", cell: ({ group }) => readable(group) },
       { title: "shards", cell: ({ owns }) => count(owns), align: "right" },
       { title: "standby for", cell: ({ standsBy }) => count(standsBy), align: "right" }
     ],
     runners,
     ink
-  )
+  ),
+  ...(voters === undefined ? spare(status, runners, ink) : voting(voters, ink))
 ]
 
 /** The whole status, without a trailing newline. */

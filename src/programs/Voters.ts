@@ -4,8 +4,9 @@ import { Console, Effect, Option } from "effect"
 import type { VoterChange, VotersStatus } from "../protocol/Voters.ts"
 import * as ExitCode from "./ExitCode.ts"
 import * as NodePage from "./NodePage.ts"
+import * as OperatorToken from "./OperatorToken.ts"
 
-const url = NodePage.urlOption
+const target = { url: NodePage.urlOption, ...OperatorToken.options }
 const noWait = Options.boolean("no-wait").pipe(
   Options.withDescription("returns without waiting for the change to finish")
 )
@@ -43,15 +44,19 @@ const textOf = ({ cluster, isChanging, members, survives }: VotersStatus): strin
 
 const list = Command.make(
   "list",
-  { url, json: Options.boolean("json").pipe(Options.withDescription("prints JSON")) },
-  ({ json, url }) =>
+  { ...target, json: Options.boolean("json").pipe(Options.withDescription("prints JSON")) },
+  ({ json, operatorToken, url }) =>
     votersAt(Option.getOrUndefined(url)).pipe(
       Effect.flatMap((voters) => Console.log(json ? JSON.stringify(voters) : textOf(voters))),
+      OperatorToken.using({ operatorToken }),
       Effect.catchAll(ExitCode.complain)
     )
 ).pipe(Command.withDescription("Lists the voters, the leader and who is down."))
 
-const change = (given: { readonly url: Option.Option<string>; readonly noWait: boolean }, wanted: VoterChange) =>
+const change = (
+  given: Command.Command.ParseConfig<typeof target> & { readonly noWait: boolean },
+  wanted: VoterChange
+) =>
   Effect.gen(function*() {
     const [page, { _tag, ...names }] = [Option.getOrUndefined(given.url), wanted]
     yield* NodePage.decide(page, `api/voters/${_tag}?${new URLSearchParams(names)}`)
@@ -65,23 +70,23 @@ const change = (given: { readonly url: Option.Option<string>; readonly noWait: b
         : learners.map(({ isUp, name }) => `Waiting for ${name} to ${isUp ? "catch up" : "return"}.`).join(" ")
       if (progress !== previous && progress !== "") yield* Console.error(previous = progress)
     }
-  }).pipe(Effect.catchAll(ExitCode.complain))
+  }).pipe(OperatorToken.using(given), Effect.catchAll(ExitCode.complain))
 
 const add = Command.make(
   "add",
-  { url, noWait, runner: named("runner", "a running runner") },
+  { ...target, noWait, runner: named("runner", "a running runner") },
   (given) => change(given, { _tag: "add", runner: given.runner })
 ).pipe(Command.withDescription("Makes a runner a voter, once it has caught up."))
 
 const remove = Command.make(
   "remove",
-  { url, noWait, voter: named("voter", "a voter, running or not") },
+  { ...target, noWait, voter: named("voter", "a voter, running or not") },
   (given) => change(given, { _tag: "remove", voter: given.voter })
 ).pipe(Command.withDescription("Takes a runner's vote away. If it is running, it keeps hosting rooms."))
 
 const replace = Command.make(
   "replace",
-  { url, noWait, voter: named("voter", "a voter, running or not"), by: named("runner", "a running runner") },
+  { ...target, noWait, voter: named("voter", "a voter, running or not"), by: named("runner", "a running runner") },
   (given) => change(given, { _tag: "replace", voter: given.voter, by: given.by })
 ).pipe(Command.withDescription("Gives a voter's place to another runner, once that has caught up."))
 

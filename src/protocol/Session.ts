@@ -170,6 +170,13 @@ export const Cluster = Schema.TaggedStruct("cluster", {
   ),
   /** Describes an outage that blocks the whole cluster, such as an unavailable broker. */
   waitsFor: Schema.optionalWith(Schema.String.pipe(Schema.maxLength(512)), { exact: true }),
+  /**
+   * Set only by a gateway: whether any runner can host rooms. A failover is too short to count. In the session's
+   * output it is also `unavailable` if the client's own room is in `unavailableRooms`.
+   */
+  servers: Schema.optionalWith(Schema.Literal("available", "unavailable"), { exact: true }),
+  /** Set only by a gateway: its clients' rooms that cannot open or advance, because their runner or its storage is failing. */
+  unavailableRooms: Schema.optionalWith(Schema.Array(RoomId).pipe(Schema.maxItems(1_024)), { exact: true }),
   /** The names of the missing members, when their absence leaves no majority and so no host. */
   missing: Schema.optionalWith(Schema.Array(Name).pipe(Schema.minItems(1), Schema.maxItems(membersMax)), {
     exact: true

@@ -55,6 +55,8 @@ export const ShardMessage = Schema.Union(
   Schema.TaggedStruct("absent", { room: RoomId }),
   Schema.TaggedStruct("lobby", {
     rooms: upTo(roomsMax, RoomSummary),
+    /** `paused`: the runner has no lease, so it hosts nothing. `storage`: its rooms play, but its storage fails. */
+    problem: Schema.optionalWith(Schema.Literal("paused", "storage"), { exact: true }),
     gateways: upTo(membersMax, Introduction.pick("peerId", "name", "address", "clientPort", "page"))
   }),
   // Every runner broadcasts the registry, so receivers decode `body` only if the version is new.
@@ -64,7 +66,7 @@ export const ShardMessage = Schema.Union(
 export type ShardMessage = typeof ShardMessage.Type
 export type ShardMessageOf<T extends ShardMessage["_tag"]> = Extract<ShardMessage, { readonly _tag: T }>
 
-export const Callee = Schema.Literal("entity", "storage", "trace", "voters", "presence")
+export const Callee = Schema.Literal("entity", "storage", "trace", "voters", "presence", "rooms")
 
 /**
  * A request and its single response, whose body is null if there is no answer. Each callee defines the schemas of its

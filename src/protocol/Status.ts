@@ -85,6 +85,11 @@ export type Counters = typeof Counters.Type
 /** How the host is elected. With Raft, also the group and term as this node knows them. */
 export const ElectionStatus = Schema.Struct({
   by: Schema.Literal("bully", "raft"),
+  /**
+   * Set on runners and gateways, whose hosts are not elected but assigned in the cluster's registry. The other fields
+   * then describe the Raft log that holds it. With PostgreSQL they are empty, and `by` is still `raft`.
+   */
+  assignedBy: Schema.optionalWith(Schema.Literal("registry"), { exact: true }),
   group: Schema.NullOr(GroupId),
   term: Schema.NullOr(Count),
   /** The nodes of which a host needs a majority, as this node knows them. Empty if no quorum is required. */
@@ -100,6 +105,8 @@ export const ShardingStatus = Schema.Struct({
    * Whether this node is ready for players. A runner is ready once it has its share of the shards, each with a standby.
    */
   isReady: Schema.Boolean,
+  /** Why this node is not ready. Missing if it is, and in the status of older releases. */
+  notReady: Schema.optionalWith(Schema.String, { exact: true }),
   /** Whether this runner has finished draining and can stop without affecting players. */
   isDrained: Schema.Boolean,
   /** With Raft storage, once this node has heard from a voter. */

@@ -57,19 +57,19 @@ describe.skipIf(!isRootWith("ip", "curl") || !hasPostgres)(
   () => {
     test("on one machine", async () => {
       const { follow, until } = await setUp()
-      await follow("On one machine")
+      await follow("Try it on one machine")
       await until("one", ({ sharding }) => sharding!.isReady, 8081)
     })
 
-    test.each(["On three machines", "With PostgreSQL"])("%s", async (heading) => {
+    test.each(["Install on three machines", "Install with PostgreSQL"])("%s", async (heading) => {
       const { at, enter, follow, ready, running, statusOf, until } = await setUp()
-      if (heading === "With PostgreSQL") await postgres("10.0.0.9", ["nsenter", enter("edge")])
+      if (heading === "Install with PostgreSQL") await postgres("10.0.0.9", ["nsenter", enter("edge")])
       await follow(heading)
       await ready()
-      const said = await follow("Monitoring")
+      const said = await follow("Monitor")
       assert.match(said, /standby for[^]*hostless_runner_rooms/)
       const { room } = JSON.parse(await follow("Rooms"))
-      assert.match(await follow("Restarting"), /is drained/)
+      assert.match(await follow("Restart"), /is drained/)
       running[0].signal("SIGTERM")
       assert.equal((await running[0].end()).code, 0)
       await until("two", ({ sharding }) => sharding!.runners.length === 2)
@@ -92,7 +92,7 @@ describe.skipIf(!isRootWith("ip", "curl") || !hasPostgres)(
       mkdirSync(join(directory, "node_modules"))
       symlinkSync(root, join(directory, "node_modules/hostless"))
       symlinkSync(join(root, "node_modules/effect"), join(directory, "node_modules/effect"))
-      await follow("Upgrading the game")
+      await follow("Upgrade the game")
       await until("one", ({ sharding }) => !sharding!.isReady && sharding!.runners.length === 2, 8081)
       await until("two", ({ sharding }) => sharding!.isReady, 8081)
       assert.match(await at("one", "curl -s -X POST localhost:8081/api/rooms"), /opens no more rooms/)

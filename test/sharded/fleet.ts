@@ -1,6 +1,6 @@
 /** Runners and gateways on an in-memory LAN, in virtual or real time. */
 import { Cause, Context, Effect, Exit, Layer, Logger, LogLevel, Scope } from "effect"
-import { assert } from "vitest"
+import assert from "node:assert"
 import type { AnyGame } from "../../src/games/Game.ts"
 import * as BotsPlaying from "../../src/layers/clients/BotsPlaying.ts"
 import * as ClusterStorageRaft from "../../src/layers/cluster/ClusterStorageRaft.ts"
@@ -28,7 +28,7 @@ export const raftOf = (count: number): StorageOf => (peerId) => {
 export const until = <A, E>(look: Effect.Effect<A, E>, holds: (found: A) => unknown) =>
   Effect.tap(
     Effect.repeat(Effect.delay(look, 100), { until: (found) => Boolean(holds(found)), times: 900 }),
-    (found) => assert.isOk(holds(found), `${holds}: ${JSON.stringify(found)}`)
+    (found) => assert.ok(holds(found), `${holds}: ${JSON.stringify(found)}`)
   )
 
 export const bot = (room: string) =>

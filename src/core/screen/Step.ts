@@ -161,6 +161,9 @@ const receive = (draft: Draft, message: FromNode): void => {
 
 /** If each room has its own host, presents the host of the client's room as the cluster's. */
 const seenFrom = (own: string | null, cluster: Cluster): Cluster => {
+  if (cluster.servers === "unavailable" || cluster.unavailableRooms?.some((room) => room === own)) {
+    return { ...cluster, host: null, servers: "unavailable" }
+  }
   const { host } = cluster.rooms.find(({ room }) => room === own) ?? {}
   const node = cluster.nodes.find(({ peerId }) => peerId === host)
   if (node === undefined) return cluster

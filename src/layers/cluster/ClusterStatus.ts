@@ -3,18 +3,23 @@ import { Clock, Effect } from "effect"
 import type { RoomState } from "../../core/Room.ts"
 import { locksOf } from "../../core/standby/Registry.ts"
 import type { Clock as Ticks, Epoch, Seq } from "../../protocol/Ids.ts"
-import { Counters, type ShardingStatus, type Status } from "../../protocol/Status.ts"
+import { Counters, type ElectionStatus, type ShardingStatus, type Status } from "../../protocol/Status.ts"
+import type { VotersStatus } from "../../protocol/Voters.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { carriersOf, PeerLinks } from "../../services/PeerLinks.ts"
+import { summaryOf } from "../clients/ClusterPicture.ts"
 import { playersOf, roomOf } from "../engine/NodeStatusLive.ts"
 import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import { KnownRegistry } from "./KnownRegistry.ts"
+import * as RoomList from "./RoomList.ts"
 import { KnownVoters } from "./voters/KnownVoters.ts"
 
-export interface Own extends Pick<Status, "role" | "waitsFor">, Omit<ShardingStatus, "runners"> {
+export interface Own extends Pick<Status, "role" | "waitsFor">, Pick<ShardingStatus, "isDrained"> {
+  /** Why the process is not ready for players, or null if it is. Anyone can read this at `/ready`. */
+  readonly notReady: string | null
   readonly rooms: ReadonlyArray<RoomState>
   readonly counters: Partial<Counters> & { readonly inputsInvalid?: number }
 }
@@ -31,9 +36,18 @@ const hostless = {
   tooSlow: [],
   firstViewMs: null,
   loadMs: null,
-  reigns: [],
-  election: { by: "bully", group: null, term: null, voters: [], index: null }
+  reigns: []
 } as const
+
+/** `by` is never left out or given a third value, because released programs could not decode the status. */
+const electionOf = (voters: VotersStatus | null): ElectionStatus => ({
+  by: "raft",
+  assignedBy: "registry",
+  group: voters?.cluster ?? null,
+  term: voters?.term ?? null,
+  voters: voters?.members.filter(({ role }) => role === "voter").map(({ peerId }) => peerId) ?? [],
+  index: null
+})
 
 export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>) {
   const [{ cluster }, game, { name, peerId }] = yield* Effect.all([ClusterConfig, CurrentGame, NodeIdentity])
@@ -41,8 +55,13 @@ export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>) {
   const knownVoters = yield* KnownVoters
   const otherProtocols = yield* OtherProtocols.ofNode
   const startedMs = yield* Clock.currentTimeMillis
+  const reasonOf = ({ notReady }: Own): string | null => {
+    const promotion = knownVoters.waitsFor()
+    return notReady ?? (promotion && `this runner is waiting for ${promotion}`)
+  }
   const status = Effect.gen(function*() {
-    const { counters, isDrained, isReady, role, rooms, waitsFor } = yield* own
+    const now = yield* own
+    const [{ counters, isDrained, role, rooms, waitsFor }, notReady] = [now, reasonOf(now)]
     const { inputsInvalid = 0, ...counted } = counters
     const [voters, promotion] = [knownVoters.status(), knownVoters.waitsFor()]
     const frames = yield* links.counters
@@ -58,6 +77,7 @@ export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>) {
       name,
       cluster,
       role,
+      election: electionOf(voters),
       waitsFor: waitsFor ?? promotion,
       otherProtocols: otherProtocols.list(),
       game: game.name,
@@ -74,8 +94,17 @@ export const make = Effect.fnUntraced(function*(own: Effect.Effect<Own>) {
       players: rooms.flatMap((state) => playersOf(game, state)),
       rooms: rooms.map((state) => roomOf(game, state, new Map())),
       counters: { ...zeros, ...frames, framesRejected: frames.framesRejected + inputsInvalid, ...counted },
-      sharding: { isReady: isReady && promotion === null, isDrained, runners, ...(voters && { voters }) }
+      sharding: {
+        isReady: notReady === null,
+        ...(notReady !== null && { notReady }),
+        isDrained,
+        runners,
+        ...(voters && { voters })
+      }
     } satisfies Status as Status
   })
-  return { status }
+  const rooms = yield* RoomList.make(
+    Effect.map(own, ({ rooms }) => rooms.filter(({ ended }) => !ended).map((state) => summaryOf(game, state)))
+  )
+  return { status, rooms, notReady: Effect.map(own, reasonOf) }
 })

@@ -14,15 +14,6 @@ import { KnownRegistry } from "./KnownRegistry.ts"
 
 const lookEveryMs = 250
 
-const log = ({ _tag, cut: { name, via } }: CutChange): Effect.Effect<void> =>
-  _tag === "gone" ? Effect.void : Effect.logInfo(
-    _tag === "healed"
-      ? "Direct link to peer restored"
-      : via.length > 0
-      ? "Peer reachable only through a relay"
-      : "Peer unreachable"
-  ).pipe(Effect.annotateLogs(_tag === "cut" && via.length > 0 ? { peer: name, via: via.join(", ") } : { peer: name }))
-
 const make = Effect.gen(function*() {
   const [known, links, detector, self] = yield* Effect.all([KnownRegistry, PeerLinks, FailureDetector, NodeIdentity])
   const clock = yield* Effect.clock
@@ -45,9 +36,8 @@ const make = Effect.gen(function*() {
     })
     const changes = cuts.look(sightings, Number(clock.unsafeCurrentTimeNanos()) / 1e6, clock.unsafeCurrentTimeMillis())
     for (const change of changes) for (const listener of listeners) listener(change)
-    return changes
   })
-  yield* organ("cut detection", every(lookEveryMs, Effect.flatMap(look, Effect.forEach(log))))
+  yield* organ("cut detection", every(lookEveryMs, look))
 
   return {
     /** The peers that this process cannot reach directly. */

@@ -111,6 +111,12 @@ export class AttachedRooms {
     if (reign !== null) post.send(reign.host, { _tag: "watch", room, epoch: reign.epoch, head: from && headOf(from) })
   }
 
+  /** The rooms that have not advanced for `forMs`, including those that have not opened yet. */
+  stalled(forMs: number): ReadonlyArray<RoomId> {
+    const sinceMs = this.ground.post.nowMs() - forMs
+    return [...this.all].filter(([, { last }]) => last === null || last.atMs < sinceMs).map(([room]) => room)
+  }
+
   /** Call periodically and after each registry change. `relinked` is a runner whose link has just been replaced. */
   look(relinked?: PeerId): void {
     const { post } = this.ground

@@ -34,7 +34,10 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
   const sharding = yield* Layer.build(Layer.provide(ShardingLinks.layer(group, null), listing))
   const placement = yield* Effect.provide(RoomEntity.placement(group), sharding)
   const { replica, rooms, states, use, wake, wishes } = yield* Attaching.make(group, post, placement, measure)
-  const view = yield* GatewayView.make(group, () => states().map((state) => summaryOf(game, state)))
+  const view = yield* GatewayView.make(group, post, {
+    attached: () => states().map((state) => summaryOf(game, state)),
+    stalled: () => rooms.stalled(clusterEveryMs)
+  })
   const { client, giveUpOrphans } = yield* OverReplica.make(replica, wishes, view.nameOf)
 
   known.watch(() => rooms.look())
@@ -84,13 +87,20 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
   )
 
   const status = yield* ClusterStatus.make(Effect.map(client.disputed, (inputsDisputed) => {
-    const isLinked = Ring.membersOf(known.now, group).some(({ peerId }) => post.health.get(peerId) === "up")
+    const problems = Ring.membersOf(known.now, group).map(({ peerId }) => view.problemOf(peerId))
+    const isLinked = problems.some((problem) => problem !== "unreachable")
     return {
       rooms: states(),
       counters: { ...rooms.folding.counters, inputsDisputed },
       role: isLinked ? "peer" : "electing",
       waitsFor: isLinked ? null : `a runner of ${game.name}, version ${game.version}`,
-      isReady: isLinked && !isRetiring(known.now, group),
+      notReady: !isLinked
+        ? `no runner of ${game.name}, version ${game.version} is reachable`
+        : isRetiring(known.now, group)
+        ? `all runners of ${game.name}, version ${game.version} are draining`
+        : problems.includes(null)
+        ? null
+        : "no reachable runner can use the cluster storage",
       isDrained: false
     }
   }))

@@ -3,8 +3,11 @@
  * gateways.
  */
 import { Effect, Struct } from "effect"
+import { Lasting } from "../../core/standby/Lasting.ts"
 import { locksOf, memberOf } from "../../core/standby/Registry.ts"
-import type { Epoch, PeerId } from "../../protocol/Ids.ts"
+import { roomsMax } from "../../protocol/Event.ts"
+import type { Epoch, PeerId, RoomId } from "../../protocol/Ids.ts"
+import type { Member } from "../../protocol/Registry.ts"
 import { membersMax } from "../../protocol/Reign.ts"
 import type { NodeView, RoomSummary } from "../../protocol/Session.ts"
 import type { ShardMessageOf } from "../../protocol/Shards.ts"
@@ -14,12 +17,25 @@ import type { ClusterView } from "../../services/GameClient.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { SharedPage } from "../../services/SharedPage.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
+import type { Post } from "../cluster/Post.ts"
 import * as Ring from "../cluster/Ring.ts"
 
 /** Maximum rooms listed in addition to those in use here. Unlisted rooms can still be joined by URL. */
 const listedMax = 256
+/** A runner that has been unable to host for this long is shown as down. A takeover is faster. */
+const downAfterMs = 1_900
 
-export const make = Effect.fnUntraced(function*(group: string, attached: () => ReadonlyArray<RoomSummary>) {
+/** A runner is named after its address unless it was given a name. Players have no use for a private address. */
+export const publicName = ({ address, name, number }: Pick<Member, "address" | "name" | "number">): string =>
+  name.includes(address) ? `Server ${number}` : name
+
+/** The rooms that this gateway's clients use. */
+interface Used {
+  readonly attached: () => ReadonlyArray<RoomSummary>
+  readonly stalled: () => ReadonlyArray<RoomId>
+}
+
+export const make = Effect.fnUntraced(function*(group: string, post: Post, { attached, stalled }: Used) {
   const [known, detector, self, page, clientPort] = yield* Effect.all([
     KnownRegistry,
     FailureDetector,
@@ -32,12 +48,29 @@ export const make = Effect.fnUntraced(function*(group: string, attached: () => R
   const names = new Map<PeerId, string>()
   known.watch(({ members }) => {
     if (names.size > 4 * membersMax) names.clear()
-    for (const { name, peerId } of members) names.set(peerId, name)
+    for (const member of members) names.set(member.peerId, publicName(member))
   })
+  const problemOf = (runner: PeerId): "unreachable" | "paused" | "storage" | null =>
+    post.health.get(runner) === "up" ? lobbies.get(runner)?.problem ?? null : "unreachable"
+  const canHost = (runner: PeerId): boolean => problemOf(runner) === null || problemOf(runner) === "storage"
+  const down = new Lasting<PeerId | "all">(downAfterMs)
 
+  const ownerOf = (room: RoomId): PeerId | undefined =>
+    memberOf(known.now, locksOf(known.now, group)[Ring.shardOf(group, room)]?.owner ?? 0)?.peerId
   const placed = (summary: RoomSummary): RoomSummary => {
-    const owner = memberOf(known.now, locksOf(known.now, group)[Ring.shardOf(group, summary.room)]?.owner ?? 0)
-    return owner === undefined ? summary : { ...summary, host: owner.peerId }
+    const host = ownerOf(summary.room)
+    return host === undefined ? summary : { ...summary, host }
+  }
+
+  // A failing storage stops only some rooms: those that have to open, and those that wait for the journal.
+  const blocked = new Lasting<RoomId>(downAfterMs)
+  const unavailable = (): ReadonlyArray<RoomId> => {
+    const rooms = stalled().filter((room) => {
+      const owner = ownerOf(room)
+      return owner === undefined || problemOf(owner) !== null
+    })
+    blocked.look(rooms, post.nowMs())
+    return rooms.filter((room) => blocked.has(room)).slice(0, roomsMax)
   }
 
   const current = Effect.map(detector.health, (health): ClusterView => {
@@ -54,15 +87,22 @@ export const make = Effect.fnUntraced(function*(group: string, attached: () => R
     const gateways = [
       ...new Map([own, ...told.flatMap((one) => one.gateways)].map((one) => [one.peerId, one])).values()
     ]
-    const runners = members.map(({ address, name, peerId }): NodeView => {
-      const { rttMs = null, state = "down" } = health.get(peerId) ?? {}
-      return { peerId, name, address, state, rttMs, self: false, role: "host", clientPort: null, epoch: null }
+    const failing = members.map(({ peerId }) => peerId).filter((runner) => !canHost(runner))
+    down.look(failing.length === members.length ? [...failing, "all"] : failing, post.nowMs())
+    const runners = members.map((member): NodeView => {
+      const [{ peerId }, name] = [member, publicName(member)]
+      const state = canHost(peerId) ? "up" : down.has(peerId) ? "down" : "suspect"
+      const rttMs = health.get(peerId)?.rttMs ?? null
+      return { peerId, name, address: "", state, rttMs, self: false, role: "host", clientPort: null, epoch: null }
     })
+    const unavailableRooms = unavailable()
     const host = runners.find(({ state }) => state === "up")
     return {
       epoch: known.now.version as Epoch,
       // Lets a client that has not joined a room see that a host is available.
       host: host === undefined ? null : Struct.pick(host, "peerId", "name", "self", "rttMs"),
+      servers: down.has("all") ? "unavailable" : "available",
+      ...(unavailableRooms.length > 0 && { unavailableRooms }),
       nodes: [
         ...runners,
         ...gateways.map(({ page: _, ...one }): NodeView => ({
@@ -79,5 +119,5 @@ export const make = Effect.fnUntraced(function*(group: string, attached: () => R
       pages: gateways.flatMap(({ name, page }) => page === null ? [] : [{ name, page }])
     }
   })
-  return { lobbies, current, nameOf: (peer: PeerId) => names.get(peer) ?? peer.slice(0, 8) }
+  return { lobbies, current, problemOf, nameOf: (peer: PeerId) => names.get(peer) ?? peer.slice(0, 8) }
 })

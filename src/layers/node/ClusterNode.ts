@@ -20,6 +20,7 @@ import * as ClusterGround from "../cluster/ClusterGround.ts"
 import * as ClusterStoragePostgres from "../cluster/ClusterStoragePostgres.ts"
 import * as ClusterStorageRaft from "../cluster/ClusterStorageRaft.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
+import * as Monitoring from "../cluster/Monitoring.ts"
 import * as RunnerDirectory from "../cluster/voters/RunnerDirectory.ts"
 import * as DiscoveryStatic from "../discovery/DiscoveryStatic.ts"
 import * as DiscoveryUdp from "../discovery/DiscoveryUdp.ts"
@@ -161,7 +162,9 @@ export const runnerLayer = (options: RunnerOptions) => {
     (incarnation) => NodeIdentityFixed.make({ peerId, name, incarnation })
   )
   return operations.pipe(
+    Layer.provide(Monitoring.readiness("runner")),
     Layer.provideMerge(RunnerEngine.layer(options)),
+    Layer.provide(Monitoring.cluster("runner")),
     Layer.provide(storageOf(options, place)),
     Layer.provide(
       linksOf(
@@ -186,7 +189,9 @@ export const runnerLayer = (options: RunnerOptions) => {
 export const gatewayLayer = (options: GatewayOptions) =>
   WebGatewayHttp.layer.pipe(
     Layer.provideMerge(ScreensServed.layer),
+    Layer.provide(Monitoring.readiness("gateway")),
     Layer.provideMerge(GatewayEngine.layer),
+    Layer.provide(Monitoring.cluster("gateway")),
     Layer.provideMerge(dialling(options)),
     labelled,
     Layer.provideMerge(selfOf(options, NodeIdentityFresh.layer({ name: options.name }))),

@@ -71,7 +71,11 @@ export const shownOf = ({ rooms }: Shards): ReadonlyArray<RoomState> =>
   [...rooms.values()].flatMap(({ audience }) => audience.shown ?? [])
 
 /** Sends the room list and the gateway list to the gateways of this game version, and updates the metrics. */
-export const publishLobby = ({ game, gateways: linked, measure, nowMs }: RunnerContext, shards: Shards) =>
+export const publishLobby = (
+  { game, gateways: linked, measure, membership, nowMs }: RunnerContext,
+  shards: Shards,
+  { trouble }: Storing
+) =>
   Effect.gen(function*() {
     const links = yield* PeerLinks
     const gateways = (yield* links.peers).filter(({ peerId }) => linked.has(peerId))
@@ -79,7 +83,8 @@ export const publishLobby = ({ game, gateways: linked, measure, nowMs }: RunnerC
     const rooms = shownOf(shards).filter(({ ended }) => !ended).slice(0, roomsMax).map((state) =>
       summaryOf(game, state)
     )
-    yield* links.broadcast(linked, "shards", { _tag: "lobby", rooms, gateways })
+    const problem = !membership.hasLease(nowMs()) ? "paused" as const : trouble() === null ? null : "storage" as const
+    yield* links.broadcast(linked, "shards", { _tag: "lobby", rooms, gateways, ...(problem && { problem }) })
     const [hosted, now] = [[...shards.rooms.values()], nowMs()]
     measure("rooms", hosted.length)
     measure("unprotected", hosted.filter(({ shard }) => shard.lock.standby === 0).length)

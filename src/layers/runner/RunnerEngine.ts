@@ -157,7 +157,7 @@ const listen = Effect.fnUntraced(
       "membership check",
       every(lookEveryMs, Effect.sync(enrolment.look))
     )
-    yield* organ("lobby publisher", every(1_000, PeriodicTasks.publishLobby(ground, shards)))
+    yield* organ("lobby publisher", every(1_000, PeriodicTasks.publishLobby(ground, shards, storing)))
     yield* organ("state audit", every(1_000, PeriodicTasks.auditing(ground, shards)))
     yield* enrolment.start
   }
@@ -209,12 +209,22 @@ export const layer = (options: Options = {}) =>
 
     const status = yield* ClusterStatus.make(Effect.sync(() => {
       const [hasLease, rooms] = [membership.hasLease(nowMs()), PeriodicTasks.shownOf(shards)]
+      const trouble = storing.trouble()
       return {
         rooms,
         counters,
         role: hasLease ? "host" : "electing",
-        waitsFor: storing.trouble() ?? (hasLease ? null : "links to all other runners, or the expiry of their leases"),
-        isReady: hasLease && placing.isReady(),
+        waitsFor: trouble ?? (hasLease ? null : "links to all other runners, or the expiry of their leases"),
+        // The cause can name the database's address or user, so it is only in the status and the log.
+        notReady: trouble !== null
+          ? `the storage is failing to ${storing.problems().read === null ? "write" : "read"}`
+          : membership.wantsToDrain
+          ? "this runner is draining"
+          : !hasLease
+          ? "this runner has not joined the cluster, or is cut off from it"
+          : placing.isReady()
+          ? null
+          : "shards are still moving or being copied to their standbys",
         isDrained: membership.wantsToDrain && placing.isRelieved() && rooms.every(({ seats }) => seats.length === 0)
       }
     }))

@@ -66,10 +66,18 @@ export const decidedHere =
     })
 
 /**
- * The readiness probe for load balancers and rolling restarts. It needs no key, because it reveals only ready or not.
+ * The readiness probe for load balancers and rolling restarts. It needs no key, because it reveals only whether
+ * the node is ready, and why not.
  */
-const readiness = ({ role, sharding }: Status) =>
-  HttpServerResponse.empty({ ...fresh, status: sharding?.isReady ?? (role === "host" || role === "peer") ? 204 : 503 })
+const readiness = ({ role, sharding }: Status): HttpServerResponse.HttpServerResponse => {
+  if (sharding?.isReady ?? (role === "host" || role === "peer")) {
+    return HttpServerResponse.empty({ ...fresh, status: 204 })
+  }
+  const reason = sharding?.notReady ?? (role === "stalled" ? "the host's events do not arrive" : "there is no host")
+  return HttpServerResponse.text(`Not ready: ${reason}.\n`, { ...fresh, status: 503 })
+}
+
+const noRoomList = HttpServerResponse.text("Only runners and gateways list rooms here.\n", { status: 404 })
 
 const encodeStatus = Schema.encode(Status)
 const namedRoom = Effect.orElseFail(
@@ -78,7 +86,7 @@ const namedRoom = Effect.orElseFail(
 )
 
 export const make = Effect.fnUntraced(function*(socket: PageSocket) {
-  const { status } = yield* NodeStatus
+  const { rooms, status } = yield* NodeStatus
   const drain = Effect.orElseFail(
     yield* Effect.serviceOption(Drain),
     () => ({ detail: "Only a runner can be drained, and this node is not a runner." })
@@ -116,6 +124,14 @@ export const make = Effect.fnUntraced(function*(socket: PageSocket) {
     ),
     HttpRouter.get("/api/trace", toInspect(trace(traceKeptMs))),
     HttpRouter.get("/api/trace/newest", toInspect(trace(traceNewestMs))),
+    HttpRouter.get(
+      "/api/rooms",
+      toInspect(
+        rooms === undefined
+          ? Effect.succeed(noRoomList)
+          : inTurn(Effect.map(rooms, (list) => HttpServerResponse.unsafeJson(list, fresh)))
+      )
+    ),
     HttpRouter.get("/ready", shared(Effect.map(status, readiness))),
     HttpRouter.post("/api/drain", decided(Effect.flatMap(drain, ({ begin }) => begin))),
     HttpRouter.post(

@@ -1,7 +1,7 @@
 /** The HTTP server for the page. It listens on loopback, or on the network if the page is shared. */
 import { Effect, Layer, Scope } from "effect"
 import { randomBytes } from "node:crypto"
-import type { ServerResponse } from "node:http"
+import type { Server, ServerResponse } from "node:http"
 import type { Server as Listener } from "node:net"
 import { AddressRateLimiter } from "../../core/admission/AddressRateLimiter.ts"
 import { sourceOf } from "../../core/admission/Source.ts"
@@ -198,6 +198,18 @@ const refuse = (response: ServerResponse, status: number, reason: string): void 
   response.end(`${reason}\n`)
 }
 
+/** Accepts connections at a limited rate on behalf of `server`. */
+const gateOf = (server: Server, warn: Effect.Effect.Success<typeof Warnings.make>): Listener =>
+  Gate.server(
+    asHttp,
+    arrivals,
+    (socket) => {
+      server.emit("connection", socket)
+      Turns.keep(socket)
+    },
+    (address) => warn(Warnings.flooded("connections", "the page"), { address })
+  )
+
 const make = (options: PageServerOptions) =>
   Effect.gen(function*() {
     let isShared = options.share ?? false
@@ -251,16 +263,7 @@ const make = (options: PageServerOptions) =>
 
     // Node only enforces request timeouts after "listening", and this server never listens itself.
     server.emit("listening")
-    const makeGate = () =>
-      Gate.server(
-        asHttp,
-        arrivals,
-        (socket) => {
-          server.emit("connection", socket)
-          Turns.keep(socket)
-        },
-        (address) => warn(Warnings.flooded("connections", "the page"), { address })
-      )
+    const makeGate = () => gateOf(server, warn)
     const gate = makeGate()
     yield* closedWithScope(server, gate)
     const port = yield* bindPage(gate, host)

@@ -287,3 +287,25 @@ describe("a client's session", () => {
     assert.strictEqual(world.session.views.shown?.view.room, "young")
   })
 })
+
+it("a client learns that the servers are unavailable only if its own room is affected", () => {
+  const session = Session.initial({ version: 1, isView })
+  const host = { peerId: node, name: "Server 1", self: false, rttMs: null }
+  const seen = (room: string, more: object) => {
+    const message = {
+      _tag: "cluster",
+      host,
+      nodes: [],
+      rooms: [],
+      servers: "available",
+      ...more
+    } as unknown as NodeMessage
+    const { outputs } = step({ ...session, room: room as RoomId }, { _tag: "received", message }, 0)
+    return outputs.flatMap((one) =>
+      one._tag === "passed" && one.message._tag === "cluster" ? [one.message.servers, one.message.host] : []
+    )
+  }
+  assert.deepEqual(seen("old", { unavailableRooms: ["young"] }), ["available", host])
+  assert.deepEqual(seen("young", { unavailableRooms: ["young"] }), ["unavailable", null])
+  assert.deepEqual(seen("old", { servers: "unavailable" }), ["unavailable", null])
+})

@@ -127,8 +127,12 @@ export const ofLink = (around: NodeContext, nowMs: number): Halt | null =>
 
 /** The halt for a cluster that cannot make progress. Null if it can, or has only been waiting briefly. */
 export const ofCluster = (
-  { behind, host, missing, voters = 0, waitsFor }: Pick<Cluster, "behind" | "host" | "missing" | "voters" | "waitsFor">
+  { behind, host, missing, servers, voters = 0, waitsFor }: Pick<
+    Cluster,
+    "behind" | "host" | "missing" | "servers" | "voters" | "waitsFor"
+  >
 ): Halt | null => {
+  if (servers === "unavailable") return halt(words.halt.servers, words.halt.serversBecause, words.halt.serversTodo)
   if (behind !== undefined) {
     return halt(
       words.halt.behind(host?.name ?? words.halt.itsHost),

@@ -35,18 +35,20 @@ export const HostLine = (): JSX.Element => {
   const host = cluster?.host ?? null
   const hostName = useAtomValue(state.hostName)
   const known = link._tag === "open" && host !== null
+  const isUnavailable = link._tag === "open" && cluster?.servers === "unavailable"
+  const problem = isUnavailable ? words.halt.servers : link._tag === "open" ? words.host.none : words.host.notConnected
   const roundTrip = pingMs === null || host === null ? null : pingMs + (host.rttMs ?? 0)
   return (
     <footer className="host-line">
       <p>
-        <i className={`lamp lamp-${known ? "up" : "suspect"}`} aria-hidden="true" />
+        <i className={`lamp lamp-${known ? "up" : isUnavailable ? "down" : "suspect"}`} aria-hidden="true" />
         {known
           ? (
             <span>
               <b>{hostName}</b> {words.host.hosts}
             </span>
           )
-          : <span>{link._tag === "open" ? words.host.none : words.host.notConnected}</span>}
+          : <span>{problem}</span>}
         {known && roundTrip !== null && (
           <span className="round-trip" title={words.host.roundTripTitle}>{words.host.roundTrip(ms(roundTrip))}</span>
         )}

@@ -325,6 +325,9 @@ export const english = {
     behindBecause: (events: number) =>
       `The host is reachable, but this node is ${events} events behind. Large packets are being dropped, which happens on some VPNs.`,
     behindTodo: "Try a smaller MTU. The game resumes as soon as the packets get through.",
+    servers: "The game servers are unavailable",
+    serversBecause: "Play is paused until they are back.",
+    serversTodo: "Keep this page open. It reconnects automatically.",
     broker: "The message broker is unreachable",
     brokerBecause: "All nodes communicate through it, so the game is paused.",
     brokerTodo: "Nothing has been lost. The game resumes when the broker is back.",

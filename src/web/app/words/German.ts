@@ -330,6 +330,9 @@ export const german: Words = {
     behindBecause: (events) =>
       `Der Host ist erreichbar, aber diesem Knoten fehlen ${events} Ereignisse. Große Pakete gehen verloren, was bei manchen VPNs vorkommt.`,
     behindTodo: "Versuche es mit einer kleineren MTU. Das Spiel geht weiter, sobald die Pakete ankommen.",
+    servers: "Die Spielserver sind nicht verfügbar",
+    serversBecause: "Das Spiel ist pausiert, bis sie wieder da sind.",
+    serversTodo: "Lass diese Seite geöffnet. Sie verbindet sich automatisch wieder.",
     broker: "Der Message-Broker ist nicht erreichbar",
     brokerBecause: "Alle Knoten kommunizieren über ihn, daher ist das Spiel pausiert.",
     brokerTodo: "Es ist nichts verloren gegangen. Das Spiel geht weiter, sobald der Broker wieder da ist.",

@@ -326,6 +326,9 @@ export const spanish: Words = {
     behindBecause: (events) =>
       `El anfitrión responde, pero a este nodo le faltan ${events} eventos. Se están perdiendo los paquetes grandes, algo que ocurre con algunas VPN.`,
     behindTodo: "Prueba con una MTU menor. La partida continuará en cuanto lleguen los paquetes.",
+    servers: "Los servidores del juego no están disponibles",
+    serversBecause: "La partida está en pausa hasta que vuelvan.",
+    serversTodo: "Deja esta página abierta. Se volverá a conectar automáticamente.",
     broker: "No hay conexión con el bróker de mensajes",
     brokerBecause: "Todos los nodos se comunican a través de él, así que la partida está en pausa.",
     brokerTodo: "No se ha perdido nada. La partida continuará cuando vuelva el bróker.",

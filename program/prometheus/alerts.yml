@@ -1,0 +1,61 @@
+# Prometheus alert rules for runners and gateways. Scrape them in a job named "hostless".
+# docs/run-a-cluster.md says what to do about each alert.
+groups:
+  - name: hostless
+    rules:
+      - alert: HostlessDown
+        expr: up{job="hostless"} == 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "Prometheus cannot scrape {{ $labels.instance }}."
+      - alert: HostlessNoGatewayReady
+        expr: max by (cluster) (hostless_ready{role="gateway"}) == 0
+        for: 15s
+        labels: { severity: critical }
+        annotations:
+          summary: "No gateway of {{ $labels.cluster }} can serve players."
+      - alert: HostlessNotReady
+        expr: hostless_ready == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.node }} is not ready. Its /ready says why."
+      - alert: HostlessVoterDown
+        expr: max by (cluster) (hostless_voters_down) > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "A voter of {{ $labels.cluster }} is down or cut off."
+      - alert: HostlessMajorityLost
+        expr: max by (cluster) (hostless_voter_failures_tolerated) < 0
+        labels: { severity: critical }
+        annotations:
+          summary: "Most voters of {{ $labels.cluster }} are down, so play is paused."
+      - alert: HostlessStorageFailing
+        expr: hostless_storage_up == 0
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.node }} cannot read or write the cluster storage."
+      - alert: HostlessPeerUnreachable
+        expr: hostless_peers_unreachable > 0
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.node }} has no route to a peer."
+      - alert: HostlessLinkRelayed
+        expr: hostless_peers_relayed > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.node }} only reaches a peer through others."
+      - alert: HostlessRoomsWithoutStandby
+        expr: hostless_runner_rooms_without_standby > 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: "Rooms on {{ $labels.node }} have no standby."
+      - alert: HostlessStandbyLagging
+        expr: hostless_standby_lag_seconds > 0.5
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          summary: "Rooms on {{ $labels.node }} are waiting for a slow standby."

@@ -1,0 +1,118 @@
+/** The log lines and gauges that show an operator the health of a runner or gateway (docs/monitoring.md). */
+import { Effect, Layer, Metric, MetricLabel } from "effect"
+import type { CutChange } from "../../core/standby/Cuts.ts"
+import { Lasting } from "../../core/standby/Lasting.ts"
+import { empty } from "../../core/standby/Registry.ts"
+import * as RegistryEvents from "../../core/standby/RegistryEvents.ts"
+import { VoterEvents } from "../../core/standby/VoterEvents.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
+import { FailureDetector } from "../../services/FailureDetector.ts"
+import * as NodeLabels from "../../services/NodeLabels.ts"
+import { NodeStatus } from "../../services/NodeStatus.ts"
+import { every, organ } from "../../services/Organs.ts"
+import { KnownRegistry } from "./KnownRegistry.ts"
+import * as OperatorLog from "./OperatorLog.ts"
+import { Routes } from "./Routes.ts"
+import { KnownVoters } from "./voters/KnownVoters.ts"
+
+/** A label of the gauges, because `serve --storage` has both in one process. */
+type Role = "runner" | "gateway"
+
+const lookEveryMs = 250
+/** A process that is not ready for a shorter time, as during any move of a shard, does not log it. */
+const notReadyAfterMs = 1_000
+
+const descriptions = {
+  ready: "Whether this runner or gateway is ready for players.",
+  peers_unreachable: "Peers to which this process has no route.",
+  peers_relayed: "Peers that this process only reaches through others.",
+  voters_down: "Raft voters that this process cannot reach.",
+  voter_failures_tolerated: "How many more Raft voters may fail. Negative if this process reaches no majority."
+}
+
+const gauges = (role: Role) =>
+  Effect.map(NodeLabels.ofMetrics, (labels) => (name: keyof typeof descriptions, value: number): void => {
+    Metric.gauge(`hostless_${name}`, { description: descriptions[name] })
+      .unsafeUpdate(value, [...labels, MetricLabel.make("role", role)])
+  })
+
+const monotonic: Effect.Effect<() => number> = Effect.map(
+  Effect.clock,
+  (clock) => () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+)
+
+const ofCut = ({ _tag, cut: { name: peer, via } }: CutChange): RegistryEvents.LogEvent =>
+  _tag === "healed"
+    ? { level: "info", text: "direct link restored", notes: { peer } }
+    : via.length === 0
+    ? { level: "warning", text: "peer unreachable", notes: { peer } }
+    : { level: "warning", text: "link relayed", notes: { peer, via: via.join(",") } }
+
+/** Reports peers, runners, cuts and voters. Build it before the engine, so that it sees the drain on shutdown. */
+export const cluster = (role: Role) =>
+  Layer.scopedDiscard(Effect.gen(function*() {
+    const [detector, known, routes, voters] = yield* Effect.all([FailureDetector, KnownRegistry, Routes, KnownVoters])
+    const [log, set, nowMs] = yield* Effect.all([OperatorLog.make, gauges(role), monotonic])
+
+    // Connections have their own rate limit, so a flapping peer cannot suppress the other events.
+    const logLink = yield* OperatorLog.make
+    const linked = new Map<PeerId, string>()
+    yield* detector.watch((change) =>
+      Effect.sync(() => {
+        if (change._tag === "up" && !linked.has(change.peer.peerId)) {
+          const { address, name, peerId } = change.peer
+          linked.set(peerId, name)
+          logLink({ level: "info", text: "peer connected", notes: { peer: name, address } })
+        } else if (change._tag === "down" && change.reason !== "renewed") {
+          const { peerId, reason } = change
+          logLink({ level: "info", text: "peer disconnected", notes: { peer: linked.get(peerId) ?? peerId, reason } })
+          linked.delete(peerId)
+        }
+      })
+    )
+
+    let before = empty
+    const learn = (): void => {
+      RegistryEvents.between(before, known.now).forEach(log)
+      before = known.now
+    }
+    learn()
+    known.watch(learn)
+
+    routes.watch((change) => change._tag !== "gone" && log(ofCut(change)))
+
+    const voterEvents = new VoterEvents()
+    const look = (): void => {
+      const [cuts, status] = [routes.cuts(), voters.status()]
+      const unreachable = cuts.filter(({ via }) => via.length === 0).length
+      set("peers_unreachable", unreachable)
+      set("peers_relayed", cuts.length - unreachable)
+      if (status === null) return
+      voterEvents.look(status, nowMs()).forEach(log)
+      set("voters_down", status.members.filter(({ isUp, role }) => role === "voter" && !isUp).length)
+      set("voter_failures_tolerated", status.survives)
+    }
+    look()
+    yield* organ("cluster monitor", every(lookEveryMs, Effect.sync(look)))
+  }))
+
+/** Reports whether the process is ready, and why not. */
+export const readiness = (role: Role) =>
+  Layer.scopedDiscard(Effect.gen(function*() {
+    const { notReady = Effect.succeed(null) } = yield* NodeStatus
+    const [log, set, nowMs] = yield* Effect.all([OperatorLog.make, gauges(role), monotonic])
+    const reasons = new Lasting<string>(notReadyAfterMs)
+    let isLoggedReady = false
+    const look = Effect.map(notReady, (now) => {
+      set("ready", Number(now === null))
+      for (const reason of reasons.look(now === null ? [] : [now], nowMs()).began) {
+        isLoggedReady = false
+        log({ level: "info", text: "not ready", notes: { role, reason } })
+      }
+      if (now !== null || isLoggedReady) return
+      isLoggedReady = true
+      log({ level: "info", text: "ready", notes: { role } })
+    })
+    yield* look
+    yield* organ("readiness monitor", every(lookEveryMs, look))
+  }))

@@ -1,0 +1,35 @@
+/** Lists the rooms of the whole cluster by asking every runner for its own. */
+import { Effect, Schema } from "effect"
+import { roomsMax } from "../../protocol/Event.ts"
+import { encodeBody } from "../../protocol/Frame.ts"
+import { bodyReader } from "../../protocol/Reading.ts"
+import type { RoomList } from "../../protocol/RoomList.ts"
+import { RoomSummary } from "../../protocol/Session.ts"
+import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { Calls } from "../links/Calls.ts"
+import { KnownRegistry } from "./KnownRegistry.ts"
+
+const readRooms = bodyReader(Schema.Array(RoomSummary).pipe(Schema.maxItems(roomsMax)))
+
+/** `own` returns this process's rooms. It is only run on a runner. */
+export const make = Effect.fnUntraced(function*(own: Effect.Effect<ReadonlyArray<RoomSummary>>) {
+  const [calls, known, self] = yield* Effect.all([Calls, KnownRegistry, NodeIdentity])
+  calls.serve("rooms", () => Effect.map(own, (rooms) => encodeBody(rooms.slice(0, roomsMax), "msgpack")))
+  return Effect.gen(function*(): Effect.fn.Return<RoomList> {
+    const { members } = known.now
+    const answers = yield* Effect.forEach(
+      members,
+      ({ peerId }) =>
+        peerId === self.peerId
+          ? own
+          : Effect.map(calls.ask(peerId, "rooms", new Uint8Array()), (body) => body && readRooms(body)),
+      { concurrency: "unbounded" }
+    )
+    return {
+      rooms: members
+        .flatMap(({ name, peerId }, at) => (answers[at] ?? []).map((room) => ({ ...room, host: peerId, runner: name })))
+        .sort((a, b) => a.room < b.room ? -1 : 1),
+      unanswered: members.filter((_, at) => answers[at] === null).map(({ name }) => name)
+    }
+  })
+})

@@ -1,0 +1,12 @@
+/** `GET /api/rooms` on a runner or gateway: the open rooms of all runners. */
+import { Schema } from "effect"
+import { Name } from "./Ids.ts"
+import { RoomSummary } from "./Session.ts"
+
+export const RoomList = Schema.Struct({
+  /** Each room, with the name of the runner that hosts it. */
+  rooms: Schema.Array(Schema.Struct({ ...RoomSummary.fields, runner: Name })),
+  /** The names of the runners whose rooms are missing because they did not answer. */
+  unanswered: Schema.Array(Name)
+})
+export type RoomList = typeof RoomList.Type

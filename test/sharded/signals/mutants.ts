@@ -1,0 +1,69 @@
+/** The mutants of the rules by which a cluster reports its health. */
+import { edit, type Mutant } from "../../mutation/Mutant.ts"
+import type { Scenario } from "./play.ts"
+
+const storing = "layers/runner/Storing.ts"
+const view = "layers/gateway/GatewayView.ts"
+
+export const mutants: ReadonlyArray<Mutant<Scenario>> = [
+  {
+    lacks: "an idle runner's test write",
+    edits: [edit(storing, "return isIdle ?", "return false ?")],
+    scenario: "failing writes of an idle runner",
+    caughtBy: /^shown: the log/
+  },
+  {
+    lacks: "judging reads and writes separately",
+    edits: [edit("core/standby/StorageHealth.ts", "this.streaks.delete(operation)", "this.streaks.clear()")],
+    scenario: "failing writes of an idle runner",
+    caughtBy: /^shown: the log/
+  },
+  {
+    lacks: "the storage's timeout",
+    edits: [edit(storing, "duration: answerWithinMs", "duration: 60_000")],
+    scenario: "hanging writes of an idle runner",
+    caughtBy: /^shown: the log/
+  },
+  {
+    lacks: "the all-clear of a storage problem",
+    edits: [edit(storing, "Effect.as(report(accessOf[operation]), answer)", "Effect.succeed(answer)")],
+    scenario: "failing writes of an idle runner",
+    caughtBy: /^clear: the log/
+  },
+  {
+    lacks: "a runner's readiness depending on its storage",
+    edits: [edit("layers/runner/RunnerEngine.ts", "notReady: trouble !== null", "notReady: false")],
+    scenario: "failing writes of an idle runner",
+    caughtBy: /^shown: the runner's readiness/
+  },
+  {
+    lacks: "a gateway's readiness depending on its runners",
+    edits: [edit("layers/gateway/GatewayEngine.ts", "problems.includes(null)", "true")],
+    scenario: "failing writes of an idle runner",
+    caughtBy: /^shown: the gateway's readiness/
+  },
+  {
+    lacks: "reporting a room that cannot open",
+    edits: [edit(view, "problemOf(owner) !== null", "!canHost(owner)")],
+    scenario: "a room that cannot open",
+    caughtBy: /^shown: a new room/
+  },
+  {
+    lacks: "sparing the rooms that play on",
+    edits: [edit("layers/gateway/AttachedRooms.ts", "last.atMs < sinceMs", "true")],
+    scenario: "a room that cannot open",
+    caughtBy: /^clear: a running room/
+  },
+  {
+    lacks: "reporting a lost voter",
+    edits: [edit("core/standby/VoterEvents.ts", "voters.filter(({ isUp }) => !isUp)", "[]")],
+    scenario: "the loss and return of voters",
+    caughtBy: /^shown: a voter/
+  },
+  {
+    lacks: "counting a runner without a lease as down",
+    edits: [edit(view, `problemOf(runner) === "storage"`, `problemOf(runner) !== "unreachable"`)],
+    scenario: "the loss and return of voters",
+    caughtBy: /^shown: the players' view/
+  }
+]

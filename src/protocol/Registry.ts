@@ -14,6 +14,8 @@ export const Shard = Schema.Int.pipe(Schema.between(0, shardCount - 1))
 /** Names the runners and shards of one game version: `v`, the version, `-` and a hash of the game's schemas. */
 export const ShardGroup = Schema.String.pipe(Schema.pattern(/^v\d{1,16}-\d{1,16}$/))
 
+const flag = Schema.optionalWith(Schema.Literal(true), { exact: true })
+
 /** A runner that asks to join. `peerId` identifies its address and port, and `process` identifies one run there. */
 export const Applicant = Schema.Struct({
   peerId: PeerId,
@@ -32,6 +34,8 @@ export const Member = Schema.Struct({
   isDraining: Schema.Boolean,
   /** Whether all other members know of this member. */
   isKnown: Schema.Boolean,
+  /** Set until it has held a room, as owner or standby. Until then it gets no allowance for an outage, so others need not wait one out. */
+  isUnused: flag,
   /** The registry version at which it was asked to prove that it is alive. Reset to 0 once it has. */
   challenged: Count
 })
@@ -80,11 +84,16 @@ export type LockChange = typeof LockChange.Type
  * or repeated.
  */
 export const Command = Schema.Union(
-  Schema.TaggedStruct("join", { applicant: Applicant, joined: Count, atMs: Count }),
-  Schema.TaggedStruct("say", { by: Count, what: Schema.Literal("known", "alive", "draining", "leaving") }),
+  Schema.TaggedStruct("join", { applicant: Applicant, joined: Count, atMs: Count, isUnused: flag }),
+  // `isUsed` also clears the member's `isUnused`.
+  Schema.TaggedStruct("say", {
+    by: Count,
+    what: Schema.Literal("known", "alive", "draining", "leaving"),
+    isUsed: flag
+  }),
   Schema.TaggedStruct("remove", { by: Count, whom: Count, cause: ReignCause }),
   Schema.TaggedStruct("challenge", { whom: Count }),
-  Schema.TaggedStruct("expel", { whom: Count, challenged: Count }),
+  Schema.TaggedStruct("expel", { whom: Count, challenged: Count, ifUnused: flag }),
   Schema.TaggedStruct("acquire", { by: Count, shards: Schema.Array(Shard).pipe(Schema.maxItems(shardCount)) }),
   Schema.TaggedStruct("change", { by: Count, changes: Schema.Array(LockChange).pipe(Schema.maxItems(shardCount)) })
 )

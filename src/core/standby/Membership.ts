@@ -5,7 +5,7 @@
  * A failed runner leaves in one of two ways. It is *removed* at once if most others miss it and all its shards have a
  * standby, which fences it off. Otherwise it is *challenged* in the storage and *expelled* if it does not answer within
  * its lease (Gray and Cheriton, 1989). A lease is renewed by reading the storage or, during a database outage, by
- * echoes from all other members.
+ * echoes from all other members. A runner that has never held a room has no use for echoes, and does without.
  *
  * Cuts that leave no route need three more rules. A member that answers a challenge but stays unreachable is challenged
  * again only after a pause. A member that alone has lost the storage says so, and is challenged. And a member that has
@@ -35,6 +35,8 @@ export type Health = ReadonlyMap<PeerId, "up" | "suspect">
 export class Membership {
   me: Member | undefined
   wantsToDrain = false
+  /** Whether this process has ever hosted a room or been the standby of one. */
+  isUsed = false
   private registry = empty
   private others: ReadonlyArray<Member> = []
   private readAtMs = -Infinity
@@ -99,6 +101,7 @@ export class Membership {
   hasLease(nowMs: number): boolean {
     if (this.hasResigned) return false
     if (nowMs - this.readAtMs < leaseMs) return true
+    if (this.me?.isUnused) return false
     return nowMs - this.readAtMs < this.outageMs &&
       this.others.every((other) => nowMs - this.echoedAtMs(other) < leaseMs)
   }
@@ -138,6 +141,7 @@ export class Membership {
     const { me, others, registry, self } = this
     if (me !== undefined && this.hasResigned) return { _tag: "say", by: me.number, what: "leaving" }
     if (me !== undefined && me.challenged !== 0) return { _tag: "say", by: me.number, what: "alive" }
+    if (me?.isUnused && this.isUsed) return { _tag: "say", by: me.number, what: "alive", isUsed: true }
     const [missing, withoutStorage] = [this.missing(), this.withoutStorage(nowMs)]
     for (const whom of this.answered.keys()) {
       if (![...missing, ...withoutStorage].some(({ number }) => number === whom)) this.answered.delete(whom)
@@ -148,9 +152,10 @@ export class Membership {
     ]
     if (against !== undefined) return against
     if (me === undefined) {
+      const isUnused = this.outageMs > 0 && !this.isUsed
       return missing.length > 0 || this.wantsToDrain || nowMs - (this.resignedAtMs ?? -Infinity) < rejoinAfterMs
         ? null
-        : { _tag: "join", applicant: self, joined: registry.joined, atMs: wallMs }
+        : { _tag: "join", applicant: self, joined: registry.joined, atMs: wallMs, ...(isUnused && { isUnused }) }
     }
     if (this.wantsToDrain && !me.isDraining) return { _tag: "say", by: me.number, what: "draining" }
     return !me.isKnown && others.every((other) => this.echoedAtMs(other) > -Infinity)
@@ -199,7 +204,7 @@ export class Membership {
       : null
   }
 
-  private expulsion({ challenged, number: whom }: Member, nowMs: number): Command | null {
+  private expulsion({ challenged, isUnused, number: whom }: Member, nowMs: number): Command | null {
     if (challenged === 0) {
       const last = this.answered.get(whom)
       return last !== undefined && nowMs - last.atMs < last.pauseMs ? null : { _tag: "challenge", whom }
@@ -207,7 +212,9 @@ export class Membership {
     // Other runners can keep their leases through echoes alone. That stops only if they know of this runner and miss
     // its echo; otherwise wait out the whole outage allowance.
     const isMissed = this.registry.members.some(({ isKnown, peerId }) => isKnown && peerId === this.self.peerId)
-    const waitMs = drift * Math.max(leaseMs, isMissed ? 0 : this.outageMs)
-    return nowMs - this.challenges.get(challenged)! >= waitMs ? { _tag: "expel", whom, challenged } : null
+    const waitMs = drift * Math.max(leaseMs, isMissed || isUnused ? 0 : this.outageMs)
+    if (nowMs - this.challenges.get(challenged)! < waitMs) return null
+    // The member may have ceased to be unused since this registry was read.
+    return { _tag: "expel", whom, challenged, ...(isUnused && !isMissed && { ifUnused: true }) }
   }
 }

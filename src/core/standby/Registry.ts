@@ -44,10 +44,12 @@ const withLocks = (
     : { ...registry, locks: { ...registry.locks, [group]: after } }
 }
 
-const withMember = (registry: Registry, member: Member, change: Partial<Member>): Registry => ({
+const withMember = (registry: Registry, member: Member, next: Member): Registry => ({
   ...registry,
-  members: registry.members.map((one) => one === member ? { ...one, ...change } : one)
+  members: registry.members.map((one) => one === member ? next : one)
 })
+
+const used = ({ isUnused: _, ...member }: Member): Member => member
 
 const without = (registry: Registry, { group, number }: Member, cause: ReignCause): Registry => {
   const { locks } = withLocks(registry, group, (lock, _, next) => {
@@ -63,7 +65,7 @@ const without = (registry: Registry, { group, number }: Member, cause: ReignCaus
 }
 
 /** Admits a runner. An existing member with the same address and port must be a dead process, and is removed. */
-const join = (registry: Registry, { applicant, atMs, joined }: CommandOf<"join">): Registry => {
+const join = (registry: Registry, { applicant, atMs, isUnused, joined }: CommandOf<"join">): Registry => {
   const before = registry.members.find(({ peerId }) => peerId === applicant.peerId)
   const rest = before === undefined ? registry : without(registry, before, "crash")
   if (joined !== registry.joined || rest.members.length >= membersMax) return registry
@@ -72,6 +74,7 @@ const join = (registry: Registry, { applicant, atMs, joined }: CommandOf<"join">
     number: joined + 1,
     isDraining: false,
     isKnown: before?.isKnown ?? false,
+    ...(isUnused && { isUnused }),
     challenged: 0
   }
   return { ...rest, foundedMs: rest.foundedMs || atMs, joined: member.number, members: [...rest.members, member] }
@@ -98,16 +101,20 @@ const changed = (registry: Registry, command: Command): Registry => {
     case "say":
       return command.what === "leaving"
         ? without(registry, member, "handover")
-        : withMember(registry, member, said[command.what])
+        : withMember(registry, member, { ...(command.isUsed ? used(member) : member), ...said[command.what] })
     // A suspicion can be wrong, so this is allowed only if nothing would be lost.
     case "remove":
       return memberOf(registry, command.by) && isCovered(registry, member)
         ? without(registry, member, command.cause)
         : registry
     case "challenge":
-      return member.challenged === 0 ? withMember(registry, member, { challenged: registry.version + 1 }) : registry
+      return member.challenged === 0
+        ? withMember(registry, member, { ...member, challenged: registry.version + 1 })
+        : registry
     case "expel":
-      return member.challenged === command.challenged ? without(registry, member, "silence") : registry
+      return member.challenged === command.challenged && (!command.ifUnused || member.isUnused)
+        ? without(registry, member, "silence")
+        : registry
     case "acquire":
       return withLocks(
         registry,

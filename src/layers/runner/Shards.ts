@@ -102,6 +102,7 @@ export class Shards {
   host(shard: OwnedShard, state: RoomState, first: ReadonlyArray<Draft>): HostedRoom {
     const room = new HostedRoom(this.ground, shard, this.reignOf(shard), state)
     this.rooms.set(state.room, room)
+    this.ground.membership.isUsed = true
     this.order(room, isWornOut(state) ? [...first, { _tag: "ended", why: "numbers" }] : first)
     return room
   }
@@ -179,6 +180,7 @@ export class Shards {
     ) {
       return reject(from, "an invalid room", rooms)
     }
+    if (rooms.length > 0) this.ground.membership.isUsed = true
     this.copies.keep(shard, { epoch, turn, step, rooms: new Map(rooms.map((state) => [state.room, state])) })
     this.unconfirmed.add(shard)
   }
@@ -191,6 +193,7 @@ export class Shards {
     for (const [at, log] of read.logs.entries()) {
       const shard = shardOf(group, log.room)
       if (!this.follows(from, shard, epochs[at]!)) continue
+      this.ground.membership.isUsed = true
       if (this.copies.follow(shard, epochs[at]!, steps[at]!, log) === "differs") measure("desyncs", 1)
       this.unconfirmed.add(shard)
     }

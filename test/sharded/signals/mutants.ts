@@ -55,6 +55,15 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^clear: a running room/
   },
   {
+    lacks: "the outage allowance of a runner that is only a standby",
+    edits: [
+      edit("layers/runner/Shards.ts", "if (rooms.length > 0) this.ground", "if (false) this.ground"),
+      edit("layers/runner/Shards.ts", "this.ground.membership.isUsed = true\n      if (this.copies", "if (this.copies")
+    ],
+    scenario: "a room that cannot open",
+    caughtBy: /^clear: a running room/
+  },
+  {
     lacks: "reporting a lost voter",
     edits: [edit("core/standby/VoterEvents.ts", "voters.filter(({ isUp }) => !isUp)", "[]")],
     scenario: "the loss and return of voters",

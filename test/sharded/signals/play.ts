@@ -45,8 +45,8 @@ const isOpenIn = (lines: ReadonlyArray<string>, problem: RegExp, allClear: RegEx
 
 type Fault = Effect.Effect<never, ClusterStorageError>
 
-/** One runner on a storage that behaves like a database, and a gateway. */
-const onDatabase = Effect.gen(function*() {
+/** Runners on a storage that behaves like a database, and a gateway. */
+const onDatabase = Effect.fnUntraced(function*(count: number) {
   const faults: { read?: Fault | undefined; write?: Fault | undefined } = {}
   const breakable = Layer.effect(
     ClusterStorage,
@@ -59,14 +59,14 @@ const onDatabase = Effect.gen(function*() {
     }))
   )
   const machines = yield* fleet((peerId) => Layer.provide(breakable, raftOf(1)(peerId)))
-  const [runner, gateway] = [yield* machines.runner(), yield* machines.gateway()]
-  yield* settle([runner])
-  return { faults, gateway, runner }
+  const [runners, gateway] = [yield* Effect.replicateEffect(machines.runner(), count), yield* machines.gateway()]
+  yield* settle(runners)
+  return { faults, gateway, runner: runners[0]! }
 })
 
 const unwritable = (fault: Fault) =>
   Effect.fnUntraced(function*(lines: ReadonlyArray<string>) {
-    const { faults, gateway, runner } = yield* onDatabase
+    const { faults, gateway, runner } = yield* onDatabase(1)
     const signals = {
       "the log": isOpenIn(lines, /storage problem.* access=write/, /storage recovered.* access=write/),
       "the runner's readiness": isNotReady(runner),
@@ -85,7 +85,7 @@ export const scenarios = {
   "hanging writes of an idle runner": unwritable(Effect.never),
 
   "a room that cannot open": Effect.fnUntraced(function*() {
-    const { faults, gateway } = yield* onDatabase
+    const { faults, gateway } = yield* onDatabase(2)
     const view = Effect.orDie(Effect.flatten(Stream.runHead(Context.get(gateway.services, GameClient).cluster)))
     const isUnavailable = (room: string) =>
       Effect.map(view, ({ unavailableRooms = [] }) => unavailableRooms.some((one) => one === room))

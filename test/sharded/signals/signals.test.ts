@@ -19,12 +19,10 @@ import { RoomPlacement } from "../../../src/services/RoomPlacement.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import * as Halt from "../../../src/web/app/play/Halt.ts"
 import { fleet, raftOf, settle, until } from "../fleet.ts"
-import { logTo, play, type Scenario, scenarios } from "./play.ts"
+import { logTo } from "./play.ts"
 
 const run = (body: Effect.Effect<unknown, unknown, Scope.Scope>) =>
   VirtualTime.runSync(Logger.withMinimumLogLevel(body, LogLevel.Fatal))
-
-it.each(Object.keys(scenarios) as Array<Scenario>)("the signals follow %s", (name) => assert.isNull(play(name, 0)))
 
 it("the status, readiness and players' view follow the loss of voters", () =>
   run(Effect.gen(function*() {

@@ -2,8 +2,8 @@
  * Framing for byte streams: a 4-byte big-endian length, followed by a body of that length. Datagrams and WebSocket
  * messages are bodies without the length.
  *
- * A body's first byte gives its format: 0 is MessagePack, 1 is JSON (for debugging), 2 is reserved for encrypted
- * bodies, 3 and 7 are views (`ViewBits`), and 4 to 6 are packed events and their acknowledgements (`LinkBody`). Every
+ * A body's first byte gives its format: 0 is MessagePack, 1 is JSON (for debugging), 2 is an encrypted record (in
+ * private clusters), 3 and 7 are views (`ViewBits`), and 4 to 6 are packed events and their acknowledgements (`LinkBody`). Every
  * frame names its own format, so nodes that write MessagePack and JSON can work together.
  */
 import { Packr } from "msgpackr/pack"
@@ -21,6 +21,7 @@ export const lengthBytes = 4
 
 const formatMsgpack = 0
 const formatJson = 1
+export const formatSealed = 2
 export const formatView = 3
 export const formatPacked = 4
 export const formatPackedAsking = 5

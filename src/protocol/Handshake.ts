@@ -4,8 +4,8 @@
  * small packets (a VPN, a wrong MTU), and a link over one would carry heartbeats but no room state. So `hello` and
  * `welcome` are padded, like QUIC's first packets (RFC 9000, section 14.1).
  *
- * The nonces, the authentication suite and the proof leave room for adding keys without a new protocol. The only suite
- * is `none`.
+ * In a private cluster these messages follow a Noise handshake and are encrypted. `auth` is always `none` and `proof`
+ * always null.
  */
 import { Schema } from "effect"
 import { IpAddress, Port } from "./Discovery.ts"

@@ -3,6 +3,7 @@
  */
 import { Context, type Effect } from "effect"
 import type { Beat } from "../protocol/Beat.ts"
+import type { PeerId } from "../protocol/Ids.ts"
 import { unbound } from "./Discovery.ts"
 import type { Peer } from "./PeerLinks.ts"
 import { Told } from "./Told.ts"
@@ -10,7 +11,20 @@ import { Told } from "./Told.ts"
 /** The heartbeat socket could not be opened. `detail` names the port or address and says what to do. */
 export class BeatError extends Told<BeatError>()("BeatError", unbound) {}
 
+/** Encrypts and authenticates the heartbeats of a private cluster, with the keys of each peer's link. */
+export interface BeatSeals {
+  /** Returns the datagram to send, or null if the peer has no link. */
+  seal(to: PeerId, body: Uint8Array): Uint8Array | null
+  /** Returns null if the datagram is forged, altered, repeated or older than one already opened. */
+  open(datagram: Uint8Array): { readonly from: PeerId; readonly body: Uint8Array } | null
+}
+
 export interface Beats {
+  /**
+   * In a private cluster, the links call this once, and every datagram must then pass through the seals. A channel
+   * without it is not used there: heartbeats travel on the links instead.
+   */
+  readonly protect?: ((seals: BeatSeals) => void) | undefined
   /** The port on which this node receives heartbeats, or null if it has none. */
   readonly port: number | null
   /**

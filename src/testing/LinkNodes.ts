@@ -10,6 +10,7 @@ import { type Announcement, protocolVersion } from "../protocol/Discovery.ts"
 import { bodyBytesMax, FrameSplitter } from "../protocol/Frame.ts"
 import type { HandshakeMessage, Introduction } from "../protocol/Handshake.ts"
 import { PeerId } from "../protocol/Ids.ts"
+import type { Invitation } from "../protocol/Invitation.ts"
 import { encodeMessage } from "../protocol/LinkBody.ts"
 import { Application } from "../services/Application.ts"
 import type { BeatChannel } from "../services/BeatChannel.ts"
@@ -28,6 +29,8 @@ export interface NodeOptions {
   readonly game?: string
   readonly gameVersion?: number
   readonly format?: "msgpack" | "json"
+  /** Makes the node part of a private cluster. */
+  readonly invitation?: Invitation
   /** Static addresses to dial. */
   readonly places?: ReadonlyArray<Place>
   /**
@@ -215,7 +218,7 @@ export class World {
         Layer.provideMerge(Layer.mergeAll(
           MessageQueuesBounded.layer,
           NodeIdentityFixed.layer({ peerId: idOf(n), incarnation }),
-          ClusterConfig.layer({ cluster }),
+          ClusterConfig.layer({ cluster, invitation: options.invitation }),
           Application.layer({ name: game, version: gameVersion }),
           Layer.succeed(Discovery, this.discovery(options))
         ))

@@ -3,6 +3,7 @@ import { Effect } from "effect"
 import { strict as assert } from "node:assert"
 import { protocolVersion } from "../protocol/Discovery.ts"
 import { Epoch, mainRoom } from "../protocol/Ids.ts"
+import * as Invitation from "../protocol/Invitation.ts"
 import { type Describe, large, probe, type Test } from "./LinkMessages.ts"
 import { idOf, linkedTo, pair, receive, type TestNode } from "./LinkNodes.ts"
 
@@ -44,6 +45,17 @@ export const messages = (test: Test, describe: Describe): void => {
       assert.deepStrictEqual(yield* receive(b, "replication", 1), [{ from: a.peerId, message }])
       yield* receive(b, "bully", 1)
       assert.strictEqual(a.told.length, 1)
+    })
+
+    test("of any size arrive in a private cluster too", function*(world) {
+      const invitation = Invitation.create()
+      const [a, b] = [yield* world.node({ n: 1, invitation }), yield* world.node({ n: 2, invitation })]
+      yield* Effect.all([linkedTo(a, 2), linkedTo(b, 1)])
+      const sent = [large(1), large(200_000), large(2)]
+      for (const [from, to] of [[a, b], [b, a]] as const) {
+        for (const message of sent) assert.ok(yield* from.links.send(to.peerId, "replication", message))
+        assert.deepStrictEqual((yield* receive(to, "replication", 3)).map(({ message }) => message), sent)
+      }
     })
 
     test("scoped to one room are not delivered to cluster-wide handlers", function*(world) {

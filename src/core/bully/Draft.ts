@@ -142,8 +142,18 @@ export class Draft {
 
   // ------------------------------------------------------------------ electing
 
+  /** Whether this node is a guest that has no match yet, so that hosting would found a game of its own. */
+  get awaitsMatch(): boolean {
+    return this.state.options.guest === true && this.moment.weight.seq === 0
+  }
+
+  private listen(): void {
+    this.enter({ _tag: "listening" }, this.state.options.listenMs)
+  }
+
   /** Sends ELECTION to the higher nodes among `candidates`, or claims if there are none. */
   elect(candidates: Iterable<PeerId> = livePeers(this.state)): void {
+    if (this.awaitsMatch) return this.listen()
     const higher = [...candidates].filter((id) => id > this.state.self && !this.isForeign(id))
     const isOverdue = !this.state.options.quorum && (this.state.deferrals ?? 0) >= deferralsMax
     if (higher.length === 0 || isOverdue) return this.claim(this.state.lossCause)
@@ -183,6 +193,7 @@ export class Draft {
    * members are those of the newest known reign, except for the one that a host adds or removes.
    */
   claim(cause: ReignCause, ended: ReadonlyArray<ReignRef> = [], members?: ReadonlyArray<PeerId>): void {
+    if (this.awaitsMatch) return this.listen()
     const live = livePeers(this.state)
     const { accepted, newest, options, self } = this.state
     // If a member has accepted a newer reign, consent to end this one does not cover what that member may hold.

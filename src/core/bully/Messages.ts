@@ -71,7 +71,8 @@ const onElection = (draft: Draft, from: PeerId, epoch: number): void => {
   draft.see(epoch)
   const { accepted, phase, self } = draft.state
   if (phase._tag === "hosting") return draft.tell(from)
-  if (from > self) return
+  // An OK promises a claim, which a guest without a match cannot make.
+  if (from > self || draft.awaitsMatch) return
   draft.send(from, { _tag: "ok", epoch: draft.state.highest })
   if (phase._tag !== "following") return
   // A host that asks for an election has given its reign up.

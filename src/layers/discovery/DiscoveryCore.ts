@@ -8,9 +8,11 @@ import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import type { DiscoveryService, Place } from "../../services/Discovery.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { organ, runner } from "../../services/Organs.ts"
+import { SecureRandom } from "../../services/SecureRandom.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import * as DiscoveryTable from "./DiscoveryTable.ts"
+import * as SealedCalls from "./SealedCalls.ts"
 
 /** Delays between the first announcements, in milliseconds. They are repeated quickly because datagrams can be lost. */
 const startPausesMs = [50, 100, 250]
@@ -37,7 +39,8 @@ export type Needs = NodeIdentity | ClusterConfig | Application
 
 export const make = Effect.fnUntraced(function*<Source>(carrier: Carrier<Source>) {
   const { incarnation, name, peerId } = yield* NodeIdentity
-  const { announceEveryMs, cluster } = yield* ClusterConfig
+  const { announceEveryMs, cluster, invitation } = yield* ClusterConfig
+  const seals = SealedCalls.ofNode(invitation, yield* SecureRandom)
   const application = yield* Application
   const clock = yield* Effect.clock
   const table = new DiscoveryTable.DiscoveryTable(
@@ -53,8 +56,9 @@ export const make = Effect.fnUntraced(function*<Source>(carrier: Carrier<Source>
   let announced: Place | null = null
   yield* Effect.addFinalizer(() => Effect.sync(() => [subscribers, namesakes].forEach((each) => each.end())))
 
-  const builderFor = (kind: Announcement["kind"], { port }: Place, proof?: string): DatagramBuilder => (address) =>
-    DiscoveryTable.encode(table.own(kind, { address, port }, proof))
+  const builderFor =
+    (kind: Announcement["kind"], { port }: Place, { seal } = seals[0], proof?: string): DatagramBuilder => (address) =>
+      seal(DiscoveryTable.encode(table.own(kind, { address, port }, proof)))
   const broadcast = (kind: Announcement["kind"], place: Place): Effect.Effect<void> =>
     Effect.sync(() => carrier.broadcast(builderFor(kind, place)))
 
@@ -73,8 +77,7 @@ export const make = Effect.fnUntraced(function*<Source>(carrier: Carrier<Source>
     }
   })
 
-  /** Handles any received datagram. `address` is its source address, or null if the sender is not reached that way. */
-  const receive = (datagram: Uint8Array, from: Source, address: string | null): void => {
+  const hear = (datagram: Uint8Array, seal: SealedCalls.Seal, from: Source, address: string | null): void => {
     const { announcement, answer, otherProtocol, proof, question = null } = table.receive(
       datagram,
       address,
@@ -82,9 +85,18 @@ export const make = Effect.fnUntraced(function*<Source>(carrier: Carrier<Source>
     )
     const warning = otherProtocol && otherProtocols.add(otherProtocol)
     if (warning) run(warning)
-    if (answer && announced !== null) carrier.reply(builderFor("answer", announced, proof), from)
-    if (question !== null) carrier.reply(() => DiscoveryTable.encode(question), from)
+    if (answer && announced !== null) carrier.reply(builderFor("answer", announced, seal, proof), from)
+    if (question !== null) carrier.reply(() => seal.seal(DiscoveryTable.encode(question)), from)
     if (announcement !== null) (announcement.peerId === peerId ? namesakes : subscribers).publish(announcement)
+  }
+  /** Handles any received datagram. `address` is its source address, or null if the sender is not reached that way. */
+  const receive = (datagram: Uint8Array, from: Source, address: string | null): void => {
+    for (const seal of seals) {
+      const call = seal.open(datagram)
+      if (call !== null) return hear(call, seal, from, address)
+    }
+    // Open and private clusters may share a network, so each other's datagrams do not count as invalid.
+    if (!SealedCalls.isSealed(datagram) && DiscoveryTable.decode(datagram) === null) table.rejected += 1
   }
   const service: DiscoveryService = {
     announce: (place) =>

@@ -4,6 +4,7 @@ import * as Founding from "../../core/group/Founding.ts"
 import { heardStage } from "../../core/group/Stage.ts"
 import { initial } from "../../core/raft/Configuration.ts"
 import { fresh } from "../../core/raft/Entry.ts"
+import type { ClusterSettings } from "../../services/ClusterConfig.ts"
 import type { RaftStorageError } from "../../services/RaftStorage.ts"
 import type { GroupLifecycle } from "./GroupLifecycle.ts"
 import type { GroupMembership } from "./GroupMembership.ts"
@@ -17,7 +18,11 @@ import type { GroupState } from "./GroupState.ts"
  */
 const forgottenMs = 3_000
 
-export const make = (state: GroupState, { begin, found, leave, recover }: GroupLifecycle, listenMs: number) => {
+export const make = (
+  state: GroupState,
+  { begin, found, leave, recover }: GroupLifecycle,
+  { guest, listenMs }: Pick<ClusterSettings, "guest" | "listenMs">
+) => {
   const { peers, nowMs, options, self } = state
 
   return {
@@ -39,7 +44,7 @@ export const make = (state: GroupState, { begin, found, leave, recover }: GroupL
         case "wait":
           return Effect.void
         case "found":
-          return found
+          return guest === true && !state.hasGiven && state.guard.seq() === 0 ? Effect.void : found
         case "ask":
           return state.ask(step.leader, step.group, "fresh")
       }

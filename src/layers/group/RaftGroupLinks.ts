@@ -30,7 +30,7 @@ const lookEveryMs = 50
 
 const make = Effect.fnUntraced(function*(given: Partial<Options>) {
   const options: Options = { ...defaults, ...given }
-  const { listenMs } = yield* ClusterConfig
+  const config = yield* ClusterConfig
   const { peerId: self } = yield* NodeIdentity
   const links = yield* PeerLinks
   const queues = yield* MessageQueues
@@ -44,7 +44,7 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
   const state = new GroupState(self, options, links, nowMs, look)
   const { peers } = state
   const lifecycle = yield* GroupLifecycle.make(state)
-  const following = GroupFollowing.make(state, lifecycle, listenMs)
+  const following = GroupFollowing.make(state, lifecycle, config)
   const lead = GroupLeading.make(state)
 
   let standing: GroupStanding | null = null

@@ -39,13 +39,15 @@ const make = Effect.fnUntraced(function*({ address, port = 0 }: Options) {
   const lost = () => {}
   return {
     port: socket.address().port,
-    send: ({ address, beatPort }, beat) =>
+    send: ({ address, beatPort, peerId }, beat) =>
       beatPort === null
         ? Effect.succeed(false)
         : Effect.sync(() => {
-          socket.send(BeatIntake.encode(beat), beatPort, address, lost)
-          return true
+          const datagram = intake.encode(peerId, beat)
+          if (datagram !== null) socket.send(datagram, beatPort, address, lost)
+          return datagram !== null
         }),
+    protect: intake.protect,
     take: intake.take,
     rejected: intake.rejected
   } satisfies BeatChannel["Type"]

@@ -1,7 +1,7 @@
 /**
  * Decodes heartbeat datagrams on any transport. Anything that is not a heartbeat for this node is counted and dropped.
  * Each datagram ends with a four-byte checksum, because one corrupted sequence number would make all later heartbeats
- * look old.
+ * look old. In a private cluster it is encrypted and authenticated instead.
  */
 import { Chunk, Effect, Mailbox } from "effect"
 import { crc32c } from "../../core/udp/Crc32c.ts"
@@ -9,7 +9,9 @@ import { viewOf } from "../../core/udp/Packet.ts"
 import { Beat, beatBytesMax } from "../../protocol/Beat.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
+import type { BeatSeals } from "../../services/BeatChannel.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 
@@ -40,17 +42,31 @@ export const encode = (beat: Beat): Uint8Array => sealed(encodeBody(beat, "msgpa
 
 export const make = Effect.gen(function*() {
   const { peerId } = yield* NodeIdentity
-  const { cluster } = yield* ClusterConfig
+  const { cluster, invitation } = yield* ClusterConfig
   const inbox = yield* Mailbox.make<Beat>({ capacity: waitingMax, strategy: "dropping" })
   let rejected = 0
+  let seals: BeatSeals | null = null
+
+  const privateBeatOf = (datagram: Uint8Array): Beat | null => {
+    const proven = seals?.open(datagram) ?? null
+    const beat = proven && readBeat(proven.body)
+    return beat?.from === proven?.from ? beat : null
+  }
 
   const beatOf = (datagram: Uint8Array): Beat | null => {
+    if (invitation !== undefined) return privateBeatOf(datagram)
     if (datagram.length > beatBytesMax) return null
     const body = opened(datagram)
     return body && readBeat(body)
   }
 
   return {
+    protect: (given: BeatSeals): void => {
+      seals = given
+    },
+    /** The datagram for a heartbeat, or null if it cannot be encrypted for that peer. */
+    encode: (to: PeerId, beat: Beat): Uint8Array | null =>
+      invitation === undefined ? encode(beat) : seals?.seal(to, encodeBody(beat, "msgpack")) ?? null,
     /** Handles any received datagram. */
     receive: (datagram: Uint8Array): void => {
       const beat = beatOf(datagram)

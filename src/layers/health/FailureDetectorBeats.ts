@@ -9,7 +9,7 @@ import { TooSlow } from "../../core/health/TooSlow.ts"
 import type { Beat } from "../../protocol/Beat.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
-import { BeatChannel } from "../../services/BeatChannel.ts"
+import { BeatChannel, type Beats } from "../../services/BeatChannel.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { FailureDetector, type HealthChange, type PeerHealth } from "../../services/FailureDetector.ts"
 import { Invariants } from "../../services/Invariants.ts"
@@ -62,6 +62,18 @@ const beatsOf = (self: PeerId, { peers, sent }: Health.State<Peer>): ReadonlyMap
     ...Array.from(peers).flatMap(([id, { heardNumber, suspect }]) => suspect ? [] : [[id, heardNumber] as const])
   ])
 
+/** A private cluster never falls back to plain text, even on links or a channel that predate encryption. */
+const usableChannel: Effect.Effect<Beats, never, BeatChannel | ClusterConfig | PeerLinks> = Effect.gen(function*() {
+  const channel = yield* BeatChannel
+  if ((yield* ClusterConfig).invitation === undefined) return channel
+  if ((yield* PeerLinks).admission === undefined) {
+    return yield* Effect.dieMessage(
+      "These links cannot be encrypted. Build them with PeerLinksOver, or remove the invitation."
+    )
+  }
+  return channel.protect === undefined ? { ...channel, send: () => Effect.succeed(false), take: Effect.never } : channel
+})
+
 export const layer = Layer.scoped(
   FailureDetector,
   Effect.gen(function*() {
@@ -69,7 +81,7 @@ export const layer = Layer.scoped(
     const identity = yield* NodeIdentity
     const links = yield* PeerLinks
     const queues = yield* MessageQueues
-    const channel = yield* BeatChannel
+    const channel = yield* usableChannel
     const { ranMs } = yield* Stalls
     const presence = yield* TabPresence
     const [invariants, tap] = [yield* Invariants, yield* MessageTap]

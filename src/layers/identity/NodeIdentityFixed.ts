@@ -10,7 +10,14 @@ export interface Options extends Partial<Omit<Identity, "peerId" | "accept">> {
 
 /** By default the name is derived from the id, the incarnation is 0, and no reign was accepted before. */
 export const make = (
-  { acceptedBefore = null, incarnation = 0, peerId, name = `node-${peerId.slice(0, 4)}` }: Options
-): Identity => ({ peerId: PeerId.make(peerId), name, incarnation, acceptedBefore, accept: () => Effect.void })
+  { acceptedBefore = null, incarnation = 0, keyPair, peerId, name = `node-${peerId.slice(0, 4)}` }: Options
+): Identity => ({
+  peerId: PeerId.make(peerId),
+  name,
+  incarnation,
+  acceptedBefore,
+  accept: () => Effect.void,
+  ...keyPair && { keyPair }
+})
 
 export const layer = (options: Options) => Layer.sync(NodeIdentity, () => make(options))

@@ -1,8 +1,10 @@
 /** A new identity on every start. */
 import { Layer } from "effect"
-import { randomUUID } from "node:crypto"
+import { randomBytes } from "node:crypto"
 import { hostname } from "node:os"
-import { nameOf, PeerId } from "../../protocol/Ids.ts"
+import { idOfKey } from "../../core/noise/KeyedId.ts"
+import { keyBytes, keyPairOf } from "../../core/noise/KeyPair.ts"
+import { nameOf, type PeerId } from "../../protocol/Ids.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import * as NodeIdentityFixed from "./NodeIdentityFixed.ts"
 
@@ -20,9 +22,10 @@ export const defaultName = (peerId: PeerId): string => {
   return `${machine === "" ? "node" : machine}-${peerId.slice(0, 4)}`
 }
 
-/** The id comes from the system's generator, because Effect's has only a 32-bit seed. `accept` stores nothing. */
+/** The id is the hash of a key from the system's secure generator. `accept` stores nothing. */
 export const layer = ({ name }: Options = {}): Layer.Layer<NodeIdentity> =>
   Layer.sync(NodeIdentity, () => {
-    const peerId = PeerId.make(randomUUID())
-    return NodeIdentityFixed.make({ peerId, name: name ?? defaultName(peerId) })
+    const keyPair = keyPairOf(randomBytes(keyBytes))
+    const peerId = idOfKey(keyPair.publicKey)
+    return NodeIdentityFixed.make({ peerId, keyPair, name: name ?? defaultName(peerId) })
   })

@@ -1,7 +1,9 @@
 /** An identity stored in a directory together with the accepted reign, so that both survive a restart. */
 import { Effect, Either, Layer, Schema, type Scope } from "effect"
-import { randomUUID } from "node:crypto"
+import { randomBytes } from "node:crypto"
 import { join } from "node:path"
+import { idOfKey } from "../../core/noise/KeyedId.ts"
+import { keyBytes, keyPairOf } from "../../core/noise/KeyPair.ts"
 import { Count, PeerId } from "../../protocol/Ids.ts"
 import { compare, equals, Reign } from "../../protocol/Reign.ts"
 import { formatOfJson, tooNew } from "../../protocol/StoredFormat.ts"
@@ -20,7 +22,9 @@ const Kept = Schema.Struct({
   hostless: Schema.Literal(1),
   peerId: PeerId,
   incarnation: Count,
-  reign: Schema.NullOr(Reign)
+  reign: Schema.NullOr(Reign),
+  /** The X25519 secret key. Earlier releases stored none. */
+  secretKey: Schema.optionalWith(Schema.String.pipe(Schema.pattern(/^[0-9a-f]{64}$/)), { exact: true })
 })
 type Kept = typeof Kept.Type
 
@@ -93,9 +97,11 @@ const make = Effect.fnUntraced(function*(
     )
 
   const before = yield* read(directory)
+  const secretKey = before?.secretKey ?? randomBytes(keyBytes).toString("hex")
+  const keyPair = keyPairOf(Buffer.from(secretKey, "hex"))
   let kept: Kept = before === null
-    ? { hostless: 1, peerId: PeerId.make(randomUUID()), incarnation: 1, reign: null }
-    : { ...before, incarnation: before.incarnation + 1 }
+    ? { hostless: 1, peerId: idOfKey(keyPair.publicKey), incarnation: 1, reign: null, secretKey }
+    : { ...before, incarnation: before.incarnation + 1, secretKey }
   yield* attempt("unwritable", `${directory} cannot be cleaned up`, () => WholeFile.sweep(directory, fileName))
   yield* save(kept)
 
@@ -110,6 +116,7 @@ const make = Effect.fnUntraced(function*(
   })
   return {
     peerId: kept.peerId,
+    keyPair,
     name: name ?? defaultName(kept.peerId),
     incarnation: kept.incarnation,
     acceptedBefore: before?.reign ?? null,
@@ -121,7 +128,7 @@ const sameMembers = (a: Reign, b: Reign): boolean =>
   a.members.length === b.members.length && a.members.every((member, i) => member === b.members[i])
 
 /**
- * The identity stored in a directory: the id from the first start, an incarnation that grows by one with each start,
+ * The identity stored in a directory: the id and key from the first start, an incarnation that grows by one with each start,
  * and the newest accepted reign. Each change is synced to disk before it takes effect. Fails with `IdentityError` if
  * another process uses the directory, or if the file cannot be read, written or parsed.
  */

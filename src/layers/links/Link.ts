@@ -1,4 +1,5 @@
 /** One connection to a peer: in its handshake, up, or closed. Synchronous; owned by a `LinkMesh`. */
+import type { NoiseHandshake, Session } from "../../core/noise/Handshake.ts"
 import { Newcomers } from "../../core/Twins.ts"
 import type { Carriers } from "../../core/Ways.ts"
 import { type DeliveryClass, deliveryOf } from "../../protocol/Conversation.ts"
@@ -19,6 +20,7 @@ import {
   refusalOfHello,
   type Role
 } from "./LinkProtocol.ts"
+import { SealedLink } from "./SealedLink.ts"
 
 /** The transport's side of a link: it moves frames from the link's outbox to the network. */
 export interface Wire {
@@ -91,24 +93,42 @@ export class Link implements LinkEnd {
   private readonly splitter = new FrameSplitter(strangerBodyBytesMax)
   /** The transport's side. Assigned before the first event. */
   wire!: Wire
+  readonly outbox: Outbox
+  /** Null in an open cluster. */
+  private readonly sealed: SealedLink | null
 
   /**
    * `expected` is the peer that a dialer hopes to reach, and `serial` is the mesh's event counter when the connection
-   * began. `settled` is called once with the result of the handshake.
+   * began. `settled` is called once with the result of the handshake. With `noise`, everything on the wire is encrypted.
    */
   constructor(
     private readonly owner: LinkOwner,
     readonly role: Role,
     readonly expected: PeerId | null,
-    readonly outbox: Outbox,
+    outbox: Outbox,
     readonly serial: number,
     me: Introduction,
     private settled: ((outcome: DialOutcome) => void) | null,
     /** The peers that relay this link; empty for a direct link. */
-    readonly via: Carriers
+    readonly via: Carriers,
+    noise?: NoiseHandshake
   ) {
+    this.sealed = noise === undefined ? null : new SealedLink(noise, role === "dialer", outbox, {
+      stream: (bytes) => {
+        this.splitter.feed(bytes, this.body)
+        return this.phase !== "over"
+      },
+      hint: (body) => this.hint(body),
+      wake: () => this.wire.wake()
+    })
+    this.outbox = this.sealed?.outbox ?? outbox
     this.numbers.sent = firstNumber(me)
     this.handshake = new Handshake(role, me, (other, stage) => owner.judge(this, other, stage))
+  }
+
+  /** The result of the Noise handshake. Null before it has finished, and in an open cluster. */
+  get session(): Session | null {
+    return this.sealed?.session ?? null
   }
 
   /** Queues a frame for the wire, and reports to the owner whether the outbox accepted it. */
@@ -141,15 +161,21 @@ export class Link implements LinkEnd {
     if (this.phase === "over") return
     this.bytesIn += chunk.length
     try {
-      this.splitter.feed(chunk, this.body)
+      if (this.sealed === null) this.splitter.feed(chunk, this.body)
+      else this.sealed.receive(chunk)
     } catch (error) {
       const { message } = error instanceof FrameError ? error : tell(error)
       this.owner.broken(this, message)
     }
   }
 
-  /** A hint can overtake the handshake, so it is dropped until the link is up. */
   receiveHint(body: Uint8Array): void {
+    if (this.sealed === null) this.hint(body)
+    else this.sealed.receiveHint(body)
+  }
+
+  /** A hint can overtake the handshake, so it is dropped until the link is up. */
+  private hint(body: Uint8Array): void {
     if (this.phase !== "up") return
     let incoming: Incoming | string
     try {

@@ -5,43 +5,34 @@
 import { Cause, Effect, FiberId, Iterable } from "effect"
 import { type Source, sourceOf } from "../../core/admission/Source.ts"
 import { WaitingRoom } from "../../core/admission/WaitingRoom.ts"
-import { processOf } from "../../core/Twins.ts"
 import type { Carriers } from "../../core/Ways.ts"
 import { type Conversation, deliveryOf, type MessageOf } from "../../protocol/Conversation.ts"
-import { protocolVersion, type Unanswered } from "../../protocol/Discovery.ts"
+import type { Unanswered } from "../../protocol/Discovery.ts"
 import { bodyBytesMax, type Format } from "../../protocol/Frame.ts"
 import type { HandshakeMessage, Introduction } from "../../protocol/Handshake.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { encodeMessage } from "../../protocol/LinkBody.ts"
 import { AddressLimits, usual } from "../../services/AddressLimits.ts"
-import { Application } from "../../services/Application.ts"
 import { BeatChannel } from "../../services/BeatChannel.ts"
-import { ClientPort } from "../../services/ClientPort.ts"
-import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import type { Place } from "../../services/Discovery.ts"
 import { MessageQueues, type Offered, type Queues } from "../../services/MessageQueues.ts"
-import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { Organs, runner } from "../../services/Organs.ts"
 import { carriersOf } from "../../services/PeerLinks.ts"
 import type { DownReason, LinkChange, Links, Peer } from "../../services/PeerLinks.ts"
-import { SharedPage } from "../../services/SharedPage.ts"
 import { MessageTap, type Tap } from "../../services/Tracing.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import * as Networks from "../sockets/Networks.ts"
 import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import { Affiliation, type AffiliationService } from "./Affiliation.ts"
 import { type DialOutcome, Link, type LinkEnd, type LinkOwner, type Wire } from "./Link.ts"
-import {
-  handshakeTimeoutMs,
-  type Incoming,
-  otherProtocolOf,
-  type Refusal,
-  type Role,
-  type Stage
-} from "./LinkProtocol.ts"
+import { handshakeTimeoutMs, type Incoming, type Refusal, type Role, type Stage } from "./LinkProtocol.ts"
 import { LinkRelay } from "./LinkRelay.ts"
 import * as LinkRules from "./LinkRules.ts"
+import * as OwnIntroduction from "./OwnIntroduction.ts"
+import * as Privacy from "./Privacy.ts"
 import * as ProvenPlace from "./ProvenPlace.ts"
+import { RefusalLog } from "./RefusalLog.ts"
+import { SealedBeats } from "./SealedBeats.ts"
 import * as TwinCheck from "./TwinCheck.ts"
 
 /** How long a peer must wait to reconnect after this node has dropped it, in milliseconds. */
@@ -80,6 +71,8 @@ export interface MeshOptions {
   readonly perAddressMax?: number | undefined
   readonly tap?: Tap | null
   readonly affiliation?: AffiliationService
+  /** Set in a private cluster. */
+  readonly privacy?: Privacy.Privacy | undefined
   readonly otherProtocols?: OtherProtocols.OtherProtocols
 }
 
@@ -101,7 +94,9 @@ export class LinkMesh implements LinkOwner {
   /** Peers whose link needs replacing. They are dialled as if they had no link. */
   private readonly stale = new Set<PeerId>()
   private readonly renewals = new Subscribers<PeerId>("renewed links", changesMax, "sliding")
-  private readonly warned = new Set<string>()
+  private readonly refusals: RefusalLog
+  /** Used only in a private cluster. */
+  readonly beats = new SealedBeats(this.links, this.pending)
   private readonly relay: LinkRelay
   private serial = 0
   private closed = false
@@ -109,12 +104,13 @@ export class LinkMesh implements LinkOwner {
 
   constructor(
     private readonly options: MeshOptions,
-    private readonly me: Omit<Introduction, "nonce" | "address">,
+    private readonly me: OwnIntroduction.OwnIntroduction,
     private readonly queues: Queues,
     private readonly nowNanos: () => bigint,
     private readonly fork: Fork,
     attach: LinkMesh["begin"]
   ) {
+    this.refusals = new RefusalLog(options.otherProtocols)
     this.relay = new LinkRelay({
       peerId: me.peerId,
       nowMs: () => Number(nowNanos()) / 1e6,
@@ -145,7 +141,8 @@ export class LinkMesh implements LinkOwner {
   ): Link {
     const [address] = Networks.addressesOf(this.options.place.address)
     const me = { ...this.me, ...this.options.affiliation?.introduce(), address, nonce: this.options.nonce() }
-    const link = new Link(this, role, expected, this.queues.outbox(), ++this.serial, me, settled, via)
+    const noise = this.options.privacy?.handshake(role)
+    const link = new Link(this, role, expected, this.queues.outbox(), ++this.serial, me, settled, via, noise)
     link.wire = wire(link)
     if (this.closed) {
       this.drop(link, "this node is leaving", "destroy")
@@ -239,6 +236,8 @@ export class LinkMesh implements LinkOwner {
   // ------------------------------------------------------------------------------------------------ the link's owner
 
   judge(link: Link, other: Introduction, stage: Stage): Refusal | null {
+    const barred = this.options.privacy?.judge(link, other) ?? null
+    if (barred !== null) return barred
     if (other.peerId === this.me.peerId) return TwinCheck.ofSelf(this.twinOwner, link.handshake.me, other, stage)
     const foreign = this.options.affiliation?.judge(other) ?? null
     if (foreign !== null) return { reason: "settings", detail: foreign }
@@ -325,7 +324,7 @@ export class LinkMesh implements LinkOwner {
   }
 
   up(link: Link, other: Introduction, say: HandshakeMessage | null): void {
-    const peer = peerOf(other, link, this.me.page)
+    const peer = { ...peerOf(other, link, this.me.page), ...link.session && { key: Privacy.keyOf(link) } }
     const { name, peerId } = peer
     const before = this.links.get(peerId)
     if (before !== undefined) this.giveWay(before, link, other)
@@ -344,6 +343,7 @@ export class LinkMesh implements LinkOwner {
    */
   private giveWay(before: Link, link: Link, other: Introduction): void {
     const renewed = before.peer!.incarnation === other.incarnation
+    if (link.session !== null) this.beats.replaced(before, link)
     const dialled = renewed && link.role === "dialer"
     this.end(before, renewed ? "renewed" : "replaced", "reconnected", dialled ? "later" : "end")
   }
@@ -352,8 +352,8 @@ export class LinkMesh implements LinkOwner {
     if (ours) {
       if (LinkRules.isForeign(refusal)) this.counters.framesRejected += 1
       link.say({ _tag: "refused", reason: refusal.reason, detail: refusal.detail.slice(0, 256) })
-    }
-    this.logRefusal(link, refusal, ours)
+    } else this.options.privacy?.refusedBy(link, refusal)
+    this.fork(this.refusals.add(link, refusal, ours))
     const isTwin = refusal.reason === "twin" && !ours && link.handshake.other !== null && this.me.incarnation > 0
     if (isTwin) this.twinOwner.stop(refusal.detail)
     if (link.phase === "up") return this.end(link, "closed", `refused: ${refusal.reason}`)
@@ -402,6 +402,7 @@ export class LinkMesh implements LinkOwner {
   readonly service = (): Links => ({
     place: this.options.place,
     isReadable: this.options.format === "json",
+    admission: this.options.privacy?.admission(this.links, this.twinOwner.expel),
     peers: Effect.sync(() => Array.from(this.links.values(), (link) => link.peer!)),
     changes: this.subscribers.stream(() => this.ups()),
     watch: (observer) => this.subscribers.watch(() => this.ups(), observer),
@@ -524,23 +525,6 @@ export class LinkMesh implements LinkOwner {
     for (const [id, until] of this.putOff) if (until <= now) this.putOff.delete(id)
     this.putOff.set(peerId, now + BigInt(putOffMs) * 1_000_000n)
   }
-
-  /** Logs a refusal: as a warning, once, if the user may need to act on it, and otherwise at debug level. */
-  private logRefusal(link: Link, refusal: Refusal, ours: boolean): void {
-    const protocol = otherProtocolOf(refusal, ours)
-    if (protocol !== null) {
-      const address = link.wire.ends?.there ?? link.wire.remote
-      return this.fork(this.options.otherProtocols?.add({ address, name: null, protocol }) ?? Effect.void)
-    }
-    const note = { remote: link.wire.remote, reason: refusal.reason, detail: refusal.detail, by: ours ? "us" : "them" }
-    const isWarning = LinkRules.isActionable(refusal, link.role, ours)
-    const key = `${refusal.reason} ${refusal.detail}`
-    if (!isWarning || this.warned.has(key) || this.warned.size >= 256) {
-      return this.fork(Effect.logDebug("link refused", note))
-    }
-    this.warned.add(key)
-    this.fork(Effect.logWarning("link refused", note))
-  }
 }
 
 /** A mesh that enforces the handshake timeout while its scope is open. */
@@ -552,28 +536,8 @@ export interface ManagedMesh {
 
 /** Creates this node's mesh. Closing the scope notifies all peers that the node has left. */
 export const make = Effect.fnUntraced(function*(options: MeshOptions) {
-  const identity = yield* NodeIdentity
-  const config = yield* ClusterConfig
-  const application = yield* Application
   const clock = yield* Effect.clock
-  const me: Omit<Introduction, "nonce" | "address"> = {
-    version: protocolVersion,
-    cluster: config.cluster,
-    game: application.name,
-    gameVersion: application.version,
-    gameShape: application.shape ?? 0,
-    election: config.election,
-    quorum: config.quorum,
-    peerId: identity.peerId,
-    incarnation: identity.incarnation,
-    process: identity.incarnation > 0 ? processOf(clock.unsafeCurrentTimeMillis(), options.nonce()) : options.nonce(),
-    name: identity.name,
-    beatPort: (yield* BeatChannel).port,
-    clientPort: yield* ClientPort,
-    page: yield* SharedPage,
-    preempts: config.preempt,
-    auth: "none"
-  }
+  const me = yield* OwnIntroduction.make(options.nonce)
   const run = yield* runner("peer links")
   const nowNanos = () => clock.unsafeCurrentTimeNanos()
   const attach: ManagedMesh["attach"] = (role, expected, wire, settled, via) => {
@@ -587,14 +551,16 @@ export const make = Effect.fnUntraced(function*(options: MeshOptions) {
   }
   const { links: perAddressMax } = yield* AddressLimits
   const affiliation = yield* Affiliation
+  const [privacy, otherProtocols] = [yield* Privacy.make, yield* OtherProtocols.ofNode]
   const mesh = new LinkMesh(
-    { perAddressMax, affiliation, tap: yield* MessageTap, otherProtocols: yield* OtherProtocols.ofNode, ...options },
+    { perAddressMax, affiliation, privacy, tap: yield* MessageTap, otherProtocols, ...options },
     me,
     yield* MessageQueues,
     nowNanos,
     (effect) => run(effect),
     attach
   )
+  if (privacy !== undefined) (yield* BeatChannel).protect?.(mesh.beats)
   yield* Effect.addFinalizer(() => Effect.sync(() => mesh.close()))
   return { mesh, attach }
 })

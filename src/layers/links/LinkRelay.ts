@@ -12,6 +12,7 @@ import { bodyReader } from "../../protocol/Reading.ts"
 import type { RelayMessage } from "../../protocol/Relay.ts"
 import { isLoopback } from "../sockets/Networks.ts"
 import type { DialOutcome, Link, LinkEnd, Wire } from "./Link.ts"
+import { isOpening } from "./SealedLink.ts"
 
 /** Rate limit on the bytes relayed for one neighbour: the rate per second, and the burst size. */
 const carriedBytesPerSecond = 8 * 1024 * 1024
@@ -116,8 +117,8 @@ export class LinkRelay {
       if (known !== undefined) this.close(known, message.detail)
       return
     }
-    // Only the dialer's `hello` opens a connection. Any other frame is a straggler from one that has already closed.
-    if (known === undefined && (!dialled || readHello(message.frame) === null)) return
+    // Only the dialer's first frame opens a connection. Any other is a straggler from one that has already closed.
+    if (known === undefined && !(dialled && (isOpening(message.frame) || readHello(message.frame) !== null))) return
     const connection = known ?? this.open(way, false, channel, null).connection
     connection.seen = this.believed(way, message.seen)
     connection.end?.receive(frameOf(message.frame))

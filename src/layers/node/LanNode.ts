@@ -4,7 +4,7 @@ import { join } from "node:path"
 import type { AnyGame } from "../../games/Game.ts"
 import { AddressLimits, type PerAddress, usual } from "../../services/AddressLimits.ts"
 import { Capacity, type NodeCapacity, ofPlayer, ofServer } from "../../services/Capacity.ts"
-import { ClusterConfig, type Timeouts } from "../../services/ClusterConfig.ts"
+import { ClusterConfig, type ClusterSettings, type Timeouts } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Journal, noJournal } from "../../services/Journal.ts"
 import { layerConfig } from "../../services/LayerConfig.ts"
@@ -33,7 +33,7 @@ import * as WebGatewayHttp from "../screens/WebGatewayHttp.ts"
 import * as NodeTransport from "./NodeTransport.ts"
 import * as Rehearsal from "./Rehearsal.ts"
 
-export interface Options extends NodeTransport.Options {
+export interface Options extends NodeTransport.Options, Pick<ClusterSettings, "guest" | "invitation"> {
   readonly game: AnyGame
   /**
    * The node's display name.
@@ -199,6 +199,8 @@ const selfOf = (options: Options, capacity = ofPlayer) =>
       ClusterConfig.layer({
         preemptAfterMs,
         ...options.timeouts,
+        invitation: options.invitation,
+        guest: options.guest,
         cluster: options.cluster ?? ClusterConfig.defaults.cluster,
         preempt: !byRaft(options) && (options.preempt ?? ClusterConfig.defaults.preempt),
         textbook: options.textbook ?? false,

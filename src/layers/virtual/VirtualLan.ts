@@ -162,14 +162,16 @@ const beats = (network: VirtualNetwork) =>
         port: beatPort,
         send: (to, beat) =>
           Effect.sync(() => {
-            if (to.beatPort === null) return false
+            const datagram = to.beatPort === null ? null : intake.encode(to.peerId, beat)
+            if (datagram === null) return false
             const other = network.at(to.address)
             if (other !== null) {
               const there = { machine: other, address: to.address }
-              network.datagram(machine, there, "beat", BeatIntake.encode(beat), (bytes) => other.onBeat?.(bytes))
+              network.datagram(machine, there, "beat", datagram, (bytes) => other.onBeat?.(bytes))
             }
             return true
           }),
+        protect: intake.protect,
         take: intake.take,
         rejected: intake.rejected
       }

@@ -4,6 +4,7 @@ import { spawn } from "node:child_process"
 import * as Fs from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
+import { idOfKey } from "../../../src/core/noise/KeyedId.ts"
 import * as DirectoryLock from "../../../src/layers/identity/DirectoryLock.ts"
 import * as NodeIdentityFixed from "../../../src/layers/identity/NodeIdentityFixed.ts"
 import * as NodeIdentityFresh from "../../../src/layers/identity/NodeIdentityFresh.ts"
@@ -117,6 +118,25 @@ describe("a stored identity", () => {
       yield* second.stop
       const third = yield* start(path)
       assert.deepStrictEqual([third.incarnation, third.acceptedBefore], [3, reign(3)])
+    }))
+
+  it.scopedLive("has an id that is the hash of its key, which it keeps", () =>
+    Effect.gen(function*() {
+      const path = yield* directory
+      const first = yield* start(path)
+      assert.strictEqual(first.peerId, idOfKey(first.keyPair!.publicKey))
+      yield* first.stop
+      assert.deepStrictEqual((yield* start(path)).keyPair!.publicKey, first.keyPair!.publicKey)
+    }))
+
+  it.scopedLive("from a release without keys keeps its id and gains a key", () =>
+    Effect.gen(function*() {
+      const path = yield* directory
+      Fs.writeFileSync(file(path), JSON.stringify({ hostless: 1, peerId: idOf(7), incarnation: 4, reign: reign(2) }))
+      const first = yield* start(path)
+      assert.deepInclude(first, { peerId: idOf(7), incarnation: 5, acceptedBefore: reign(2) })
+      yield* first.stop
+      assert.deepStrictEqual((yield* start(path)).keyPair!.publicKey, first.keyPair!.publicKey)
     }))
 
   it.scopedLive("has the reign on disk when accept returns, and never regresses", () =>

@@ -1,0 +1,40 @@
+/** The part of a node's introduction that is the same on all its links. */
+import { Effect } from "effect"
+import { processOf } from "../../core/Twins.ts"
+import { protocolVersion } from "../../protocol/Discovery.ts"
+import type { Introduction } from "../../protocol/Handshake.ts"
+import { Application } from "../../services/Application.ts"
+import { BeatChannel } from "../../services/BeatChannel.ts"
+import { ClientPort } from "../../services/ClientPort.ts"
+import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { SharedPage } from "../../services/SharedPage.ts"
+
+export type OwnIntroduction = Omit<Introduction, "nonce" | "address">
+
+/** `nonce` returns a unique 128-bit value in hex. */
+export const make = Effect.fnUntraced(function*(nonce: () => string) {
+  const identity = yield* NodeIdentity
+  const config = yield* ClusterConfig
+  const application = yield* Application
+  const clock = yield* Effect.clock
+  const me: OwnIntroduction = {
+    version: protocolVersion,
+    cluster: config.cluster,
+    game: application.name,
+    gameVersion: application.version,
+    gameShape: application.shape ?? 0,
+    election: config.election,
+    quorum: config.quorum,
+    peerId: identity.peerId,
+    incarnation: identity.incarnation,
+    process: identity.incarnation > 0 ? processOf(clock.unsafeCurrentTimeMillis(), nonce()) : nonce(),
+    name: identity.name,
+    beatPort: (yield* BeatChannel).port,
+    clientPort: yield* ClientPort,
+    page: yield* SharedPage,
+    preempts: config.preempt,
+    auth: "none"
+  }
+  return me
+})

@@ -1,0 +1,101 @@
+/** The rules of a private cluster's mesh: which key a node must have for its id, and which keys are admitted. */
+import { Effect, Encoding } from "effect"
+import { NoiseHandshake } from "../../core/noise/Handshake.ts"
+import { idOfKey, isKeyed } from "../../core/noise/KeyedId.ts"
+import { type KeyPair, keyPairOf } from "../../core/noise/KeyPair.ts"
+import type { Introduction } from "../../protocol/Handshake.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
+import * as Invitation from "../../protocol/Invitation.ts"
+import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import type { Admission, Gate, TurnedAway } from "../../services/PeerLinks.ts"
+import { SecureRandom } from "../../services/SecureRandom.ts"
+import { Subscribers } from "../queues/Subscribers.ts"
+import type { Link } from "./Link.ts"
+import type { Refusal, Role } from "./LinkProtocol.ts"
+
+/** It names no protocol version, so that nodes of different versions can still explain the mismatch to each other. */
+const prologue = new TextEncoder().encode("hostless link")
+/** The number of ids whose first key is remembered. */
+const pinsMax = 4_096
+/** Starts the detail of a refusal by a gate. */
+const notAdmitted = "not admitted: "
+
+/** The public key that the other end of a link has proved, in hex. */
+export const keyOf = (link: Link): string => Encoding.encodeHex(link.session!.remoteKey)
+
+export class Privacy {
+  private gate: Gate = () => null
+  /** The first key seen for each id that is not the hash of a key, least recently seen first. */
+  private readonly pins = new Map<PeerId, string>()
+  private readonly turnedAway = new Subscribers<TurnedAway>("refusals", 64, "sliding")
+  private readonly key: string
+
+  constructor(
+    private readonly self: PeerId,
+    private readonly keyPair: KeyPair,
+    private readonly psk: Uint8Array,
+    private readonly randomBytes: (length: number) => Uint8Array
+  ) {
+    this.key = Encoding.encodeHex(keyPair.publicKey)
+  }
+
+  handshake(role: Role): NoiseHandshake {
+    const { keyPair, psk, randomBytes } = this
+    return new NoiseHandshake({ isInitiator: role === "dialer", keyPair, prologue, psk, randomBytes })
+  }
+
+  /** Returns the reason to refuse the node that introduced itself on this link, or null. */
+  judge(link: Link, { name, peerId }: Introduction): Refusal | null {
+    const key = keyOf(link)
+    const isOwner = isKeyed(peerId)
+      ? idOfKey(link.session!.remoteKey) === peerId
+      : (peerId === this.self ? this.key : this.pins.get(peerId) ?? key) === key
+    if (!isOwner) {
+      const detail = `the id ${peerId} belongs to another key; start ${name} with a new data directory`
+      return { reason: "settings", detail }
+    }
+    const reason = peerId === this.self ? null : this.gate({ peerId, name, key })
+    if (reason !== null) return { reason: "settings", detail: notAdmitted + reason }
+    if (!isKeyed(peerId)) this.pin(peerId, key)
+    return null
+  }
+
+  /** Takes a refusal that a peer has sent. */
+  refusedBy(link: Link, { detail, reason }: Refusal): void {
+    if (reason !== "settings" || !detail.startsWith(notAdmitted)) return
+    this.turnedAway.publish({ key: keyOf(link), detail: detail.slice(notAdmitted.length) })
+  }
+
+  /** `expel` refuses a link that is up. */
+  admission(links: ReadonlyMap<PeerId, Link>, expel: (link: Link, refusal: Refusal) => void): Admission {
+    return {
+      key: this.key,
+      guard: (gate) =>
+        Effect.sync(() => {
+          this.gate = gate
+          for (const link of Array.from(links.values())) {
+            const refusal = link.phase === "up" ? this.judge(link, link.handshake.other!) : null
+            if (refusal !== null) expel(link, refusal)
+          }
+        }),
+      watchTurnedAway: (observer) => this.turnedAway.watch(() => [], observer)
+    }
+  }
+
+  private pin(peerId: PeerId, key: string): void {
+    this.pins.delete(peerId)
+    this.pins.set(peerId, key)
+    if (this.pins.size > pinsMax) this.pins.delete(this.pins.keys().next().value!)
+  }
+}
+
+/** Undefined in an open cluster. */
+export const make: Effect.Effect<Privacy | undefined, never, ClusterConfig | NodeIdentity> = Effect.gen(function*() {
+  const { invitation } = yield* ClusterConfig
+  if (invitation === undefined) return undefined
+  const { keyPair, peerId } = yield* NodeIdentity
+  const { links } = Invitation.keysOf(invitation)
+  const own = keyPair ?? keyPairOf(Invitation.deriveKey(links, `node key ${peerId}`))
+  return new Privacy(peerId, own, links, yield* SecureRandom)
+})

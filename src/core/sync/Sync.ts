@@ -16,6 +16,9 @@ import * as ColdStart from "./ColdStart.ts"
 /** How long a sync waits for answers from suspected peers. */
 export const suspectsAskedMs = 300
 
+/** A suspected peer is not awaited at all if it fell silent at least this long before the previous host did. */
+export const lingeringMs = 500
+
 /**
  * How long a sync without a quorum waits for a live peer: for its answer, counted from the first request, and for a
  * room that it claims to hold. With a quorum the sync waits indefinitely.
@@ -102,7 +105,7 @@ export interface Context {
   /** Monotonic milliseconds. */
   readonly nowMs: number
   /** The health of every peer whose link is up. */
-  readonly health: ReadonlyMap<PeerId, { readonly state: "up" | "suspect" }>
+  readonly health: ReadonlyMap<PeerId, { readonly state: "up" | "suspect"; readonly silentMs?: number }>
   /** The head of this node's own log of a room. */
   readonly head: (room: RoomId) => Head | undefined
   /** Set if this node restarted from its journal. */
@@ -188,14 +191,19 @@ const without = (state: State, peer: PeerId): State => {
 
 /**
  * The peers whose answers the sync waits for: the live ones and, briefly, the suspected ones, because an overloaded
- * node may hold events that no other does. A host that was deposed for its silence is not awaited.
+ * node may hold events that no other does. A host that was deposed for its silence is not awaited. Nor is a peer that
+ * fell silent well before that host, such as a killed tab whose link lingers: the host has sent its events here since.
  */
 export const awaited = (
   { deposed, sinceMs }: State,
   { health, nowMs }: Pick<Context, "health" | "nowMs">
-): ReadonlyArray<PeerId> =>
-  [...health].filter(([peer, { state }]) => state === "up" || (peer !== deposed && nowMs - sinceMs < suspectsAskedMs))
-    .map(([peer]) => peer)
+): ReadonlyArray<PeerId> => {
+  const askedMs = nowMs - sinceMs
+  const hostSilentMs = (deposed === null ? undefined : health.get(deposed)?.silentMs) ?? askedMs
+  return [...health].filter(([peer, { silentMs = 0, state }]) =>
+    state === "up" || (peer !== deposed && askedMs < suspectsAskedMs && silentMs - hostSilentMs < lingeringMs)
+  ).map(([peer]) => peer)
+}
 
 /** Once every awaited peer whose log counts has answered, fetches the longest logs and then completes the sync. */
 const settle = (state: State, context: Context): Step => {

@@ -17,7 +17,7 @@ const head = (epoch: number, seq: number, room = main): Head =>
 class Host {
   state: Sync.State
   nowMs = 0
-  readonly health = new Map<PeerId, { readonly state: "up" | "suspect" }>()
+  readonly health = new Map<PeerId, { readonly state: "up" | "suspect"; readonly silentMs?: number }>()
   readonly heads = new Map<RoomId, Head>()
 
   constructor(
@@ -90,6 +90,17 @@ describe("a new host asks", () => {
     assert.deepStrictEqual(host.step({ _tag: "ask" }), ask(b, d))
     host.nowMs = Sync.suspectsAskedMs
     assert.deepStrictEqual(host.step({ _tag: "ask" }), ask(b))
+  })
+
+  it("no peer that fell silent well before the previous host", () => {
+    const host = new Host([b], [], { deposed: c })
+    host.health.set(d, { state: "suspect", silentMs: 2_000 })
+    assert.deepStrictEqual(host.step({ _tag: "ask" }), ask(b))
+    host.health.set(c, { state: "suspect", silentMs: 2_000 - Sync.lingeringMs + 1 })
+    assert.deepStrictEqual(host.step({ _tag: "ask" }), ask(b, d))
+    host.health.set(c, { state: "suspect", silentMs: 250 })
+    host.accepted()
+    assert.deepStrictEqual(host.answered(b, []), begin)
   })
 
   it("the deposed host too, if it is reachable", () => {

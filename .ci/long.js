@@ -25,6 +25,7 @@ const seconds = {
   "test/broker/games.long.test.ts": 95,
   "test/broker/peerLinks.long.test.ts": 45,
   "test/broker/tls.long.test.ts": 15,
+  "test/layers/webrtc/conformance.long.test.ts": 65,
   "test/browser/blackout.long.test.ts": 50,
   "test/browser/failover.test.ts": 45,
   "test/browser/failoverDemo.long.test.ts": 45,

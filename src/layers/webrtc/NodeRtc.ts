@@ -47,14 +47,24 @@ const open = (connection: PeerConnection, role: "offer" | "answer", emit: (event
     if (state === "failed") emit({ _tag: "closed", detail: "no route to the peer" })
   })
   connection.onLocalDescription((sdp) => emit({ _tag: "description", sdp }))
-  connection.onLocalCandidate((candidate) => emit({ _tag: "candidate", candidate: candidate.replace(/^a=/, "") }))
+  // An offer's candidates wait for the answer. If the peer got through earlier, the library would begin DTLS before it
+  // has stored the answer's fingerprint, and then reject the certificate or wait a second for a retransmission.
+  let withheld: Array<RtcEvent> | null = role === "offer" ? [] : null
+  connection.onLocalCandidate((line) => {
+    const event = { _tag: "candidate", candidate: line.replace(/^a=/, "") } as const
+    if (withheld === null) emit(event)
+    else withheld.push(event)
+  })
   if (role === "offer") connection.setLocalDescription("offer")
 
   return (command: RtcCommand): void => {
     switch (command._tag) {
       case "description":
         connection.setRemoteDescription(command.sdp, role === "offer" ? "answer" : "offer")
-        return role === "answer" ? connection.setLocalDescription("answer") : undefined
+        if (role === "answer") connection.setLocalDescription("answer")
+        for (const event of withheld ?? []) queueMicrotask(() => emit(event))
+        withheld = null
+        return
       case "candidate":
         try {
           return isHidden(command.candidate) ? undefined : connection.addRemoteCandidate(command.candidate, "0")

@@ -122,7 +122,7 @@ export class RtcConnection {
       neighbour.remove()
       if (!this.isClosed) this.cancelDeadline = this.owner.after(lingerMs, () => this.close("closed"))
     }
-    const stream = new RtcStream(this.remote, { control, closing })
+    const stream = new RtcStream({ control, closing })
     this.open = { stream, neighbour }
     this.owner.opened(this, stream)
     return this.open

@@ -42,7 +42,7 @@ export class RtcStream {
   private uncreditedBytes = 0
   private readonly hints = { sent: 0, received: 0 }
 
-  constructor(readonly remote: string, private readonly owner: StreamOwner) {}
+  constructor(private readonly owner: StreamOwner) {}
 
   /** Whether data is waiting for credit. Write more only after `drained`. */
   get isFull(): boolean {

@@ -1,0 +1,50 @@
+/** The conformance suites over WebRTC: in memory, and over real connections with a real meeting server on loopback. */
+import { describe, it } from "@effect/vitest"
+import { Effect, Layer, Logger, LogLevel } from "effect"
+import * as MeetServer from "../../../src/layers/meet/MeetServer.ts"
+import * as DiscoveryMeeting from "../../../src/layers/webrtc/DiscoveryMeeting.ts"
+import * as NodeRtc from "../../../src/layers/webrtc/NodeRtc.ts"
+import * as WebRtcNode from "../../../src/layers/webrtc/WebRtcNode.ts"
+import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
+import { discoverySuite } from "../../../src/testing/DiscoverySuite.ts"
+import { type Runner, suite } from "../../../src/testing/PeerLinksSuite.ts"
+import type { MeetingDriver } from "../../../src/webrtc/Driver.ts"
+import { inMemory, meetingOf, wiringOf } from "./network.ts"
+
+const address = "127.0.0.1"
+
+const relay = Effect.orDie(Effect.flatMap(
+  MeetServer.serve({ address, port: 0 }),
+  (port) => WebRtcNode.nostr([`ws://${address}:${port}`])
+))
+
+const live: Runner = (name, body, timeout) =>
+  it.scopedLive(name, () => Logger.withMinimumLogLevel(body() as never, LogLevel.None), timeout)
+
+suite(
+  "WebRTC in memory",
+  Effect.map(inMemory, wiringOf),
+  (name, body, timeout) =>
+    it(
+      name,
+      () => VirtualTime.runSync(Logger.withMinimumLogLevel(body() as never, LogLevel.None), { seed: 1 }),
+      timeout
+    ),
+  describe
+)
+
+suite(
+  "WebRTC",
+  Effect.map(Effect.all({ meeting: relay, rtc: Effect.orDie(NodeRtc.driver({ address })) }), wiringOf),
+  live,
+  describe
+)
+
+let meeting: MeetingDriver
+discoverySuite(
+  "a meeting server",
+  () => Layer.provide(DiscoveryMeeting.layer, meetingOf(meeting)),
+  (name, body, timeout) =>
+    live(name, () => Effect.andThen(Effect.map(relay, (driver) => meeting = driver), body), timeout),
+  describe
+)

@@ -84,6 +84,9 @@ const options = {
   noPreempt: Options.boolean("no-preempt").pipe(
     Options.withDescription("keeps the host even if a node has a higher id")
   ),
+  private: Options.boolean("private").pipe(
+    Options.withDescription("runs a private cluster with real encryption, and without the fault \"lies\"")
+  ),
   textbook: Options.boolean("textbook").pipe(Options.withDescription("runs the bully election without its shortcut")),
   only: OptionChecks.optional(
     OptionChecks.parsed("only", "fault numbers, such as 3,17", parseNumbers),
@@ -162,6 +165,11 @@ const simulate = (given: Given) =>
     if (Option.isSome(given.trace)) {
       yield* Effect.mapError(OutputFile.check(given.trace.value, traceFile), (detail) => new Broken({ detail }))
     }
+    if (given.private && given.faults.every && given.faults.kinds.includes("lies")) {
+      return yield* new Broken({
+        detail: "The fault \"lies\" cannot rewrite encrypted messages. Remove it or --private."
+      })
+    }
     const setup: Setup = {
       nodes: given.nodes,
       players: isMesh ? 0 : given.players,
@@ -170,12 +178,13 @@ const simulate = (given: Given) =>
       game: game.name,
       ...(file !== undefined && { file, checkRules: true }),
       room: yield* RoomSet.check(game, given.set),
-      kinds: given.faults.kinds,
+      kinds: given.faults.kinds.filter((kind) => !(given.private && kind === "lies")),
       every: given.faults.every,
       mode: given.mode,
       election: isCommitted ? "raft" : given.election,
       quorum: given.quorum,
       preempt: !given.noPreempt,
+      ...(given.private && { private: true }),
       ...(given.textbook && { textbook: true }),
       only: Option.getOrNull(given.only)
     }

@@ -2,7 +2,7 @@
 import * as Chunks from "../core/udp/Chunks.ts"
 import * as Packet from "../core/udp/Packet.ts"
 import type { Delivery } from "../layers/virtual/VirtualNetwork.ts"
-import { formatView, FrameError, lengthBytes } from "../protocol/Frame.ts"
+import { formatSealed, formatView, FrameError, lengthBytes } from "../protocol/Frame.ts"
 import { decodeLinkBody } from "../protocol/LinkBody.ts"
 import { toJson } from "../protocol/PlainData.ts"
 import { readFromNode } from "../protocol/ViewBits.ts"
@@ -15,6 +15,7 @@ export const wordsOf = ({ bytes, kind }: Delivery): string => {
 const undecodable = ({ length }: Uint8Array): string => `(${length} undecodable bytes)`
 
 const body = (bytes: Uint8Array): string | null => {
+  if (bytes[0] === formatSealed) return `(${bytes.length} encrypted bytes)`
   if (bytes[0] === formatView) {
     const view = readFromNode(bytes)
     if (view?._tag !== "view") return null

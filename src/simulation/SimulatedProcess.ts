@@ -17,6 +17,7 @@ import type { VirtualLan } from "../layers/virtual/VirtualLan.ts"
 import { mainRoom, type PeerId } from "../protocol/Ids.ts"
 import type { Notice } from "../services/GameClient.ts"
 import { Invariants } from "../services/Invariants.ts"
+import { SecureRandom } from "../services/SecureRandom.ts"
 import type { Chance } from "./time/Chance.ts"
 import type { MachineClock } from "./time/VirtualClock.ts"
 import type { VirtualProcess } from "./time/VirtualScheduler.ts"
@@ -58,6 +59,10 @@ export const play = (options: Omit<BotsPlaying.BotOptions, "room">, unseated: ()
     schedule: Schedule.spaced(askAgainMs),
     while: (error) => error._tag === "SeatError"
   })
+
+/** A seeded replacement for `SecureRandom`. */
+export const bytesOf = (chance: Chance) => (length: number): Uint8Array =>
+  Uint8Array.from({ length }, () => chance.below(256))
 
 /** Counts running fibers and reports those that die with a defect. */
 class Fibers extends Supervisor.AbstractSupervisor<number> {
@@ -147,6 +152,7 @@ export abstract class SimulatedProcess {
         Effect.provide(Logger.replace(Logger.defaultLogger, logger)),
         Effect.withClock(clock),
         Effect.withRandom(Random.make(chance.randomSeed())),
+        Effect.provideService(SecureRandom, bytesOf(chance.stream("keys"))),
         Effect.provideService(Invariants, {
           check: (core, broken, state) => {
             for (const what of broken(state)) observer.broke(this, `${core}: ${what}`)

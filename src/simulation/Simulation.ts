@@ -7,6 +7,7 @@ import type { AnyGame } from "../games/Game.ts"
 import type { ElectionBy } from "../layers/engine/Engine.ts"
 import * as VirtualLan from "../layers/virtual/VirtualLan.ts"
 import { type Conditions, wholeCable } from "../layers/virtual/VirtualNetwork.ts"
+import * as Invitation from "../protocol/Invitation.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
 import type { Standing } from "../services/Election.ts"
 import type { Cables } from "./Cables.ts"
@@ -24,7 +25,7 @@ import { UndoneOracle } from "./oracles/Undone.ts"
 import type { World } from "./oracles/World.ts"
 import { type Options as ClusterOptions, SimulatedCluster } from "./SimulatedCluster.ts"
 import { SimulatedNode } from "./SimulatedNode.ts"
-import type { SimulatedProcess } from "./SimulatedProcess.ts"
+import { bytesOf, type SimulatedProcess } from "./SimulatedProcess.ts"
 import { Chance } from "./time/Chance.ts"
 import type { VirtualScheduler } from "./time/VirtualScheduler.ts"
 import * as VirtualTime from "./time/VirtualTime.ts"
@@ -62,6 +63,12 @@ export interface Settings {
    * @default false
    */
   readonly textbook?: boolean
+  /**
+   * Runs a private cluster, with real encryption and keys drawn from the seed. The fault `lies` is left out, because it
+   * rewrites messages on the network.
+   * @default false
+   */
+  readonly private?: boolean
   /** The indexes of the planned faults to inject, or null for all. */
   readonly only: ReadonlyArray<number> | null
   /** A hand-written scenario. If it is given, `kinds` and `every` are ignored. */
@@ -286,7 +293,7 @@ const observerOf = (
 }
 
 const planOf = (
-  { durationMs, every, kinds, nodes, players, script }: Settings,
+  { durationMs, every, kinds, nodes, players, private: isPrivate, script }: Settings,
   chance: Chance
 ): ReadonlyArray<PlannedFault> =>
   script?.faults.map((scripted, index) => ({ index, ...scripted })) ?? Plan.draw(chance.stream("faults"), {
@@ -294,7 +301,7 @@ const planOf = (
     fromMs: startWithinMs,
     toMs: durationMs,
     // The plan must not depend on the order in which the kinds were listed.
-    kinds: faultKinds.filter((kind) => kinds.includes(kind)),
+    kinds: faultKinds.filter((kind) => kinds.includes(kind) && !(isPrivate === true && kind === "lies")),
     every
   })
 
@@ -306,13 +313,14 @@ const clusterOptionsOf = (
 ): ClusterOptions => {
   const { nodes, players, preempt, script, textbook = false } = settings
   const { election, isCommitted, quorum } = rulesOf(settings)
+  const invitation = settings.private === true ? Invitation.create(bytesOf(chance.stream("invitation"))) : undefined
   const disks = script === undefined ? disksOf(settings, plan, chance) : script.disks ?? "identity"
   return {
     nodes,
     players,
     game: gameOf(settings),
     mayThrow: plan.some(({ fault }) => fault.kind === "rules"),
-    settings: { quorum, preempt: preempt && election === "bully", textbook },
+    settings: { quorum, preempt: preempt && election === "bully", textbook, invitation },
     election,
     bots: players === 0 ? 1 : 0,
     kept: disks !== "none",

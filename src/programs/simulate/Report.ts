@@ -40,6 +40,7 @@ const commandOf = ({ setup }: Report, seed: string, only: ReadonlyArray<number> 
     ...(setup.election === "bully" ? [] : [`--election ${setup.election}`]),
     ...(setup.quorum ? ["--quorum"] : []),
     ...(setup.preempt ? [] : ["--no-preempt"]),
+    ...(setup.private === true ? ["--private"] : []),
     ...(setup.textbook === true ? ["--textbook"] : []),
     ...(only === null || only.length === 0 ? [] : [`--only ${only.join(",")}`])
   ].join(" ")
@@ -53,11 +54,13 @@ export const describe = (report: Report, ink: Ink): string => {
   const { explained, neverFired, setup, totals } = report
   const faults = Object.entries(totals.fired).sort(([, a], [, b]) => b - a)
   const lines = [
-    `${totals.runs} runs of ${clusterOf(setup)} playing ${setup.game}${
-      setup.election === "raft" ? " by Raft" : setup.quorum ? " with a quorum" : ""
-    }${setup.textbook === true ? " by the textbook" : ""}${
-      setup.preempt ? "" : " without preemption"
-    }, ${setup.mode}: ${hours(totals.simulatedMs)} simulated, ${report.speed.toFixed(1)} times real time`,
+    `${totals.runs} runs of ${clusterOf(setup)}${
+      setup.private === true ? " in a private cluster" : ""
+    } playing ${setup.game}${setup.election === "raft" ? " by Raft" : setup.quorum ? " with a quorum" : ""}${
+      setup.textbook === true ? " by the textbook" : ""
+    }${setup.preempt ? "" : " without preemption"}, ${setup.mode}: ${hours(totals.simulatedMs)} simulated, ${
+      report.speed.toFixed(1)
+    } times real time`,
     "",
     ...Table.format(
       [

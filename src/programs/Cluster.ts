@@ -5,6 +5,7 @@ import { games } from "../games/index.ts"
 import type { Status } from "../protocol/Status.ts"
 import * as ClusterOptions from "./cluster/ClusterOptions.ts"
 import * as ExitCode from "./ExitCode.ts"
+import * as Invitations from "./Invitations.ts"
 import * as LogFile from "./LogFile.ts"
 import * as Logging from "./Logging.ts"
 import * as NodeOptions from "./NodeOptions.ts"
@@ -25,7 +26,7 @@ const both = {
     ),
     Options.withDefault("gather")
   ),
-  ...Struct.pick(NodeOptions.all, "name", "cluster", "ip", "httpPort", "perAddress", "roomsMax", "logFile"),
+  ...Struct.pick(NodeOptions.all, "name", "cluster", "join", "ip", "httpPort", "perAddress", "roomsMax", "logFile"),
   operatorToken: OperatorToken.ofNode
 }
 
@@ -44,6 +45,7 @@ const shared = Effect.fnUntraced(
 
 const runnerOptions = {
   ...both,
+  private: Invitations.options.private,
   storage: ClusterOptions.storage(
     "where the runners keep their shared state: raft:HOST:PORT,… lists the voting runners, postgres://… names a database; must be the same on all runners (or GAME_STORAGE; default: this runner runs alone)"
   ),
@@ -77,7 +79,15 @@ export const runner = Command.make("runner", runnerOptions, (given) =>
   Effect.gen(function*() {
     const options = yield* shared(given)
     const where = yield* ClusterOptions.placement(given, options.game.name)
-    const run = (yield* running).runner({ ...options, ...where, journalSync: Option.getOrUndefined(given.journalSync) })
+    const privacy = yield* Invitations.choose(given)
+    const { guest, invitation } = privacy
+    const run = (yield* running).runner({
+      ...options,
+      ...where,
+      invitation,
+      guest,
+      journalSync: Option.getOrUndefined(given.journalSync)
+    }, privacy)
     yield* Effect.provide(run, yield* LogFile.layerOf(given.logFile))
   }).pipe(Logging.withInfoByDefault, Effect.catchAll(ExitCode.complain))).pipe(
     Command.withDescription("Hosts some of a cluster's rooms and acts as a standby for other runners.")
@@ -111,6 +121,8 @@ export const gateway = Command.make("gateway", gatewayOptions, (given) =>
     const run = (yield* running).gateway({
       ...yield* shared(given),
       ...NodeOptions.pageOptions(given),
+      invitation: given.join?.invitation,
+      guest: given.join !== undefined,
       address: yield* NodeProgram.ownAddress(given),
       peers: given.peer.length > 0 ? given.peer : [Option.getOrElse(given.ip, () => "127.0.0.1")]
     })

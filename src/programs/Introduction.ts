@@ -1,5 +1,6 @@
 /** The lines that a node prints when it starts: what is running, which address is for whom, and how to stop. */
 import * as Networks from "../layers/sockets/Networks.ts"
+import type * as Invitations from "./Invitations.ts"
 import { quoted } from "./List.ts"
 import type * as NodeOptions from "./NodeOptions.ts"
 
@@ -11,6 +12,7 @@ export interface Setup extends Pick<NodeOptions.Given, "cluster" | "discoveryPor
   readonly transport: "tcp" | "udp" | { readonly name: string }
   /** The address that the node listens on. */
   readonly address: string
+  readonly privacy: Invitations.Chosen
   /** Whether the server was started with `--storage`. */
   readonly isSharded?: boolean
 }
@@ -22,6 +24,8 @@ export interface Running {
   readonly isShared: boolean
 }
 
+const isPrivate = ({ privacy }: Setup): boolean => privacy.invitation !== undefined
+
 /** The options by which `play`, `serve` and `join` find each other. */
 const discoveryOptions = ({ address, cluster, discoveryPort }: Setup): ReadonlyArray<string> => [
   ...cluster === "lan" ? [] : ["--cluster", quoted(cluster)],
@@ -29,7 +33,7 @@ const discoveryOptions = ({ address, cluster, discoveryPort }: Setup): ReadonlyA
   ...Networks.isLoopback(address) ? ["--ip", address] : []
 ]
 
-/** A broker's URL is given without its credentials. */
+/** It is shown to players, so it holds neither a broker's credentials nor the invitation. */
 const nodeCommand = (setup: Setup): string => {
   const { command, election, gameArgument, quorum, transport } = setup
   const link = typeof transport === "string" ? transport : quoted(transport.name)
@@ -38,6 +42,7 @@ const nodeCommand = (setup: Setup): string => {
     command,
     ...command === "play" ? [] : ["--game"],
     quoted(gameArgument),
+    ...isPrivate(setup) ? ["--join", "INVITATION"] : [],
     ...discoveryOptions(setup),
     ...link === (command === "play" ? "tcp" : "udp") ? [] : ["--transport", link],
     ...quorum ? ["--quorum"] : [],
@@ -47,7 +52,9 @@ const nodeCommand = (setup: Setup): string => {
 
 /** The command with which another player joins. */
 export const joinCommand = (setup: Setup): string =>
-  setup.command === "play" ? nodeCommand(setup) : ["hostless join", ...discoveryOptions(setup)].join(" ")
+  setup.command === "play"
+    ? nodeCommand(setup)
+    : ["hostless join", ...isPrivate(setup) ? ["--player-key", "PLAYER_KEY"] : [], ...discoveryOptions(setup)].join(" ")
 
 export const lines = (setup: Setup, { game, isShared, name, page }: Running): ReadonlyArray<string> => {
   const isLocal = Networks.isLoopback(setup.address)
@@ -63,7 +70,11 @@ export const lines = (setup: Setup, { game, isShared, name, page }: Running): Re
       ["Players", `run this ${where}: ${joinCommand(setup)}`],
       [
         "More servers",
-        setup.isSharded === true ? "start them with the same --game, --cluster and --storage." : nodeCommand(setup)
+        setup.isSharded === true
+          ? `start them with the same --game, --cluster and --storage${
+            isPrivate(setup) ? ", and --join INVITATION" : ""
+          }.`
+          : nodeCommand(setup)
       ]
     ]
   const rows = [
@@ -74,7 +85,7 @@ export const lines = (setup: Setup, { game, isShared, name, page }: Running): Re
   ]
   const role = setup.command === "play" ? `Running ${game} on node` : `Serving ${game} as server`
   return [
-    `${role} "${name}" in cluster "${setup.cluster}".`,
+    `${role} "${name}" in ${isPrivate(setup) ? "private " : ""}cluster "${setup.cluster}".`,
     ...rows.map(([who, what]) => `  ${`${who}:`.padEnd(15)}${what}`)
   ]
 }

@@ -11,6 +11,7 @@ import { outsideOf } from "../layers/screens/RequestChecks.ts"
 import { roomsMax } from "../protocol/Event.ts"
 import { ofPlayer, ofServer } from "../services/Capacity.ts"
 import { meant } from "./Guess.ts"
+import * as Invitations from "./Invitations.ts"
 import * as JournalOptions from "./JournalOptions.ts"
 import * as OperatorToken from "./OperatorToken.ts"
 import * as OptionChecks from "./OptionChecks.ts"
@@ -91,6 +92,7 @@ export const all = {
     "this node's name (default: this machine's name)"
   ),
   cluster,
+  ...Invitations.options,
   ip,
   discoveryPort,
   httpPort: OptionChecks.optional(
@@ -220,15 +222,24 @@ export const pageOptions = (
   allowOrigins: given.allowOrigin
 })
 
+/** The invitation of a node that elects its host. */
+export const invitationOf = (given: Given, game: AnyGame) =>
+  Invitations.choose(
+    given,
+    game.ordering === "committed" ? "raft" : Option.contains(given.election, "raft" as const) ? "election" : null
+  )
+
 /** Converts the parsed options to those of the node's layer. */
 export const layerOptions = (
   given: Given,
-  { address, game }: { readonly address: string; readonly game: AnyGame }
+  { address, game, privacy }: { readonly address: string; readonly game: AnyGame; readonly privacy: Invitations.Chosen }
 ): LanNode.Options => ({
   game,
   address,
   name: Option.getOrUndefined(given.name),
   cluster: given.cluster,
+  invitation: privacy.invitation,
+  guest: privacy.guest,
   httpPort: Option.getOrUndefined(given.httpPort),
   discoveryPort: given.discoveryPort,
   peers: given.peer,

@@ -20,6 +20,7 @@ import { Replica } from "../services/Replica.ts"
 import * as Commentary from "./Commentary.ts"
 import * as ExitCode from "./ExitCode.ts"
 import * as Introduction from "./Introduction.ts"
+import * as Invitations from "./Invitations.ts"
 import * as JournalOptions from "./JournalOptions.ts"
 import * as LogFile from "./LogFile.ts"
 import * as ModeratorKey from "./ModeratorKey.ts"
@@ -69,15 +70,16 @@ const play = (given: Command.Command.ParseConfig<typeof options> & Chosen) =>
     }
     yield* NodeProgram.check(given, given.game)
     const address = yield* NodeProgram.ownAddress(given)
+    const privacy = yield* NodeOptions.invitationOf(given, given.game)
     const node = LanNode.layer({
       rehearse: true,
       timeouts: yield* Timeouts.fromEnvironment,
-      ...NodeOptions.layerOptions(given, { address, game: given.game }),
+      ...NodeOptions.layerOptions(given, { address, game: given.game, privacy }),
       transport: given.transport,
       linkPort: Option.getOrUndefined(given.linkPort),
       beatPort: Option.getOrUndefined(given.beatPort)
     })
-    const setup = { ...given, command: "play", gameArgument: given.file ?? given.game.name, address } as const
+    const setup = { ...given, command: "play", gameArgument: given.file ?? given.game.name, address, privacy } as const
     // Other players see this command, so it leaves out where the game's file is on this machine.
     const gameArgument = given.file === undefined ? given.game.name : `./${basename(given.file)}`
     yield* run(setup).pipe(
@@ -107,6 +109,7 @@ const run = Effect.fnUntraced(
   ) {
     const record = Option.isSome(given.botLog) ? yield* openBotLog(given.botLog.value) : undefined
     yield* NodeProgram.showPage
+    yield* Invitations.show(given.privacy, false)
     yield* Commentary.start(given)
     if (!given.headless) yield* NodeProgram.openBrowser(yield* NodeProgram.pageToOpen)
     yield* NodeProgram.untilInterrupted(startBots(given.bots, record))

@@ -17,6 +17,7 @@ import * as ClusterOptions from "./cluster/ClusterOptions.ts"
 import * as Commentary from "./Commentary.ts"
 import * as ExitCode from "./ExitCode.ts"
 import * as Introduction from "./Introduction.ts"
+import * as Invitations from "./Invitations.ts"
 import * as JournalOptions from "./JournalOptions.ts"
 import * as LogFile from "./LogFile.ts"
 import * as Logging from "./Logging.ts"
@@ -59,16 +60,17 @@ const options = {
 
 type Given = Command.Command.ParseConfig<typeof options>
 
-const setupOf = (given: Given, address: string): Commentary.Setup => ({
+const setupOf = (given: Given, address: string, privacy: Invitations.Chosen): Commentary.Setup => ({
   ...given,
   command: "serve",
   gameArgument: given.game.file ?? given.game.game.name,
   address,
+  privacy,
   isSharded: Option.isSome(given.storage)
 })
 
 /** Runs a runner and a gateway in one process. */
-const sharded = Effect.fnUntraced(function*(given: Given, node: LanNode.Options) {
+const sharded = Effect.fnUntraced(function*(given: Given, node: LanNode.Options, setup: Commentary.Setup) {
   if (
     typeof given.transport === "object" || given.quorum || Option.isSome(given.election) ||
     Option.contains(given.controlPort, 0)
@@ -94,7 +96,6 @@ const sharded = Effect.fnUntraced(function*(given: Given, node: LanNode.Options)
     key: yield* ClusterOptions.key,
     clientPort: Option.getOrUndefined(given.clientPort)
   }
-  const setup = setupOf(given, node.address)
   yield* server(runner, gateway, setup).pipe(
     Effect.provideService(JoinCommand, Introduction.joinCommand(setup)),
     Effect.provide(yield* LogFile.layerOf(given.logFile)),
@@ -108,18 +109,23 @@ const serve = (given: Given) =>
     const game = { ...given.game.game, ...(Option.isSome(given.hz) && { tickRate: given.hz.value }) }
     yield* NodeProgram.check(given, game)
     const address = yield* NodeProgram.ownAddress(given)
-    if (Option.isSome(given.storage)) return yield* sharded(given, NodeOptions.layerOptions(given, { address, game }))
+    const privacy = yield* NodeOptions.invitationOf(given, game)
+    const [node, setup] = [
+      NodeOptions.layerOptions(given, { address, game, privacy }),
+      setupOf(given, address, privacy)
+    ]
+    if (Option.isSome(given.storage)) return yield* sharded(given, node, setup)
     const server = LanNode.serverLayer({
       rehearse: true,
       timeouts: yield* Timeouts.fromEnvironment,
-      ...NodeOptions.layerOptions(given, { address, game }),
+      ...node,
       transport: given.transport,
       linkPort: Option.getOrUndefined(given.controlPort),
       clientPort: Option.getOrUndefined(given.clientPort)
     })
-    yield* NodeProgram.untilInterrupted(Effect.zipRight(announce, Commentary.start(setupOf(given, address)))).pipe(
+    yield* NodeProgram.untilInterrupted(Effect.zipRight(announce(privacy), Commentary.start(setup))).pipe(
       Effect.provide(Layer.merge(server, ProcessMetrics.layer)),
-      Effect.provideService(JoinCommand, Introduction.joinCommand(setupOf(given, address))),
+      Effect.provideService(JoinCommand, Introduction.joinCommand(setup)),
       Effect.provideService(ProgramTimes, { loadMs }),
       Effect.provideService(Moderator, yield* ModeratorKey.own),
       Effect.provide(JournalOptions.desyncReports(given.dataDir)),
@@ -136,7 +142,7 @@ export const commandOf = (game: Options.Options<Chosen>) =>
 
 export const command = commandOf(options.game)
 
-const announce = Effect.gen(function*() {
+const announce = Effect.fnUntraced(function*(privacy: Invitations.Chosen) {
   yield* NodeProgram.showPage
   const { place: control } = yield* PeerLinks
   const { place: clients } = yield* ClientGateway
@@ -145,4 +151,5 @@ const announce = Effect.gen(function*() {
     `servers: ${Networks.withPort(address, control.port)}  players: ${Networks.withPort(address, clients.port)}`
   )
   if (others.length > 0) yield* Console.log(`on other networks of this machine: ${others.join(", ")}`)
+  yield* Invitations.show(privacy, true)
 })

@@ -132,6 +132,7 @@ export const layer = Layer.scoped(
         const { address, name } = peer
         peers.push({ peerId, name, address, state: "down", behind: null, rttMs: null, via: null })
       }
+      const isUnanswered = config.guest === true && rooms.length === 0
       const trouble = replica.trouble?.()
       const result: Status = {
         peerId: identity.peerId,
@@ -144,7 +145,12 @@ export const layer = Layer.scoped(
         epoch: reign?.epoch ?? null,
         host: states.role === "electing" ? null : reign?.host ?? null,
         election: yield* election.status,
-        waitsFor: broker ?? (missing.length > 0 ? missing.join(", ") : null),
+        waitsFor: broker ??
+          (missing.length > 0
+            ? missing.join(", ")
+            : isUnanswered
+            ? "a node that runs the game with this invitation"
+            : null),
         missing,
         unanswered: yield* unanswered,
         otherProtocols: otherProtocols.list(),

@@ -77,18 +77,14 @@ const usableChannel: Effect.Effect<Beats, never, BeatChannel | ClusterConfig | P
 export const layer = Layer.scoped(
   FailureDetector,
   Effect.gen(function*() {
-    const config = yield* ClusterConfig
-    const identity = yield* NodeIdentity
-    const links = yield* PeerLinks
-    const queues = yield* MessageQueues
-    const channel = yield* usableChannel
+    const [config, identity] = [yield* ClusterConfig, yield* NodeIdentity]
+    const [links, queues, channel] = [yield* PeerLinks, yield* MessageQueues, yield* usableChannel]
     const { ranMs } = yield* Stalls
     const presence = yield* TabPresence
     const [invariants, tap] = [yield* Invariants, yield* MessageTap]
 
     const state = Health.initial<Peer>(config, identity.acceptedBefore)
     const clock = yield* Clock.clockWith(Effect.succeed)
-    const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
     const tooSlow = new TooSlow(config.beatEveryMs)
     let held = () => 0
     const changes = new Subscribers<HealthChange>("peer health", changesMax, "dying")
@@ -174,7 +170,7 @@ export const layer = Layer.scoped(
     yield* organ(
       "failure detector",
       repeatedly(Effect.suspend(() => {
-        tooSlow.look(nowMs(), () => beatsOf(identity.peerId, state))
+        tooSlow.look(Number(clock.unsafeCurrentTimeNanos()) / 1e6, () => beatsOf(identity.peerId, state))
         return advance({ _tag: "tick", now: ranMs(), held: held(), streamed: links.received ?? (() => 0) })
       }))
     )

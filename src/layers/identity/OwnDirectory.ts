@@ -14,7 +14,7 @@ const [anything, writing] = [0o077, 0o022]
 
 /** The files that hostless stores. If a directory holds anything else, its owner may have shared it on purpose. */
 const ours =
-  /^(?:(?:identity|group|page|seat-[\da-f]+-\d+)\.json(?:\.[\da-f]+\.tmp)?|(?:lock|new|log)-[\da-f-]+|raft(?:\.(?:sqlite|mark)[\w.-]*)?|moderator|nodes|journal|election|desyncs)$/
+  /^(?:(?:identity|invitation|group|page|seat-[\da-f]+-\d+)\.json(?:\.[\da-f]+\.tmp)?|(?:lock|new|log)-[\da-f-]+|raft(?:\.(?:sqlite|mark)[\w.-]*)?|moderator|nodes|journal|election|desyncs)$/
 
 /** What file managers and file systems create by themselves. */
 const clutter = /^(?:\.DS_Store|\._.+|\.directory|Thumbs\.db|desktop\.ini|lost\+found)$/i

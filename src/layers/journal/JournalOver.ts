@@ -3,6 +3,7 @@
  * `core/journal/WriteAhead` decides what is written; this module decides when.
  */
 import { Cause, Deferred, Effect, Layer, Mailbox, Option, Schedule } from "effect"
+import { keysOf } from "../../protocol/Invitation.ts"
 import type { Trouble } from "../../protocol/Journal.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
@@ -51,9 +52,10 @@ type Task = Effect.Effect<unknown, JournalError>
 
 const open = Effect.fnUntraced(function*(disk: Disk, keep: Keep) {
   const game = yield* CurrentGame
-  const { cluster } = yield* ClusterConfig
+  const { cluster, guest, invitation } = yield* ClusterConfig
   const peerId = Option.getOrNull(yield* Effect.serviceOption(NodeIdentity))?.peerId ?? null
-  const { files: present, isWhole, log, plan } = yield* Recovery.recover(disk, game, { cluster, peerId })
+  const owner = { cluster, peerId, topic: invitation && keysOf(invitation).topic }
+  const { files: present, isWhole, log, plan } = yield* Recovery.recover(disk, game, owner, guest)
   const files = LogFiles.make(disk, game, keep, present, plan)
   /** Writes snapshots of all rooms as they are now. */
   const restart = Effect.suspend(() => {

@@ -5,14 +5,19 @@ import type { Disk } from "./Disk.ts"
 
 export const fileName = "owner"
 
-const Owner = Schema.Struct({ cluster: Schema.String, peerId: Schema.NullOr(Schema.String) })
+const Owner = Schema.Struct({
+  cluster: Schema.String,
+  peerId: Schema.NullOr(Schema.String),
+  /** The public name of a private cluster (see `Invitation.keysOf`). */
+  topic: Schema.optional(Schema.String)
+})
 export type Owner = typeof Owner.Type
 
 const decode = Schema.decodeOption(Schema.parseJson(Owner))
 
 /** A short form for file names. */
-export const tagOf = ({ cluster, peerId }: Owner): string =>
-  (hash([cluster, peerId]) >>> 0).toString(16).padStart(8, "0")
+export const tagOf = ({ cluster, peerId, topic }: Owner): string =>
+  (hash(topic === undefined ? [cluster, peerId] : [cluster, peerId, topic]) >>> 0).toString(16).padStart(8, "0")
 
 /** Null if unknown: earlier releases did not write this file. */
 export const read = (disk: Disk) =>

@@ -23,7 +23,8 @@ interface Unusable {
   readonly remedy: string
 }
 
-const foreignTo = (own: Owner.Owner, stored: Owner.Owner): Unusable | null =>
+/** A founder may take its matches to a new invitation. A guest may not bring them into the cluster that it joins. */
+const foreignTo = (own: Owner.Owner, stored: Owner.Owner, isGuest: boolean): Unusable | null =>
   stored.cluster !== own.cluster
     ? {
       why: `was saved in cluster "${stored.cluster}", but this node is in cluster "${own.cluster}"`,
@@ -33,6 +34,13 @@ const foreignTo = (own: Owner.Owner, stored: Owner.Owner): Unusable | null =>
     ? {
       why: `was saved by node ${stored.peerId}, but this node has another identity`,
       remedy: "Restore that node's identity.json to continue it."
+    }
+    : isGuest && stored.topic !== own.topic
+    ? {
+      why: "was not saved in the cluster of this invitation",
+      remedy: stored.topic === undefined
+        ? "Remove invitation.json and start the node without --join to continue it."
+        : "Start the node with the earlier invitation, which invitation.json lists, to continue it."
     }
     : null
 
@@ -46,65 +54,69 @@ const matchesIn = ({ snapshots }: Reading.File): string =>
 
 const exportIt = "\"hostless replay list\" shows it, and \"hostless replay export\" saves what is readable."
 
-export const recover = Effect.fnUntraced(function*(disk: Disk, game: RecordedGame, owner: Owner.Owner) {
-  const all = yield* disk.list
-  const files = numbered(all)
-  const stored = yield* Owner.read(disk)
-  const [ownTag, storedTag] = [Owner.tagOf(owner), Owner.tagOf(stored ?? owner)]
-  const read = (wanted: (file: Numbered) => boolean) =>
-    Effect.forEach(files.filter(wanted), (file) => Reading.readFile(disk, game, file))
+export const recover = Effect.fnUntraced(
+  function*(disk: Disk, game: RecordedGame, owner: Owner.Owner, isGuest: boolean = false) {
+    const all = yield* disk.list
+    const files = numbered(all)
+    const stored = yield* Owner.read(disk)
+    // Releases that recorded no owner had no private clusters.
+    const unrecorded: Owner.Owner = { ...owner, topic: undefined }
+    const [ownTag, storedTag] = [Owner.tagOf(owner), Owner.tagOf(stored ?? unrecorded)]
+    const read = (wanted: (file: Numbered) => boolean) =>
+      Effect.forEach(files.filter(wanted), (file) => Reading.readFile(disk, game, file))
 
-  const writes: Array<Plan["writes"][number]> = []
-  /** Unusable logs that hold no room. */
-  const empty: Array<Reading.File> = []
-  const move = (file: Reading.File, kind: Moved, { remedy, why }: Unusable) => {
-    if (kind !== "damaged" && file.snapshots().length === 0 && readFrames(file.content).ending !== "damaged") {
-      return Effect.sync(() => void empty.push(file))
+    const writes: Array<Plan["writes"][number]> = []
+    /** Unusable logs that hold no room. */
+    const empty: Array<Reading.File> = []
+    const move = (file: Reading.File, kind: Moved, { remedy, why }: Unusable) => {
+      if (kind !== "damaged" && file.snapshots().length === 0 && readFrames(file.content).ending !== "damaged") {
+        return Effect.sync(() => void empty.push(file))
+      }
+      const name = movedName(file.number, kind, storedTag)
+      // The readable part of a damaged file is in use until the first checkpoint has replaced it.
+      writes.push({ name, bytes: file.content, ...(kind !== "damaged" && { from: file.name }) })
+      return Effect.annotateLogs(
+        Effect.logWarning(`${file.name} in ${disk.place} ${why}. It is kept there as ${name}. ${remedy}`),
+        { matches: matchesIn(file) }
+      )
     }
-    const name = movedName(file.number, kind, storedTag)
-    // The readable part of a damaged file is in use until the first checkpoint has replaced it.
-    writes.push({ name, bytes: file.content, ...(kind !== "damaged" && { from: file.name }) })
-    return Effect.annotateLogs(
-      Effect.logWarning(`${file.name} in ${disk.place} ${why}. It is kept there as ${name}. ${remedy}`),
-      { matches: matchesIn(file) }
-    )
-  }
 
-  const current: Array<Reading.File> = []
-  for (const file of yield* read(({ kind }) => kind === "log")) {
-    yield* Reading.checkFormat(disk, file)
-    const unusable = otherRules(file.misfit) ?? foreignTo(owner, stored ?? owner)
-    if (unusable === null) current.push(file)
-    else yield* move(file, "aside", unusable)
-  }
-  const waiting = (yield* read(({ id, kind }) => kind === "aside" && id === ownTag))
-    .filter(({ misfit }) => misfit === null)
+    const current: Array<Reading.File> = []
+    for (const file of yield* read(({ kind }) => kind === "log")) {
+      yield* Reading.checkFormat(disk, file)
+      const unusable = otherRules(file.misfit) ?? foreignTo(owner, stored ?? unrecorded, isGuest)
+      if (unusable === null) current.push(file)
+      else yield* move(file, "aside", unusable)
+    }
+    const waiting = (yield* read(({ id, kind }) => kind === "aside" && id === ownTag))
+      .filter(({ misfit }) => misfit === null)
 
-  // Both can fit if the game's schema changed but its version did not. The longer match then continues.
-  const [latest, earlier] = [Reading.replay(game, current), Reading.replay(game, waiting)]
-  const isBack = lengthOf(earlier.log) > lengthOf(latest.log)
-  const [used, unused] = isBack ? [waiting, current] : [current, waiting]
-  const { damaged, hasCheckpoint, log } = isBack ? earlier : latest
-  if (isBack) yield* Effect.logInfo("continuing a match that was set aside", { files: used.map(({ name }) => name) })
-  for (const file of unused) {
-    yield* move(file, "replaced", { why: "is not continued, because a longer match is stored", remedy: exportIt })
-  }
+    // Both can fit if the game's schema changed but its version did not. The longer match then continues.
+    const [latest, earlier] = [Reading.replay(game, current), Reading.replay(game, waiting)]
+    const isBack = lengthOf(earlier.log) > lengthOf(latest.log)
+    const [used, unused] = isBack ? [waiting, current] : [current, waiting]
+    const { damaged, hasCheckpoint, log } = isBack ? earlier : latest
+    if (isBack) yield* Effect.logInfo("continuing a match that was set aside", { files: used.map(({ name }) => name) })
+    for (const file of unused) {
+      yield* move(file, "replaced", { why: "is not continued, because a longer match is stored", remedy: exportIt })
+    }
 
-  // Only a power cut during the very first start leaves no complete checkpoint, and then there is no marker either.
-  const isMarked = all.some(({ name }) => name === wholeName)
-  const flawed = used.filter((file) => damaged.has(file) || (!hasCheckpoint && (isMarked || file.bytes > 0)))
-  for (const file of flawed) {
-    const why = `is damaged after its first ${file.records.length} records`
-    yield* move(file, "damaged", { why, remedy: `Other nodes fill in the rest if they can. ${exportIt}` })
-  }
-  if (isMarked && used.length + empty.length + writes.length === 0) {
-    yield* Effect.logWarning(`The write-ahead log (*.log) is missing from ${disk.place}, so no match is continued.`)
-  }
+    // Only a power cut during the very first start leaves no complete checkpoint, and then there is no marker either.
+    const isMarked = all.some(({ name }) => name === wholeName)
+    const flawed = used.filter((file) => damaged.has(file) || (!hasCheckpoint && (isMarked || file.bytes > 0)))
+    for (const file of flawed) {
+      const why = `is damaged after its first ${file.records.length} records`
+      yield* move(file, "damaged", { why, remedy: `Other nodes fill in the rest if they can. ${exportIt}` })
+    }
+    if (isMarked && used.length + empty.length + writes.length === 0) {
+      yield* Effect.logWarning(`The write-ahead log (*.log) is missing from ${disk.place}, so no match is continued.`)
+    }
 
-  const isWhole = isMarked && hasCheckpoint && writes.length === 0 && !isBack
-  // Remove the marker before the next checkpoint makes the log look intact.
-  if (isMarked && !isWhole) yield* disk.remove(wholeName)
-  if (stored === null || storedTag !== ownTag) writes.push({ name: Owner.fileName, bytes: Owner.encode(owner) })
-  const plan: Plan = { writes, logs: [...empty, ...used].map(({ name }) => name) }
-  return { log, isWhole, plan, files }
-})
+    const isWhole = isMarked && hasCheckpoint && writes.length === 0 && !isBack
+    // Remove the marker before the next checkpoint makes the log look intact.
+    if (isMarked && !isWhole) yield* disk.remove(wholeName)
+    if (stored === null || storedTag !== ownTag) writes.push({ name: Owner.fileName, bytes: Owner.encode(owner) })
+    const plan: Plan = { writes, logs: [...empty, ...used].map(({ name }) => name) }
+    return { log, isWhole, plan, files }
+  }
+)

@@ -14,6 +14,7 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import { encodeMessage } from "../../protocol/LinkBody.ts"
 import { AddressLimits, usual } from "../../services/AddressLimits.ts"
 import { BeatChannel } from "../../services/BeatChannel.ts"
+import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import type { Place } from "../../services/Discovery.ts"
 import { MessageQueues, type Offered, type Queues } from "../../services/MessageQueues.ts"
 import { Organs, runner } from "../../services/Organs.ts"
@@ -561,6 +562,7 @@ export const make = Effect.fnUntraced(function*(options: MeshOptions) {
     attach
   )
   if (privacy !== undefined) (yield* BeatChannel).protect?.(mesh.beats)
+  if (privacy !== undefined && (yield* ClusterConfig).guest === true) run(Privacy.warnIfNobodyFound(mesh.service()))
   yield* Effect.addFinalizer(() => Effect.sync(() => mesh.close()))
   return { mesh, attach }
 })

@@ -1,5 +1,5 @@
 /** The rules of a private cluster's mesh: which key a node must have for its id, and which keys are admitted. */
-import { Effect, Encoding } from "effect"
+import { Effect, Encoding, Option, Stream } from "effect"
 import { NoiseHandshake } from "../../core/noise/Handshake.ts"
 import { idOfKey, isKeyed } from "../../core/noise/KeyedId.ts"
 import { type KeyPair, keyPairOf } from "../../core/noise/KeyPair.ts"
@@ -8,7 +8,7 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import * as Invitation from "../../protocol/Invitation.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import type { Admission, Gate, TurnedAway } from "../../services/PeerLinks.ts"
+import type { Admission, Gate, Links, TurnedAway } from "../../services/PeerLinks.ts"
 import { SecureRandom } from "../../services/SecureRandom.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import type { Link } from "./Link.ts"
@@ -89,6 +89,21 @@ export class Privacy {
     if (this.pins.size > pinsMax) this.pins.delete(this.pins.keys().next().value!)
   }
 }
+
+/** How long a guest looks for its cluster before it warns. Every node announces itself twice within this time. */
+const searchMs = 5_000
+
+/** Logs a warning unless a link has come up by then. Announcements and handshakes give a stranger no hint to report. */
+export const warnIfNobodyFound = (links: Links): Effect.Effect<void> =>
+  Effect.timeoutOption(Stream.runHead(links.changes), searchMs).pipe(
+    Effect.flatMap((found) =>
+      Option.isSome(found) ? Effect.void : Effect.logWarning(
+        "No node with this invitation has answered yet, so this node keeps waiting. Check that the game is running, that "
+          + "this is its current invitation, and that both nodes use the same game, cluster name and transport. "
+          + "If it is on another network, give its address with --peer."
+      )
+    )
+  )
 
 /** Undefined in an open cluster. */
 export const make: Effect.Effect<Privacy | undefined, never, ClusterConfig | NodeIdentity> = Effect.gen(function*() {

@@ -42,6 +42,7 @@ import * as VoterRoutes from "./VoterRoutes.ts"
 interface Options
   extends
     Pick<LanNode.Options, "address" | "cluster" | "game" | "httpPort" | "name" | "perAddress" | "roomsMax" | "share">,
+    Pick<LanNode.Options, "guest" | "invitation">,
     Pick<PageServerHttp.PageServerOptions, "key" | "operatorToken">
 {}
 
@@ -103,7 +104,12 @@ const selfOf = (options: Options, identity: Layer.Layer<NodeIdentity>) =>
   Layer.mergeAll(
     identity,
     ClusterGround.below(options.game),
-    ClusterConfig.layer({ cluster: options.cluster ?? ClusterConfig.defaults.cluster, announceEveryMs: 500 }),
+    ClusterConfig.layer({
+      cluster: options.cluster ?? ClusterConfig.defaults.cluster,
+      announceEveryMs: 500,
+      invitation: options.invitation,
+      guest: options.guest
+    }),
     LanNode.limitsOf(options, ofServer),
     PageServerHttp.layer({ ...options, port: options.httpPort })
   )

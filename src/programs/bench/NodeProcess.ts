@@ -53,6 +53,9 @@ export interface StartOptions {
   readonly env?: Readonly<Record<string, string>> | undefined
 }
 
+/** The user's secrets belong to another cluster. With an invitation, no node would found a game. */
+const withoutSecrets = { GAME_OPERATOR_TOKEN: "", GAME_OPERATOR_TOKEN_FILE: "", GAME_JOIN: "", GAME_JOIN_FILE: "" }
+
 const startTimeout = Duration.seconds(20)
 
 const commandOf = ({ botLog, cluster, command, discoveryPort, game, ground, index, more }: StartOptions) => {
@@ -82,7 +85,7 @@ export const start = Effect.fnUntraced(
         const [command, ...args] = commandOf(options)
         return spawn(command!, args, {
           stdio: ["ignore", "pipe", "inherit"],
-          env: { ...process.env, GAME_QUIET: "1", GAME_OPERATOR_TOKEN: "", GAME_OPERATOR_TOKEN_FILE: "", ...env }
+          env: { ...process.env, GAME_QUIET: "1", ...withoutSecrets, ...env }
         })
       }),
       (child) =>

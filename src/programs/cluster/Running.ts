@@ -2,11 +2,12 @@
 import { Console, Context, Effect, Layer } from "effect"
 import * as ClusterNode from "../../layers/node/ClusterNode.ts"
 import * as ProcessMetrics from "../../layers/node/ProcessMetrics.ts"
-import { withPort } from "../../layers/sockets/Networks.ts"
+import { everywhere, isLoopback, withPort } from "../../layers/sockets/Networks.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { Organs } from "../../services/Organs.ts"
 import { PageServer } from "../../services/PageServer.ts"
 import * as Commentary from "../Commentary.ts"
+import * as Invitations from "../Invitations.ts"
 import * as NodeProgram from "../NodeProgram.ts"
 import * as RunningNodes from "../RunningNodes.ts"
 import * as Telemetry from "./Telemetry.ts"
@@ -20,16 +21,33 @@ const registerRunner = Effect.gen(function*() {
   yield* Console.log(page)
 })
 
-export const runner = (options: ClusterNode.RunnerOptions) =>
+const warnIfOpen = ({ address, invitation }: Pick<ClusterNode.RunnerOptions, "address" | "invitation">) =>
+  invitation !== undefined || isLoopback(address) ? Effect.void : Effect.logWarning(
+    "This cluster has no invitation, so anybody who can reach a runner's link port can read, take over or close its "
+      + "rooms. Start one runner with --private, and the other runners and the gateways with --join."
+  ).pipe(Effect.annotateLogs({ address }))
+
+export const runner = (options: ClusterNode.RunnerOptions, privacy: Invitations.Chosen) =>
   NodeProgram.untilInterrupted(
-    Effect.zipRight(registerRunner, Console.log(`gateways: --peer ${withPort(options.address, options.linkPort!)}`))
+    Effect.all([
+      registerRunner,
+      Console.log(`gateways: --peer ${withPort(options.address, options.linkPort!)}`),
+      Invitations.show(privacy, false),
+      warnIfOpen(options)
+    ], { discard: true })
   ).pipe(
     Effect.provide(ClusterNode.runnerLayer(options)),
     around("runner")
   )
 
 export const gateway = (options: ClusterNode.GatewayOptions) =>
-  NodeProgram.untilInterrupted(NodeProgram.showPage).pipe(
+  NodeProgram.untilInterrupted(
+    // Without an address and without --share, a gateway listens on loopback only.
+    Effect.zipRight(
+      NodeProgram.showPage,
+      options.address === everywhere && !options.share ? Effect.void : warnIfOpen(options)
+    )
+  ).pipe(
     Effect.provide(ClusterNode.gatewayLayer(options)),
     around("gateway"),
     RunningNodes.known
@@ -46,6 +64,8 @@ export const server = (
     (services) =>
       NodeProgram.untilInterrupted(
         NodeProgram.showPage.pipe(
+          Effect.zipRight(Invitations.show(setup.privacy, true)),
+          Effect.zipRight(warnIfOpen(ofRunner)),
           Effect.zipRight(Commentary.start(setup)),
           Effect.zipRight(Context.get(services, Organs).failure)
         )

@@ -35,7 +35,7 @@ const recordOptions = {
   out: Files.out,
   force: Files.force,
   transport: NodeOptions.transport("tcp"),
-  ...Struct.pick(NodeOptions.all, "cluster", "ip", "discoveryPort", "peer", "quorum", "election")
+  ...Struct.pick(NodeOptions.all, "cluster", "join", "ip", "discoveryPort", "peer", "quorum", "election")
 }
 
 export const record = Command.make("record", recordOptions, (given) =>
@@ -68,6 +68,8 @@ export const record = Command.make("record", recordOptions, (given) =>
         ...Struct.pick(given, "cluster", "discoveryPort", "quorum", "transport"),
         game,
         name: "recorder",
+        invitation: given.join?.invitation,
+        guest: given.join !== undefined,
         address: yield* NodeProgram.ownAddress(given),
         peers: given.peer,
         election: Option.getOrUndefined(given.election),

@@ -6,19 +6,20 @@ import * as NodeIdentityFixed from "../../../src/layers/identity/NodeIdentityFix
 import { MemoryDisk } from "../../../src/layers/journal/JournalMemory.ts"
 import * as JournalOver from "../../../src/layers/journal/JournalOver.ts"
 import * as Reading from "../../../src/layers/journal/Reading.ts"
-import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
+import { ClusterConfig, type ClusterSettings } from "../../../src/services/ClusterConfig.ts"
 import { CurrentGame } from "../../../src/services/CurrentGame.ts"
 import { JournalError } from "../../../src/services/Journal.ts"
 import { history } from "../../../src/simulation/BotMatch.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import { idOf } from "../../cluster/cluster.ts"
 import { tallyOf } from "../../cluster/tally.ts"
+import { invitation, otherInvitation } from "../../private/nodes.ts"
 
 const tally = tallyOf()
 const played = [...history(tally, 1, 50)]
 const [match, last] = ["main-00000007", played.at(-1)!.state]
 
-interface Start extends JournalOver.Options {
+interface Start extends JournalOver.Options, Pick<ClusterSettings, "guest" | "invitation"> {
   readonly game?: AnyGame
   readonly cluster?: string
   readonly node?: number
@@ -26,11 +27,15 @@ interface Start extends JournalOver.Options {
 
 /** Opens the journal, plays `events` events of the match, and is killed. Returns the disk as it is then. */
 const run = Effect.fnUntraced(
-  function*(disk: MemoryDisk, { cluster = "lan", game = tally, node = 1, ...options }: Start = {}, events = 0) {
+  function*(
+    disk: MemoryDisk,
+    { cluster = "lan", game = tally, guest, invitation, node = 1, ...options }: Start = {},
+    events = 0
+  ) {
     const warnings: Array<string> = []
     const journal = yield* JournalOver.make(disk, options).pipe(
       Effect.provide([
-        ClusterConfig.layer({ cluster }),
+        ClusterConfig.layer({ cluster, guest, invitation }),
         CurrentGame.layer(game),
         NodeIdentityFixed.layer({ peerId: idOf(node) }),
         Layer.merge(
@@ -62,6 +67,7 @@ describe("a stored match", () => {
     ["another Input schema", { game: { ...tally, Input: Schema.Literal("x", "y", "z") } }, /another Input schema/],
     ["another State schema", { game: { ...tally, State: Schema.Struct({ other: Schema.Int }) } }, /State schema/],
     ["another cluster name", { cluster: "class" }, /--cluster lan to continue/],
+    ["an invitation to join", { invitation, guest: true }, /without --join to continue/],
     ["another identity", { node: 2 }, /identity\.json to continue/]
   ]
   for (const [what, other, warning] of others) {
@@ -103,6 +109,14 @@ describe("a stored match", () => {
       })
       assert.isEmpty(listed)
       assert.match(warnings, /Retention has removed \S+\.aside/)
+    })))
+
+  it("moves to a new invitation with its founder, and then belongs to that invitation", () =>
+    VirtualTime.runSync(Effect.gen(function*() {
+      const { left, rooms } = yield* run(yield* stored, { invitation })
+      const again = yield* run(left, { invitation, guest: true })
+      assert.deepEqual([rooms, again.rooms], [[last], [last]])
+      assert.deepEqual((yield* run(again.left, { invitation: otherInvitation, guest: true })).rooms, [])
     })))
 
   it("of a release that did not record its cluster is continued", () =>

@@ -22,18 +22,22 @@ const lookEveryMs = 250
 /** A process that is not ready for a shorter time, as during any move of a shard, does not log it. */
 const notReadyAfterMs = 1_000
 
-const descriptions = {
-  ready: "Whether this runner or gateway is ready for players.",
-  peers_unreachable: "Peers to which this process has no route.",
-  peers_relayed: "Peers that this process only reaches through others.",
-  voters_down: "Raft voters that this process cannot reach.",
-  voter_failures_tolerated: "How many more Raft voters may fail. Negative if this process reaches no majority."
+const gauge = (name: string, description: string) => Metric.gauge(`hostless_${name}`, { description })
+
+const metrics = {
+  ready: gauge("ready", "Whether this runner or gateway is ready for players."),
+  unreachable: gauge("peers_unreachable", "Peers to which this process has no route."),
+  relayed: gauge("peers_relayed", "Peers that this process only reaches through others."),
+  votersDown: gauge("voters_down", "Raft voters that this process cannot reach."),
+  tolerated: gauge(
+    "voter_failures_tolerated",
+    "How many more Raft voters may fail. Negative if this process reaches no majority."
+  )
 }
 
 const gauges = (role: Role) =>
-  Effect.map(NodeLabels.ofMetrics, (labels) => (name: keyof typeof descriptions, value: number): void => {
-    Metric.gauge(`hostless_${name}`, { description: descriptions[name] })
-      .unsafeUpdate(value, [...labels, MetricLabel.make("role", role)])
+  Effect.map(NodeLabels.ofMetrics, (labels) => (name: keyof typeof metrics, value: number): void => {
+    metrics[name].unsafeUpdate(value, [...labels, MetricLabel.make("role", role)])
   })
 
 const monotonic: Effect.Effect<() => number> = Effect.map(
@@ -85,12 +89,12 @@ export const cluster = (role: Role) =>
     const look = (): void => {
       const [cuts, status] = [routes.cuts(), voters.status()]
       const unreachable = cuts.filter(({ via }) => via.length === 0).length
-      set("peers_unreachable", unreachable)
-      set("peers_relayed", cuts.length - unreachable)
+      set("unreachable", unreachable)
+      set("relayed", cuts.length - unreachable)
       if (status === null) return
       voterEvents.look(status, nowMs()).forEach(log)
-      set("voters_down", status.members.filter(({ isUp, role }) => role === "voter" && !isUp).length)
-      set("voter_failures_tolerated", status.survives)
+      set("votersDown", status.members.filter(({ isUp, role }) => role === "voter" && !isUp).length)
+      set("tolerated", status.survives)
     }
     look()
     yield* organ("cluster monitor", every(lookEveryMs, Effect.sync(look)))

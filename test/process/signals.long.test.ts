@@ -106,8 +106,8 @@ describe.skipIf(!isRootWith("ip", "iptables", "curl") || !hasPostgres)(
       await answers(gateway, "/metrics", /^hostless_voter_failures_tolerated\S+ 0$/m)
       const from = gateway.run.stderr.length
       r3 = runner(3)
-      // The delay counts from when the process listens, because its start-up depends on the machine's load.
-      await answers(r3, "/alive", /20[04]$|503$/)
+      // The delay counts from when the process is up, because its start-up depends on the machine's load.
+      await answers(r3, "/alive", /204$/)
       const upMs = now()
       await eventually(
         "voter back",

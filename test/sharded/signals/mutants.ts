@@ -64,6 +64,12 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^clear: a running room/
   },
   {
+    lacks: "withholding the outage allowance from an unused runner",
+    edits: [edit("core/standby/Membership.ts", "if (this.me?.isUnused) return false", "")],
+    scenario: "an outage before a runner has claimed its allowance",
+    caughtBy: /^shown: the end of its lease/
+  },
+  {
     lacks: "reporting a lost voter",
     edits: [edit("core/standby/VoterEvents.ts", "voters.filter(({ isUp }) => !isUp)", "[]")],
     scenario: "the loss and return of voters",

@@ -9,7 +9,7 @@ import { GameClient } from "../../../src/services/GameClient.ts"
 import type { NodeStatus } from "../../../src/services/NodeStatus.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import type { Play } from "../../mutation/Mutant.ts"
-import { bot, fleet, game, raftOf, settle } from "../fleet.ts"
+import { bot, fleet, game, raftOf, settle, until } from "../fleet.ts"
 
 class Finding extends Data.TaggedError("Finding")<{ readonly text: string }> {}
 
@@ -98,6 +98,19 @@ export const scenarios = {
     yield* shown(waiting)
     faults.read = faults.write = undefined
     yield* clear(waiting)
+  }),
+
+  "an outage before a runner has claimed its allowance": Effect.fnUntraced(function*() {
+    const { faults, gateway, runner } = yield* onDatabase(1)
+    const paused = { "the end of its lease": Effect.map(runner.status, ({ role }) => role !== "host") }
+    faults.write = Effect.never
+    yield* Effect.forkScoped(gateway.run(bot("first")))
+    yield* until(runner.status, ({ players }) => players.length === 1)
+    // The registry still lists it as unused, so another runner could replace it without waiting.
+    faults.read = Effect.never
+    yield* shown(paused)
+    faults.read = faults.write = undefined
+    yield* clear(paused)
   }),
 
   "the loss and return of voters": Effect.fnUntraced(function*(lines: ReadonlyArray<string>) {

@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 /**
- * Builds dist: the library with tsc, the programs and the browser client with Vite, and the lab with build-lab.js.
+ * Builds dist: the library with tsc, the programs and the browser client with Vite, the lab with build-lab.js, and
+ * the node's Worker with build-tab.js.
  *
  * Everything is written to a directory next to dist, which replaces dist at the end. A failed build therefore leaves
  * the old dist intact, outputs without a source disappear, and concurrent builds do not mix.
@@ -42,7 +43,8 @@ const toPlay = (next) => [
   ...(existsSync(page)
     ? [
       bundle("browser client", "vite.config.ts", join(next, "web"), "--emptyOutDir", "false"),
-      step("lab", join(root, "bin", "build-lab.js"), [join(next, "lab")])
+      step("lab", join(root, "bin", "build-lab.js"), [join(next, "lab")]),
+      step("Worker", join(root, "bin", "build-tab.js"), [join(next, "tab")])
     ]
     : [])
 ]

@@ -15,6 +15,7 @@ Checks the architecture rules that neither the compiler nor the linter enforces:
   imports     modules import in one direction: protocol ← core ← games ← services ← layers ← simulation ← programs;
               client may import protocol, core and games, react only games and client, and vite only layers;
               web may import protocol, core, games, services and client, lab all but programs, and src/index.ts anything;
+              worker may import client and all that layers may;
               webrtc imports nothing, and is open to client, services and all that may import services;
               src imports nothing outside src, and bench may import anything in src
   floors      every file of src/layers is in a folder, and a folder imports only from lower levels (see the table in
@@ -55,6 +56,7 @@ const mayImport = {
   programs: ["protocol", "core", "games", "webrtc", "services", "layers", "simulation", "web", "client"],
   lab: ["protocol", "core", "games", "webrtc", "services", "layers", "simulation", "web"],
   client: ["protocol", "core", "games", "webrtc"],
+  worker: ["protocol", "core", "games", "webrtc", "services", "layers", "client"],
   react: ["games", "client"],
   vite: ["layers"],
   web: ["protocol", "core", "games", "webrtc", "services", "client"]
@@ -75,7 +77,7 @@ const floors = [
   ["cluster"],
   ["runner", "gateway"],
   ["virtual"],
-  ["node"]
+  ["node", "tab"]
 ]
 /** @param {string} folder */
 const floorOf = (folder) => floors.findIndex((folders) => folders.includes(folder))

@@ -14,7 +14,8 @@ const version = (/** @type {string} */ directory) =>
   JSON.parse(readFileSync(join(directory, "package.json"), "utf8")).version
 
 /**
- * The game file on a command line, or null: the first argument of `play`, or the value of `--game`, if it is a path.
+ * The game file on a command line, or null: the first argument of `play` or `build`, or the value of `--game`, if it is a
+ * path. `build` defaults to ./game.js.
  * @param {ReadonlyArray<string>} args
  */
 export const gameFile = (args) => {
@@ -23,6 +24,8 @@ export const gameFile = (args) => {
   const words = rest.flatMap((word) => word.startsWith("--game=") ? ["--game", word.slice("--game=".length)] : word)
   const name = (command === "play"
     ? words[0]
+    : command === "build"
+    ? (words[0]?.startsWith("-") ?? true) && existsSync("game.js") ? "./game.js" : words[0]
     : ["replay", "runner", "gateway", "serve", "simulate"].includes(command)
         || (command === "bench" && words[0]?.toLowerCase() === "failover")
     ? words.find((_, at) => words[at - 1] === "--game")

@@ -17,6 +17,7 @@ export const ofChangelog = (changelog, version) => [
 const page =
   /^dist\/web\/(?:(?:relay\/)?index\.html|assets\/[\w.-]+-[\w-]{8}\.(?:js|css)|icon\.(?:png|svg)|manifest\.webmanifest|licences\.md)$/
 const lab = /^dist\/lab\/(?:index\.html|\w+-\w{8}\.(?:js|css)|offline\.js|icon\.svg|licences\.md)$/
+const tab = /^dist\/tab\/(?:exports\.json|(?:shell|own|built-in)\/[\w-]+\.(?:js|css|md))$/
 const program =
   /^dist\/program\/(?:(?:main|own|ownSimulation|simulation|storageThreadMain|\w+-[\w-]{8})\.js|licences\.md)$/
 
@@ -30,7 +31,7 @@ const program =
 export const ofContents = (directory, { bin = {}, exports = {}, name }, packed, tracked) => {
   /** @param {string} path */
   const belongs = (path) =>
-    path === "LICENSE" || page.test(path) || lab.test(path) || (directory === ""
+    path === "LICENSE" || page.test(path) || lab.test(path) || tab.test(path) || (directory === ""
       ? tracked.has(path) || program.test(path)
         || (path.startsWith("dist/") && tracked.has(path.replace(/^dist(.*?)\.(?:js|d\.ts)$/, "src$1.ts")))
       : tracked.has(directory + path) || program.test(path) || path === "dist/hostless.tgz")

@@ -6,6 +6,7 @@ import { ConnectedRoom } from "./ConnectedRoom.ts"
 import { Nodes } from "./Nodes.ts"
 import type { Motion } from "./Play.ts"
 import type { JoinOptions, Room, ViewOf } from "./Room.ts"
+import { loadShell, siteFolder } from "./tab/SiteFolder.ts"
 import { type StorageLike, TabStore } from "./TabStore.ts"
 import type { Transport } from "./Transport.ts"
 import { type WebOptions, webTransport } from "./WebTransport.ts"
@@ -43,7 +44,8 @@ export interface ConnectOptions<G extends AnyGame = AnyGame> extends JoinOptions
 
 /**
  * Connects to a room and takes a seat. Resolves once the first view has arrived, or rejects with a `ClientError`. From
- * then on the room reconnects by itself, to another node if necessary.
+ * then on the room reconnects by itself, to another node if necessary. In a page that `hostless build` has written, it
+ * first offers to start a game or joins the one in the link, with a node in this tab.
  * @example
  * ```ts
  * import { connect } from "hostless/client"
@@ -57,10 +59,12 @@ export const connect = async <G extends AnyGame>(options: ConnectOptions<G>): Pr
   const { autoJoin = true, game, signal, spectate, timeoutMs = 15_000, url } = options
   if (typeof game?.view !== "function") throw new ClientError("invalid", "connect() needs the game from define().")
   await prepare(game)
-  const store = new TabStore(`hostless:app:${game.name}`, options.storage)
+  const site = url === undefined && options.transport === undefined ? siteFolder() : null
+  const tab = site === null ? null : await (await loadShell(site)).open(true)
+  const store = new TabStore(`hostless:app:${game.name}`, options.storage ?? tab?.storage)
   // Nodes that one cluster advertised must not be used for another.
   const cluster = `nodes:${typeof url === "function" ? "" : url ?? ""}`
-  const nodes = new Nodes(options.transport ?? await webTransport(options, store), store, cluster)
+  const nodes = new Nodes(options.transport ?? tab?.transport ?? await webTransport(options, store), store, cluster)
   const found = await nodes.find()
   if (signal?.aborted) throw new ClientError("cancelled", "The connection attempt was cancelled.")
   if (found instanceof ClientError) throw found

@@ -1,5 +1,5 @@
 /**
- * The client for your own app, in a browser or in Node. Start with `connect`.
+ * The client for your own app, in a browser or in Node. Start with `connect`, or with `host` to run a node in the tab.
  * @example
  * ```ts
  * import { connect } from "hostless/client"
@@ -12,8 +12,10 @@
 export type { Point, Points } from "../core/smoothing/Smoothing.ts"
 export * from "./ClientError.ts"
 export * from "./connect.ts"
+export * from "./host.ts"
 export type { Motion } from "./Play.ts"
 export type * from "./Room.ts"
+export type { TabStatus } from "./tab/NodeInTab.ts"
 export type { StorageLike } from "./TabStore.ts"
 export type * from "./Transport.ts"
 export type { WebSocketClass } from "./WebSocketEndpoint.ts"

@@ -62,6 +62,9 @@ const link = (found: ReadonlyMap<string, Found>): RulesFiles.Modules => {
   }
 }
 
+/** The rules as browser modules. Rejects if a browser could not load them. */
+export const modulesOf = async (file: string): Promise<RulesFiles.Modules> => link(await collect(file))
+
 const sourceOf = (found: ReadonlyMap<string, Found>, isReloaded: boolean): RulesFiles.Source => {
   const modules = link(found)
   // The node keeps the view codec that it started with, which may not fit the reloaded rules.

@@ -1,6 +1,7 @@
 /** The `hostless` command. */
 import { Command } from "@effect/cli"
 import * as Bench from "./Bench.ts"
+import * as Build from "./Build.ts"
 import * as Cluster from "./Cluster.ts"
 import * as CommandLine from "./CommandLine.ts"
 import * as Demo from "./Demo.ts"
@@ -26,6 +27,7 @@ const hostless = (bench: Awaited<ReturnType<typeof Bench.load>>) =>
     Command.withSubcommands([
       bench,
       Bench.maelstrom,
+      Build.command,
       Cluster.drain,
       Cluster.gateway,
       Cluster.runner,
@@ -53,7 +55,7 @@ const hostless = (bench: Awaited<ReturnType<typeof Bench.load>>) =>
 void Bench.load(process.argv.slice(2)).then((bench) =>
   CommandLine.run(hostless(bench), "hostless", {
     Play: ["play", "join", "list", "rooms"],
-    Make: ["new"],
+    Make: ["new", "build"],
     Host: ["serve", "meet", "relay", "lobby", "recover"],
     Cluster: ["runner", "gateway", "drain", "voters"],
     Look: ["status", "replay", "trace", "lab", "demo"],

@@ -4,6 +4,7 @@
  */
 import { Command } from "@effect/cli"
 import * as Failover from "./bench/Failover.ts"
+import * as Build from "./Build.ts"
 import * as Cluster from "./Cluster.ts"
 import * as CommandLine from "./CommandLine.ts"
 import * as OwnGame from "./OwnGame.ts"
@@ -19,6 +20,7 @@ const hostless = Command.make("hostless").pipe(
     Serve.commandOf(OwnGame.option),
     Simulate.commandOf(OwnGame.option),
     Command.withSubcommands(Command.make("bench"), [Failover.commandOf(OwnGame.option)]),
+    Build.ownCommand,
     Replay.command,
     Cluster.runner,
     Cluster.gateway

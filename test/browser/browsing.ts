@@ -17,7 +17,7 @@ const viewport = { width: 960, height: 640 }
  * Limits the page to about six frames a second. Software rendering would otherwise use all the CPU, and nothing on the
  * page depends on the frame rate.
  */
-const slowDisplay = (): void => {
+export const slowDisplay = (): void => {
   const frameMs = 150
   const [draw, forget] = [window.requestAnimationFrame.bind(window), window.cancelAnimationFrame.bind(window)]
   /** Cancels the pending requests, by the id that the page was given. */

@@ -39,6 +39,7 @@ describe("help", () => {
     "lab",
     "trace",
     "new",
+    "build",
     "demo",
     "demo failover",
     "demo relay",

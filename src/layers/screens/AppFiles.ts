@@ -5,11 +5,14 @@ import { readFile } from "node:fs/promises"
 import { extname, join, sep } from "node:path"
 import * as PageFiles from "./PageFiles.ts"
 
+/** Inserts tags at the start of a page's head. */
+export const withHeadTags = (html: string, tags: string): string =>
+  html.replace(/^(?:[^]*?<head(?:\s[^>]*)?>|\s*<!doctype[^>]*>|)/i, (start) => start + tags)
+
 /** Tells `hostless/client` where the node's routes are. The URL is relative, since a proxy may add a prefix. */
 const withNode = (html: string, path: string): string => {
   const root = "../".repeat(path.split("/").length - 2) || "./"
-  const tag = `<meta name="hostless-node" content="${root}">`
-  return html.replace(/^(?:[^]*?<head(?:\s[^>]*)?>|\s*<!doctype[^>]*>|)/i, (start) => start + tag)
+  return withHeadTags(html, `<meta name="hostless-node" content="${root}">`)
 }
 
 /** A path without an extension gets the app's `index.html`, so that client-side routes survive a reload. */

@@ -49,7 +49,20 @@ const types: { readonly [extension: string]: string } = {
 }
 
 /** The only file types served from a scene's asset directory. */
-const sceneExtensions = new Set([".js", ".mjs", ".svg", ".png", ".jpg", ".webp", ".mp3", ".ogg", ".wav"])
+export const sceneExtensions: ReadonlySet<string> = new Set([
+  ".js",
+  ".mjs",
+  ".svg",
+  ".png",
+  ".jpg",
+  ".webp",
+  ".mp3",
+  ".ogg",
+  ".wav"
+])
+
+/** The text of `/scene.js`, for the scene module of this name. */
+export const sceneStub = (name: string): string => `export { default } from ${JSON.stringify(`./scene/${name}`)}\n`
 
 const compressible = new Set([".html", ".js", ".mjs", ".css", ".svg", ".json", ".webmanifest", ".wasm"])
 
@@ -161,7 +174,7 @@ export const make = (webRoot: string | null, scene: string | null, isImmutable =
     scene: Effect.promise(async () => {
       const file = scene === null ? null : await realpath(scene).catch(() => null)
       if (file === null) return notFound
-      return HttpServerResponse.text(`export { default } from ${JSON.stringify(`./scene/${basename(file)}`)}\n`, {
+      return HttpServerResponse.text(sceneStub(basename(file)), {
         contentType: types[".js"],
         headers: { "cache-control": "no-cache" }
       })

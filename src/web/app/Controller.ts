@@ -42,6 +42,7 @@ export class Controller {
   readonly play: Play
   readonly field: SceneHost
   readonly replaying: Replaying
+  readonly own: Arrival["own"]
   private readonly node: Endpoint
   private readonly display: RoomDisplay
   private readonly notices: Notices
@@ -53,7 +54,8 @@ export class Controller {
     this.set(state.demoUrl, Place.demoUrl())
     this.set(state.evening, Evening.fromText(Place.evening()))
     this.controls = new Controls(() => this.get(state.presence).stance === "playing")
-    this.node = this.cable.to(webSocketEndpoint(Place.beside("./"), arrival.key, WebSocket))
+    this.own = arrival.own
+    this.node = this.cable.to(arrival.own?.endpoint ?? webSocketEndpoint(Place.beside("./"), arrival.key, WebSocket))
     this.client = new Client({
       link: this.linked,
       seek: () => seek(this.client, this.node, { luggage: this.luggage, carried: this.carried }).then(() => null),
@@ -102,7 +104,7 @@ export class Controller {
     requestAnimationFrame(this.frame)
     // Turning a phone changes the field's shape, and a committed game may send no view for a long time.
     addEventListener("resize", () => this.display.describe())
-    this.replaying.start()
+    if (this.own === undefined) this.replaying.start()
   }
 
   // ------------------------------------------------------------------ player actions
@@ -178,6 +180,7 @@ export class Controller {
 
   /** Sends an authenticated HTTP request to this page's node. */
   ask(path: string, method: "GET" | "POST" = "GET", body?: string | Blob): Promise<Response> {
+    if (this.own !== undefined) return this.own.ask(path, body)
     const headers = Place.headersWith(this.arrival.key)
     return fetch(Place.beside(path), { method, headers, cache: "no-store", ...(body !== undefined && { body }) })
   }

@@ -1,8 +1,10 @@
 /** Moving to another node's page: handing the seat to that node before leaving, and collecting it on arrival. */
 import { Effect, Schema } from "effect"
+import { siteFolder } from "../../../client/tab/SiteFolder.ts"
 import { answerMsMax } from "../../../client/WebSocketEndpoint.ts"
 import { Luggage, Ticket } from "../../../protocol/Moving.ts"
 import { type Carried, fromText } from "./Carried.ts"
+import * as OwnNode from "./OwnNode.ts"
 import * as Place from "./Place.ts"
 
 export interface Arrival {
@@ -12,6 +14,8 @@ export interface Arrival {
   readonly moved: Luggage["seat"]
   /** What the previous page showed, if this page moved. */
   readonly carried: Carried | null
+  /** Set if the node runs in this tab. */
+  readonly own?: OwnNode.OwnNode
 }
 
 const decodeTicket = Schema.decodeUnknownPromise(Ticket)
@@ -49,6 +53,8 @@ export const leaveAt = (address: string, seat: Luggage["seat"]): Effect.Effect<s
 
 /** Finds the page's key and seat: in the URL fragment, through the ticket in the fragment, or in this tab's storage. */
 export const arrive = async (): Promise<Arrival> => {
+  const site = siteFolder()
+  if (site !== null) return { key: "", moved: null, carried: null, own: await OwnNode.start(site) }
   const shown = new URLSearchParams(location.hash.slice(1)).get("shown")
   const { key, ticket } = Place.arrive()
   const luggage = ticket === null ? null : await Effect.runPromise(

@@ -5,6 +5,8 @@
  * token is also saved in localStorage, so that a new tab can offer to resume the seat of a closed one.
  */
 import { Option, Schema } from "effect"
+import { siteFolder } from "../../../client/tab/SiteFolder.ts"
+import type { SlotStorage } from "../../../client/tab/Slots.ts"
 import { randomToken, TabStore, tokensIn } from "../../../client/TabStore.ts"
 import * as KeptSeats from "../../../core/screen/KeptSeats.ts"
 import type { TokenStore } from "../../../core/screen/TokenChain.ts"
@@ -16,7 +18,7 @@ import { guard } from "../../../protocol/Validation.ts"
 type Name = "key" | "token" | "profile" | "room" | "seats" | "muted" | "evening" | "demo"
 
 /** Storage may be disabled, in which case nothing is remembered. */
-const read = (storage: () => Storage, name: Name): string | null => {
+const read = (storage: () => SlotStorage, name: Name): string | null => {
   try {
     return storage().getItem(`hostless:${name}`)
   } catch {
@@ -24,7 +26,7 @@ const read = (storage: () => Storage, name: Name): string | null => {
   }
 }
 
-const write = (storage: () => Storage, name: Name, value: string | null): void => {
+const write = (storage: () => SlotStorage, name: Name, value: string | null): void => {
   try {
     if (value === null) storage().removeItem(`hostless:${name}`)
     else storage().setItem(`hostless:${name}`, value)
@@ -34,7 +36,14 @@ const write = (storage: () => Storage, name: Name, value: string | null): void =
 }
 
 const local = () => window.localStorage
-const session = () => window.sessionStorage
+let ofSlot: SlotStorage | null = null
+const session = () => ofSlot ?? window.sessionStorage
+const seats = () => ofSlot ?? window.localStorage
+
+/** Keeps the seat with this tab's own node, so that it belongs to one invitation and outlasts the tab. */
+export const useSession = (storage: SlotStorage): void => {
+  ofSlot = storage
+}
 
 const isToken = guard(SeatToken)
 const isRoom = guard(RoomId)
@@ -53,7 +62,12 @@ export const renewToken = (): SeatToken => {
   return made
 }
 
-const tabTokens = tokensIn(new TabStore("hostless"))
+const tabTokens = tokensIn(
+  new TabStore("hostless", {
+    getItem: (key) => session().getItem(key),
+    setItem: (key, value) => session().setItem(key, value)
+  })
+)
 
 /** The tokens that have replaced this tab's first one. The copy for resuming the seat in a new tab follows them. */
 export const tokens: TokenStore = {
@@ -90,15 +104,15 @@ const readSeats = Schema.decodeUnknownOption(Schema.parseJson(SeatsKept))
 
 /** The seats that this browser's tabs have used, including closed tabs. */
 export const keptSeats = (): ReadonlyArray<KeptSeats.KeptSeat> =>
-  Option.getOrElse(readSeats(read(local, "seats")), () => [])
+  Option.getOrElse(readSeats(read(seats, "seats")), () => [])
 
 export const keepSeat = (seat: KeptSeats.KeptSeat): void =>
-  write(local, "seats", JSON.stringify(KeptSeats.including(keptSeats(), seat)))
+  write(seats, "seats", JSON.stringify(KeptSeats.including(keptSeats(), seat)))
 
 /** Forgets this tab's seat after the player has left. */
 export const forgetSeat = (): void => {
   const kept = KeptSeats.without(keptSeats(), token())
-  write(local, "seats", kept.length === 0 ? null : JSON.stringify(kept))
+  write(seats, "seats", kept.length === 0 ? null : JSON.stringify(kept))
 }
 
 /** The room this tab was playing in, so that a reload resumes there. */
@@ -144,7 +158,7 @@ export const headersWith = (key: string): Readonly<Record<string, string>> => ke
 export const isLoopback = (hostname: string): boolean => /^(localhost|127\..*|\[::1\])$/.test(hostname)
 
 /** Whether the browser runs on the same machine as the node. */
-export const isAtThisMachine = isLoopback(globalThis.location?.hostname ?? "")
+export const isAtThisMachine = isLoopback(globalThis.location?.hostname ?? "") || siteFolder() !== null
 
 const isSecret = guard(Secret)
 

@@ -67,9 +67,10 @@ const Address = ({ page }: { readonly page: string }): JSX.Element => {
 export const InviteButton = ({ className }: { readonly className: string }): JSX.Element | null => {
   const pages = useAtomValue(state.sharedPages)
   const invite = useAtomSet(state.isInviting)
+  const { own } = useController()
   if (pages.length === 0 && !isAtThisMachine) return null
   return (
-    <button type="button" className={className} onClick={() => invite(true)}>
+    <button type="button" className={className} onClick={() => own === undefined ? invite(true) : own.invite()}>
       <Icon name="share" />
       <span>{words.invite.button}</span>
     </button>

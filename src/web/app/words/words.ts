@@ -1,15 +1,12 @@
 /** The page's text in the browser's preferred language, falling back to English. */
+import { inLanguage } from "../../language.ts"
 import { english, type Words } from "./English.ts"
 import { german } from "./German.ts"
 import { spanish } from "./Spanish.ts"
 
-const languages: { readonly [language: string]: Words } = { en: english, de: german, es: spanish }
-
-/** Returns the text for the first supported language in `preferred`. Tags look like `de` or `de-AT`. */
-export const wordsOf = (preferred: ReadonlyArray<string>): Words => {
-  const found = preferred.map((tag) => tag.toLowerCase().split("-")[0]!).find((one) => Object.hasOwn(languages, one))
-  return found === undefined ? english : languages[found]!
-}
+/** Returns the text for the first supported language in `preferred`. */
+export const wordsOf = (preferred: ReadonlyArray<string>): Words =>
+  inLanguage({ en: english, de: german, es: spanish }, preferred)
 
 /** The terminal client has no `document` and always uses English, like the rest of the CLI. */
 export const words = wordsOf(typeof document === "undefined" ? [] : navigator.languages)

@@ -1,0 +1,102 @@
+/** Runs a node in this browser tab, and connects to it. */
+import type { AnyGame } from "../games/Game.ts"
+import { ClientError } from "./ClientError.ts"
+import { connect, type ConnectOptions } from "./connect.ts"
+import type { Room } from "./Room.ts"
+import type { TabStatus } from "./tab/NodeInTab.ts"
+import { siteFolder } from "./tab/SiteFolder.ts"
+
+/** The options of `host`. Only `game` is required in a page that `hostless build` has written. */
+export interface HostOptions<G extends AnyGame = AnyGame>
+  extends Omit<ConnectOptions<G>, "url" | "key" | "WebSocket" | "transport" | "storage">
+{
+  /**
+   * The link or invitation of the game to join, or null to start a new game.
+   * @default the invitation in the page's URL, or a new game if there is none
+   */
+  readonly link?: string | null | undefined
+  /**
+   * The URLs of the Nostr relays through which tabs find each other. Without any, only tabs of this browser can join.
+   * @default those in the site's hostless.json, or none
+   */
+  readonly relays?: ReadonlyArray<string> | undefined
+  /**
+   * STUN and TURN servers, as for `RTCPeerConnection`.
+   * @default those in the site's hostless.json, or none
+   */
+  readonly iceServers?: ReadonlyArray<RTCIceServer> | undefined
+  /**
+   * Starts a Worker whose module calls `runNode` from `hostless/worker` with the same game.
+   * @default the Worker that `hostless build` has written
+   */
+  readonly worker?: (() => Worker) | undefined
+  /** Reports the progress of joining, and problems at any later time. */
+  readonly onStatus?: ((status: TabStatus) => void) | undefined
+}
+
+/** A room whose node runs in this tab. `close` and `leave` also stop the node, after a handover if it is the host. */
+export interface TabRoom<G extends AnyGame = AnyGame> extends Room<G> {
+  /** The link that lets others join. Anyone who has it can read and host the game. */
+  readonly link: string
+  /** Continues a committed game without its closed tabs, whose unshared moves are lost. Use it in `no-majority`. */
+  recover(): Promise<void>
+}
+
+/**
+ * Starts or joins a game in which every tab is a node. The game's link replaces the page's URL, so that a reload returns
+ * to the same seat. A tab that joins waits until it finds a host or `signal` aborts. Rejects with a `ClientError`.
+ * @example
+ * ```ts
+ * import { host } from "hostless/client"
+ * import { Gather } from "hostless/games"
+ *
+ * const room = await host({ game: Gather, name: "Ada" })
+ * console.log(`Invite others with ${room.link}`)
+ * ```
+ */
+export const host = async <G extends AnyGame>(options: HostOptions<G>): Promise<TabRoom<G>> => {
+  const { game, link, onStatus, signal } = options
+  if (typeof game?.view !== "function") throw new ClientError("invalid", "host() needs the game from define().")
+  if (globalThis.document === undefined || globalThis.RTCPeerConnection === undefined) {
+    throw new ClientError("invalid", "host() needs a browser with WebRTC. In Node, use LanNode or connect().")
+  }
+  const folder = siteFolder()
+  if (folder === null && options.worker === undefined) {
+    throw new ClientError("invalid", "host() needs the worker option, unless \"hostless build\" has written the page.")
+  }
+  const [{ NodeInTab }, Link, Site] = await Promise.all([
+    import("./tab/NodeInTab.ts"),
+    import("./tab/Link.ts"),
+    import("./tab/SiteSettings.ts")
+  ])
+  const site = folder === null ? null : await Site.readSite(folder)
+  if (signal?.aborted) throw new ClientError("cancelled", "The connection attempt was cancelled.")
+  const text = link === undefined ? Link.joinIn(location.href) : link
+  const node = await NodeInTab.start({
+    invitation: text === null ? null : Link.parse(text),
+    relays: options.relays ?? site?.relays ?? [],
+    iceServers: options.iceServers ?? site?.iceServers ?? [],
+    timeouts: site?.timeouts ?? {},
+    worker: options.worker?.() ?? Site.siteWorker(folder!)
+  })
+  history.replaceState(history.state, "", node.link)
+  signal?.addEventListener("abort", () => node.stop())
+  try {
+    signal?.throwIfAborted()
+    if (onStatus !== undefined) node.onStatus(onStatus)
+    await node.until((stage) => stage === "playing")
+    const room = await connect({ ...options, transport: node.transport, storage: node.storage })
+    room.subscribe(() => room.connection.status === "closed" && node.stop())
+    node.onStatus(({ stage }) => stage === "stopped" && room.close())
+    const recover = async (): Promise<void> => {
+      const problem = await node.order({ what: "recover", body: "" })
+      if (problem !== null) throw new ClientError("invalid", problem)
+    }
+    return Object.assign(room, { link: node.link, recover })
+  } catch (error) {
+    node.stop()
+    throw error instanceof ClientError || !signal?.aborted
+      ? error
+      : new ClientError("cancelled", "The connection attempt was cancelled.")
+  }
+}

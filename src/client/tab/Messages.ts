@@ -1,0 +1,52 @@
+/** The messages between a page and the Worker that runs its node. Both come from one build, so none is validated. */
+import type { Facts } from "../../core/tab/Joining.ts"
+import type { TabState } from "../../protocol/Beat.ts"
+
+export interface Start {
+  readonly _tag: "start"
+  readonly invitation: string
+  readonly isFounder: boolean
+  readonly label: string
+  /** The name of the node's IndexedDB database. */
+  readonly database: string
+  readonly tab: TabState
+  readonly timeouts: Readonly<Record<string, number>>
+  /** Leads to the WebRTC connections, which only the main thread can make. */
+  readonly bridge: MessagePort
+}
+
+/** An operator's request. `body` is the JSON that the route of the same name takes on a Node process. */
+export interface Order {
+  readonly what: string
+  readonly body: string
+}
+
+export type ToWorker =
+  | Start
+  | { readonly _tag: "tab"; readonly tab: TabState }
+  /** A client's connection. It carries `PortMessage`s. */
+  | { readonly _tag: "client"; readonly port: MessagePort }
+  /** The port receives null, or the reason why the order failed. */
+  | Order & { readonly _tag: "order"; readonly port: MessagePort }
+  /** Hand over, save and stop. */
+  | { readonly _tag: "stop" }
+
+export type FromWorker =
+  /** Sent once the node runs, and on every change. `isSaved` is false if the browser denies access to its storage. */
+  | { readonly _tag: "facts"; readonly facts: Facts; readonly isSaved: boolean }
+  | { readonly _tag: "stopped"; readonly failure: string | null }
+
+/** The node sends `open` first. The client echoes `ping`. Either may send `close`. */
+export type PortMessage = Uint8Array | "open" | "ping" | "close"
+
+/** Sends a copy, because posting the bytes themselves would copy the whole buffer behind them. */
+export const postBytes = (port: MessagePort, body: Uint8Array): void => {
+  const copy = new Uint8Array(body)
+  port.postMessage(copy, [copy.buffer])
+}
+
+/** Calls the listener with each of a port's messages. */
+export const listen = <A>(port: MessagePort, listener: (message: A) => void): void => {
+  port.addEventListener("message", ({ data }) => listener(data as A))
+  port.start()
+}

@@ -1,0 +1,164 @@
+/** The page's side of the node in its Worker: starts it, reports its progress, and passes on the tab's state. */
+import { Redacted } from "effect"
+import { type Facts, type Majority, type Stage, stageOf } from "../../core/tab/Joining.ts"
+import type { TabState } from "../../protocol/Beat.ts"
+import * as Invitation from "../../protocol/Invitation.ts"
+import { serve } from "../../webrtc/PageBridge.ts"
+import { ClientError } from "../ClientError.ts"
+import { Listeners } from "../Listeners.ts"
+import type { Endpoint, Transport } from "../Transport.ts"
+import * as Link from "./Link.ts"
+import { type FromWorker, listen, type Order, type ToWorker } from "./Messages.ts"
+import { portEndpoint } from "./PortEndpoint.ts"
+import * as Slots from "./Slots.ts"
+
+/** The contents of `hostless.json`. */
+export interface SiteSettings {
+  readonly relays: ReadonlyArray<string>
+  readonly iceServers: ReadonlyArray<RTCIceServer>
+  /** Overrides for the node's timeouts, such as `suspectAfterMs`. */
+  readonly timeouts: Readonly<Record<string, number>>
+}
+
+export interface Setup extends SiteSettings {
+  readonly worker: Worker
+  /** Null to start a new game. */
+  readonly invitation: Invitation.Invitation | null
+}
+
+/** How far a tab has got in joining its game. */
+export interface TabStatus {
+  /** `stopped` is final. */
+  readonly stage: Stage | "starting" | "stopped"
+  /** Set in the stage `no-majority`. */
+  readonly majority: Majority | null
+  /** Why the node has stopped, unless it was closed. */
+  readonly failure: string | null
+  /** False if the browser denies access to its storage, so that a reload loses the seat. */
+  readonly isSaved: boolean
+}
+
+/** Stages also change with time. */
+const refreshEveryMs = 500
+/** How long the node may take to hand over and save. */
+const stopMs = 4_000
+
+/** A phone suspends a hidden page within seconds, whereas a computer keeps its Worker running. */
+const tabState = (): TabState =>
+  !document.hidden ? "visible" : matchMedia("(hover: none) and (pointer: coarse)").matches ? "suspending" : "hidden"
+
+const browserName = (): string =>
+  [["Firefox", "Firefox"], ["Edg", "Edge"], ["Chrome", "Chrome"], ["Safari", "Safari"]]
+    .find(([token]) => navigator.userAgent.includes(`${token}/`))?.[1] ?? "Browser"
+
+export class NodeInTab {
+  status: TabStatus = { stage: "starting", majority: null, failure: null, isSaved: true }
+  readonly link: string
+  readonly storage: Slots.SlotStorage
+  readonly endpoint: Endpoint
+  readonly transport: Transport = { endpoints: async () => [this.endpoint] }
+  private readonly changes = new Listeners<TabStatus>()
+  private readonly running = new AbortController()
+  private facts: Facts | null = null
+  private hostedAtMs = performance.now()
+
+  /** Resolves as soon as the Worker has its instructions. */
+  static async start(setup: Setup): Promise<NodeInTab> {
+    const invitation = setup.invitation ?? Invitation.create()
+    let node: NodeInTab | undefined
+    const lost = (): void => node?.end("Another tab has taken over this tab's seat.")
+    const slot = await Slots.take(Invitation.keysOf(invitation).topic, setup.invitation === null, lost)
+    return node = new NodeInTab(setup.worker, invitation, slot, setup)
+  }
+
+  private constructor(
+    private readonly worker: Worker,
+    invitation: Invitation.Invitation,
+    { isFounder, name: database, release, storage }: Slots.Slot,
+    { iceServers, relays, timeouts }: SiteSettings
+  ) {
+    this.link = Link.linkTo(invitation)
+    this.storage = storage
+    const { signal } = this.running
+    this.endpoint = portEndpoint((port) => this.post({ _tag: "client", port }, port), () => !signal.aborted)
+
+    const { port1, port2: bridge } = new MessageChannel()
+    const connections = serve(port1, { relays, iceServers })
+    const timer = setInterval(() => this.refresh(), refreshEveryMs)
+    signal.addEventListener("abort", () => {
+      clearInterval(timer)
+      connections.close()
+      worker.terminate()
+      release()
+    })
+    worker.addEventListener("message", ({ data }) => this.hear(data))
+    worker.addEventListener("error", ({ message }) => this.end(message || "The node's Worker could not be loaded."))
+    document.addEventListener("visibilitychange", () => this.post({ _tag: "tab", tab: tabState() }), { signal })
+    document.addEventListener("freeze", () => this.post({ _tag: "tab", tab: "suspending" }), { signal })
+    document.addEventListener("resume", () => this.post({ _tag: "tab", tab: tabState() }), { signal })
+    addEventListener("pagehide", () => {
+      this.end(null)
+      // A page that returns from the back/forward cache has no node.
+      addEventListener("pageshow", () => location.reload())
+    }, { signal })
+
+    const start = { invitation: Redacted.value(invitation), isFounder, label: browserName(), database, bridge }
+    this.post({ _tag: "start", ...start, timeouts, tab: tabState() }, bridge)
+  }
+
+  /** Calls the listener now and after each change. */
+  onStatus(listener: (status: TabStatus) => void): () => void {
+    listener(this.status)
+    return this.changes.add(listener)
+  }
+
+  /** Resolves once the stage satisfies `isReached`. Rejects with a `ClientError` if the node stops first. */
+  until(isReached: (stage: TabStatus["stage"]) => boolean): Promise<void> {
+    return new Promise((resolve, reject) =>
+      this.onStatus(({ failure, stage }) => {
+        if (stage !== "stopped") return isReached(stage) && resolve()
+        reject(new ClientError(failure === null ? "cancelled" : "unreachable", failure ?? "The node was closed."))
+      })
+    )
+  }
+
+  /** Resolves to null, or to the reason why the order failed. */
+  order(order: Order): Promise<string | null> {
+    const { port1, port2: port } = new MessageChannel()
+    this.post({ _tag: "order", ...order, port }, port)
+    return new Promise<string | null>((resolve) => listen(port1, resolve)).finally(() => port1.close())
+  }
+
+  /** Hands over if this tab is the host, and stops the node. */
+  stop(): void {
+    this.post({ _tag: "stop" })
+    setTimeout(() => this.end(null), stopMs)
+  }
+
+  private post(message: ToWorker, ...ports: Array<MessagePort>): void {
+    this.worker.postMessage(message, ports)
+  }
+
+  private hear(message: FromWorker): void {
+    if (message._tag === "stopped") return this.end(message.failure)
+    if (this.facts?.hasHost === true) this.hostedAtMs = performance.now()
+    this.facts = message.facts
+    this.refresh(message.isSaved)
+  }
+
+  private refresh(isSaved = this.status.isSaved): void {
+    if (this.facts === null || this.running.signal.aborted) return
+    const stage = stageOf(this.facts, performance.now() - this.hostedAtMs)
+    this.report({ stage, majority: stage === "no-majority" ? this.facts.majority : null, failure: null, isSaved })
+  }
+
+  private end(failure: string | null): void {
+    if (this.running.signal.aborted) return
+    this.running.abort()
+    this.report({ ...this.status, stage: "stopped", majority: null, failure })
+  }
+
+  private report(status: TabStatus): void {
+    if (JSON.stringify(status) !== JSON.stringify(this.status)) this.changes.emit(this.status = status)
+  }
+}

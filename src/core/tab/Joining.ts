@@ -1,0 +1,60 @@
+/** Turns what a tab's node knows into the stage that its player sees. */
+
+/**
+ * Progress, in order: `contacting` the relays, `searching` for players, `connecting` to them, `syncing` with the host,
+ * and `playing`. The other stages are problems, in which the tab keeps trying:
+ * - `no-relay`: none of the relays can be reached.
+ * - `nobody`: no host is in the game.
+ * - `unreachable`: players were found, but cannot be connected to.
+ * - `refused`: the game is locked, or this tab was removed from it.
+ * - `no-majority`: too few of a committed game's nodes are open.
+ */
+export type Stage =
+  | "contacting"
+  | "searching"
+  | "connecting"
+  | "syncing"
+  | "playing"
+  | "no-relay"
+  | "nobody"
+  | "unreachable"
+  | "refused"
+  | "no-majority"
+
+/** How many of a committed game's nodes are open, how many it needs, and how many it has. */
+export interface Majority {
+  readonly open: number
+  readonly needed: number
+  readonly of: number
+}
+
+export interface Facts {
+  readonly relays: ReadonlyArray<{ readonly state: "connecting" | "connected" | "failed" }>
+  /** The numbers of nodes that have announced themselves, that could not be connected to, and that are linked. */
+  readonly heard: number
+  readonly failed: number
+  readonly linked: number
+  readonly hasHost: boolean
+  readonly isRefused: boolean
+  /** Null unless the game waits for a majority. */
+  readonly majority: Majority | null
+}
+
+/** How long the search may take before it is reported as a problem. */
+export const searchMs = 7_000
+/** The same for connecting to a node that was found. */
+export const connectMs = 20_000
+
+/** `waitedMs` is how long the tab has been without a host. */
+export const stageOf = (facts: Facts, waitedMs: number): Stage => {
+  const { failed, heard, linked, majority, relays } = facts
+  if (facts.isRefused) return "refused"
+  if (facts.hasHost) return "playing"
+  const isLate = waitedMs >= searchMs
+  if (majority !== null && isLate) return "no-majority"
+  // Other guests may be waiting too.
+  if (linked > 0 && linked >= heard) return isLate ? "nobody" : "syncing"
+  if (heard > 0) return (isLate && failed > 0) || waitedMs >= connectMs ? "unreachable" : "connecting"
+  const isCutOff = relays.length > 0 && relays.every(({ state }) => state !== "connected")
+  return isCutOff ? isLate ? "no-relay" : "contacting" : isLate ? "nobody" : "searching"
+}

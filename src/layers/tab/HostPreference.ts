@@ -1,0 +1,47 @@
+/** Makes a hosting tab hand over when `HostChoice` says so. */
+import { Clock, Effect, Layer } from "effect"
+import { successorOf } from "../../core/tab/HostChoice.ts"
+import { Election } from "../../services/Election.ts"
+import { FailureDetector } from "../../services/FailureDetector.ts"
+import { GameServer } from "../../services/GameServer.ts"
+import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { every, organ } from "../../services/Organs.ts"
+import { TabPresence } from "../../services/TabPresence.ts"
+
+/** A phone gives a hidden page only a moment before it suspends it. */
+const lookEveryMs = 50
+/** The pause after an offer, so that a successor that does not take over cannot keep the game stalled. */
+const offerAgainMs = 2_000
+/** How long the winner of an election looks for a better host. */
+const standInMs = 3_000
+
+export const layer = Layer.scopedDiscard(Effect.gen(function*() {
+  const election = yield* Election
+  const detector = yield* FailureDetector
+  const server = yield* GameServer
+  const presence = yield* TabPresence
+  const { peerId: self } = yield* NodeIdentity
+  let hosting: { readonly epoch: number; readonly sinceMs: number } | null = null
+
+  const look = Effect.gen(function*() {
+    const { cause, reign, role } = election.now()
+    if (role !== "host" || reign === null) return
+    const nowMs = yield* Clock.currentTimeMillis
+    if (hosting?.epoch !== reign.epoch) hosting = { epoch: reign.epoch, sinceMs: nowMs }
+    const [health, tooSlow] = [yield* detector.health, yield* detector.tooSlow]
+    const followers = (yield* server.followers).flatMap((peerId) => {
+      const peer = health.get(peerId)
+      // Only a heartbeat shows whether the peer is a tab, and the round trip is known once one has arrived.
+      return peer?.state !== "up" || peer.leaving || peer.rttMs === null
+        ? []
+        : [{ peerId, tab: peer.tab ?? null, isOverloaded: tooSlow.includes(peerId) }]
+    })
+    const isStandIn = (cause === "crash" || cause === "silence") && nowMs - hosting.sinceMs < standInMs
+    const host = { peerId: self, tab: presence(), isOverloaded: tooSlow.includes(self) }
+    const successor = successorOf(host, followers, isStandIn)
+    if (successor !== null && (yield* server.handOver?.(successor) ?? Effect.succeed(false))) {
+      yield* Effect.sleep(offerAgainMs)
+    }
+  })
+  yield* organ("host preference", every(lookEveryMs, look))
+}))

@@ -1,0 +1,55 @@
+/** `Store` in an IndexedDB database. */
+import { Effect, type Scope } from "effect"
+import { endOf, type Store } from "./Store.ts"
+
+const table = "entries"
+
+const attempt = <A>(run: (resolve: (value: A) => void, reject: (error: unknown) => void) => void) =>
+  Effect.tryPromise({
+    try: () => new Promise<A>(run),
+    catch: (error) => new Error(`The browser's storage failed: ${error}`)
+  })
+
+const storeOf = (database: IDBDatabase): Store => {
+  /** `act` makes the requests, and returns a function that reads their results. */
+  const transact = <A>(
+    mode: IDBTransactionMode,
+    durability: IDBTransactionDurability,
+    act: (entries: IDBObjectStore) => () => A
+  ) =>
+    attempt<A>((resolve, reject) => {
+      const transaction = database.transaction(table, mode, { durability })
+      const result = act(transaction.objectStore(table))
+      transaction.addEventListener("complete", () => resolve(result()))
+      transaction.addEventListener("abort", () => reject(transaction.error))
+      transaction.commit()
+    })
+  return {
+    read: (prefix) =>
+      transact("readonly", "default", (entries) => {
+        const range = IDBKeyRange.bound(prefix, endOf(prefix))
+        const [keys, values] = [entries.getAllKeys(range), entries.getAll(range)]
+        return () => keys.result.map((key, at) => [key as string, values.result[at]] as const)
+      }),
+    write: (changes, isSynced) =>
+      transact("readwrite", isSynced ? "strict" : "relaxed", (entries) => {
+        for (const change of changes) {
+          if (change._tag === "put") entries.put(change.value, change.key)
+          else entries.delete(IDBKeyRange.bound(change.from, change.to))
+        }
+        return () => {}
+      })
+  }
+}
+
+/** Opens the database, creating it if necessary. It closes with the scope. */
+export const open = (name: string): Effect.Effect<Store, Error, Scope.Scope> =>
+  Effect.acquireRelease(
+    attempt<IDBDatabase>((resolve, reject) => {
+      const request = indexedDB.open(name, 1)
+      request.addEventListener("upgradeneeded", () => request.result.createObjectStore(table))
+      request.addEventListener("success", () => resolve(request.result))
+      request.addEventListener("error", () => reject(request.error))
+    }),
+    (database) => Effect.sync(() => database.close())
+  ).pipe(Effect.map(storeOf))

@@ -1,0 +1,63 @@
+/** `RaftGroupStorage` in a `Store`: a committed game's group, term, vote, log and snapshot. */
+import { Effect, Layer } from "effect"
+import { initial } from "../../core/raft/Configuration.ts"
+import { type Entry, fresh, type HardState, type Snapshot, type Stored } from "../../core/raft/Entry.ts"
+import { gameShape } from "../../core/Shape.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import { type KeptGroup, RaftGroupStorage, type RaftGroupStorageService } from "../../services/RaftGroupStorage.ts"
+import { RaftStorageError, type RaftStorageService, type StoredWrite } from "../../services/RaftStorage.ts"
+import { type Change, endOf, numbered, put, removeAll, type Store } from "./Store.ts"
+
+const empty = fresh(initial([]))
+
+const orFail = Effect.mapError(({ message }: Error) => new RaftStorageError({ reason: "io", detail: message }))
+
+/** Without the copy, the whole buffer behind the data would be stored. */
+const compact = <A extends Entry | Snapshot>(part: A): A =>
+  "data" in part ? { ...part, data: new Uint8Array(part.data) } : part
+
+export const make = (store: Store, game: AnyGame): RaftGroupStorageService => {
+  // A log is never applied with other rules. It stays in the store in case they return.
+  const root = `raft/${game.name}/${game.version}/${gameShape(game)}/`
+  const keys = { group: `${root}group`, hard: `${root}hard`, snapshot: `${root}snapshot`, log: `${root}log/` }
+
+  const changesOf = ({ entries, hardState, keepTo, snapshot }: StoredWrite): ReadonlyArray<Change> => [
+    ...snapshot === null ? [] : [
+      put(keys.snapshot, compact(snapshot)),
+      { _tag: "remove", from: keys.log, to: numbered(keys.log, snapshot.index) } as const
+    ],
+    // A write without hard state leaves the entries alone.
+    ...hardState === null ? [] : [
+      put(keys.hard, hardState),
+      { _tag: "remove", from: numbered(keys.log, keepTo + 1), to: endOf(keys.log) } as const,
+      ...entries.map((entry) => put(numbered(keys.log, entry.index), compact(entry)))
+    ]
+  ]
+
+  const read = Effect.map(orFail(store.read(root)), (all) => {
+    const values = new Map(all)
+    const stored: Stored | null = !values.has(keys.hard) && !values.has(keys.snapshot) ? null : {
+      hardState: values.get(keys.hard) as HardState | undefined ?? empty.hardState,
+      snapshot: values.get(keys.snapshot) as Snapshot | undefined ?? empty.snapshot,
+      entries: all.flatMap(([key, entry]) => key.startsWith(keys.log) ? [entry as Entry] : [])
+    }
+    return { kept: values.get(keys.group) as KeptGroup | undefined, stored }
+  })
+
+  const storage: RaftStorageService = {
+    load: Effect.map(read, ({ stored }) => stored),
+    write: (writes) => orFail(store.write(writes.flatMap(changesOf), true))
+  }
+
+  return {
+    last: Effect.map(read, ({ kept, stored }) => kept === undefined || stored === null ? null : { kept, storage }),
+    begin: ({ group, welcomedAt }, first) => {
+      const start = first === undefined ? [] : changesOf({ ...first, keepTo: 0 })
+      const changes = [removeAll(root), put(keys.group, { group, welcomedAt }), ...start]
+      return Effect.as(orFail(store.write(changes, true)), storage)
+    }
+  }
+}
+
+export const layer = (store: Store, game: AnyGame): Layer.Layer<RaftGroupStorage> =>
+  Layer.sync(RaftGroupStorage, () => make(store, game))

@@ -1,0 +1,106 @@
+/** A complete node for a browser tab's Worker. Nothing that it imports needs Node. */
+import { Effect, Layer } from "effect"
+import { type Company, listenMsAfter, tabSettings } from "../../core/tab/Settings.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import type { Invitation } from "../../protocol/Invitation.ts"
+import type { BeatChannel } from "../../services/BeatChannel.ts"
+import { ClusterConfig, type Timeouts } from "../../services/ClusterConfig.ts"
+import { CurrentGame } from "../../services/CurrentGame.ts"
+import type { Discovery } from "../../services/Discovery.ts"
+import { Journal, noJournal } from "../../services/Journal.ts"
+import type { MessageQueues } from "../../services/MessageQueues.ts"
+import { Moderator } from "../../services/Moderator.ts"
+import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { Organs } from "../../services/Organs.ts"
+import { PeerLinks } from "../../services/PeerLinks.ts"
+import type { RaftStorageError } from "../../services/RaftStorage.ts"
+import type { Needs } from "../discovery/DiscoveryCore.ts"
+import * as Engine from "../engine/Engine.ts"
+import * as EngineCommitted from "../engine/EngineCommitted.ts"
+import * as JournalOver from "../journal/JournalOver.ts"
+import * as ScreensServed from "../screens/ScreensServed.ts"
+import * as HostPreference from "./HostPreference.ts"
+import { put, type Store } from "./Store.ts"
+import * as StoredDisk from "./StoredDisk.ts"
+import * as StoredGroup from "./StoredGroup.ts"
+import * as StoredIdentity from "./StoredIdentity.ts"
+
+export interface Options<E> {
+  readonly game: AnyGame
+  readonly invitation: Invitation
+  /** Whether this tab created the invitation. Any other tab waits for a host, unless it has the match stored. */
+  readonly isFounder: boolean
+  /** The start of the node's name. */
+  readonly label: string
+  readonly timeouts?: Partial<Timeouts> | undefined
+  /** Belongs to this node alone. */
+  readonly store: Store
+  readonly transport: Layer.Layer<PeerLinks | Discovery | BeatChannel | MessageQueues, E, Needs>
+}
+
+/** A tab offers no replays, so it only needs room for a match that is set aside for another version. */
+const journal: JournalOver.Options = { sync: "off", keep: { bytes: 1e6 } }
+
+const companyKey = "company"
+
+const companyIn = (store: Store): Effect.Effect<Company> =>
+  Effect.match(store.read(companyKey), {
+    onSuccess: ([entry]) => entry === undefined ? "never" : entry[1] === "earlier" ? "earlier" : "last",
+    onFailure: () => "last"
+  })
+
+/** Records whether the node has peers, which decides how long it listens after a reload. */
+const companyRecord = (store: Store) =>
+  Layer.scopedDiscard(
+    Effect.flatMap(PeerLinks, (links) =>
+      links.watch(() =>
+        Effect.flatMap(links.peers, ({ length }) => {
+          const company: Company = length > 0 ? "last" : "earlier"
+          return Effect.ignore(store.write([put(companyKey, company)], false))
+        })
+      ))
+  )
+
+type EngineServices = Extract<
+  Layer.Layer.Success<typeof Engine.layer>,
+  Layer.Layer.Success<ReturnType<typeof EngineCommitted.layer>>
+>
+
+const engineOf = (
+  game: AnyGame,
+  store: Store
+): Layer.Layer<EngineServices, RaftStorageError, Layer.Layer.Context<typeof Engine.layer>> =>
+  game.ordering === "committed"
+    ? Layer.provide(EngineCommitted.layer(EngineCommitted.forPlayers), StoredGroup.layer(store, game))
+    : Engine.layer
+
+/** Provides `Screens`, `GameClient` and the engine's other services. A host hands over when the scope closes. */
+export const layer = <E>({ game, invitation, isFounder, label, store, timeouts, transport }: Options<E>) =>
+  Layer.unwrapEffect(Effect.gen(function*() {
+    const { identity, moderator } = yield* StoredIdentity.make(store, label)
+    const isCommitted = game.ordering === "committed"
+    const self = Layer.mergeAll(
+      ClusterConfig.layer({
+        ...tabSettings,
+        invitation,
+        guest: !isFounder,
+        listenMs: listenMsAfter[yield* companyIn(store)],
+        ...timeouts,
+        election: isCommitted ? "raft" : "bully",
+        quorum: isCommitted
+      }),
+      CurrentGame.layer(game),
+      Layer.succeed(NodeIdentity, identity),
+      Layer.succeed(Moderator, moderator),
+      Layer.fresh(Organs.layer)
+    )
+    const stored = isCommitted
+      ? Layer.succeed(Journal, noJournal)
+      : JournalOver.layer(yield* StoredDisk.make(store), journal)
+    return Layer.mergeAll(ScreensServed.layer, HostPreference.layer, companyRecord(store)).pipe(
+      Layer.provideMerge(engineOf(game, store)),
+      Layer.provideMerge(transport),
+      Layer.provideMerge(stored),
+      Layer.provideMerge(self)
+    )
+  }))

@@ -1,0 +1,115 @@
+/** `hostless build`: writes a game as a static site in which every tab is a node. */
+import { Args, Command, HelpDoc, Options } from "@effect/cli"
+import { Console, Effect, Option } from "effect"
+import { hasSecrets } from "../protocol/View.ts"
+import { isIceUrl, relayUrl } from "../webrtc/ServerUrls.ts"
+import * as ExitCode from "./ExitCode.ts"
+import * as NodeOptions from "./NodeOptions.ts"
+import * as NodeProgram from "./NodeProgram.ts"
+import * as OptionChecks from "./OptionChecks.ts"
+import * as OwnGame from "./OwnGame.ts"
+import * as Site from "./site/Site.ts"
+
+const usualFile = "./game.js"
+
+const urls = (option: string, what: string, isValid: (text: string) => boolean, description: string) =>
+  OptionChecks.understood(
+    Options.repeated(Options.withPseudoName(Options.text(option), "URL")).pipe(Options.withDescription(description)),
+    (all) => all.every(isValid) ? [...new Set(all)] : null,
+    (all) => `--${option} takes ${what}, not ${JSON.stringify(all.find((one) => !isValid(one)))}.`
+  )
+
+/** A relative URL must look like one, so that a host name without its scheme is not mistaken for a path. */
+const isRelay = (text: string): boolean =>
+  relayUrl(text, /^\.{0,2}\//.test(text) ? "https://site/" : undefined) !== null
+
+const options = {
+  out: Options.text("out").pipe(
+    Options.withPseudoName("DIR"),
+    Options.withDescription("the directory to write (default: dist-web)"),
+    Options.withDefault("dist-web")
+  ),
+  relay: urls(
+    "relay",
+    "a URL such as wss://relay.example or ./meet",
+    isRelay,
+    "a Nostr relay, such as \"hostless meet\", through which players find each other; repeatable (default: none)"
+  ),
+  stun: urls(
+    "stun",
+    "a URL such as stun:stun.example:3478",
+    (text) => isIceUrl(text) && /^stun/i.test(text),
+    "a STUN server, which players on different networks need; repeatable (default: none)"
+  ),
+  scene: OptionChecks.optional(
+    Options.text("scene"),
+    "FILE",
+    "the scene module for your own game (default: scene.js beside the game, if it exists)"
+  ),
+  app: OptionChecks.optional(
+    Options.text("app"),
+    "DIR",
+    "your own built app, in place of the built-in page (default: the Vite app beside the game, if there is one)"
+  )
+}
+
+type Given = Command.Command.ParseConfig<typeof options> & OwnGame.Chosen
+
+const warningsOf = ({ game, relay, stun }: Given): ReadonlyArray<string> => [
+  ...relay.length > 0 ? [] : [
+    "No relay is named, so only tabs of one browser can play together. Add --relay URL, or serve the site with "
+    + "\"hostless meet\"."
+  ],
+  ...relay.length === 0 || stun.length > 0 ? [] : [
+    "No STUN server is named, so most players on different networks cannot connect. Add --stun URL."
+  ],
+  ...relay.filter((url) => /^(?:ws|http):\/\/(?!localhost|127\.)/i.test(url)).map((url) =>
+    `Browsers block ${url} on a site that is served over HTTPS. Use wss:// there.`
+  ),
+  ...!hasSecrets(game) ? [] : [
+    `${game.name} has private views, but they hide nothing here: every tab holds the whole state, and its player can `
+    + "read it. Play with people you trust, or run the game on a server."
+  ]
+]
+
+const build = (given: Given) =>
+  Effect.gen(function*() {
+    const { app, file, game, out, relay: relays, scene, stun } = given
+    if (Option.isSome(app) && Option.isSome(scene)) {
+      return yield* new NodeProgram.StartError({ detail: "An app does not use a scene. Remove --app or --scene." })
+    }
+    if (file === undefined && Option.isSome(scene)) {
+      return yield* new NodeProgram.StartError({ detail: `${game.name} has its own scene. Remove --scene.` })
+    }
+    yield* NodeProgram.checkScene(scene)
+    yield* NodeProgram.checkApp(app)
+    const iceServers = stun.map((url) => ({ urls: url }))
+    const sources = { file, scene: Option.getOrUndefined(scene), app: Option.getOrUndefined(app) }
+    const notes = yield* Effect.tryPromise({
+      try: () => Site.write({ ...sources, game, out, relays, iceServers }),
+      catch: (error) => new NodeProgram.StartError({ detail: (error as Error).message })
+    })
+    for (const warning of [...notes, ...warningsOf(given)]) yield* Console.error(`hostless: ${warning}`)
+    const quoted = /^[\w./-]+$/.test(out) ? out : JSON.stringify(out)
+    yield* Console.log(
+      `Built ${game.name} in ${out}. Upload that directory to any web server, or try it here:\n\n  hostless meet ${quoted}`
+    )
+  }).pipe(Effect.catchAll(ExitCode.complain))
+
+const commandOf = (game: Args.Args<OwnGame.Chosen>) =>
+  Command.make("build", { ...options, game }, (given) => build({ ...given, ...given.game })).pipe(
+    Command.withDescription("Writes a game as a static web page in which every tab is a node.")
+  )
+
+export const command = commandOf(Args.map(NodeOptions.game("build"), (game) => ({ game })))
+
+/** The command for the user's own game. `program/own.js` knows the same default. */
+export const ownCommand = commandOf(
+  Args.text({ name: "file" }).pipe(
+    Args.withDescription(`the module that exports your game (default: ${usualFile})`),
+    Args.withDefault(usualFile),
+    Args.mapEffect((file) =>
+      Effect.mapBoth(OwnGame.load(file), { onSuccess: (game) => ({ game, file }), onFailure: HelpDoc.p })
+    )
+  )
+)

@@ -1,0 +1,79 @@
+/** The site's folder with the shell, the node's Worker and the game's rules. */
+import { createHash } from "node:crypto"
+import { readdirSync, readFileSync } from "node:fs"
+import { basename, join } from "node:path"
+import type { AnyGame } from "../../games/Game.ts"
+import * as RulesFiles from "../../layers/screens/RulesFiles.ts"
+import * as RulesModules from "../RulesModules.ts"
+import * as ProjectVite from "./ProjectVite.ts"
+
+export interface NodeFolder {
+  /** Contains a hash of the files, so that a cache never mixes two builds. */
+  readonly name: string
+  readonly files: ReadonlyMap<string, string>
+  /** The file that exports the user's own game. */
+  readonly rules: string | null
+}
+
+export const isNodeFolder = (name: string): boolean => /^hostless-[0-9a-f]{12}$/.test(name)
+
+const filesIn = (directory: string): ReadonlyArray<readonly [string, string]> =>
+  readdirSync(directory).sort().map((name) => [name, readFileSync(join(directory, name), "utf8")])
+
+/** Fails now on an import that would fail in the players' browsers. */
+const checkImports = async ({ sources }: RulesFiles.Modules, prebuilt: string): Promise<void> => {
+  const { init, parse } = await import("es-module-lexer")
+  await init
+  const provided: Record<string, Array<string>> = JSON.parse(readFileSync(join(prebuilt, "exports.json"), "utf8"))
+  for (const text of sources.values()) {
+    for (const { d, n: path, se, ss } of parse(text)[0]) {
+      if (d >= 0 && path !== undefined) throw new Error(`They import "${path}" dynamically, which needs a bundler.`)
+      const [library] = [...RulesFiles.libraries].find(([, bundle]) => path === `./${bundle}.js`) ?? []
+      const list = /\{([^}]*)\}/.exec(text.slice(ss, se).replace(/\/\/.*|\/\*[^]*?\*\//g, ""))?.[1] ?? ""
+      const missing = list.split(",").flatMap((part) => /[\w$]+/.exec(part) ?? [])
+        .find((name) => library !== undefined && !provided[basename(path!)]!.includes(name))
+      if (missing === undefined) continue
+      throw new Error(
+        `They import ${missing} from "${library}", which the Worker does not provide. `
+          + `Write import * as ${missing} from "effect/${missing}" instead.`
+      )
+    }
+  }
+}
+
+const rulesOf = async (file: string, prebuilt: string): Promise<RulesFiles.Modules> => {
+  const vite = await ProjectVite.load(file)
+  try {
+    const modules = await (vite === null ? RulesModules.modulesOf(file) : ProjectVite.bundleRules(vite, file))
+    await checkImports(modules, prebuilt)
+    return modules
+  } catch (error) {
+    const advice = vite === null ? " To bundle other packages, run \"npm install --save-dev vite\"." : ""
+    throw new Error(`The rules cannot run in a browser. ${(error as Error).message}${advice}`, { cause: error })
+  }
+}
+
+/** The import is dynamic because rules with a top-level `await` would delay `runNode` past the page's first message. */
+const ownEntry = ({ name }: AnyGame, rules: string): string =>
+  `import { define } from "./rules-games.js"
+import { runNode } from "./run-node.js"
+
+const isGame = (value) => value?.name === ${JSON.stringify(name)} && typeof value.step === "function"
+runNode(import("./${rules}").then((all) => define([all.default, ...Object.values(all)].find(isGame))))
+`
+
+const builtInEntry = ({ name }: AnyGame): string =>
+  `import { runBuiltIn } from "./run-node.js"\n\nrunBuiltIn(${JSON.stringify(name)})\n`
+
+/** `file` is the absolute path of the user's own game. `prebuilt` is the output of bin/build-tab.js. */
+export const make = async (game: AnyGame, file: string | undefined, prebuilt: string): Promise<NodeFolder> => {
+  const rules = file === undefined ? null : await rulesOf(file, prebuilt)
+  const files = new Map([
+    ...filesIn(join(prebuilt, "shell")),
+    ...filesIn(join(prebuilt, rules === null ? "built-in" : "own")),
+    ...rules?.sources ?? [],
+    ["node.js", rules === null ? builtInEntry(game) : ownEntry(game, rules.entry)]
+  ])
+  const hash = createHash("sha256").update(JSON.stringify([...files])).digest("hex").slice(0, 12)
+  return { name: `hostless-${hash}`, files, rules: rules?.entry ?? null }
+}

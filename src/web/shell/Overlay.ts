@@ -1,0 +1,75 @@
+/** The shell's dialog. It lives in a shadow root, so that an app's styles and the shell's do not affect each other. */
+import { words } from "./words.ts"
+
+export type Child = Node | string | false
+
+export const element = <Tag extends keyof HTMLElementTagNameMap>(
+  tag: Tag,
+  properties: Partial<HTMLElementTagNameMap[Tag]>,
+  ...children: ReadonlyArray<Child>
+): HTMLElementTagNameMap[Tag] => {
+  const made = Object.assign(document.createElement(tag), properties)
+  made.append(...children.filter((child) => child !== false))
+  return made
+}
+
+export const button = (className: string, text: string, act: (pressed: HTMLButtonElement) => void): HTMLElement => {
+  const made = element("button", { type: "button", className }, text)
+  made.addEventListener("click", () => act(made))
+  return made
+}
+
+export interface Card {
+  /** Names the card for styles and tests. */
+  readonly name: string
+  readonly title: string
+  readonly content: ReadonlyArray<Child>
+  /** Called when the player presses Escape. Without it, the card cannot be dismissed and hides the page. */
+  readonly dismiss?: () => void
+}
+
+export class Overlay {
+  private readonly root = element("div", { id: "hostless-shell", lang: words.locale }).attachShadow({ mode: "open" })
+  private readonly dialog = element("dialog", { tabIndex: -1 })
+  private card: Card | null = null
+
+  /** Resolves once the style sheet has loaded. */
+  static async create(styles: string): Promise<Overlay> {
+    const overlay = new Overlay()
+    const sheet = element("link", { rel: "stylesheet", href: styles })
+    overlay.root.append(sheet, overlay.dialog)
+    document.body.append(overlay.root.host)
+    await new Promise((resolve) => ["load", "error"].forEach((type) => sheet.addEventListener(type, resolve)))
+    return overlay
+  }
+
+  private constructor() {
+    this.dialog.setAttribute("aria-labelledby", "title")
+    this.dialog.setAttribute("aria-live", "polite")
+    this.dialog.addEventListener("close", () => {
+      if (this.dialog.open) return
+      if (this.card?.dismiss === undefined) this.show(this.card)
+      else this.card.dismiss()
+    })
+    // The game below must not react to keys that are meant for the dialog.
+    this.dialog.addEventListener("keydown", (event) => event.stopPropagation())
+  }
+
+  show(card: Card | null): void {
+    this.card = card
+    if (card === null) return this.dialog.close()
+    this.dialog.className = card.dismiss === undefined ? "opaque" : ""
+    this.dialog.dataset["card"] = card.name
+    const title = element("h1", { id: "title" }, card.title)
+    title.style.setProperty("--letters", String(card.title.length))
+    this.dialog.replaceChildren(element("section", {}, title, ...card.content))
+    if (!this.dialog.open) this.dialog.showModal()
+    const first = this.dialog.querySelector<HTMLElement>(".primary") ?? this.dialog
+    first.focus({ preventScroll: true })
+  }
+
+  /** Adds a control that stays on the page. */
+  pin(control: HTMLElement): void {
+    this.root.append(control)
+  }
+}

@@ -1,0 +1,83 @@
+/**
+ * The shell of a site that `hostless build` writes: it offers to start a game, shows the invitation, and explains the
+ * progress of joining. The built-in page and `connect` load it on demand.
+ */
+import * as Link from "../../client/tab/Link.ts"
+import { NodeInTab } from "../../client/tab/NodeInTab.ts"
+import { type Shell, siteFolder } from "../../client/tab/SiteFolder.ts"
+import { readSite, siteWorker } from "../../client/tab/SiteSettings.ts"
+import * as cards from "./cards.ts"
+import { button, type Card, Overlay } from "./Overlay.ts"
+import { words } from "./words.ts"
+
+let opened: Promise<NodeInTab> | null = null
+let showInvitation = (): void => {}
+
+/** Keeps the overlay in step with the node. A game that is under way explains its own short interruptions. */
+const follow = (node: NodeInTab, overlay: Overlay, hasRelay: boolean, isApp: boolean, isNew: boolean): void => {
+  let [isInviting, hasPlayed] = [isNew, false]
+  const setInviting = (wanted: boolean): void => {
+    isInviting = wanted
+    overlay.show(cardNow())
+  }
+  const cardNow = (): Card | null => {
+    const { failure, isSaved, majority, stage } = node.status
+    if (stage === "stopped") return failure === null ? null : cards.stopped(failure)
+    if (isInviting) return cards.invitation(node.link, hasRelay, isSaved, () => setInviting(false))
+    if (majority !== null && (isApp || !hasPlayed)) {
+      return cards.noMajority(majority, () => void node.order({ what: "recover", body: "" }))
+    }
+    if (stage === "refused") return cards.problem(stage, hasRelay)
+    if (stage === "playing" || stage === "no-majority" || hasPlayed) return null
+    return cards.isStep(stage) ? cards.progress(stage, hasRelay) : cards.problem(stage, hasRelay)
+  }
+  let shown = ""
+  node.onStatus(({ isSaved, majority, stage }) => {
+    hasPlayed ||= stage === "playing"
+    // Redrawing the invitation would make its QR code flicker.
+    const key = JSON.stringify(isInviting && stage !== "stopped" ? isSaved : [stage, majority])
+    if (key !== shown) overlay.show(cardNow())
+    shown = key
+  })
+  showInvitation = () => setInviting(true)
+  if (isApp) overlay.pin(button("pinned", words.invite, showInvitation))
+}
+
+const start = async (isApp: boolean): Promise<NodeInTab> => {
+  const folder = siteFolder()!
+  const text = Link.joinIn(location.href)
+  // Pasting another link changes only the fragment, which does not reload the page by itself.
+  let joined = text
+  addEventListener("hashchange", () => ![null, joined].includes(Link.joinIn(location.href)) && location.reload())
+  const [worker, reading] = [siteWorker(folder), readSite(folder)]
+  let loadFailure: Error | null = null
+  worker.addEventListener("error", ({ message }) => loadFailure = new Error(message || `Cannot load ${folder}node.js.`))
+  const overlay = await Overlay.create(`${folder}shell.css`)
+  let failure: Card | null = null
+  try {
+    const site = await reading
+    const hasRelay = site.relays.length > 0
+    failure = cards.unusable("unsupported")
+    if (globalThis.RTCPeerConnection === undefined) throw new Error(words.unsupported[1])
+    failure = cards.unusable("invalid")
+    const invitation = text === null ? null : Link.parse(text)
+    failure = null
+    if (invitation === null) {
+      await new Promise<void>((begin) => overlay.show(cards.start(site.game ?? document.title, hasRelay, begin)))
+    }
+    const node = await NodeInTab.start({ ...site, worker, invitation })
+    if (loadFailure !== null) throw loadFailure
+    joined = Link.joinIn(node.link)
+    if (invitation === null) history.replaceState(history.state, "", node.link)
+    follow(node, overlay, hasRelay, isApp, invitation === null)
+    await node.until((stage) => isApp ? stage === "playing" : stage !== "starting")
+    return node
+  } catch (error) {
+    worker.terminate()
+    overlay.show(failure ?? cards.stopped((error as Error).message))
+    throw error
+  }
+}
+
+export const open: Shell["open"] = (isApp) => opened ??= start(isApp)
+export const invite: Shell["invite"] = () => showInvitation()

@@ -1,0 +1,165 @@
+/** The shell's text in the browser's preferred language, falling back to English. */
+import { inLanguage } from "../language.ts"
+
+const english = {
+  locale: "en-GB",
+  about: "Play with friends in your browsers. The game keeps going even if the host closes their tab.",
+  start: "Start a game",
+  haveLink: "Were you invited? Open the link that you received.",
+  onlyHere: "This site has no relay, so only other tabs and windows of this browser can join.",
+  invite: "Invite",
+  inviteTitle: "Invite players",
+  share: "Send this link or let others scan the code. Anyone who has it can join.",
+  code: "QR code of the invitation link",
+  link: "Invitation link",
+  copy: "Copy",
+  copied: "Copied",
+  send: "Share…",
+  openWindow: "Open a second window",
+  continue: "Continue",
+  notSaved: "This browser blocks storage, so reloading the page loses your seat.",
+  joining: "Joining the game",
+  steps: {
+    starting: "Loading the game",
+    contacting: "Contacting the relay",
+    searching: "Looking for players",
+    connecting: "Connecting to them",
+    syncing: "Catching up with the host"
+  },
+  trying: "Still trying. You will join automatically.",
+  startNew: "Start a new game",
+  reload: "Reload",
+  nobody: ["Nobody is here", "No host has this game open. Ask the person who invited you to open the link."],
+  "no-relay": [
+    "Cannot reach the relay",
+    "Players find each other through a relay, and it is not responding. Check your internet connection."
+  ],
+  unreachable: [
+    "Cannot connect",
+    "The other players were found, but no connection to them could be made. A firewall or VPN may be blocking it. Try another network."
+  ],
+  refused: ["You cannot join", "The moderator has locked this game or removed you from it."],
+  "no-majority": ["Waiting for players", "Nothing has been lost. The game resumes when enough tabs are open again."],
+  majority: (open: number, needed: number, of: number) =>
+    `The game needs ${needed} of its ${of} tabs, but only ${open} ${open === 1 ? "is" : "are"} open.`,
+  forGood: "Not coming back?",
+  isItCertain: "Are you sure? Anything played in the closed tabs in the meantime will be discarded.",
+  goOnWithout: "Continue without them",
+  wait: "Keep waiting",
+  invalid: ["This link is not valid", "It is incomplete or has a typing error. Ask for it again, and copy all of it."],
+  unsupported: ["WebRTC is turned off", "This game needs WebRTC. Turn it on, or use another browser."],
+  stopped: "The game has stopped"
+}
+
+const german: typeof english = {
+  locale: "de-DE",
+  about: "Spiel mit Freunden im Browser. Das Spiel läuft weiter, auch wenn der Host seinen Tab schließt.",
+  start: "Spiel starten",
+  haveLink: "Du wurdest eingeladen? Öffne den Link, den du bekommen hast.",
+  onlyHere: "Diese Website hat kein Relay. Deshalb können nur andere Tabs und Fenster dieses Browsers beitreten.",
+  invite: "Einladen",
+  inviteTitle: "Spieler einladen",
+  share: "Verschick diesen Link oder lass den Code scannen. Wer ihn hat, kann beitreten.",
+  code: "QR-Code des Einladungslinks",
+  link: "Einladungslink",
+  copy: "Kopieren",
+  copied: "Kopiert",
+  send: "Teilen…",
+  openWindow: "Zweites Fenster öffnen",
+  continue: "Weiter",
+  notSaved: "Dieser Browser blockiert den Speicher. Beim Neuladen verlierst du deinen Platz.",
+  joining: "Du trittst dem Spiel bei",
+  steps: {
+    starting: "Spiel laden",
+    contacting: "Relay kontaktieren",
+    searching: "Spieler suchen",
+    connecting: "Verbindung aufbauen",
+    syncing: "Spielstand vom Host holen"
+  },
+  trying: "Die Suche läuft weiter. Du trittst automatisch bei.",
+  startNew: "Neues Spiel starten",
+  reload: "Neu laden",
+  nobody: [
+    "Niemand ist da",
+    "Kein Host hat dieses Spiel geöffnet. Bitte die Person, die dich eingeladen hat, den Link zu öffnen."
+  ],
+  "no-relay": [
+    "Relay nicht erreichbar",
+    "Die Spieler finden sich über ein Relay, aber es antwortet nicht. Prüfe deine Internetverbindung."
+  ],
+  unreachable: [
+    "Keine Verbindung",
+    "Die anderen Spieler wurden gefunden, aber es kommt keine Verbindung zustande. Vielleicht blockiert eine Firewall oder ein VPN. Versuch es in einem anderen Netzwerk."
+  ],
+  refused: ["Beitritt nicht möglich", "Die Spielleitung hat dieses Spiel gesperrt oder dich entfernt."],
+  "no-majority": ["Warten auf Spieler", "Nichts ist verloren. Das Spiel geht weiter, sobald genug Tabs geöffnet sind."],
+  majority: (open, needed, of) =>
+    `Das Spiel braucht ${needed} seiner ${of} Tabs, aber nur ${open} ${open === 1 ? "ist" : "sind"} geöffnet.`,
+  forGood: "Kommen sie nicht zurück?",
+  isItCertain: "Bist du sicher? Was in den geschlossenen Tabs inzwischen gespielt wurde, wird verworfen.",
+  goOnWithout: "Ohne sie weiterspielen",
+  wait: "Weiter warten",
+  invalid: [
+    "Dieser Link ist ungültig",
+    "Er ist unvollständig oder enthält einen Tippfehler. Lass ihn dir noch einmal schicken und kopiere ihn ganz."
+  ],
+  unsupported: ["WebRTC ist deaktiviert", "Dieses Spiel braucht WebRTC. Aktiviere es oder nimm einen anderen Browser."],
+  stopped: "Das Spiel wurde beendet"
+}
+
+const spanish: typeof english = {
+  locale: "es-ES",
+  about: "Juega con tus amigos en el navegador. La partida continúa aunque el anfitrión cierre su pestaña.",
+  start: "Empezar una partida",
+  haveLink: "¿Te han invitado? Abre el enlace que has recibido.",
+  onlyHere: "Este sitio no tiene relé, así que solo pueden unirse otras pestañas y ventanas de este navegador.",
+  invite: "Invitar",
+  inviteTitle: "Invitar a jugadores",
+  share: "Envía este enlace o deja que escaneen el código. Cualquiera que lo tenga puede unirse.",
+  code: "Código QR del enlace de invitación",
+  link: "Enlace de invitación",
+  copy: "Copiar",
+  copied: "Copiado",
+  send: "Compartir…",
+  openWindow: "Abrir otra ventana",
+  continue: "Continuar",
+  notSaved: "Este navegador bloquea el almacenamiento, así que perderás tu sitio si recargas la página.",
+  joining: "Entrando en la partida",
+  steps: {
+    starting: "Cargando el juego",
+    contacting: "Contactando con el relé",
+    searching: "Buscando jugadores",
+    connecting: "Conectando con ellos",
+    syncing: "Sincronizando con el anfitrión"
+  },
+  trying: "Seguimos intentándolo. Entrarás automáticamente.",
+  startNew: "Empezar otra partida",
+  reload: "Recargar",
+  nobody: ["No hay nadie", "Ningún anfitrión tiene abierta esta partida. Pide a quien te invitó que abra el enlace."],
+  "no-relay": [
+    "El relé no responde",
+    "Los jugadores se encuentran a través de un relé, pero no responde. Comprueba tu conexión a internet."
+  ],
+  unreachable: [
+    "No se puede conectar",
+    "Se han encontrado los demás jugadores, pero no se ha podido conectar con ellos. Puede que lo impida un cortafuegos o una VPN. Prueba con otra red."
+  ],
+  refused: ["No puedes unirte", "El moderador ha cerrado esta partida o te ha expulsado."],
+  "no-majority": [
+    "Esperando a los jugadores",
+    "No se ha perdido nada. La partida continuará cuando haya suficientes pestañas abiertas."
+  ],
+  majority: (open, needed, of) =>
+    `La partida necesita ${needed} de sus ${of} pestañas, pero solo hay ${open} ${
+      open === 1 ? "abierta" : "abiertas"
+    }.`,
+  forGood: "¿No van a volver?",
+  isItCertain: "¿Seguro? Se descartará lo que se haya jugado mientras tanto en las pestañas cerradas.",
+  goOnWithout: "Continuar sin ellos",
+  wait: "Seguir esperando",
+  invalid: ["Este enlace no es válido", "Está incompleto o tiene una errata. Pídelo de nuevo y cópialo entero."],
+  unsupported: ["WebRTC está desactivado", "Este juego necesita WebRTC. Actívalo o usa otro navegador."],
+  stopped: "La partida se ha detenido"
+}
+
+export const words = inLanguage({ en: english, de: german, es: spanish }, navigator.languages)

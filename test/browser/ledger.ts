@@ -1,0 +1,100 @@
+/** Tabs that play the ledger game, and a check of everything that any of them has shown. */
+import { build } from "esbuild"
+import { strict as assert } from "node:assert"
+import { writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { fileURLToPath } from "node:url"
+import { eventually, temporaryDirectory } from "../process/nodes.ts"
+import { buildSite, startBrowser, type Tab, type TabOptions } from "./tabs.ts"
+
+export const ledgerFile = fileURLToPath(new URL("fixture/ledger/game.js", import.meta.url))
+
+export const buildLedger = async (...args: ReadonlyArray<string>): Promise<string> => {
+  const app = temporaryDirectory()
+  const entryPoints = [join(ledgerFile, "../app.js")]
+  await build({ entryPoints, outdir: app, bundle: true, splitting: true, minify: true, format: "esm" })
+  writeFileSync(
+    join(app, "index.html"),
+    `<!doctype html><link rel="icon" href="data:,"><script type="module" src="app.js"></script>`
+  )
+  return buildSite(ledgerFile, "--app", app, ...args)
+}
+
+export interface Seen {
+  readonly tick: number
+  readonly hash: number
+  /** The inputs and actions applied so far, and those among them that had been applied before. */
+  readonly count: number
+  readonly repeats: number
+  readonly epoch: number
+  readonly hosts: boolean
+  readonly seat: number
+  readonly atMs: number
+}
+
+export interface Player {
+  tab: Tab
+  /** Every view, across reloads and reopened tabs. */
+  readonly seen: Array<Seen>
+}
+
+export const latest = ({ seen }: Player): Seen => seen.at(-1)!
+
+export const until = (what: string, holds: () => boolean): Promise<true> =>
+  eventually(what, async () => holds() || null, {
+    everyMs: 20,
+    timeoutMs: Number(process.env["TAB_PATIENCE_MS"] ?? 120_000)
+  })
+
+/** Waits until all the players have seen more inputs applied, in one epoch. */
+export const playing = async (players: ReadonlyArray<Player>): Promise<void> => {
+  const count = Math.max(0, ...players.map(({ seen }) => seen.at(-1)?.count ?? 0)) + 20
+  await until(
+    "all tabs to play",
+    () =>
+      players.every((one) =>
+        one.seen.length > 0 && latest(one).count > count && latest(one).epoch === latest(players[0]!).epoch
+      )
+  )
+}
+
+export const hostOf = async (players: ReadonlyArray<Player>): Promise<Player> => {
+  await until("one host", () => players.filter((one) => latest(one).hosts).length === 1)
+  return players.find((one) => latest(one).hosts)!
+}
+
+/** Opens a player's tab. With `player`, that player returns. */
+export const startPlayers = async (): Promise<
+  (url: string, options?: TabOptions, player?: Player) => Promise<Player>
+> => {
+  const open = await startBrowser()
+  return async (url, options = {}, player) => {
+    const seen = player?.seen ?? []
+    const tab = await open(url, {
+      ...options,
+      prepare: async (page) =>
+        page.on(
+          "console",
+          (line) => line.type() === "debug" ? seen.push(JSON.parse(line.text())) : console.log(line.text())
+        )
+    })
+    return player === undefined ? { tab, seen } : Object.assign(player, { tab })
+  }
+}
+
+/** A view acknowledges every input in it, so all views must belong to one history. */
+export const checkHistory = (players: ReadonlyArray<Player>): void => {
+  const hashes = new Map<number, number>()
+  for (const { seen, tab } of players) {
+    assert.deepEqual(tab.errors, [])
+    for (const [at, { count, hash, repeats, seat, tick }] of seen.entries()) {
+      const before = seen[at - 1] ?? seen[0]!
+      assert.ok(tick >= before.tick, `the clock went back from ${before.tick} to ${tick}`)
+      assert.ok(count >= before.count, `inputs were lost at tick ${tick}`)
+      assert.equal(hash, hashes.get(count) ?? hash, `two tabs saw different inputs up to tick ${tick}`)
+      assert.equal(repeats, 0, `an input was applied twice by tick ${tick}`)
+      assert.equal(seat, before.seat, `a player's seat changed at tick ${tick}`)
+      hashes.set(count, hash)
+    }
+  }
+}

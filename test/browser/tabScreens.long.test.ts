@@ -1,0 +1,105 @@
+/** The screens of a static site, on a computer and a phone. The pictures are kept in `test-results/tabs`. */
+import { Redacted } from "effect"
+import { strict as assert } from "node:assert"
+import { writeFileSync } from "node:fs"
+import { join } from "node:path"
+import type { Page } from "playwright-core"
+import { describe, test } from "vitest"
+import * as Invitation from "../../src/protocol/Invitation.ts"
+import { root } from "../process/commands.ts"
+import { barriers } from "./axe.ts"
+import { findChromium } from "./chromium.ts"
+import { buildSite, card, configure, entered, press, serveStatic, startBrowser, startGame, startRelay } from "./tabs.ts"
+
+const screens = { desktop: { width: 1280, height: 800 }, phone: { width: 375, height: 667 } }
+
+/** Waits for a card, and photographs it on each screen. */
+const show = async (page: Page, name: string, picture = name): Promise<void> => {
+  await card(page, name)
+  for (const [screen, size] of Object.entries(screens)) {
+    await page.setViewportSize(size)
+    await page.emulateMedia({ colorScheme: screen === "phone" ? "dark" : "light" })
+    await page.screenshot({ path: join(root, `test-results/tabs/${picture}-${screen}.png`) })
+    const overflow = await page.locator("#hostless-shell dialog").evaluate((one) => one.scrollWidth - one.clientWidth)
+    assert.equal(overflow, 0, `${picture} is too wide for a ${screen}`)
+  }
+}
+
+const speaking = (language: string) => ({
+  prepare: (page: Page) =>
+    page.addInitScript(`Object.defineProperty(navigator, "languages", { value: ["${language}"] })`)
+})
+
+const unusedLink = (url: string): string => `${url}#join=${Redacted.value(Invitation.create())}`
+
+describe.skipIf(findChromium() === null)("a static site's screens (skipped without Chromium)", () => {
+  test("start, invite, and explain why a player cannot connect", async () => {
+    const url = await serveStatic(await buildSite("gather", "--relay", (await startRelay()).url))
+    const open = await startBrowser()
+    const { page } = await open(url)
+    await show(page, "start")
+    assert.deepEqual(await barriers(page, "start"), [])
+    await press(page, "Start a game")
+    await page.locator("#hostless-shell img[src]").waitFor()
+    await show(page, "invitation")
+    const link = await page.locator("#hostless-shell input").inputValue()
+    assert.equal(page.url(), link)
+    await page.keyboard.press("Escape")
+    await entered(page)
+
+    // With only relayed routes allowed and no TURN server, no route exists, as behind a strict firewall.
+    const walled = `RTCPeerConnection = class extends RTCPeerConnection {
+      constructor(options) { super({ ...options, iceTransportPolicy: "relay" }) }
+    }`
+    const { page: guest } = await open(link, { prepare: (one) => one.addInitScript(walled) })
+    await guest.locator("li.current", { hasText: "Connecting to them" }).waitFor()
+    await show(guest, "joining")
+    await show(guest, "unreachable")
+  })
+
+  test("a guest reports that nobody is there, founds nothing, and joins when the founder returns", async () => {
+    const open = await startBrowser()
+    const { page } = await open(await serveStatic(await buildSite("gather")))
+    await show(page, "start", "start-without-relay")
+    const link = await startGame(page)
+    await press(page, "Invite")
+    await show(page, "invitation", "invitation-without-relay")
+    // The guest takes its own slot while the founder's is locked, and cannot find it until the founder has gone.
+    const deaf =
+      "if (!sessionStorage.heard) BroadcastChannel.prototype.postMessage = BroadcastChannel.prototype.addEventListener = () => {}; sessionStorage.heard = 1"
+    const { page: guest } = await open(link, { prepare: (one) => one.addInitScript(deaf) })
+    await guest.locator("li.current", { hasText: "Looking for players" }).or(guest.getByText("Nobody is here"))
+      .waitFor()
+    await page.close()
+    await guest.reload()
+    await show(guest, "nobody")
+    assert.equal(await guest.evaluate("__hostless.view"), null)
+    await open(link)
+    await entered(guest)
+  })
+
+  test("name a dead relay, a damaged link and a damaged site, in the player's language", async () => {
+    const { relay, url: relayUrl } = await startRelay()
+    await relay.kill()
+    const site = await buildSite("gather", "--relay", relayUrl)
+    const url = await serveStatic(site)
+    const open = await startBrowser()
+    const { page } = await open(unusedLink(url), speaking("de"))
+    await show(page, "no-relay", "no-relay-german")
+    await press(page, "Neues Spiel starten")
+    await card(page, "start")
+    await page.close()
+
+    const { page: typed } = await open(unusedLink(url).slice(0, -1), speaking("es"))
+    await show(typed, "invalid", "invalid-spanish")
+    await typed.close()
+
+    configure(site, { relays: "wss://relay.example" })
+    const { page: broken } = await open(url)
+    await show(broken, "stopped")
+    await broken.getByText(`"relays" must be a list of URLs.`).waitFor()
+    writeFileSync(join(site, "hostless.json"), "{}")
+    await press(broken, "Reload")
+    await card(broken, "start")
+  })
+})

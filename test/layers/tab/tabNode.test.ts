@@ -1,0 +1,154 @@
+/** A tab's node on a virtual LAN, with its browser's storage in memory. */
+import { Context, Effect, Exit, Layer, Logger, LogLevel, Scope } from "effect"
+import { assert, describe, it } from "vitest"
+import { tabSettings } from "../../../src/core/tab/Settings.ts"
+import type { AnyGame } from "../../../src/games/Game.ts"
+import { Gather, Raftian } from "../../../src/games/index.ts"
+import * as MessageQueuesBounded from "../../../src/layers/queues/MessageQueuesBounded.ts"
+import * as Store from "../../../src/layers/tab/Store.ts"
+import * as StoredGroup from "../../../src/layers/tab/StoredGroup.ts"
+import * as StoredIdentity from "../../../src/layers/tab/StoredIdentity.ts"
+import * as TabNode from "../../../src/layers/tab/TabNode.ts"
+import * as VirtualLan from "../../../src/layers/virtual/VirtualLan.ts"
+import * as VirtualNode from "../../../src/layers/virtual/VirtualNode.ts"
+import type { TabState } from "../../../src/protocol/Beat.ts"
+import { GroupId, mainRoom, type SeatToken } from "../../../src/protocol/Ids.ts"
+import { Election } from "../../../src/services/Election.ts"
+import { GameClient } from "../../../src/services/GameClient.ts"
+import { NodeIdentity } from "../../../src/services/NodeIdentity.ts"
+import { RaftStorage } from "../../../src/services/RaftStorage.ts"
+import { Replica } from "../../../src/services/Replica.ts"
+import { TabPresence } from "../../../src/services/TabPresence.ts"
+import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
+import { invitation } from "../../private/nodes.ts"
+import { conformance } from "../raft/storageConformance.ts"
+
+const openTab = Effect.fnUntraced(function*(
+  lan: VirtualLan.VirtualLan,
+  game: AnyGame,
+  { isFounder = false, store = Store.inMemory() } = {}
+) {
+  const tab = { state: "visible" as TabState, isOpen: true }
+  const transport = Layer.provideMerge(lan.links, Layer.mergeAll(lan.discovery, lan.beats, MessageQueuesBounded.layer))
+  // A closed tab saves nothing more.
+  const guarded: Store.Store = { ...store, write: (...all) => tab.isOpen ? store.write(...all) : Effect.void }
+  const scope = yield* Scope.make()
+  const layer = TabNode.layer({ game, invitation, isFounder, label: "tab", store: guarded, transport })
+  const context = yield* Effect.provideService(Layer.buildWithScope(layer, scope), TabPresence, () => tab.state)
+  const { peerId } = Context.get(context, NodeIdentity)
+  const close = Effect.suspend(() => {
+    if (!tab.isOpen) return Effect.void
+    tab.isOpen = false
+    return Effect.zipRight(lan.crash(peerId), Scope.close(scope, Exit.void))
+  })
+  yield* Effect.addFinalizer(() => close)
+  yield* Effect.sleep(500)
+  const player = { token: "a".repeat(32) as SeatToken, profile: { name: "Ada", color: "#e8503a" } }
+  return Object.assign(tab, {
+    peerId,
+    store,
+    close,
+    standing: Context.get(context, Election).now,
+    room: Context.get(context, Replica).state(mainRoom),
+    sit: Scope.extend(Context.get(context, GameClient).take(mainRoom, player), scope)
+  })
+})
+
+const run = <E>(test: (lan: VirtualLan.VirtualLan) => Effect.Effect<void, E, Scope.Scope>) => (): void =>
+  VirtualTime.runSync(
+    Effect.flatMap(VirtualLan.make(), test).pipe(Effect.scoped, Logger.withMinimumLogLevel(LogLevel.Error))
+  )
+
+describe.each([Gather, Raftian])("a tab that plays $name", (game) => {
+  it(
+    "waits as a guest, and does not take over once the founder is there",
+    run((lan) =>
+      Effect.gen(function*() {
+        const guest = yield* openTab(lan, game)
+        yield* Effect.sleep(2_000)
+        assert.isNull(guest.standing().reign)
+        const founder = yield* openTab(lan, game, { isFounder: true })
+        yield* Effect.sleep(1_500)
+        assert.equal(guest.standing().reign?.host, founder.peerId)
+      })
+    )
+  )
+
+  it(
+    "hands over to a process before it is suspended, and not earlier",
+    run((lan) =>
+      Effect.gen(function*() {
+        const host = yield* openTab(lan, game, { isFounder: true })
+        const other = yield* openTab(lan, game)
+        const isRaft = game.ordering === "committed"
+        const settings = {
+          ...tabSettings,
+          invitation,
+          guest: true,
+          ...(isRaft && { election: "raft" as const, quorum: true })
+        }
+        const process = yield* VirtualNode.start(lan, { rank: 1, game, settings })
+        host.state = "hidden"
+        yield* Effect.sleep(1_000)
+        assert.equal(other.standing().reign?.host, host.peerId)
+        host.state = "suspending"
+        yield* Effect.sleep(300)
+        assert.deepInclude(other.standing(), { cause: "handover", role: "peer" })
+        assert.equal(other.standing().reign?.host, process.peerId)
+      })
+    )
+  )
+
+  it(
+    "continues alone from its storage, with the same id, match and seat",
+    run((lan) =>
+      Effect.gen(function*() {
+        const founder = yield* openTab(lan, game, { isFounder: true })
+        yield* founder.sit
+        yield* Effect.sleep(500)
+        const before = (yield* founder.room)!
+        yield* founder.close
+        const again = yield* openTab(lan, game, { store: founder.store })
+        yield* Effect.sleep(2_000)
+        const after = (yield* again.room)!
+        assert.deepEqual([again.peerId, again.standing().role, after.seed], [founder.peerId, "host", before.seed])
+        assert.isAtLeast(after.seq, before.seq)
+        assert.deepEqual(after.seats.map(({ profile }) => profile.name), ["Ada"])
+      })
+    )
+  )
+})
+
+describe("a tab's storage", () => {
+  const group = { group: GroupId.make("0123456789abcdef"), welcomedAt: -1 }
+
+  conformance(
+    "a tab's store",
+    Effect.map(
+      Effect.suspend(() => Effect.orDie(StoredGroup.make(Store.inMemory(), Raftian).begin(group))),
+      (storage) => Layer.succeed(RaftStorage, storage)
+    )
+  )
+
+  it(
+    "never offers a log to another version of the game",
+    run((lan) =>
+      Effect.gen(function*() {
+        const { close, store } = yield* openTab(lan, Raftian, { isFounder: true })
+        yield* close
+        assert.isNotNull(yield* StoredGroup.make(store, Raftian).last)
+        assert.isNull(yield* StoredGroup.make(store, { ...Raftian, version: Raftian.version + 1 }).last)
+      })
+    )
+  )
+
+  it.each([[{ format: 2 }, /format 2.*left untouched/], ["nonsense", /damaged/]])(
+    "refuses the identity %j",
+    (value, message) => {
+      const store = Store.inMemory()
+      Effect.runSync(store.write([Store.put("identity", value)], true))
+      assert.match(Effect.runSync(Effect.flip(StoredIdentity.make(store, "tab"))).detail, message)
+      assert.deepEqual(Effect.runSync(store.read("identity")), [["identity", value]])
+    }
+  )
+})

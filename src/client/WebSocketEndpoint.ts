@@ -71,6 +71,8 @@ export const parseUrl = (text: string, key: string): { readonly base: URL; reado
     throw new ClientError("invalid", `${shown} is not a node's URL. Use the one it printed: http://HOST:PORT/#key=…`)
   }
   const found = (new URLSearchParams(url.hash.slice(1)).get("key") ?? key).toLowerCase()
-  if (!/^(?:[0-9a-f]{32})?$/.test(found)) throw new ClientError("key", "A node's key has 32 hexadecimal digits.")
+  if (!/^(?:[0-9a-f]{32}|p1-[0-9a-z]{32})?$/.test(found)) {
+    throw new ClientError("key", "A node's key has 32 hexadecimal digits, or is a player key (p1-…).")
+  }
   return { base: new URL(url.pathname.replace(/\/*$/, "/"), url.origin), key: found }
 }

@@ -14,7 +14,7 @@ export interface WebOptions {
    */
   readonly url?: Urls | (() => Urls | Promise<Urls>) | undefined
   /**
-   * The key for URLs that have none.
+   * The key for URLs that have none, such as a private cluster's player key.
    * @default the `#key=…` of the link that opened this tab
    */
   readonly key?: string | undefined
@@ -53,7 +53,7 @@ const keyOfLink = async (store: TabStore): Promise<string> => {
     const arrive = new URL("arrive", new URL(root, location.href))
     key = (await fetchJson(arrive, JSON.stringify({ ticket })) as { readonly key: string } | null)?.key ?? null
   }
-  if (key !== null && /^[0-9a-f]{32}$/i.test(key)) {
+  if (key !== null && /^(?:[0-9a-f]{32}|p1-[0-9a-z]{32})$/i.test(key)) {
     store.write("key", key)
     history.replaceState(history.state, "", location.pathname + location.search)
   }

@@ -1,15 +1,27 @@
 /** Shared by the commands that connect to a cluster's servers as a thin client: their options, and the client. */
 import { type Command, Options } from "@effect/cli"
-import { Effect, Layer } from "effect"
+import { Effect, Either, Layer } from "effect"
 import { games } from "../games/index.ts"
 import * as GameClientRemote from "../layers/clients/GameClientRemote.ts"
 import * as ServerListUdp from "../layers/discovery/ServerListUdp.ts"
+import * as Invitation from "../protocol/Invitation.ts"
 import * as NodeOptions from "./NodeOptions.ts"
 import * as NodeProgram from "./NodeProgram.ts"
 import * as OptionChecks from "./OptionChecks.ts"
+import * as SecretOption from "./SecretOption.ts"
+
+const playerKey = SecretOption.make({
+  name: "player-key",
+  variable: "GAME_PLAYER_KEY",
+  placeholder: "KEY",
+  noun: "player key",
+  description: "the key that the servers of a private cluster print (p1-…)",
+  parse: (text, source) => Either.mapLeft(Invitation.parsePlayerKey(text), (problem) => `${source}: ${problem}`)
+})
 
 export const options = {
   cluster: NodeOptions.cluster,
+  playerKey,
   ip: NodeOptions.ip,
   discoveryPort: NodeOptions.discoveryPort,
   peer: OptionChecks.places("peer").pipe(
@@ -26,10 +38,11 @@ export type Given = Command.Command.ParseConfig<typeof options>
 export const client = (given: Given) =>
   Layer.unwrapEffect(
     Effect.map(NodeProgram.ownAddress(given), (address) =>
-      GameClientRemote.layer({ address, games }).pipe(
+      GameClientRemote.layer({ address, games, playerKey: given.playerKey }).pipe(
         Layer.provide(ServerListUdp.layer({
           address,
           cluster: given.cluster,
+          playerKey: given.playerKey,
           port: given.discoveryPort,
           servers: given.peer
         }))
@@ -37,4 +50,8 @@ export const client = (given: Given) =>
   )
 
 /** What to suggest when no server answers. */
-export const advice = "Start one with \"hostless serve\". If broadcasts do not reach it, give its address with --peer."
+export const advice = ({ playerKey }: Given): string =>
+  "Start one with \"hostless serve\". If broadcasts do not reach it, give its address with --peer. "
+  + (playerKey === undefined
+    ? "A private cluster answers only with --player-key."
+    : "With a player key, only the servers of that private cluster answer.")

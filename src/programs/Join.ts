@@ -39,6 +39,7 @@ const options = {
     "your colour (default: one that is not taken)"
   ),
   cluster: AtServers.options.cluster,
+  playerKey: AtServers.options.playerKey,
   room: OptionChecks.room.pipe(
     Options.withPseudoName("ROOM"),
     Options.withDescription("the room to play in, created if it does not exist (default: main)"),
@@ -88,7 +89,7 @@ const whileLooking = (given: Given) =>
     yield* Console.error(`Looking for servers of ${given.cluster}…`)
     const advice = Effect.zipRight(
       Effect.sleep(adviseAfterMs),
-      Console.error(`No server has answered yet. ${AtServers.advice}`)
+      Console.error(`No server has answered yet. ${AtServers.advice(given)}`)
     )
     const client = Layer.build(AtServers.client(given))
     const context = yield* Effect.raceFirst(client, Effect.zipRight(advice, Effect.never))

@@ -10,6 +10,7 @@ import {
 import { Duration, Effect, identity, type Scope } from "effect"
 import { recordsIn } from "../core/trace/Merge.ts"
 import { keyHeader } from "../layers/screens/RequestChecks.ts"
+import { MemberList } from "../protocol/Members.ts"
 import { RoomList } from "../protocol/RoomList.ts"
 import { Status } from "../protocol/Status.ts"
 import { Told } from "../services/Told.ts"
@@ -126,17 +127,33 @@ export const rooms = (given: string): Effect.Effect<RoomList, NodePageError> =>
       () => wrongAnswer(url, "it is not a runner or gateway that lists rooms")
     ))
 
+/** The node's own reason for refusing an administrative request. */
+const refusal = (response: Response, url: URL): Effect.Effect<never, NodePageError> =>
+  response.status !== 403 && response.status !== 409
+    ? oddStatus(url, response)
+    : Effect.flatMap(text(response), (detail) => new NodePageError({ detail: detail.trim() }))
+
+/** The members of the node's private cluster. */
+export const members = (given: string | undefined): Effect.Effect<MemberList, NodePageError> =>
+  ask(given, "api/members", (client, url) => client.get(url), (response, url) =>
+    response.status !== 200
+      ? refusal(response, url)
+      : Effect.mapError(
+        HttpClientResponse.schemaBodyJson(MemberList)(response),
+        () => wrongAnswer(url, "the response is not a list of members")
+      ))
+
 /** Sends an operator's command to the node. Fails with the node's reason if it refuses. */
 export const decide = (
   given: string | undefined,
-  path: "api/drain" | "api/recover" | `api/voters/${string}`
+  path: "api/drain" | "api/recover" | `api/${"members" | "voters"}/${string}`
 ): Effect.Effect<void, NodePageError> =>
-  ask(given, path, (client, url) => client.post(url), (response, url) =>
-    response.status === 204
-      ? Effect.void
-      : response.status !== 403 && response.status !== 409
-      ? oddStatus(url, response)
-      : Effect.flatMap(text(response), (detail) => new NodePageError({ detail: detail.trim() })))
+  ask(
+    given,
+    path,
+    (client, url) => client.post(url),
+    (response, url) => response.status === 204 ? Effect.void : refusal(response, url)
+  )
 
 /** The trace records of the node and of the peers that answered it. */
 export const trace = (given: string | undefined) =>

@@ -8,6 +8,7 @@ import { join, resolve, sep } from "node:path"
 import type { AnyGame } from "../games/Game.ts"
 import * as PageFiles from "../layers/screens/PageFiles.ts"
 import * as Networks from "../layers/sockets/Networks.ts"
+import { ClusterMembers } from "../services/ClusterMembers.ts"
 import { GameServer } from "../services/GameServer.ts"
 import { NodeIdentity } from "../services/NodeIdentity.ts"
 import { Organs } from "../services/Organs.ts"
@@ -135,12 +136,16 @@ const uncaught = Effect.gen(function*() {
   )
 })
 
-/** Runs `begin`, then waits until it is interrupted or a supervised fiber of the node ends (OrganError). */
+/**
+ * Runs `begin`, then waits until it is interrupted, a supervised fiber of the node ends (OrganError) or the node is shut
+ * out of its cluster (MembersError).
+ */
 export const untilInterrupted = <E, R>(begin: Effect.Effect<void, E, R>) =>
   Effect.gen(function*() {
     const { failure } = yield* Organs
     yield* uncaught
-    yield* Effect.raceFirst(Effect.zipRight(begin, Effect.never), failure)
+    const excluded = Option.getOrNull(yield* Effect.serviceOption(ClusterMembers))?.excluded ?? Effect.never
+    yield* Effect.raceFirst(Effect.zipRight(begin, Effect.never), Effect.raceFirst(failure, excluded))
   }).pipe(
     Effect.scoped,
     Effect.onInterrupt(() => announceHandover)

@@ -46,7 +46,8 @@ const find = (given: Given) =>
       duration: Duration.millis(answerWithinMs),
       onTimeout: () =>
         new NodeProgram.StartError({
-          detail: `No server of ${given.cluster} answered within ${answerWithinMs / 1_000} s. ${AtServers.advice} ` +
+          detail:
+            `No server of ${given.cluster} answered within ${answerWithinMs / 1_000} s. ${AtServers.advice(given)} ` +
             "For runners, give the address of a runner or gateway with --url."
         })
     })
@@ -62,8 +63,14 @@ const columnsOf = (ink: Ink.Ink): ReadonlyArray<Table.Column<RoomSummary>> => [
   { title: "options", cell: ({ options }) => RoomSet.written(options ?? {}) }
 ]
 
-const describe = (game: string, cluster: string, rooms: ReadonlyArray<RoomSummary>, ink: Ink.Ink): string => {
+const describe = (
+  game: string,
+  { cluster, playerKey }: Given,
+  rooms: ReadonlyArray<RoomSummary>,
+  ink: Ink.Ink
+): string => {
   const join = `hostless join${cluster === "lan" ? "" : ` --cluster ${List.quoted(cluster)}`}`
+    + (playerKey === undefined ? "" : " --player-key PLAYER_KEY")
   if (rooms.length === 0) return `No ${game} room is open. Open one with "${join}".`
   return Table.format<RoomSummary>(
     [
@@ -79,7 +86,7 @@ const atServers = (given: Given) =>
   Effect.flatMap(
     find(given),
     ({ game, rooms }) =>
-      Console.log(given.json ? JSON.stringify(rooms, null, 2) : describe(game, given.cluster, rooms, Ink.ofOutput()))
+      Console.log(given.json ? JSON.stringify(rooms, null, 2) : describe(game, given, rooms, Ink.ofOutput()))
   )
 
 const atRunners = Effect.fnUntraced(function*(page: string, json: boolean) {

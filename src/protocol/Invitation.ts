@@ -2,6 +2,7 @@
  * The secrets of a private cluster. An invitation (`h1-…`) admits a node, and a player key (`p1-…`) admits only a thin
  * client. Each is 128 bits and a 32-bit checksum, written in Crockford's base 32.
  */
+import { x25519 } from "@noble/curves/ed25519.js"
 import { hkdf } from "@noble/hashes/hkdf.js"
 import { sha256 } from "@noble/hashes/sha2.js"
 import { bytesToHex, hexToBytes, randomBytes as secureBytes, utf8ToBytes } from "@noble/hashes/utils.js"
@@ -94,9 +95,28 @@ export const keysOf = (invitation: Invitation): ClusterKeys => {
   }
 }
 
-/** The key for a cluster's thin clients. Throws a `RangeError` if the invitation is invalid. */
-export const playerKeyOf = (invitation: Invitation): PlayerKey =>
-  Redacted.make(write("p1-", deriveKey(secretOf("h1-", invitation), "player key", secretBytes)))
+/** The X25519 secret key with which a cluster's servers prove themselves to thin clients. */
+export const serverSecretOf = (invitation: Invitation): Uint8Array => deriveKey(secretOf("h1-", invitation), "servers")
+
+const fingerprintOf = (publicKey: Uint8Array): string => write("p1-", deriveKey(publicKey, "player key", secretBytes))
+
+/** Computing a public key takes milliseconds. */
+const playerKeys = new WeakMap<Invitation, PlayerKey>()
+
+/**
+ * The key for a cluster's thin clients. It is a hash of the servers' public key, which is never sent in clear. Throws a
+ * `RangeError` if the invitation is invalid.
+ */
+export const playerKeyOf = (invitation: Invitation): PlayerKey => {
+  const playerKey = playerKeys.get(invitation)
+    ?? Redacted.make(fingerprintOf(x25519.getPublicKey(serverSecretOf(invitation))))
+  playerKeys.set(invitation, playerKey)
+  return playerKey
+}
+
+/** Whether this is the public key of the servers that the player key belongs to. */
+export const isServerOf = (playerKey: PlayerKey, publicKey: Uint8Array): boolean =>
+  fingerprintOf(publicKey) === write("p1-", secretOf("p1-", playerKey))
 
 /** The keys that thin clients share with the nodes, 32 bytes each. */
 export interface ClientKeys {
@@ -104,10 +124,16 @@ export interface ClientKeys {
   readonly sessions: Uint8Array
   /** Encrypts a client's search for servers, and the answers. */
   readonly discovery: Uint8Array
+  /** The key in the links to the cluster's pages: 32 hex digits. */
+  readonly page: string
 }
 
 /** Throws a `RangeError` if the player key is invalid. */
 export const clientKeysOf = (playerKey: PlayerKey): ClientKeys => {
   const secret = secretOf("p1-", playerKey)
-  return { sessions: deriveKey(secret, "client sessions"), discovery: deriveKey(secret, "client discovery") }
+  return {
+    sessions: deriveKey(secret, "client sessions"),
+    discovery: deriveKey(secret, "client discovery"),
+    page: bytesToHex(deriveKey(secret, "page", 16))
+  }
 }

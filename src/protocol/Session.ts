@@ -158,7 +158,9 @@ export const Welcome = Schema.TaggedStruct("welcome", {
   /** How long the cluster keeps a disconnected player's seat, in milliseconds. */
   seatKeptMs: Schema.optionalWith(Count, { exact: true }),
   /** Whether the game has a bot. */
-  hasBots: Schema.optionalWith(Schema.Boolean, { exact: true })
+  hasBots: Schema.optionalWith(Schema.Boolean, { exact: true }),
+  /** Whether a node needs an invitation to join the cluster. */
+  isPrivate: Schema.optionalWith(Schema.Boolean, { exact: true })
 })
 
 /** The cluster as this node sees it. Sent on every change, except to round-trip times and clocks. */

@@ -6,6 +6,7 @@ import { Context, type Effect, Schema, type Scope } from "effect"
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from "node:http"
 import type { Duplex } from "node:stream"
 import type { Source } from "../core/admission/Source.ts"
+import type { PlayerKey } from "../protocol/Invitation.ts"
 import type { Luggage } from "../protocol/Moving.ts"
 import { Told } from "./Told.ts"
 
@@ -37,9 +38,11 @@ export interface PageSocket {
   readonly share: Effect.Effect<void, GatewayError>
   /**
    * The key that lets its holder play here: 128 random bits in hex. It is new on each start, unless the node has a data
-   * directory.
+   * directory. In a private cluster it is derived from the player key.
    */
   readonly key: string
+  /** In a private cluster: the player key (`p1-…`), which is accepted in place of `key`. */
+  readonly playerKey?: PlayerKey | undefined
   /** The key of the user who started the node. It also grants control of the node. */
   readonly ownKey: string
   /** If set, the status, the metrics and administrative actions require this token or `ownKey`. */

@@ -1,6 +1,7 @@
 /** Serves this node's clients ("screens" in this API): validates and handles their messages and sends them views. */
 import { Context, type Effect } from "effect"
 import type { Source } from "../core/admission/Source.ts"
+import type { Invitation } from "../protocol/Invitation.ts"
 
 /** Why a node closes a client's connection. */
 export type ScreenEnd = "leaving" | "invalid" | "slow" | "silent"
@@ -43,6 +44,8 @@ export interface AttachedScreen {
 }
 
 export interface ScreensService {
+  /** Set in a private cluster, where a transport must attach only clients that have the player key. */
+  readonly invitation?: Invitation | undefined
   /** Whether the node has reached its client limit, either for this source or in total. */
   isFull(source?: Source): boolean
   /**

@@ -3,6 +3,7 @@ import { Effect, Layer, Stream } from "effect"
 import type { AnyGame } from "../games/Game.ts"
 import * as VirtualClients from "../layers/virtual/VirtualClients.ts"
 import { mainRoom } from "../protocol/Ids.ts"
+import * as Invitation from "../protocol/Invitation.ts"
 import { GameClient, type ShownView } from "../services/GameClient.ts"
 import { play, type ProcessObserver, type ProcessOptions, SimulatedProcess } from "./SimulatedProcess.ts"
 
@@ -16,6 +17,8 @@ export interface Options extends ProcessOptions {
   readonly observer: PlayerObserver
   readonly game: AnyGame
   readonly cluster: string
+  /** The invitation of a private cluster. The client is given only its player key. */
+  readonly invitation?: Invitation.Invitation | undefined
 }
 
 export class SimulatedPlayer extends SimulatedProcess {
@@ -37,10 +40,17 @@ export class SimulatedPlayer extends SimulatedProcess {
   }
 
   private connect() {
-    const { cluster, game, lan, peerId } = this.options
+    const { cluster, game, invitation, lan, peerId } = this.options
+    const playerKey = invitation && Invitation.playerKeyOf(invitation)
     return Effect.orDie(
       Layer.build(
-        VirtualClients.layer(lan, { machine: peerId, cluster, foresees: this.foresees, games: { [game.name]: game } })
+        VirtualClients.layer(lan, {
+          machine: peerId,
+          cluster,
+          playerKey,
+          foresees: this.foresees,
+          games: { [game.name]: game }
+        })
       )
     )
   }

@@ -13,7 +13,7 @@
  * 6 reset   both      empty: the connection is closed or unknown
  * ```
  * No handshake reply is longer than its request, which prevents amplification. The upper four bits of `kind` are 0 for
- * datagrams with a checksum; other values are reserved for a MAC.
+ * datagrams with a checksum; `Sealing.ts` uses 1.
  */
 import { crc32c } from "./Crc32c.ts"
 
@@ -23,7 +23,7 @@ export const cookieBytes = 16
 const version = 1
 const kinds = { hello: 1, retry: 2, claim: 3, accept: 4, data: 5, reset: 6 } as const
 
-const headerBytes = 10
+export const headerBytes = 10
 const sumBytes = 4
 const handshakeBytes = headerBytes + cookieBytes + sumBytes
 const acceptBytes = headerBytes + 2 + sumBytes

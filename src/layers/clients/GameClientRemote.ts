@@ -3,6 +3,7 @@
  * fails, to another with the same seat token. It learns from the servers which game they run.
  */
 import { Context, Deferred, Effect, Layer, Random, type Scope, Stream } from "effect"
+import * as PlayerKeys from "../../core/noise/PlayerKeys.ts"
 import * as Session from "../../core/screen/State.ts"
 import { step } from "../../core/screen/Step.ts"
 import { confirm, renewing, type TokenStore } from "../../core/screen/TokenChain.ts"
@@ -10,6 +11,7 @@ import { viewCodec } from "../../core/screen/ViewCodec.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { RoomId, SeatId } from "../../protocol/Ids.ts"
+import type { PlayerKey } from "../../protocol/Invitation.ts"
 import type { Cluster, Lost, ScreenMessage } from "../../protocol/Session.ts"
 import { guard } from "../../protocol/Validation.ts"
 import { RoomView } from "../../protocol/View.ts"
@@ -26,6 +28,7 @@ import {
   type ShownView
 } from "../../services/GameClient.ts"
 import { organ, runner } from "../../services/Organs.ts"
+import { SecureRandom } from "../../services/SecureRandom.ts"
 import { ServerList, ServerListError } from "../../services/ServerList.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
 import * as DatagramsDgram from "../udp/DatagramsDgram.ts"
@@ -53,6 +56,11 @@ export interface Options {
    * @default false
    */
   readonly foresees?: boolean | undefined
+  /**
+   * The key of a private cluster. The client then talks only to that cluster's servers, and only encrypted. Give the
+   * same key to `ServerListUdp`.
+   */
+  readonly playerKey?: PlayerKey | undefined
 }
 
 const isView = guard(RoomView)
@@ -320,9 +328,10 @@ const clientOf = (screen: RemoteScreen): Client => {
 
 const make = Effect.fnUntraced(function*(
   endpoint: UdpEndpoint.UdpEndpoint,
-  { foresees, games }: Omit<Options, "address">
+  { foresees, games, playerKey }: Omit<Options, "address">
 ): Effect.fn.Return<{ readonly client: Client; readonly game: AnyGame }, ServerListError, Scope.Scope | ServerList> {
   const servers = yield* ServerList
+  if (playerKey !== undefined) endpoint.seal(PlayerKeys.ofPlayer(playerKey, yield* SecureRandom))
   const playing = yield* Deferred.make<AnyGame, ServerListError>()
   const run = yield* runner("server list updates")
   const known = Object.values(games)

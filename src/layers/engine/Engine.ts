@@ -14,6 +14,7 @@ import * as RaftGroupLinks from "../group/RaftGroupLinks.ts"
 import * as FailureDetectorBeats from "../health/FailureDetectorBeats.ts"
 import * as StallsWatch from "../health/StallsWatch.ts"
 import * as LinkWays from "../links/LinkWays.ts"
+import * as MembersLinks from "../links/MembersLinks.ts"
 import * as GameServerSequencing from "../ticking/GameServerSequencing.ts"
 import * as ReplicaFolding from "../ticking/ReplicaFolding.ts"
 import * as AtEnd from "./AtEnd.ts"
@@ -27,10 +28,11 @@ const game = NodeStatusLive.layer.pipe(
   Layer.provideMerge(ReplicaFolding.layer)
 )
 
-/** Failure detection for peers, routing of relayed links, and detection of this node's own stalls. */
+/** Admission of peers and their failure detection, routing of relayed links, and detection of this node's own stalls. */
 export const health = LinkWays.layer.pipe(
   Layer.provideMerge(FailureDetectorBeats.layer),
   Layer.provideMerge(StallsWatch.layer),
+  Layer.provideMerge(MembersLinks.layer),
   Layer.provideMerge(Rejections.layer)
 )
 

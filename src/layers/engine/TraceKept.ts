@@ -87,4 +87,4 @@ export const layer = Layer.scoped(
       })
     }
   })
-).pipe(Layer.provide(Calls.layer))
+).pipe(Layer.provide(Calls.shared))

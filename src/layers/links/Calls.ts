@@ -65,4 +65,6 @@ const make = Effect.gen(function*() {
 
 export class Calls extends Context.Tag("hostless/cluster/Calls")<Calls, Effect.Effect.Success<typeof make>>() {
   static readonly layer = Layer.scoped(Calls, make)
+  /** Uses the `Calls` in the context if there is one, because a node's calls can have only one consumer. */
+  static readonly shared = Layer.scoped(Calls, Effect.flatMap(Effect.serviceOption(Calls), Effect.orElse(() => make)))
 }

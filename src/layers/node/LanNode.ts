@@ -20,6 +20,7 @@ import * as TraceKept from "../engine/TraceKept.ts"
 import * as AsideRetention from "../group/AsideRetention.ts"
 import * as RaftGroupStorageKept from "../group/RaftGroupStorageKept.ts"
 import * as RaftGroupStorageMemory from "../group/RaftGroupStorageMemory.ts"
+import * as MembersFile from "../identity/MembersFile.ts"
 import * as NodeIdentityFresh from "../identity/NodeIdentityFresh.ts"
 import * as NodeIdentityKept from "../identity/NodeIdentityKept.ts"
 import { expandHome } from "../identity/UserPath.ts"
@@ -191,6 +192,8 @@ export const limitsOf = (options: Pick<Options, "perAddress" | "roomsMax" | "scr
     })
   )
 
+const membersOf = ({ dataDir }: Options) => dataDir === undefined ? Layer.empty : MembersFile.layer(dataDir)
+
 /** The node's identity, configuration, game and journal. */
 const selfOf = (options: Options, capacity = ofPlayer) =>
   Layer.provideMerge(
@@ -217,8 +220,21 @@ const selfOf = (options: Options, capacity = ofPlayer) =>
     )
   )
 
-const pageOf = ({ address, allowOrigins, app, httpPort, operatorToken, origin, proxies, scene, share }: Options) =>
-  PageServerHttp.layer({ port: httpPort, address, share, origin, proxies, scene, app, allowOrigins, operatorToken })
+const pageOf = (
+  { address, allowOrigins, app, httpPort, invitation, operatorToken, origin, proxies, scene, share }: Options
+) =>
+  PageServerHttp.layer({
+    port: httpPort,
+    address,
+    share,
+    origin,
+    proxies,
+    scene,
+    app,
+    allowOrigins,
+    operatorToken,
+    invitation
+  })
 
 /**
  * Everything except the node's identity and its thin client port. `gateways` is the web gateway, plus the UDP one for a
@@ -233,6 +249,8 @@ const nodeOf = <A, R>(options: Options, gateways: Layer.Layer<A, never, R>, serv
     Layer.provide(options.trace === false ? Layer.empty : Layer.fresh(TraceKept.layer)),
     Layer.provideMerge(engineOf(options)),
     Layer.provideMerge(NodeTransport.layer(options, servesClients)),
+    // Read before the links start, so that a removed node cannot link meanwhile.
+    Layer.provide(membersOf(options)),
     Layer.provide(options.trace === false ? Layer.succeed(MessageTap, null) : Layer.empty),
     Layer.provide(Layer.fresh(TraceKept.tap)),
     Layer.provideMerge(pageOf(options)),
@@ -267,6 +285,7 @@ export const headlessLayer = (options: HeadlessOptions) =>
   rehearsalOf(options).pipe(
     Layer.provideMerge(engineOf(options)),
     Layer.provideMerge(NodeTransport.layer(options)),
+    Layer.provide(membersOf(options)),
     Layer.provideMerge(selfOf(options))
   )
 

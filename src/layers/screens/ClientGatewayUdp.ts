@@ -5,6 +5,7 @@
  */
 import { Context, Effect, Layer, type Scope } from "effect"
 import { sourceOf } from "../../core/admission/Source.ts"
+import * as PlayerKeys from "../../core/noise/PlayerKeys.ts"
 import { FrameError, frameOf, FrameSplitter, strangerBodyBytesMax } from "../../protocol/Frame.ts"
 import { usualPorts } from "../../protocol/Ports.ts"
 import { AddressLimits } from "../../services/AddressLimits.ts"
@@ -12,6 +13,7 @@ import { Capacity } from "../../services/Capacity.ts"
 import { ClientGateway, ClientGatewayError } from "../../services/ClientGateway.ts"
 import { ClientPort } from "../../services/ClientPort.ts"
 import { Screens } from "../../services/Screens.ts"
+import { SecureRandom } from "../../services/SecureRandom.ts"
 import { linkError } from "../links/LinkPlace.ts"
 import * as Warnings from "../sockets/Warnings.ts"
 import * as DatagramsDgram from "../udp/DatagramsDgram.ts"
@@ -73,6 +75,7 @@ export const endpointLayerOn = (
 const make = Effect.gen(function*() {
   const endpoint = yield* ClientEndpoint
   const screens = yield* Screens
+  if (screens.invitation !== undefined) endpoint.seal(PlayerKeys.ofServer(screens.invitation, yield* SecureRandom))
   let count = 0
 
   const take = (connection: UdpConnection): void => {
@@ -135,5 +138,8 @@ const make = Effect.gen(function*() {
   })
 })
 
-/** Provides `ClientGateway`, which attaches each connection of the `ClientEndpoint` to `Screens`. */
+/**
+ * Provides `ClientGateway`, which attaches each connection of the `ClientEndpoint` to `Screens`. In a private cluster,
+ * connections need the player key and are encrypted.
+ */
 export const layer: Layer.Layer<ClientGateway, never, ClientEndpoint | Screens> = Layer.scoped(ClientGateway, make)

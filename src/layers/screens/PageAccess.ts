@@ -4,7 +4,7 @@
  * user. Once an operator token is set, the status, the metrics and those actions require it or the owner's key.
  */
 import { HttpServerRequest, HttpServerResponse } from "@effect/platform"
-import { Effect, Option } from "effect"
+import { Effect, Option, Redacted } from "effect"
 import { createHash } from "node:crypto"
 import type { PageSocket } from "../../services/PageServer.ts"
 import { hasKey, hasOperatorToken, isAtThisMachine, isSecret } from "./RequestChecks.ts"
@@ -18,7 +18,12 @@ type Request = HttpServerRequest.HttpServerRequest
 const isHere = ({ isProxied }: PageSocket, { headers, remoteAddress }: Request): boolean =>
   !isProxied && isAtThisMachine(Option.getOrElse(remoteAddress, () => ""), headers)
 
-export const mayPlay = ({ key, ownKey }: PageSocket, { headers }: Request): boolean => hasKey(headers, key, ownKey)
+/** The keys that let their holder play. */
+export const keysOf = (
+  { key, ownKey, playerKey }: Pick<PageSocket, "key" | "ownKey" | "playerKey">
+): ReadonlyArray<string> => playerKey === undefined ? [key, ownKey] : [key, ownKey, Redacted.value(playerKey)]
+
+export const mayPlay = (socket: PageSocket, { headers }: Request): boolean => hasKey(headers, ...keysOf(socket))
 
 export const mayDecide = (socket: PageSocket, request: Request): boolean =>
   hasKey(request.headers, socket.ownKey) ||

@@ -68,7 +68,7 @@ const admission = (socket: PageSocket, isFull: ScreensService["isFull"]) =>
     const key = yield* text.pipe(HttpServerRequest.withMaxBodySize(Option.some(256)), Effect.orElseSucceed(() => ""))
     const found = socket.allowsOrigin?.(headers["origin"]) === false
       ? "origin"
-      : !hasKey({ [keyHeader]: key }, socket.key, socket.ownKey)
+      : !hasKey({ [keyHeader]: key }, ...PageAccess.keysOf(socket))
       ? "key"
       : isFull(socket.visitor(Option.getOrElse(remoteAddress, () => ""), headers))
       ? "full"

@@ -6,6 +6,7 @@ import type { Server as Listener } from "node:net"
 import { AddressRateLimiter } from "../../core/admission/AddressRateLimiter.ts"
 import { sourceOf } from "../../core/admission/Source.ts"
 import { originOf } from "../../core/eventrelay/Origins.ts"
+import * as Invitation from "../../protocol/Invitation.ts"
 import { AddressLimits } from "../../services/AddressLimits.ts"
 import { GatewayError, type PageHandlers, PageServer } from "../../services/PageServer.ts"
 import { SharedPage } from "../../services/SharedPage.ts"
@@ -17,6 +18,7 @@ import * as Turns from "../sockets/Turns.ts"
 import * as Warnings from "../sockets/Warnings.ts"
 import * as ConnectionLimits from "./ConnectionLimits.ts"
 import * as GatewayMetrics from "./GatewayMetrics.ts"
+import { keysOf } from "./PageAccess.ts"
 import * as PageFiles from "./PageFiles.ts"
 import { PageStore } from "./PageStore.ts"
 import {
@@ -72,9 +74,11 @@ export interface PageServerOptions {
   readonly allowOrigins?: ReadonlyArray<string> | undefined
   /**
    * The players' access key, as 32 hexadecimal digits. Set it when several gateways share one address.
-   * @default a random key on each start
+   * @default a random key on each start, or the player key of a private cluster
    */
   readonly key?: string | undefined
+  /** The invitation of a private cluster. Its player key then opens the page of every node, unless `key` is set. */
+  readonly invitation?: Invitation.Invitation | undefined
   /**
    * A secret of at least 16 characters, sent as `Authorization: Bearer …`. If set, the status, the metrics and
    * administrative actions require it or the owner's key, even from this machine.
@@ -157,7 +161,9 @@ const addressOf = Effect.fnUntraced(function*(options: PageServerOptions) {
       (port) => store?.save({ access: { key, ownKey, port, requestedPort } })
     )
   }
-  return { bindPage, key, ownKey }
+  if (options.invitation === undefined || options.key !== undefined) return { bindPage, keys: { key, ownKey } }
+  const playerKey = Invitation.playerKeyOf(options.invitation)
+  return { bindPage, keys: { key: Invitation.clientKeysOf(playerKey).page, ownKey, playerKey } }
 })
 
 /** Parses the page's public URL and the other origins that may connect. */
@@ -217,7 +223,7 @@ const make = (options: PageServerOptions) =>
     // A shared page listens on all addresses, so that the local player can still use loopback.
     const host = isShared && !Networks.isLoopback(options.address) ? "0.0.0.0" : own
     const metrics = yield* GatewayMetrics.make
-    const { bindPage, key, ownKey } = yield* addressOf(options)
+    const { bindPage, keys, keys: { key, ownKey } } = yield* addressOf(options)
     const operatorToken = yield* operatorTokenOf(options, key)
     let addresses: ReadonlyArray<string> = []
     const { allowsOther, outside } = yield* originsOf(options)
@@ -244,7 +250,7 @@ const make = (options: PageServerOptions) =>
     })
     server.on("upgrade", (request, socket, head) => {
       request.url = inside(request.url ?? "/", outside)
-      const refusal = refusalOf(request, allowed, key, ownKey)
+      const refusal = refusalOf(request, allowed, ...keysOf(keys))
       if (refusal !== null || handlers === null) {
         refused++
         metrics.refused(1)
@@ -300,8 +306,7 @@ const make = (options: PageServerOptions) =>
         return outside === null ? addresses.map(pageAt(portOutside, key)) : [`${outside.href}#key=${key}`]
       },
       share,
-      key,
-      ownKey,
+      ...keys,
       operatorToken,
       isProxied: outside !== null || proxies !== null,
       visitor: visitorOf,

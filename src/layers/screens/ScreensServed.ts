@@ -90,7 +90,7 @@ const notifyEnd = (
 const make = Effect.gen(function*() {
   const client = yield* GameClient
   const game = yield* CurrentGame
-  const { cluster: clusterName, dropAfterMs, freezeAfterMs, seatKeptMs } = yield* ClusterConfig
+  const { cluster: clusterName, dropAfterMs, freezeAfterMs, invitation, seatKeptMs } = yield* ClusterConfig
   const { name, peerId } = yield* NodeIdentity
   const rejections = yield* Rejections
   const clock = yield* Effect.clock
@@ -119,7 +119,8 @@ const make = Effect.gen(function*() {
     peerId,
     name,
     seatKeptMs: keptMs,
-    hasBots: game.bot !== undefined
+    hasBots: game.bot !== undefined,
+    isPrivate: invitation !== undefined
   })
 
   let unnamed = 0
@@ -185,6 +186,7 @@ const make = Effect.gen(function*() {
   yield* Effect.addFinalizer(() => each((screen) => screen.end("leaving")))
 
   return Screens.of({
+    invitation,
     isFull: (source = unnamedSource()) => places.refusal(source) !== null,
     attach,
     count: Effect.sync(() => screens.size)

@@ -15,6 +15,7 @@ import { type ScreenEnd, Screens } from "../../services/Screens.ts"
 import { WebGateway } from "../../services/WebGateway.ts"
 import * as ServiceDefaults from "../clients/ServiceDefaults.ts"
 import * as PageInfo from "./PageInfo.ts"
+import * as PageMembers from "./PageMembers.ts"
 import * as PageOperations from "./PageOperations.ts"
 import * as PageReplays from "./PageReplays.ts"
 import * as PageRoutes from "./PageRoutes.ts"
@@ -94,6 +95,7 @@ const make = Effect.gen(function*() {
     HttpRouter.concatAll(
       yield* PageInfo.make(socket),
       game === null ? HttpRouter.empty : yield* Effect.provideService(PageReplays.make(socket), CurrentGame, game),
+      yield* PageMembers.make(socket),
       yield* PageOperations.make(socket)
     )
   )

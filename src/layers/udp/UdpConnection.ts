@@ -1,6 +1,7 @@
 /** Drives one `core/udp` connection on its socket. Synchronous; owned by a `UdpEndpoint`. */
 import type { Connection, Delivery } from "../../core/udp/Connection.ts"
-import type { Packet } from "../../core/udp/Packet.ts"
+import { type Packet, parse } from "../../core/udp/Packet.ts"
+import { Sealing, type SealingKeys } from "../../core/udp/Sealing.ts"
 import type { Ends } from "../sockets/Networks.ts"
 import type { Datagrams } from "./Datagrams.ts"
 
@@ -65,12 +66,18 @@ export class UdpConnection {
   /** While this is true, wait for `drained` before writing more. */
   isFull = false
   private isTold = false
+  private readonly sealing: Sealing | null
+  private keyedAtMs = -Infinity
 
   constructor(
     private readonly owner: ConnectionOwner,
     private readonly core: Connection,
-    private readonly path: Path
-  ) {}
+    private readonly path: Path,
+    keys: SealingKeys | undefined
+  ) {
+    // Only a dialler speaks from the start.
+    this.sealing = keys === undefined ? null : new Sealing(keys, core.id, core.speaks, path.send)
+  }
 
   get remote(): string {
     return this.path.remote
@@ -91,7 +98,7 @@ export class UdpConnection {
 
   /** When the peer was last heard, by the endpoint's clock. */
   get heardAtMs(): number {
-    return this.core.heardAtMs
+    return Math.max(this.core.heardAtMs, this.keyedAtMs)
   }
 
   /** The smoothed round-trip time in milliseconds, or null before the first measurement. */
@@ -145,7 +152,7 @@ export class UdpConnection {
   /** Closes immediately, without notifying the handler. */
   destroy(): void {
     if (this.state === "over") return
-    if (this.core.speaks) this.path.send(this.core.abort())
+    if (this.core.speaks) this.send(this.core.abort())
     this.close()
   }
 
@@ -155,8 +162,30 @@ export class UdpConnection {
     return this.state === "over" ? Infinity : this.core.timeoutAtMs
   }
 
-  /** Handles a packet. Returns whether it belonged to this connection. */
+  get isSealed(): boolean {
+    return this.sealing !== null
+  }
+
+  /** Handles a datagram. Returns whether it belonged to this connection. */
+  receiveDatagram(datagram: Uint8Array): boolean {
+    const { sealing } = this
+    if (this.state === "over") return true
+    const wasReady = sealing?.isReady
+    const plain = sealing === null ? datagram : sealing.receive(datagram)
+    if (plain === "handshake") {
+      if (sealing?.isReady !== wasReady) this.keyedAtMs = this.owner.datagrams.nowMs()
+      return true
+    }
+    const packet = plain && parse(plain)
+    return packet !== null && this.handle(packet)
+  }
+
+  /** Handles a packet that arrived in clear. Returns whether it belonged to this connection. */
   receive(packet: Packet): boolean {
+    return this.sealing === null && this.handle(packet)
+  }
+
+  private handle(packet: Packet): boolean {
     if (this.state === "over") return true
     const { acceptor, dialer } = this.core.id
     // A duplicate or late handshake packet.
@@ -200,13 +229,18 @@ export class UdpConnection {
     this.handler?.drained()
   }
 
+  private send(datagram: Uint8Array): void {
+    if (this.sealing === null) this.path.send(datagram)
+    else this.sealing.send(datagram)
+  }
+
   /** Sends up to `max` datagrams. Returns true if nothing is left to send. */
   private transmit(max: number): boolean {
     const nowMs = this.owner.datagrams.nowMs()
     for (let sent = 0; sent < max; sent++) {
       const datagram = this.core.transmit(nowMs)
       if (datagram === null) return true
-      this.path.send(datagram)
+      this.send(datagram)
     }
     return false
   }

@@ -1,6 +1,6 @@
 /** An outgoing connection attempt, on its own socket. Synchronous; owned by a `UdpEndpoint`. */
 import { type Accepted, Dial } from "../../core/udp/Dial.ts"
-import { type Packet, parse } from "../../core/udp/Packet.ts"
+import { parse } from "../../core/udp/Packet.ts"
 import type { Place } from "../../services/Discovery.ts"
 import type { Datagrams, DatagramSocket } from "./Datagrams.ts"
 import type { UdpConnection } from "./UdpConnection.ts"
@@ -31,7 +31,7 @@ export class UdpDial {
     private readonly failed: (detail: string) => void
   ) {
     owner.datagrams.bind({ address: from, port: 0 }, {
-      receive: (datagram) => this.receive(parse(datagram)),
+      receive: (datagram) => this.receive(datagram),
       refused: () => this.refused()
     }, (result) => {
       if (result instanceof Error) return this.fail(result.message)
@@ -79,12 +79,13 @@ export class UdpDial {
     else this.fail("connection refused")
   }
 
-  private receive(packet: Packet | null): void {
-    if (packet === null) return this.owner.rejected()
+  private receive(datagram: Uint8Array): void {
     if (this.connection !== null) {
-      if (!this.connection.receive(packet)) this.owner.rejected()
+      if (!this.connection.receiveDatagram(datagram)) this.owner.rejected()
       return
     }
+    const packet = parse(datagram)
+    if (packet === null) return this.owner.rejected()
     const accepted = this.core?.receive(packet, this.owner.datagrams.nowMs()) ?? null
     if (accepted === null) return this.tick()
     // The handshake is complete, so the dial needs no more timers.

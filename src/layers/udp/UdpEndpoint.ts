@@ -11,6 +11,7 @@ import { type Source, sourceOf } from "../../core/admission/Source.ts"
 import { AddressValidation, cookieLifetimeMs } from "../../core/udp/AddressValidation.ts"
 import { Connection } from "../../core/udp/Connection.ts"
 import { acceptorOf, type ConnectionId, encode, type Packet, parse, viewOf } from "../../core/udp/Packet.ts"
+import type { SealingKeys } from "../../core/udp/Sealing.ts"
 import type { Place } from "../../services/Discovery.ts"
 import type { Datagrams, DatagramSocket, SocketEvents } from "./Datagrams.ts"
 import { type ConnectionOwner, lingerMs, type Path, UdpConnection } from "./UdpConnection.ts"
@@ -97,6 +98,7 @@ export class UdpEndpoint implements ConnectionOwner, DialOwner {
   private listener: ((connection: UdpConnection) => void) | null = null
   private emptied: (() => void) | null = null
   private isClosed = false
+  private keys: SealingKeys | undefined
   /** The number of datagrams that were malformed, rate limited or for no known connection. */
   rejectedCount = 0
   private flushing = false
@@ -121,6 +123,11 @@ export class UdpEndpoint implements ConnectionOwner, DialOwner {
   }
 
   // ------------------------------------------------------------------------------------------------- for its owner
+
+  /** Encrypts all later connections, in both directions. A peer without the keys gets no connection. */
+  seal(keys: SealingKeys): void {
+    this.keys = keys
+  }
 
   /**
    * Calls `listener` for each incoming connection when its first data arrives. The listener must set the connection's
@@ -217,7 +224,9 @@ export class UdpEndpoint implements ConnectionOwner, DialOwner {
 
   /** Handles a datagram from the listening socket. */
   receive(datagram: Uint8Array, from: Place): void {
-    const isKnown = this.shared.get(acceptorOf(datagram))?.remote === nameOf(from)
+    const known = this.shared.get(acceptorOf(datagram))
+    const isKnown = known?.remote === nameOf(from)
+    if (isKnown && known.isSealed) return known.receiveDatagram(datagram) ? undefined : this.rejected()
     if (!isKnown && !this.limiter.passes(from.address, this.datagrams.nowMs())) {
       this.options.flooded?.(from.address)
       return this.rejected()
@@ -297,8 +306,7 @@ export class UdpEndpoint implements ConnectionOwner, DialOwner {
     let connection: UdpConnection | void
     const events: SocketEvents = {
       receive: (datagram) => {
-        const packet = parse(datagram)
-        if (packet === null || connection === undefined || !connection.receive(packet)) this.rejected()
+        if (connection === undefined || !connection.receiveDatagram(datagram)) this.rejected()
       },
       refused: () => connection?.refused()
     }
@@ -315,7 +323,7 @@ export class UdpEndpoint implements ConnectionOwner, DialOwner {
   }
 
   private begin(id: ConnectionId, role: "dialer" | "acceptor", path: Path): UdpConnection {
-    const connection = new UdpConnection(this, new Connection({ id, role }, this.datagrams.nowMs()), path)
+    const connection = new UdpConnection(this, new Connection({ id, role }, this.datagrams.nowMs()), path, this.keys)
     this.all.add(connection)
     this.pace()
     this.timed(connection)

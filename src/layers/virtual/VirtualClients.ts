@@ -1,6 +1,7 @@
 /** Thin clients on a virtual LAN: a node's client port, and clients that each have their own machine. */
 import { Effect, Layer } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
+import type { PlayerKey } from "../../protocol/Invitation.ts"
 import { usualPorts } from "../../protocol/Ports.ts"
 import type { ClientPort } from "../../services/ClientPort.ts"
 import type { CurrentGame } from "../../services/CurrentGame.ts"
@@ -32,7 +33,12 @@ export const portLayer = (
     )
   ))
 
-const serverList = (lan: VirtualLan, id: PeerId, cluster: string): Layer.Layer<ServerList> =>
+const serverList = (
+  lan: VirtualLan,
+  id: PeerId,
+  cluster: string,
+  playerKey: PlayerKey | undefined
+): Layer.Layer<ServerList> =>
   Layer.scoped(
     ServerList,
     Effect.gen(function*() {
@@ -47,7 +53,7 @@ const serverList = (lan: VirtualLan, id: PeerId, cluster: string): Layer.Layer<S
             (bytes) => other.machine.onAnnouncement?.(bytes, { machine, address: machine.towards(other.address) })
           )
         }
-      })
+      }, playerKey)
       yield* take(machine, "onAnswer", (datagram, from) => receive(datagram, { address: from, place: from }, null))
       return service
     })
@@ -65,5 +71,5 @@ export const layer = (
   { cluster, machine, ...options }: Options
 ): Layer.Layer<GameClient | CurrentGame, ServerListError> =>
   GameClientRemote.layerOn(endpoint(lan, machine, 0), options).pipe(
-    Layer.provide(serverList(lan, machine, cluster))
+    Layer.provide(serverList(lan, machine, cluster, options.playerKey))
   )

@@ -2,9 +2,11 @@
 import { useAtomValue } from "@effect-atom/atom-react"
 import type { JSX } from "react"
 import type { HostChanged, NodeView } from "../../../protocol/Session.ts"
+import { isAtThisMachine } from "../net/Place.ts"
 import { attendanceOf } from "../play/Attendance.ts"
 import * as state from "../state.ts"
 import { words } from "../words/words.ts"
+import { MembersDialog } from "./MembersDialog.tsx"
 
 /** Formats a duration in milliseconds. */
 export const ms = (value: number): string =>
@@ -57,15 +59,18 @@ export const NodesPanel = (): JSX.Element => {
   const nodes = cluster?.nodes ?? []
   const log = cluster?.log ?? null
   const { online, total, unlisted } = attendanceOf(cluster ?? { nodes })
+  const isPrivate = node?.isPrivate === true
   return (
     <details className="nodes" open={openAtFirst}>
       <summary>
         <h2>{words.nodes.title}</h2>
         <span className="nodes-count">{cluster !== null && words.nodes.up(online, total)}</span>
+        {node !== null && <span className="tag">{isPrivate ? words.members.private : words.members.public}</span>}
       </summary>
       <div className="nodes-body">
         <p className="quiet">
-          {words.nodes.about(node?.cluster ?? "…")}
+          {words.nodes.about(node?.cluster ?? "…")}{" "}
+          {node !== null && (isPrivate ? words.members.aboutPrivate : words.members.aboutPublic)}
         </p>
         {log !== null && (
           <p className="quiet">
@@ -88,6 +93,7 @@ export const NodesPanel = (): JSX.Element => {
             </tbody>
           </table>
         </div>
+        {isPrivate && isAtThisMachine && <MembersDialog />}
         {reigns.length > 0 && (
           <>
             <h3>{words.nodes.reigns}</h3>

@@ -245,6 +245,21 @@ export const english = {
     heal: "reconnected"
   },
 
+  members: {
+    public: "open",
+    private: "private",
+    aboutPublic: "It is open: anybody on this network can join it and read its traffic.",
+    aboutPrivate: "It is private: nodes need an invitation, and their links are encrypted.",
+    open: "Manage nodes",
+    title: "You moderate this cluster",
+    unlocked: "Any node with the invitation can join. Removing a node also locks the cluster.",
+    locked: "The cluster is locked. No new node can join, even with the invitation.",
+    lock: "Lock the cluster",
+    unlock: "Unlock the cluster",
+    removeForSure: "Remove for good?",
+    removed: (names: string) => `Removed: ${names}`
+  },
+
   evening: {
     title: "This session",
     won: (times: number) => `${times} win${s(times)}`,

@@ -250,6 +250,22 @@ export const german: Words = {
     heal: "wieder verbunden"
   },
 
+  members: {
+    public: "offen",
+    private: "privat",
+    aboutPublic: "Er ist offen: Jeder in diesem Netzwerk kann beitreten und mitlesen.",
+    aboutPrivate: "Er ist privat: Knoten brauchen eine Einladung, und ihre Verbindungen sind verschlüsselt.",
+    open: "Knoten verwalten",
+    title: "Du leitest diesen Cluster",
+    unlocked:
+      "Jeder Knoten mit der Einladung kann beitreten. Wenn du einen Knoten entfernst, wird der Cluster auch gesperrt.",
+    locked: "Der Cluster ist gesperrt. Neue Knoten können auch mit der Einladung nicht beitreten.",
+    lock: "Cluster sperren",
+    unlock: "Cluster entsperren",
+    removeForSure: "Endgültig entfernen?",
+    removed: (names) => `Entfernt: ${names}`
+  },
+
   evening: {
     title: "Diese Sitzung",
     won: (times) => times === 1 ? "1 Sieg" : `${times} Siege`,

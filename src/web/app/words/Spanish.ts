@@ -246,6 +246,22 @@ export const spanish: Words = {
     heal: "reconexión"
   },
 
+  members: {
+    public: "abierto",
+    private: "privado",
+    aboutPublic: "Es abierto: cualquiera en esta red puede unirse y leer su tráfico.",
+    aboutPrivate: "Es privado: los nodos necesitan una invitación y sus conexiones van cifradas.",
+    open: "Gestionar los nodos",
+    title: "Moderas este clúster",
+    unlocked:
+      "Puede unirse cualquier nodo que tenga la invitación. Al expulsar un nodo, el clúster también se bloquea.",
+    locked: "El clúster está bloqueado. No puede unirse ningún nodo nuevo, ni siquiera con la invitación.",
+    lock: "Bloquear el clúster",
+    unlock: "Desbloquear el clúster",
+    removeForSure: "¿Expulsarlo para siempre?",
+    removed: (names) => `Expulsados: ${names}`
+  },
+
   evening: {
     title: "Esta sesión",
     won: (times) => times === 1 ? "1 victoria" : `${times} victorias`,

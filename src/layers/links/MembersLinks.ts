@@ -1,0 +1,127 @@
+/** `ClusterMembers` over the links: exchanges the moderator's decisions with every peer, and enforces them at the gate. */
+import { Context, Deferred, Effect, Layer, Schedule } from "effect"
+import { KnownMembers } from "../../core/members/KnownMembers.ts"
+import * as Rosters from "../../core/members/Roster.ts"
+import { encodeBody } from "../../protocol/Frame.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
+import { Report, type Roster } from "../../protocol/Members.ts"
+import { bodyReader } from "../../protocol/Reading.ts"
+import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import { ClusterMembers, MembersError, type MembersService, MembersStore } from "../../services/ClusterMembers.ts"
+import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { runner } from "../../services/Organs.ts"
+import { type Admission, PeerLinks } from "../../services/PeerLinks.ts"
+import { Calls } from "./Calls.ts"
+import { decisions } from "./MemberDecisions.ts"
+
+/** The refusing peer may be out of date, so a refused node first waits this long for a link to any other. */
+const turnedAwayMs = 2_000
+const askAgainMs = 200
+/** How long a decision waits for the peers' confirmations. */
+const confirmWithinMs = 2_000
+
+const refusals: Readonly<Record<Rosters.Refusal, string>> = {
+  removed: "The moderator has removed this node from the cluster.",
+  locked: "The cluster is locked. Ask its moderator to run \"hostless members unlock\"."
+}
+
+const readReport = bodyReader(Report)
+const confirmation = new Uint8Array(0)
+
+const make = Effect.fnUntraced(function*(admission: Admission) {
+  const [links, calls, store, clock] = yield* Effect.all([PeerLinks, Calls, MembersStore, Effect.clock])
+  const [{ name, peerId }, { guest = false }] = yield* Effect.all([NodeIdentity, ClusterConfig])
+  const nowMs = (): number => Math.floor(clock.unsafeCurrentTimeMillis())
+  const known = new KnownMembers({ key: admission.key, peerId, name }, guest, store?.found ?? null, nowMs())
+  const keys = new Map<PeerId, string>()
+  const excluded = yield* Deferred.make<never, MembersError>()
+  const run = yield* runner("members")
+
+  const exclude = (reason: Rosters.Refusal) =>
+    Deferred.fail(excluded, new MembersError({ reason, detail: refusals[reason] }))
+  const save = Effect.suspend(() => store?.save(known.stored(nowMs())) ?? Effect.void)
+  const enforce = admission.guard(({ key }) => {
+    const refusal = Rosters.refusalOf(known.roster, key)
+    return refusal === null ? null : refusals[refusal]
+  })
+  /** Repeats the report until the peer confirms it or its link goes down. */
+  const send = (to: PeerId, roster?: Roster) =>
+    Effect.suspend(() =>
+      calls.ask(to, "members", encodeBody({ ...known.report, ...(roster && { roster }) }, "msgpack"))
+    )
+      .pipe(
+        Effect.repeat({ schedule: Schedule.spaced(askAgainMs), until: (answer) => answer !== null || !keys.has(to) })
+      )
+  const sendAll = () => Array.from(keys.keys(), (to) => run(send(to)))
+
+  calls.serve("members", (body, from) => {
+    const [report, key] = [readReport(body), keys.get(from)]
+    if (report === null || key === undefined) return Effect.succeed(null)
+    const refusal = Rosters.refusalOf(Rosters.merge(known.roster, report.roster), admission.key)
+    if (refusal !== null) return Effect.as(exclude(refusal), confirmation)
+    if (known.heard(key, report, nowMs())) sendAll()
+    return Effect.as(Effect.zipRight(enforce, save), confirmation)
+  })
+  yield* enforce
+  yield* links.watch((change) =>
+    Effect.sync(() => {
+      if (change._tag === "up") {
+        const { key, name, peerId } = change.peer
+        keys.set(peerId, key!)
+        known.linked({ key: key!, peerId, name })
+        run(send(peerId))
+      } else if (keys.has(change.peerId)) {
+        known.unlinked(keys.get(change.peerId)!, nowMs())
+        keys.delete(change.peerId)
+      }
+    })
+  )
+  yield* admission.watchTurnedAway(({ detail, key }) =>
+    Effect.sync(() => {
+      // A node that has been removed may lock a cluster of its own.
+      if (Rosters.refusalOf(known.roster, key) !== null) return
+      const reason = detail === refusals.removed ? "removed" : "locked"
+      run(Effect.delay(Effect.suspend(() => keys.size === 0 ? exclude(reason) : Effect.void), turnedAwayMs))
+    })
+  )
+  yield* save
+
+  return ClusterMembers.of({
+    ...yield* decisions(known, nowMs, {
+      unlessExcluded: Effect.whenEffect(Deferred.await(excluded), Deferred.isDone(excluded)),
+      warn: send,
+      isLinked: (peer) => keys.has(peer),
+      publish: Effect.gen(function*() {
+        yield* enforce
+        yield* save
+        yield* Effect.timeoutOption(
+          Effect.interruptible(Effect.forEach(sendAll(), (sent) => sent.await)),
+          confirmWithinMs
+        )
+      })
+    }),
+    excluded: Deferred.await(excluded)
+  })
+})
+
+const isOpen = new MembersError({
+  reason: "open",
+  detail: "This cluster is open to everybody on the network, so it cannot keep a node out. Start it with --private."
+})
+const ofOpenCluster: MembersService = {
+  list: isOpen,
+  lock: isOpen,
+  unlock: isOpen,
+  remove: () => isOpen,
+  excluded: Effect.never
+}
+
+/** Provides `ClusterMembers`. In a private cluster it also provides the node's only `Calls`, for `Calls.shared`. */
+export const layer = Layer.unwrapEffect(Effect.map(PeerLinks, ({ admission }) =>
+  admission === undefined
+    ? Layer.succeedContext(Context.make(ClusterMembers, ofOpenCluster))
+    : Layer.provideMerge(Layer.scoped(ClusterMembers, make(admission)), Calls.layer) as Layer.Layer<
+      ClusterMembers,
+      never,
+      ClusterConfig | NodeIdentity | Layer.Layer.Context<typeof Calls.layer>
+    >))

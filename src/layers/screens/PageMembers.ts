@@ -1,0 +1,30 @@
+/** The HTTP endpoints that list the members of a private cluster, lock it and remove members. */
+import { HttpRouter, HttpServerRequest, HttpServerResponse } from "@effect/platform"
+import { Effect } from "effect"
+import { ClusterMembers } from "../../services/ClusterMembers.ts"
+import type { PageSocket } from "../../services/PageServer.ts"
+import { decidedHere, fresh } from "./PageOperations.ts"
+import { urlOf } from "./RequestChecks.ts"
+
+const noModerator = "Runners and gateways have no moderator. To keep a machine out, give the others a new invitation."
+
+/** The query's `member`. */
+const named = Effect.map(
+  HttpServerRequest.HttpServerRequest,
+  (request) => urlOf(request).searchParams.get("member") ?? ""
+)
+
+export const make = Effect.fnUntraced(function*(socket: PageSocket) {
+  const members = Effect.orElseFail(yield* Effect.serviceOption(ClusterMembers), () => ({ detail: noModerator }))
+  const list = Effect.flatMap(members, ({ list }) => list)
+  const decided = decidedHere(socket)
+  return HttpRouter.empty.pipe(
+    HttpRouter.get("/api/members", decided(Effect.map(list, (body) => HttpServerResponse.unsafeJson(body, fresh)))),
+    HttpRouter.post("/api/members/lock", decided(Effect.flatMap(members, ({ lock }) => lock))),
+    HttpRouter.post("/api/members/unlock", decided(Effect.flatMap(members, ({ unlock }) => unlock))),
+    HttpRouter.post(
+      "/api/members/remove",
+      decided(Effect.flatMap(members, ({ remove }) => Effect.flatMap(named, remove)))
+    )
+  )
+})

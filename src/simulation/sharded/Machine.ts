@@ -35,11 +35,17 @@ export class Machine {
 
   constructor(
     readonly options: Omit<ProcessOptions, "process">,
-    readonly disk: Disk,
+    public disk: Disk,
     private readonly program: Program,
     private readonly spawn: () => VirtualProcess
   ) {
     this.peerId = options.peerId
+  }
+
+  /** Whether its disk holds a part of the cluster's log. */
+  get hasEntries(): boolean {
+    const { stored } = this.disk
+    return stored !== null && (stored.snapshot.index > 0 || stored.entries.length > 0)
   }
 
   start(): void {

@@ -2,6 +2,7 @@
 import { Effect } from "effect"
 import { divide, isolate, type World } from "./Faults.ts"
 import type { Partition } from "./Partition.ts"
+import { loseDisk } from "./Voters.ts"
 
 /** Runners are given by index. Times are in milliseconds. */
 export type ScriptedFault =
@@ -9,6 +10,9 @@ export type ScriptedFault =
   & (
     /** The runner crashes, and restarts after `forMs` at another address. */
     | { readonly kind: "kill"; readonly runner: number }
+    /** The voter crashes, and restarts after `forMs` with an empty disk. With `replace`, it also has another address. */
+    | { readonly kind: "wipe"; readonly runner: number }
+    | { readonly kind: "replace"; readonly runner: number }
     /** These runners reach each other, but neither the other machines nor the database. */
     | { readonly kind: "split"; readonly side: ReadonlyArray<number> }
     /** These runners cannot reach the database. */
@@ -44,13 +48,16 @@ export interface Script {
 
 /** Injects a fault now. The effect completes when the fault has ended. */
 export const inject = (world: World, fault: ScriptedFault): Effect.Effect<unknown> =>
-  Effect.suspend(() => {
+  Effect.suspend((): Effect.Effect<unknown> => {
+    if (fault.kind === "wipe" || fault.kind === "replace") {
+      return loseDisk(world, fault.kind, world.runners[fault.runner]!, fault.forMs)
+    }
     world.log(JSON.stringify(fault))
     return Effect.delay(Effect.sync(begin(world, fault)), fault.forMs)
   })
 
 /** Returns a function that ends the fault. */
-const begin = (world: World, fault: ScriptedFault): () => void => {
+const begin = (world: World, fault: Exclude<ScriptedFault, { readonly kind: "wipe" | "replace" }>): () => void => {
   const { gateways, lan, newId, runners } = world
   const idOf = (runner: number) => runners[runner]!.peerId
   const cutOff = (side: ReadonlyArray<number>, except: ReadonlyArray<number>) => {

@@ -1,7 +1,8 @@
 /**
  * Simulates a cluster of runners and gateways in virtual time, including the engine's `Sharding`, under crashes,
- * pauses, partitions and slow storage. The seed selects the cluster's size, its storage and its faults. After the
- * faults end, every room must be playable again. The cluster must then serve through a lasting partial partition.
+ * pauses, partitions, slow storage and lost disks. The seed selects the cluster's size, its storage and its faults.
+ * After the faults end, every room must be playable again. The cluster must then serve through a lasting partial
+ * partition.
  */
 import { Deferred, Effect, Fiber } from "effect"
 import { RoomId } from "../../protocol/Ids.ts"
@@ -28,10 +29,10 @@ const usualRooms = ["main", "north", "south"].map((name) => RoomId.make(name))
 const usualSettlesWithinMs = 60_000
 
 const randomSetup = (chance: Chance): Setup => {
-  const isRaft = chance.happens(0.4)
+  const isRaft = chance.happens(0.6)
   return {
     isRaft,
-    size: chance.pick(isRaft ? [3, 3, 3, 4] : [2, 2, 3, 3, 3, 4]),
+    size: chance.pick(isRaft ? [3, 3, 4] : [2, 2, 3, 3, 3, 4]),
     ordering: chance.happens(0.15) ? "committed" : "tick",
     journalSync: chance.happens(0.15) ? "ack" : 500,
     gatewayCount: chance.pick([1, 1, 2]),
@@ -71,7 +72,7 @@ const simulate = (seed: number, plan: Plan, trace: ((line: string) => void) | un
       Effect.catchTag(
         Effect.timeout(life, limitMs),
         "TimeoutException",
-        () => Effect.succeed("settles: a runner did not shut down")
+        () => Effect.succeed("settles: a runner did not shut down, or a voter was not replaced")
       )
     )
     const { owners, runners, setup, time } = world
@@ -97,13 +98,13 @@ const simulate = (seed: number, plan: Plan, trace: ((line: string) => void) | un
  */
 export const run = (seed: number, durationMs: number, trace?: (line: string) => void): Outcome => {
   const disturb: Plan["disturb"] = Effect.fnUntraced(function*(world, count) {
-    const { chance, gateways, runners, setup, time } = world
+    const { chance, gateways, runners, time } = world
     for (const machine of [...runners, ...gateways]) machine.start()
     const faults: Array<Fiber.Fiber<unknown>> = []
     const pauseMsMax = chance.pick([3_000, 6_000, 12_000])
     while (time.elapsedMs < durationMs) {
       yield* Effect.sleep(1 + chance.below(chance.happens(0.25) ? 300 : pauseMsMax))
-      const kind = chance.weighted({ ...Faults.weights, ...(setup.isRaft && { "no-storage": 0 }) })
+      const kind = chance.weighted(Faults.possible(world))
       count(kind)
       faults.push(yield* Effect.fork(Faults.inflict(world, kind)))
     }

@@ -4,6 +4,7 @@ import * as BotsPlaying from "../../layers/clients/BotsPlaying.ts"
 import * as ClusterStorageRaft from "../../layers/cluster/ClusterStorageRaft.ts"
 import { KnownRegistry } from "../../layers/cluster/KnownRegistry.ts"
 import { groupOf } from "../../layers/cluster/Ring.ts"
+import { KnownVoters } from "../../layers/cluster/voters/KnownVoters.ts"
 import * as RaftStorageMemory from "../../layers/raft/RaftStorageMemory.ts"
 import * as VirtualCluster from "../../layers/virtual/VirtualCluster.ts"
 import * as VirtualLan from "../../layers/virtual/VirtualLan.ts"
@@ -16,11 +17,13 @@ import { MachineClock } from "../time/VirtualClock.ts"
 import { VirtualProcess, type VirtualScheduler } from "../time/VirtualScheduler.ts"
 import * as VirtualTime from "../time/VirtualTime.ts"
 import type * as Faults from "./Faults.ts"
+import { Leaders } from "./Leaders.ts"
 import { Machine, type Program } from "./Machine.ts"
 import { Owners } from "./Owners.ts"
 import { Registries } from "./Registries.ts"
 import { sumsOf } from "./Sums.ts"
 import { VirtualDatabase } from "./VirtualDatabase.ts"
+import { founderCount } from "./Voters.ts"
 
 /** Heartbeats dominate the cost of a run, so they are sent less often than usual. */
 const settings = { beatEveryMs: 150, suspectAfterMs: 450, stallMs: 600, repeatMs: 400 }
@@ -65,7 +68,7 @@ export const worldOf = Effect.fnUntraced(
     })
     const log = (what: string) => trace?.(`${time.elapsedMs.toFixed(0).padStart(7)} ${what}`)
     const { isRaft, journalSync, ordering, size } = setup
-    const voters = isRaft ? [0, 1, 2].map(peerIdOf) : []
+    const founders = Array.from({ length: founderCount }, (_, slot) => peerIdOf(slot))
     const game = sumsOf(ordering)
     const owners = new Owners(groupOf(game), journalSync === "ack" || game.ordering === "committed", fail)
     const storage = { slowMs: 0 }
@@ -79,20 +82,20 @@ export const worldOf = Effect.fnUntraced(
       incarnation: starts
     })
 
-    const storageOf = ({ disk, peerId }: Machine): VirtualCluster.Storage =>
-      !isRaft ? database.layer(peerId) : !voters.includes(peerId) ?
-        ClusterStorageRaft.clientLayer(voters)
-        : Layer.provide(
-          ClusterStorageRaft.voterLayer(voters, { tickMs: 60, resendTicks: 16, snapshotEvery: 64 }),
-          RaftStorageMemory.layerOf(disk)
-        )
-    const registries = new Registries(fail)
+    const storageOf = (machine: Machine): VirtualCluster.Storage =>
+      !isRaft ? database.layer(machine.peerId) : Layer.provide(
+        ClusterStorageRaft.voterLayer(founders, { tickMs: 60, resendTicks: 16, snapshotEvery: 64 }),
+        RaftStorageMemory.layerOf(machine.disk)
+      )
+    const [registries, leaders] = [new Registries(fail), new Leaders(fail)]
     const runner: Program = (machine) =>
       Layer.build(VirtualCluster.runnerLayer(lan, storageOf(machine), {
         ...identityOf(machine),
         journalSync,
         released: (state, ageMs) => owners.released(state, ageMs, time.elapsedMs)
-      })).pipe(Effect.tap((services) =>
+      })).pipe(Effect.tap((services) => {
+        const [voters, { disk }] = [Context.unsafeGet(services, KnownVoters), machine]
+        voters.watch(() => voters.own && leaders.reported(voters.own, disk))
         Context.get(services, KnownRegistry).watch((registry) => {
           owners.learned(registry)
           if (!registries.learned(registry, time.elapsedMs)) return
@@ -102,7 +105,7 @@ export const worldOf = Effect.fnUntraced(
             }`
           )
         })
-      ))
+      }))
     /** For each gateway, the rooms in which an input was acknowledged. */
     const played = Array.from({ length: setup.gatewayCount }, () => new Set<RoomId>())
     const gateway = (own: Set<RoomId>): Program => (machine) =>
@@ -112,6 +115,7 @@ export const worldOf = Effect.fnUntraced(
       )
 
     let ranks = 0
+    const newDisk = () => new RaftStorageMemory.Disk({ sync: Effect.suspend(() => Effect.sleep(latencyMs())) })
     const broke = ({ name }: { readonly name: string }, what: string) => fail(`nothing dies: ${name}: ${what}`)
     const machineOf = (kind: string, program: Program) => {
       const slot = ranks++
@@ -119,9 +123,6 @@ export const worldOf = Effect.fnUntraced(
         words.includes("disputes") ? fail(`exactly once: ${words}`) : log(`${name}: ${words}`)
       const observer = { noticed: () => {}, played: () => {}, died: broke, broke, said }
       const clock = new MachineClock(time, chance.between(-20_000, 20_000))
-      const disk = new RaftStorageMemory.Disk({
-        sync: Effect.suspend(() => Effect.sleep(latencyMs()))
-      })
       const options = {
         slot,
         peerId: peerIdOf(slot),
@@ -132,13 +133,15 @@ export const worldOf = Effect.fnUntraced(
         observer,
         verbose: false
       }
-      return new Machine(options, disk, program, () => new VirtualProcess(scheduler))
+      return new Machine(options, newDisk(), program, () => new VirtualProcess(scheduler))
     }
     const runners = Array.from({ length: size }, () => machineOf("runner", runner))
     const gateways = played.map((own) => machineOf("gateway", gateway(own)))
     const newId = () => peerIdOf(ranks++)
+    const voters = { machines: isRaft ? runners.slice(0, founderCount) : [], areChanging: false }
+    // A voter without a log is only recognised by its address.
     const nextId = (machine: Machine) =>
-      voters.includes(machine.peerId) || (runners.includes(machine) && chance.happens(0.7))
+      (voters.machines.includes(machine) && !machine.hasEntries) || (runners.includes(machine) && chance.happens(0.7))
         ? machine.peerId
         : newId()
     const sizes = { runners: size, gateways: setup.gatewayCount, hasDatabase: !isRaft }
@@ -151,7 +154,9 @@ export const worldOf = Effect.fnUntraced(
       database,
       storage,
       cuts: [],
+      voters,
       newId,
+      newDisk,
       nextId,
       log
     }

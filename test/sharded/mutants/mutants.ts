@@ -44,6 +44,12 @@ const offersNoRoutes = edit("layers/cluster/Routes.ts", "known.watch(offer)", ""
 
 export const mutants: ReadonlyArray<Mutant<Script>> = [
   {
+    lacks: "a new voter id for an empty disk",
+    edits: [edit("layers/cluster/voters/VoterLife.ts", "id: yield* newId,", "id: peerId,")],
+    scenario: script(3, [{ kind: "wipe", runner: A, atMs: readyMs, forMs: 500 }], { isRaft: true, rooms: 1 }),
+    caughtBy: /^one vote:/
+  },
+  {
     lacks: "showing only states that the standby holds",
     edits: [edit(owned, "held >= first.step", "held >= -1")],
     scenario: script(2, [stuck(A, B, readyMs, 2_000), kill(A, readyMs + 400)]),

@@ -1,0 +1,22 @@
+/** Voters that lose their disks while the cluster is partly cut, in the simulator. */
+import { assert, it } from "vitest"
+import { between } from "../../src/simulation/sharded/Partition.ts"
+import type { Script } from "../../src/simulation/sharded/Script.ts"
+import * as ShardedSimulation from "../../src/simulation/sharded/ShardedSimulation.ts"
+
+it.each(["wipe", "replace"] as const)("%s: a voter with an empty disk votes again, and nothing is lost", (kind) => {
+  const script: Script = {
+    isRaft: true,
+    startsMs: [0, 0, 0],
+    rooms: 4,
+    journalSync: "ack",
+    faults: [
+      { kind, runner: 0, atMs: 5_000, forMs: 1_000 },
+      { kind: "cut", directions: between(1, [2]), atMs: 5_000, forMs: 6_000 }
+    ],
+    // The majority then needs the new disk.
+    partition: { directions: between(1, [0, 2, 3]), outside: [1] },
+    settlesWithinMs: 15_000
+  }
+  assert.isNull(ShardedSimulation.runScript(1, script).finding)
+})

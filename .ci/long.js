@@ -82,7 +82,6 @@ const seconds = {
   "test/process/servers.test.ts": 80,
   "test/process/replaceVoters.long.test.ts": 40,
   "test/sharded/signals/faults.long.test.ts": 15,
-  "test/sharded/lostDisks.long.test.ts": 10,
   "test/sharded/voters/replacing.long.test.ts": 10,
   "test/process/runACluster.long.test.ts": 50,
   "test/process/sharded.long.test.ts": 90,

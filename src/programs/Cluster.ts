@@ -47,7 +47,7 @@ const runnerOptions = {
   ...both,
   private: Invitations.options.private,
   storage: ClusterOptions.storage(
-    "where the runners keep their shared state: raft:HOST:PORT,… lists the voting runners, postgres://… names a database; must be the same on all runners (or GAME_STORAGE; default: this runner runs alone)"
+    "where the runners keep their shared state: raft:HOST:PORT,… lists the runners that found or find a Raft cluster, postgres://… names a database (or GAME_STORAGE; default: this runner runs alone)"
   ),
   linkPort: OptionChecks.optional(
     OptionChecks.integer("link-port", 1, NodeOptions.portMax),
@@ -58,6 +58,11 @@ const runnerOptions = {
     Options.text("data-dir"),
     "DIR",
     "where a voting runner keeps its Raft log (default: your state directory)"
+  ),
+  recover: OptionChecks.optional(
+    Options.text("recover"),
+    "ID",
+    "continues the cluster with this id (see \"hostless voters list\") from this voter's data alone, after a majority of the voters is lost or from a backup"
   ),
   journalSync: OptionChecks.optional(
     OptionChecks.parsed(

@@ -18,7 +18,7 @@ const votersAt = (page: string | undefined) =>
     sharding?.voters
       ? Effect.succeed(sharding.voters)
       : new NodePage.NodePageError({
-        detail: `${name} knows no voters. Only runners with Raft storage have them, once their cluster is founded.`
+        detail: `${name} knows no voters. Only clusters with Raft storage have them, once they are founded.`
       }))
 
 const textOf = ({ cluster, isChanging, members, survives }: VotersStatus): string => {
@@ -59,6 +59,7 @@ const change = (
 ) =>
   Effect.gen(function*() {
     const [page, { _tag, ...names }] = [Option.getOrUndefined(given.url), wanted]
+    yield* votersAt(page)
     yield* NodePage.decide(page, `api/voters/${_tag}?${new URLSearchParams(names)}`)
     if (given.noWait) return
     for (let previous = "";;) {

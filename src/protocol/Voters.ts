@@ -36,8 +36,13 @@ export type Roster = typeof Roster.Type
 export const Founding = Schema.Struct({ id: GroupId, by: Name })
 export type Founding = typeof Founding.Type
 
-/** `founders` are the first Raft configuration. */
-export const Origin = Schema.Struct({ ...Founding.fields, founders: upTo(Runner) })
+export const Origin = Schema.Struct({
+  ...Founding.fields,
+  /** The first Raft configuration. */
+  founders: upTo(Runner),
+  /** The cluster whose log this one continues, after a forced recovery. */
+  recovers: Schema.optionalWith(GroupId, { exact: true })
+})
 export type Origin = typeof Origin.Type
 
 /** The state of a runner's copy of the log. `leader` is a voter id. */

@@ -71,6 +71,9 @@ export const next = (situation: Situation): Step | null => {
 /** Why a runner that belongs to no cluster has not founded one. */
 export const obstacle = (situation: Situation): string => {
   const { own, peers } = situation
+  if (peers.length === 0) {
+    return "no other runner listed in --storage is reachable (if they have been replaced, list a current voter)"
+  }
   const other = peers.find((peer) => mayFound(peer) && !isSameList(peer.list, own.list))
   return other === undefined
     ? "a majority of the runners listed in --storage is unreachable"

@@ -65,7 +65,11 @@ export class KnownRegistry extends Context.Tag("hostless/cluster/KnownRegistry")
       const places = Stream.mapConcat(
         Stream.tick(dialEveryMs),
         () =>
-          [...known.now.members.map((one) => ({ ...one, place: one })), ...voters.log?.roster ?? []].flatMap(
+          [
+            ...known.now.members.map((one) => ({ ...one, place: one })),
+            ...voters.log?.roster ?? [],
+            ...voters.remembered
+          ].flatMap(
             ({ peerId, place }) =>
               place === null || peerId === self.peerId ? [] : [{ address: place.address, port: place.port }]
           )

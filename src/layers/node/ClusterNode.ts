@@ -2,7 +2,7 @@
  * Complete runners and gateways, as started by `hostless runner` and `hostless gateway`. Runners host rooms, and
  * gateways serve players. See docs/run-a-cluster.md.
  */
-import { HttpRouter, HttpServerResponse } from "@effect/platform"
+import { HttpServerResponse } from "@effect/platform"
 import { NodeHttpServer } from "@effect/platform-node"
 import { Clock, Effect, Layer } from "effect"
 import { createHash } from "node:crypto"
@@ -14,6 +14,7 @@ import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Discovery, type Place } from "../../services/Discovery.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { labelled } from "../../services/NodeLabels.ts"
+import { errand } from "../../services/Organs.ts"
 import { PageServer } from "../../services/PageServer.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import * as ClusterGround from "../cluster/ClusterGround.ts"
@@ -21,7 +22,10 @@ import * as ClusterStoragePostgres from "../cluster/ClusterStoragePostgres.ts"
 import * as ClusterStorageRaft from "../cluster/ClusterStorageRaft.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
 import * as Monitoring from "../cluster/Monitoring.ts"
+import { KnownVoters } from "../cluster/voters/KnownVoters.ts"
 import * as RunnerDirectory from "../cluster/voters/RunnerDirectory.ts"
+import * as SeenVoters from "../cluster/voters/SeenVoters.ts"
+import * as VoterRequests from "../cluster/voters/VoterRequests.ts"
 import * as DiscoveryStatic from "../discovery/DiscoveryStatic.ts"
 import * as DiscoveryUdp from "../discovery/DiscoveryUdp.ts"
 import * as GatewayEngine from "../gateway/GatewayEngine.ts"
@@ -37,7 +41,6 @@ import * as ScreensServed from "../screens/ScreensServed.ts"
 import * as WebGatewayHttp from "../screens/WebGatewayHttp.ts"
 import { withPort } from "../sockets/Networks.ts"
 import * as LanNode from "./LanNode.ts"
-import * as VoterRoutes from "./VoterRoutes.ts"
 
 interface Options
   extends
@@ -74,6 +77,15 @@ export interface RaftOptions {
    * @default this runner's address
    */
   readonly formerPlace?: Place | undefined
+  /** Further listed runners, as `HOST:PORT`, whose names do not resolve yet. With any, this runner founds no cluster. */
+  readonly unresolved?: ReadonlyArray<string> | undefined
+  /** A file in which the runner remembers the addresses of voters that are not listed, for its next start. */
+  readonly seenFile?: string | undefined
+  /**
+   * The id of a cluster whose majority is lost for good. This runner continues it from `dataDir` as its only voter, under
+   * a new id. Later starts ignore the option.
+   */
+  readonly recover?: string | undefined
 }
 
 export interface GatewayOptions
@@ -114,15 +126,23 @@ const selfOf = (options: Options, identity: Layer.Layer<NodeIdentity>) =>
     PageServerHttp.layer({ ...options, port: options.httpPort })
   )
 
-const raftOf = ({ dataDir, formerPlace, foundAfterMs, voters }: RaftOptions, self: Place) => {
+const raftOf = (
+  { dataDir, formerPlace, foundAfterMs, recover, seenFile, unresolved, voters }: RaftOptions,
+  self: Place
+) => {
   const places = new Map(voters.map((place) => [idAt(place), place]))
   return Layer.provide(
     ClusterStorageRaft.voterLayer([...places.keys()], {
       places,
       foundAfterMs,
+      recover,
+      unresolved,
       formerId: formerPlace && idAt(formerPlace)
     }),
-    RunnerDirectory.layer(dataDir, self, places.has(idAt(self)))
+    [
+      RunnerDirectory.layer(dataDir, self, places.has(idAt(self))),
+      seenFile === undefined ? Layer.empty : SeenVoters.layer(seenFile, [...places.keys()])
+    ]
   )
 }
 
@@ -141,9 +161,8 @@ const noPage = HttpServerResponse.text(
 
 const operations = Layer.scopedDiscard(Effect.gen(function*() {
   const socket = yield* PageServer
-  const routes = HttpRouter.concat(yield* PageOperations.make(socket), yield* VoterRoutes.make(socket))
   const request = yield* NodeHttpServer.makeHandler(
-    Effect.catchTag(routes, "RouteNotFound", () => noPage)
+    Effect.catchTag(yield* PageOperations.make(socket), "RouteNotFound", () => noPage)
   )
   yield* socket.attach({ request, upgrade: (_, duplex) => duplex.destroy() })
 }))
@@ -168,6 +187,7 @@ export const runnerLayer = (options: RunnerOptions) => {
     (incarnation) => NodeIdentityFixed.make({ peerId, name, incarnation })
   )
   return operations.pipe(
+    Layer.provide(VoterRequests.runnerLayer),
     Layer.provide(Monitoring.readiness("runner")),
     Layer.provideMerge(RunnerEngine.layer(options)),
     Layer.provide(Monitoring.cluster("runner")),
@@ -175,7 +195,12 @@ export const runnerLayer = (options: RunnerOptions) => {
     Layer.provide(
       linksOf(
         place,
-        "url" in options.storage ? [] : options.storage.voters.filter((one) => idAt(one) !== peerId).map(textOf)
+        "url" in options.storage
+          ? []
+          : [
+            ...options.storage.voters.filter((one) => idAt(one) !== peerId).map(textOf),
+            ...options.storage.unresolved ?? []
+          ]
       )
     ),
     labelled,
@@ -194,6 +219,7 @@ export const runnerLayer = (options: RunnerOptions) => {
  */
 export const gatewayLayer = (options: GatewayOptions) =>
   WebGatewayHttp.layer.pipe(
+    Layer.provide([VoterRequests.gatewayLayer, warnIfAlone(options)]),
     Layer.provideMerge(ScreensServed.layer),
     Layer.provide(Monitoring.readiness("gateway")),
     Layer.provideMerge(GatewayEngine.layer),
@@ -203,6 +229,19 @@ export const gatewayLayer = (options: GatewayOptions) =>
     Layer.provideMerge(selfOf(options, NodeIdentityFresh.layer({ name: options.name }))),
     ClusterGround.apart
   )
+
+const reachWithinMs = 5_000
+
+/** A gateway stores nothing, so after a restart it only knows the addresses that it was given. */
+const warnIfAlone = ({ peers }: GatewayOptions) =>
+  Layer.scopedDiscard(Effect.gen(function*() {
+    const { health } = yield* KnownVoters
+    const warn = Effect.annotateLogs(
+      Effect.logWarning("No runner has answered. If these runners were replaced, pass a current one with --peer."),
+      { peers: peers.join(",") }
+    )
+    yield* errand("first link check", Effect.delay(Effect.when(warn, () => health.size === 0), reachWithinMs))
+  }))
 
 /** A gateway is exposed to players and trusts its links, so it only dials out and accepts no incoming links. */
 const dialling = ({ address, peers }: GatewayOptions) => linksOf({ address, port: 0 }, peers, true)

@@ -6,11 +6,13 @@ import { encodeBody } from "../../protocol/Frame.ts"
 import { RoomId } from "../../protocol/Ids.ts"
 import { Status } from "../../protocol/Status.ts"
 import { traceKeptMs, traceNewestMs } from "../../protocol/Trace.ts"
+import { VoterChange } from "../../protocol/Voters.ts"
 import { Drain } from "../../services/Drain.ts"
 import { NodeStatus } from "../../services/NodeStatus.ts"
 import type { PageSocket } from "../../services/PageServer.ts"
 import { RoomPlacement } from "../../services/RoomPlacement.ts"
 import { Traces } from "../../services/Tracing.ts"
+import { VoterChanges } from "../../services/VoterChanges.ts"
 import * as PageAccess from "./PageAccess.ts"
 import * as Prometheus from "./Prometheus.ts"
 
@@ -85,6 +87,14 @@ const namedRoom = Effect.orElseFail(
   () => ({ detail: "Invalid room name." })
 )
 
+const voterChange = Effect.flatMap(
+  Effect.all([HttpRouter.params, HttpServerRequest.ParsedSearchParams]),
+  ([{ change }, query]) => Schema.decodeUnknown(VoterChange)({ ...query, _tag: change })
+).pipe(Effect.orElseFail(() => ({
+  detail: "Send add?runner=NAME, remove?voter=NAME or replace?voter=NAME&by=NAME. "
+    + "NAME is a runner's name, its IP address, or IP:PORT."
+})))
+
 export const make = Effect.fnUntraced(function*(socket: PageSocket) {
   const { rooms, status } = yield* NodeStatus
   const drain = Effect.orElseFail(
@@ -94,6 +104,10 @@ export const make = Effect.fnUntraced(function*(socket: PageSocket) {
   const placement = Effect.orElseFail(
     yield* Effect.serviceOption(RoomPlacement),
     () => ({ detail: "Send this request to a gateway." })
+  )
+  const voters = Effect.orElseFail(
+    yield* Effect.serviceOption(VoterChanges),
+    () => ({ detail: "Only runners and gateways with Raft storage have voters." })
   )
   const reserved = Effect.flatMap(placement, ({ reserve }) => reserve(null))
   const traces = yield* Effect.serviceOption(Traces)
@@ -134,6 +148,10 @@ export const make = Effect.fnUntraced(function*(socket: PageSocket) {
     ),
     HttpRouter.get("/ready", shared(Effect.map(status, readiness))),
     HttpRouter.post("/api/drain", decided(Effect.flatMap(drain, ({ begin }) => begin))),
+    HttpRouter.post(
+      "/api/voters/:change",
+      decided(Effect.flatMap(Effect.all([voters, voterChange]), ([{ change }, wanted]) => change(wanted)))
+    ),
     HttpRouter.post(
       "/api/rooms",
       decided(Effect.map(reserved, (room) => HttpServerResponse.unsafeJson({ room }, fresh)))

@@ -55,19 +55,23 @@ const resolve = (text: string) => {
       address: (await lookup(host, { verbatim: false })).address,
       port: port ?? usualPorts.linksTcp
     }),
-    catch: () => new StartError({ detail: `Cannot resolve ${host}, which is listed in --storage.` })
+    catch: () => text
   })
 }
 
 interface Given extends Pick<NodeOptions.Given, "cluster" | "dataDir" | "ip"> {
   readonly storage: Option.Option<Storage>
   readonly linkPort: Option.Option<number>
+  readonly recover?: Option.Option<string>
 }
 
 /** A runner's address and storage. Without `--ip` and `--storage`, it forms a cluster of one on loopback. */
 export const placement = Effect.fnUntraced(function*(given: Given, game: string) {
   const chosen = Option.getOrElse(given.storage, (): Storage => ({ voters: [] }))
-  const named = yield* Effect.forEach("url" in chosen ? [] : chosen.voters, resolve)
+  const recover = given.recover && Option.getOrUndefined(given.recover)
+  const [unresolved, named] = yield* Effect.partition("url" in chosen ? [] : chosen.voters, resolve, {
+    concurrency: "unbounded"
+  })
   const asked = yield* OwnAddress.find(Option.getOrUndefined(given.ip))
   const isAnywhere = asked === Networks.everywhere
   const own = named.filter(({ address, port }) =>
@@ -84,18 +88,23 @@ export const placement = Effect.fnUntraced(function*(given: Given, game: string)
     port: Option.getOrElse(given.linkPort, () => usualPorts.linksTcp)
   }
   if ("url" in chosen) {
+    if (recover !== undefined) return yield* new StartError({ detail: "--recover only applies to Raft storage." })
     return { address: place.address, linkPort: place.port, storage: chosen as RunnerOptions["storage"] }
   }
   const voters = named.length > 0 ? named : [place]
-  const { find } = yield* Effect.promise(() => import("./RunnerData.ts"))
-  const data = yield* find(Option.getOrNull(given.dataDir) ?? join(yield* stateDirectory, "runners"), {
-    game,
-    cluster: given.cluster,
-    place,
+  const { find, seenFileOf } = yield* Effect.promise(() => import("./RunnerData.ts"))
+  const parent = Option.getOrNull(given.dataDir) ?? join(yield* stateDirectory, "runners")
+  const wanted = { game, cluster: given.cluster, place, voters, isChosen: Option.isSome(given.dataDir) }
+  if (unresolved.length > 0) {
+    yield* Effect.logWarning(`Cannot resolve ${unresolved.join(", ")} in --storage. Looking for a running cluster.`)
+  }
+  const storage: RunnerOptions["storage"] = {
     voters,
-    isChosen: Option.isSome(given.dataDir)
-  })
-  // Without a list, the runner is not looking for a cluster.
-  const storage: RunnerOptions["storage"] = { voters, ...data, ...(named.length === 0 && { foundAfterMs: 0 }) }
+    unresolved,
+    recover,
+    ...yield* find(parent, wanted),
+    // Without a list, the runner is not looking for a cluster.
+    ...(chosen.voters.length === 0 ? { foundAfterMs: 0 } : { seenFile: seenFileOf(parent, wanted, chosen.voters) })
+  }
   return { address: place.address, linkPort: place.port, storage }
 })

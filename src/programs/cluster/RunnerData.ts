@@ -20,8 +20,14 @@ export interface Wanted {
   readonly isChosen: boolean
 }
 
-const prefixOf = ({ cluster, game }: Wanted): string =>
-  `runner-${createHash("sha256").update(JSON.stringify([game, cluster])).digest("hex").slice(0, 16)}-`
+const digestOf = (texts: ReadonlyArray<string>): string =>
+  createHash("sha256").update(JSON.stringify(texts)).digest("hex").slice(0, 16)
+
+const prefixOf = ({ cluster, game }: Wanted): string => `runner-${digestOf([game, cluster])}-`
+
+/** Where runners with this `--storage` list remember the voters that they saw last. */
+export const seenFileOf = (parent: string, wanted: Wanted, list: ReadonlyArray<string>): string =>
+  join(expandHome(parent), `${prefixOf(wanted)}seen-${digestOf(list.toSorted())}.json`)
 
 const hashOf = (voters: ReadonlyArray<Place>): number =>
   Hash.string(voters.map(({ address, port }) => `${address} ${port}`).sort().join()) >>> 0

@@ -5,6 +5,16 @@ import type { Scenario } from "./play.ts"
 const joining = "core/voters/Joining.ts"
 const leading = "core/voters/Leading.ts"
 
+const known = "layers/cluster/voters/KnownVoters.ts"
+const life = "layers/cluster/voters/VoterLife.ts"
+const recovery = "layers/cluster/voters/VoterRecovery.ts"
+
+const wiping = "each voter loses its disk in turn"
+const recovering = "two voters lose their disks, and the third is recovered"
+const growing = "an operator grows a cluster, replaces its leader and removes a dead voter"
+const stalling = "a successor's disk stalls, and the operator cancels the replacement"
+const moving = "a majority founds the cluster, a late voter joins it, moves, and is copied"
+
 const mutant = (lacks: string, scenario: Scenario, caughtBy: RegExp, ...edits: Mutant["edits"]): Mutant<Scenario> => ({
   lacks,
   scenario,
@@ -21,19 +31,20 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   ),
   mutant(
     "yielding to an existing log",
-    "two wiped voters",
+    recovering,
     /^one cluster:/,
-    edit(joining, "peers.some(({ log }) => log !== null)", "false")
+    edit(joining, "peers.some(({ log }) => log !== null)", "false"),
+    edit(known, "if (hasLog) this.cluster ??=", "if (false) this.cluster ??=")
   ),
   mutant(
     "a majority for founding",
-    "a lone founder",
+    moving,
     /^one cluster:/,
     edit(joining, "present.length < majority(own.list.length)", "false")
   ),
   mutant(
     "one list for all founders",
-    "different lists",
+    "founders have different lists",
     /^one cluster:/,
     edit(joining, "mayFound(peer) && isSameList(peer.list, own.list)", "mayFound(peer)")
   ),
@@ -53,16 +64,16 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     /^settles:/,
     edit(joining, "left.length < majority(origin.founders.length)", "false")
   ),
-  mutant("catching up before promotion", "a slow learner", /^available:/, edit(leading, " && hasCaughtUp(id)", "")),
+  mutant("catching up before promotion", stalling, /^available:/, edit(leading, " && hasCaughtUp(id)", "")),
   mutant(
     "keeping a voter until its successor votes",
-    "a slow learner",
+    stalling,
     /^available:/,
     edit(leading, "enlarged.includes(successor)", "true")
   ),
   mutant(
     "refusing a removal that leaves no majority",
-    "a removal while a voter is down",
+    growing,
     /^available:/,
     edit("core/voters/Roster.ts", "hasLiveMajority(remaining, live)", "true")
   ),
@@ -80,8 +91,41 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   ),
   mutant(
     "refusing another cluster",
-    "another cluster's runner",
+    "separately founded clusters meet",
     /^one cluster:/,
-    edit("layers/cluster/voters/KnownVoters.ts", "this.cluster.id === theirs.id", "true")
+    edit(known, "this.cluster.id === theirs.id", "true"),
+    edit("layers/cluster/voters/Presences.ts", "theirs.id === cluster.id", "true")
+  ),
+  mutant("replacing a wiped voter", wiping, /^settles:/, edit(leading, "heir !== undefined &&", "false &&")),
+  mutant(
+    "following a moved voter",
+    moving,
+    /^settles:/,
+    edit(
+      leading,
+      "found.peerId !== entry.peerId || found.name !== entry.name || addressOf(found) !== addressOf(entry)",
+      "false"
+    )
+  ),
+  mutant("stopping a copy of a voter", moving, /^one vote:/, edit(life, "if (original && ", "if (false && ")),
+  mutant(
+    "a complete list for founding",
+    "a listed name does not resolve",
+    /^one cluster:/,
+    edit(life, "unresolved.length > 0 ? [] :", "false ? [] :")
+  ),
+  mutant(
+    "a new id for a recovered cluster",
+    recovering,
+    /^one cluster:/,
+    edit(recovery, "{ ...next, founders", "{ ...origin, founders")
+  ),
+  mutant("naming the cluster to recover", recovering, /^no loss:/, edit(recovery, "!isWanted(origin.id)", "false")),
+  mutant("recovering only once", recovering, /^settles:/, edit(recovery, "isWanted(origin.recovers)", "false")),
+  mutant(
+    "stopping when the cluster is superseded",
+    recovering,
+    /^settles: a runner keeps/,
+    edit("layers/cluster/voters/Presences.ts", "return isSuperseded ?", "return false ?")
   )
 ]

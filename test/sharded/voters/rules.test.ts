@@ -1,4 +1,4 @@
 import { assert, test } from "vitest"
-import { scenarios } from "./play.ts"
+import { situations } from "./situations.ts"
 
-test.each(Object.entries(scenarios))("the voters' rules hold for %s", (_, findingOf) => assert.isNull(findingOf()))
+test.each(Object.entries(situations))("the voters' rules hold for %s", (_, findingOf) => assert.isNull(findingOf()))

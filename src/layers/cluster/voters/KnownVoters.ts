@@ -4,7 +4,7 @@ import { shortId } from "../../../core/voters/Names.ts"
 import * as Overview from "../../../core/voters/Overview.ts"
 import type { Introduction } from "../../../protocol/Handshake.ts"
 import type { PeerId } from "../../../protocol/Ids.ts"
-import type { Founding, LogReport, Presence, VoterChange, VotersStatus } from "../../../protocol/Voters.ts"
+import type { Founding, LogReport, Presence, Runner, VoterChange, VotersStatus } from "../../../protocol/Voters.ts"
 import { ClusterStorageError } from "../../../services/ClusterStorage.ts"
 import { Affiliation, type AffiliationService } from "../../links/Affiliation.ts"
 
@@ -23,6 +23,8 @@ export class Known implements AffiliationService {
   readonly health = new Map<PeerId, "up" | "suspect">()
   /** Peers on a release without presences. Their voter id is their peer id. */
   readonly older = new Set<PeerId>()
+  /** Where the voters were seen last, perhaps by an earlier process. */
+  remembered: ReadonlyArray<Pick<Runner, "peerId" | "place">> = []
   /** Peers that were refused since this set was last cleared, and that hold another cluster's log. */
   readonly refused = new Set<PeerId>()
   /**
@@ -30,7 +32,12 @@ export class Known implements AffiliationService {
    * Raft storage of a runner with a disk sets this.
    */
   change = (_: VoterChange): Effect.Effect<void, ClusterStorageError> =>
-    Effect.fail(new ClusterStorageError({ reason: "refused", detail: "Only runners with Raft storage have voters." }))
+    Effect.fail(
+      new ClusterStorageError({
+        reason: "refused",
+        detail: "No voters are known here. Only clusters with Raft storage have them."
+      })
+    )
   private last: LogReport | null = null
   private readonly listeners: Array<() => void> = []
 

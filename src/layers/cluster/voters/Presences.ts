@@ -9,7 +9,7 @@ import { every, organ } from "../../../services/Organs.ts"
 import { PeerLinks } from "../../../services/PeerLinks.ts"
 import { Calls } from "../../links/Calls.ts"
 import { queued } from "../../queues/HandleEach.ts"
-import { emptied, KnownRegistry } from "../KnownRegistry.ts"
+import { emptied } from "../KnownRegistry.ts"
 import { KnownVoters } from "./KnownVoters.ts"
 
 const waitingMax = 65_536
@@ -17,7 +17,7 @@ const checkEveryMs = 1_000
 const readMessage = bodyReader(VotersMessage)
 
 export const layer = Layer.scopedDiscard(Effect.gen(function*() {
-  const [known, registry, links, calls] = yield* Effect.all([KnownVoters, KnownRegistry, PeerLinks, Calls])
+  const [known, links, calls] = yield* Effect.all([KnownVoters, PeerLinks, Calls])
   const run = yield* queued("presence sender", waitingMax)
 
   /** Peers whose link was too busy to take a message. */
@@ -85,7 +85,7 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
       checkEveryMs,
       Effect.suspend(() => {
         const isSuperseded = !known.reachesLog() && known.log !== null
-          && registry.now.version > 0 && known.log.roster.some(({ peerId }) => known.refused.has(peerId))
+          && known.log.roster.some(({ peerId }) => known.refused.has(peerId))
         known.refused.clear()
         return isSuperseded ? Effect.fail(emptied()) : Effect.void
       })

@@ -56,11 +56,13 @@ const splitLabel = Effect.fnUntraced(function*(found: Stored) {
 
 /** A log that is ready to run. */
 export interface Opened extends Label {
+  readonly stored: Stored
   readonly storage: RaftStorageService
 }
 
 const opened = (disk: RaftStorageService, label: Label, stored: Stored): Opened => ({
   ...label,
+  stored,
   storage: {
     load: Effect.succeed(stored),
     write: (writes) =>
@@ -68,10 +70,14 @@ const opened = (disk: RaftStorageService, label: Label, stored: Stored): Opened 
   }
 })
 
-const write = (disk: RaftStorageService, label: Label, stored: Stored) => {
+export const lastIndexOf = ({ entries, snapshot }: Stored): number =>
+  Math.max(entries.at(-1)?.index ?? 0, snapshot.index)
+
+/** Stores the label and `stored` in one write. The entries up to `keepTo` are on the disk already. */
+export const write = (disk: RaftStorageService, label: Label, stored: Stored, keepTo = lastIndexOf(stored)) => {
   const log = opened(disk, label, stored)
-  const keepTo = stored.entries.at(-1)?.index ?? stored.snapshot.index
-  return Effect.as(log.storage.write([{ ...stored, entries: [], keepTo }]), log)
+  const entries = stored.entries.filter(({ index }) => index > keepTo)
+  return Effect.as(log.storage.write([{ ...stored, entries, keepTo }]), log)
 }
 
 /**

@@ -4,6 +4,7 @@ import * as Joining from "../../../core/voters/Joining.ts"
 import { addressOf, labelOf, shortId } from "../../../core/voters/Names.ts"
 import { GroupId, nameOf, PeerId } from "../../../protocol/Ids.ts"
 import type { Origin, Runner } from "../../../protocol/Voters.ts"
+import { ClusterStorageError } from "../../../services/ClusterStorage.ts"
 import type { Place } from "../../../services/Discovery.ts"
 import { MessageQueues } from "../../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../../services/NodeIdentity.ts"
@@ -14,6 +15,7 @@ import type * as RaftLogLinks from "../../raft/RaftLogLinks.ts"
 import type { Known } from "./KnownVoters.ts"
 import * as VoterDisk from "./VoterDisk.ts"
 import * as VoterLog from "./VoterLog.ts"
+import * as VoterRecovery from "./VoterRecovery.ts"
 
 export interface Options extends Partial<RaftLogLinks.Options> {
   /**
@@ -28,9 +30,14 @@ export interface Options extends Partial<RaftLogLinks.Options> {
    * @default this runner's peer id
    */
   readonly formerId?: PeerId | undefined
+  /** Listed runners whose names do not resolve. With any, the list is incomplete, so it can only find a cluster. */
+  readonly unresolved?: ReadonlyArray<string> | undefined
+  /** The id of a cluster whose majority is lost for good. This runner continues it as its only voter. */
+  readonly recover?: string | undefined
 }
 
 const stepEveryMs = 100
+const findWithinMs = 10_000
 
 /** Includes the time, because Effect's generator has only a 32-bit seed. */
 const randomHex = Effect.map(
@@ -46,13 +53,25 @@ const copied = (original: Runner) =>
       + "Start this runner with an empty --data-dir."
   })
 
+const notFound = (unresolved: ReadonlyArray<string>) =>
+  new ClusterStorageError({
+    reason: "refused",
+    detail: `Cannot resolve ${unresolved.join(", ")} in --storage, and no running cluster was found. `
+      + "A new cluster can only be founded when all names resolve."
+  })
+
+/** Earlier releases derived voter ids from addresses and could not change them, so they identify the cluster. */
+const olderId = (voters: ReadonlyArray<PeerId>): GroupId =>
+  GroupId.make((Hash.string(voters.join()) >>> 0).toString(16).padStart(8, "0") + VoterLog.olderGroup)
+
 export type VoterLife = Effect.Effect.Success<ReturnType<typeof make>>
 
 export const make = Effect.fnUntraced(
   function*(known: Known, listed: ReadonlyArray<PeerId>, disk: RaftStorageService, options: Options) {
     const [{ name, peerId }, links, queues] = yield* Effect.all([NodeIdentity, PeerLinks, MessageQueues])
-    const { formerId = peerId, foundAfterMs = 1_000, places, ...logOptions } = options
-    const [list, scope, clock] = [[...new Set(listed)].sort(), yield* Effect.scope, yield* Effect.clock]
+    const { formerId = peerId, foundAfterMs = 1_000, places, recover, unresolved = [], ...logOptions } = options
+    const list = unresolved.length > 0 ? [] : [...new Set(listed)].sort()
+    const [scope, clock] = [yield* Effect.scope, yield* Effect.clock]
     const nowMs = () => Number(clock.unsafeCurrentTimeNanos()) / 1e6
     const unseen = (id: PeerId): Runner => ({ id, peerId: id, name: null, place: places?.get(id) ?? null })
     let self: Runner = {
@@ -75,9 +94,11 @@ export const make = Effect.fnUntraced(
     })
     const enter = (origin: Origin) => Effect.flatMap(VoterDisk.begin(disk, { id: self.id, origin }, term), start)
 
+    const newOrigin = (founders: ReadonlyArray<Runner>) =>
+      Effect.map(randomHex, (hex): Origin => ({ id: GroupId.make(hex), by: nameOf(addressOf(self)!, 48), founders }))
     const found = Effect.fnUntraced(function*(present: ReadonlyArray<Runner>) {
       const founders = list.map((one) => present.find(({ peerId }) => peerId === one) ?? unseen(one))
-      const origin = { id: GroupId.make(yield* randomHex), by: nameOf(addressOf(self)!, 48), founders }
+      const origin = yield* newOrigin(founders)
       const { node } = yield* enter(origin)
       node.campaign()
       yield* Effect.annotateLogs(Effect.logInfo("cluster founded"), {
@@ -98,7 +119,7 @@ export const make = Effect.fnUntraced(
     const situation = (): Joining.Situation => ({
       own: known.own!,
       peers: known.live(),
-      meetsOlderVoter: list.some((one) => known.older.has(one)),
+      meetsOlderVoter: listed.some((one) => known.older.has(one)),
       waitedMs: nowMs() - startedMs,
       foundAfterMs
     })
@@ -107,6 +128,8 @@ export const make = Effect.fnUntraced(
       if (original && known.live().some((one) => one.self.id === self.id && one.self.peerId === original.peerId)) {
         return yield* copied(original)
       }
+      const isLost = unresolved.length > 0 && known.cluster === null && nowMs() - startedMs > findWithinMs
+      if (isLost && !situation().meetsOlderVoter) return yield* notFound(unresolved)
       if (running === null) yield* queues.drain("raft")
       else running.log.lead()
       const next = Joining.next(situation())
@@ -115,15 +138,13 @@ export const make = Effect.fnUntraced(
       if (next?._tag === "abandon") yield* abandon(yield* newId)
     })
 
-    // Earlier releases derived voter ids from addresses and could not change them, so they identify the cluster.
-    const stored = yield* VoterDisk.load(disk, (voters) => ({
+    const loaded = yield* VoterDisk.load(disk, (voters) => ({
       id: voters.includes(formerId) ? formerId : voters.length === 1 ? voters[0]! : self.id,
-      origin: {
-        id: GroupId.make(VoterLog.olderGroup + (Hash.string(voters.join()) >>> 0).toString(36)),
-        by: "an earlier release",
-        founders: voters.map(unseen)
-      }
+      origin: { id: olderId(voters), by: "an earlier release", founders: voters.map(unseen) }
     }))
+    const stored = recover === undefined
+      ? loaded
+      : yield* VoterRecovery.recover(disk, loaded, recover, yield* newOrigin([self]))
     if (stored === null) report()
     else yield* start(stored)
     known.watch(() => running?.log.relink())

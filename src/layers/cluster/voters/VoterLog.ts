@@ -18,8 +18,10 @@ import { StorageMachine } from "../StorageMachine.ts"
 import type { Known } from "./KnownVoters.ts"
 import type { Opened } from "./VoterDisk.ts"
 
-/** The Raft group of every cluster that an earlier release founded. Their ids start with it. */
+/** The Raft group of every cluster that an earlier release founded. Their ids end with it. */
 export const olderGroup = GroupId.make("runners")
+
+export const upgradeFirst = "A voter runs an earlier release of hostless. Upgrade all voters first."
 
 const format = formats.voters
 const readNote = refusingNewer(
@@ -27,7 +29,7 @@ const readNote = refusingNewer(
   "The cluster's list of voters",
   format
 )
-const noteOf = (roster: Roster): Uint8Array => encodeBody({ format, roster }, "msgpack")
+export const noteOf = (roster: Roster): Uint8Array => encodeBody({ format, roster }, "msgpack")
 
 class RosterNotes implements Notes {
   constructor(public roster: Roster) {}
@@ -75,7 +77,7 @@ export const run = Effect.fnUntraced(function*(
 ) {
   const registry = yield* KnownRegistry
   const [machine, notes] = [new StorageMachine(), new RosterNotes(origin.founders.map(entryOf))]
-  const group = options.group ?? (origin.id.startsWith(olderGroup) ? olderGroup : origin.id)
+  const group = options.group ?? (origin.id.endsWith(olderGroup) ? olderGroup : origin.id)
   let turned = (): void => {}
   const { log, node } = yield* RaftLogLinks.run({ snapshotEvery: 2_048, committedMax: 1, ...options, group }, {
     storage,
@@ -120,7 +122,7 @@ export const run = Effect.fnUntraced(function*(
   }
   relink()
 
-  const hasOlderMember = () => notes.roster.some(({ peerId }) => known.older.has(peerId))
+  const hasOlderMember = () => notes.roster.some(({ peerId }) => known.older.has(peerId) && known.health.has(peerId))
   /** Null unless this node leads and may change the roster now. */
   const situation = (): Situation | null => {
     if (!raft.isEstablished || last.leader !== id || node.applied.index < notedAt || !isSettled()) return null
@@ -144,7 +146,7 @@ export const run = Effect.fnUntraced(function*(
 
   /** Returns null once the request is committed, or the reason for refusing it. Fails if it should be sent again. */
   const request = Effect.fnUntraced(function*(wanted: VoterChange) {
-    if (hasOlderMember()) return "A voter runs an earlier release of hostless. Upgrade all voters first."
+    if (hasOlderMember()) return upgradeFirst
     const roster = change(yield* Effect.fromNullable(situation()), wanted)
     if (typeof roster === "string") return roster
     if (!record(roster)) return yield* Effect.fail("busy")

@@ -1,14 +1,15 @@
 /** Carries an operator's requests to the leader, and logs each change of the voters. */
-import { Effect, Schedule, Schema } from "effect"
+import { Effect, Layer, Schedule, Schema } from "effect"
 import { labelOf, shortId } from "../../../core/voters/Names.ts"
 import { encodeBody } from "../../../protocol/Frame.ts"
 import { bodyReader } from "../../../protocol/Reading.ts"
 import { type LogReport, VoterChange } from "../../../protocol/Voters.ts"
 import { ClusterStorageError } from "../../../services/ClusterStorage.ts"
 import { runner } from "../../../services/Organs.ts"
+import { VoterChanges } from "../../../services/VoterChanges.ts"
 import { Calls } from "../../links/Calls.ts"
-import type { Known } from "./KnownVoters.ts"
-import type { VoterLog } from "./VoterLog.ts"
+import { type Known, KnownVoters } from "./KnownVoters.ts"
+import { upgradeFirst, type VoterLog } from "./VoterLog.ts"
 
 const readChange = bodyReader(VoterChange)
 const readAnswer = bodyReader(Schema.Struct({ refusal: Schema.NullOr(Schema.String) }))
@@ -36,6 +37,7 @@ export const make = Effect.fnUntraced(function*(known: Known, own: () => VoterLo
     const leader = yield* Effect.fromNullable(known.log?.leader)
     if (leader === known.own?.self.id) return yield* here(change)
     const link = yield* Effect.fromNullable(known.linkOf(leader))
+    if (known.older.has(link)) return upgradeFirst
     const body = yield* calls.ask(link, "voters", encodeBody(change, "msgpack"))
     return (yield* Effect.fromNullable(body && readAnswer(body))).refusal
   })
@@ -47,6 +49,19 @@ export const make = Effect.fnUntraced(function*(known: Known, own: () => VoterLo
       Effect.flatMap((detail) => detail === null ? Effect.void : new ClusterStorageError({ reason: "refused", detail }))
     )
 })
+
+/** For a runner, whose storage has set `change`. */
+export const runnerLayer = Layer.effect(VoterChanges, KnownVoters)
+
+/** A gateway has no log, and forwards every request. It knows no voters if its cluster has a database. */
+export const gatewayLayer = Layer.effect(
+  VoterChanges,
+  Effect.gen(function*() {
+    const known = yield* KnownVoters
+    const forward = yield* make(known, () => null)
+    return { change: (change) => Effect.suspend(() => (known.log === null ? known.change : forward)(change)) }
+  })
+)
 
 export const logChanges = Effect.fnUntraced(function*(known: Known) {
   const run = yield* runner("voter log lines")

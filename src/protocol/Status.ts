@@ -86,8 +86,8 @@ export type Counters = typeof Counters.Type
 export const ElectionStatus = Schema.Struct({
   by: Schema.Literal("bully", "raft"),
   /**
-   * Set on runners and gateways, whose hosts are not elected but assigned in the cluster's registry. The other fields
-   * then describe the Raft log that holds it. With PostgreSQL they are empty, and `by` is still `raft`.
+   * Set on runners and gateways, whose hosts are not elected but assigned in the cluster's registry. `term` and
+   * `voters` then describe the Raft log that holds it. With PostgreSQL they are empty, and `by` is still `raft`.
    */
   assignedBy: Schema.optionalWith(Schema.Literal("registry"), { exact: true }),
   group: Schema.NullOr(GroupId),

@@ -43,7 +43,7 @@ const hostless = {
 const electionOf = (voters: VotersStatus | null): ElectionStatus => ({
   by: "raft",
   assignedBy: "registry",
-  group: voters?.cluster ?? null,
+  group: null,
   term: voters?.term ?? null,
   voters: voters?.members.filter(({ role }) => role === "voter").map(({ peerId }) => peerId) ?? [],
   index: null

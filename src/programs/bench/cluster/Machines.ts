@@ -33,8 +33,10 @@ export const make = Effect.fnUntraced(
     }
     const start = (index: number) => {
       const command = index < count ? ["runner", "--link-port", `${port}`, ...more] : ["gateway"]
+      // The machines share the benchmark's standard error.
+      const quiet = ["--log-level", "warning"]
       return Scope.extend(
-        NodeProcess.start({ command, index, ground, cluster, env, discoveryPort: null, botLog: "", more: [] }),
+        NodeProcess.start({ command, index, ground, cluster, env, discoveryPort: null, botLog: "", more: quiet }),
         scope
       )
     }

@@ -95,7 +95,7 @@ describe.skipIf(!isRootWith("ip", "curl") || !hasPostgres)(
       await follow("Upgrade the game")
       await until("one", ({ sharding }) => !sharding!.isReady && sharding!.runners.length === 2, 8081)
       await until("two", ({ sharding }) => sharding!.isReady, 8081)
-      assert.match(await at("one", "curl -s -X POST localhost:8081/api/rooms"), /opens no more rooms/)
+      assert.match(await at("one", "curl -s -X POST localhost:8081/api/rooms"), /no longer opens rooms/)
       await at("two", "curl -sf -X POST localhost:8081/api/rooms")
       await until("two", ({ rooms }) => rooms.length === 1)
     })

@@ -18,6 +18,9 @@ const aloneSecondsMax = 160
 const seconds = {
   "test/actions/bursts.long.test.ts": 25,
   "test/process/secrets.long.test.ts": 25,
+  "test/members/members.long.test.ts": 15,
+  "test/process/members.long.test.ts": 50,
+  "test/browser/members.long.test.ts": 25,
   "test/secrets/hidden.long.test.ts": 15,
   "test/secrets/simulated.long.test.ts": 20,
   "test/actions/sequencing.long.test.ts": 15,

@@ -29,6 +29,7 @@ const sidebars = {
     ),
     "Run": guide(
       "operations",
+      "members",
       "run-a-cluster",
       "monitoring",
       "postgresql",

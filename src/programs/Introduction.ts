@@ -56,6 +56,14 @@ export const joinCommand = (setup: Setup): string =>
     ? nodeCommand(setup)
     : ["hostless join", ...isPrivate(setup) ? ["--player-key", "PLAYER_KEY"] : [], ...discoveryOptions(setup)].join(" ")
 
+const accessOf = (setup: Setup): string =>
+  isPrivate(setup)
+    ? "private: a node needs the invitation, and links are encrypted."
+    : `open to everybody ${
+      Networks.isLoopback(setup.address) ? "on this machine" : "on the network"
+    }, without encryption. `
+      + "To change that, add --private."
+
 export const lines = (setup: Setup, { game, isShared, name, page }: Running): ReadonlyArray<string> => {
   const isLocal = Networks.isLoopback(setup.address)
   const where = isLocal ? "in another terminal on this machine" : "on another machine in this network"
@@ -81,6 +89,7 @@ export const lines = (setup: Setup, { game, isShared, name, page }: Running): Re
     ["You", `open the full ${new URL(page).host} address above. Keep it private: it contains your key.`],
     ...others,
     ["Phones", browsers],
+    ["Access", accessOf(setup)],
     ["To stop", `press Ctrl-C. The game continues on any other ${setup.command === "play" ? "nodes" : "servers"}.`]
   ]
   const role = setup.command === "play" ? `Running ${game} on node` : `Serving ${game} as server`

@@ -3,7 +3,7 @@ import { Effect } from "effect"
 import { createHash, randomBytes } from "node:crypto"
 import { mkdir } from "node:fs/promises"
 import * as WholeFile from "../layers/identity/WholeFile.ts"
-import type { TokenHash } from "../protocol/Ids.ts"
+import type { SeatToken, TokenHash } from "../protocol/Ids.ts"
 import { stateDirectory } from "./StateDirectory.ts"
 
 const fileName = "moderator"
@@ -21,7 +21,15 @@ const secretIn = async (directory: string): Promise<string> => {
   return fresh
 }
 
-export const own: Effect.Effect<TokenHash> = Effect.map(
-  Effect.flatMap(stateDirectory, (directory) => Effect.promise(() => secretIn(directory))),
-  (secret) => createHash("sha256").update(secret).digest("hex") as TokenHash
-)
+/** The hash of the secret, followed by `suffix`. */
+const hashWith = (suffix: string): Effect.Effect<string> =>
+  Effect.map(
+    Effect.flatMap(stateDirectory, (directory) => Effect.promise(() => secretIn(directory))),
+    (secret) => createHash("sha256").update(secret + suffix).digest("hex")
+  )
+
+export const own: Effect.Effect<TokenHash> = hashWith("") as Effect.Effect<TokenHash>
+
+/** A token that is the same on each start. Unlike `own`, it is not in any log. */
+export const tokenFor = (purpose: string): Effect.Effect<SeatToken> =>
+  Effect.map(hashWith(` ${purpose}`), (hash) => hash.slice(0, 32) as SeatToken)

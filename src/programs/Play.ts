@@ -145,10 +145,12 @@ const startBots = Effect.fnUntraced(function*(many: number, record: BotsPlaying.
       0,
       32
     ) as SeatToken
+    // Any replica can work out that token from the log, so it only names the seat.
+    const renewal = { next: yield* ModeratorKey.tokenFor(`bot ${peerId} ${i}`), earlier: [] }
     const bot = Effect.retry(
       afterMatch(
         mainRoom,
-        BotsPlaying.play({ room: mainRoom, profile, token, ...(record === undefined ? {} : { record }) }),
+        BotsPlaying.play({ room: mainRoom, profile, token, renewal, ...(record === undefined ? {} : { record }) }),
         Effect.void
       ),
       // A room that has ended is soon replaced.

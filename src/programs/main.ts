@@ -10,6 +10,7 @@ import * as Lab from "./Lab.ts"
 import * as List from "./List.ts"
 import * as Lobby from "./Lobby.ts"
 import * as Meet from "./Meet.ts"
+import * as Members from "./Members.ts"
 import * as New from "./New.ts"
 import * as Play from "./Play.ts"
 import * as Recover from "./Recover.ts"
@@ -38,6 +39,7 @@ const hostless = (bench: Awaited<ReturnType<typeof Bench.load>>) =>
       List.command,
       Lobby.command,
       Meet.command,
+      Members.command,
       New.command,
       Play.command,
       Recover.command,
@@ -56,7 +58,7 @@ void Bench.load(process.argv.slice(2)).then((bench) =>
   CommandLine.run(hostless(bench), "hostless", {
     Play: ["play", "join", "list", "rooms"],
     Make: ["new", "build"],
-    Host: ["serve", "meet", "relay", "lobby", "recover"],
+    Host: ["serve", "members", "meet", "relay", "lobby", "recover"],
     Cluster: ["runner", "gateway", "drain", "voters"],
     Look: ["status", "replay", "trace", "lab", "demo"],
     Measure: ["bench", "simulate", "maelstrom"]

@@ -22,8 +22,8 @@ export const Lock = Schema.Struct({
 })
 export type Lock = typeof Lock.Type
 
-/** `bySinceMs` is when the moderator `by` became a member. Times are in milliseconds since 1970. */
-export const Removal = Schema.Struct({ key: NodeKey, name: Name, atMs: Count, by: NodeKey, bySinceMs: Count })
+/** Times are in milliseconds since 1970. */
+export const Removal = Schema.Struct({ key: NodeKey, name: Name, atMs: Count })
 export type Removal = typeof Removal.Type
 
 /** The decisions of all moderators so far. */
@@ -59,6 +59,6 @@ export const MemberList = Schema.Struct({
     isOnline: Schema.Boolean,
     isModerator: Schema.Boolean
   })),
-  removed: Schema.Array(Removal.pick("key", "name", "atMs"))
+  removed: Schema.Array(Removal)
 })
 export type MemberList = typeof MemberList.Type

@@ -9,7 +9,7 @@ import { Told } from "./Told.ts"
 /**
  * `reason` is one of these:
  * - `open`: the cluster is not private.
- * - `moderator`: another node moderates.
+ * - `moderator`: another node moderates, or the member to remove is older than this one.
  * - `unknown`: the text names no other member, or several.
  * - `removed`, `locked`: this node may no longer take part.
  */

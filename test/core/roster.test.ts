@@ -8,9 +8,9 @@ import { knownMax, type Roster } from "../../src/protocol/Members.ts"
 
 const keyOf = (n: number): string => n.toString(16).padStart(64, "0")
 const everyone = [1, 2, 3, 4].map(keyOf)
-/** Node `by`, which is older the lower its number, removes node `n`. */
+/** Node `by` removes node `n`. */
 const removing = (roster: Roster, by: number, n: number): Roster =>
-  Rosters.remove(roster, { key: keyOf(n), name: `node ${n}`, atMs: n, by: keyOf(by), bySinceMs: by }, everyone)
+  Rosters.remove(roster, keyOf(by), { key: keyOf(n), name: `node ${n}`, atMs: n }, everyone)
 const refusals = (roster: Roster) => [1, 2, 3, 4, 5].map((n) => Rosters.refusalOf(roster, keyOf(n)))
 
 describe("a roster", () => {
@@ -47,11 +47,6 @@ describe("a roster", () => {
     const healed = Rosters.merge(Rosters.unlock(locked), removing(locked, 1, 3))
     assert.deepStrictEqual(refusals(healed), [null, null, "removed", null, "locked"])
     assert.deepStrictEqual(refusals(Rosters.unlock(healed)), [null, null, "removed", null, null])
-  })
-
-  it("keeps the older of two moderators who have removed each other", () => {
-    const healed = Rosters.merge(removing(Rosters.empty, 1, 2), removing(Rosters.empty, 2, 1))
-    assert.deepStrictEqual(refusals(healed), [null, "removed", null, null, "locked"])
   })
 })
 

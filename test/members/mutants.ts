@@ -23,7 +23,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "locking with each removal",
     staysOut,
     /a fresh key has links/,
-    edit(roster, "lock(roster, removal.by, keys.filter((key) => key !== removal.key))", "roster")
+    edit(roster, "lock(roster, by, keys.filter((key) => key !== removal.key))", "roster")
   ),
   mutant(
     "enforcing the decisions that a peer reports",
@@ -35,7 +35,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     "remembering a removed key after an unlock",
     "unlocking admits new keys, but not a removed one",
     /the removed node has links/,
-    edit(roster, "removals(roster).some((one) => one.key === key)", "false")
+    edit(roster, "roster.removals.some((one) => one.key === key)", "false")
   ),
   mutant(
     "restoring a lock after a restart",
@@ -66,6 +66,12 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     moderating,
     /the oldest member does not moderate/,
     edit(known, " && isAround(one, succeedAfterMs, nowMs)", "")
+  ),
+  mutant(
+    "protecting the founder from its stand-in",
+    moderating,
+    /the stand-in may remove the founder/,
+    edit("layers/links/MemberDecisions.ts", "!known.isOlderThan(member)", "false")
   ),
   mutant(
     "the token to move a seat",

@@ -19,7 +19,7 @@ export const removal = {
       assert.equal((yield* statusOf(cluster.node(n))).epoch, epoch)
       assert.deepEqual([setbacks(cluster.node(n).views), lostOf(cluster.node(n))], [[], []])
     }
-    yield* cluster.kill(cluster.node(4))
+    for (const n of [2, 4]) yield* cluster.kill(cluster.node(n))
     yield* cluster.start(5)
     yield* advance(2_500)
     assert.deepEqual(yield* cluster.linked(5), [], "a fresh key has links")
@@ -73,6 +73,7 @@ export const removal = {
     assert.equal(yield* mayLock(1), false, "a member may lock")
     yield* advance(succeedAfterMs)
     assert.deepEqual([yield* mayLock(3), yield* mayLock(1)], [false, true], "the oldest member does not moderate")
+    assert.ok(yield* Effect.isFailure(cluster.at(1).remove("node 2")), "the stand-in may remove the founder")
     yield* cluster.start(2)
     for (const n of [1, 2, 3]) assert.equal(yield* cluster.moderator(n), "node 2")
   }),

@@ -34,6 +34,8 @@ describe("help", () => {
     "runner",
     "gateway",
     "drain",
+    "members",
+    "members remove",
     "voters",
     "voters replace",
     "lab",

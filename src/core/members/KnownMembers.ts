@@ -83,6 +83,11 @@ export class KnownMembers {
     return this.present(nowMs).find((one) => one.sinceMs !== null && isAround(one, succeedAfterMs, nowMs))
   }
 
+  /** Whether this node became a member before that one. */
+  isOlderThan(member: Member): boolean {
+    return byAge(this.own, member) < 0
+  }
+
   list(nowMs: number): MemberList {
     const moderator = this.moderator(nowMs)
     return {
@@ -93,7 +98,7 @@ export class KnownMembers {
         isOnline: awayAtMs === null,
         isModerator: member.key === moderator?.key
       })),
-      removed: Rosters.removals(this.roster).map(({ atMs, key, name }) => ({ key, name, atMs }))
+      removed: this.roster.removals
     }
   }
 

@@ -20,12 +20,12 @@ export const merge = (a: Roster, b: Roster): Roster => {
     y.number - x.number || isLifted(y) - isLifted(x) || byText(String(x.keys), String(y.keys))
   )
   const removals = [...a.removals, ...b.removals].sort((x, y) =>
-    y.atMs - x.atMs || byText(x.key + x.by + x.name, y.key + y.by + y.name)
+    y.atMs - x.atMs || byText(x.key + x.name, y.key + y.name)
   )
   return {
     locks: distinct(locks, ({ by }) => by).sort((x, y) => isLifted(x) - isLifted(y) || byText(x.by, y.by))
       .slice(0, locksMax),
-    removals: distinct(removals, ({ by, key }) => key + by).slice(0, removalsMax)
+    removals: distinct(removals, ({ key }) => key).slice(0, removalsMax)
   }
 }
 
@@ -38,20 +38,11 @@ export const includes = (roster: Roster, other: Roster): boolean => {
 
 export const isLocked = ({ locks }: Roster): boolean => locks.some(({ keys }) => keys !== null)
 
-/** The removals in force. If two moderators have removed each other during a partition, the older member stays. */
-export const removals = ({ removals: all }: Roster): ReadonlyArray<Removal> =>
-  all.filter((one) =>
-    !all.some((other) =>
-      other.key === one.by && other.by === one.key
-      && (other.bySinceMs - one.bySinceMs || byText(other.by, one.by)) < 0
-    )
-  )
-
 export type Refusal = "removed" | "locked"
 
 /** Why the node with this key may not link, or null if it may. */
 export const refusalOf = (roster: Roster, key: string): Refusal | null => {
-  if (removals(roster).some((one) => one.key === key)) return "removed"
+  if (roster.removals.some((one) => one.key === key)) return "removed"
   return isLocked(roster) && !roster.locks.some(({ keys }) => keys?.includes(key)) ? "locked" : null
 }
 
@@ -66,5 +57,5 @@ export const unlock = (roster: Roster): Roster =>
   merge({ ...roster, locks: roster.locks.map((one) => ({ ...one, keys: null })) }, empty)
 
 /** Removes a node. It still has the invitation and could return with a new key, so this also locks to `keys`. */
-export const remove = (roster: Roster, removal: Removal, keys: ReadonlyArray<string>): Roster =>
-  merge(lock(roster, removal.by, keys.filter((key) => key !== removal.key)), { locks: [], removals: [removal] })
+export const remove = (roster: Roster, by: string, removal: Removal, keys: ReadonlyArray<string>): Roster =>
+  merge(lock(roster, by, keys.filter((key) => key !== removal.key)), { locks: [], removals: [removal] })

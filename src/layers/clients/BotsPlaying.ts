@@ -7,10 +7,12 @@ import * as InputLedger from "../../core/InputLedger.ts"
 import * as Match from "../../core/Match.ts"
 import { source } from "../../core/Random.ts"
 import * as SeatInputs from "../../core/screen/SeatInputs.ts"
+import type { Player } from "../../core/screen/State.ts"
 import type { TokenStore } from "../../core/screen/TokenChain.ts"
 import type { Profile, RoomId, SeatId, SeatToken } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
 import { schemaProblem } from "../../protocol/SchemaProblem.ts"
+import type { Renewal } from "../../protocol/SeatTokens.ts"
 import type { BotLevel } from "../../protocol/Session.ts"
 import { guard } from "../../protocol/Validation.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
@@ -68,6 +70,8 @@ export interface BotOptions {
   readonly token?: SeatToken
   /** For a thin client: where to keep the tokens that replace `token`. */
   readonly tokens?: TokenStore | undefined
+  /** For a bot on a node: a secret that protects the seat in place of `token`, which then only names it. */
+  readonly renewal?: Renewal
   /** Called synchronously, before each input is sent and after each acknowledgement is seen. */
   readonly record?: (entry: BotRecord) => void
 }
@@ -116,6 +120,14 @@ const turnOf = Effect.fnUntraced(function*(held: HeldSeat, failure: (detail: str
   }
 })
 
+/** A token that the caller has chosen must stay valid, unless the caller also stores its replacements. */
+const playerOf = ({ profile, renewal, token, tokens }: BotOptions, fresh: SeatToken): Player => ({
+  token: token ?? fresh,
+  tokens: tokens ?? (token === undefined ? tokensInMemory() : undefined),
+  profile: { ...profile, bot: true },
+  ...renewal && { renewal }
+})
+
 /**
  * Plays one seat until interrupted, and then gives it up. Fails with `SeatError` if it cannot get a seat or loses it.
  *
@@ -137,9 +149,7 @@ export const play = (
     // Each bot has its own random sequence, so that bots on one node behave differently.
     const chance = source(yield* Random.nextIntBetween(1, 0x7fffffff))
 
-    const token = options.token ?? (yield* freshToken)
-    const tokens = options.tokens ?? (options.token === undefined ? tokensInMemory() : undefined)
-    const held = yield* client.take(options.room, { token, tokens, profile: { ...options.profile, bot: true } })
+    const held = yield* client.take(options.room, playerOf(options, yield* freshToken))
     yield* Effect.addFinalizer(() => held.leave)
     let inputs: SeatInputs.SeatInputs | null = null
     let memory = bot.start

@@ -1,6 +1,6 @@
 /** The moderator's decisions: checks that this node may make one, applies it, and has it published. */
 import { Effect, Schedule } from "effect"
-import { type KnownMembers, named, succeedAfterMs } from "../../core/members/KnownMembers.ts"
+import { type KnownMembers, named, presentForMs, succeedAfterMs } from "../../core/members/KnownMembers.ts"
 import * as Rosters from "../../core/members/Roster.ts"
 import { type PeerId, readable } from "../../protocol/Ids.ts"
 import type { Member, Roster } from "../../protocol/Members.ts"
@@ -41,6 +41,14 @@ const notRemovable = (text: string, found: ReadonlyArray<Member>): MembersError 
       }.`
   })
 
+const isOlder = ({ name }: Member): MembersError =>
+  new MembersError({
+    reason: "moderator",
+    detail:
+      `"${name}" is an older member, and moderates again if it returns. To keep it out, lock the cluster once it has `
+      + `been away for ${presentForMs / 60_000} minutes.`
+  })
+
 export const decisions = Effect.fnUntraced(function*(
   known: KnownMembers,
   nowMs: () => number,
@@ -65,9 +73,11 @@ export const decisions = Effect.fnUntraced(function*(
     const found = named(known.present(nowMs()), text)
     const [member] = found
     if (member === undefined || found.length > 1 || member.key === by) return yield* notRemovable(text, found)
-    const record = { key: member.key, name: member.name, atMs: nowMs(), by, bySinceMs: known.own.sinceMs! }
+    // Otherwise any member could unplug itself until it moderates, and then remove the founder.
+    if (!known.isOlderThan(member)) return yield* isOlder(member)
+    const record = { key: member.key, name: member.name, atMs: nowMs() }
     // The keys are fixed before the warning, so that the node cannot slip in with a new one while it leaves.
-    const roster = Rosters.remove(known.roster, record, keys())
+    const roster = Rosters.remove(known.roster, by, record, keys())
     const left = Effect.repeat(Effect.sync(() => isLinked(member.peerId)), {
       schedule: Schedule.spaced(lookEveryMs),
       while: (isThere) => isThere

@@ -14,7 +14,7 @@ import { type Admission, PeerLinks } from "../../services/PeerLinks.ts"
 import { Calls } from "./Calls.ts"
 import { decisions } from "./MemberDecisions.ts"
 
-/** The refusing peer may be out of date, so a refused node first waits this long for a link to any other. */
+/** A peer may have missed an unlock, so a node that it locks out first waits this long for a link to any other. */
 const turnedAwayMs = 2_000
 const askAgainMs = 200
 /** How long a decision waits for the peers' confirmations. */
@@ -80,8 +80,8 @@ const make = Effect.fnUntraced(function*(admission: Admission) {
     Effect.sync(() => {
       // A node that has been removed may lock a cluster of its own.
       if (Rosters.refusalOf(known.roster, key) !== null) return
-      const reason = detail === refusals.removed ? "removed" : "locked"
-      run(Effect.delay(Effect.suspend(() => keys.size === 0 ? exclude(reason) : Effect.void), turnedAwayMs))
+      if (detail === refusals.removed) return void run(exclude("removed"))
+      run(Effect.delay(Effect.suspend(() => keys.size === 0 ? exclude("locked") : Effect.void), turnedAwayMs))
     })
   )
   yield* save

@@ -161,6 +161,8 @@ export const isLoopback = (hostname: string): boolean => /^(localhost|127\..*|\[
 export const isAtThisMachine = isLoopback(globalThis.location?.hostname ?? "") || siteFolder() !== null
 
 const isSecret = guard(Secret)
+/** A private cluster's player key works in place of the page's key. */
+const isKey = (text: string | null): boolean => isSecret(text) || /^p1-[0-9a-z]{32}$/.test(text ?? "")
 
 /**
  * Reads the secrets from a URL's fragment, the only part that browsers never send to a server. The first release put
@@ -174,7 +176,7 @@ export const secretsIn = (
     brought.get("key") ?? new URLSearchParams(search.toLowerCase()).get("key"),
     brought.get("ticket")
   ]
-  return { key: isSecret(key) ? key : null, ticket: isSecret(ticket) ? ticket : null }
+  return { key: isKey(key) ? key : null, ticket: isSecret(ticket) ? ticket : null }
 }
 
 /** Whether the URL contains a key or a ticket. */

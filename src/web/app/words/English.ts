@@ -248,8 +248,8 @@ export const english = {
   members: {
     public: "open",
     private: "private",
-    aboutPublic: "It is open: anybody on this network can join it and read its traffic.",
-    aboutPrivate: "It is private: nodes need an invitation, and their links are encrypted.",
+    aboutPublic: "The cluster is open: anybody on this network can join it and read its traffic.",
+    aboutPrivate: "The cluster is private: nodes need an invitation, and their links are encrypted.",
     open: "Manage nodes",
     title: "You moderate this cluster",
     unlocked: "Any node with the invitation can join. Removing a node also locks the cluster.",

@@ -253,8 +253,8 @@ export const german: Words = {
   members: {
     public: "offen",
     private: "privat",
-    aboutPublic: "Er ist offen: Jeder in diesem Netzwerk kann beitreten und mitlesen.",
-    aboutPrivate: "Er ist privat: Knoten brauchen eine Einladung, und ihre Verbindungen sind verschlüsselt.",
+    aboutPublic: "Der Cluster ist offen: Jeder in diesem Netzwerk kann beitreten und mitlesen.",
+    aboutPrivate: "Der Cluster ist privat: Knoten brauchen eine Einladung, und ihre Verbindungen sind verschlüsselt.",
     open: "Knoten verwalten",
     title: "Du leitest diesen Cluster",
     unlocked:

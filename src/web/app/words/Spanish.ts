@@ -249,8 +249,8 @@ export const spanish: Words = {
   members: {
     public: "abierto",
     private: "privado",
-    aboutPublic: "Es abierto: cualquiera en esta red puede unirse y leer su tráfico.",
-    aboutPrivate: "Es privado: los nodos necesitan una invitación y sus conexiones van cifradas.",
+    aboutPublic: "El clúster es abierto: cualquiera en esta red puede unirse y leer su tráfico.",
+    aboutPrivate: "El clúster es privado: los nodos necesitan una invitación y sus conexiones van cifradas.",
     open: "Gestionar los nodos",
     title: "Moderas este clúster",
     unlocked:

@@ -12,6 +12,7 @@ import * as Flood from "./Flood.ts"
 import * as Journal from "./Journal.ts"
 import * as Lab from "./Lab.ts"
 import * as Maelstrom from "./Maelstrom.ts"
+import * as Private from "./Private.ts"
 import * as Raft from "./Raft.ts"
 import * as RaftFrames from "./RaftFrames.ts"
 import * as Relay from "./Relay.ts"
@@ -38,6 +39,7 @@ const studies = Command.make("bench").pipe(
     Journal.command,
     Lab.command,
     Maelstrom.command,
+    Private.command,
     Raft.command,
     RaftFrames.command,
     Relay.command,

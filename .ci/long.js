@@ -53,6 +53,7 @@ const seconds = {
   "test/cluster/blackout-cause.long.test.ts": 5,
   "test/cluster/bridges.long.test.ts": 70,
   "test/cluster/stored-matches.long.test.ts": 20,
+  "test/lab/steps.long.test.ts": 20,
   "test/process/textbook.long.test.ts": 15,
   "test/process/twins.long.test.ts": 30,
   "test/cluster/coarse-timers.long.test.ts": 5,

@@ -6,6 +6,7 @@ import { Marked } from "marked"
 import { copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { basename, join, resolve } from "node:path"
 import { withExcerpts } from "./excerpts.js"
+import { partsOf } from "./lessons.js"
 
 const help = `Usage: npm run lab:build [-- DIRECTORY]
 
@@ -54,10 +55,13 @@ const chapterOf = (file) => {
       image: () => ""
     }
   })
+  const { heading, rest, steps } = partsOf(text)
   return {
     name: basename(file, ".md"),
     title: /^# (.*)/.exec(text)?.[1],
-    html: marked.parse(text),
+    heading: marked.parse(heading),
+    steps: steps.map(({ markdown, ...step }) => ({ ...step, html: marked.parse(markdown) })),
+    html: marked.parse(rest),
     scenario: /```scenario\n([^`]*)/.exec(text)?.[1] ?? null
   }
 }

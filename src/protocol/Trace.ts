@@ -36,8 +36,14 @@ export const Entry = Schema.Struct({
   about: maybe(Count),
   /** Set with `role`: the lane of the node's host, which may be its own. */
   host: maybe(Count),
+  /** A message's content in a few words. It is shown in place of `label`. */
+  caption: maybe(Text),
+  /** Why the recipient ignored this message. On a note: why its node has just ignored a message. */
+  ignored: maybe(Text),
   endMs: maybe(Schema.Finite),
-  isLost: maybe(Schema.Boolean)
+  isLost: maybe(Schema.Boolean),
+  /** Why the message was lost, if that is known. */
+  lost: maybe(Text)
 })
 export type Entry = typeof Entry.Type
 
@@ -70,6 +76,8 @@ export const NodeRecord = Schema.Struct({
   messages: bytesUpTo(bodyBytesMax),
   /** The contents of some messages, by their index in `messages`. */
   details: Schema.Array(Schema.Tuple(Count, Text)),
+  /** The captions of some of those messages. Earlier releases send none. */
+  captions: maybe(Schema.Array(Schema.Tuple(Count, Text))),
   notes: Schema.Array(Note)
 })
 export type NodeRecord = typeof NodeRecord.Type

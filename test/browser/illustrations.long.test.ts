@@ -14,7 +14,7 @@ import { clickVisibly, hasFfmpeg, record } from "./recording.ts"
 const below = process.env["npm_lifecycle_event"] === "illustrations" ? "" : "test-results/"
 
 const scenes: Record<string, readonly [address: () => Promise<string>, pose: (page: Page) => Promise<unknown>]> = {
-  "docs/images/lab.png": [async () => `${await startLab()}#at=3200`, arrived],
+  "docs/images/lab.png": [async () => `${await startLab()}#chapter=10-older-terms&step=5`, arrived],
   "docs/images/gather.png": [
     () => {
       const lan = new Lan()

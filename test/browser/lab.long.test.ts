@@ -73,7 +73,7 @@ describe.skipIf(findChromium() === null)("the lab", () => {
     await comes(
       "a message under the pointer",
       () =>
-        page.mouse.move(760, 300 + (y += 4) % 200).then(() =>
+        page.mouse.move(740, 300 + (y += 4) % 200).then(() =>
           page.getByRole("tooltip").getByText("took 2.0 ms").isVisible()
         )
     )
@@ -81,13 +81,38 @@ describe.skipIf(findChromium() === null)("the lab", () => {
     assert.include(await run(["replay", "verify", (await saved(page, "Replay")).path]), { code: 0 })
   })
 
-  it.each(sliceOf([[1280, 800], [1920, 1080], [390, 844]], 3))(
+  it("guides through a chapter, shares a step, and discards the reader's faults on the next one", async () => {
+    const { errors, page } = await open(`${await startLab()}#chapter=02-bully`)
+    const [states, next] = [page.getByLabel("The nodes' states"), page.getByRole("button", { name: "Next" })]
+    await arrived(page)
+    assert.notInclude(await states.textContent(), "dead")
+    assert.equal(await page.getByRole("button", { name: "Kill", exact: true }).count(), 0)
+    await next.click()
+    await states.getByText("waits for OK 1 of 100 ms").first().waitFor()
+    await arrived(page)
+    await page.getByText("Share this moment").click()
+    await page.reload()
+    await page.getByTitle("Step 2 of").waitFor()
+    await arrived(page)
+    await page.getByLabel("All controls").check()
+    await page.getByRole("button", { name: /^C, / }).dblclick()
+    await page.getByRole("button", { name: "C, dead" }).waitFor()
+    await next.click()
+    await page.getByRole("button", { name: "C, electing" }).waitFor()
+    await page.getByRole("button", { name: /^OK C → A, B/ }).waitFor()
+    assert.isEmpty(errors)
+  })
+
+  it.each(sliceOf([[1366, 768], [1920, 1080], [390, 844]], 3))(
     "fits into %i px, and axe finds nothing serious",
     async (width, height) => {
       const address = await startLab()
-      for (const [name, hash] of Object.entries({ free: "at=3200", chapter: "chapter=02-bully" })) {
+      for (const [name, hash] of Object.entries({ free: "at=3200", chapter: "chapter=10-older-terms&step=5" })) {
         const { errors, page } = await open(`${address}#${hash}`, { viewport: { width, height } })
         await arrived(page)
+        if (name === "chapter") {
+          await look(page, `guided-${width}`).then(() => page.getByLabel("All controls").check())
+        }
         await page.locator(".hands details").evaluate((details) => details.toggleAttribute("open"))
         await look(page, `${name}-${width}`)
         assert.isEmpty(errors)

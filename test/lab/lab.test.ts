@@ -3,16 +3,32 @@ import { assert, test } from "vitest"
 import { merge } from "../../src/core/trace/Merge.ts"
 import { MessageRing } from "../../src/core/trace/MessageRing.ts"
 import { why } from "../../src/core/trace/Why.ts"
+import { inEnglish } from "../../src/core/trace/Words.ts"
 import { Run } from "../../src/lab/run/Run.ts"
 import { parse } from "../../src/lab/Scenario.ts"
 import { Tape } from "../../src/lab/Tape.ts"
 import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
 import { readTrace } from "../../src/protocol/Trace.ts"
 import { Diagram } from "../../src/web/diagram/Diagram.ts"
+import { labelledIn } from "../../src/web/diagram/Labels.ts"
 import { palettes } from "../../src/web/diagram/Palette.ts"
 import { played, scenarioOf } from "./probes.ts"
 
-test.each(["nodes 10", "2s kill", "2s kill Z", "2 kill A", "2s loss 101%", "2s constructor", "9999s heal", "election"])(
+test.each([
+  "nodes 10",
+  "2s kill",
+  "2s kill Z",
+  "2 kill A",
+  "2s loss 101%",
+  "2s constructor",
+  "9999s heal",
+  "election",
+  "when B",
+  "+x kill A",
+  "game pong",
+  "batch 0",
+  "2s attack A"
+])(
   "reports the line number of an error: %s",
   (line) => assert.match(parse(`# first\n${line}`) as string, /^Line 2: /)
 )
@@ -83,4 +99,28 @@ test("lists a cause before its effect, even at the same instant", () => {
   const told = story.filter(({ atMs, lane }) => atMs === 2_000 && lane === 2)
   assert.deepEqual(told.slice(0, 3).map(({ label }) => label), ["D is gone", "no host", "COORDINATOR"])
   assert.deepEqual(told.map(({ endMs }) => endMs !== undefined), told.map(({ to }) => to !== undefined))
+})
+
+test("relative and waiting lines happen at the same times, whatever the step size or the known past", () => {
+  const chained = scenarioOf(
+    "nodes 3\n0.6s kill C\nWHEN b Hosts, epoch 2\n+5ms step\n+10ms kill B\nwhen A hosts\n+0ms step"
+  )
+  const { recording: { story }, steps } = played(chained, 800)
+  const hosted = story.filter(({ atMs, role }) => role === "host" && atMs > 600).map(({ atMs }) => atMs)
+  assert.deepEqual(steps.map((atMs) => atMs.toFixed(5)), [hosted[0]! + 5, hosted[1]!].map((atMs) => atMs.toFixed(5)))
+  const [run, tape] = [new Run(chained, "bully", steps[0]), new Tape()]
+  for (let atMs = 7; atMs < 800; atMs += 7) tape.add(run.advance(atMs))
+  run.close()
+  assert.deepEqual(tape.steps, steps.slice(1))
+})
+
+test("ignored messages are marked with the engine's reason, and collapse into one label", () => {
+  const tape = played(scenarioOf("nodes 3\n1s mute C A\n1s mute C B\n1.59s heal"), 1_605)
+  const ignored = tape.recording.entries.filter((entry) => entry.to === 0 && entry.ignored === "epoch 1 < 2")
+  const labels = labelledIn(tape.recording, { nowMs: 1_605, zoom: 300, show: ["log"], marked: [] }, 0, inEnglish)
+    .map(({ text }) => text)
+  assert.include(labels, `ignored: epoch 1 < 2 ×${ignored.length}`)
+  assert.match(labels.join("|"), /\|events \d+–\d+, epoch 1 ×\d\d\|/)
+  const saved = tape.recording.traceAt(1_605)
+  assert.deepEqual(readTrace(JSON.stringify(saved)), saved)
 })

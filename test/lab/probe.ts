@@ -3,7 +3,7 @@ import { played, probes, scenariosOf } from "./probes.ts"
 
 const help = `Usage: npm run lab:probe -- CHAPTER [--seeds N]
 
-Checks the claim of a chapter of the tutorial (1 to 10) against the current source. With --seeds it runs the chapter's
+Checks the claim of a chapter of the tutorial (1 to 13) against the current source. With --seeds it runs the chapter's
 first scenario for 10 s with each of N seeds, until a promise is broken.`
 
 const [first, option, count] = process.argv.slice(2)

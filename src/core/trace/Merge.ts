@@ -124,8 +124,15 @@ export const merge = (records: ReadonlyArray<NodeRecord>, zeroMs = records[0]!.f
 
   const messages = pairs.map(({ from, received, sent, to }): Entry => {
     const atMs = sent ? time(from, sent.atMs) : Math.min(heardMs.get(from)!, time(to, received!.atMs))
-    const { detail, tag } = sent ?? received!
-    const entry = { atMs, lane: ids.indexOf(from), to: ids.indexOf(to), ...nameOf(...tag), detail }
+    const { caption, detail, tag } = sent ?? received!
+    const entry = {
+      atMs,
+      lane: ids.indexOf(from),
+      to: ids.indexOf(to),
+      ...nameOf(...tag),
+      detail,
+      ...(caption && { caption })
+    }
     if (received) return { ...entry, endMs: Math.max(atMs, time(to, received.atMs)) }
     // If the receiver has no record of that time, assume that the message arrived as long as the receiver was still
     // alive.

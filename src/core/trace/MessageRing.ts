@@ -4,6 +4,7 @@
  */
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { NodeRecord } from "../../protocol/Trace.ts"
+import { captionOf } from "./Captions.ts"
 import { detailOf, tagOf } from "./Words.ts"
 
 /** Enough for 30 s on a host with eight followers. */
@@ -40,7 +41,7 @@ export class MessageRing {
   since(
     fromMs: number,
     names: ReadonlyMap<PeerId, string>
-  ): Pick<NodeRecord, "details" | "messages" | "peers" | "tags"> {
+  ): Pick<NodeRecord, "captions" | "details" | "messages" | "peers" | "tags"> {
     const { count, numbers, peers, tags, whole } = this
     let first = count
     while (first > Math.max(0, count - capacity) && numbers[(first - 1) % capacity * width]! >= fromMs) first--
@@ -48,13 +49,19 @@ export class MessageRing {
     const head = numbers.subarray(first % capacity * width).subarray(0, taken.length)
     taken.set(head)
     taken.set(numbers.subarray(0, taken.length - head.length), head.length)
+    const kept = [...whole].filter(([at]) => at >= first)
+    const conversationAt = (at: number): string => tags[(numbers[at % capacity * width + 2]! >>> 1) % tagsMax]![0]
     return {
       tags,
       peers: [...new Set([...peers.keys(), ...names.keys()])].map((
         peer
       ) => [peer, names.get(peer) ?? peer.slice(0, 8)]),
       messages: new Uint8Array(taken.buffer),
-      details: [...whole].filter(([at]) => at >= first).map(([at, message]) => [at - first, detailOf(message, names)])
+      details: kept.map(([at, message]) => [at - first, detailOf(message, names)]),
+      captions: kept.flatMap(([at, message]) => {
+        const caption = captionOf(conversationAt(at), message)
+        return caption === undefined ? [] : [[at - first, caption] as const]
+      })
     }
   }
 
@@ -82,17 +89,27 @@ export interface Seen {
   readonly number: number
   readonly tag: readonly [conversation: string, tag: string]
   readonly detail: string
+  readonly caption: string | undefined
 }
 
 /** Yields a record's messages, skipping invalid ones. */
-export function* messagesOf({ details, messages, peers, tags }: NodeRecord): Generator<Seen> {
+export function* messagesOf({ captions, details, messages, peers, tags }: NodeRecord): Generator<Seen> {
   const [view, detailAt] = [new DataView(messages.buffer, messages.byteOffset, messages.length), new Map(details)]
+  const captionAt = new Map(captions)
   for (let at = 0; (at + 1) * width * 8 <= messages.length; at++) {
     const field = (index: number) => view.getFloat64((at * width + index) * 8, true)
     const [atMs, code] = [field(0), field(2) >>> 1]
     const [peer, tag] = [peers[Math.floor(code / tagsMax)]?.[0], tags[code % tagsMax]]
     if (peer && tag && Number.isFinite(atMs)) {
-      yield { atMs, peer, tag, isSent: field(2) % 2 === 1, number: field(1), detail: detailAt.get(at) ?? "" }
+      yield {
+        atMs,
+        peer,
+        tag,
+        isSent: field(2) % 2 === 1,
+        number: field(1),
+        detail: detailAt.get(at) ?? "",
+        caption: captionAt.get(at)
+      }
     }
   }
 }

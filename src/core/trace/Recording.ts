@@ -37,12 +37,17 @@ export class Recording {
     if (entry.endMs! - entry.atMs > lateMs) this.late.push(entry)
   }
 
-  /** Records the arrival or loss of the entry with this sequence number. */
-  end(number: number, endMs: number, isLost: boolean): void {
+  /** Records the arrival of the entry with this sequence number, or its loss for the reason `lost`. */
+  end(number: number, endMs: number, lost: string | null): void {
     const entry = this.entries[number - this.forgotten]
     if (entry === undefined) return
-    Object.assign(entry, { endMs, isLost })
+    Object.assign(entry, { endMs, isLost: lost !== null }, lost !== null && { lost })
     if (endMs - entry.atMs > lateMs) this.late.push(entry)
+  }
+
+  /** Records that the recipient ignored the entry with this sequence number. */
+  ignore(number: number, ignored: string): void {
+    Object.assign(this.entries[number - this.forgotten] ?? {}, { ignored })
   }
 
   forget(beforeMs: number): void {
@@ -56,7 +61,9 @@ export class Recording {
     for (const list of [this.entries, this.story, ...this.roles]) list.length = countUpTo(list, toMs)
     this.late = this.late.filter(({ endMs }) => endMs! <= toMs)
     for (const entry of this.entries) {
-      if (entry.endMs! > toMs) Object.assign(entry, { endMs: undefined, isLost: undefined })
+      if (entry.endMs! > toMs) {
+        Object.assign(entry, { endMs: undefined, isLost: undefined, ignored: undefined, lost: undefined })
+      }
     }
   }
 
@@ -78,7 +85,11 @@ export class Recording {
   /** The trace as it was at `atMs`, however far the run has advanced since. */
   traceAt(atMs: number): Trace {
     const entries = this.entries.slice(0, countUpTo(this.entries, atMs))
-      .map(({ endMs = Infinity, isLost = false, ...rest }) => endMs <= atMs ? { ...rest, endMs, isLost } : rest)
+      .map(({ endMs = Infinity, ignored, isLost = false, lost, ...rest }) => ({
+        ...rest,
+        ...(endMs <= atMs && { endMs, isLost, ...(lost !== undefined && { lost }) }),
+        ...(ignored !== undefined && (endMs <= atMs || rest.to === undefined) && { ignored })
+      }))
     return { hostlessTrace: 1, lanes: this.lanes, entries }
   }
 }
@@ -90,9 +101,9 @@ export const mermaidOf = (lanes: ReadonlyArray<string>, entries: ReadonlyArray<E
   return [
     "sequenceDiagram",
     ...used.map((at) => `participant n${at} as ${plain(lanes[at]!)}`),
-    ...entries.map(({ atMs, endMs, isLost, label, lane, to }) =>
+    ...entries.map(({ atMs, caption, endMs, isLost, label, lane, to }) =>
       `${to === undefined ? `Note over n${lane}` : `n${lane}${isLost || endMs === undefined ? "--x" : "->>"}n${to}`}: ${
-        plain(label)
+        plain(caption ?? label)
       } (${timeOf(atMs)})`
     )
   ].join("\n  ") + "\n"

@@ -11,8 +11,10 @@ const stepsMax = 16
 const reach = 4_000
 
 const causeOf = (recording: Recording, entry: Entry): Entry | undefined => {
-  // Only an ack is traced through routine entries, which would otherwise hide every real cause.
-  const all = entry.label === "held" ? recording.entries : recording.story
+  // Only acks and ignored messages are traced through routine entries, which would otherwise hide every real cause.
+  const all = entry.label === "held" || (entry.to === undefined && entry.ignored !== undefined)
+    ? recording.entries
+    : recording.story
   const end = isRoutine(entry) && all === recording.story ? countUpTo(all, entry.atMs) : all.lastIndexOf(entry)
   const before = all.slice(Math.max(0, end - reach), end)
   if (entry.about !== undefined) {

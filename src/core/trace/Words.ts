@@ -46,9 +46,12 @@ const meanings = new Map(Object.entries<Meaning>({
   "raft pre-vote": ["election", "pre-vote", "would you vote for me?"],
   "raft pre-vote-answer": ["election", "would", "this is how I would vote."],
   "raft vote": ["election", "vote?", "vote for me in this term."],
-  "raft vote-answer": ["election", "vote", "this is my only vote in this term."],
-  "raft append": ["election", "append", "add these entries to your Raft log."],
-  "raft append-accepted": ["election", "appended", "I have them."],
+  "raft vote-answer": ["election", "vote", "I have one vote in each term."],
+  "raft append": ["election", "append", "add these entries to your log. It is committed up to here."],
+  "raft append-accepted": ["election", "appended", "my log matches yours up to here."],
+  "raft append-rejected": ["election", "rejected", "my log differs here. Go further back."],
+  "raft outdated": ["election", "outdated", "your term is over."],
+  "raft proposals": ["election", "propose", "add this command to the log."],
   "raft heartbeat": ["beat", "heartbeat", "I still lead."],
   "raft heartbeat-answer": ["beat", "following", "I still follow."],
   "group presence": ["beat", "presence", "this is the Raft group that I am in."]
@@ -76,13 +79,31 @@ export const tagOf = (message: object): string => {
   return _tag ?? inner?._tag ?? "beat"
 }
 
-const sayings = new Map(Array.from(meanings.values(), ([kind, label, says]) => [`${kind} ${label}`, says]))
+/** What each kind of message means, by kind and label. */
+export const sayings: ReadonlyMap<string, string> = new Map(
+  Array.from(meanings.values(), ([kind, label, says]) => [`${kind} ${label}`, says])
+)
 
 /** Whether an entry is of a kind sent many times a second. These are drawn thin and left out of the narrative. */
 export const isRoutine = ({ kind }: Entry): boolean => kind === "log" || kind === "beat" || kind === "input"
 
-export const sentenceOf = ({ detail, kind, label, lane, to }: Entry, lanes: ReadonlyArray<string>): string =>
-  to === undefined ? detail : `${lanes[lane]} to ${lanes[to]}: ${sayings.get(`${kind} ${label}`) ?? `${label}.`}`
+/** Translates one of the diagram's English texts. */
+export type Translate = (english: string) => string
+
+export const inEnglish: Translate = (english) => english
+
+/** Describes a note, or a message to one or more recipients. */
+export const sentenceOf = (
+  entries: ReadonlyArray<Entry>,
+  lanes: ReadonlyArray<string>,
+  translate = inEnglish
+): string => {
+  const { detail, kind, label, lane, to } = entries[0]!
+  if (to === undefined) return translate(detail)
+  const recipients = [...new Set(entries.map((entry) => lanes[entry.to!]))].sort().join(", ")
+  const saying = sayings.get(`${kind} ${label}`)
+  return `${lanes[lane]} → ${recipients}${saying === undefined ? "" : `: ${translate(saying)}`}`
+}
 
 const detailMax = 600
 
@@ -106,9 +127,8 @@ export const detailOf = (message: unknown, names: ReadonlyMap<string, string>): 
 export const timeOf = (ms: number): string => `${(ms / 1_000).toFixed(3)} s`
 
 /** Describes when an entry happened and, for a message, whether it had arrived by `nowMs`. */
-export const fateOf = ({ atMs, endMs = Infinity, isLost, to }: Entry, nowMs: number): string =>
-  to === undefined
-    ? `At ${timeOf(atMs)}.`
-    : `Sent at ${timeOf(atMs)}; ${
-      endMs > nowMs ? "has not arrived" : isLost ? "lost" : `took ${(endMs - atMs).toFixed(1)} ms`
-    }.`
+export const fateOf = ({ atMs, endMs = Infinity, ignored, isLost, to }: Entry, nowMs: number): string => {
+  if (to === undefined) return `At ${timeOf(atMs)}.`
+  const took = `took ${(endMs - atMs).toFixed(1)} ms${ignored === undefined ? "" : `; ignored: ${ignored}`}`
+  return `Sent at ${timeOf(atMs)}; ${endMs > nowMs ? "has not arrived" : isLost ? "lost" : took}.`
+}

@@ -1,39 +1,27 @@
-/**
- * The page's URL holds everything needed to reproduce the view: the chapter, the scenario with its seed, and the time.
- */
-import { timeMaxMs, withLine } from "../Scenario.ts"
-import type { Player } from "./Player.ts"
-
-export interface Chapter {
-  readonly name: string
-  readonly title: string
-  readonly html: string
-  readonly scenario: string | null
-}
+/** Opens the page's URL, and creates the URL of the current view. */
+import { type Chapter, destinationOf, freePlay } from "../Links.ts"
+import { withLine } from "../Scenario.ts"
+import type { Guide } from "./Guide.ts"
 
 /** Injected by bin/build-lab.js. */
 declare const CHAPTERS: ReadonlyArray<Chapter>
 export const chapters = CHAPTERS
 
-const welcome = "seed 1\nnodes 5\nelection bully\n3s kill host\n6s start E"
-
-const fields = () => new URLSearchParams(location.hash.slice(1))
-
-export const chapter = (): Chapter | undefined => chapters.find(({ name }) => name === fields().get("chapter"))
-
-export const follow = (player: Player): void => {
-  const atMs = Number(fields().get("at") ?? NaN)
-  const text = fields().get("scenario") ?? chapter()?.scenario ?? welcome
-  if (player.open(text, atMs >= 0 && atMs <= timeMaxMs ? atMs : undefined)) return
+export const follow = (guide: Guide): void => {
+  const [{ atMs, chapter, scenario, step }, { player }] = [destinationOf(location.hash, chapters), guide]
+  guide.enter(chapter)
+  if (step !== null) return guide.go(step)
+  if (player.open(scenario, atMs)) return
   const { notice } = player
-  player.open(welcome)
+  player.open(freePlay)
   player.set({ notice: `The scenario in this link is invalid. ${notice}` })
 }
 
-export const linkOf = ({ outlook: { nowMs, show, zoom }, text }: Player): string => {
-  const scenario = withLine(withLine(text, "show", show.join(" ")), "zoom", `${zoom}`)
-  return new URL(
-    `#${new URLSearchParams({ ...(chapter() && { chapter: chapter()!.name }), scenario, at: `${nowMs}` })}`,
-    location.href
-  ).href
+export const linkOf = ({ chapter, isOnStep, player, step }: Guide): string => {
+  const { outlook: { nowMs, show, zoom }, text } = player
+  const view = isOnStep
+    ? { step: `${step! + 1}`, scenario: text }
+    : { scenario: withLine(withLine(text, "show", show.join(" ")), "zoom", `${zoom}`) }
+  const fields = new URLSearchParams({ ...(chapter && { chapter: chapter.name }), ...view, at: `${nowMs}` })
+  return new URL(`#${fields}`, location.href).href
 }

@@ -9,7 +9,8 @@ import { palettes } from "../../web/diagram/Palette.ts"
 import { svgOf } from "../../web/diagram/Shapes.ts"
 import { linkOf } from "./Address.ts"
 import { Button } from "./controls.tsx"
-import type { Player, WithPlayer } from "./Player.ts"
+import type { Guide } from "./Guide.ts"
+import type { Player } from "./Player.ts"
 
 const sheet = { width: 800, height: 900, palette: palettes.light }
 /** Mermaid rejects diagrams with many more messages than this. */
@@ -50,14 +51,16 @@ export const openFile = async (player: Player, file: File | undefined): Promise<
   })
 }
 
-const share = async (player: Player): Promise<void> => {
-  history.replaceState(null, "", linkOf(player))
+const share = async (guide: Guide): Promise<void> => {
+  const { player } = guide
+  history.replaceState(null, "", linkOf(guide))
   // The clipboard API is not available on pages served without TLS.
   const isCopied = await navigator.clipboard?.writeText(location.href).then(() => true, () => false)
   player.set({ notice: isCopied ? "Link copied." : "Copy the link from the address bar." })
 }
 
-export const Files = ({ player }: WithPlayer): JSX.Element => {
+export const Files = ({ guide }: { readonly guide: Guide }): JSX.Element => {
+  const { player } = guide
   const picker = useRef<HTMLInputElement>(null)
   return (
     <div className="row files">
@@ -75,7 +78,7 @@ export const Files = ({ player }: WithPlayer): JSX.Element => {
         {Object.keys(exports).slice(0, player.isFile ? -2 : undefined).map((name) => <option key={name}>{name}
         </option>)}
       </select>
-      <Button className="strong" isDisabled={player.isFile} onPress={() => share(player)}>Share this moment</Button>
+      <Button className="strong" isDisabled={player.isFile} onPress={() => share(guide)}>Share this moment</Button>
     </div>
   )
 }

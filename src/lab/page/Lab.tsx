@@ -1,15 +1,19 @@
-/** The page layout: the tutorial chapter, the cluster, and a sidebar with the controls and the event list. */
-import { type JSX, memo, type MouseEvent, useSyncExternalStore } from "react"
+/** The page layout: the tutorial chapter, the cluster, and a sidebar with the nodes' states, the controls and the event list. */
+import { type CSSProperties, type JSX, memo, type MouseEvent, useSyncExternalStore } from "react"
 import type { Entry } from "../../protocol/Trace.ts"
 import { Story } from "../../web/diagram/Story.tsx"
+import type { Chapter } from "../Links.ts"
 import * as Address from "./Address.ts"
 import { Button } from "./controls.tsx"
 import { Files } from "./Files.tsx"
+import type { Guide } from "./Guide.ts"
+import { GuideCard } from "./GuideCard.tsx"
 import { tickMs, type WithPlayer } from "./Player.ts"
 import { FaultPanel, ScenarioForm } from "./Sidebar.tsx"
 import { Stage } from "./Stage.tsx"
+import { States } from "./States.tsx"
 
-const ChapterText = memo(({ chapter, player }: WithPlayer & { readonly chapter: Address.Chapter }): JSX.Element => {
+const ChapterText = memo(({ chapter, player }: WithPlayer & { readonly chapter: Chapter }): JSX.Element => {
   const next = Address.chapters[Address.chapters.indexOf(chapter) + 1]
   const run = ({ target }: MouseEvent) => {
     const { scenario } = (target as HTMLElement).dataset
@@ -18,16 +22,18 @@ const ChapterText = memo(({ chapter, player }: WithPlayer & { readonly chapter: 
     }
   }
   return (
-    <article tabIndex={0} onClick={run}>
+    <article className="prose" onClick={run}>
       <div dangerouslySetInnerHTML={{ __html: chapter.html }} />
       {next && <a className="next" href={`#chapter=${next.name}`}>Next: {next.title}</a>}
     </article>
   )
 })
 
-export const Lab = ({ player }: WithPlayer): JSX.Element => {
+export const Lab = ({ guide }: { readonly guide: Guide }): JSX.Element => {
+  const { player } = guide
   useSyncExternalStore(player.subscribe, () => player.version)
-  const [chapter, { outlook, tape: { recording } }] = [Address.chapter(), player]
+  const [{ chapter }, { outlook, tape: { recording } }] = [guide, player]
+  const hasControls = player.hasControls || guide.step === null || player.isFile
   const headlines = recording.story.filter(({ atMs, kind, role }) =>
     atMs <= outlook.nowMs && (role === "host" || kind === "fault" || kind === "broken")
   )
@@ -54,19 +60,26 @@ export const Lab = ({ player }: WithPlayer): JSX.Element => {
             Real hostless nodes, running in your browser. <a href="#chapter=README">Start the tutorial</a>
           </p>
         )}
-        <Files player={player} />
+        <Files guide={guide} />
       </header>
-      <main>
-        {chapter && <ChapterText key={chapter.name} chapter={chapter} player={player} />}
-        <Stage player={player} />
+      <main
+        className={hasControls ? undefined : "guided"}
+        style={{ "--lanes": recording.lanesAt(outlook.nowMs).length } as CSSProperties}
+      >
+        {chapter && (
+          <div key={chapter.name} className="reading" tabIndex={0}>
+            <header className="prose" dangerouslySetInnerHTML={{ __html: chapter.heading }} />
+            {chapter.steps.length > 0 && <GuideCard guide={guide} />}
+            <ChapterText chapter={chapter} player={player} />
+          </div>
+        )}
+        <Stage player={player} hasControls={hasControls} />
         <div className="beside">
-          {player.isFile ? <Button onPress={() => Address.follow(player)}>Back to the simulation</Button> : (
-            <>
-              <FaultPanel player={player} />
-              <ScenarioForm player={player} />
-            </>
-          )}
+          {player.isFile && <Button onPress={() => Address.follow(guide)}>Back to the simulation</Button>}
+          {hasControls && !player.isFile && <FaultPanel player={player} />}
+          {!player.isFile && <States player={player} />}
           <Story recording={recording} outlook={outlook} onPick={reveal} />
+          {hasControls && !player.isFile && <ScenarioForm player={player} />}
         </div>
         <p className="notice" role="alert">
           {player.notice && (

@@ -5,9 +5,9 @@
 import { countUpTo, Recording } from "../../core/trace/Recording.ts"
 import { why } from "../../core/trace/Why.ts"
 import type { Entry, Trace } from "../../protocol/Trace.ts"
-import { isShown, type Outlook } from "../../web/diagram/Diagram.ts"
 import { download } from "../../web/diagram/download.ts"
-import { parse, type Scenario, timeMaxMs } from "../Scenario.ts"
+import { isShown, type Outlook } from "../../web/diagram/Labels.ts"
+import { parse, type Scenario, stepsIn, timeMaxMs } from "../Scenario.ts"
 import { Tape } from "../Tape.ts"
 import { Engine } from "./Engine.ts"
 
@@ -19,6 +19,8 @@ export const tickMs = 1_000 / 60
 const leadMs = 120
 const lingerMs = 140
 const renderEveryMs = 100
+/** How long the view takes to move on to the next step of a scenario, in real time. */
+const glideMs = 600
 /**
  * In simulated time: how far ahead a step searches, and the start-up period in which playback does not pause at events.
  */
@@ -27,7 +29,7 @@ const startMs = 900
 
 const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)")
 
-type Choices = Pick<Player, "chosen" | "isPlaying" | "lingers" | "notice" | "side" | "speed">
+type Choices = Pick<Player, "chosen" | "hasControls" | "isPlaying" | "lingers" | "notice" | "side" | "speed">
 
 export class Player {
   text = ""
@@ -43,8 +45,14 @@ export class Player {
   speed = 1
   lingers = true
   notice = ""
-  /** The time being sought. Seeking stops early if `find` returns an earlier time. */
-  goal: { readonly atMs: number; readonly find?: () => number } | null = null
+  /** Whether a chapter shows all controls. */
+  hasControls = false
+  /** The time being sought. Seeking stops early if `find` returns an earlier time. `glide` animates the move. */
+  goal: {
+    readonly atMs: number
+    readonly find?: () => number
+    readonly glide?: { readonly fromMs: number; wallMs?: number }
+  } | null = null
   version = 0
 
   private readonly engines: Array<Engine> = []
@@ -86,6 +94,7 @@ export class Player {
       this.outlook = { nowMs: 0, zoom: scenario.zoom, show: scenario.show, marked: [] }
       this.begin(waitsMs ?? (reducedMotion.matches ? startMs : 1))
       this.set({ isPlaying: waitsMs === null && !reducedMotion.matches, notice: "" })
+      if (waitsMs === null && stepsIn(scenario) > 0) this.toStep(0)
     }
     return typeof scenario !== "string"
   }
@@ -160,6 +169,19 @@ export class Player {
     this.goal = { ...this.goal!, find }
   }
 
+  /** Goes to one of the scenario's `step` lines, counted from 0. */
+  toStep(step: number, glides = false): void {
+    const [{ nowMs }, { tape }] = [this.outlook, this]
+    const knownMs = tape.steps[step]
+    this.travel(knownMs ?? tape.untilMs + stepMaxMs)
+    this.goal = {
+      ...this.goal!,
+      find: () => this.tape.steps[step] ?? Infinity,
+      ...(glides && !reducedMotion.matches && { glide: { fromMs: nowMs } })
+    }
+    this.look({ marked: [], show: this.scenario.show, zoom: this.scenario.zoom })
+  }
+
   private nextMs(among: "entries" | "story", afterMs: number, fits: (entry: Entry) => boolean): number {
     return Math.min(
       ...this.runs.map(({ tape: { recording: { [among]: all } } }) =>
@@ -185,8 +207,10 @@ export class Player {
     if (goal !== null) {
       const atMs = Math.min(goal.atMs, goal.find?.() ?? Infinity)
       if (untilMs >= atMs) {
-        this.goal = null
-        return this.look({ nowMs: atMs })
+        const { glide } = goal
+        const left = glide === undefined ? 0 : Math.max(0, 1 - (wallMs - (glide.wallMs ??= wallMs)) / glideMs)
+        if (left === 0) this.goal = null
+        return this.look({ nowMs: atMs - (atMs - (glide?.fromMs ?? 0)) * left ** 3 })
       }
       this.ask(goal.find ? Math.min(atMs, untilMs + leadMs) : atMs)
     } else if (this.isPlaying && wallMs >= wall.lingersUntilMs) this.play(passedMs)

@@ -1,19 +1,50 @@
 /** Each node's view of the game, drawn above its lane. They share one canvas, with a button over each. */
 import type { JSX } from "react"
 import { gatherRules } from "../../games/gather/Field.ts"
+import { raftianRules } from "../../games/raftian/Board.ts"
 import { gutter, type Sheet } from "../../web/diagram/Diagram.ts"
-import { colorOf } from "../../web/diagram/Palette.ts"
+import { colorOf, type Palette } from "../../web/diagram/Palette.ts"
 import type { Shape } from "../../web/diagram/Shapes.ts"
 import { useCanvas } from "../../web/diagram/useCanvas.ts"
-import { things } from "../Messages.ts"
-import { lanes } from "../Scenario.ts"
+import { type Frame, things } from "../Messages.ts"
+import { clientLane, type GameName, lanes } from "../Scenario.ts"
 import type { Tape } from "../Tape.ts"
 import type { WithPlayer } from "./Player.ts"
 
 const caption = 16
 const staleMs = 100
 
-const shapesOf = (tape: Tape, nowMs: number, { height, palette, width }: Sheet): ReadonlyArray<Shape> => {
+/** Raftian's cities, each as a bar and a number that show its health. */
+const citiesIn = (
+  { squares }: Frame,
+  { dx, dy, x, y }: Record<"dx" | "dy" | "x" | "y", number>,
+  palette: Palette
+): Array<Shape> => {
+  const row = Math.min(18, (dy - 6) / (squares.length / 3))
+  return Array.from({ length: squares.length / 3 }, (_, at): Array<Shape> => {
+    const [health, , lane] = squares.slice(3 * at)
+    const [color, middle] = [colorOf(palette, lane!), y + dy / 2 + (at + 0.5 - squares.length / 6) * row]
+    return [
+      { _tag: "text", x: x + 24, y: middle, text: `${lanes[lane!]} ${health}`, size: Math.min(11, row), color },
+      {
+        _tag: "box",
+        x: x + 47,
+        y: middle - row / 4,
+        dx: Math.max(0, dx - 53) * health! / raftianRules.hp,
+        dy: row / 2,
+        radius: 0,
+        color
+      }
+    ]
+  }).flat()
+}
+
+const shapesOf = (
+  game: GameName,
+  tape: Tape,
+  nowMs: number,
+  { height, palette, width }: Sheet
+): ReadonlyArray<Shape> => {
   const shown = tape.recording.lanesAt(nowMs)
   const each = (width - gutter) / shown.length
   const scale = Math.min((each - 8) / gatherRules.width, (height - caption - 4) / gatherRules.height)
@@ -43,6 +74,10 @@ const shapesOf = (tape: Tape, nowMs: number, { height, palette, width }: Sheet):
       shapes.push({ _tag: "text", x: left + dx / 2, y: top + dy / 2, text: "×", size: 26, color: palette.fault })
     }
     if (frame === undefined) continue
+    if (game === "raftian") {
+      shapes.push(...citiesIn(frame, { x: left, y: top, dx, dy }, palette))
+      continue
+    }
     const isStale = nowMs - frame.atMs > staleMs
     for (let at = 0; at < frame.squares.length; at += 3) {
       const [x, y, what] = frame.squares.slice(at, at + 3)
@@ -74,14 +109,18 @@ const shapesOf = (tape: Tape, nowMs: number, { height, palette, width }: Sheet):
 }
 
 export const Screens = ({ player, tape }: WithPlayer & { readonly tape: Tape }): JSX.Element => {
-  const canvas = useCanvas(() => player.outlook.nowMs, (sheet) => shapesOf(tape, player.outlook.nowMs, sheet))
+  const canvas = useCanvas(
+    () => player.outlook.nowMs,
+    (sheet) => shapesOf(player.scenario.game, tape, player.outlook.nowMs, sheet)
+  )
   const shown = tape.recording.lanesAt(player.outlook.nowMs)
   return (
     <div
       className="screens"
       style={{
         paddingLeft: `calc(${gutter}px * var(--magnified, 1))`,
-        height: `min(19vh, (100cqw - ${gutter}px) / ${
+        // The thin client's prediction is only a few pixels ahead, so it needs larger screens.
+        height: `min(${shown.includes(clientLane) ? "32vh" : "var(--screens, 19vh)"}, (100cqw - ${gutter}px) / ${
           1.5 * Math.max(player.scenario.nodes, shown.length)
         } + ${caption}px)`
       }}

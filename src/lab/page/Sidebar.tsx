@@ -44,6 +44,15 @@ export const FaultPanel = ({ player }: WithPlayer): JSX.Element => {
         <Button shortcut="U" isDisabled={!dead} onPress={act(`start ${dead}`)}>Start {dead}</Button>
         <Button shortcut="R" isDisabled={!stopped} onPress={act(`resume ${stopped}`)}>Resume {stopped}</Button>
         <Button shortcut="H" hint="Repair all network cuts." onPress={act("heal")}>Heal</Button>
+        {scenario.game === "raftian" && (
+          <Button
+            shortcut="A"
+            hint="Make the node's player attack, which adds an entry to the log."
+            onPress={act(`attack ${chosen}`)}
+          >
+            Attack
+          </Button>
+        )}
       </div>
       <details>
         <summary>More faults, more nodes</summary>
@@ -102,7 +111,7 @@ export const ScenarioForm = ({ player }: WithPlayer): JSX.Element => (
     <footer className="row">
       <Checkboxes
         label="Elections to compare"
-        options={elections}
+        options={player.scenario.game === "raftian" ? player.scenario.elections : elections}
         values={player.scenario.elections}
         choose={(some) => player.open(withLine(player.text, "election", some.join(" ")), player.outlook.nowMs)}
       />

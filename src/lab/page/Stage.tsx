@@ -35,8 +35,63 @@ const TimeLine = ({ player }: WithPlayer): JSX.Element => {
   )
 }
 
-export const Stage = ({ player }: WithPlayer): JSX.Element => {
-  const [{ goal, outlook, runs, untilMs }, palette] = [player, usePalette()]
+const Transport = ({ player }: WithPlayer): JSX.Element => {
+  const [{ outlook }, palette] = [player, usePalette()]
+  return (
+    <div className="transport">
+      <TimeLine player={player} />
+      <div className="row">
+        <Button shortcut="ArrowLeft" hint="Go back one tick." onPress={() => player.travel(outlook.nowMs - tickMs)}>
+          ‹ Tick
+        </Button>
+        <Button
+          shortcut="ArrowRight"
+          hint="Go forward one tick."
+          onPress={() => player.travel(outlook.nowMs + tickMs)}
+        >
+          Tick ›
+        </Button>
+        <Button shortcut="M" hint="Go to the next visible message." onPress={() => player.step("message")}>
+          Message ›
+        </Button>
+        <Button
+          shortcut="E"
+          hint="Go to the next host change, up to 20 s ahead."
+          onPress={() => player.step("election")}
+        >
+          Election ›
+        </Button>
+        <Choice
+          label="Speed"
+          unit="×"
+          options={[0.25, 0.5, 1, 2, 4, 8, 16]}
+          value={player.speed}
+          choose={(speed) => player.set({ speed })}
+        />
+        <label>
+          <input
+            type="checkbox"
+            checked={player.lingers}
+            onChange={({ target }) => player.set({ lingers: target.checked })}
+          />pause at events
+        </label>
+      </div>
+      <div className="row">
+        <Checkboxes
+          label="Messages"
+          options={messageKinds}
+          values={outlook.show}
+          colorOf={(kind) => palette[kind]}
+          choose={(show) => player.look({ show })}
+        />
+        <Choice label="Zoom" options={zooms} value={outlook.zoom} choose={(zoom) => player.look({ zoom })} />
+      </div>
+    </div>
+  )
+}
+
+export const Stage = ({ hasControls, player }: WithPlayer & { readonly hasControls: boolean }): JSX.Element => {
+  const { goal, runs, untilMs } = player
   return (
     <section className="stage" aria-label="The cluster" aria-busy={goal !== null}>
       <div className="runs">
@@ -62,61 +117,14 @@ export const Stage = ({ player }: WithPlayer): JSX.Element => {
           </div>
         ))}
       </div>
-      {goal !== null && goal.atMs > untilMs + 200 && (
+      {goal !== null && goal.atMs > untilMs + 200 && goal.glide === undefined &&
+        (goal.find?.() ?? Infinity) > untilMs && (
         <div className="progress">
           Simulating: {timeOf(untilMs)}
-          <progress aria-label="Simulation progress" value={untilMs} max={goal.atMs} />
+          <progress aria-label="Simulation progress" {...(!goal.find && { value: untilMs, max: goal.atMs })} />
         </div>
       )}
-      <div className="transport">
-        <TimeLine player={player} />
-        <div className="row">
-          <Button shortcut="ArrowLeft" hint="Go back one tick." onPress={() => player.travel(outlook.nowMs - tickMs)}>
-            ‹ Tick
-          </Button>
-          <Button
-            shortcut="ArrowRight"
-            hint="Go forward one tick."
-            onPress={() => player.travel(outlook.nowMs + tickMs)}
-          >
-            Tick ›
-          </Button>
-          <Button shortcut="M" hint="Go to the next visible message." onPress={() => player.step("message")}>
-            Message ›
-          </Button>
-          <Button
-            shortcut="E"
-            hint="Go to the next host change, up to 20 s ahead."
-            onPress={() => player.step("election")}
-          >
-            Election ›
-          </Button>
-          <Choice
-            label="Speed"
-            unit="×"
-            options={[0.25, 0.5, 1, 2, 4, 8, 16]}
-            value={player.speed}
-            choose={(speed) => player.set({ speed })}
-          />
-          <label>
-            <input
-              type="checkbox"
-              checked={player.lingers}
-              onChange={({ target }) => player.set({ lingers: target.checked })}
-            />pause at events
-          </label>
-        </div>
-        <div className="row">
-          <Checkboxes
-            label="Messages"
-            options={messageKinds}
-            values={outlook.show}
-            colorOf={(kind) => palette[kind]}
-            choose={(show) => player.look({ show })}
-          />
-          <Choice label="Zoom" options={zooms} value={outlook.zoom} choose={(zoom) => player.look({ zoom })} />
-        </div>
-      </div>
+      {hasControls && <Transport player={player} />}
     </section>
   )
 }

@@ -25,7 +25,7 @@ export const Button = ({ onPress, hint, isDisabled, shortcut, ...rest }: ButtonP
 export const pressByKey = (event: KeyboardEvent): void => {
   const key = event.key === " " ? "Space" : event.key
   const takers = key === "Space"
-    ? "input, select, textarea, button, summary, article"
+    ? "input, select, textarea, button, summary, .reading"
     : key.startsWith("Arrow")
     ? "input, select, textarea, pre"
     : "select, textarea"

@@ -5,13 +5,15 @@ import * as Address from "./Address.ts"
 import { pressByKey } from "./controls.tsx"
 import { openFile } from "./Files.tsx"
 import "./chapter.css"
+import { Guide } from "./Guide.ts"
 import "./lab.css"
 import { Lab } from "./Lab.tsx"
 import { Player } from "./Player.ts"
 
 const player = new Player()
-Address.follow(player)
-addEventListener("hashchange", () => [Address.follow(player), scrollTo(0, 0)])
+const guide = new Guide(player)
+Address.follow(guide)
+addEventListener("hashchange", () => [Address.follow(guide), scrollTo(0, 0)])
 addEventListener("keydown", pressByKey)
 addEventListener("dragover", (event) => event.preventDefault())
 addEventListener("drop", (event) => [event.preventDefault(), openFile(player, event.dataTransfer?.files[0])])
@@ -19,6 +21,6 @@ requestAnimationFrame(function frame(nowMs) {
   requestAnimationFrame(frame)
   player.frame(nowMs)
 })
-createRoot(document.getElementById("lab")!).render(<Lab player={player} />)
+createRoot(document.getElementById("lab")!).render(<Lab guide={guide} />)
 // Service workers need HTTPS or localhost. Elsewhere the lab still works, but cannot be reloaded offline.
 navigator.serviceWorker?.register("offline.js").catch(() => {})

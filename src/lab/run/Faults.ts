@@ -3,7 +3,7 @@ import type { Entry } from "../../protocol/Trace.ts"
 import type { SimulatedCluster } from "../../simulation/SimulatedCluster.ts"
 import type { Chance } from "../../simulation/time/Chance.ts"
 import type { VirtualClock } from "../../simulation/time/VirtualClock.ts"
-import { type Action, lanes, type Verb } from "../Scenario.ts"
+import { type Action, lanes } from "../Scenario.ts"
 
 export type FaultNote = Pick<Entry, "detail" | "label" | "role">
 
@@ -14,7 +14,11 @@ export class Faults {
   private cuts = 0
   private readonly stopped = new Set<number>()
 
-  constructor(private readonly cluster: SimulatedCluster, private readonly time: VirtualClock) {}
+  constructor(
+    private readonly cluster: SimulatedCluster,
+    private readonly time: VirtualClock,
+    private readonly attack: (lane: number) => void
+  ) {}
 
   /** Calls `note` before applying the action, and not at all if the action has no effect. */
   act({ amount, verb }: Action, targets: ReadonlyArray<number>, note: (note: FaultNote) => void): unknown {
@@ -70,7 +74,7 @@ export class Faults {
 
   private actOnNode(
     lane: number,
-    verb: Verb,
+    verb: Action["verb"],
     amount: number,
     note: (label: string, does: string, role?: Entry["role"]) => void
   ): unknown {
@@ -100,6 +104,8 @@ export class Faults {
           cluster.hangDisk(lane),
           later(() => cluster.releaseDisk(lane))
         ]
+      case "attack":
+        return [note("attacks", "'s player attacks"), this.attack(lane)]
       case "lie":
         return [note("lies", ` sends impossible numbers for ${amount} ms`), later(cluster.tellsLies(process.peerId))]
     }

@@ -1,5 +1,7 @@
 /** Describes packets on the virtual network, using the program's own decoders. */
+import { Unreadable } from "../../core/codec/Bits.ts"
 import { logsCodec, unpackHeld } from "../../core/codec/Logs.ts"
+import { captionOf, numbered } from "../../core/trace/Captions.ts"
 import { detailOf, nameOf, tagOf } from "../../core/trace/Words.ts"
 import { Gather } from "../../games/Gather.ts"
 import { decodeBody, lengthBytes } from "../../protocol/Frame.ts"
@@ -8,27 +10,38 @@ import { decodeLinkBody } from "../../protocol/LinkBody.ts"
 import type { Entry } from "../../protocol/Trace.ts"
 import { wordsOf } from "../../simulation/DeliveryWords.ts"
 
-type Read = Pick<Entry, "detail" | "kind" | "label">
+export type Read = Pick<Entry, "caption" | "detail" | "kind" | "label">
 
 const checksumBytes = 4
 
-const messageOf = (kind: string, bytes: Uint8Array): readonly [conversation: string, tag: string, message: unknown] => {
-  if (kind === "beat") return ["beat", "beat", decodeBody(bytes.subarray(0, -checksumBytes))]
+/** Replaces a bit-packed message by its plain form. */
+export const unpacked = (message: object): object => {
+  const { _tag, bits } = message as { readonly _tag?: string; readonly bits: Uint8Array }
+  const plain = _tag === "packed" ? logsCodec(Gather.Input).unpack(bits) : _tag === "holds" ? unpackHeld(bits) : null
+  return plain === null || plain instanceof Unreadable
+    ? message
+    : { _tag: _tag === "packed" ? "events" : "held", reign: { epoch: plain.epoch }, logs: plain.logs }
+}
+
+const messageOf = (kind: string, bytes: Uint8Array): readonly [conversation: string, tag: string, message: object] => {
+  if (kind === "beat") return ["beat", "beat", decodeBody(bytes.subarray(0, -checksumBytes)) as object]
   if (kind === "announcement") {
     const said = JSON.parse(new TextDecoder().decode(bytes))
     return ["discovery", said.kind ?? "server query", said]
   }
-  const [conversation, message] = decodeLinkBody(bytes.subarray(lengthBytes)) as [string, { readonly bits: Uint8Array }]
-  const tag = tagOf(message)
-  return [
-    conversation,
-    tag,
-    tag === "packed"
-      ? logsCodec(Gather.Input).unpack(message.bits)
-      : tag === "holds"
-      ? unpackHeld(message.bits)
-      : message
-  ]
+  const [conversation, message] = decodeLinkBody(bytes.subarray(lengthBytes)) as [string, object]
+  return [conversation, tagOf(message), unpacked(message)]
+}
+
+/** Describes a datagram between a node and the thin client. */
+const readDatagram = (words: string): Read => {
+  const detail = words.slice(0, 600)
+  const inputs = Array.from(
+    words.split("\"inputs\":").at(1)?.matchAll(/\[(\d+),/g) ?? [],
+    ([, number]) => Number(number)
+  )
+  if (inputs.length > 0) return { kind: "input", label: "inputs", caption: numbered("input", inputs)!, detail }
+  return words.includes(" view ") ? { kind: "log", label: "view", detail } : { kind: "beat", label: "datagram", detail }
 }
 
 export const reader = (names: ReadonlyMap<string, string>) => {
@@ -36,16 +49,13 @@ export const reader = (names: ReadonlyMap<string, string>) => {
   let last: { readonly bytes: Uint8Array; readonly read: Read } | undefined
   return (kind: string, from: PeerId, to: PeerId, bytes: Uint8Array): Read => {
     if (last?.bytes === bytes) return last.read
-    if (kind === "link") {
-      const detail = wordsOf({ kind, from, to, bytes }).slice(0, 600)
-      return detail.includes("\"inputs\"") ?
-        { kind: "input", label: "inputs", detail }
-        : detail.includes(" view ")
-        ? { kind: "log", label: "view", detail }
-        : { kind: "beat", label: "datagram", detail }
-    }
+    if (kind === "link") return readDatagram(wordsOf({ kind, from, to, bytes }))
     const [conversation, tag, message] = messageOf(kind, bytes)
-    last = { bytes, read: { ...nameOf(conversation, tag), detail: detailOf(message, names) } }
+    const caption = captionOf(conversation, message)
+    last = {
+      bytes,
+      read: { ...nameOf(conversation, tag), detail: detailOf(message, names), ...(caption && { caption }) }
+    }
     return last.read
   }
 }

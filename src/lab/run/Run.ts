@@ -3,11 +3,15 @@
  * depend on the step size, or on whether an action was added later. It is synchronous, and a thread can hold only one
  * run at a time.
  */
-import { Effect, Scope, Struct } from "effect"
+import { Effect, Layer, Scope, Struct } from "effect"
 import { Gather } from "../../games/Gather.ts"
+import { defaults as groupDefaults } from "../../layers/group/RaftGroupOptions.ts"
+import { defaults as logDefaults } from "../../layers/raft/RaftLogOptions.ts"
 import * as VirtualLan from "../../layers/virtual/VirtualLan.ts"
 import { wholeCable } from "../../layers/virtual/VirtualNetwork.ts"
 import { peerIdOf } from "../../layers/virtual/VirtualNode.ts"
+import { Inspector } from "../../services/Inspector.ts"
+import { Journal } from "../../services/Journal.ts"
 import { Disturbances } from "../../simulation/faults/Disturbances.ts"
 import { Oracles } from "../../simulation/oracles/Oracles.ts"
 import { SimulatedCluster } from "../../simulation/SimulatedCluster.ts"
@@ -21,7 +25,10 @@ import { VirtualScheduler } from "../../simulation/time/VirtualScheduler.ts"
 import { type PromiseName, promises } from "../../simulation/Violation.ts"
 import type { Update } from "../Messages.ts"
 import { type Action, clientLane, type ElectionName, lanes, type Scenario } from "../Scenario.ts"
+import { Agenda } from "./Agenda.ts"
 import { chaos, Faults } from "./Faults.ts"
+import { Inspection } from "./Inspection.ts"
+import { citiesOf, ScriptedRaftian } from "./Raftian.ts"
 import { Recorder } from "./Recorder.ts"
 import { ClientScreen } from "./Screens.ts"
 
@@ -46,15 +53,22 @@ export class Run {
   private readonly faults: Faults
   private readonly living = new Set<SimulatedProcess>()
   private readonly unbroken = new Set(checked)
-  private readonly coming: Array<Action> = []
+  private readonly agenda: Agenda
+  private readonly inspections = new Map<number, Inspection>()
   private client = new ClientScreen()
 
   /** Nothing is reported up to `knownMs`, because an identical run has already been recorded that far. */
   constructor(private readonly scenario: Scenario, by: ElectionName, knownMs = -1) {
-    this.recorder = new Recorder(this.nowMs, knownMs)
+    this.recorder = new Recorder(this.nowMs, knownMs, (from, to) => this.cluster.cables.isCut(from, to))
+    this.agenda = new Agenda(this.nowMs, this.recorder)
+    const raftian = scenario.game === "raftian" ? new ScriptedRaftian() : null
     const { disturbances, fail, nowMs, recorder, time } = this
     const chance = this.chance = new Chance(BigInt(scenario.seed))
-    const [election, quorum, cables] = [by === "raft" ? by : "bully", by !== "bully", chance.stream("network")] as const
+    const [election, quorum, cables] = [
+      by === "raft" ? by : "bully",
+      by === "quorum" || by === "raft",
+      chance.stream("network")
+    ] as const
     this.entropy = chance.stream("crypto")
     this.scheduler = new VirtualScheduler(chance.stream("scheduler"), "seeded")
     const lan = VirtualLan.make({
@@ -70,14 +84,14 @@ export class Run {
       quorum,
       disturbances,
       fail,
-      isCommitted: false,
+      isCommitted: raftian !== null,
       isKept: true,
       silenced: () => true,
       cables: () => this.cluster.cables
     })
     this.cluster = new SimulatedCluster(lan, time, this.scheduler, chance, this.observer(), {
       election,
-      game: Gather,
+      game: raftian?.game ?? Gather,
       nodes: clientLane,
       players: 1,
       bots: 1,
@@ -86,12 +100,12 @@ export class Run {
       driftPpm: [],
       mayThrow: false,
       verbose: false,
-      settings: { quorum, preempt: election === "bully" },
+      settings: { quorum, preempt: election === "bully", textbook: by === "textbook" },
       base: { ...wholeCable, latencyMs },
       idOf: peerIdOf,
-      extras: recorder.extras
+      extras: (lane) => this.extrasOf(lane)
     })
-    this.faults = new Faults(this.cluster, time)
+    this.faults = new Faults(this.cluster, time, (lane) => raftian?.attack(lane))
     for (let at = 0; at < scenario.nodes; at++) {
       this.act({ atMs: at * startsApartMs, verb: "start", targets: [scenario.nodes - 1 - at], amount: 0 })
     }
@@ -100,12 +114,7 @@ export class Run {
 
   /** Schedules an action, which must be in the future. */
   act(action: Action): void {
-    this.coming.push(
-      ...action.verb === "chaos"
-        ? chaos(action, this.scenario.nodes, this.chance.stream(`chaos ${action.atMs}`))
-        : [action]
-    )
-    this.coming.sort((a, b) => a.atMs - b.atMs)
+    this.agenda.add(action)
   }
 
   advance(toMs: number): Update {
@@ -114,11 +123,6 @@ export class Run {
     // `Effect.never` starts a real timer to keep the process alive, which would keep finished runs in memory.
     substitutes.put(globalThis, "setInterval", () => 0)
     try {
-      while (this.coming[0]?.atMs <= toMs) {
-        this.runUntil(this.coming[0]!.atMs)
-        this.perform(this.coming.shift()!)
-        this.settle()
-      }
       this.runUntil(toMs)
     } finally {
       substitutes.restore()
@@ -126,27 +130,45 @@ export class Run {
     return this.recorder.take()
   }
 
-  private runUntil(ms: number): void {
-    const nanos = Math.round(ms * 1e6)
-    while (this.time.jump(nanos)) this.settle()
-    this.time.elapsedNanos = Math.max(this.time.elapsedNanos, nanos)
+  /** Any event can end a wait and so schedule an action, which is why the agenda is read again after each one. */
+  private runUntil(toMs: number): void {
+    const { agenda, time } = this
+    const endNanos = Math.round(toMs * 1e6)
+    while (true) {
+      const dueNanos = Math.round(agenda.nextMs * 1e6)
+      if (!time.jump(Math.min(dueNanos, endNanos))) {
+        time.elapsedNanos = Math.max(time.elapsedNanos, Math.min(dueNanos, endNanos))
+        if (dueNanos > endNanos) return
+        this.perform(agenda.take())
+      }
+      this.settle()
+    }
   }
 
   private settle(): void {
     this.scheduler.drain(this.time.elapsedNanos)
     this.oracles.look()
+    for (const inspection of this.inspections.values()) inspection.look()
     for (const process of this.living) if (process.state === "crashed" || process.state === "ended") this.gone(process)
   }
 
   private gone(process: SimulatedProcess): void {
     const { slot: lane, state } = process
     this.living.delete(process)
-    if (state === "ended") {
+    if (state === "crashed") this.recorder.crashed(lane)
+    else {
       this.recorder.note({ lane, kind: "fault", role: "dead", label: "exited", detail: `${lanes[lane]} has exited.` })
     }
   }
 
   private perform(action: Action): void {
+    if (action.verb === "when") return
+    if (action.verb === "step") return this.recorder.step()
+    if (action.verb === "chaos") {
+      return chaos(action, this.scenario.nodes, this.chance.stream(`chaos ${action.atMs}`)).forEach((one) =>
+        this.act(one)
+      )
+    }
     const { roles } = this.recorder
     const [host] = [...roles.values()].filter(({ role }) => role === "host").sort((a, b) => b.epoch! - a.epoch!)
     if (host === undefined && action.targets.includes("host")) return
@@ -158,6 +180,19 @@ export class Run {
       ? Struct.pick(roles.get(lane)!, "role", "epoch", "host")
       : {}
     this.faults.act(action, targets, (note) => this.recorder.note({ ...before, ...note, lane, kind: "fault" }))
+  }
+
+  /** Connects a lane's next process to the recorder. */
+  private extrasOf(lane: number) {
+    const { batch, game } = this.scenario
+    const { beside, journal } = this.recorder.connect(lane, game)
+    const inspection = new Inspection(lane, this.recorder, this.nowMs)
+    this.inspections.set(lane, inspection)
+    return {
+      journal: Layer.merge(Layer.succeed(Journal, journal), Layer.succeed(Inspector, inspection.inspector)),
+      beside: Effect.zipRight(beside, inspection.attach),
+      log: { raft: { ...groupDefaults.raft, core: { ...logDefaults.core, appendEntriesMax: batch } } }
+    }
   }
 
   /** Reports each broken promise only once. */
@@ -175,11 +210,13 @@ export class Run {
   private drawClient(process: SimulatedProcess): void {
     const drawn = this.client.draw(this.nowMs())
     if (drawn !== null) this.recorder.show({ lane: clientLane, ...drawn })
+    this.recorder.state({ lane: clientLane, role: "client", ...this.client.inputs })
     this.time.at(this.time.elapsedNanos + 1e9 / Gather.tickRate, () => process.isUp && this.drawClient(process))
   }
 
   private observer(): ConstructorParameters<typeof SimulatedCluster>[4] {
     const { fail, nowMs, oracles, recorder } = this
+    const isGather = this.scenario.game === "gather"
     return {
       started: (process) => {
         const { peerId, slot: lane } = process
@@ -192,15 +229,21 @@ export class Run {
           label: "starts",
           detail: `${lanes[lane]} starts.`
         })
-        if (process instanceof SimulatedNode) return oracles.started(process)
+        if (process instanceof SimulatedNode) {
+          this.inspections.get(lane)!.node = process
+          return oracles.started(process)
+        }
         this.client = new ClientScreen()
-        this.drawClient(process)
+        if (isGather) this.drawClient(process)
       },
       played: (process, bot, record) => {
         oracles.played(process, bot, record)
-        if (process.slot === clientLane) this.client.played(record, nowMs())
+        if (isGather && process.slot === clientLane) this.client.played(record, nowMs())
       },
-      confirmed: (_, { view }) => this.client.viewed(view, nowMs()),
+      confirmed: (_, { view }) =>
+        isGather
+          ? this.client.viewed(view, nowMs())
+          : recorder.show({ lane: clientLane, clock: view.clock, squares: citiesOf(view) }),
       noticed: oracles.noticed.bind(oracles),
       showed: oracles.showed.bind(oracles),
       stood: oracles.stood.bind(oracles),

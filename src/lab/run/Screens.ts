@@ -6,8 +6,8 @@ import type { GatherInput, GatherView } from "../../games/gather/Schemas.ts"
 import type { BotRecord } from "../../layers/clients/BotsPlaying.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { RoomView } from "../../protocol/View.ts"
-import { type Frame, things } from "../Messages.ts"
-import { lanes } from "../Scenario.ts"
+import { type Frame, type NodeState, things } from "../Messages.ts"
+import { clientLane, lanes } from "../Scenario.ts"
 
 const placesOf = ({ players }: GatherView): Points =>
   Object.fromEntries(Object.entries(players).map(([seat, { x, y }]) => [seat, [x, y]]))
@@ -29,10 +29,17 @@ export class ClientScreen {
   private readonly smoothing = new Smoothing(settings)
   private own: { readonly seat: SeatId; readonly prediction: Prediction<GatherView> } | null = null
   private view: RoomView | null = null
+  private sent = 0
+
+  /** How far the client's own inputs are ahead of the latest view. */
+  get inputs(): Pick<NodeState, "applied" | "sent"> {
+    const { own, sent, view } = this
+    return { sent, applied: [[clientLane, (own && view?.acks[own.seat]?.[0]) ?? 0]] }
+  }
 
   played(record: BotRecord, nowMs: number): void {
     const { seat } = record
-    if (record._tag === "input") this.own?.prediction.want(record.number, record.input, nowMs)
+    if (record._tag === "input") this.own?.prediction.want(this.sent = record.number, record.input, nowMs)
     if (record._tag === "rebased") this.own?.prediction.restart()
     if (record._tag !== "seated") return
     const predict = (view: GatherView, inputs: ReadonlyArray<unknown>) =>

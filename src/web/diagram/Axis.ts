@@ -4,49 +4,45 @@
  * monotonic.
  */
 import { countUpTo } from "../../core/trace/Recording.ts"
-import type { Entry } from "../../protocol/Trace.ts"
+import type { Labelled } from "./Labels.ts"
 
 const row = 21
 /** The minimum vertical drop of an arrow. */
 const fall = 20
-/** Identical messages that a node sends within this time share one label. */
-const togetherMs = 1
 
-export interface Placed {
-  readonly entry: Entry
+export interface Placed extends Labelled {
   y: number
   /** Null while the message is in flight. */
   endY: number | null
-  isLabelled: boolean
 }
 
 export class Axis {
   readonly placed: ReadonlyArray<Placed>
   private readonly knots: Array<{ readonly atMs: number; y: number }> = []
 
-  /** `covers` returns the lanes that an entry's label overlaps. */
+  /** `covers` returns the lanes that a label overlaps. */
   constructor(
-    story: ReadonlyArray<Entry>,
+    story: ReadonlyArray<Labelled>,
     now: { readonly atMs: number; readonly y: number },
     private readonly perMs: number,
-    covers: (entry: Entry) => ReadonlyArray<number>
+    covers: (lane: number, text: string) => ReadonlyArray<number>
   ) {
-    const placed = this.placed = story.map((entry): Placed => ({ entry, y: 0, endY: null, isLabelled: true }))
+    const placed = this.placed = story.map((one): Placed => ({ ...one, y: 0, endY: null }))
     const ends = placed.flatMap((one) => [
       { one, atMs: one.entry.atMs, isArrival: false },
       ...(one.entry.endMs! <= now.atMs ? [{ one, atMs: one.entry.endMs!, isArrival: true }] : [])
     ])
     const [free, said] = [new Map<number, number>(), new Map<number, Placed>()]
     for (const { atMs, isArrival, one } of ends.sort((a, b) => a.atMs - b.atMs)) {
-      const { label, lane, to } = one.entry
+      const { lane, to } = one.entry
       const last = said.get(lane)
       if (isArrival) {
         one.endY = this.next(atMs, one.y + fall, (free.get(to!) ?? 0) - row / 4)
         free.set(to!, Math.max(free.get(to!) ?? 0, one.endY + row / 4))
-      } else if (to !== undefined && last?.entry.label === label && atMs - last.entry.atMs < togetherMs) {
-        Object.assign(one, { y: last.y, isLabelled: false })
+      } else if (one.text === null) {
+        one.y = one.copy === "first" && last !== undefined ? last.y : this.next(atMs)
       } else {
-        const lanes = covers(one.entry)
+        const lanes = covers(lane, one.text)
         one.y = this.next(atMs, ...lanes.map((at) => (free.get(at) ?? 0) + row / 3))
         for (const at of lanes) free.set(at, one.y + row * 2 / 3)
         said.set(lane, one)

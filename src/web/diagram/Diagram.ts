@@ -2,39 +2,31 @@
  * A space-time diagram (Lamport, 1978): one lane per node, one arrow per message, and time running down to the present.
  */
 import { countUpTo, lateMs, type Recording } from "../../core/trace/Recording.ts"
-import { isRoutine } from "../../core/trace/Words.ts"
-import type { Entry, Kind } from "../../protocol/Trace.ts"
+import { inEnglish, isRoutine, type Translate } from "../../core/trace/Words.ts"
+import type { Entry } from "../../protocol/Trace.ts"
 import { Axis, type Placed } from "./Axis.ts"
+import { labelledIn, type Outlook, wasIgnored } from "./Labels.ts"
 import { colorOf, type Palette } from "./Palette.ts"
 import type { Line, Shape } from "./Shapes.ts"
-
-export interface Outlook {
-  readonly nowMs: number
-  /** Pixels per second during quiet periods. */
-  readonly zoom: number
-  readonly show: ReadonlyArray<Kind>
-  /** The highlighted entries. */
-  readonly marked: ReadonlyArray<Entry>
-}
 
 export interface Sheet {
   readonly width: number
   readonly height: number
   readonly palette: Palette
+  readonly translate?: Translate
 }
 
 /** The margins: `gutter` on the left for times, `head` and `foot` for names and roles. */
 export const gutter = 46
 const head = 26
 const foot = 26
-const storyMax = 500
 /** The minimum spacing of routine messages between two nodes, in pixels. */
 const routineApart = 4
 
-export const isShown = ({ kind, to }: Entry, show: Outlook["show"]): boolean => to === undefined || show.includes(kind)
+const footers = { host: "host", peer: "follower", electing: "no host", stopped: "stopped", dead: "dead" }
 
 /** Estimated rather than measured, so that the layout is the same in every browser. */
-const widthOf = (label: string): number => 12 + 5.9 * label.length + 2.2 * label.replace(/[^A-Z]/g, "").length
+const widthOf = (label: string): number => 12 + 6.1 * label.length + 2.2 * label.replace(/[^A-Z]/g, "").length
 
 export class Diagram {
   readonly shapes: Array<Shape> = []
@@ -45,27 +37,30 @@ export class Diagram {
   private readonly fromMs: number
 
   constructor(private readonly recording: Recording, private readonly outlook: Outlook, private readonly sheet: Sheet) {
-    const [{ marked, nowMs, show, zoom }, { height, palette, width }, { story }] = [outlook, sheet, recording]
+    const [{ nowMs, zoom }, { height, palette, translate = inEnglish, width }] = [outlook, sheet]
     const lanes = this.lanes = recording.lanesAt(nowMs)
     this.laneWidth = (width - gutter) / lanes.length
     this.nowY = height - foot
-    const shown = story.slice(countUpTo(story, nowMs - 1_000 * height / zoom), countUpTo(story, nowMs))
-      .filter((entry) => this.hasLanes(entry) && (isShown(entry, show) || marked.includes(entry))).slice(-storyMax)
+    const labelled = labelledIn(recording, outlook, nowMs - 1_000 * height / zoom, translate)
     this.axis = new Axis(
-      shown,
+      labelled.filter(({ copy }) => copy !== "hidden"),
       { atMs: nowMs, y: this.nowY },
       zoom / 1_000,
-      ({ label, lane }) =>
-        lanes.filter((other) => Math.abs(this.xOf(other) - this.xOf(lane)) < (widthOf(label) + this.laneWidth) / 2)
+      (lane, text) => {
+        const middle = this.leftOf(lane, text) + widthOf(text) / 2
+        return lanes.filter((other) =>
+          other === lane || Math.abs(this.xOf(other) - middle) < (widthOf(text) + this.laneWidth) / 2
+        )
+      }
     )
     this.fromMs = this.axis.timeOf(0)
     this.box(0, 0, width, height, palette.paper)
     for (const lane of lanes) this.life(lane)
     this.times()
-    this.routine()
+    this.routine(new Set(labelled.map(({ entry }) => entry)))
     const inSight = this.axis.placed.filter(({ endY, y }) => (endY ?? y) > 0)
     for (const placed of inSight) if (placed.entry.to !== undefined) this.arrow(placed)
-    for (const placed of inSight) if (placed.isLabelled) this.label(placed)
+    for (const placed of inSight) if (placed.text !== null) this.label(placed, placed.text)
     this.edges()
   }
 
@@ -75,6 +70,11 @@ export class Diagram {
 
   private xOf(lane: number): number {
     return gutter + (this.lanes.indexOf(lane) + 0.5) * this.laneWidth
+  }
+
+  /** A label is centred on its lane, unless that would push it off the sheet. */
+  private leftOf(lane: number, text: string): number {
+    return Math.max(gutter - 4, Math.min(this.sheet.width - widthOf(text) - 2, this.xOf(lane) - widthOf(text) / 2))
   }
 
   private box(
@@ -88,8 +88,8 @@ export class Diagram {
     this.shapes.push({ _tag: "box", x, y, dx, dy, color, radius: 0, ...more })
   }
 
-  private text(x: number, y: number, text: string, color: string, size = 11): void {
-    this.shapes.push({ _tag: "text", x, y, text, color, size })
+  private text(x: number, y: number, text: string, color: string, size = 11, widthMax?: number): void {
+    this.shapes.push({ _tag: "text", x, y, text, color, size, widthMax })
   }
 
   /** Draws a node's lane, shaded in the colour of the host it follows and unshaded while it has none. */
@@ -142,14 +142,15 @@ export class Diagram {
     }
   }
 
-  private routine(): void {
+  /** Draws the routine messages that are not among `placed`. */
+  private routine(placed: ReadonlySet<Entry>): void {
     const [{ entries, late }, { marked, nowMs, show, zoom }] = [this.recording, this.outlook]
     const sinceMs = this.fromMs - lateMs
     const older = late.filter(({ atMs, endMs }) => atMs <= sinceMs && endMs! > this.fromMs && endMs! <= nowMs)
     const drawn = new Map<number, number>()
     for (const entry of older.concat(entries.slice(countUpTo(entries, sinceMs), countUpTo(entries, nowMs)))) {
       const { atMs, endMs = Infinity, kind, lane, to = lane } = entry
-      if (!isRoutine(entry) || !show.includes(kind)) continue
+      if (!isRoutine(entry) || !show.includes(kind) || placed.has(entry)) continue
       const [way, slot] = [show.indexOf(kind) << 16 | lane << 8 | to, Math.floor(atMs * zoom / 1_000 / routineApart)]
       if ((drawn.get(way) === slot && !marked.includes(entry)) || !this.hasLanes(entry)) continue
       drawn.set(way, slot)
@@ -157,17 +158,19 @@ export class Diagram {
         entry,
         y: this.axis.yOf(atMs),
         endY: endMs <= nowMs ? this.axis.yOf(endMs) : null,
-        isLabelled: false
+        text: null,
+        copy: "repeat"
       })
     }
   }
 
-  /** Draws a message: a stub while in flight, ending in a cross if lost, dashed if late. */
-  private arrow({ endY, entry, y }: Placed): void {
+  /** Draws a message: a stub while in flight, dashed if late, and ending in a cross if it was lost or ignored. */
+  private arrow({ copy, endY, entry, y }: Placed): void {
     const [{ palette }, { marked, nowMs, zoom }] = [this.sheet, this.outlook]
     const isMarked = marked.includes(entry)
-    const isThin = isRoutine(entry) && !isMarked
+    const isThin = copy === "repeat" && !isMarked
     const isLost = endY !== null && entry.isLost === true
+    const isIgnored = wasIgnored(entry, nowMs)
     const x = this.xOf(entry.lane)
     const across = this.xOf(entry.to!) - x
     const [dx, dy] = endY === null || isLost
@@ -181,7 +184,7 @@ export class Diagram {
       y,
       dx,
       dy,
-      color: palette[entry.kind],
+      color: isIgnored ? palette.fault : palette[entry.kind],
       width: isThin ? 1 : 1.6,
       alpha: isThin ? faint : 1
     }
@@ -189,7 +192,7 @@ export class Diagram {
     this.shapes.push({ ...line, entry, isDashed })
     const [scale, tipX, tipY] = [(isThin ? 5 : 8) / Math.sqrt(dx * dx + dy * dy), x + dx, y + dy]
     for (const side of [-0.45, 0.45]) {
-      if (isLost) {
+      if (isLost || isIgnored) {
         this.shapes.push({
           ...line,
           x: tipX - 3,
@@ -197,6 +200,7 @@ export class Diagram {
           dx: 6,
           dy: 14 * side,
           color: palette.fault,
+          width: isThin ? 1 : 2,
           alpha: isThin ? 0.5 : 1
         })
       } else if (endY !== null && (!isThin || zoom >= 1_000)) {
@@ -205,23 +209,23 @@ export class Diagram {
     }
   }
 
-  private label({ entry, y }: Placed): void {
-    const [{ palette, width }, { kind, label, lane, role, to }] = [this.sheet, entry]
-    const dx = widthOf(label)
-    const left = Math.max(gutter - 4, Math.min(width - dx - 2, this.xOf(lane) - dx / 2))
-    const color = role === "host" ? colorOf(palette, lane) : palette[kind]
+  private label({ entry, y }: Placed, label: string): void {
+    const [{ palette }, { ignored, kind, lane, role, to }] = [this.sheet, entry]
+    const [dx, left] = [widthOf(label), this.leftOf(lane, label)]
+    const isDrop = to === undefined && ignored !== undefined
+    const color = role === "host" ? colorOf(palette, lane) : palette[isDrop ? "fault" : kind]
     const isLoud = role === "host" || kind === "fault" || kind === "broken"
     if (this.outlook.marked.includes(entry)) this.box(left - 4, y - 12, dx + 8, 24, palette.gold, { radius: 12 })
-    if (to !== undefined) this.box(left - 1, y - 9, dx + 2, 18, color, { radius: 9 })
-    this.box(left, y - 8, dx, 16, isLoud ? color : to === undefined ? palette.field : palette.paper, {
+    if (to !== undefined || isDrop) this.box(left - 1, y - 9, dx + 2, 18, color, { radius: isDrop ? 5 : 9 })
+    this.box(left, y - 8, dx, 16, isLoud ? color : to === undefined && !isDrop ? palette.field : palette.paper, {
       radius: to === undefined ? 4 : 8,
       entry
     })
-    this.text(left + dx / 2, y + 0.5, label, isLoud ? palette.paper : color)
+    this.text(left + dx / 2, y + 0.5, label, isLoud ? palette.paper : color, 11, dx - 8)
   }
 
   private edges(): void {
-    const [{ palette, width }, { nowMs }] = [this.sheet, this.outlook]
+    const [{ palette, translate = inEnglish, width }, { nowMs }] = [this.sheet, this.outlook]
     this.box(gutter, this.nowY, width, 1.5, palette.ink)
     this.text(gutter / 2, this.nowY, (nowMs / 1_000).toFixed(3), palette.ink)
     this.box(0, 0, width, head, palette.paper)
@@ -233,7 +237,10 @@ export class Diagram {
         colorOf(palette, lane),
         14
       )
-      this.text(this.xOf(lane), this.nowY + foot / 2 + 1, this.recording.roleAt(lane, nowMs)!.role!, palette.quiet)
+      const { host, role } = this.recording.roleAt(lane, nowMs)!
+      // A thin client, or a node that left no record, is not known to follow anybody.
+      if (role === "peer" && host === undefined) continue
+      this.text(this.xOf(lane), this.nowY + foot / 2 + 1, translate(footers[role!]), palette.quiet)
     }
   }
 }

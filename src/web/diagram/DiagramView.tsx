@@ -1,11 +1,14 @@
 /** An interactive diagram: hovering explains an arrow, clicking selects it, and the wheel scrolls through time. */
-import { type JSX, type MouseEvent, useEffect, useEffectEvent, useRef, useState } from "react"
+import { type JSX, type MouseEvent, useContext, useEffect, useEffectEvent, useRef, useState } from "react"
 import type { Recording } from "../../core/trace/Recording.ts"
+import { textOf } from "../../core/trace/Repeats.ts"
 import { fateOf, sentenceOf } from "../../core/trace/Words.ts"
 import type { Entry } from "../../protocol/Trace.ts"
 import "./diagram.css"
-import { Diagram, type Outlook } from "./Diagram.ts"
+import { Diagram } from "./Diagram.ts"
+import type { Outlook } from "./Labels.ts"
 import { entryAt } from "./Shapes.ts"
+import { Translation } from "./Translation.ts"
 import { magnification, useCanvas } from "./useCanvas.ts"
 
 interface Props {
@@ -17,11 +20,15 @@ interface Props {
 }
 
 export const DiagramView = ({ onPick, onTravel, outlook, recording }: Props): JSX.Element => {
+  const translate = useContext(Translation)
   const drawn = useRef<Diagram>(null)
   const [tip, setTip] = useState<{ readonly entry: Entry; readonly isHigh: boolean } | null>(null)
   const canvas = useCanvas(() => outlook().nowMs, (sheet) => {
     const seen = outlook()
-    drawn.current = new Diagram(recording, tip ? { ...seen, marked: [...seen.marked, tip.entry] } : seen, sheet)
+    drawn.current = new Diagram(recording, tip ? { ...seen, marked: [...seen.marked, tip.entry] } : seen, {
+      ...sheet,
+      translate
+    })
     return drawn.current.shapes
   })
   const travel = useEffectEvent((event: WheelEvent) => {
@@ -57,15 +64,18 @@ export const DiagramView = ({ onPick, onTravel, outlook, recording }: Props): JS
       <canvas
         ref={canvas}
         role="img"
-        aria-label="Messages between the nodes. The event list gives the same information as text."
+        aria-label={translate("Messages between the nodes. The event list gives the same information as text.")}
         onMouseMove={point}
         onMouseLeave={() => setTip(null)}
         onClick={(event) => onPick(under(event))}
       />
       {tip && (
         <p className="diagram-tip" role="tooltip" style={tip.isHigh ? { bottom: 34 } : { top: 30 }}>
-          <b>{sentenceOf(tip.entry, recording.lanes)}</b>
-          {fateOf(tip.entry, outlook().nowMs)}
+          <b>
+            {tip.entry.to !== undefined && `${translate(textOf(tip.entry))} · `}
+            {sentenceOf([tip.entry], recording.lanes, translate)}
+          </b>
+          {translate(fateOf(tip.entry, outlook().nowMs))}
           {tip.entry.to !== undefined && <code>{tip.entry.detail}</code>}
         </p>
       )}

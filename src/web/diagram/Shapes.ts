@@ -19,8 +19,13 @@ export type Line = Painted & {
   readonly isDashed?: boolean
 }
 type Box = Painted & { readonly _tag: "box"; readonly dx: number; readonly dy: number; readonly radius: number }
-/** Centred on its position. */
-type Text = Painted & { readonly _tag: "text"; readonly text: string; readonly size: number }
+/** Centred on its position, and condensed if the font makes it wider than `widthMax`. */
+type Text = Painted & {
+  readonly _tag: "text"
+  readonly text: string
+  readonly size: number
+  readonly widthMax?: number | undefined
+}
 export type Shape = Box | Line | Text
 
 const letters = "'Segoe UI', 'Helvetica Neue', 'Liberation Sans', Arial, sans-serif"
@@ -47,7 +52,7 @@ export const paint = (
     pen.beginPath()
     if (shape._tag === "text") {
       if (shape.size !== size) pen.font = `600 ${size = shape.size}px ${letters}`
-      pen.fillText(shape.text, shape.x, shape.y)
+      pen.fillText(shape.text, shape.x, shape.y, shape.widthMax)
     } else if (shape._tag === "box") {
       roundRect(pen, shape.x, shape.y, shape.dx, shape.dy, shape.radius)
       pen.fill()

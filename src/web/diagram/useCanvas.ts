@@ -5,13 +5,16 @@ import { type Palette, palettes } from "./Palette.ts"
 import { paint, type Shape } from "./Shapes.ts"
 
 const night = matchMedia("(prefers-color-scheme: dark)")
+/** Reading `night.matches` during a change makes Chromium skip the event, so only the event updates this. */
+let isNight = night.matches
+night.addEventListener("change", ({ matches }) => isNight = matches)
 const onSchemeChange = (changed: () => void) => {
   night.addEventListener("change", changed)
   return () => night.removeEventListener("change", changed)
 }
 
 export const usePalette = (): Palette =>
-  useSyncExternalStore(onSchemeChange, () => night.matches ? palettes.dark : palettes.light)
+  useSyncExternalStore(onSchemeChange, () => isNight ? palettes.dark : palettes.light)
 
 /** A style sheet can enlarge the diagram with `--magnified`, for example for a projector. */
 export const magnification = (canvas: Element): number =>

@@ -24,6 +24,9 @@ export const mutants: ReadonlyArray<Mutant<Probe>> = [
     edit("layers/discovery/DiscoveryCore.ts", "carrier.broadcast(builderFor(kind, place))", "{}")
   ]),
   probe(2, "the timeout for OK"),
+  probe(2, "the textbook's ELECTION", /not those of the textbook/, [
+    edit("core/bully/Draft.ts", "options.textbook === true", "false")
+  ]),
   probe(3, "suspicion of silent peers", /^probe:/, [
     edit("core/health/State.ts", "now - heardAt >= patience.ms", "false"),
     edit("core/health/State.ts", "now - echoedAt >= patience.ms * deafFactor", "false")
@@ -33,9 +36,23 @@ export const mutants: ReadonlyArray<Mutant<Probe>> = [
   probe(6, "input deduplication", /exactly once/),
   probe(7, "majorities", /The minority plays/, anyMajority),
   probe(8, "majorities", /^probe:/, anyMajority),
-  probe(9, "prediction", /^probe:/, [
+  probe(8, "one vote per term", /voted twice/, [
+    edit("core/raft/Election.ts", "core.vote === null || core.vote === from", "core.term > 0")
+  ]),
+  probe(9, "waiting for a majority before committing", /wrong time|never reached/, [
+    edit(
+      "core/raft/Leader.ts",
+      "reached(log.configuration, (voter) => core.progress.get(voter)?.match ?? 0)",
+      "core.writes.lastIndex"
+    )
+  ]),
+  probe(10, "committing only entries of the current term", /older term/, [
+    edit("core/raft/Leader.ts", " || log.term(index) !== core.term) return", ") return")
+  ]),
+  probe(11, "prediction", /^probe:/, [
     edit("core/Prediction.ts", "if (this.base === null || this.current === null) return null", "return null")
   ]),
-  probe(10, "loss notices", /Broken/),
-  { ...probe(10, "fencing", /older epoch/), scenario: { chapter: 10, withSeeds: true } }
+  probe(12, "showing only states that a peer holds", /failover took|promise|Broken/),
+  probe(13, "loss notices", /Broken/),
+  { ...probe(13, "fencing", /older epoch/), scenario: { chapter: 13, withSeeds: true } }
 ]

@@ -1,11 +1,13 @@
 /** The debug panel: this client's connection, with adjustable delay, jitter and loss, and a diagram of the cluster. */
 import { useAtomValue } from "@effect-atom/atom-react"
 import { type JSX, useEffect, useEffectEvent, useReducer, useState } from "react"
+import { Translation } from "../../diagram/Translation.ts"
 import * as state from "../state.ts"
 import { useController } from "../ui/context.ts"
 import "./debug.css"
 import { Gauges, sampleEveryMs, samplesMax } from "./Gauges.ts"
 import { LiveDiagram } from "./LiveDiagram.tsx"
+import { translate } from "./translate.ts"
 
 const sliders = [["delay", 500, "ms"], ["jitter", 200, "ms"], ["loss", 30, "%"]] as const
 
@@ -47,7 +49,7 @@ const Connection = (): JSX.Element => {
     <div className="debug-grid">
       {sliders.map(([name, max, unit]) => (
         <label key={name}>
-          {name} <b>{conditions[name]} {unit}</b>
+          {translate(name)} <b>{conditions[name]} {unit}</b>
           <input
             type="range"
             max={max}
@@ -57,13 +59,13 @@ const Connection = (): JSX.Element => {
           />
         </label>
       ))}
-      {Array.from(gauges.graphs, ([name, values]) => <Graph key={name} name={name} values={values} />)}
+      {Array.from(gauges.graphs, ([name, values]) => <Graph key={name} name={translate(name)} values={values} />)}
       <p className="debug-events">
-        <strong>Recent events</strong>
+        <strong>{translate("Recent events")}</strong>
         {`\n${gauges.events.join("\n")}`}
       </p>
       <p>
-        <strong>Epochs</strong>
+        <strong>{translate("Epochs")}</strong>
         {reigns.slice(-6).map(({ epoch, interregnumMs, to }) =>
           `\n${epoch}: ${to.name}, ${Math.round(interregnumMs ?? 0)} ms`
         )}
@@ -73,12 +75,14 @@ const Connection = (): JSX.Element => {
 }
 
 export const DebugPanel = ({ close }: { readonly close: () => void }): JSX.Element => (
-  <aside className="debug" lang="en" aria-label="Debug panel">
+  <aside className="debug" aria-label={translate("Debug panel")}>
     <div className="debug-row">
-      <h2>This client</h2>
-      <button type="button" onClick={close}>Close</button>
+      <h2>{translate("This client")}</h2>
+      <button type="button" onClick={close}>{translate("Close")}</button>
     </div>
     <Connection />
-    <LiveDiagram />
+    <Translation value={translate}>
+      <LiveDiagram />
+    </Translation>
   </aside>
 )

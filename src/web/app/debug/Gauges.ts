@@ -1,6 +1,7 @@
 /** The measurements that the debug panel takes while it is open. */
 import type { RoomView } from "../../../protocol/View.ts"
 import type { Controller } from "../Controller.ts"
+import { translate } from "./translate.ts"
 
 export const sampleEveryMs = 1_000
 export const samplesMax = 30
@@ -37,7 +38,7 @@ export class Gauges {
       ...between(before.view, after.view),
       ...(before.epoch === after.epoch ? [] : [`epoch ${after.epoch} starts`])
     ]
-    this.events = [...this.events, ...told.map((text) => `${after.view.seq}: ${text}`)].slice(-eventsMax)
+    this.events = [...this.events, ...told.map((text) => `${after.view.seq}: ${translate(text)}`)].slice(-eventsMax)
   }
 
   sample(nowMs: number, pingMs: number): void {

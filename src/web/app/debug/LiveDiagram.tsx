@@ -4,12 +4,13 @@ import { merge, recordsIn } from "../../../core/trace/Merge.ts"
 import { Recording } from "../../../core/trace/Recording.ts"
 import { why } from "../../../core/trace/Why.ts"
 import { type Entry, type NodeRecord, traceNewestMs } from "../../../protocol/Trace.ts"
-import type { Outlook } from "../../diagram/Diagram.ts"
 import { DiagramView } from "../../diagram/DiagramView.tsx"
 import { download } from "../../diagram/download.ts"
+import type { Outlook } from "../../diagram/Labels.ts"
 import { Story } from "../../diagram/Story.tsx"
 import type { Controller } from "../Controller.ts"
 import { useController } from "../ui/context.ts"
+import { translate } from "./translate.ts"
 
 const answersKept = 3
 
@@ -59,7 +60,7 @@ export const LiveDiagram = (): JSX.Element => {
   if (seen === null || seen === "none") {
     return (
       <p className="quiet">
-        {seen ? "No diagram: tracing is off, or the node is not responding." : "Loading traces…"}
+        {translate(seen ? "No diagram: tracing is off, or the node is not responding." : "Loading traces…")}
       </p>
     )
   }
@@ -74,27 +75,27 @@ export const LiveDiagram = (): JSX.Element => {
   return (
     <>
       <div className="debug-row">
-        <h3>This cluster</h3>
+        <h3>{translate("This cluster")}</h3>
         <button type="button" onClick={() => setSeen({ ...seen, isHeld: !isHeld })}>
-          {isHeld ? "Go live" : "Pause"}
+          {translate(isHeld ? "Go live" : "Pause")}
         </button>
         <button
           type="button"
           onClick={whole((records) => setSeen({ ...seenIn(records, records[0]!.fromMs, 0), isHeld: true }))}
         >
-          Last 30 s
+          {translate("Last 30 s")}
         </button>
         <button
           type="button"
           onClick={whole((records) => download("cluster.hostless-trace", JSON.stringify(merge(records))))}
         >
-          Save for the lab
+          {translate("Save for the lab")}
         </button>
       </div>
       <DiagramView recording={recording} outlook={() => seen} onPick={pick} onTravel={travel} />
       <input
         type="range"
-        aria-label="Time"
+        aria-label={translate("Time")}
         max={endMs}
         value={seen.nowMs}
         onChange={({ target }) => travel(target.valueAsNumber)}

@@ -2,12 +2,13 @@
 import { useAtom, useAtomValue } from "@effect-atom/atom-react"
 import { type JSX, lazy, Suspense, useEffect } from "react"
 import * as state from "../state.ts"
+import { words } from "../words/words.ts"
 
 const DebugPanel = lazy(() =>
   import("../debug/DebugPanel.tsx").then(
     (loaded) => ({ default: loaded.DebugPanel }),
     () => ({
-      default: () => <p className="banner replay-refusal" lang="en">Could not load the debug panel. Reload the page.</p>
+      default: () => <p className="banner replay-refusal">{words.page.noDebugPanel}</p>
     })
   )
 )

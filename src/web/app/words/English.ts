@@ -12,6 +12,7 @@ export const english = {
     connecting: "Connecting…",
     outlives: "The game keeps going even if the host leaves.",
     waitingForGame: "Waiting for the game…",
+    noDebugPanel: "Could not load the debug panel. Reload the page.",
     playField: "Playing field",
     tools: "Page controls",
     mute: "Mute sounds",

@@ -9,6 +9,7 @@ export const german: Words = {
     connecting: "Verbindung wird hergestellt …",
     outlives: "Das Spiel läuft weiter, auch wenn der Host ausfällt.",
     waitingForGame: "Warten auf das Spiel …",
+    noDebugPanel: "Die Diagnose konnte nicht geladen werden. Lade die Seite neu.",
     playField: "Spielfeld",
     tools: "Seitenmenü",
     mute: "Ton aus",

@@ -9,6 +9,7 @@ export const spanish: Words = {
     connecting: "Conectando…",
     outlives: "La partida continúa aunque se vaya el anfitrión.",
     waitingForGame: "Esperando la partida…",
+    noDebugPanel: "No se pudo cargar el panel de depuración. Recarga la página.",
     playField: "Campo de juego",
     tools: "Controles de la página",
     mute: "Silenciar",

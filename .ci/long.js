@@ -56,6 +56,7 @@ const seconds = {
   "test/lab/steps.long.test.ts": 20,
   "test/process/textbook.long.test.ts": 15,
   "test/process/twins.long.test.ts": 30,
+  "test/private/processes.long.test.ts": 60,
   "test/cluster/coarse-timers.long.test.ts": 5,
   "test/fuzz/fuzz.long.test.ts": 80,
   "test/games/physics.long.test.ts": 8,

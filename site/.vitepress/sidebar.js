@@ -29,6 +29,7 @@ const sidebars = {
     ),
     "Run": guide(
       "operations",
+      "private-clusters",
       "members",
       "run-a-cluster",
       "monitoring",

@@ -1,3 +1,4 @@
+import { appendFileSync, readFileSync } from "node:fs"
 import { dirname, resolve } from "node:path"
 import { fileURLToPath } from "node:url"
 import { defineConfig, mergeConfig, normalizePath, type Plugin, type UserConfig } from "vite"
@@ -75,6 +76,13 @@ const withoutLibrary: Plugin = {
   }
 }
 
+/** Vite lists only the packages in node_modules, and `noise-handshake` is copied into the source. */
+const withNotice: Plugin = {
+  name: "with-notice",
+  writeBundle: ({ dir = "" }) =>
+    appendFileSync(resolve(dir, "licences.md"), `\n#${readFileSync(new URL("NOTICE.md", import.meta.url), "utf8")}`)
+}
+
 /** `--mode own` builds the program for users' games, which bring their own Effect and library. */
 export default defineConfig(({ mode }) => {
   if (mode === "own") {
@@ -86,5 +94,8 @@ export default defineConfig(({ mode }) => {
     simulation: "src/programs/simulate/worker.ts",
     storageThreadMain: "src/layers/raft/storageThreadMain.ts"
   })
-  return mergeConfig(program, { build: { license: { fileName: "licences.md" }, ssrEmitAssets: true } })
+  return mergeConfig(program, {
+    plugins: [withNotice],
+    build: { license: { fileName: "licences.md" }, ssrEmitAssets: true }
+  })
 })

@@ -111,6 +111,7 @@ const bundle = async (name, source, options) => {
   })
   for (const input of Object.values(metafile.outputs).flatMap(({ inputs }) => Object.keys(inputs))) {
     for (const directory of /.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(input) ?? []) packages.add(directory)
+    if (input.endsWith("core/noise/Library.ts")) packages.add("node_modules/noise-handshake")
   }
   return Object.keys(metafile.outputs).map((path) => basename(path))
 }

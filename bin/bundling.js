@@ -28,6 +28,7 @@ export const directImports = {
 /** The directories of the packages in a bundle. @param {import("esbuild").Metafile} metafile */
 export const packagesIn = ({ outputs }) =>
   Object.values(outputs).flatMap(({ inputs }) => Object.keys(inputs))
+    .map((input) => input.endsWith("core/noise/Library.ts") ? "node_modules/noise-handshake" : input)
     .flatMap((input) => /.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(input) ?? [])
 
 /** The packages' licences as Markdown. @param {string} root @param {string} title @param {Iterable<string>} packages */

@@ -374,7 +374,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
       expect(names).toContain(path.slice(2).replace(/\.js$/, ".d.ts"))
     }
     const strangers = names.filter((name) =>
-      !/^(?:package\.json|README\.md|LICENSE|dist\/.*\.d\.ts|dist\/.*\.js|dist\/(?:web|lab)\/.*|dist\/program\/licences\.md|bin\/(?:hostless|prepare)\.js|program\/.*)$/
+      !/^(?:package\.json|README\.md|LICENSE|NOTICE\.md|dist\/.*\.d\.ts|dist\/.*\.js|dist\/(?:web|lab)\/.*|dist\/program\/licences\.md|bin\/(?:hostless|prepare)\.js|program\/.*)$/
         .test(name)
     )
     assert.deepEqual(strangers, [])

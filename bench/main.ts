@@ -19,6 +19,7 @@ import * as Relay from "./Relay.ts"
 import * as Rooms from "./Rooms.ts"
 import * as Shards from "./Shards.ts"
 import * as Smoothing from "./Smoothing.ts"
+import * as Tabs from "./Tabs.ts"
 import * as Traffic from "./Traffic.ts"
 import * as Udp from "./Udp.ts"
 import * as Waking from "./Waking.ts"
@@ -46,6 +47,7 @@ const studies = Command.make("bench").pipe(
     Rooms.command,
     Shards.command,
     Smoothing.command,
+    Tabs.command,
     Traffic.command,
     Udp.command,
     Waking.command

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs"
 import { fileURLToPath } from "node:url"
 
-const studies = new Set(["broker", "computing", "election", "raft", "raft-frames", "rooms", "smoothing", "udp"])
+const studies = new Set(["broker", "computing", "election", "raft", "raft-frames", "rooms", "smoothing", "tabs", "udp"])
 
 /**
  * The arguments for `bench/run.js` if the command line is `maelstrom …` or `bench STUDY …`, and null otherwise.

@@ -1,10 +1,9 @@
 /** Runs five nodes in the lab and times them from inside the page. */
 import { Effect } from "effect"
-import { createRequire } from "node:module"
 import type * as Playwright from "playwright-core"
 import * as StaticPage from "../../src/layers/screens/StaticPage.ts"
-import { BenchError } from "../../src/programs/bench/NodeProcess.ts"
 import * as Figures from "../../src/programs/Figures.ts"
+import * as Chromium from "../Chromium.ts"
 
 const playMs = 15_000
 const pastMs = 300_000
@@ -80,18 +79,6 @@ const measure = async (browser: Playwright.Browser, address: string) => {
 
 export const inBrowser = Effect.scoped(Effect.gen(function*() {
   const address = yield* StaticPage.serve("dist/lab", "index.html", "127.0.0.1", 0)
-  const { chromium } = createRequire(import.meta.url)("playwright-core") as typeof Playwright
-  const browser = yield* Effect.acquireRelease(
-    Effect.tryPromise({
-      try: () =>
-        chromium.launch({
-          executablePath: process.env["CHROMIUM_PATH"] ?? "/usr/bin/chromium",
-          args: ["--disable-gpu"]
-        }),
-      catch: () =>
-        new BenchError({ detail: "Chromium failed to start. Install it, or set CHROMIUM_PATH to its executable." })
-    }),
-    (opened) => Effect.promise(() => opened.close())
-  )
+  const browser = yield* Chromium.launch()
   return yield* Effect.promise(() => measure(browser, address))
 }))

@@ -13,6 +13,8 @@ export interface Setup extends Pick<NodeOptions.Given, "cluster" | "discoveryPor
   /** The address that the node listens on. */
   readonly address: string
   readonly privacy: Invitations.Chosen
+  readonly join?: Invitations.Joining | undefined
+  readonly relay?: ReadonlyArray<string>
   /** Whether the server was started with `--storage`. */
   readonly isSharded?: boolean
 }
@@ -42,7 +44,8 @@ const nodeCommand = (setup: Setup): string => {
     command,
     ...command === "play" ? [] : ["--game"],
     quoted(gameArgument),
-    ...isPrivate(setup) ? ["--join", "INVITATION"] : [],
+    ...isPrivate(setup) ? ["--join", setup.join?.link === undefined ? "INVITATION" : "LINK"] : [],
+    ...(setup.relay ?? []).flatMap((url) => ["--relay", quoted(url)]),
     ...discoveryOptions(setup),
     ...link === (command === "play" ? "tcp" : "udp") ? [] : ["--transport", link],
     ...quorum ? ["--quorum"] : [],

@@ -19,28 +19,37 @@ import * as PerAddress from "./PerAddress.ts"
 
 export const portMax = 65_535
 
-/** The first argument: a built-in game. */
-export const game = (command: string) =>
+/** Advice for a command that was given no game, or an unknown one. */
+export const chooseGame = (command: string): string =>
+  `Run "hostless ${command}" with one of these: ${Object.keys(games).join(", ")}.`
+
+/** The first argument: a built-in game, or null if there is none. */
+export const gameIfAny = (command: string) =>
   Args.text({ name: "game" }).pipe(
     Args.withDescription(`the game to play: ${Object.keys(games).join(", ")}, or a file such as ./game.js`),
     Args.optional,
-    Args.mapEffect((name): Effect.Effect<AnyGame, HelpDoc.HelpDoc> => {
-      const found = Option.isSome(name)
-        ? Object.values(games).find((one) => one.name === name.value.toLowerCase())
-        : undefined
+    Args.mapEffect((given): Effect.Effect<AnyGame | null, HelpDoc.HelpDoc> => {
+      if (Option.isNone(given)) return Effect.succeed(null)
+      const name = given.value
+      const found = Object.values(games).find((one) => one.name === name.toLowerCase())
       if (found !== undefined) return Effect.succeed(found)
-      if (Option.isSome(name) && /[./\\]/.test(name.value)) {
-        return Effect.fail(
-          HelpDoc.p(`Put the game's file first: hostless ${command} ${name.value}, then the options.`)
-        )
-      }
-      const what = Option.isSome(name)
-        ? `Unknown game ${JSON.stringify(name.value.slice(0, 60))}.${meant(name.value, Object.keys(games))}`
-        : "No game given."
       return Effect.fail(HelpDoc.p(
-        `${what} Run "hostless ${command}" with one of these: ${Object.keys(games).join(", ")}.`
+        /^https?:/i.test(name)
+          ? `To join a game by its link, run "hostless ${command} --join LINK".`
+          : /[./\\]/.test(name)
+          ? `Put the game's file first: hostless ${command} ${name}, then the options.`
+          : `Unknown game ${JSON.stringify(name.slice(0, 60))}.${meant(name, Object.keys(games))} ${
+            chooseGame(command)
+          }`
       ))
     })
+  )
+
+/** The first argument: a built-in game. */
+export const game = (command: string) =>
+  Args.mapEffect(
+    gameIfAny(command),
+    (found) => found === null ? Effect.fail(HelpDoc.p(`No game given. ${chooseGame(command)}`)) : Effect.succeed(found)
   )
 
 export const cluster = OptionChecks.name("cluster").pipe(

@@ -30,11 +30,13 @@ import * as OptionChecks from "./OptionChecks.ts"
 import type { Chosen } from "./OwnGame.ts"
 import * as RunningNodes from "./RunningNodes.ts"
 import * as Timeouts from "./Timeouts.ts"
+import * as WebRtcOptions from "./WebRtcOptions.ts"
 
 const botsMax = 16
 
 const options = {
   ...NodeOptions.all,
+  ...WebRtcOptions.all,
   linkPort: OptionChecks.optional(
     OptionChecks.integer("link-port", 0, NodeOptions.portMax),
     "PORT",
@@ -62,23 +64,31 @@ const options = {
   )
 }
 
-const play = (given: Command.Command.ParseConfig<typeof options> & Chosen) =>
+const play = (asked: Command.Command.ParseConfig<typeof options> & { readonly game: Chosen | null }) =>
   Effect.gen(function*() {
     const loadMs = performance.now()
+    const site = yield* WebRtcOptions.siteOf(asked)
+    const chosen = yield* WebRtcOptions.gameOf(site, asked.game)
+    if (chosen === null) {
+      return yield* new NodeProgram.StartError({ detail: `No game given. ${NodeOptions.chooseGame("play")}` })
+    }
+    const given = { ...asked, ...chosen, cluster: WebRtcOptions.clusterOf(site, asked.cluster) }
     if (given.bots > 0 && given.game.bot === undefined) {
       return yield* new NodeProgram.StartError({ detail: `${given.game.name} has no bots. Remove --bots.` })
     }
     yield* NodeProgram.check(given, given.game)
     const address = yield* NodeProgram.ownAddress(given)
     const privacy = yield* NodeOptions.invitationOf(given, given.game)
-    const node = LanNode.layer({
-      rehearse: true,
-      timeouts: yield* Timeouts.fromEnvironment,
-      ...NodeOptions.layerOptions(given, { address, game: given.game, privacy }),
-      transport: given.transport,
-      linkPort: Option.getOrUndefined(given.linkPort),
-      beatPort: Option.getOrUndefined(given.beatPort)
-    })
+    const node = LanNode.layer(
+      yield* WebRtcOptions.applied(site, {
+        rehearse: true,
+        timeouts: yield* Timeouts.fromEnvironment,
+        ...NodeOptions.layerOptions(given, { address, game: given.game, privacy }),
+        transport: given.transport,
+        linkPort: Option.getOrUndefined(given.linkPort),
+        beatPort: Option.getOrUndefined(given.beatPort)
+      })
+    )
     const setup = { ...given, command: "play", gameArgument: given.file ?? given.game.name, address, privacy } as const
     // Other players see this command, so it leaves out where the game's file is on this machine.
     const gameArgument = given.file === undefined ? given.game.name : `./${basename(given.file)}`
@@ -96,12 +106,12 @@ const play = (given: Command.Command.ParseConfig<typeof options> & Chosen) =>
   }).pipe(Effect.catchAll(ExitCode.complain))
 
 /** Builds the command around the argument that supplies its game. */
-export const commandOf = (game: Args.Args<Chosen>) =>
-  Command.make("play", { ...options, game }, (given) => play({ ...given, ...given.game })).pipe(
+export const commandOf = (game: Args.Args<Chosen | null>) =>
+  Command.make("play", { ...options, game }, play).pipe(
     Command.withDescription("Plays a game with everyone else who starts it on this network.")
   )
 
-export const command = commandOf(Args.map(NodeOptions.game("play"), (game) => ({ game })))
+export const command = commandOf(Args.map(NodeOptions.gameIfAny("play"), (game) => game && { game }))
 
 const run = Effect.fnUntraced(
   function*(

@@ -28,14 +28,18 @@ import * as OptionChecks from "./OptionChecks.ts"
 import type { Chosen } from "./OwnGame.ts"
 import * as RunningNodes from "./RunningNodes.ts"
 import * as Timeouts from "./Timeouts.ts"
+import * as WebRtcOptions from "./WebRtcOptions.ts"
 
 const options = {
   ...NodeOptions.all,
+  ...WebRtcOptions.all,
   quiet: Commentary.quiet,
   game: Options.choice("game", Object.keys(games)).pipe(
-    Options.withDescription("the game to run, or your own game's file, such as ./game.js (default: pong)"),
-    Options.withDefault("pong"),
-    Options.map((name): Chosen => ({ game: games[name]! }))
+    Options.withDescription(
+      "the game to run, or your own game's file, such as ./game.js (default: pong, or the link's game)"
+    ),
+    Options.map((name): Chosen => ({ game: games[name]! })),
+    Options.withDefault(null)
   ),
   hz: OptionChecks.optional(
     OptionChecks.integer("hz", 1, 240),
@@ -58,7 +62,8 @@ const options = {
   )
 }
 
-type Given = Command.Command.ParseConfig<typeof options>
+type Asked = Command.Command.ParseConfig<typeof options>
+type Given = Asked & { readonly game: Chosen }
 
 const setupOf = (given: Given, address: string, privacy: Invitations.Chosen): Commentary.Setup => ({
   ...given,
@@ -103,9 +108,20 @@ const sharded = Effect.fnUntraced(function*(given: Given, node: LanNode.Options,
   )
 })
 
-const serve = (given: Given) =>
+const serve = (asked: Asked) =>
   Effect.gen(function*() {
     const loadMs = performance.now()
+    if (Option.isSome(asked.storage) && (asked.relay.length > 0 || asked.join?.link !== undefined)) {
+      return yield* new NodeProgram.StartError({
+        detail: "Servers with --storage cannot link to browser tabs. Remove --storage."
+      })
+    }
+    const site = yield* WebRtcOptions.siteOf(asked)
+    const given: Given = {
+      ...asked,
+      game: (yield* WebRtcOptions.gameOf(site, asked.game)) ?? { game: games["pong"]! },
+      cluster: WebRtcOptions.clusterOf(site, asked.cluster)
+    }
     const game = { ...given.game.game, ...(Option.isSome(given.hz) && { tickRate: given.hz.value }) }
     yield* NodeProgram.check(given, game)
     const address = yield* NodeProgram.ownAddress(given)
@@ -115,14 +131,16 @@ const serve = (given: Given) =>
       setupOf(given, address, privacy)
     ]
     if (Option.isSome(given.storage)) return yield* sharded(given, node, setup)
-    const server = LanNode.serverLayer({
-      rehearse: true,
-      timeouts: yield* Timeouts.fromEnvironment,
-      ...node,
-      transport: given.transport,
-      linkPort: Option.getOrUndefined(given.controlPort),
-      clientPort: Option.getOrUndefined(given.clientPort)
-    })
+    const server = LanNode.serverLayer(
+      yield* WebRtcOptions.applied(site, {
+        rehearse: true,
+        timeouts: yield* Timeouts.fromEnvironment,
+        ...node,
+        transport: given.transport,
+        linkPort: Option.getOrUndefined(given.controlPort),
+        clientPort: Option.getOrUndefined(given.clientPort)
+      })
+    )
     yield* NodeProgram.untilInterrupted(Effect.zipRight(announce(privacy), Commentary.start(setup))).pipe(
       Effect.provide(Layer.merge(server, ProcessMetrics.layer)),
       Effect.provideService(JoinCommand, Introduction.joinCommand(setup)),
@@ -135,7 +153,7 @@ const serve = (given: Given) =>
   }).pipe(Effect.catchAll(ExitCode.complainOf({ "LinkError:port": "--control-port" })))
 
 /** Builds the command around the option that supplies its game. */
-export const commandOf = (game: Options.Options<Chosen>) =>
+export const commandOf = (game: Options.Options<Chosen | null>) =>
   Command.make("serve", { ...options, game }, serve).pipe(
     Command.withDescription("Runs one server of a cluster that players join from their own machines.")
   )

@@ -1,0 +1,100 @@
+/** How `play` and `serve` join a game that is played in browser tabs. */
+import { type Command, Options } from "@effect/cli"
+import { Effect } from "effect"
+import { readSite } from "../client/tab/SiteSettings.ts"
+import { listenMsAfter, tabSettings } from "../core/tab/Settings.ts"
+import { games } from "../games/index.ts"
+import type * as LanNode from "../layers/node/LanNode.ts"
+import { ClusterConfig, type Timeouts } from "../services/ClusterConfig.ts"
+import type { Servers } from "../webrtc/Driver.ts"
+import { isIceUrl, relayUrl } from "../webrtc/ServerUrls.ts"
+import type { Joining } from "./Invitations.ts"
+import { StartError } from "./NodeProgram.ts"
+import * as OptionChecks from "./OptionChecks.ts"
+import type { Chosen } from "./OwnGame.ts"
+
+const urls = (option: string, example: string, isValid: (text: string) => boolean, description: string) =>
+  OptionChecks.understood(
+    Options.repeated(Options.text(option)),
+    (all) => all.every(isValid) ? all : null,
+    () => `--${option} takes a URL such as ${example}, without a password.`
+  ).pipe(Options.withPseudoName("URL"), Options.withDescription(`${description}; repeatable`))
+
+export const all = {
+  relay: urls(
+    "relay",
+    "wss://relay.example",
+    (text) => relayUrl(text) !== null,
+    "also links over WebRTC, to the tabs and nodes that meet at this relay (default: the relays of the link's page)"
+  ),
+  stun: urls("stun", "stun:stun.example:3478", isIceUrl, "a STUN server for WebRTC (default: those of the link's page)")
+}
+type Given = Command.Command.ParseConfig<typeof all> & { readonly join: Joining | undefined }
+
+export interface Site extends Servers {
+  /** The name of the page's game; undefined if the page was not read. */
+  readonly game?: string | undefined
+  readonly timeouts: Partial<Timeouts>
+}
+
+const fetchTimeoutMs = 10_000
+
+const fetchSite = Effect.fnUntraced(function*(link: string) {
+  const folder = new URL(".", link).href
+  const fail = (problem: string) =>
+    new StartError({ detail: `${problem.replace(/\.?$/, ".")} Check the link, or name the game's relay with --relay.` })
+  const site = yield* Effect.tryPromise({
+    try: () => readSite(`${folder}node/`),
+    catch: (error) => fail((error as Error).message)
+  }).pipe(Effect.timeoutFail({ duration: fetchTimeoutMs, onTimeout: () => fail(`${folder} does not answer`) }))
+  if (site.relays.length === 0) {
+    return yield* new StartError({
+      detail: `${folder} names no relay, so only tabs of one browser can play. `
+        + "Build it with --relay, or serve it with \"hostless meet\"."
+    })
+  }
+  return { ...site, relays: site.relays.map((text) => relayUrl(text, folder) ?? text) }
+})
+
+/** The servers to use, or null without WebRTC. With `--relay`, the link's page is not contacted. */
+export const siteOf = Effect.fnUntraced(function*({ join, relay, stun }: Given) {
+  const site: Site | null = relay.length > 0
+    ? { relays: relay, timeouts: {} }
+    : join?.link === undefined
+    ? null
+    : yield* fetchSite(join.link)
+  if (stun.length === 0) return site
+  if (site === null) return yield* new StartError({ detail: "--stun needs --relay, or a link for --join." })
+  return { ...site, iceServers: stun.map((urls) => ({ urls })) }
+})
+
+/** The page's game, if the user has named none. Fails if the two differ. */
+export const gameOf = (site: Site | null, named: Chosen | null): Effect.Effect<Chosen | null, StartError> => {
+  if (site?.game === undefined || site.game === named?.game.name) return Effect.succeed(named)
+  const builtIn = Object.values(games).find(({ name }) => name === site.game)
+  if (named === null && builtIn !== undefined) return Effect.succeed({ game: builtIn })
+  const game = JSON.stringify(String(site.game).slice(0, 60))
+  return new StartError({
+    detail: named === null
+      ? `The link is for ${game}, which is not built in. Give the game's file as well.`
+      : `The link is for ${game}, not "${named.game.name}".`
+  })
+}
+
+export const clusterOf = (site: Site | null, given: string): string =>
+  site !== null && given === ClusterConfig.defaults.cluster ? tabSettings.cluster : given
+
+/** Adds WebRTC and the settings that tabs use. */
+export const applied = <A extends LanNode.Options>(site: Site | null, options: A): Effect.Effect<A, StartError> => {
+  if (site === null) return Effect.succeed(options)
+  if (options.invitation === undefined) {
+    return new StartError({ detail: "--relay needs a private cluster. Add --join or --private." })
+  }
+  const timeouts = {
+    seatKeptMs: tabSettings.seatKeptMs,
+    ...(options.dataDir !== undefined && { listenMs: listenMsAfter.last }),
+    ...site.timeouts,
+    ...options.timeouts
+  }
+  return Effect.succeed({ ...options, webrtc: site, preempt: tabSettings.preempt, timeouts })
+}

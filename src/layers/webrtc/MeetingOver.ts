@@ -35,6 +35,7 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
   const listeners = new Set<MeetingListener>()
   const neighbours = new Set<{ readonly endpoint: string; readonly send: (bytes: Uint8Array) => void }>()
   const relays = new Map<string, RelayStatus>()
+  const refusing = new Set<string>()
   let number = 0
 
   /**
@@ -67,8 +68,9 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
     relays.set(url, status)
     if (state === "failed" && before?.state !== "failed") {
       run(Effect.logWarning(`Cannot reach the relay ${url}: ${detail}. Retrying. Linked players are not affected.`))
-    } else if (state === "connected" && detail !== null) {
-      run(Effect.logDebug("relay refused a message", { url, detail }))
+    } else if (state === "connected" && detail !== null && !refusing.has(url)) {
+      refusing.add(url)
+      run(Effect.logWarning(`The relay ${url} refused a message: ${detail}. If nobody can join, use another relay.`))
     }
     for (const listener of listeners) listener.relay?.(status, state === "connected" && before?.state !== "connected")
   }

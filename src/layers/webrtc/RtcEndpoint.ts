@@ -5,6 +5,7 @@
  * each endpoint has a quota of negotiations, and all endpoints share a limit and a rate.
  */
 import { Effect, FiberId } from "effect"
+import { SourceBuckets } from "../../core/admission/SourceBuckets.ts"
 import { TokenBucket } from "../../core/admission/TokenBucket.ts"
 import { WaitingRoom } from "../../core/admission/WaitingRoom.ts"
 import type { MeetingBody, Signal } from "../../protocol/Meeting.ts"
@@ -18,6 +19,8 @@ import type { RtcStream } from "./RtcStream.ts"
 
 /** Limits on incoming negotiations. A new one evicts the oldest. */
 export const offerLimits = { each: 2, all: membersMax, perSecond: 16, burst: 2 * membersMax }
+/** The rate limit on dials to one endpoint, since each costs a peer connection and several messages to every relay. */
+export const dialLimits = { perSecond: 0.2, burst: 6 }
 /** How long an endpoint counts as present after its last message. */
 const heardMs = 15_000
 /** How long a stopping node waits for its last messages to arrive. */
@@ -70,6 +73,7 @@ class RtcEndpoint implements ConnectionOwner {
     here: 0
   })
   private readonly rate: TokenBucket
+  private readonly redials = new SourceBuckets(dialLimits.perSecond, dialLimits.burst)
   private dialled = 0
 
   constructor(
@@ -100,7 +104,9 @@ class RtcEndpoint implements ConnectionOwner {
       ? "the peer is already dialling this node"
       : this.dials.size >= membersMax
       ? "too many connections are being negotiated"
-      : null
+      : this.redials.take(to, 1, this.context.nowMs())
+      ? null
+      : "dialled too often"
     if (refusal !== null) return this.after(0, () => failed(refusal))
     const connection = this.begin("offer", to, ++this.dialled)
     this.dials.set(connection, { connected, failed })

@@ -29,6 +29,8 @@ const seconds = {
   "test/broker/peerLinks.long.test.ts": 45,
   "test/broker/tls.long.test.ts": 15,
   "test/layers/webrtc/conformance.long.test.ts": 65,
+  "test/process/webrtc.long.test.ts": 60,
+  "test/browser/tabMesh.long.test.ts": 70,
   "test/browser/blackout.long.test.ts": 50,
   "test/browser/failover.test.ts": 45,
   "test/browser/failoverDemo.long.test.ts": 45,

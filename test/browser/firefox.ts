@@ -14,5 +14,10 @@ const extraPrefsFirefox = {
   "network.dns.disabled": true
 }
 
-export const launchFirefox = (): Promise<Browser> =>
-  launch({ browser: "firefox", executablePath, extraPrefsFirefox, timeout: 120_000 })
+export const launchFirefox = (preferences: object = {}): Promise<Browser> =>
+  launch({
+    browser: "firefox",
+    executablePath,
+    extraPrefsFirefox: { ...extraPrefsFirefox, ...preferences },
+    timeout: 120_000
+  })

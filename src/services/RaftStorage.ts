@@ -10,7 +10,7 @@ import { Told } from "./Told.ts"
  * - `version`: the data was written by a newer release.
  * - `locked`: another process is using it.
  * - `io`: a disk operation failed.
- * - `missing`: SQLite is not installed.
+ * - `missing`: SQLite is not installed, or the log to recover or to join was not found.
  */
 export class RaftStorageError extends Told<RaftStorageError>()("RaftStorageError", {
   reason: Schema.Literal("corrupt", "version", "locked", "io", "missing")

@@ -29,6 +29,13 @@ const inStepEntries = 64
 const inStep = (lag: ReadonlyMap<PeerId, number>): ReadonlyArray<PeerId> =>
   [...lag].filter(([, entries]) => entries <= inStepEntries).map(([peer]) => peer).sort()
 
+/** Returns an effect that gives the settings of a new room, with fresh seeds each time. */
+const openings = Effect.map(
+  Effect.all([CurrentGame, Moderator]),
+  ([game, moderator]) =>
+    Effect.map(freshSeeds(game), (seeds): Opening => moderator === null ? seeds : { ...seeds, moderator })
+)
+
 export const layer = Layer.scoped(
   GameServer,
   Effect.gen(function*() {
@@ -85,11 +92,7 @@ export const layer = Layer.scoped(
 
     // ---------------------------------------------------------------- client requests
 
-    const moderator = yield* Moderator
-    const opening = Effect.map(
-      freshSeeds(game),
-      (seeds): Opening => moderator === null ? seeds : { ...seeds, moderator }
-    )
+    const opening = yield* openings
     const nobody: ReignRef = { epoch: 0 as ReignRef["epoch"], host: self }
     const submit = (say: (reign: ReignRef) => InputMessage) =>
       Effect.flatMap(opening, (opening) => {

@@ -4,7 +4,6 @@ import * as Joining from "../../../core/voters/Joining.ts"
 import { addressOf, labelOf, shortId } from "../../../core/voters/Names.ts"
 import { GroupId, nameOf, PeerId } from "../../../protocol/Ids.ts"
 import type { Origin, Runner } from "../../../protocol/Voters.ts"
-import { ClusterStorageError } from "../../../services/ClusterStorage.ts"
 import type { Place } from "../../../services/Discovery.ts"
 import { MessageQueues } from "../../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../../services/NodeIdentity.ts"
@@ -54,8 +53,8 @@ const copied = (original: Runner) =>
   })
 
 const notFound = (unresolved: ReadonlyArray<string>) =>
-  new ClusterStorageError({
-    reason: "refused",
+  new RaftStorageError({
+    reason: "missing",
     detail: `Cannot resolve ${unresolved.join(", ")} in --storage, and no running cluster was found. `
       + "A new cluster can only be founded when all names resolve."
   })

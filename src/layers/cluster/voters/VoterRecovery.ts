@@ -7,13 +7,12 @@ import { alone } from "../../../core/raft/Recovery.ts"
 import { shortId } from "../../../core/voters/Names.ts"
 import { entryOf } from "../../../core/voters/Roster.ts"
 import type { Origin } from "../../../protocol/Voters.ts"
-import { ClusterStorageError } from "../../../services/ClusterStorage.ts"
-import type { RaftStorageService } from "../../../services/RaftStorage.ts"
+import { RaftStorageError, type RaftStorageService } from "../../../services/RaftStorage.ts"
 import * as Command from "../../raft/Command.ts"
 import * as VoterDisk from "./VoterDisk.ts"
 import { noteOf } from "./VoterLog.ts"
 
-const refuse = (detail: string) => new ClusterStorageError({ reason: "refused", detail })
+const refuse = (detail: string) => new RaftStorageError({ reason: "missing", detail })
 
 /**
  * `wanted` is the id of the cluster to recover, and `next` the new origin, whose only founder is this runner. A log that

@@ -10,6 +10,13 @@ export class IdentityError extends Told<IdentityError>()("IdentityError", {
   reason: Schema.Literal("locked", "unreadable", "unwritable", "corrupt")
 }) {}
 
+/** The first public key that a node has seen for each peer whose id is not the hash of a key. */
+export interface PinnedKeys {
+  /** The private cluster that they belong to (see `Invitation.keysOf`). */
+  readonly topic: string
+  readonly keys: ReadonlyArray<readonly [PeerId, string]>
+}
+
 export interface Identity {
   readonly peerId: PeerId
   /** The node's display name. */
@@ -27,6 +34,10 @@ export interface Identity {
    * Records an accepted reign. Call it before acting on the reign. A persistent identity is synced to disk on return.
    */
   readonly accept: (reign: Reign) => Effect.Effect<void, IdentityError>
+  /** The keys that were pinned before this start. */
+  readonly pinnedBefore?: PinnedKeys | undefined
+  /** Stores the pinned keys. Without it, they last until the node stops. */
+  readonly pin?: ((keys: PinnedKeys) => Effect.Effect<void, IdentityError>) | undefined
 }
 
 export class NodeIdentity extends Context.Tag("hostless/NodeIdentity")<NodeIdentity, Identity>() {}

@@ -36,8 +36,11 @@ export interface Peer extends
   readonly key?: string | undefined
 }
 
-/** Decides which invited nodes may link. Returns the reason to refuse a node, which is sent to it, or null. */
-export type Gate = (node: { readonly peerId: PeerId; readonly name: string; readonly key: string }) => string | null
+/**
+ * Decides which invited nodes may link, before they learn anything about this node. Returns the reason to refuse a
+ * public key, which is sent to its owner, or null.
+ */
+export type Gate = (node: { readonly key: string }) => string | null
 
 /** A peer's gate has refused this node. */
 export interface TurnedAway {

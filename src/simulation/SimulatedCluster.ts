@@ -213,7 +213,8 @@ export class SimulatedCluster {
     const { nodes, settings } = this.options
     const name = `P${slot.index - nodes + 1}.${slot.starts}`
     const cluster = settings.cluster ?? ClusterConfig.defaults.cluster
-    return new SimulatedPlayer({ ...this.shell(slot, name, this.freshId(slot)), game: this.game, cluster })
+    const { invitation } = settings
+    return new SimulatedPlayer({ ...this.shell(slot, name, this.freshId(slot)), game: this.game, cluster, invitation })
   }
 
   private shell({ clock, index }: Slot, name: string, peerId: PeerId) {

@@ -61,6 +61,7 @@ import { streamsOf, valuesOf } from "./messages.ts"
 import { bodiesOf, streamOf } from "./Mutation.ts"
 import { page } from "./page.ts"
 import { committed, followed } from "./rooms.ts"
+import { sealed } from "./sealed.ts"
 import type { Target } from "./Target.ts"
 import { codec, viewStream } from "./views.ts"
 
@@ -455,6 +456,8 @@ export const targets: ReadonlyArray<Target> = [
   frames,
   links("acceptor"),
   links("dialer"),
+  sealed("acceptor"),
+  sealed("dialer"),
   datagrams,
   endpoint,
   page,

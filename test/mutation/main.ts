@@ -13,7 +13,7 @@ import type { Task } from "./worker.ts"
 const usage = `Usage: npm run mutants -- [TEXT...] [--survey N] [--trace PREFIX] [--jobs N]
 
 Runs the mutants whose names contain one of the TEXTs, or all of them. A name starts with its suite: "cluster:",
-"runners:", "voters:", "signals:", "lab:", "raft:" or "actions:".
+"privacy:", "runners:", "voters:", "signals:", "lab:", "raft:" or "actions:".
 
   --survey N      runs N variations of each scenario and marks each: x caught, ? another finding, . no finding
   --trace PREFIX  writes the last runs to PREFIX.mutated.txt and PREFIX.unmutated.txt

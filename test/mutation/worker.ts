@@ -4,6 +4,7 @@ import { play as actions } from "../actions/bursts.ts"
 import { play as raft } from "../core/raft/mutants/play.ts"
 import { play as lab } from "../lab/mutants/play.ts"
 import { play as members } from "../members/scenarios.ts"
+import { play as privacy } from "../private/scenarios.ts"
 import { play as runners } from "../sharded/mutants/play.ts"
 import { play as signals } from "../sharded/signals/play.ts"
 import { play as voters } from "../sharded/voters/play.ts"
@@ -20,7 +21,17 @@ export interface Task {
   readonly trace: string | null
 }
 
-const plays: Readonly<Record<Suite, Play<never>>> = { cluster, members, runners, voters, signals, lab, raft, actions }
+const plays: Readonly<Record<Suite, Play<never>>> = {
+  cluster,
+  privacy,
+  members,
+  runners,
+  voters,
+  signals,
+  lab,
+  raft,
+  actions
+}
 
 const activate = (name: string | null): void => void Object.assign(globalThis, { activeMutant: name })
 

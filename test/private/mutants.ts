@@ -16,6 +16,7 @@ const mutant = (
 
 const mesh = "layers/links/LinkMesh.ts"
 const plainRelays = [
+  edit(mesh, "this.options.privacy?.judgeKey(link) ?? null", "link.session && this.options.privacy?.judgeKey(link)"),
   edit(
     mesh,
     "this.options.privacy?.handshake(role)",
@@ -105,9 +106,15 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   ),
   mutant(
     "remembering the first key of an older id",
-    "an older id needs the key that it first had",
+    "an older id needs the key that it first had, also after a restart",
     "an impostor was linked",
-    edit("layers/links/Privacy.ts", "if (!isKeyed(peerId)) this.pin(peerId, key)", "")
+    edit("layers/links/Privacy.ts", "refusal === null && !isKeyed(peerId)", "false")
+  ),
+  mutant(
+    "judging a key before the introduction",
+    "a gate closes and refuses links, and says why",
+    "a refused node got an introduction",
+    edit("layers/links/Link.ts", "this.owner.judgeKey(this)", "null")
   ),
   mutant(
     "a guest's wait in bully elections",

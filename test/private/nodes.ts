@@ -13,6 +13,7 @@ import { BeatChannel } from "../../src/services/BeatChannel.ts"
 import { ClusterConfig, type ClusterSettings } from "../../src/services/ClusterConfig.ts"
 import { Discovery, type Place } from "../../src/services/Discovery.ts"
 import { MessageQueues } from "../../src/services/MessageQueues.ts"
+import { NodeIdentity, type PinnedKeys } from "../../src/services/NodeIdentity.ts"
 import { PeerLinks } from "../../src/services/PeerLinks.ts"
 import { MessageTap, type Tap } from "../../src/services/Tracing.ts"
 
@@ -23,6 +24,8 @@ export const otherInvitation = invitationOf(2)
 export interface Options extends Partial<ClusterSettings> {
   readonly peerId?: PeerId
   readonly keyPair?: KeyPair
+  /** Stands in for the node's data directory. */
+  readonly disk?: { pinned?: PinnedKeys }
   readonly gameVersion?: number
   /** Addresses to dial although nothing announces them. */
   readonly dials?: ReadonlyArray<Place>
@@ -31,7 +34,7 @@ export interface Options extends Partial<ClusterSettings> {
 
 /** A node's links, discovery and heartbeat channel, and nothing above them. It has `invitation` by default. */
 export const linksNode = Effect.fnUntraced(function*(lan: VirtualLan, rank: number, options: Options = {}) {
-  const { dials = [], gameVersion = 1, keyPair, peerId = peerIdOf(rank), tap = null, ...settings } = options
+  const { dials = [], disk = {}, gameVersion = 1, keyPair, peerId = peerIdOf(rank), tap = null, ...settings } = options
   const places = Stream.repeat(Stream.fromIterable(dials), Schedule.spaced(1_000))
   const discovery = Layer.effect(Discovery, Effect.map(Discovery, (service) => ({ ...service, places })))
   const context = yield* Layer.build(lan.links.pipe(
@@ -39,7 +42,11 @@ export const linksNode = Effect.fnUntraced(function*(lan: VirtualLan, rank: numb
     Layer.provideMerge(Layer.mergeAll(
       Layer.fresh(MessageQueuesBounded.layer),
       Layer.succeed(MessageTap, tap),
-      NodeIdentityFixed.layer({ peerId, keyPair }),
+      Layer.succeed(NodeIdentity, {
+        ...NodeIdentityFixed.make({ peerId, keyPair }),
+        pinnedBefore: disk.pinned,
+        pin: (keys) => Effect.sync(() => void (disk.pinned = keys))
+      }),
       ClusterConfig.layer({ invitation, ...settings }),
       Application.layer({ name: "none", version: gameVersion })
     ))

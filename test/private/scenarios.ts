@@ -1,5 +1,5 @@
 /** The promises of a private cluster. Each scenario runs real nodes in virtual time, and throws if one is broken. */
-import { Effect, Exit, Logger, LogLevel, Redacted, Scope } from "effect"
+import { Effect, Logger, LogLevel, Redacted, type Scope } from "effect"
 import { strict as assert } from "node:assert"
 import { NoiseHandshake } from "../../src/core/noise/Handshake.ts"
 import { idOfKey } from "../../src/core/noise/KeyedId.ts"
@@ -279,15 +279,14 @@ export const scenarios = {
     assert.equal((yield* member.links.peers)[0]!.key, Buffer.from(owner.keyPair.publicKey).toString("hex"))
   }),
 
-  "an older id needs the key that it first had": Effect.gen(function*() {
+  "an older id needs the key that it first had, also after a restart": Effect.gen(function*() {
     const lan = yield* VirtualLan.make()
-    const member = yield* linksNode(lan, 1)
+    const disk = {}
     const linksWith = Effect.fnUntraced(function*(key: number) {
-      const scope = yield* Scope.make()
-      yield* Scope.extend(linksNode(lan, 2, { keyPair: keyPair(key) }), scope)
-      yield* Effect.sleep(3_000)
-      return yield* Effect.ensuring(member.peerIds, Effect.zipRight(Scope.close(scope, Exit.void), Effect.sleep(100)))
-    })
+      const member = yield* linksNode(lan, 1, { disk })
+      yield* linksNode(lan, 2, { keyPair: keyPair(key) })
+      return yield* Effect.delay(member.peerIds, 200)
+    }, Effect.scoped)
     assert.deepEqual(yield* linksWith(1), [peerIdOf(2)])
     assert.deepEqual(yield* linksWith(2), [], "an impostor was linked")
     assert.deepEqual(yield* linksWith(1), [peerIdOf(2)])
@@ -299,7 +298,14 @@ export const scenarios = {
     const refusals: Array<TurnedAway> = []
     yield* b.links.admission!.watchTurnedAway((refusal) => Effect.sync(() => refusals.push(refusal)))
     yield* a.links.admission!.guard(({ key }) => key === b.links.admission!.key ? "locked" : null)
+    const sent = capture(lan)
     yield* Effect.sleep(3_000)
+    // An introduction is padded to more than 1,460 bytes.
+    assert.ok(
+      sent.every(({ bytes, from }) => from !== a.peerId || bytes.length < 1_000),
+      "a refused node got an introduction"
+    )
+    assert.ok(refusals.length > 1)
     assert.deepEqual([yield* a.peerIds, refusals[0]], [[], { key: a.links.admission!.key, detail: "locked" }])
     yield* a.links.admission!.guard(() => null)
     yield* Effect.sleep(3_000)

@@ -34,6 +34,16 @@ describe("a simulation", () => {
     assert.notDeepEqual(other, first)
   })
 
+  it("of a private cluster is encrypted, and identical for the same seed", () => {
+    const [first, again] = [1, 2].map(() =>
+      linesOf(settings({ private: true, nodes: 3, durationMs: 1_500, mode: "safety" }))
+    )
+    assert.deepStrictEqual(again, first)
+    const frames = first!.filter((line) => line.includes("  frame "))
+    assert.isAbove(frames.length, 20)
+    assert.isEmpty(frames.filter((line) => !line.endsWith("encrypted bytes)")))
+  })
+
   it("has the same fingerprint each time", () => {
     const silent = Simulation.run(settings())
     assert.strictEqual(Simulation.run(settings()).fingerprint, silent.fingerprint)

@@ -18,13 +18,16 @@ export const fileName = "identity.json"
 /** A larger file was not written by hostless. */
 const fileBytesMax = 64 * 1024
 
+const Key = Schema.String.pipe(Schema.pattern(/^[0-9a-f]{64}$/))
+
 const Kept = Schema.Struct({
   hostless: Schema.Literal(1),
   peerId: PeerId,
   incarnation: Count,
   reign: Schema.NullOr(Reign),
   /** The X25519 secret key. Earlier releases stored none. */
-  secretKey: Schema.optionalWith(Schema.String.pipe(Schema.pattern(/^[0-9a-f]{64}$/)), { exact: true })
+  secretKey: Schema.optional(Key),
+  pinned: Schema.optional(Schema.Struct({ topic: Schema.String, keys: Schema.Array(Schema.Tuple(PeerId, Key)) }))
 })
 type Kept = typeof Kept.Type
 
@@ -120,7 +123,10 @@ const make = Effect.fnUntraced(function*(
     name: name ?? defaultName(kept.peerId),
     incarnation: kept.incarnation,
     acceptedBefore: before?.reign ?? null,
-    accept: (reign) => oneAtATime.withPermits(1)(Effect.uninterruptible(accept(reign)))
+    accept: (reign) => oneAtATime.withPermits(1)(Effect.uninterruptible(accept(reign))),
+    pinnedBefore: before?.pinned,
+    pin: (pinned) =>
+      oneAtATime.withPermits(1)(Effect.uninterruptible(Effect.suspend(() => save(kept = { ...kept, pinned }))))
   }
 })
 

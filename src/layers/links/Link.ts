@@ -59,6 +59,8 @@ export type DialOutcome =
 /** The callbacks from a link to its mesh. */
 export interface LinkOwner {
   readonly judge: (link: Link, other: Introduction, stage: "hello" | "welcome" | "confirm") => Refusal | null
+  /** Judges the key that the other end has proved in the Noise handshake. */
+  readonly judgeKey: (link: Link) => Refusal | null
   readonly encode: (message: HandshakeMessage) => Uint8Array
   readonly sent: (link: Link, offered: Offered) => boolean
   readonly up: (link: Link, other: Introduction, say: HandshakeMessage | null) => void
@@ -119,7 +121,10 @@ export class Link implements LinkEnd {
         return this.phase !== "over"
       },
       hint: (body) => this.hint(body),
-      wake: () => this.wire.wake()
+      progressed: () => {
+        this.proceed()
+        return this.phase !== "over"
+      }
     })
     this.outbox = this.sealed?.outbox ?? outbox
     this.numbers.sent = firstNumber(me)
@@ -129,6 +134,14 @@ export class Link implements LinkEnd {
   /** The result of the Noise handshake. Null before it has finished, and in an open cluster. */
   get session(): Session | null {
     return this.sealed?.session ?? null
+  }
+
+  /** Sends this side's next step before the introductions. A dialer introduces itself only to an admitted key. */
+  proceed(): void {
+    if (this.sealed !== null && this.session === null) return this.wire.wake()
+    const refusal = this.owner.judgeKey(this)
+    if (refusal !== null) this.owner.refused(this, refusal, true)
+    else if (this.role === "dialer") this.say(this.handshake.hello())
   }
 
   /** Queues a frame for the wire, and reports to the owner whether the outbox accepted it. */

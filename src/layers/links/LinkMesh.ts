@@ -155,7 +155,7 @@ export class LinkMesh implements LinkOwner {
       this.counters.framesRejected += 1
       this.drop(oldest, "too many connections without a handshake", "destroy")
     }
-    if (role === "dialer") link.say(link.handshake.hello())
+    if (role === "dialer") link.proceed()
     return link
   }
 
@@ -235,6 +235,10 @@ export class LinkMesh implements LinkOwner {
   }
 
   // ------------------------------------------------------------------------------------------------ the link's owner
+
+  judgeKey(link: Link): Refusal | null {
+    return this.options.privacy?.judgeKey(link) ?? null
+  }
 
   judge(link: Link, other: Introduction, stage: Stage): Refusal | null {
     const barred = this.options.privacy?.judge(link, other) ?? null
@@ -552,7 +556,7 @@ export const make = Effect.fnUntraced(function*(options: MeshOptions) {
   }
   const { links: perAddressMax } = yield* AddressLimits
   const affiliation = yield* Affiliation
-  const [privacy, otherProtocols] = [yield* Privacy.make, yield* OtherProtocols.ofNode]
+  const [privacy, otherProtocols] = [yield* Privacy.make(run), yield* OtherProtocols.ofNode]
   const mesh = new LinkMesh(
     { perAddressMax, affiliation, privacy, tap: yield* MessageTap, otherProtocols, ...options },
     me,

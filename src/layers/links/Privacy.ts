@@ -16,8 +16,8 @@ import type { Refusal, Role } from "./LinkProtocol.ts"
 
 /** It names no protocol version, so that nodes of different versions can still explain the mismatch to each other. */
 const prologue = new TextEncoder().encode("hostless link")
-/** The number of ids whose first key is remembered. */
-const pinsMax = 4_096
+/** The number of ids whose first key is remembered. They fit in an identity file. */
+const pinsMax = 256
 /** Starts the detail of a refusal by a gate. */
 const notAdmitted = "not admitted: "
 
@@ -26,8 +26,6 @@ export const keyOf = (link: Link): string => Encoding.encodeHex(link.session!.re
 
 export class Privacy {
   private gate: Gate = () => null
-  /** The first key seen for each id that is not the hash of a key, least recently seen first. */
-  private readonly pins = new Map<PeerId, string>()
   private readonly turnedAway = new Subscribers<TurnedAway>("refusals", 64, "sliding")
   private readonly key: string
 
@@ -35,7 +33,11 @@ export class Privacy {
     private readonly self: PeerId,
     private readonly keyPair: KeyPair,
     private readonly psk: Uint8Array,
-    private readonly randomBytes: (length: number) => Uint8Array
+    private readonly randomBytes: (length: number) => Uint8Array,
+    /** The first key seen for each id that is not the hash of a key, least recently seen first. */
+    private readonly pins: Map<PeerId, string>,
+    /** Called when `pins` has gained an id. */
+    private readonly pinned: () => void
   ) {
     this.key = Encoding.encodeHex(keyPair.publicKey)
   }
@@ -43,6 +45,12 @@ export class Privacy {
   handshake(role: Role): NoiseHandshake {
     const { keyPair, psk, randomBytes } = this
     return new NoiseHandshake({ isInitiator: role === "dialer", keyPair, prologue, psk, randomBytes })
+  }
+
+  judgeKey(link: Link): Refusal | null {
+    const key = keyOf(link)
+    const reason = key === this.key ? null : this.gate({ key })
+    return reason === null ? null : { reason: "settings", detail: notAdmitted + reason }
   }
 
   /** Returns the reason to refuse the node that introduced itself on this link, or null. */
@@ -55,10 +63,9 @@ export class Privacy {
       const detail = `the id ${peerId} belongs to another key; start ${name} with a new data directory`
       return { reason: "settings", detail }
     }
-    const reason = peerId === this.self ? null : this.gate({ peerId, name, key })
-    if (reason !== null) return { reason: "settings", detail: notAdmitted + reason }
-    if (!isKeyed(peerId)) this.pin(peerId, key)
-    return null
+    const refusal = this.judgeKey(link)
+    if (refusal === null && !isKeyed(peerId)) this.pin(peerId, key)
+    return refusal
   }
 
   /** Takes a refusal that a peer has sent. */
@@ -84,9 +91,10 @@ export class Privacy {
   }
 
   private pin(peerId: PeerId, key: string): void {
-    this.pins.delete(peerId)
+    const wasKnown = this.pins.delete(peerId)
     this.pins.set(peerId, key)
     if (this.pins.size > pinsMax) this.pins.delete(this.pins.keys().next().value!)
+    if (!wasKnown) this.pinned()
   }
 }
 
@@ -106,11 +114,17 @@ export const warnIfNobodyFound = (links: Links): Effect.Effect<void> =>
   )
 
 /** Undefined in an open cluster. */
-export const make: Effect.Effect<Privacy | undefined, never, ClusterConfig | NodeIdentity> = Effect.gen(function*() {
+export const make = Effect.fnUntraced(function*(
+  fork: (effect: Effect.Effect<void>) => void
+): Effect.fn.Return<Privacy | undefined, never, ClusterConfig | NodeIdentity> {
   const { invitation } = yield* ClusterConfig
   if (invitation === undefined) return undefined
-  const { keyPair, peerId } = yield* NodeIdentity
-  const { links } = Invitation.keysOf(invitation)
+  const { keyPair, peerId, pinnedBefore, pin } = yield* NodeIdentity
+  const { links, topic } = Invitation.keysOf(invitation)
   const own = keyPair ?? keyPairOf(Invitation.deriveKey(links, `node key ${peerId}`))
-  return new Privacy(peerId, own, links, yield* SecureRandom)
+  const pins = new Map(pinnedBefore?.topic === topic ? pinnedBefore.keys : [])
+  const store = Effect.suspend(() => pin?.({ topic, keys: [...pins] }) ?? Effect.void).pipe(
+    Effect.catchAll(({ detail }) => Effect.logWarning(detail))
+  )
+  return new Privacy(peerId, own, links, yield* SecureRandom, pins, () => fork(store))
 })

@@ -38,8 +38,8 @@ export interface Opened {
   /** The next bytes of the stream. Returns false if the link has ended. */
   readonly stream: (bytes: Uint8Array) => boolean
   readonly hint: (body: Uint8Array) => void
-  /** There are records to send. */
-  readonly wake: () => void
+  /** A handshake message has been read, and there may be records to send. Returns false if the link has ended. */
+  readonly progressed: () => boolean
 }
 
 interface Ciphers {
@@ -105,7 +105,7 @@ export class SealedLink {
   }
 
   /** The handshake's messages carry no payload, so a replayed first message has no effect on the mesh. */
-  private shake(message: Uint8Array): true {
+  private shake(message: Uint8Array): boolean {
     const { handshake } = this
     if (handshake.read(message) === null) throw new FrameError("the other side does not have this invitation")
     if (handshake.session === null) {
@@ -123,8 +123,7 @@ export class SealedLink {
         hints: new DatagramCipher(this.session, "hints")
       }
     }
-    if (this.unsent !== null) this.opened.wake()
-    return true
+    return this.opened.progressed()
   }
 
   private takeAll(): ReadonlyArray<Uint8Array> {

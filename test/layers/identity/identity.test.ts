@@ -139,6 +139,15 @@ describe("a stored identity", () => {
       assert.deepStrictEqual((yield* start(path)).keyPair!.publicKey, first.keyPair!.publicKey)
     }))
 
+  it.scopedLive("keeps the keys that it has pinned", () =>
+    Effect.gen(function*() {
+      const path = yield* directory
+      const [first, pinned] = [yield* start(path), { topic: "t", keys: [[idOf(1), "ab".repeat(32)] as const] }]
+      yield* Effect.all([first.pin!(pinned), first.accept(reign(1))], { concurrency: 2 })
+      yield* first.stop
+      assert.deepInclude(yield* start(path), { pinnedBefore: pinned, acceptedBefore: reign(1) })
+    }))
+
   it.scopedLive("has the reign on disk when accept returns, and never regresses", () =>
     Effect.gen(function*() {
       const path = yield* directory

@@ -6,12 +6,14 @@ import { parseArgs } from "node:util"
 import { deadLinks } from "./deadLinks.js"
 import { built, root } from "./documents.js"
 
-const help = `Usage: npm run site [-- --base PATH]
+const help = `Usage: npm run site [-- --base PATH --relay URL --stun URL]
 
-Builds the guide, the tutorial, the API reference and the lab into site/dist, and fails on a dead link.
+Builds the guide, the tutorial, the API reference, the lab and the games into site/dist, and fails on a dead link.
 Run "npm ci --prefix site" and "npm run build" first. The build needs no network.
 
   --base PATH  the path under which the site will be served, such as /hostless/ (default: /)
+  --relay URL  a relay for the games of "Play now"; repeatable (default: none, so only tabs of one browser can play)
+  --stun URL   a STUN server for those games; repeatable (default: none)
   --help       show this help`
 
 const needs = {
@@ -21,7 +23,14 @@ const needs = {
 }
 
 const main = async () => {
-  const { values } = parseArgs({ options: { base: { type: "string" }, help: { type: "boolean", short: "h" } } })
+  const { values } = parseArgs({
+    options: {
+      base: { type: "string" },
+      relay: { type: "string", multiple: true },
+      stun: { type: "string", multiple: true },
+      help: { type: "boolean", short: "h" }
+    }
+  })
   if (values.help) return console.log(help)
   const { base = "/" } = values
   if (!/^\/(?:[\w.~-]+\/)*$/.test(base)) throw new Error("--base must begin and end with a slash, as in /hostless/.")
@@ -31,7 +40,7 @@ const main = async () => {
   // Imported late, so that --help and the checks above work with nothing installed.
   const { stage } = await import("./stage.js")
   const { build } = await import("vitepress")
-  stage()
+  stage({ relays: values.relay ?? [], stun: values.stun ?? [] })
   process.env["SITE_BASE"] = base
   await build(import.meta.dirname)
   const dead = deadLinks(built, base)

@@ -4,6 +4,7 @@ import { dirname, join, posix } from "node:path"
 import { withExcerpts } from "../bin/excerpts.js"
 import { apiPages } from "./api/pages.js"
 import { documents, pageOf, root, staged } from "./documents.js"
+import { buildGames, playNowPage } from "./playNow.js"
 import { sourcePage } from "./sourcePage.js"
 
 /** @param {string} path @param {string} text */
@@ -42,11 +43,14 @@ const markdownOf = (document) => {
   })
 }
 
-export const stage = () => {
+/** @param {import("./playNow.js").Servers} servers */
+export const stage = (servers) => {
   rmSync(staged, { recursive: true, force: true })
   write("index.md", readFileSync(join(root, "site/home.md"), "utf8"))
   for (const document of documents) write(pageOf(document), markdownOf(document))
   for (const { name, markdown } of apiPages()) write(`api/${name}.md`, markdown)
+  write("play-now.md", playNowPage(servers))
+  buildGames(join(staged, "public/play"), servers)
   publish("docs/images", "images")
   publish("dist/lab", "lab")
   publish("src/web/app/public/icon.svg", "icon.svg")

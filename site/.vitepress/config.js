@@ -23,6 +23,7 @@ export default defineConfig({
   themeConfig: {
     logo: { src: "/icon.svg", alt: "" },
     nav: [
+      { text: "Play now", link: "/play-now" },
       { text: "Guide", link: "/guide/overview", activeMatch: "^/(guide|project)/" },
       { text: "Tutorial", link: "/tutorial/", activeMatch: "^/tutorial/" },
       { text: "API", link: "/api/", activeMatch: "^/api/" },

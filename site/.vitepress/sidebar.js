@@ -12,7 +12,7 @@ const sidebars = {
   "/tutorial/": { "Tutorial": ["tutorial/index.md", "tutorial/"] },
   "/api/": { "API": ["api/index.md", "api/"] },
   "/": {
-    "Start": guide("overview", "getting-started", "lab", "guarantees", "performance"),
+    "Start": guide("overview", "getting-started", "play-in-tabs", "lab", "guarantees", "performance"),
     "Build": guide(
       "write-your-own-game",
       "browser-client",
@@ -56,7 +56,9 @@ const itemOf = (page) => ({
 })
 
 export const sidebar = () => {
-  const left = new Set(filesBelow(staged, ".").filter((path) => path.endsWith(".md") && path !== "index.md"))
+  const left = new Set(
+    filesBelow(staged, ".").filter((path) => path.endsWith(".md") && !["index.md", "play-now.md"].includes(path))
+  )
   const take = (/** @type {string} */ start) => [...left].filter((page) => page.startsWith(start) && left.delete(page))
   return Object.fromEntries(
     Object.entries(sidebars).map(([path, groups]) => [

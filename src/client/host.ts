@@ -87,10 +87,10 @@ export const host = async <G extends AnyGame>(options: HostOptions<G>): Promise<
     await node.until((stage) => stage === "playing")
     const room = await connect({ ...options, transport: node.transport, storage: node.storage })
     room.subscribe(() => room.connection.status === "closed" && node.stop())
-    node.onStatus(({ stage }) => stage === "stopped" && room.close())
+    node.onStatus(({ stage }) => (stage === "stopped" || stage === "refused") && room.close())
     const recover = async (): Promise<void> => {
-      const problem = await node.order({ what: "recover", body: "" })
-      if (problem !== null) throw new ClientError("invalid", problem)
+      const { isDone, text } = await node.recover()
+      if (!isDone) throw new ClientError("invalid", text)
     }
     return Object.assign(room, { link: node.link, recover })
   } catch (error) {

@@ -53,6 +53,27 @@ describe.skipIf(findChromium() === null)("tabs (skipped without Chromium)", () =
     figure(`longest pause with the host ${fault}, p50`, gapsMs.sort((a, b) => a - b)[Math.floor(trials / 2)]!)
   })
 
+  test("eight tabs share one history", async () => {
+    const { players } = await gather(8)
+    const before = players.map(latest)
+    await until("300 ticks", () => players.every((one, at) => latest(one).tick >= before[at]!.tick + 300))
+    const rates = players.map(latest).map(({ atMs, tick }, at) =>
+      1_000 * (tick - before[at]!.tick) / (atMs - before[at]!.atMs)
+    )
+    figure("ticks per second in the slowest of eight tabs", Math.min(...rates), "Hz")
+    checkHistory(players)
+  })
+
+  test("all tabs close, and the first to return continues the match for the others", async () => {
+    const { link, open, players } = await gather(2)
+    // The last tab to close holds the end of the match, and is the first whose slot is reused.
+    for (const { tab } of players) await tab.page.close()
+    const [ada, bo] = players as [Player, Player]
+    await playing([await open(link, {}, bo)])
+    await playing([bo, await open(link, {}, ada)])
+    checkHistory(players)
+  })
+
   test("a hidden tab on a computer keeps hosting although its timers are throttled", async () => {
     const { players } = await gather(2)
     const [host] = players as [Player, Player]

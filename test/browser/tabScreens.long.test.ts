@@ -6,10 +6,23 @@ import { join } from "node:path"
 import type { Page } from "playwright-core"
 import { describe, test } from "vitest"
 import * as Invitation from "../../src/protocol/Invitation.ts"
+import { english } from "../../src/web/app/words/English.ts"
 import { root } from "../process/commands.ts"
 import { barriers } from "./axe.ts"
+import { join as sitDown, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
-import { buildSite, card, configure, entered, press, serveStatic, startBrowser, startGame, startRelay } from "./tabs.ts"
+import {
+  buildSite,
+  card,
+  configure,
+  entered,
+  insecureHost,
+  press,
+  serveStatic,
+  startBrowser,
+  startGame,
+  startRelay
+} from "./tabs.ts"
 
 const screens = { desktop: { width: 1280, height: 800 }, phone: { width: 375, height: 667 } }
 
@@ -34,7 +47,7 @@ const unusedLink = (url: string): string => `${url}#join=${Redacted.value(Invita
 
 describe.skipIf(findChromium() === null)("a static site's screens (skipped without Chromium)", () => {
   test("start, invite, and explain why a player cannot connect", async () => {
-    const url = await serveStatic(await buildSite("gather", "--relay", (await startRelay()).url))
+    const url = await serveStatic(await buildSite("gather", "--relay", (await startRelay()).url), insecureHost)
     const open = await startBrowser()
     const { page } = await open(url)
     await show(page, "start")
@@ -61,9 +74,12 @@ describe.skipIf(findChromium() === null)("a static site's screens (skipped witho
     const open = await startBrowser()
     const { page } = await open(await serveStatic(await buildSite("gather")))
     await show(page, "start", "start-without-relay")
-    const link = await startGame(page)
-    await press(page, "Invite")
+    await press(page, "Start a game")
     await show(page, "invitation", "invitation-without-relay")
+    await press(page, "Continue")
+    await entered(page)
+    await until(page, ({ view }) => view)
+    const link = page.url()
     // The guest takes its own slot while the founder's is locked, and cannot find it until the founder has gone.
     const deaf =
       "if (!sessionStorage.heard) BroadcastChannel.prototype.postMessage = BroadcastChannel.prototype.addEventListener = () => {}; sessionStorage.heard = 1"
@@ -76,6 +92,22 @@ describe.skipIf(findChromium() === null)("a static site's screens (skipped witho
     assert.equal(await guest.evaluate("__hostless.view"), null)
     await open(link)
     await entered(guest)
+  })
+
+  test("the moderator's lock survives a reload, and a removed tab is told", async () => {
+    const open = await startBrowser()
+    const { page } = await open(await serveStatic(await buildSite("gather")))
+    const link = await startGame(page)
+    await sitDown(page)
+    const { page: guest } = await open(link)
+    await entered(guest)
+    await press(page, english.members.open)
+    await press(page, english.charge.remove)
+    await press(page, english.members.removeForSure)
+    await show(guest, "refused")
+    await page.reload()
+    await entered(page)
+    await card((await open(link)).page, "refused")
   })
 
   test("name a dead relay, a damaged link and a damaged site, in the player's language", async () => {

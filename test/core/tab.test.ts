@@ -4,7 +4,7 @@ import { connectMs, type Facts, searchMs, stageOf } from "../../src/core/tab/Joi
 import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
 
 describe("the stage of joining", () => {
-  const none: Facts = { relays: [], heard: 0, failed: 0, linked: 0, hasHost: false, isRefused: false, majority: null }
+  const none: Facts = { relays: [], heard: 0, failed: 0, linked: 0, hasHost: false, majority: null }
   const majority = { open: 1, needed: 2, of: 3 }
   it.each<[Partial<Facts>, string]>([
     [{}, "searching nobody nobody"],
@@ -15,7 +15,6 @@ describe("the stage of joining", () => {
     [{ heard: 1, linked: 1 }, "syncing nobody nobody"],
     [{ heard: 2, linked: 1, failed: 1 }, "connecting unreachable unreachable"],
     [{ majority }, "searching no-majority no-majority"],
-    [{ heard: 1, isRefused: true }, "refused refused refused"],
     [{ relays: [{ state: "failed" }], hasHost: true }, "playing playing playing"]
   ])("with %j is, over time: %s", (facts, stages) => {
     assert.equal([0, searchMs, connectMs].map((ms) => stageOf({ ...none, ...facts }, ms)).join(" "), stages)

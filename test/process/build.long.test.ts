@@ -40,9 +40,15 @@ test("names no server by default, and replaces only its own earlier build", asyn
 })
 
 test("warns that private views hide nothing", async () => {
-  const secret = "PrivateView: Schema.Int, privateView: (state) => state.hash, view:"
+  const secret =
+    "PrivateView: Schema.Int, privateView: (state) => state.hash, View: Schema.Int, view: (state) => state.tick"
   const out = temporaryDirectory()
-  const { code, stderr } = await run(["build", gameFile(ledger.replace("view:", secret)), "--out", out])
+  const { code, stderr } = await run([
+    "build",
+    gameFile(ledger.replace("view: (state) => state", secret)),
+    "--out",
+    out
+  ])
   assert.equal(code, 0, stderr)
   assert.match(stderr, /ledger has private views, but they hide nothing here/)
   figure("the Worker of a user's game", workerBytes(out) / 1_000, "KB")

@@ -15,10 +15,16 @@ export interface Start {
   readonly bridge: MessagePort
 }
 
-/** An operator's request. `body` is the JSON that the route of the same name takes on a Node process. */
+/** An operator's request. `path` and `body` are those of the HTTP request to a Node process. */
 export interface Order {
-  readonly what: string
+  readonly path: string
   readonly body: string
+}
+
+/** `text` is the result as JSON, or the reason why the order failed. */
+export interface Answer {
+  readonly isDone: boolean
+  readonly text: string
 }
 
 export type ToWorker =
@@ -26,7 +32,7 @@ export type ToWorker =
   | { readonly _tag: "tab"; readonly tab: TabState }
   /** A client's connection. It carries `PortMessage`s. */
   | { readonly _tag: "client"; readonly port: MessagePort }
-  /** The port receives null, or the reason why the order failed. */
+  /** The port receives the `Answer`. */
   | Order & { readonly _tag: "order"; readonly port: MessagePort }
   /** Hand over, save and stop. */
   | { readonly _tag: "stop" }
@@ -34,7 +40,7 @@ export type ToWorker =
 export type FromWorker =
   /** Sent once the node runs, and on every change. `isSaved` is false if the browser denies access to its storage. */
   | { readonly _tag: "facts"; readonly facts: Facts; readonly isSaved: boolean }
-  | { readonly _tag: "stopped"; readonly failure: string | null }
+  | { readonly _tag: "stopped"; readonly failure: string | null; readonly isRefused: boolean }
 
 /** The node sends `open` first. The client echoes `ping`. Either may send `close`. */
 export type PortMessage = Uint8Array | "open" | "ping" | "close"

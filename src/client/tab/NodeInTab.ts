@@ -8,7 +8,7 @@ import { ClientError } from "../ClientError.ts"
 import { Listeners } from "../Listeners.ts"
 import type { Endpoint, Transport } from "../Transport.ts"
 import * as Link from "./Link.ts"
-import { type FromWorker, listen, type Order, type ToWorker } from "./Messages.ts"
+import { type Answer, type FromWorker, listen, type Order, type ToWorker } from "./Messages.ts"
 import { portEndpoint } from "./PortEndpoint.ts"
 import * as Slots from "./Slots.ts"
 
@@ -28,8 +28,8 @@ export interface Setup extends SiteSettings {
 
 /** How far a tab has got in joining its game. */
 export interface TabStatus {
-  /** `stopped` is final. */
-  readonly stage: Stage | "starting" | "stopped"
+  /** `stopped` is final, and so is `refused`: the moderator has locked the game or removed this tab. */
+  readonly stage: Stage | "starting" | "stopped" | "refused"
   /** Set in the stage `no-majority`. */
   readonly majority: Majority | null
   /** Why the node has stopped, unless it was closed. */
@@ -116,17 +116,21 @@ export class NodeInTab {
   until(isReached: (stage: TabStatus["stage"]) => boolean): Promise<void> {
     return new Promise((resolve, reject) =>
       this.onStatus(({ failure, stage }) => {
-        if (stage !== "stopped") return isReached(stage) && resolve()
+        if (!this.running.signal.aborted) return isReached(stage) && resolve()
         reject(new ClientError(failure === null ? "cancelled" : "unreachable", failure ?? "The node was closed."))
       })
     )
   }
 
-  /** Resolves to null, or to the reason why the order failed. */
-  order(order: Order): Promise<string | null> {
+  order(order: Order): Promise<Answer> {
     const { port1, port2: port } = new MessageChannel()
     this.post({ _tag: "order", ...order, port }, port)
-    return new Promise<string | null>((resolve) => listen(port1, resolve)).finally(() => port1.close())
+    return new Promise<Answer>((resolve) => listen(port1, resolve)).finally(() => port1.close())
+  }
+
+  /** Continues a committed game without its closed tabs. */
+  recover(): Promise<Answer> {
+    return this.order({ path: "api/recover", body: "" })
   }
 
   /** Hands over if this tab is the host, and stops the node. */
@@ -140,7 +144,7 @@ export class NodeInTab {
   }
 
   private hear(message: FromWorker): void {
-    if (message._tag === "stopped") return this.end(message.failure)
+    if (message._tag === "stopped") return this.end(message.failure, message.isRefused ? "refused" : "stopped")
     if (this.facts?.hasHost === true) this.hostedAtMs = performance.now()
     this.facts = message.facts
     this.refresh(message.isSaved)
@@ -152,10 +156,10 @@ export class NodeInTab {
     this.report({ stage, majority: stage === "no-majority" ? this.facts.majority : null, failure: null, isSaved })
   }
 
-  private end(failure: string | null): void {
+  private end(failure: string | null, stage: "stopped" | "refused" = "stopped"): void {
     if (this.running.signal.aborted) return
     this.running.abort()
-    this.report({ ...this.status, stage: "stopped", majority: null, failure })
+    this.report({ ...this.status, stage, majority: null, failure })
   }
 
   private report(status: TabStatus): void {

@@ -6,7 +6,6 @@
  * - `no-relay`: none of the relays can be reached.
  * - `nobody`: no host is in the game.
  * - `unreachable`: players were found, but cannot be connected to.
- * - `refused`: the game is locked, or this tab was removed from it.
  * - `no-majority`: too few of a committed game's nodes are open.
  */
 export type Stage =
@@ -18,7 +17,6 @@ export type Stage =
   | "no-relay"
   | "nobody"
   | "unreachable"
-  | "refused"
   | "no-majority"
 
 /** How many of a committed game's nodes are open, how many it needs, and how many it has. */
@@ -35,7 +33,6 @@ export interface Facts {
   readonly failed: number
   readonly linked: number
   readonly hasHost: boolean
-  readonly isRefused: boolean
   /** Null unless the game waits for a majority. */
   readonly majority: Majority | null
 }
@@ -48,7 +45,6 @@ export const connectMs = 20_000
 /** `waitedMs` is how long the tab has been without a host. */
 export const stageOf = (facts: Facts, waitedMs: number): Stage => {
   const { failed, heard, linked, majority, relays } = facts
-  if (facts.isRefused) return "refused"
   if (facts.hasHost) return "playing"
   const isLate = waitedMs >= searchMs
   if (majority !== null && isLate) return "no-majority"

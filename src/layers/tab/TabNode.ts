@@ -24,6 +24,7 @@ import { put, type Store } from "./Store.ts"
 import * as StoredDisk from "./StoredDisk.ts"
 import * as StoredGroup from "./StoredGroup.ts"
 import * as StoredIdentity from "./StoredIdentity.ts"
+import * as StoredMembers from "./StoredMembers.ts"
 
 export interface Options<E> {
   readonly game: AnyGame
@@ -92,6 +93,7 @@ export const layer = <E>({ game, invitation, isFounder, label, store, timeouts, 
       CurrentGame.layer(game),
       Layer.succeed(NodeIdentity, identity),
       Layer.succeed(Moderator, moderator),
+      StoredMembers.layer(store),
       Layer.fresh(Organs.layer)
     )
     const stored = isCommitted

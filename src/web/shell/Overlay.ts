@@ -58,14 +58,19 @@ export class Overlay {
   show(card: Card | null): void {
     this.card = card
     if (card === null) return this.dialog.close()
-    this.dialog.className = card.dismiss === undefined ? "opaque" : ""
+    // A card that replaces another keeps its background, because the page below may not be ready.
+    if (!this.dialog.open || card.dismiss === undefined) {
+      this.dialog.className = card.dismiss === undefined
+        ? "opaque"
+        : ""
+    }
     this.dialog.dataset["card"] = card.name
     const title = element("h1", { id: "title" }, card.title)
     title.style.setProperty("--letters", String(card.title.length))
     this.dialog.replaceChildren(element("section", {}, title, ...card.content))
     if (!this.dialog.open) this.dialog.showModal()
     const first = this.dialog.querySelector<HTMLElement>(".primary") ?? this.dialog
-    first.focus({ preventScroll: true })
+    first.focus({ preventScroll: true, focusVisible: false } as FocusOptions)
   }
 
   /** Adds a control that stays on the page. */

@@ -33,6 +33,7 @@ const qrCode = (link: string): HTMLElement => {
 }
 
 export const invitation = (link: string, hasRelay: boolean, isSaved: boolean, dismiss: () => void): Card => {
+  const isShareable = hasRelay && !/^(?:localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname)
   const field = element("input", { readOnly: true, value: link })
   field.setAttribute("aria-label", words.link)
   const copy = (pressed: HTMLElement): void => {
@@ -45,12 +46,12 @@ export const invitation = (link: string, hasRelay: boolean, isSaved: boolean, di
     title: words.inviteTitle,
     dismiss,
     content: [
-      hasRelay ? text(words.share) : text(words.onlyHere, "note"),
-      hasRelay && qrCode(link),
+      isShareable ? text(words.share) : text(hasRelay ? words.onlyThisComputer : words.onlyHere, "note"),
+      isShareable && qrCode(link),
       element("div", { className: "link" }, field, button("secondary", words.copy, copy)),
       !isSaved && text(words.notSaved, "note"),
       actions(
-        hasRelay
+        isShareable
           ? "share" in navigator &&
             button("secondary", words.send, () => navigator.share({ url: link }).catch(() => {}))
           : button("secondary", words.openWindow, () => open(link, "_blank", "noopener,width=900,height=700")),
@@ -75,7 +76,7 @@ export const progress = (current: Step, hasRelay: boolean): Card => {
   return { name: "joining", title: words.joining, content: [element("ol", {}, ...rows)] }
 }
 
-export const problem = (name: "nobody" | "no-relay" | "unreachable" | "refused", hasRelay: boolean): Card => {
+export const problem = (name: "nobody" | "no-relay" | "unreachable", hasRelay: boolean): Card => {
   const [title, because] = words[name]
   const content = [
     text(because),
@@ -101,9 +102,9 @@ export const noMajority = ({ needed, of, open }: Majority, recover: () => void):
   return { name: "no-majority", title, content: [text(words.majority(open, needed, of)), advice, choices] }
 }
 
-export const unusable = (name: "invalid" | "unsupported"): Card => {
+export const unusable = (name: "invalid" | "refused" | "unsupported"): Card => {
   const [title, because] = words[name]
-  return { name, title, content: [text(because), name === "invalid" && actions(startNew("secondary"))] }
+  return { name, title, content: [text(because), name !== "unsupported" && actions(startNew("secondary"))] }
 }
 
 export const stopped = (failure: string): Card => ({

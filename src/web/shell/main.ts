@@ -23,19 +23,19 @@ const follow = (node: NodeInTab, overlay: Overlay, hasRelay: boolean, isApp: boo
   const cardNow = (): Card | null => {
     const { failure, isSaved, majority, stage } = node.status
     if (stage === "stopped") return failure === null ? null : cards.stopped(failure)
+    if (stage === "refused") return cards.unusable(stage)
     if (isInviting) return cards.invitation(node.link, hasRelay, isSaved, () => setInviting(false))
     if (majority !== null && (isApp || !hasPlayed)) {
-      return cards.noMajority(majority, () => void node.order({ what: "recover", body: "" }))
+      return cards.noMajority(majority, () => void node.recover())
     }
-    if (stage === "refused") return cards.problem(stage, hasRelay)
     if (stage === "playing" || stage === "no-majority" || hasPlayed) return null
     return cards.isStep(stage) ? cards.progress(stage, hasRelay) : cards.problem(stage, hasRelay)
   }
   let shown = ""
-  node.onStatus(({ isSaved, majority, stage }) => {
+  node.onStatus(({ failure, isSaved, majority, stage }) => {
     hasPlayed ||= stage === "playing"
     // Redrawing the invitation would make its QR code flicker.
-    const key = JSON.stringify(isInviting && stage !== "stopped" ? isSaved : [stage, majority])
+    const key = JSON.stringify(isInviting && failure === null ? isSaved : [stage, majority])
     if (key !== shown) overlay.show(cardNow())
     shown = key
   })
@@ -70,7 +70,6 @@ const start = async (isApp: boolean): Promise<NodeInTab> => {
     joined = Link.joinIn(node.link)
     if (invitation === null) history.replaceState(history.state, "", node.link)
     follow(node, overlay, hasRelay, isApp, invitation === null)
-    await node.until((stage) => isApp ? stage === "playing" : stage !== "starting")
     return node
   } catch (error) {
     worker.terminate()
@@ -79,5 +78,10 @@ const start = async (isApp: boolean): Promise<NodeInTab> => {
   }
 }
 
-export const open: Shell["open"] = (isApp) => opened ??= start(isApp)
+export const open: Shell["open"] = (isApp) =>
+  opened ??= start(isApp).then(async (node) => {
+    // The built-in page loads its scene while the node is still joining.
+    await node.until((stage) => isApp ? stage === "playing" : stage !== "starting")
+    return node
+  })
 export const invite: Shell["invite"] = () => showInvitation()

@@ -5,8 +5,9 @@ const english = {
   locale: "en-GB",
   about: "Play with friends in your browsers. The game keeps going even if the host closes their tab.",
   start: "Start a game",
-  haveLink: "Were you invited? Open the link that you received.",
+  haveLink: "Invited? Open the link that you received.",
   onlyHere: "This site has no relay, so only other tabs and windows of this browser can join.",
+  onlyThisComputer: "This address works only on this computer. To invite others, open the site at its network address.",
   invite: "Invite",
   inviteTitle: "Invite players",
   share: "Send this link or let others scan the code. Anyone who has it can join.",
@@ -57,6 +58,8 @@ const german: typeof english = {
   start: "Spiel starten",
   haveLink: "Du wurdest eingeladen? Öffne den Link, den du bekommen hast.",
   onlyHere: "Diese Website hat kein Relay. Deshalb können nur andere Tabs und Fenster dieses Browsers beitreten.",
+  onlyThisComputer:
+    "Diese Adresse funktioniert nur auf diesem Computer. Öffne die Website unter ihrer Netzwerkadresse, um andere einzuladen.",
   invite: "Einladen",
   inviteTitle: "Spieler einladen",
   share: "Verschick diesen Link oder lass den Code scannen. Wer ihn hat, kann beitreten.",
@@ -113,6 +116,8 @@ const spanish: typeof english = {
   start: "Empezar una partida",
   haveLink: "¿Te han invitado? Abre el enlace que has recibido.",
   onlyHere: "Este sitio no tiene relé, así que solo pueden unirse otras pestañas y ventanas de este navegador.",
+  onlyThisComputer:
+    "Esta dirección solo funciona en este ordenador. Para invitar a otros, abre el sitio con su dirección de red.",
   invite: "Invitar",
   inviteTitle: "Invitar a jugadores",
   share: "Envía este enlace o deja que escaneen el código. Cualquiera que lo tenga puede unirse.",

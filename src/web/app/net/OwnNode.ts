@@ -19,8 +19,8 @@ const asker = (node: NodeInTab): OwnNode["ask"] => {
     if (path === "api/page") {
       return new Response(JSON.stringify({ pages: [node.link], resumes: true } satisfies PageInfo))
     }
-    const problem = await node.order({ what: path.replace(/^api\//, ""), body: typeof body === "string" ? body : "" })
-    return new Response(problem, { status: problem === null ? 204 : 409 })
+    const { isDone, text } = await node.order({ path, body: typeof body === "string" ? body : "" })
+    return new Response(text, { status: isDone ? 200 : 409 })
   }
 }
 

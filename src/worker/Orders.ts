@@ -1,0 +1,45 @@
+/** The operator's routes of a Node process that also make sense in a tab. */
+import { Effect, Schema } from "effect"
+import type { Answer, Order } from "../client/tab/Messages.ts"
+import { RoomId } from "../protocol/Ids.ts"
+import { Measure } from "../protocol/Moderation.ts"
+import { ClusterMembers } from "../services/ClusterMembers.ts"
+import { Election } from "../services/Election.ts"
+import { GameClient } from "../services/GameClient.ts"
+
+type Needs = ClusterMembers | Election | GameClient
+
+const readModeration = Schema.decode(Schema.parseJson(Schema.Struct({ room: RoomId, measure: Measure })))
+
+const route = ({ body, path }: Order): Effect.Effect<unknown, { readonly detail: string }, Needs> => {
+  const [name, query] = path.split("?")
+  switch (name) {
+    case "api/recover":
+      return Effect.filterOrFail(
+        Effect.flatMap(Election, ({ recover }) => recover),
+        (isUnderWay) => isUnderWay,
+        () => ({ detail: "The game is not waiting for any tab." })
+      )
+    case "api/moderate":
+      return Effect.flatMap(
+        Effect.mapError(readModeration(body), () => ({ detail: "Invalid moderation request." })),
+        ({ measure, room }) => Effect.flatMap(GameClient, ({ moderate }) => moderate(room, measure))
+      )
+    case "api/members":
+      return Effect.flatMap(ClusterMembers, ({ list }) => list)
+    case "api/members/lock":
+      return Effect.flatMap(ClusterMembers, ({ lock }) => lock)
+    case "api/members/unlock":
+      return Effect.flatMap(ClusterMembers, ({ unlock }) => unlock)
+    case "api/members/remove":
+      return Effect.flatMap(ClusterMembers, ({ remove }) => remove(new URLSearchParams(query).get("member") ?? ""))
+    default:
+      return Effect.fail({ detail: "A node in a tab cannot do that." })
+  }
+}
+
+export const carryOut = (order: Order): Effect.Effect<Answer, never, Needs> =>
+  Effect.match(route(order), {
+    onSuccess: (result) => ({ isDone: true, text: JSON.stringify(result ?? null) }),
+    onFailure: ({ detail }) => ({ isDone: false, text: detail })
+  })

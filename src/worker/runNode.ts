@@ -2,7 +2,7 @@
 import { Cause, Effect, Exit, Logger, LogLevel, Mailbox, Predicate, Redacted, Stream } from "effect"
 import type { FromWorker, Start, ToWorker } from "../client/tab/Messages.ts"
 import { majority } from "../core/raft/Quorum.ts"
-import type { Facts } from "../core/tab/Joining.ts"
+import { expectsPeers, type Facts } from "../core/tab/Joining.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { prepare } from "../games/Prepare.ts"
 import * as Store from "../layers/tab/Store.ts"
@@ -59,6 +59,7 @@ const run = Effect.fnUntraced(function*(game: AnyGame, start: Start, inbox: Mail
     ...start,
     game,
     invitation: Redacted.make(start.invitation),
+    isConnecting: () => expectsPeers(facts),
     store: saved ?? Store.inMemory(),
     transport: WebRtcWorker.layer({ port: start.bridge, onProgress: learn })
   })

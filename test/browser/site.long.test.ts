@@ -74,6 +74,16 @@ describe.skipIf(findChromium() === null)("the site", () => {
     await page.waitForFunction(`document.querySelector(".diagram svg") && !document.querySelector("pre.diagram")`)
   })
 
+  it("offers the games, and says that it has no relay", async () => {
+    const page = await open("play-now.html")
+    await page.getByText("only windows of this browser can join your game").waitFor()
+    await page.screenshot({ path: "test-results/site/play-now.png" })
+    await page.getByRole("link", { name: "Gather" }).click()
+    await page.getByRole("button", { name: "Start a game" }).click()
+    await page.getByRole("button", { name: "Continue" }).click()
+    await page.waitForFunction("window.__hostless?.view")
+  })
+
   it("opens a scenario in the lab", async () => {
     const page = await open("tutorial/05-fencing.html")
     await Promise.all([page.waitForEvent("load"), page.getByRole("link", { name: "Open in the lab" }).first().click()])

@@ -23,6 +23,7 @@ export const timeouts = process.env["TAB_TIMEOUTS"] === "usual"
     stalledAfterMs: 8_000,
     handoverMs: 4_000,
     probeMs: 2_000,
+    coordinatorMs: 4_000,
     beatEveryMs: 100
   }
 

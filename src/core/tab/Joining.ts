@@ -42,6 +42,10 @@ export const searchMs = 7_000
 /** The same for connecting to a node that was found. */
 export const connectMs = 20_000
 
+/** Whether a link to another node may be about to come up. */
+export const expectsPeers = ({ heard, linked, relays }: Facts): boolean =>
+  heard > linked || (linked === 0 && relays.length > 0 && relays.every(({ state }) => state === "connecting"))
+
 /** `waitedMs` is how long the tab has been without a host. */
 export const stageOf = (facts: Facts, waitedMs: number): Stage => {
   const { failed, heard, linked, majority, relays } = facts

@@ -22,6 +22,7 @@ import { PeerLinks } from "../../services/PeerLinks.ts"
 import { Stalls } from "../../services/Stalls.ts"
 import * as Backlog from "./Backlog.ts"
 import { takeEach } from "./ElectionMailbox.ts"
+import { PeersExpected } from "./PeersExpected.ts"
 import { Standings } from "./Standings.ts"
 import * as Timers from "./Timers.ts"
 
@@ -165,9 +166,16 @@ export const layer = Layer.scoped(
       yield* publish
     })
 
+    const arePeersExpected = yield* PeersExpected
+    /** Starting again restarts the listening period. */
+    const orListenOn = (input: Bully.Input): Bully.Input =>
+      input._tag === "timer" && input.name === "phase" && state.phase._tag === "listening" && arePeersExpected()
+        ? { _tag: "start" }
+        : input
+
     const take = Effect.fnUntraced(function*({ input, read, setting = {} }: Mail) {
       const isStale = input?._tag === "timer" && !timers.isSet(input.name, setting)
-      if (input !== null && backlog.admits(input) && !isStale) yield* advance(input)
+      if (input !== null && backlog.admits(input) && !isStale) yield* advance(orListenOn(input))
       if (read !== undefined) Deferred.unsafeDone(read, Effect.void)
     })
 

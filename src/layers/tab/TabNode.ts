@@ -1,5 +1,6 @@
 /** A complete node for a browser tab's Worker. Nothing that it imports needs Node. */
 import { Effect, Layer } from "effect"
+import { connectMs } from "../../core/tab/Joining.ts"
 import { type Company, listenMsAfter, tabSettings } from "../../core/tab/Settings.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { Invitation } from "../../protocol/Invitation.ts"
@@ -15,6 +16,7 @@ import { Organs } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import type { RaftStorageError } from "../../services/RaftStorage.ts"
 import type { Needs } from "../discovery/DiscoveryCore.ts"
+import { PeersExpected } from "../election/PeersExpected.ts"
 import * as Engine from "../engine/Engine.ts"
 import * as EngineCommitted from "../engine/EngineCommitted.ts"
 import * as JournalOver from "../journal/JournalOver.ts"
@@ -34,6 +36,8 @@ export interface Options<E> {
   /** The start of the node's name. */
   readonly label: string
   readonly timeouts?: Partial<Timeouts> | undefined
+  /** Whether the transport is still connecting to other nodes. A returning tab then waits for them. */
+  readonly isConnecting?: () => boolean
   /** Belongs to this node alone. */
   readonly store: Store
   readonly transport: Layer.Layer<PeerLinks | Discovery | BeatChannel | MessageQueues, E, Needs>
@@ -76,16 +80,23 @@ const engineOf = (
     : Engine.layer
 
 /** Provides `Screens`, `GameClient` and the engine's other services. A host hands over when the scope closes. */
-export const layer = <E>({ game, invitation, isFounder, label, store, timeouts, transport }: Options<E>) =>
+export const layer = <E>(
+  { game, invitation, isConnecting, isFounder, label, store, timeouts, transport }: Options<E>
+) =>
   Layer.unwrapEffect(Effect.gen(function*() {
     const { identity, moderator } = yield* StoredIdentity.make(store, label)
     const isCommitted = game.ordering === "committed"
+    const company = yield* companyIn(store)
+    const clock = yield* Effect.clock
+    const untilMs = clock.unsafeCurrentTimeMillis() + connectMs
+    const arePeersExpected = (): boolean =>
+      company !== "never" && clock.unsafeCurrentTimeMillis() < untilMs && isConnecting?.() === true
     const self = Layer.mergeAll(
       ClusterConfig.layer({
         ...tabSettings,
         invitation,
         guest: !isFounder,
-        listenMs: listenMsAfter[yield* companyIn(store)],
+        listenMs: listenMsAfter[company],
         ...timeouts,
         election: isCommitted ? "raft" : "bully",
         quorum: isCommitted
@@ -93,6 +104,7 @@ export const layer = <E>({ game, invitation, isFounder, label, store, timeouts, 
       CurrentGame.layer(game),
       Layer.succeed(NodeIdentity, identity),
       Layer.succeed(Moderator, moderator),
+      Layer.succeed(PeersExpected, arePeersExpected),
       StoredMembers.layer(store),
       Layer.fresh(Organs.layer)
     )

@@ -1,6 +1,7 @@
 /** A tab's node on a virtual LAN, with its browser's storage in memory. */
 import { Context, Effect, Exit, Layer, Logger, LogLevel, Scope } from "effect"
 import { assert, describe, it } from "vitest"
+import { connectMs } from "../../../src/core/tab/Joining.ts"
 import { tabSettings } from "../../../src/core/tab/Settings.ts"
 import type { AnyGame } from "../../../src/games/Game.ts"
 import { Gather, Raftian } from "../../../src/games/index.ts"
@@ -26,14 +27,14 @@ import { conformance } from "../raft/storageConformance.ts"
 const openTab = Effect.fnUntraced(function*(
   lan: VirtualLan.VirtualLan,
   game: AnyGame,
-  { isFounder = false, store = Store.inMemory() } = {}
+  { isConnecting = (): boolean => false, isFounder = false, store = Store.inMemory() } = {}
 ) {
   const tab = { state: "visible" as TabState, isOpen: true }
   const transport = Layer.provideMerge(lan.links, Layer.mergeAll(lan.discovery, lan.beats, MessageQueuesBounded.layer))
   // A closed tab saves nothing more.
   const guarded: Store.Store = { ...store, write: (...all) => tab.isOpen ? store.write(...all) : Effect.void }
   const scope = yield* Scope.make()
-  const layer = TabNode.layer({ game, invitation, isFounder, label: "tab", store: guarded, transport })
+  const layer = TabNode.layer({ game, invitation, isConnecting, isFounder, label: "tab", store: guarded, transport })
   const context = yield* Effect.provideService(Layer.buildWithScope(layer, scope), TabPresence, () => tab.state)
   const { peerId } = Context.get(context, NodeIdentity)
   const close = Effect.suspend(() => {
@@ -118,6 +119,22 @@ describe.each([Gather, Raftian])("a tab that plays $name", (game) => {
     )
   )
 })
+
+it(
+  "a returning tab does not continue alone while it is connecting to the others, but not for ever",
+  run((lan) =>
+    Effect.gen(function*() {
+      const founder = yield* openTab(lan, Gather, { isFounder: true })
+      const guest = yield* openTab(lan, Gather)
+      for (const { close } of [guest, founder]) yield* close
+      const again = yield* openTab(lan, Gather, { store: guest.store, isConnecting: () => true })
+      yield* Effect.sleep(connectMs - 1_000)
+      assert.equal(again.standing().role, "electing")
+      yield* Effect.sleep(1_000)
+      assert.equal(again.standing().role, "host")
+    })
+  )
+)
 
 describe("a tab's storage", () => {
   const group = { group: GroupId.make("0123456789abcdef"), welcomedAt: -1 }

@@ -5,6 +5,7 @@ import highlighter from "highlight.js/lib/common"
 import { Marked } from "marked"
 import { copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { basename, join, resolve } from "node:path"
+import { directImports, licencesOf, packagesIn } from "./bundling.js"
 import { withExcerpts } from "./excerpts.js"
 import { partsOf } from "./lessons.js"
 
@@ -73,20 +74,6 @@ const forBrowsers = {
   name: "for-browsers",
   setup(bundler) {
     bundler.onResolve({ filter: /^node:/ }, () => ({ path: platform }))
-    // Import Effect's modules directly: through its index, esbuild cannot tree-shake them.
-    bundler.onLoad({ filter: /\.ts$/ }, ({ path }) => ({
-      loader: "ts",
-      contents: readFileSync(path, "utf8").replace(
-        /^import \{([^}]*)\} from "effect"/m,
-        (_, names) =>
-          names.split(",").map((/** @type {string} */ name) => {
-            const [module, alias = module] = name.trim().split(" as ")
-            return /^[A-Z]/.test(module)
-              ? `import * as ${alias} from "effect/${module}"`
-              : `import {${name}} from "effect"`
-          }).join(";")
-      )
-    }))
   }
 }
 
@@ -105,14 +92,11 @@ const bundle = async (name, source, options) => {
     target: ["es2022", "safari16"],
     legalComments: "none",
     logLevel: "error",
-    plugins: [forBrowsers],
+    plugins: [forBrowsers, directImports],
     ...options,
     metafile: true
   })
-  for (const input of Object.values(metafile.outputs).flatMap(({ inputs }) => Object.keys(inputs))) {
-    for (const directory of /.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(input) ?? []) packages.add(directory)
-    if (input.endsWith("core/noise/Library.ts")) packages.add("node_modules/noise-handshake")
-  }
+  for (const directory of packagesIn(metafile)) packages.add(directory)
   return Object.keys(metafile.outputs).map((path) => basename(path))
 }
 
@@ -131,14 +115,5 @@ writeFileSync(
   )
 )
 copyFileSync(join(root, "src/web/app/public/icon.svg"), join(outdir, "icon.svg"))
-const licences = [...packages].sort().flatMap((directory) => [
-  `## ${directory.replace(/.*node_modules\//, "")}`,
-  ...readdirSync(join(root, directory)).filter((name) => /^licen[cs]e/i.test(name)).map((name) =>
-    readFileSync(join(root, directory, name), "utf8")
-  )
-])
-writeFileSync(
-  join(outdir, "licences.md"),
-  ["# Third-party licences in the lab", ...licences].join("\n\n")
-)
+writeFileSync(join(outdir, "licences.md"), licencesOf(root, "Third-party licences in the lab", packages))
 if (process.env.npm_lifecycle_event === "lab:build") console.log(`The lab is in ${outdir}.`)

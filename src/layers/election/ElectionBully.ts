@@ -54,6 +54,12 @@ const statusOf = ({ newest, options }: Bully.State) => ({
 
 const received = ({ from, message }: Envelope<"bully">): Mail => ({ input: { _tag: "received", from, message } })
 
+/** Replaces the end of the listening period with its start while peers are expected. */
+const orListenOn = (input: Bully.Input, { phase }: Bully.State): Effect.Effect<Bully.Input> =>
+  input._tag === "timer" && input.name === "phase" && phase._tag === "listening"
+    ? Effect.map(PeersExpected, (areExpected) => areExpected() ? { _tag: "start" } : input)
+    : Effect.succeed(input)
+
 /** Translates a health change into election inputs. */
 const mailOf = (change: HealthChange): ReadonlyArray<Mail> => {
   switch (change._tag) {
@@ -166,16 +172,9 @@ export const layer = Layer.scoped(
       yield* publish
     })
 
-    const arePeersExpected = yield* PeersExpected
-    /** Starting again restarts the listening period. */
-    const orListenOn = (input: Bully.Input): Bully.Input =>
-      input._tag === "timer" && input.name === "phase" && state.phase._tag === "listening" && arePeersExpected()
-        ? { _tag: "start" }
-        : input
-
     const take = Effect.fnUntraced(function*({ input, read, setting = {} }: Mail) {
       const isStale = input?._tag === "timer" && !timers.isSet(input.name, setting)
-      if (input !== null && backlog.admits(input) && !isStale) yield* advance(orListenOn(input))
+      if (input !== null && backlog.admits(input) && !isStale) yield* advance(yield* orListenOn(input, state))
       if (read !== undefined) Deferred.unsafeDone(read, Effect.void)
     })
 

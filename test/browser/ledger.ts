@@ -26,6 +26,9 @@ export interface Seen {
   /** The inputs and actions applied so far, and those among them that had been applied before. */
   readonly count: number
   readonly repeats: number
+  /** How often this player's client has sent its held input again. */
+  readonly restated: number
+  readonly loadedAtMs: number
   readonly epoch: number
   readonly hosts: boolean
   readonly seat: number
@@ -87,6 +90,9 @@ export const checkHistory = (players: ReadonlyArray<Player>): void => {
   const hashes = new Map<number, number>()
   for (const { seen, tab } of players) {
     assert.deepEqual(tab.errors, [])
+    // Each page load may find its seat marked away.
+    const returns = new Set(seen.map(({ loadedAtMs }) => loadedAtMs)).size
+    assert.ok((seen.at(-1)?.restated ?? 0) <= returns, "a held input was applied more often than its player returned")
     for (const [at, { count, hash, repeats, seat, tick }] of seen.entries()) {
       const before = seen[at - 1] ?? seen[0]!
       assert.ok(tick >= before.tick, `the clock went back from ${before.tick} to ${tick}`)

@@ -99,7 +99,7 @@ describe.skipIf(findChromium() === null)("the lab", () => {
     await page.getByRole("button", { name: "C, dead" }).waitFor()
     await next.click()
     await page.getByRole("button", { name: "C, electing" }).waitFor()
-    await page.getByRole("button", { name: /^OK C → A, B/ }).waitFor()
+    await page.getByRole("button", { name: /OK C → A, B/ }).waitFor()
     assert.isEmpty(errors)
   })
 

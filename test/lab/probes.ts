@@ -128,9 +128,10 @@ export const probes: Record<number, (scenarios: ReadonlyArray<Scenario>) => void
     const rolesIn = (tape: Tape, step: number) =>
       statesAt(tape, step).slice(0, 2).map(({ raft, role }) => `${role} ${raft!.term} ${lanes[raft!.vote!]}`)
     assert.deepEqual(rolesIn(walked(election), 5), ["follower 2 B", "leader 2 B"])
+    const votes = played(split, 3_200).recording.story.filter(({ caption }) => caption === "vote granted, term 2")
+    assert.equal(votes.length, 0, "A node has voted twice in one term.")
     const tape = walked(split)
-    assert.deepEqual(rolesIn(tape, 2), ["candidate 2 A", "candidate 2 B"], "A node has voted twice in one term.")
-    assert.equal(who(tape, "leader, term 2"), "", "A node has voted twice in one term.")
+    assert.deepEqual([...rolesIn(tape, 2), who(tape, "leader, term 2")], ["candidate 2 A", "candidate 2 B", ""])
     assert.equal(who(walked(minority), "leader", 3_000, 4_000), "", "A minority has elected a leader.")
   },
   9: ([attack, slow]) => {

@@ -33,7 +33,7 @@ export const Lab = ({ guide }: { readonly guide: Guide }): JSX.Element => {
   const { player } = guide
   useSyncExternalStore(player.subscribe, () => player.version)
   const [{ chapter }, { outlook, tape: { recording } }] = [guide, player]
-  const hasControls = player.hasControls || guide.step === null || player.isFile
+  const hasControls = player.hasControls || guide.current?.scenario !== player.text || player.isFile
   const headlines = recording.story.filter(({ atMs, kind, role }) =>
     atMs <= outlook.nowMs && (role === "host" || kind === "fault" || kind === "broken")
   )

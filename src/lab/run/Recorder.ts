@@ -28,8 +28,8 @@ function* folded({ events, from }: Log): Generator<Folded> {
   for (const event of events) yield { before: state, event, state: state = after(Gather, state, event) }
 }
 
-/** More messages than this never wait in a node's queues at once. */
-const arrivedMax = 4_096
+/** Enough for the messages that pile up behind a cut before the link is given up. */
+const arrivedMax = 1_024
 
 const unread = { kind: "log", label: "", detail: "" } as const
 

@@ -53,6 +53,7 @@ export const mutants: ReadonlyArray<Mutant<Probe>> = [
     edit("core/Prediction.ts", "if (this.base === null || this.current === null) return null", "return null")
   ]),
   probe(12, "showing only states that a peer holds", /failover took|promise|Broken/),
-  probe(13, "loss notices", /Broken/),
+  probe(13, "input deduplication", /exactly once/),
+  { ...probe(13, "loss notices", /Broken/), scenario: { chapter: 13, withSeeds: true } },
   { ...probe(13, "fencing", /older epoch/), scenario: { chapter: 13, withSeeds: true } }
 ]

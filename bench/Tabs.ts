@@ -14,9 +14,9 @@ import * as Trystero from "./tabs/Trystero.ts"
 
 const options = {
   tabs: OptionChecks.count("tabs", 2, 8, 3, "the number of tabs"),
-  rounds: OptionChecks.count("rounds", 0, 100, 10, "how often the hosting tab ends in each way"),
+  rounds: OptionChecks.count("rounds", 0, 80, 10, "how often the hosting tab ends in each way"),
   trysteroRounds: OptionChecks.count("trystero-rounds", 0, 100, 3, "the same for a tab of Trystero"),
-  seconds: OptionChecks.count("seconds", 1, 600, 10, "how long the rate of views is measured"),
+  seconds: OptionChecks.count("seconds", 1, 600, 10, "how long the tick rate is measured"),
   json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
 }
 type Given = Command.Command.ParseConfig<typeof options>
@@ -54,7 +54,7 @@ const measure = async (browser: Browser, url: string, { rounds, seconds, tabs, t
   }
   return {
     tabs,
-    viewsPerSecond: Number(perSecond.toFixed(1)),
+    ticksPerSecond: Number(perSecond.toFixed(1)),
     intervalMs: Figures.distribution(intervalsMs, 0),
     joinMs: Figures.distribution(game.joinsMs, 0),
     endings: samples.map(({ ending, failovers, noticesMs }) => ({
@@ -68,10 +68,10 @@ const measure = async (browser: Browser, url: string, { rounds, seconds, tabs, t
 
 const describe = (report: Awaited<ReturnType<typeof measure>>): string =>
   [
-    `${report.tabs} tabs play Gather without drawing it. The slowest gets ${report.viewsPerSecond} views per second.`,
+    `${report.tabs} tabs play a small game at 60 Hz without drawing it. The slowest gets ${report.ticksPerSecond} ticks per second.`,
     Figures.table([
       Figures.titles("milliseconds"),
-      Figures.row("between two views", report.intervalMs),
+      Figures.row("between two ticks", report.intervalMs),
       Figures.row("from the link to the first view", report.joinMs),
       ...report.endings.flatMap(({ ending, pauseMs, resumedMs, trysteroMs }) => [
         Figures.row(`${ending}: pause in play`, pauseMs),

@@ -1,4 +1,4 @@
-/** Tabs that play Gather while their host keeps ending. */
+/** Tabs that play while their host keeps ending. */
 import type { Browser } from "playwright-core"
 import * as Tab from "./Tab.ts"
 
@@ -63,8 +63,7 @@ export const start = async (browser: Browser, url: string, count: number) => {
       const after = (await Promise.all(tabs.map(probeOf))).map(({ views }) => {
         const resumed = views.findIndex((view) => view.epoch > epoch)
         const since = views.findLastIndex((view) => view.atMs <= atMs)
-        // A new host's first event is no tick, so the pause may end one view later.
-        return { pauseMs: Math.max(...gapsOf(views.slice(since, resumed + 2))), resumedMs: views[resumed]!.atMs - atMs }
+        return { pauseMs: Math.max(...gapsOf(views.slice(since, resumed + 1))), resumedMs: views[resumed]!.atMs - atMs }
       })
       await host.page.context().close()
       return {

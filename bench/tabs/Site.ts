@@ -28,7 +28,15 @@ export const serve = Effect.fnUntraced(function*(withTrystero: boolean) {
   for (const name of Object.keys(entryPoints)) {
     writeFileSync(join(app, `${name}.html`), `<!doctype html><script type="module" src="${name}.js"></script>`)
   }
-  execFileSync(process.execPath, [fileOf("bin/hostless.js"), "build", "gather", "--app", app, "--out", site], {
+  execFileSync(process.execPath, [
+    fileOf("bin/hostless.js"),
+    "build",
+    fileOf("bench/tabs/game.js"),
+    "--app",
+    app,
+    "--out",
+    site
+  ], {
     stdio: "pipe"
   })
   return `http://127.0.0.1:${yield* MeetServer.serve({ address: "127.0.0.1", port: 0, directory: site })}/`

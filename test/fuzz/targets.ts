@@ -64,6 +64,7 @@ import { committed, followed } from "./rooms.ts"
 import { sealed } from "./sealed.ts"
 import type { Target } from "./Target.ts"
 import { codec, viewStream } from "./views.ts"
+import { dataChannels, meetingServer } from "./webrtc.ts"
 
 /** A frame's decoded data, or null. */
 const dataOf = (body: Uint8Array): unknown => {
@@ -465,6 +466,8 @@ export const targets: ReadonlyArray<Target> = [
   beats,
   sessions,
   eventRelay,
+  meetingServer,
+  dataChannels,
   election,
   raft,
   followed,

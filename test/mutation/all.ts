@@ -2,6 +2,7 @@
 import { mutants as actions } from "../actions/mutants.ts"
 import { mutants as raft } from "../core/raft/mutants/mutants.ts"
 import { mutants as lab } from "../lab/mutants/mutants.ts"
+import { mutants as webrtc } from "../layers/webrtc/mutants.ts"
 import { mutants as members } from "../members/mutants.ts"
 import { mutants as privacy } from "../private/mutants.ts"
 import { mutants as runners } from "../sharded/mutants/mutants.ts"
@@ -10,7 +11,7 @@ import { mutants as voters } from "../sharded/voters/mutants.ts"
 import { mutants as cluster } from "../simulation/mutants/mutants.ts"
 import type { Mutant } from "./Mutant.ts"
 
-const suites = { cluster, privacy, members, runners, voters, signals, lab, raft, actions }
+const suites = { cluster, privacy, members, runners, voters, signals, lab, raft, actions, webrtc }
 
 export type Suite = keyof typeof suites
 

@@ -3,6 +3,7 @@ import { writeFileSync } from "node:fs"
 import { play as actions } from "../actions/bursts.ts"
 import { play as raft } from "../core/raft/mutants/play.ts"
 import { play as lab } from "../lab/mutants/play.ts"
+import { play as webrtc } from "../layers/webrtc/scenarios.ts"
 import { play as members } from "../members/scenarios.ts"
 import { play as privacy } from "../private/scenarios.ts"
 import { play as runners } from "../sharded/mutants/play.ts"
@@ -30,7 +31,8 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   signals,
   lab,
   raft,
-  actions
+  actions,
+  webrtc
 }
 
 const activate = (name: string | null): void => void Object.assign(globalThis, { activeMutant: name })

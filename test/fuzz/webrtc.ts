@@ -1,0 +1,62 @@
+/** Fuzz targets for what relays, their clients and WebRTC peers send. */
+import { strict as assert } from "node:assert"
+import { MeetRelay } from "../../src/core/MeetRelay.ts"
+import * as Envelope from "../../src/core/noise/Envelope.ts"
+import * as MeetingCipher from "../../src/layers/webrtc/MeetingCipher.ts"
+import { messageBytesMax, RtcStream, windowBytes } from "../../src/layers/webrtc/RtcStream.ts"
+import { encodeFrame, frameOf } from "../../src/protocol/Frame.ts"
+import { MeshEnvelope } from "../../src/protocol/Meeting.ts"
+import * as Nostr from "../../src/protocol/Nostr.ts"
+import { bodyReader, jsonReader } from "../../src/protocol/Reading.ts"
+import { Kind } from "../../src/webrtc/Driver.ts"
+import { bodiesOf, streamOf } from "./Mutation.ts"
+import type { Target } from "./Target.ts"
+
+const readClient = jsonReader(Nostr.ClientMessage, Nostr.messageBytesMax)
+
+export const meetingServer: Target = {
+  name: "meeting server",
+  seeds: () => {
+    const [id, sig] = ["0".repeat(64), "0".repeat(128)]
+    const event = { id, pubkey: id, sig, created_at: 1, kind: 20_001, tags: [["x", "a"]], content: "" }
+    const messages = [["REQ", "s", { kinds: [20_001], "#x": ["a"] }], ["EVENT", event], ["CLOSE", "s"]]
+    return [Buffer.concat(messages.map((message) => encodeFrame(message, "json")))]
+  },
+  run: (input) => {
+    const session = new MeetRelay(20).open({ send: (text) => assert.ok(Array.isArray(JSON.parse(text))) }, "peer", 0)
+    for (const body of bodiesOf(input)) session.receive(body.length, () => readClient(body.subarray(1)), 0)
+    session.close()
+  }
+}
+
+const zeros = (length: number): Uint8Array => new Uint8Array(length)
+const cipher = MeetingCipher.make(zeros(32), zeros)
+const readEnvelope = bodyReader(MeshEnvelope)
+
+/** Each body is tried as a meeting message, in clear and sealed, and as a message on both data channels. */
+export const dataChannels: Target = {
+  name: "data channels",
+  seeds: () => {
+    const from = "240.0.0.1:1"
+    const body = { _tag: "signal", connection: 1, role: "offer", sdp: "v=0", candidates: ["candidate:1"] }
+    return [
+      encodeFrame({ from, to: null, number: 1, body }, "msgpack"),
+      encodeFrame({ covered: [from], sealed: zeros(48) }, "msgpack"),
+      ...Object.values(Kind).map((kind) => streamOf([Uint8Array.of(kind, 0, 1, 0, 0), Uint8Array.of(Kind.piece, 1)]))
+    ]
+  },
+  run: (input) => {
+    const stream = new RtcStream({
+      control: (command) => assert.ok(!("bytes" in command) || command.bytes.length <= messageBytesMax),
+      closing: () => {}
+    })
+    stream.write([zeros(windowBytes + 1)])
+    for (const body of bodiesOf(input)) {
+      assert.equal(cipher.open(body), null)
+      for (const plain of [body, frameOf(body)]) cipher.open(Envelope.seal(zeros(32), plain, zeros))
+      readEnvelope(body)
+      stream.onHint(body)
+      stream.onMessage(body)
+    }
+  }
+}

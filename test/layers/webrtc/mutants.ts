@@ -1,0 +1,33 @@
+/** Mutants of WebRTC signalling. Each scenario is named in `scenarios.ts`. */
+import { edit, type Mutant } from "../../mutation/Mutant.ts"
+
+const mutant = (lacks: string, scenario: string, ...edits: Mutant["edits"]): Mutant<string> => ({
+  lacks,
+  edits,
+  scenario,
+  caughtBy: new RegExp(`^${scenario}:`)
+})
+
+export const mutants: ReadonlyArray<Mutant<string>> = [
+  mutant(
+    "the encryption of signals",
+    "a meeting server sees no names, ids or candidates",
+    edit("layers/webrtc/MeetingCipher.ts", "Envelope.seal(key, padded, randomBytes)", "padded"),
+    edit("layers/webrtc/MeetingCipher.ts", "Envelope.open(key, sealed)", "sealed")
+  ),
+  mutant(
+    "dropping replayed signals",
+    "a meeting server cannot replay, alter or invent a message",
+    edit("layers/webrtc/MeetingOver.ts", "!delivered.accept(message.number)", "false")
+  ),
+  mutant(
+    "forwarding signals through the mesh",
+    "a meeting server is not needed to restore a link, even after a long outage",
+    edit("layers/webrtc/MeetingOver.ts", "forwarded.accept(message.number)", "false")
+  ),
+  mutant(
+    "the limit on negotiations",
+    "negotiations are limited for each endpoint and in total, and expire",
+    edit("layers/webrtc/RtcEndpoint.ts", "if (oldest !== null) this.cancel(oldest)", "")
+  )
+]

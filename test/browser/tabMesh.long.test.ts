@@ -2,7 +2,7 @@
 import { strict as assert } from "node:assert"
 import { describe, onTestFinished, test } from "vitest"
 import { relaxed } from "../process/machine.ts"
-import { Lan, untilAll } from "../process/nodes.ts"
+import { eventually, Lan, untilAll } from "../process/nodes.ts"
 import { relays } from "../process/relays.ts"
 import { findChromium } from "./chromium.ts"
 import { hasFirefox, launchFirefox } from "./firefox.ts"
@@ -84,7 +84,12 @@ describe.skipIf(findChromium() === null)("separate browsers (skipped without Chr
     const returned = await inFirefox(link)
     await playing([guest, returned])
     const command = ["play", ledgerFile, "--headless", "--join", link]
-    const node = await new Lan().start({ command, cluster: "lan", env: relaxed(4_000) })
+    const node = new Lan().launch({ command, cluster: "lan", env: relaxed(4_000) })
+    // Beside two browsers, loading the library can take longer than `up` allows.
+    await eventually("the node to start", async () => node.stdout !== "" || !node.running || null, {
+      timeoutMs: 180_000
+    })
+    await node.up()
     const isDirect = ({ peers }: { readonly peers: ReadonlyArray<{ readonly via?: unknown }> }) =>
       peers.filter(({ via }) => String(via ?? "") === "").length === 2
     await untilAll("direct links to both browsers", [node], isDirect, { timeoutMs: 90_000 })

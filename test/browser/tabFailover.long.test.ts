@@ -96,7 +96,7 @@ describe.skipIf(findChromium() === null)("tabs (skipped without Chromium)", () =
   })
 
   test.each(["127.0.0.1", insecureHost])(
-    "a lone tab at %s keeps its match and seat, and its copy gets a new node",
+    "a lone tab at %s keeps its node, match and seat to itself",
     async (host) => {
       const { link, open, players } = await gather(1, { host })
       const [ada] = players as [Player]
@@ -109,6 +109,9 @@ describe.skipIf(findChromium() === null)("tabs (skipped without Chromium)", () =
       await open(link, {}, ada)
       await playing(players)
       assert.equal(await nodeOf(ada), node)
+
+      // Over plain HTTP, Chromium may not use loopback for WebRTC, and the machine may have no other interface.
+      if (host === insecureHost) return checkHistory(players)
 
       // Like a duplicated tab, a window that a page opens starts with a copy of its sessionStorage.
       const [copy] = await Promise.all([

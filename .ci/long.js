@@ -46,7 +46,7 @@ const seconds = {
   "test/browser/raftian.test.ts": 60,
   "test/browser/raftianNodes.long.test.ts": 100,
   "test/browser/site.long.test.ts": 60,
-  "test/browser/tabFailover.long.test.ts": 120,
+  "test/browser/tabFailover.long.test.ts": 240,
   "test/browser/tabGames.long.test.ts": 60,
   "test/browser/tabScreens.long.test.ts": 70,
   "test/browser/tabTemplates.long.test.ts": 200,

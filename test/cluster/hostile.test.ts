@@ -61,7 +61,10 @@ const timely = (value: unknown, around: Around): unknown => {
     if (key !== "inputs" || !Array.isArray(inner)) return timely(inner, around)
     return inner.map((one, i) => [...one.slice(0, -2), i + 1, oneOf(inputs, around)])
   }
-  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, said(key, inner)]))
+  // A request with random seat tokens is refused, so most go without.
+  const isToken = (key: string) => "tokenHash" in value && (key === "proof" || key === "next")
+  const entries = Object.entries(value).filter(([key]) => !isToken(key) || chance() < 0.2)
+  return Object.fromEntries(entries.map(([key, inner]) => [key, said(key, inner)]))
 }
 
 interface Scene {

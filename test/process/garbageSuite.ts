@@ -29,6 +29,8 @@ interface Scene {
   readonly peer: RealNode
   readonly target: Garbage.Target
   readonly metrics: ReadonlyMap<string, number>
+  /** The lengths of the host's and the peer's logs. Nodes that start together may each found a game, and warn. */
+  readonly logged: ReadonlyArray<number>
 }
 
 /** The metrics after two more garbage collections, by which time released memory is gone. */
@@ -48,7 +50,8 @@ const play = async (): Promise<Scene> => {
   await untilAll("bots at play", nodes, (status, all) => settled(status, all) && status.players.length === 2)
   const { host, hostStatus, others } = split(nodes, await untilAll("one host", nodes, agreed))
   const target = { address: host.address, port: 43_234, cluster: lan.cluster, peerId: hostStatus.peerId }
-  return { lan, host, peer: others[0]!, target, metrics: await collected(host) }
+  const [peer, metrics] = [others[0]!, await collected(host)]
+  return { lan, host, peer, target, metrics, logged: [host.stderr.length, peer.stderr.length] }
 }
 
 /** Measures how the game fared while `throwing` ran. */
@@ -80,8 +83,8 @@ const rejects = async ({ host }: Scene, what: string, least: number, throwing: (
 }
 
 /** Asserts that the nodes are unharmed. */
-const aftermath = async ({ host, metrics, peer }: Scene, what: string): Promise<void> => {
-  assert.deepEqual([host.stderr, peer.stderr].map(withoutRefusals), ["", ""])
+const aftermath = async ({ host, logged, metrics, peer }: Scene, what: string): Promise<void> => {
+  assert.deepEqual([host, peer].map(({ stderr }, at) => withoutRefusals(stderr.slice(logged[at]))), ["", ""])
   // Connections beyond the rate limit wait in a queue, so some outlive the flood by a few seconds.
   const handles = "hostless_handles"
   await eventually(

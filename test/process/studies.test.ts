@@ -18,12 +18,14 @@ const names = [
   "journal",
   "lab",
   "maelstrom",
+  "private",
   "raft",
   "raft-frames",
   "relay",
   "rooms",
   "shards",
   "smoothing",
+  "tabs",
   "traffic",
   "udp",
   "waking"
@@ -65,7 +67,7 @@ describe("npm run bench", () => {
 
 describe("the hostless command", () => {
   const own = ["cluster", "failover", "hosted", "lan", "soak", "undisturbed"]
-  const forwarded = ["broker", "computing", "election", "raft", "raft-frames", "rooms", "smoothing", "udp"]
+  const forwarded = ["broker", "computing", "election", "raft", "raft-frames", "rooms", "smoothing", "tabs", "udp"]
 
   test("lists its own benchmarks and the studies that it forwards", async () => {
     const { stdout } = await run(["bench", "--help"])

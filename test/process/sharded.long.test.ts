@@ -121,7 +121,8 @@ describe.skipIf(findChromium() === null || !has("nats-server"))(
           })
         await play(2)
         const owner = runners[(await ready(runners)).findIndex(({ players }) => players.length > 0)]
-        await page.locator(".host-line", { hasText: owner.address }).waitFor()
+        await page.locator(".host-line", { hasText: /Server \d/ }).waitFor()
+        assert.notInclude(await page.locator("body").innerText(), owner.address)
         const reigns = await known(page, ({ view }) => view!.lineage.at(-1)!.reign.epoch)
         page.on("websocket", () => errors.push("it has connected anew"))
         await owner.kill()

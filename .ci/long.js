@@ -64,6 +64,7 @@ const seconds = {
   "test/fuzz/fuzz.long.test.ts": 80,
   "test/games/physics.long.test.ts": 8,
   "test/lan/lan.long.test.ts": 220,
+  "test/nat/network.long.test.ts": 12,
   "test/process/actions.long.test.ts": 100,
   "test/process/brokenDisks.long.test.ts": 15,
   "test/process/strayFiles.long.test.ts": 10,

@@ -4,6 +4,7 @@ import { strict as assert } from "node:assert"
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
+import type { Namespace } from "../nat/namespace.ts"
 import { eventually, temporaryDirectory } from "../process/nodes.ts"
 import { buildSite, startBrowser, type Tab, type TabOptions } from "./tabs.ts"
 
@@ -35,13 +36,17 @@ export interface Seen {
   readonly atMs: number
 }
 
-export interface Player {
-  tab: Tab
-  /** Every view, across reloads and reopened tabs. */
+export interface Viewer {
+  /** Every view, across reloads and restarts. */
   readonly seen: Array<Seen>
+  readonly tab?: Tab | undefined
 }
 
-export const latest = ({ seen }: Player): Seen => seen.at(-1)!
+export interface Player extends Viewer {
+  tab: Tab
+}
+
+export const latest = ({ seen }: Viewer): Seen => seen.at(-1)!
 
 export const until = (what: string, holds: () => boolean): Promise<true> =>
   eventually(what, async () => holds() || null, {
@@ -50,10 +55,10 @@ export const until = (what: string, holds: () => boolean): Promise<true> =>
   })
 
 /** Waits until all the players have seen more inputs applied, in one epoch. */
-export const playing = async (players: ReadonlyArray<Player>): Promise<void> => {
+export const playing = async (players: ReadonlyArray<Viewer>): Promise<void> => {
   const count = Math.max(0, ...players.map(({ seen }) => seen.at(-1)?.count ?? 0)) + 20
   await until(
-    "all tabs to play",
+    "everyone to play",
     () =>
       players.every((one) =>
         one.seen.length > 0 && latest(one).count > count && latest(one).epoch === latest(players[0]!).epoch
@@ -61,16 +66,16 @@ export const playing = async (players: ReadonlyArray<Player>): Promise<void> => 
   )
 }
 
-export const hostOf = async (players: ReadonlyArray<Player>): Promise<Player> => {
+export const hostOf = async <A extends Viewer>(players: ReadonlyArray<A>): Promise<A> => {
   await until("one host", () => players.filter((one) => latest(one).hosts).length === 1)
   return players.find((one) => latest(one).hosts)!
 }
 
 /** Opens a player's tab. With `player`, that player returns. */
-export const startPlayers = async (): Promise<
+export const startPlayers = async (machine?: Namespace): Promise<
   (url: string, options?: TabOptions, player?: Player) => Promise<Player>
 > => {
-  const open = await startBrowser()
+  const open = await startBrowser(machine)
   return async (url, options = {}, player) => {
     const seen = player?.seen ?? []
     const tab = await open(url, {
@@ -85,11 +90,15 @@ export const startPlayers = async (): Promise<
   }
 }
 
+/** The longest gap between two of a player's views since a moment. */
+export const longestGapMs = ({ seen }: Viewer, sinceMs: number): number =>
+  seen.reduce((most, { atMs }, at) => atMs > sinceMs && at > 0 ? Math.max(most, atMs - seen[at - 1]!.atMs) : most, 0)
+
 /** A view acknowledges every input in it, so all views must belong to one history. */
-export const checkHistory = (players: ReadonlyArray<Player>): void => {
+export const checkHistory = (players: ReadonlyArray<Viewer>): void => {
   const hashes = new Map<number, number>()
   for (const { seen, tab } of players) {
-    assert.deepEqual(tab.errors, [])
+    assert.deepEqual(tab?.errors ?? [], [])
     // Each page load may find its seat marked away.
     const returns = new Set(seen.map(({ loadedAtMs }) => loadedAtMs)).size
     assert.ok((seen.at(-1)?.restated ?? 0) <= returns, "a held input was applied more often than its player returned")
@@ -97,7 +106,7 @@ export const checkHistory = (players: ReadonlyArray<Player>): void => {
       const before = seen[at - 1] ?? seen[0]!
       assert.ok(tick >= before.tick, `the clock went back from ${before.tick} to ${tick}`)
       assert.ok(count >= before.count, `inputs were lost at tick ${tick}`)
-      assert.equal(hash, hashes.get(count) ?? hash, `two tabs saw different inputs up to tick ${tick}`)
+      assert.equal(hash, hashes.get(count) ?? hash, `two players saw different inputs up to tick ${tick}`)
       assert.equal(repeats, 0, `an input was applied twice by tick ${tick}`)
       assert.equal(seat, before.seat, `a player's seat changed at tick ${tick}`)
       hashes.set(count, hash)

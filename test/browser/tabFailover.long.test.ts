@@ -3,7 +3,17 @@ import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import { figure, sleep } from "../process/nodes.ts"
 import { findChromium } from "./chromium.ts"
-import { buildLedger, checkHistory, hostOf, latest, type Player, playing, startPlayers, until } from "./ledger.ts"
+import {
+  buildLedger,
+  checkHistory,
+  hostOf,
+  latest,
+  longestGapMs,
+  type Player,
+  playing,
+  startPlayers,
+  until
+} from "./ledger.ts"
 import { insecureHost, serveStatic, startRelay } from "./tabs.ts"
 
 const trials = Number(process.env["TAB_TRIALS"] ?? (process.env["LONG_SLICE"] === undefined ? 20 : 2))
@@ -21,10 +31,6 @@ const gather = async (count: number, { host = "127.0.0.1", isPhone = false } = {
   }
   return { players, link, open }
 }
-
-/** The longest gap between two of a player's views since a moment. */
-const longestGapMs = ({ seen }: Player, sinceMs: number): number =>
-  Math.max(...seen.map(({ atMs }, at) => atMs > sinceMs ? atMs - seen[at - 1]!.atMs : 0).filter((ms) => ms > 0))
 
 describe.skipIf(findChromium() === null)("tabs (skipped without Chromium)", () => {
   test.each(["closed", "reloaded", "hidden", "killed"] as const)("lose nothing when the host is %s", async (fault) => {

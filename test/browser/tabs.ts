@@ -10,6 +10,7 @@ import type { AddressInfo } from "node:net"
 import { extname, join } from "node:path"
 import { chromium, type Page } from "playwright-core"
 import { onTestFinished } from "vitest"
+import type { Namespace } from "../nat/namespace.ts"
 import { eventually, Run, run, temporaryDirectory } from "../process/nodes.ts"
 import { slowDisplay } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
@@ -99,19 +100,38 @@ const flags = [
   "--disable-sync",
   "--no-first-run",
   "--no-proxy-server",
-  `--host-resolver-rules=MAP ${insecureHost} 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1`,
-  "--disable-features=WebRtcHideLocalIpsWithMdns,WebUIOmniboxPopup,WebUIOmniboxAimPopup,HttpsUpgrades,OptimizationHints",
-  // Pages may then use every interface, so WebRTC works on a machine that has only loopback.
-  "--allow-loopback-in-peer-connection",
-  "--use-fake-ui-for-media-stream",
   "--remote-debugging-port=0"
 ]
 
-/** Starts a browser with a fresh profile for this test. Returns a function that opens a tab in a window of its own. */
-export const startBrowser = async (): Promise<(url: string, options?: TabOptions) => Promise<Tab>> => {
-  const program = new Run([...flags, `--user-data-dir=${temporaryDirectory()}`, "about:blank"], {}, [findChromium()!])
-  const address = await eventually("Chromium to start", async () => /ws:\S+/.exec(program.stderr)?.[0] ?? null)
-  const browser = await chromium.connectOverCDP(address, { noDefaults: true })
+const unwanted = "WebUIOmniboxPopup,WebUIOmniboxAimPopup,HttpsUpgrades,OptimizationHints"
+
+const loopbackFlags = [
+  `--host-resolver-rules=MAP ${insecureHost} 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1`,
+  `--disable-features=WebRtcHideLocalIpsWithMdns,${unwanted}`,
+  // Pages may then use every interface, so WebRTC works on a machine that has only loopback.
+  "--allow-loopback-in-peer-connection",
+  "--use-fake-ui-for-media-stream"
+]
+
+/** WebRTC keeps its defaults, as in a player's browser. */
+const namespaceFlags = [
+  "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 203.0.113.*",
+  `--disable-features=${unwanted}`
+]
+
+/**
+ * Starts a browser with a fresh profile for this test, on loopback or in a network namespace. Returns a function that
+ * opens a tab in a window of its own.
+ */
+export const startBrowser = async (
+  machine?: Namespace
+): Promise<(url: string, options?: TabOptions) => Promise<Tab>> => {
+  const args = [...flags, `--user-data-dir=${temporaryDirectory()}`, "about:blank"]
+  const program = machine?.start(findChromium()!, ...namespaceFlags, ...args)
+    ?? new Run([...loopbackFlags, ...args], {}, [findChromium()!])
+  const url = new URL(await eventually("Chromium to start", async () => /ws:\S+/.exec(program.stderr)?.[0] ?? null))
+  if (machine !== undefined) url.port = String(await machine.forward(Number(url.port)))
+  const browser = await chromium.connectOverCDP(url.href, { noDefaults: true })
   const control = await browser.newBrowserCDPSession()
   onTestFinished(async () => {
     void control.send("Browser.close").catch(() => {})
@@ -120,7 +140,7 @@ export const startBrowser = async (): Promise<(url: string, options?: TabOptions
   const context = browser.contexts()[0]!
   context.setDefaultTimeout(Number(process.env["TAB_PATIENCE_MS"] ?? 120_000))
 
-  return async (url, { isPhone = false, isSmooth = false, prepare } = {}) => {
+  return async (link, { isPhone = false, isSmooth = false, prepare } = {}) => {
     const [page, { targetId }] = await Promise.all([
       context.waitForEvent("page"),
       control.send("Target.createTarget", { url: "about:blank", newWindow: true, width: 960, height: 760 })
@@ -132,7 +152,7 @@ export const startBrowser = async (): Promise<(url: string, options?: TabOptions
     if (!isSmooth) await page.addInitScript(slowDisplay)
     await page.addInitScript(() => Reflect.deleteProperty(window, "WebGLRenderingContext"))
     await prepare?.(page)
-    await page.goto(url)
+    await page.goto(link)
     return {
       page,
       errors,

@@ -1,4 +1,4 @@
-/** A Nostr relay from another project, on loopback. It checks ids and signatures. Prints its URL. */
+/** A Nostr relay from another project, on loopback or the given address. It checks ids and signatures. Prints its URL. */
 import { EventRepository } from "@nostr-relay/common"
 import { NostrRelay } from "@nostr-relay/core"
 import { WebSocketServer } from "ws"
@@ -11,8 +11,9 @@ class NoEvents extends EventRepository {
 }
 
 const relay = new NostrRelay(new NoEvents())
-const server = new WebSocketServer({ host: "127.0.0.1", port: 0 })
-server.on("listening", () => console.log(`ws://127.0.0.1:${server.address().port}/`))
+const host = process.argv[2] ?? "127.0.0.1"
+const server = new WebSocketServer({ host, port: 0 })
+server.on("listening", () => console.log(`ws://${host}:${server.address().port}/`))
 server.on("connection", (socket) => {
   relay.handleConnection(socket)
   socket.on("message", (data) => relay.handleMessage(socket, JSON.parse(data)))

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs"
 import { fileURLToPath } from "node:url"
 
 /** Versions of Node without `getBuiltinModule` are never used for the single executable. */
-const isExecutable = process.getBuiltinModule?.("node:sea")?.isSea() ?? false
+export const isExecutable = process.getBuiltinModule?.("node:sea")?.isSea() ?? false
 
 /**
  * The arguments that make `process.execPath` behave like `node ARGS`, where ARGS are V8 flags followed by a script and

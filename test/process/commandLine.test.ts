@@ -53,6 +53,7 @@ describe("help", () => {
     "bench hosted",
     "bench lan",
     "bench soak",
+    "bench start",
     "bench undisturbed"
   ])
   const commands = words.map((line) => line === "" ? [] : line.split(" "))

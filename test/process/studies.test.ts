@@ -66,7 +66,7 @@ describe("npm run bench", () => {
 })
 
 describe("the hostless command", () => {
-  const own = ["cluster", "failover", "hosted", "lan", "soak", "undisturbed"]
+  const own = ["cluster", "failover", "hosted", "lan", "soak", "start", "undisturbed"]
   const forwarded = ["broker", "computing", "election", "raft", "raft-frames", "rooms", "smoothing", "tabs", "udp"]
 
   test("lists its own benchmarks and the studies that it forwards", async () => {

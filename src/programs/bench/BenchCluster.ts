@@ -3,6 +3,7 @@ import { FileSystem } from "@effect/platform"
 import { Effect, ExecutionStrategy, Exit, Random, Scope } from "effect"
 import type { Status } from "../../protocol/Status.ts"
 import * as NodeProcess from "./NodeProcess.ts"
+import * as Spares from "./Spares.ts"
 
 export interface BenchCluster {
   readonly cluster: string
@@ -13,8 +14,10 @@ export interface BenchCluster {
   readonly look: Effect.Effect<ReadonlyArray<Status | null>>
   /** Waits until all nodes are linked and follow the highest node, and all bots are playing. */
   readonly settle: Effect.Effect<ReadonlyArray<Status>, NodeProcess.BenchError>
-  /** Stops a node if it is still running, and starts a fresh one in its place. */
+  /** Stops a node if it is still running, and replaces it with a spare or a fresh one. */
   readonly replace: (node: NodeProcess.NodeProcess) => Effect.Effect<void, NodeProcess.BenchError>
+  /** Stops a node if it is still running, and continues without it. */
+  readonly remove: (node: NodeProcess.NodeProcess) => Effect.Effect<void>
 }
 
 /** Starting a node takes a lot of CPU, so only two start at a time. */
@@ -47,6 +50,10 @@ export interface ClusterOptions {
   readonly env?: Readonly<Record<string, string>>
   /** Extra arguments for the node with this index, and for its replacements. */
   readonly more?: (index: number, directory: string) => ReadonlyArray<string>
+  /** The script of the `hostless` command. The default is this program's. */
+  readonly program?: string
+  /** How many replacements to start in advance. See `Spares`. */
+  readonly spares?: number
 }
 
 /** Starts `count` nodes, which run until the scope closes. */
@@ -60,7 +67,7 @@ export const make = Effect.fnUntraced(function*(count: number, options: ClusterO
   const scopes = new WeakMap<NodeProcess.NodeProcess, Scope.CloseableScope>()
   let logs = 0
 
-  const start = Effect.fnUntraced(function*(index: number) {
+  const start = Effect.fnUntraced(function*(index: number, flags?: ReadonlyArray<string>) {
     const scope = yield* Scope.fork(all, ExecutionStrategy.sequential)
     const node = yield* Scope.extend(
       NodeProcess.start({
@@ -71,6 +78,8 @@ export const make = Effect.fnUntraced(function*(count: number, options: ClusterO
         command: options.command,
         game: options.game,
         env: options.env,
+        program: options.program,
+        flags,
         botLog: `${directory}/bot-${logs++}.jsonl`,
         more: options.more?.(index, directory) ?? []
       }),
@@ -79,11 +88,13 @@ export const make = Effect.fnUntraced(function*(count: number, options: ClusterO
     scopes.set(node, scope)
     return node
   })
+  const spares = yield* Spares.make(options.spares ?? 0, (i, flags) => start(count + i, flags), startsAtOnce)
   let nodes: ReadonlyArray<NodeProcess.NodeProcess> = yield* Effect.forEach(
     Array.from({ length: count }, (_, i) => i),
-    start,
+    (index) => start(index),
     { concurrency: startsAtOnce }
   )
+  yield* spares.suspended
 
   const look = Effect.suspend(() => NodeProcess.statuses(nodes))
   return {
@@ -99,8 +110,13 @@ export const make = Effect.fnUntraced(function*(count: number, options: ClusterO
     replace: (node) =>
       Effect.gen(function*() {
         yield* Scope.close(scopes.get(node)!, Exit.void)
-        const fresh = yield* start(node.index)
+        const fresh = spares.take() ?? (yield* start(node.index))
         nodes = nodes.map((one) => one === node ? fresh : one)
+      }),
+    remove: (node) =>
+      Effect.suspend(() => {
+        nodes = nodes.filter((one) => one !== node)
+        return Scope.close(scopes.get(node)!, Exit.void)
       })
   } satisfies BenchCluster as BenchCluster
 })

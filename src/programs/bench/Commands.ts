@@ -4,6 +4,7 @@ import * as Failover from "./Failover.ts"
 import * as Hosted from "./Hosted.ts"
 import * as Lan from "./Lan.ts"
 import * as Soak from "./Soak.ts"
+import * as Start from "./Start.ts"
 import * as Undisturbed from "./Undisturbed.ts"
 
 export const commands = [
@@ -12,5 +13,6 @@ export const commands = [
   Hosted.command,
   Lan.command,
   Soak.command,
+  Start.command,
   Undisturbed.command
 ] as const

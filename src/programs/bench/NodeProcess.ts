@@ -1,7 +1,9 @@
 /** Real node processes for benchmarks: starts them, polls their status and signals them. */
 import { Duration, Effect, Schedule, Schema, type Scope } from "effect"
 import { type ChildProcess, spawn } from "node:child_process"
+import { recordsIn } from "../../core/trace/Merge.ts"
 import { Status } from "../../protocol/Status.ts"
+import type { NodeRecord } from "../../protocol/Trace.ts"
 import { Told } from "../../services/Told.ts"
 import * as ChildNode from "../ChildNode.ts"
 
@@ -51,6 +53,10 @@ export interface StartOptions {
   readonly more: ReadonlyArray<string>
   /** Environment variables to add to this process's. */
   readonly env?: Readonly<Record<string, string>> | undefined
+  /** The script of the `hostless` command. The default is this program's. */
+  readonly program?: string | undefined
+  /** Options for Node itself. */
+  readonly flags?: ReadonlyArray<string> | undefined
 }
 
 /** The user's secrets belong to another cluster. With an invitation, no node would found a game. */
@@ -58,7 +64,9 @@ const withoutSecrets = { GAME_OPERATOR_TOKEN: "", GAME_OPERATOR_TOKEN_FILE: "", 
 
 const startTimeout = Duration.seconds(20)
 
-const commandOf = ({ botLog, cluster, command, discoveryPort, game, ground, index, more }: StartOptions) => {
+const commandOf = (
+  { botLog, cluster, command, discoveryPort, flags = [], game, ground, index, more, program }: StartOptions
+) => {
   const options = {
     "--http-port": "0",
     "--ip": ground.address(index),
@@ -69,7 +77,7 @@ const commandOf = ({ botLog, cluster, command, discoveryPort, game, ground, inde
   return [
     ...ground.runner(index),
     process.execPath,
-    ...ChildNode.argsOf(ChildNode.ownFile("hostless.js")),
+    ...ChildNode.argsOf(...flags, program ?? ChildNode.ownFile("hostless.js")),
     ...(command ?? ["play", game ?? "gather", "--headless", "--bots", "1", "--bot-log", botLog]),
     ...Object.entries(options).flat(),
     ...more
@@ -126,6 +134,13 @@ export const status = (node: NodeProcess, timeoutMs = 1_000): Effect.Effect<Stat
 /** The status of each node, in order. */
 export const statuses = (nodes: ReadonlyArray<NodeProcess>): Effect.Effect<ReadonlyArray<Status | null>> =>
   Effect.forEach(nodes, (node) => status(node), { concurrency: "unbounded" })
+
+/** The trace of a node on this machine and those of its peers: all of it, or its newest 2 s. Empty if it does not answer. */
+export const trace = (node: NodeProcess, span: "all" | "newest"): Effect.Effect<ReadonlyArray<NodeRecord>> =>
+  Effect.tryPromise(async (signal) => {
+    const response = await fetch(`${node.url}/api/trace${span === "all" ? "" : "/newest"}`, { signal })
+    return recordsIn(new Uint8Array(await response.arrayBuffer()))
+  }).pipe(Effect.timeout(Duration.seconds(2)), Effect.orElseSucceed(() => []))
 
 /** Polls `look` every `everyMs` until it returns a value. */
 export const until = <A>(

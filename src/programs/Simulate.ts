@@ -87,6 +87,9 @@ const options = {
   private: Options.boolean("private").pipe(
     Options.withDescription("runs a private cluster with real encryption, and without the fault \"lies\"")
   ),
+  internet: Options.boolean("internet").pipe(
+    Options.withDescription("connects the machines by long, jittery and lossy paths, some only through a relay")
+  ),
   textbook: Options.boolean("textbook").pipe(Options.withDescription("runs the bully election without its shortcut")),
   only: OptionChecks.optional(
     OptionChecks.parsed("only", "fault numbers, such as 3,17", parseNumbers),
@@ -185,6 +188,7 @@ const simulate = (given: Given) =>
       quorum: given.quorum,
       preempt: !given.noPreempt,
       ...(given.private && { private: true }),
+      ...(given.internet && { internet: true }),
       ...(given.textbook && { textbook: true }),
       only: Option.getOrNull(given.only)
     }

@@ -4,6 +4,7 @@
  */
 import { type Conditions, type VirtualNetwork, wholeCable } from "../layers/virtual/VirtualNetwork.ts"
 import type { PeerId } from "../protocol/Ids.ts"
+import * as Paths from "./Paths.ts"
 
 /** Returns true if traffic from one slot to another is dropped. */
 export type Cut = (from: number, to: number) => boolean
@@ -16,6 +17,8 @@ export class Cables {
   private readonly applied = new Map<string, readonly [PeerId, PeerId]>()
   /** When each direction was last repaired, by slot. */
   private readonly mendedAtMs = new Map<string, number>()
+  /** The slot of every process so far. The last packets of a dead one still take its path. */
+  private readonly slotOf = new Map<PeerId, number>()
 
   constructor(
     private readonly network: VirtualNetwork,
@@ -23,9 +26,18 @@ export class Cables {
     private readonly slots: number,
     private readonly nowMs: () => number,
     /** The process that runs in each slot. */
-    private readonly at: () => ReadonlyArray<{ readonly slot: number; readonly peerId: PeerId }>
+    private readonly at: () => ReadonlyArray<{ readonly slot: number; readonly peerId: PeerId }>,
+    private readonly paths: Paths.Paths | null = null
   ) {
     this.network.conditions = base
+    if (paths === null) return
+    network.pathOf = (from, to) =>
+      Paths.conditionsOf(paths, this.slotOf.get(from)!, this.slotOf.get(to)!, network.conditions)
+  }
+
+  /** The longest round trip of wide-area paths, in milliseconds, or 0 on a LAN. Oracles extend their deadlines by it. */
+  get roundTripMs(): number {
+    return this.paths === null ? 0 : Paths.longestMs(this.paths)
   }
 
   /** Applies a cut until `mend` is called with the same key. */
@@ -66,7 +78,7 @@ export class Cables {
 
   isCut(from: number, to: number): boolean {
     for (const cut of this.cuts.values()) if (cut(from, to)) return true
-    return false
+    return this.paths !== null && Paths.isRelayed(this.paths, from, to)
   }
 
   /** Whether packets of every size get through. */
@@ -98,6 +110,7 @@ export class Cables {
     const nodes = this.at()
     const wanted = new Map<string, readonly [PeerId, PeerId]>()
     for (const from of nodes) {
+      this.slotOf.set(from.peerId, from.slot)
       for (const to of nodes) {
         if (from !== to && this.isCut(from.slot, to.slot)) {
           wanted.set(`${from.peerId}>${to.peerId}`, [from.peerId, to.peerId])

@@ -12,6 +12,7 @@ import { ClusterConfig, type ClusterSettings } from "../services/ClusterConfig.t
 import { Cables } from "./Cables.ts"
 import { FaultyRules } from "./faults/FaultyRules.ts"
 import { lieIn } from "./faults/Lies.ts"
+import type { Paths } from "./Paths.ts"
 import { SimulatedDisk } from "./SimulatedDisk.ts"
 import { type NodeObserver, SimulatedNode } from "./SimulatedNode.ts"
 import { type PlayerObserver, SimulatedPlayer } from "./SimulatedPlayer.ts"
@@ -38,6 +39,8 @@ export interface Options {
   readonly journal: "100ms" | "ack" | null
   readonly driftPpm: ReadonlyArray<number>
   readonly base: Conditions
+  /** Wide-area paths on top of `base`. */
+  readonly paths?: Paths | undefined
   readonly verbose: boolean
   /** The id of a node that keeps its id across restarts. Random by default. */
   readonly idOf?: (slot: number) => PeerId
@@ -101,7 +104,8 @@ export class SimulatedCluster {
       options.base,
       this.slots.length,
       () => time.elapsedMs,
-      () => [...this.slots.map(({ process }) => process), this.twin].filter((process) => process !== null)
+      () => [...this.slots.map(({ process }) => process), this.twin].filter((process) => process !== null),
+      options.paths
     )
   }
 

@@ -23,6 +23,7 @@ import { Oracles } from "./oracles/Oracles.ts"
 import * as RulesOracle from "./oracles/Rules.ts"
 import { UndoneOracle } from "./oracles/Undone.ts"
 import type { World } from "./oracles/World.ts"
+import * as Paths from "./Paths.ts"
 import { type Options as ClusterOptions, SimulatedCluster } from "./SimulatedCluster.ts"
 import { SimulatedNode } from "./SimulatedNode.ts"
 import { bytesOf, type SimulatedProcess } from "./SimulatedProcess.ts"
@@ -69,6 +70,12 @@ export interface Settings {
    * @default false
    */
   readonly private?: boolean
+  /**
+   * Connects the machines as the internet does, by paths that the seed selects: round trips of 20 to 300 ms, jitter,
+   * loss, unequal delays in the two directions, and nodes that reach each other only through another node.
+   * @default false
+   */
+  readonly internet?: boolean
   /** The indexes of the planned faults to inject, or null for all. */
   readonly only: ReadonlyArray<number> | null
   /** A hand-written scenario. If it is given, `kinds` and `every` are ignored. */
@@ -328,6 +335,7 @@ const clusterOptionsOf = (
     ranked: script !== undefined,
     driftPpm: driftOf(plan),
     base: script === undefined ? baseOf(chance.stream("cables")) : { ...scriptedNetwork, ...script.network },
+    paths: settings.internet === true ? Paths.draw(chance.stream("paths"), nodes, nodes + players) : script?.paths,
     verbose
   }
 }

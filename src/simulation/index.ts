@@ -13,6 +13,7 @@
 export * as BotMatch from "./BotMatch.ts"
 export * as Fault from "./faults/Fault.ts"
 export type { Script, ScriptedFault } from "./faults/Script.ts"
+export type { Paths } from "./Paths.ts"
 export * as ShardedSimulation from "./sharded/ShardedSimulation.ts"
 export * as Shrinker from "./Shrinker.ts"
 export * as Simulation from "./Simulation.ts"

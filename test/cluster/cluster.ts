@@ -82,12 +82,14 @@ export const makeCluster = (
     readonly latencyMs?: number
     /** Whether streams back off after a cut, as TCP does. */
     readonly backsOff?: boolean
+    readonly transport?: "tcp" | "udp"
     /** Options for the Raft groups of committed games. */
     readonly log?: VirtualNode.Options["log"]
   } = {}
 ) =>
   Effect.gen(function*() {
-    const lan = yield* VirtualLan.make({ latencyMs: options.latencyMs ?? 1, backsOff: options.backsOff ?? false })
+    const { backsOff = false, latencyMs = 1, transport = "tcp" } = options
+    const lan = yield* VirtualLan.make({ latencyMs, backsOff, transport })
     const nodes = new Map<PeerId, TestNode>()
     const fibers = new FiberCount()
     const game = options.game ?? tallyOf()

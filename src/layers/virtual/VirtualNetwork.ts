@@ -33,6 +33,8 @@ export interface Conditions {
   readonly corruption: number
   /** The bandwidth. */
   readonly bytesPerSecond: number
+  /** How long a stream takes to resend a lost packet, if that is more than the usual 200 ms. */
+  readonly retransmitMs?: number
 }
 
 export const wholeCable: Conditions = {
@@ -88,6 +90,8 @@ export class VirtualNetwork implements Cables {
   readonly agenda: VirtualAgenda
   /** The conditions on all paths that have none of their own. */
   conditions: Conditions = wholeCable
+  /** If set, returns the conditions in each direction, instead of `conditions`. */
+  pathOf: ((from: PeerId, to: PeerId) => Conditions) | null = null
   backsOff = false
   /** Called for every delivery. */
   onDelivery: ((delivery: Delivery) => void) | null = null
@@ -273,7 +277,7 @@ export class VirtualNetwork implements Cables {
 
   /**
    * Sets the conditions in one direction. Null returns it to `conditions`.
-   * @deprecated Set `conditions`, or use `clog`, `block` or `narrow` for one direction.
+   * @deprecated Set `conditions` or `pathOf`, or use `clog`, `block` or `narrow` for one direction.
    */
   setConditions(from: PeerId, to: PeerId, conditions: Conditions | null): void {
     if (conditions === null) this.ownConditions.delete(`${from}>${to}`)
@@ -281,8 +285,8 @@ export class VirtualNetwork implements Cables {
   }
 
   private conditionsOf(from: VirtualMachine, to: VirtualMachine): Conditions {
-    if (this.ownConditions.size === 0) return this.conditions
-    return this.ownConditions.get(`${from.peerId}>${to.peerId}`) ?? this.conditions
+    const usual = this.pathOf?.(from.peerId, to.peerId) ?? this.conditions
+    return this.ownConditions.size === 0 ? usual : this.ownConditions.get(`${from.peerId}>${to.peerId}`) ?? usual
   }
 
   /** Delays all traffic in this direction until `ms` from now, without losing any. */
@@ -358,10 +362,11 @@ export class VirtualNetwork implements Cables {
   }
 
   streamArrival(from: VirtualMachine, to: VirtualMachine, bytes: number): number {
-    const { corruption, loss } = this.conditionsOf(from, to)
+    const { corruption, loss, retransmitMs = 0 } = this.conditionsOf(from, to)
+    const firstNanos = Math.max(retransmitNanos, Math.round(retransmitMs * 1e6))
     const isLost = (): boolean => loss + corruption > 0 && this.chance() < loss + corruption
     let late = 0
-    for (let i = 0; i < retransmissionsMax && isLost(); i++) late += retransmitNanos * 2 ** i
+    for (let i = 0; i < retransmissionsMax && isLost(); i++) late += firstNanos * 2 ** i
     const arrival = this.arrival(from, to, bytes) + late
     if (late > jamNanos) this.jammedUntil = Math.max(this.jammedUntil, arrival)
     return this.directions.size === 0 ? arrival : Math.max(arrival, this.direction(from.peerId, to.peerId).stuckUntil)

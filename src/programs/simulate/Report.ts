@@ -41,6 +41,7 @@ const commandOf = ({ setup }: Report, seed: string, only: ReadonlyArray<number> 
     ...(setup.quorum ? ["--quorum"] : []),
     ...(setup.preempt ? [] : ["--no-preempt"]),
     ...(setup.private === true ? ["--private"] : []),
+    ...(setup.internet === true ? ["--internet"] : []),
     ...(setup.textbook === true ? ["--textbook"] : []),
     ...(only === null || only.length === 0 ? [] : [`--only ${only.join(",")}`])
   ].join(" ")
@@ -56,7 +57,7 @@ export const describe = (report: Report, ink: Ink): string => {
   const lines = [
     `${totals.runs} runs of ${clusterOf(setup)}${
       setup.private === true ? " in a private cluster" : ""
-    } playing ${setup.game}${setup.election === "raft" ? " by Raft" : setup.quorum ? " with a quorum" : ""}${
+    }${setup.internet === true ? " over the internet" : ""} playing ${setup.game}${setup.election === "raft" ? " by Raft" : setup.quorum ? " with a quorum" : ""}${
       setup.textbook === true ? " by the textbook" : ""
     }${setup.preempt ? "" : " without preemption"}, ${setup.mode}: ${hours(totals.simulatedMs)} simulated, ${
       report.speed.toFixed(1)

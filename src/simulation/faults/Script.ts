@@ -1,6 +1,7 @@
 /** A hand-written scenario for `Simulation.run`, which replaces the fault plan and the setup that a seed would generate. */
 import type { Conditions } from "../../layers/virtual/VirtualNetwork.ts"
 import type { Standing } from "../../services/Election.ts"
+import type { Paths } from "../Paths.ts"
 import type { Fault } from "./Fault.ts"
 
 export interface ScriptedFault {
@@ -33,6 +34,11 @@ export interface Script {
    * @default { latencyMs: 1, jitterMs: 0.1 }
    */
   readonly network?: Partial<Conditions>
+  /**
+   * Wide-area paths between the machines, on top of `network`.
+   * @default none, so the machines share a LAN
+   */
+  readonly paths?: Paths
   /**
    * When each machine first starts, by slot.
    * @default 0 for every machine

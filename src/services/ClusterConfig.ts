@@ -2,10 +2,14 @@
 import { Config, ConfigError, Context, Effect, Either, Layer } from "effect"
 import type * as Bully from "../core/bully/State.ts"
 import type * as Health from "../core/health/State.ts"
+import * as PathTimeouts from "../core/health/Timeouts.ts"
 import { tidy } from "../core/text/Typed.ts"
 import * as Invitation from "../protocol/Invitation.ts"
 
-/** The options of the election and the failure detector, plus the settings below. */
+/**
+ * The options of the election and the failure detector, plus the settings below. Beyond a LAN, the timeouts that wait for
+ * a peer grow with the measured round trip and jitter, unless you change them from their defaults.
+ */
 export interface ClusterSettings extends Bully.Options, Health.Options {
   /**
    * The cluster's name, 1 to 48 characters. Nodes of other clusters are ignored.
@@ -127,20 +131,13 @@ export class ClusterConfig extends Context.Tag("hostless/ClusterConfig")<Cluster
     announceEveryMs: 2_000,
     listenMs: 300,
     beatEveryMs: 50,
-    suspectAfterMs: 250,
     abandonAfterMs: 10_000,
     stalledAfterMs: 2_000,
     stallMs: 150,
-    headStartMs: 40,
-    okMs: 100,
-    coordinatorMs: 500,
-    repeatMs: 100,
-    probeMs: 150,
+    ...PathTimeouts.defaults,
     preemptAfterMs: 2_000,
-    handoverMs: 500,
     seatKeptMs: 10_000,
     seatKeptAfterRestartMs: 120_000,
-    freezeAfterMs: 500,
     dropAfterMs: 15_000,
     inputsPerTick: 4,
     digestEvery: 60

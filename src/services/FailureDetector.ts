@@ -11,6 +11,11 @@ export interface PeerHealth {
   readonly state: "up" | "suspect"
   /** The smoothed round-trip time in milliseconds, or null before the first measurement. */
   readonly rttMs: number | null
+  /**
+   * How long an answer may take on the path to the peer, in milliseconds: the round trip plus four deviations. Timeouts
+   * grow by it. It is absent on a LAN.
+   */
+  readonly allowanceMs?: number
   /** Milliseconds since the last message from the peer. */
   readonly silentMs: number
   /** The accepted reign that the peer last reported. */

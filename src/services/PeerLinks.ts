@@ -124,6 +124,12 @@ export interface Links {
    * @default () => 0
    */
   readonly received?: (peer: PeerId) => number
+  /**
+   * How long an answer may take on the peer's link, in milliseconds, judging by its handshake. It is 0 for a fast link.
+   * The failure detector uses it until it has measured a round trip.
+   * @default () => 0
+   */
+  readonly allowanceMs?: (peer: PeerId) => number
   /** Closes the peer's link. The peer may redial after a delay. */
   readonly disconnect: (peer: PeerId, reason: DownReason) => Effect.Effect<void>
   /**

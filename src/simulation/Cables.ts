@@ -40,6 +40,11 @@ export class Cables {
     return this.paths === null ? 0 : Paths.longestMs(this.paths)
   }
 
+  /** How much longer than on a LAN an answer may take, in milliseconds, even if packets are lost. */
+  get lateMs(): number {
+    return this.paths === null ? 0 : Paths.lateMs(this.paths)
+  }
+
   /** Applies a cut until `mend` is called with the same key. */
   cut(key: number, cut: Cut): void {
     this.cuts.set(key, cut)

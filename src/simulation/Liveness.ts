@@ -15,6 +15,8 @@ import type { PromiseName } from "./Violation.ts"
 
 /** Measured from the end of the last fault, in virtual milliseconds. */
 const settleWithinMs = 8_000
+/** On wide-area paths, linking, electing and syncing take this many round trips more. */
+const settleTrips = 20
 const lookEveryMs = 50
 /** How many events may still be in flight to a follower. */
 const lagMax = 10
@@ -40,6 +42,15 @@ export class Liveness {
       yield* this.play()
       yield* this.end()
     })
+  }
+
+  /** How late an event or an acknowledgement may be on wide-area paths. It is 0 on a LAN. */
+  private get lateMs(): number {
+    return this.cluster.cables.lateMs
+  }
+
+  private ticksOf(ms: number): number {
+    return ms * this.cluster.options.game.tickRate / 1_000
   }
 
   /** Wiped nodes never return as members. If a quorum needs them, an operator has to run `hostless recover`. */
@@ -81,7 +92,7 @@ export class Liveness {
       // The twin oracle limits this wait.
       while (this.cluster.twin?.isUp === true) yield* Effect.sleep(Duration.millis(lookEveryMs))
       if (this.cluster.hasWiped) yield* this.recover()
-      const deadline = this.time.elapsedMs + settleWithinMs
+      const deadline = this.time.elapsedMs + settleWithinMs + settleTrips * this.cluster.cables.roundTripMs
       let since: number | null = null
       let why = ""
       while (this.time.elapsedMs < deadline) {
@@ -128,7 +139,9 @@ export class Liveness {
       if (standing?.role !== "host" && standing?.role !== "peer") return describe(known)
       const state = stateOf(node)
       if (state === null) return `${node.name} has no room`
-      if (newest.seq - state.seq > lagMax) return `${node.name} lags ${newest.seq - state.seq} events behind`
+      if (newest.seq - state.seq > lagMax + this.ticksOf(this.lateMs)) {
+        return `${node.name} lags ${newest.seq - state.seq} events behind`
+      }
     }
     for (const { name } of this.cluster.playing()) {
       // A player whose previous room ended may also have an older seat in this one.
@@ -140,7 +153,7 @@ export class Liveness {
       }
     }
     // A thin client may still be looking for another server.
-    const [waiting] = this.oracles.unheard(this.time.elapsedMs - settledForMs)
+    const [waiting] = this.oracles.unheard(this.time.elapsedMs - settledForMs - this.lateMs)
     return waiting === undefined ? null : `the inputs of ${waiting} are not acknowledged`
   }
 
@@ -154,7 +167,7 @@ export class Liveness {
     return Effect.gen(this, function*() {
       const before = this.oracles.alive().map(({ node }) => ({ node, state: stateOf(node)! }))
       const reign = before[0]!.state.reign
-      yield* Effect.sleep(Duration.millis(playForMs))
+      yield* Effect.sleep(Duration.millis(playForMs + this.lateMs))
       const states = new Map<number, Set<number>>()
       for (const { node, state } of before) {
         const now = stateOf(node)!
@@ -167,7 +180,7 @@ export class Liveness {
         }
         states.set(now.seq, (states.get(now.seq) ?? new Set()).add(Room.hash(now)))
       }
-      for (const player of this.oracles.unheard(this.time.elapsedMs - playForMs)) {
+      for (const player of this.oracles.unheard(this.time.elapsedMs - playForMs - this.lateMs)) {
         this.fail("5", `the inputs of ${player} are not acknowledged`)
       }
       for (const [seq, hashes] of states) {

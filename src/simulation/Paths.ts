@@ -70,6 +70,16 @@ export const longestMs = (paths: Paths): number => {
 /** A stream notices a loss once a few later packets have been acknowledged, which takes about this long. */
 const lossNoticedMs = 50
 
+/** A packet that is lost three times is resent after 1, 2 and 4 timeouts. */
+const resendsMax = 7
+const resendMsMin = 200
+
+/** How long an answer may take on the longest path. */
+export const lateMs = (paths: Paths): number => {
+  const ms = longestMs(paths)
+  return paths.loss ? ms + resendsMax * Math.max(resendMsMin, ms + lossNoticedMs) : ms
+}
+
 /** The conditions from one slot to another, on top of those that all paths share. */
 export const conditionsOf = (paths: Paths, from: number, to: number, shared: Conditions = wholeCable): Conditions => ({
   ...shared,

@@ -4,8 +4,9 @@ import type { Epoch, PeerId } from "../../protocol/Ids.ts"
 import type { Reign, ReignCause, ReignRef } from "../../protocol/Reign.ts"
 import * as Reigns from "../../protocol/Reign.ts"
 import * as EpochLimits from "../EpochLimits.ts"
+import * as Timeouts from "../health/Timeouts.ts"
 import { majority } from "../raft/Quorum.ts"
-import type { Grounds, Moment, Output, PeerState, Phase, State } from "./State.ts"
+import type { Grounds, Moment, Options, Output, PeerState, Phase, State } from "./State.ts"
 import { follows, hasQuorum, hosts, isLive, livePeers, reigns } from "./State.ts"
 
 /** A peer that refused is retried this many times more slowly. */
@@ -43,6 +44,12 @@ export class Draft {
     this.outputs.push(
       timeoutMs === null ? { _tag: "cancel", name: "phase" } : { _tag: "timer", name: "phase", ms: timeoutMs }
     )
+  }
+
+  /** A timeout for an answer from these peers, by default from all that are live. */
+  timeoutMs(name: Timeouts.Name & keyof Options, peers: ReadonlyArray<PeerId> = livePeers(this.state)): number {
+    const { allowanceMs = () => 0 } = this.moment
+    return Timeouts.of(this.state.options, name, Math.max(0, ...peers.map(allowanceMs)))
   }
 
   /** Notes an epoch reported by a peer, capped at what is plausible. Later claims use a higher one. */
@@ -159,7 +166,7 @@ export class Draft {
     if (higher.length === 0 || isOverdue) return this.claim(this.state.lossCause)
     this.withdraw()
     for (const id of higher) this.send(id, { _tag: "election", epoch: this.state.highest })
-    this.enter({ _tag: "electing" }, this.state.options.okMs)
+    this.enter({ _tag: "electing" }, this.timeoutMs("okMs", higher))
   }
 
   /**
@@ -175,7 +182,7 @@ export class Draft {
   /** Tries again later. */
   wait(): void {
     this.withdraw()
-    this.enter({ _tag: "waiting" }, this.state.options.coordinatorMs)
+    this.enter({ _tag: "waiting" }, this.timeoutMs("coordinatorMs"))
   }
 
   /** Withdraws the claim, and notifies every peer that has accepted it or still might, reachable or not. */
@@ -218,7 +225,7 @@ export class Draft {
     this.raise(reign.epoch)
     this.set({ pending: null, deferrals: 0 })
     const answers = { accepted: new Set<PeerId>(), holding: new Map<PeerId, ReignRef>(), aside: new Set<PeerId>() }
-    this.enter({ _tag: "claiming", reign, cause, over, after, ...answers }, options.coordinatorMs)
+    this.enter({ _tag: "claiming", reign, cause, over, after, ...answers }, this.timeoutMs("coordinatorMs"))
     for (const id of livePeers(this.state)) this.sendClaim(id)
     this.outputs.push({ _tag: "timer", name: "repeat", ms: options.repeatMs })
     this.settleClaim()
@@ -299,7 +306,7 @@ export class Draft {
       for (const id of livePeers(this.state)) if (!phase.accepted.has(id)) this.sendClaim(id)
     } else if (phase._tag === "hosting") {
       for (const [id, peer] of this.state.peers) {
-        const patience = options.repeatMs * (peer.refused ? refusedPatience : 1)
+        const patience = this.timeoutMs("repeatMs", [id]) * (peer.refused ? refusedPatience : 1)
         if (peer.live && !follows(this.state, id) && this.moment.now - peer.toldAt >= patience) this.tell(id)
       }
       this.renewMembers()
@@ -377,17 +384,18 @@ export class Draft {
     const { accepted, options, pending, self } = this.state
     if (pending !== null) this.follow(pending.reign, pending)
     else if (options.textbook === true) this.elect(new Set(livePeers(this.state)).add(accepted?.host ?? self))
-    else if (livePeers(this.state).some((id) => id > self)) this.enter({ _tag: "awaiting" }, options.headStartMs)
-    else this.elect()
+    else if (livePeers(this.state).some((id) => id > self)) {
+      this.enter({ _tag: "awaiting" }, this.timeoutMs("headStartMs"))
+    } else this.elect()
   }
 
   /** Probes the host. Its answer, or its silence, decides a pending claim. */
   probeHost(): void {
-    const { accepted, options } = this.state
+    const { accepted } = this.state
     if (accepted === null) return
     this.set({ nonce: this.state.nonce + 1 })
     this.send(accepted.host, { _tag: "probe", nonce: this.state.nonce })
-    this.outputs.push({ _tag: "timer", name: "probe", ms: options.probeMs })
+    this.outputs.push({ _tag: "timer", name: "probe", ms: this.timeoutMs("probeMs", [accepted.host]) })
   }
 
   // ------------------------------------------------------------------ healing and handing over

@@ -21,7 +21,7 @@ export const onMessage = (draft: Draft, from: PeerId, message: BullyMessage): vo
     case "ok":
       if (phase._tag === "electing" && from > self) {
         draft.set({ deferrals: (draft.state.deferrals ?? 0) + 1 })
-        draft.enter({ _tag: "awaiting" }, draft.state.options.coordinatorMs)
+        draft.enter({ _tag: "awaiting" }, draft.timeoutMs("coordinatorMs"))
       }
       return
     case "coordinator":
@@ -283,7 +283,7 @@ const onHealOffer = (draft: Draft, from: PeerId, message: MessageOf<"heal-offer"
 
 const giveWay = (draft: Draft, to: PeerId, reign: Reigns.ReignRef): void => {
   draft.send(to, { _tag: "heal-yield", reign: Reigns.ref(draft.state.accepted!), to: reign })
-  draft.enter({ _tag: "yielding", to: reign }, draft.state.options.coordinatorMs)
+  draft.enter({ _tag: "yielding", to: reign }, draft.timeoutMs("coordinatorMs", [to]))
 }
 
 const onHealYield = (draft: Draft, from: PeerId, message: MessageOf<"heal-yield">): void => {

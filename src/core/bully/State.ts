@@ -187,6 +187,11 @@ export interface Moment {
   readonly weight: Pick<Weight, "seated" | "seq"> & { readonly outranksUpTo?: number }
   /** How long a peer has been silent, in milliseconds. */
   readonly silentMs: (peer: PeerId) => number
+  /**
+   * How long an answer from a peer may take on a long path, in milliseconds. Timeouts grow by it.
+   * @default () => 0
+   */
+  readonly allowanceMs?: (peer: PeerId) => number
   /** Overloaded nodes, possibly including this one. */
   readonly tooSlow: ReadonlyArray<PeerId>
   /** Nodes that have been healthy for a long time. */

@@ -59,7 +59,7 @@ const onInput = (draft: Draft, input: Input): void => {
       return draft.rejoin() ? undefined : draft.enter({ _tag: "listening" }, state.options.listenMs)
     case "hand-over":
       if (state.phase._tag === "hosting" && state.accepted !== null && isLive(state, input.to)) {
-        draft.enter({ _tag: "handing", to: input.to }, state.options.handoverMs)
+        draft.enter({ _tag: "handing", to: input.to }, draft.timeoutMs("handoverMs", [input.to]))
         draft.send(input.to, { _tag: "hand-over", reign: Reigns.ref(state.accepted), to: input.to, cuts: input.cuts })
       }
       return
@@ -216,9 +216,9 @@ const onPhaseTimeout = (draft: Draft): void => {
 }
 
 const onProbeTimeout = (draft: Draft): void => {
-  const { accepted, options, pending, phase } = draft.state
+  const { accepted, pending, phase } = draft.state
   if (accepted === null || phase._tag !== "following") return
-  if (draft.hostAlive && draft.moment.silentMs(accepted.host) < options.probeMs) {
+  if (draft.hostAlive && draft.moment.silentMs(accepted.host) < draft.timeoutMs("probeMs", [accepted.host])) {
     if (pending !== null) draft.refuse(pending.from, pending.reign)
     draft.set({ pending: null })
   } else draft.lose("silence")

@@ -16,7 +16,7 @@ export const onStalled = (draft: Draft): void => {
   draft.set({ nonce: draft.state.nonce + 1 })
   draft.enter(
     { _tag: "verifying", nonce: draft.state.nonce, missing: new Set(live), offered },
-    draft.state.options.coordinatorMs
+    draft.timeoutMs("coordinatorMs")
   )
   for (const id of live) draft.send(id, { _tag: "reign-query", nonce: draft.state.nonce })
 }

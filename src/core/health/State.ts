@@ -3,7 +3,7 @@
  *
  * A peer is suspected when it has been silent for `suspectAfterMs`, or when its heartbeats show for twice as long that
  * it does not hear this node ("deaf"), in which case no stream works in either direction. False alarms lengthen the
- * timeout (`Patience`). A peer that stays suspected for `abandonAfterMs` is disconnected.
+ * timeout (`Patience`), and so does a long path (`Path`). A peer that stays suspected for `abandonAfterMs` is disconnected.
  *
  * All times are milliseconds of this node's running time (`RunningTime`), so its own pauses never make it suspect a
  * peer.
@@ -11,6 +11,7 @@
 import type { Beat, TabState } from "../../protocol/Beat.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
+import type { Path } from "./Path.ts"
 import { mostMs, type Patience } from "./Patience.ts"
 
 export interface Options {
@@ -47,6 +48,9 @@ export interface Watched<P extends Linked> {
   peer: P
   heardAt: number
   readonly patience: Patience
+  path: Path
+  /** How much the path adds to `patience`, as of the last heartbeat. */
+  slackMs: number
   suspect: boolean
   /** When the current suspicion began. */
   suspectAt: number
@@ -123,7 +127,7 @@ export interface Sight {
 /** `now` must never decrease between steps. */
 export type Input<P extends Linked> =
   /** A link came up, or was replaced by a new connection to the same process. */
-  | { readonly _tag: "up"; readonly now: number; readonly peer: P }
+  | { readonly _tag: "up"; readonly now: number; readonly peer: P; readonly allowanceMs?: number }
   /** With `renewed`, the process is the same and `up` follows immediately. */
   | { readonly _tag: "down"; readonly peerId: PeerId; readonly renewed: boolean }
   | {
@@ -204,12 +208,12 @@ export const deafFactor = 2
 export const isAtRest = <P extends Linked>({ offeredSince, rests }: Watched<P>): boolean =>
   rests && offeredSince !== null
 
-export const isSilent = <P extends Linked>({ heardAt, patience }: Watched<P>, now: number): boolean =>
-  now - heardAt >= patience.ms
+export const isSilent = <P extends Linked>({ heardAt, patience, slackMs }: Watched<P>, now: number): boolean =>
+  now - heardAt >= patience.ms + slackMs
 
 /** Whether the peer has gone too long without echoing this node's heartbeats. */
-export const isDeaf = <P extends Linked>({ echoedAt, patience }: Watched<P>, now: number): boolean =>
-  now - echoedAt >= patience.ms * deafFactor
+export const isDeaf = <P extends Linked>({ echoedAt, patience, slackMs }: Watched<P>, now: number): boolean =>
+  now - echoedAt >= (patience.ms + slackMs) * deafFactor
 
 /** Returns the invariants that the state violates. It must be empty after every step. */
 export const invariants = <P extends Linked>(state: State<P>): ReadonlyArray<string> => {

@@ -1,6 +1,7 @@
 /** The failure detector's step function, which takes an input and returns actions. It has no clock or I/O. */
 import type { PeerId } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
+import * as Path from "./Path.ts"
 import * as Patience from "./Patience.ts"
 import * as Resting from "./Resting.ts"
 import { look } from "./Stalled.ts"
@@ -18,6 +19,7 @@ import {
   type State,
   type Watched
 } from "./State.ts"
+import * as Timeouts from "./Timeouts.ts"
 
 /**
  * The maximum age, in heartbeat intervals beyond the round trip, of the latest datagram known to have arrived. The
@@ -41,7 +43,7 @@ const nothing: ReadonlyArray<never> = []
 export const step = <P extends Linked>(state: State<P>, input: Input<P>): ReadonlyArray<Output<P>> => {
   switch (input._tag) {
     case "up":
-      onUp(state, input.peer, input.now)
+      onUp(state, input.peer, Path.make(input.allowanceMs ?? 0), input.now)
       return nothing
     case "down":
       // Keep the state if it is the same process, whose heartbeat numbers continue.
@@ -61,10 +63,16 @@ export const step = <P extends Linked>(state: State<P>, input: Input<P>): Readon
   }
 }
 
-const onUp = <P extends Linked>(state: State<P>, peer: P, now: number): void => {
+const slackOf = <P extends Linked>({ options }: State<P>, path: Path.Path): number =>
+  Timeouts.of(options, "suspectAfterMs", Path.allowanceMs(path)) - options.suspectAfterMs
+
+const onUp = <P extends Linked>(state: State<P>, peer: P, path: Path.Path, now: number): void => {
   const known = state.peers.get(peer.peerId)
   if (known !== undefined) {
     known.peer = peer
+    // The new connection may take another route.
+    known.path = path
+    known.slackMs = slackOf(state, path)
     known.heardAt = known.echoedAt = known.streamedAt = now
     known.suspect = false
     known.leaving = known.rests = false
@@ -75,6 +83,8 @@ const onUp = <P extends Linked>(state: State<P>, peer: P, now: number): void => 
     peer,
     heardAt: now,
     patience: Patience.make(state.options.suspectAfterMs, now),
+    path,
+    slackMs: slackOf(state, path),
     suspect: false,
     suspectAt: 0,
     sentAt: [],
@@ -112,8 +122,8 @@ const onHeard = <P extends Linked>(
   const beat = said.echo > state.sent ? { ...said, echo: 0 } : said
   let outputs: Array<Output<P>> | undefined
   const hears = beat.echo > entry.echoed
-  const silentMs = now - entry.heardAt
-  const deafMs = (now - Math.max(entry.echoedAt, entry.patience.backAt)) / deafFactor
+  const silentMs = now - entry.heardAt - entry.slackMs
+  const deafMs = (now - Math.max(entry.echoedAt, entry.patience.backAt)) / deafFactor - entry.slackMs
   Patience.learn(
     entry.patience,
     hears ? Math.max(silentMs, deafMs) : silentMs,
@@ -140,7 +150,7 @@ const onHeard = <P extends Linked>(
   entry.rests = beat.rests === true
   entry.tab = beat.tab
   entry.echoed = Math.max(entry.echoed, beat.echo)
-  measure(state, entry, beat, now)
+  measure(state, entry, beat, hears, now)
   entry.held = beat.held ?? 0
   const { behind = null } = beat
   if ((behind === null) !== (entry.eventsBehind === null)) {
@@ -182,11 +192,21 @@ const endsCut = <P extends Linked>(entry: Watched<P>, beat: BeatContent): boolea
 }
 
 /** Updates the round-trip time from the echoed heartbeat, if its send time is still known. */
-const measure = <P extends Linked>({ sent }: State<P>, entry: Watched<P>, beat: BeatContent, now: number): void => {
+const measure = <P extends Linked>(
+  state: State<P>,
+  entry: Watched<P>,
+  beat: BeatContent,
+  isNewEcho: boolean,
+  now: number
+): void => {
+  const { sent } = state
   const sentAt = sent - beat.echo < rememberedBeats ? entry.sentAt[beat.echo % rememberedBeats] : undefined
   if (beat.echo === 0 || sentAt === undefined) return
   const sample = Math.max(0, now - sentAt - beat.echoAgeMs)
   entry.rttMs = entry.rttMs === null ? sample : entry.rttMs + (sample - entry.rttMs) * rttGain
+  if (!isNewEcho) return
+  Path.sample(entry.path, sample)
+  entry.slackMs = slackOf(state, entry.path)
 }
 
 // -------------------------------------------------------------------- time
@@ -235,7 +255,9 @@ const dialDirectly = <P extends Linked>(
   peerId: PeerId,
   now: number
 ): ReadonlyArray<Output<P>> => {
-  if (entry.peer.via.length === 0 || now - entry.dialledAt < dialEveryMs || !pass(state, entry, now)) return nothing
+  // A new request restarts the dial, so it must leave time to connect.
+  const everyMs = dialEveryMs + 2 * Path.allowanceMs(entry.path)
+  if (entry.peer.via.length === 0 || now - entry.dialledAt < everyMs || !pass(state, entry, now)) return nothing
   entry.dialledAt = now
   return [{ _tag: "renew", peerId }]
 }
@@ -246,10 +268,10 @@ const dialDirectly = <P extends Linked>(
  */
 const pass = <P extends Linked>({ options, sent }: State<P>, entry: Watched<P>, now: number): boolean => {
   const { beatEveryMs, suspectAfterMs } = options
-  const { passed, rttMs, sentAt } = entry
+  const { passed, rttMs, sentAt, slackMs } = entry
   if (passed === 0 || rttMs === null || sent - passed >= rememberedBeats) return false
   const patienceMs = rttMs + passingBeats * beatEveryMs
-  return patienceMs + beatEveryMs < suspectAfterMs && now - sentAt[passed % rememberedBeats]! <= patienceMs
+  return patienceMs + beatEveryMs < suspectAfterMs + slackMs && now - sentAt[passed % rememberedBeats]! <= patienceMs
 }
 
 const beatTo = <P extends Linked>(state: State<P>, entry: Watched<P>, now: number): Output<P> => {

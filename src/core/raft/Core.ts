@@ -29,6 +29,8 @@ export class Core {
   handed: number
   /** Ticks since the node last heard from a leader, started an election or, as leader, checked its quorum. */
   electionElapsed = 0
+  /** The factor by which election timeouts are stretched. A tick adds its inverse to `electionElapsed`. */
+  stretch = 1
   heartbeatElapsed = 0
   /** The value of `electionElapsed` at which a follower starts an election. */
   electionTimeout = 0

@@ -16,7 +16,7 @@ const youngTicks = 2
 
 /** Advances the timers of a follower or candidate. */
 export const tick = (core: Core): void => {
-  core.electionElapsed++
+  core.electionElapsed += 1 / core.stretch
   if (core.electionElapsed >= core.electionTimeout) return preCampaign(core)
   if (core.role === "follower" || ++core.heartbeatElapsed < core.options.heartbeatTicks) return
   // Resend lost vote requests before the election times out.

@@ -43,7 +43,8 @@ export const append = (core: Core, entry: Entry): void => {
 export const isEstablished = (core: Core): boolean => core.commit >= core.termStart
 
 export const tick = (core: Core): void => {
-  if (++core.electionElapsed >= core.options.electionTicks) {
+  core.electionElapsed += 1 / core.stretch
+  if (core.electionElapsed >= core.options.electionTicks) {
     core.electionElapsed = 0
     core.transferee = null
     if (!isHeard(core)) return core.becomeFollower(core.term, null)
@@ -55,7 +56,7 @@ export const tick = (core: Core): void => {
   }
   if (core.log.configurationIndex <= core.commit) {
     for (const [id, progress] of core.leavers) {
-      if (++progress.outTicks > core.options.electionTicks) core.leavers.delete(id)
+      if (++progress.outTicks > core.options.electionTicks * core.stretch) core.leavers.delete(id)
     }
   }
   if (++core.heartbeatElapsed < core.options.heartbeatTicks) return

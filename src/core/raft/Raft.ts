@@ -87,6 +87,22 @@ export class Raft {
     return { elapsed: this.core.electionElapsed, timeout: this.core.electionTimeout }
   }
 
+  /**
+   * The factor by which this node stretches its election timeouts, for a slow network. Heartbeats keep their rate, so
+   * nodes may differ in it, and it may change at any time.
+   * @default 1
+   */
+  get stretch(): number {
+    return this.core.stretch
+  }
+
+  set stretch(factor: number) {
+    if (!(factor >= 1 && factor < Infinity)) {
+      throw new RangeError(`stretch must be finite and at least 1, not ${factor}`)
+    }
+    this.core.stretch = factor
+  }
+
   /** The current leader, which may be this node. */
   get leader(): PeerId | null {
     return this.core.leader

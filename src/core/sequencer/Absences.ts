@@ -1,6 +1,7 @@
 /** Decides when a missing player is marked away, and when an away player is replaced by a bot or loses the seat. */
 import type { SeatRecord } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, SeatId } from "../../protocol/Ids.ts"
+import * as Timeouts from "../health/Timeouts.ts"
 import * as Match from "../Match.ts"
 import type { Draft, RoomState } from "../Room.ts"
 import type { OrderedRules } from "./Requests.ts"
@@ -34,12 +35,17 @@ export class Absences {
   private readonly nodes = new Map<PeerId, { readonly sinceMs: number; readonly missing: Missing }>()
   /** Committed games measure absence in real time, because their clock advances only on moves. */
   private readonly awaySinceMs = new Map<RoomId, ReadonlyMap<SeatId, number>>()
+  private allowanceMs = 0
 
   constructor(private readonly game: AttendedRules, private readonly times: AbsenceTimes) {}
 
-  /** Records which of the nodes that serve seats in these rooms are missing. Call it before each tick. */
-  watch(rooms: Iterable<RoomState>, missingOf: (node: PeerId) => Missing | null, nowMs: number): void {
+  /**
+   * Records which of the nodes that serve seats in these rooms are missing. Call it before each tick. `allowanceMs` is that
+   * of the longest path over which a player may come back.
+   */
+  watch(rooms: Iterable<RoomState>, missingOf: (node: PeerId) => Missing | null, nowMs: number, allowanceMs = 0): void {
     const { nodes } = this
+    this.allowanceMs = allowanceMs
     const seen = new Set<PeerId>()
     for (const { seats } of rooms) {
       for (const { node } of seats) {
@@ -83,7 +89,9 @@ export class Absences {
     const absence = this.nodes.get(node)
     if (absence === undefined) return null
     // A match waits for all its players, so give this one time to come back through another node first.
-    const afterMs = match !== null ? this.times.freezeAfterMs : absentAfterMs(absence.missing)
+    const afterMs = match !== null
+      ? Timeouts.of(this.times, "freezeAfterMs", this.allowanceMs)
+      : absentAfterMs(absence.missing)
     return nowMs - absence.sinceMs >= afterMs ? "away" : null
   }
 

@@ -25,7 +25,7 @@ export class Followers {
   private readonly held = new Map<PeerId, Map<RoomId, Seq>>()
   /** Each room's first event in this reign. A follower that holds it holds everything shown earlier. */
   private readonly beganWith = new Map<RoomId, Seq>()
-  /** Live peers that may soon follow, and when they were first asked. */
+  /** Live peers that may soon follow, and until when each is awaited. */
   private readonly expected = new Map<PeerId, number>()
   private readonly readers = new Set<PeerId>()
   private turn = 0
@@ -65,9 +65,9 @@ export class Followers {
     return this.held.has(peer)
   }
 
-  /** Records that the peer has been asked for its heads. */
-  expect(peer: PeerId, nowMs: number): void {
-    if (!this.expected.has(peer)) this.expected.set(peer, nowMs)
+  /** Records that the peer has been asked for its heads. `allowanceMs` is that of the path to it. */
+  expect(peer: PeerId, nowMs: number, allowanceMs = 0): void {
+    if (!this.expected.has(peer)) this.expected.set(peer, nowMs + expectedMs + 2 * allowanceMs)
   }
 
   /** From now on the peer receives every event. What it holds is not known yet. */
@@ -99,7 +99,7 @@ export class Followers {
    */
   shownSeq(room: RoomId, tip: Seq, nowMs: number): Seq {
     if (this.quorum === null && this.held.size === 0) {
-      for (const askedAt of this.expected.values()) if (nowMs - askedAt < expectedMs) return 0 as Seq
+      for (const untilMs of this.expected.values()) if (nowMs < untilMs) return 0 as Seq
       return tip
     }
     const held = new Map<PeerId, Seq>()

@@ -13,7 +13,7 @@ import { compareHeads } from "../Room.ts"
 import { isEndOf } from "../RoomStore.ts"
 import * as ColdStart from "./ColdStart.ts"
 
-/** How long a sync waits for answers from suspected peers. */
+/** How long a sync waits for answers from suspected peers, plus the allowance of their paths. */
 export const suspectsAskedMs = 300
 
 /** A suspected peer is not awaited at all if it fell silent at least this long before the previous host did. */
@@ -105,7 +105,10 @@ export interface Context {
   /** Monotonic milliseconds. */
   readonly nowMs: number
   /** The health of every peer whose link is up. */
-  readonly health: ReadonlyMap<PeerId, { readonly state: "up" | "suspect"; readonly silentMs?: number }>
+  readonly health: ReadonlyMap<
+    PeerId,
+    { readonly state: "up" | "suspect"; readonly silentMs?: number; readonly allowanceMs?: number }
+  >
   /** The head of this node's own log of a room. */
   readonly head: (room: RoomId) => Head | undefined
   /** Set if this node restarted from its journal. */
@@ -200,8 +203,9 @@ export const awaited = (
 ): ReadonlyArray<PeerId> => {
   const askedMs = nowMs - sinceMs
   const hostSilentMs = (deposed === null ? undefined : health.get(deposed)?.silentMs) ?? askedMs
-  return [...health].filter(([peer, { silentMs = 0, state }]) =>
-    state === "up" || (peer !== deposed && askedMs < suspectsAskedMs && silentMs - hostSilentMs < lingeringMs)
+  return [...health].filter(([peer, { allowanceMs = 0, silentMs = 0, state }]) =>
+    state === "up" ||
+    (peer !== deposed && askedMs < suspectsAskedMs + allowanceMs && silentMs - hostSilentMs < lingeringMs + allowanceMs)
   ).map(([peer]) => peer)
 }
 

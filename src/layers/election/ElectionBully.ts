@@ -158,6 +158,7 @@ export const layer = Layer.scoped(
         now: Number(clock.unsafeCurrentTimeNanos()) / 1e6,
         weight: weigh(),
         silentMs: (peer) => health.get(peer)?.silentMs ?? Infinity,
+        allowanceMs: (peer) => health.get(peer)?.allowanceMs ?? 0,
         tooSlow: yield* detector.tooSlow,
         well: yield* detector.well
       })

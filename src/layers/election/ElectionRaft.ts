@@ -5,6 +5,8 @@
 import { Clock, Deferred, Duration, Effect, FiberHandle, Layer, Mailbox, PubSub, Stream } from "effect"
 import { Electing } from "../../core/group/Electing.ts"
 import type { Declared } from "../../core/group/Reigning.ts"
+import { longestOf } from "../../core/health/Path.ts"
+import * as Timeouts from "../../core/health/Timeouts.ts"
 import type { Cut } from "../../protocol/Event.ts"
 import { type PeerId, Seq } from "../../protocol/Ids.ts"
 import { ref, type ReignRef } from "../../protocol/Reign.ts"
@@ -88,10 +90,12 @@ export const layer = Layer.scoped(
 
     const handOver = Effect.fnUntraced(function*({ cuts, to }: Extract<Mail, { readonly _tag: "hand-over" }>) {
       const reign = electing.offerable(to)
-      if (reign === null || !(yield* detector.health).has(to)) return false
+      const health = yield* detector.health
+      if (reign === null || !health.has(to)) return false
       if (!(yield* links.send(to, "leadership", { _tag: "offer", reign: ref(reign), cuts }))) return false
-      electing.offered(to, nowMs() + config.handoverMs)
-      const look = Effect.delay(post({ _tag: "look" }), Duration.millis(config.handoverMs))
+      const withinMs = Timeouts.of(config, "handoverMs", longestOf(health))
+      electing.offered(to, nowMs() + withinMs)
+      const look = Effect.delay(post({ _tag: "look" }), Duration.millis(withinMs))
       yield* FiberHandle.run(timer, watched("handover timeout", look))
       return true
     })

@@ -20,7 +20,7 @@ export type Options = Partial<Omit<RaftGroupLinks.Options, "machine">>
  * The Raft settings of players' nodes. The links detect a dead leader process at once, so a long timeout for a silent
  * leader costs little. Such a leader may only be slowed by a browser on the same machine.
  */
-export const forPlayers: Options = { raft: { tickMs: 30, snapshotEvery: 1_024 } }
+export const forPlayers: Options = { raft: { tickMs: 30, snapshotEvery: 1_024 }, followsPaths: true }
 
 const group = (options: Options) =>
   Layer.unwrapEffect(Effect.map(Rooms.Rooms, ({ machine }) => RaftGroupLinks.layer({ ...options, machine })))

@@ -4,6 +4,7 @@
  */
 import { Effect } from "effect"
 import { successor } from "../../core/group/Recovering.ts"
+import { longestOf } from "../../core/health/Path.ts"
 import type { Join, Presence } from "../../protocol/Group.ts"
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"
 import type { PeerHealth } from "../../services/FailureDetector.ts"
@@ -86,7 +87,8 @@ export class GroupState {
 
   /** Reconnects the links of those peers in `mute` that have been silent for long enough. */
   renew(mute: ReadonlyArray<PeerId>): Effect.Effect<void> {
-    return Effect.forEach(this.muteLinks.next(mute, this.nowMs()), this.links.renew, { discard: true })
+    const due = this.muteLinks.next(mute, this.nowMs(), longestOf(this.health))
+    return Effect.forEach(due, this.links.renew, { discard: true })
   }
 
   /**

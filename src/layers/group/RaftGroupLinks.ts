@@ -3,6 +3,7 @@
  * members, and carries out what `core/group` decides. The group's Raft log runs alongside it.
  */
 import { Clock, Effect, Exit, Layer, Scope, Stream } from "effect"
+import { longestOf } from "../../core/health/Path.ts"
 import type { Presence } from "../../protocol/Group.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
@@ -13,6 +14,7 @@ import { every, organ } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { type GroupStanding, RaftGroup, type RaftGroupService } from "../../services/RaftGroup.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
+import * as RaftLogOptions from "../raft/RaftLogOptions.ts"
 import * as GroupFollowing from "./GroupFollowing.ts"
 import * as GroupLeading from "./GroupLeading.ts"
 import * as GroupLifecycle from "./GroupLifecycle.ts"
@@ -27,6 +29,14 @@ export { defaults, type Options } from "./RaftGroupOptions.ts"
 const changesMax = 64
 /** How often a step runs when no event triggers one, in milliseconds. */
 const lookEveryMs = 50
+
+/** Stretches the election timeout by two allowances: one for an answer, and one to resend a lost packet. */
+const stretchOf = ({ followsPaths, raft }: Options, allowanceMs: number): number => {
+  const { core: { electionTicks }, tickMs } = RaftLogOptions.defaults
+  const usualMs = electionTicks * tickMs
+  const timeoutMs = (raft.core?.electionTicks ?? electionTicks) * (raft.tickMs ?? tickMs)
+  return (followsPaths ?? timeoutMs === usualMs) ? 1 + 2 * allowanceMs / timeoutMs : 1
+}
 
 const make = Effect.fnUntraced(function*(given: Partial<Options>) {
   const options: Options = { ...defaults, ...given }
@@ -83,6 +93,7 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
   const step = Effect.gen(function*() {
     const before = state.membership
     state.health = yield* detector.health
+    if (before !== null) before.node.raft.stretch = stretchOf(options, longestOf(state.health))
     yield* before === null ? following.outside : stepInside(before)
     publish()
     yield* tell

@@ -10,6 +10,11 @@ export interface Options {
    */
   readonly raft: Partial<Omit<RaftLogOptions, "group" | "voters">>
   /**
+   * Whether the election timeout grows with the measured round trips beyond a LAN.
+   * @default true, unless `raft` changes that timeout
+   */
+  readonly followsPaths?: boolean
+  /**
    * Creates the log's state machine. It is called for each group that this node enters.
    * @default a machine that ignores all commands
    */

@@ -3,6 +3,7 @@
  * otherwise. It drives `core/health` with link changes, heartbeats and time.
  */
 import { Clock, Duration, Effect, Layer } from "effect"
+import * as Path from "../../core/health/Path.ts"
 import * as Health from "../../core/health/State.ts"
 import { step } from "../../core/health/Step.ts"
 import { TooSlow } from "../../core/health/TooSlow.ts"
@@ -16,7 +17,7 @@ import { Invariants } from "../../services/Invariants.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { organ, repeatedly } from "../../services/Organs.ts"
-import { carriersOf, type Peer, PeerLinks } from "../../services/PeerLinks.ts"
+import { carriersOf, type LinkChange, type Links, type Peer, PeerLinks } from "../../services/PeerLinks.ts"
 import { Stalls } from "../../services/Stalls.ts"
 import { TabPresence } from "../../services/TabPresence.ts"
 import { MessageTap, type Tap } from "../../services/Tracing.ts"
@@ -39,9 +40,20 @@ const noEvents = "The host's heartbeats arrive, but its events do not. The netwo
 
 const healthOf = ({ peers }: Health.State<Peer>, now: number): ReadonlyMap<PeerId, PeerHealth> => {
   const health = new Map<PeerId, PeerHealth>()
-  for (const [peerId, { eventsBehind: behind, heardAt, leaving, reign, rttMs, suspect, tab }] of peers) {
+  for (const [peerId, { eventsBehind: behind, heardAt, leaving, path, reign, rttMs, suspect, tab }] of peers) {
+    const allowanceMs = Path.allowanceMs(path)
     const state = suspect ? "suspect" : "up"
-    health.set(peerId, { peerId, state, rttMs, silentMs: now - heardAt, reign, behind, leaving, ...(tab && { tab }) })
+    health.set(peerId, {
+      peerId,
+      state,
+      rttMs,
+      silentMs: now - heardAt,
+      reign,
+      behind,
+      leaving,
+      ...(allowanceMs > 0 && { allowanceMs }),
+      ...(tab && { tab })
+    })
   }
   return health
 }
@@ -61,6 +73,12 @@ const beatsOf = (self: PeerId, { peers, sent }: Health.State<Peer>): ReadonlyMap
     [self, sent],
     ...Array.from(peers).flatMap(([id, { heardNumber, suspect }]) => suspect ? [] : [[id, heardNumber] as const])
   ])
+
+const inputOf = (change: LinkChange, links: Links, now: number): Health.Input<Peer> => {
+  if (change._tag === "down") return { _tag: "down", peerId: change.peerId, renewed: change.reason === "renewed" }
+  const peer = { ...change.peer, via: carriersOf(change.peer) }
+  return { _tag: "up", now, peer, allowanceMs: links.allowanceMs?.(peer.peerId) ?? 0 }
+}
 
 /** A private cluster never falls back to plain text, even on links or a channel that predate encryption. */
 const usableChannel: Effect.Effect<Beats, never, BeatChannel | ClusterConfig | PeerLinks> = Effect.gen(function*() {
@@ -157,11 +175,7 @@ export const layer = Layer.scoped(
 
     yield* links.watch((change) =>
       Effect.sync(() => {
-        take(
-          change._tag === "up"
-            ? { _tag: "up", now: ranMs(), peer: { ...change.peer, via: carriersOf(change.peer) } }
-            : { _tag: "down", peerId: change.peerId, renewed: change.reason === "renewed" }
-        )
+        take(inputOf(change, links, ranMs()))
         changes.publish(change)
       })
     )

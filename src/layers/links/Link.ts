@@ -83,6 +83,10 @@ export class Link implements LinkEnd {
   peer: Peer | null = null
   /** The value of the mesh's event counter when the link came up. */
   upSerial = 0
+  /** When the handshake began, in monotonic nanoseconds. */
+  beganAtNanos = 0n
+  /** How long an answer may take, judging by the handshake. It is 0 for a fast link. */
+  allowanceMs = 0
   bytesIn = 0
   /**
    * For traces: the sequence number of the last message in each direction, not counting hints. Both ends start counting

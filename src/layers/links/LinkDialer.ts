@@ -173,9 +173,10 @@ export const run = Effect.fnUntraced(function*<Connection>(
   const dialNow = (target: Target): Effect.Effect<void> =>
     Effect.suspend(() => {
       target.heard.unsafeOpen()
-      const { connectingSince, key } = target
+      const { connectingSince, expected, key } = target
+      const patienceMs = lostAfterMs + (expected === null ? 0 : mesh.allowanceMs(expected))
       const isLost = !isNegotiated && connectingSince !== null
-        && now() - connectingSince >= BigInt(lostAfterMs) * 1_000_000n
+        && Number(now() - connectingSince) / 1e6 >= patienceMs
       return Effect.zipRight(isLost ? FiberMap.remove(dials, key) : Effect.void, dialUntilLinked(target, 0))
     })
 

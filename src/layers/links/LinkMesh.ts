@@ -5,6 +5,7 @@
 import { Cause, Effect, FiberId, Iterable } from "effect"
 import { type Source, sourceOf } from "../../core/admission/Source.ts"
 import { WaitingRoom } from "../../core/admission/WaitingRoom.ts"
+import { allowanceAfter } from "../../core/health/Path.ts"
 import type { Carriers } from "../../core/Ways.ts"
 import { type Conversation, deliveryOf, type MessageOf } from "../../protocol/Conversation.ts"
 import type { Unanswered } from "../../protocol/Discovery.ts"
@@ -144,6 +145,7 @@ export class LinkMesh implements LinkOwner {
     const me = { ...this.me, ...this.options.affiliation?.introduce(), address, nonce: this.options.nonce() }
     const noise = this.options.privacy?.handshake(role)
     const link = new Link(this, role, expected, this.queues.outbox(), ++this.serial, me, settled, via, noise)
+    link.beganAtNanos = this.nowNanos()
     link.wire = wire(link)
     if (this.closed) {
       this.drop(link, "this node is leaving", "destroy")
@@ -192,6 +194,8 @@ export class LinkMesh implements LinkOwner {
   reaches(peerId: PeerId): boolean {
     return this.links.has(peerId)
   }
+
+  readonly allowanceMs = (peerId: PeerId): number => this.links.get(peerId)?.allowanceMs ?? 0
 
   renewing(peerId: PeerId): boolean {
     return this.stale.has(peerId)
@@ -334,6 +338,7 @@ export class LinkMesh implements LinkOwner {
     const before = this.links.get(peerId)
     if (before !== undefined) this.giveWay(before, link, other)
     this.noLongerPending(link)
+    link.allowanceMs = allowanceAfter(Number(this.nowNanos() - link.beganAtNanos) / 1e6)
     link.confirm(peer, ++this.serial)
     this.links.set(peerId, link)
     if (say !== null) link.say(say)
@@ -424,6 +429,7 @@ export class LinkMesh implements LinkOwner {
         else if (role === "dialer") this.makeStale(peerId)
       }),
     received: (peerId) => this.links.get(peerId)?.bytesIn ?? 0,
+    allowanceMs: this.allowanceMs,
     disconnect: (peerId, reason) =>
       this.ifLinked(peerId, (link) => this.end(link, reason, "disconnected by this node")),
     reject: (peerId, detail) => this.ifLinked(peerId, (link) => this.invalid(link, detail)),
@@ -545,8 +551,10 @@ export const make = Effect.fnUntraced(function*(options: MeshOptions) {
   const me = yield* OwnIntroduction.make(options.nonce)
   const run = yield* runner("peer links")
   const nowNanos = () => clock.unsafeCurrentTimeNanos()
-  const attach: ManagedMesh["attach"] = (role, expected, wire, settled, via) => {
-    const timer = run(Effect.delay(Effect.sync(() => mesh.expire(link)), handshakeTimeoutMs))
+  const attach: ManagedMesh["attach"] = (role, expected, wire, settled, via = []) => {
+    // Only the first hop of a route has been measured, so the others are assumed to be as slow.
+    const routeMs = via.length === 0 ? 0 : (via.length + 1) * mesh.allowanceMs(via[0]!)
+    const timer = run(Effect.delay(Effect.sync(() => mesh.expire(link)), handshakeTimeoutMs + 2 * routeMs))
     const onSettled = (outcome: DialOutcome) => {
       timer.unsafeInterruptAsFork(FiberId.none)
       settled?.(outcome)

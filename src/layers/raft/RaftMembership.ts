@@ -81,7 +81,7 @@ export const make = (node: RaftNode, timeoutTicks: number, electionTicks: number
         if (raft.term === term || raft.leader === null) return undefined
         return raft.leader === to ? true : errorOf({ reason: "not-leader", leader: raft.leader })
       },
-      3 * electionTicks,
+      3 * electionTicks * raft.stretch,
       late
     )
   })

@@ -115,9 +115,10 @@ export const layer = Layer.scoped(
       Stream.runForEach(election.offers, (offer) =>
         Effect.gen(function*() {
           context.offered = offer.reign
-          yield* rooms.reached(offer.cuts)
-          yield* election.takeOver(offer.reign)
-        }).pipe(Effect.timeoutOption(Duration.millis(config.handoverMs))))
+          const withinMs = yield* Succession.handoverTimeoutMs(detector, config.handoverMs)
+          const takeOver = Effect.zipRight(rooms.reached(offer.cuts), election.takeOver(offer.reign))
+          yield* Effect.timeoutOption(takeOver, Duration.millis(withinMs))
+        }))
     )
     yield* detector.watch((change) => {
       switch (change._tag) {

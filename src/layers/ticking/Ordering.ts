@@ -4,6 +4,7 @@
  */
 import { Cause, Effect } from "effect"
 import { isPackable, logsCodec } from "../../core/codec/Logs.ts"
+import { longestOf } from "../../core/health/Path.ts"
 import { Compared } from "../../core/replica/Compared.ts"
 import * as Room from "../../core/Room.ts"
 import { missingBy } from "../../core/sequencer/Absences.ts"
@@ -135,7 +136,12 @@ export const make = (context: HostContext, own: TokenHash | null) => {
     const now = nowMs()
     const health = yield* detector.health
     const states = store.ids().map((room) => store.get(room)!.state)
-    sequencer.absences.watch(states, (node) => node === self ? null : missingBy(health.get(node)), now)
+    sequencer.absences.watch(
+      states,
+      (node) => node === self ? null : missingBy(health.get(node)),
+      now,
+      longestOf(health)
+    )
     const logs: Array<LogEvents> = []
     for (const room of store.ids()) {
       const log = tickRoom(mine, room, now)

@@ -1,5 +1,7 @@
 /** Lets a stopping node make sure that play continues without it. */
 import { Clock, Duration, Effect, Stream } from "effect"
+import { longestOf } from "../../core/health/Path.ts"
+import * as Timeouts from "../../core/health/Timeouts.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { ElectionService } from "../../services/Election.ts"
 import type { Detector } from "../../services/FailureDetector.ts"
@@ -15,17 +17,23 @@ export interface Options {
   readonly handOver: (heir: PeerId) => Effect.Effect<unknown>
   readonly election: ElectionService
   readonly detector: Detector
-  /** How long a successor has to take over, in milliseconds. */
+  /** The `handoverMs` setting. */
   readonly withinMs: number
 }
+
+/** How long a successor has to take over, in milliseconds, on the longest path from this node. */
+export const handoverTimeoutMs = (detector: Detector, handoverMs: number): Effect.Effect<number> =>
+  Effect.map(detector.health, (health) => Timeouts.of({ handoverMs }, "handoverMs", longestOf(health)))
 
 /**
  * Hands over if this node hosts and another node stays. With a quorum, also waits until the others no longer need this
  * node. A peer may be briefly unreachable or behind, and the host may be unsure of its role after a stall or between
- * two of its reigns, so it waits and repeats failed offers. Returns when done or after three times `withinMs`, even in
+ * two of its reigns, so it waits and repeats failed offers. Returns when done or after three handover timeouts, even in
  * an uninterruptible region such as a finalizer.
  */
-export const retire = Effect.fnUntraced(function*({ detector, election, handOver, heirs, withinMs }: Options) {
+export const retire = Effect.fnUntraced(function*(options: Options) {
+  const { detector, election, handOver, heirs } = options
+  const withinMs = yield* handoverTimeoutMs(detector, options.withinMs)
   const nowMs = Effect.map(Clock.currentTimeNanos, (nanos) => Number(nanos) / 1e6)
   const untilMs = (yield* nowMs) + 2 * withinMs
   // A host announces that it is leaving only after the handover, so that peers need not handle both at once.

@@ -57,13 +57,13 @@ export const make = (context: HostContext, ordering: Ordering, running: Effect.L
       })
       mine.sync = state
       context.invariants.check("sync", Sync.invariants, state)
-      return Effect.forEach(outputs, (output) => carryOut(mine, output), { discard: true })
+      return Effect.forEach(outputs, (output) => carryOut(mine, output, health), { discard: true })
     })
 
-  const carryOut = (mine: Hosting, output: Sync.Output): Effect.Effect<unknown> => {
+  const carryOut = (mine: Hosting, output: Sync.Output, health: Sync.Context["health"]): Effect.Effect<unknown> => {
     switch (output._tag) {
       case "ask":
-        for (const peer of output.peers) mine.followers.expect(peer, nowMs())
+        for (const peer of output.peers) mine.followers.expect(peer, nowMs(), health.get(peer)?.allowanceMs)
         return links.broadcast(output.peers, "sync", { _tag: "sync-request", reign: mine.reign })
       case "fetch":
         return links.send(output.peer, "sync", { _tag: "sync-fetch", reign: mine.reign, room: output.room })

@@ -55,9 +55,9 @@ export const describe = (report: Report, ink: Ink): string => {
   const { explained, neverFired, setup, totals } = report
   const faults = Object.entries(totals.fired).sort(([, a], [, b]) => b - a)
   const lines = [
-    `${totals.runs} runs of ${clusterOf(setup)}${
-      setup.private === true ? " in a private cluster" : ""
-    }${setup.internet === true ? " over the internet" : ""} playing ${setup.game}${setup.election === "raft" ? " by Raft" : setup.quorum ? " with a quorum" : ""}${
+    `${totals.runs} runs of ${clusterOf(setup)}${setup.private === true ? " in a private cluster" : ""}${
+      setup.internet === true ? " over the internet" : ""
+    } playing ${setup.game}${setup.election === "raft" ? " by Raft" : setup.quorum ? " with a quorum" : ""}${
       setup.textbook === true ? " by the textbook" : ""
     }${setup.preempt ? "" : " without preemption"}, ${setup.mode}: ${hours(totals.simulatedMs)} simulated, ${
       report.speed.toFixed(1)

@@ -19,6 +19,9 @@ const hostWithinMs = 2_000
  */
 const wholeMs = 500
 
+/** The round trips of an election in which a peer does not answer. Deadlines grow by them on wide-area paths. */
+const electionTrips = 10
+
 /** After this long under overload and no other fault, the host may change at most `changesMax` times. */
 const settlesMs = 20_000
 const changesMax = 2
@@ -51,6 +54,12 @@ export class ReignOracle {
     this.recoveredAtMs = this.world.nowMs()
     // Recovery founds a new Raft group, which may reuse an epoch that only the missing members knew.
     this.hosts.clear()
+  }
+
+  /** How much longer an election or a new link may take than on a LAN. */
+  private get slowerMs(): number {
+    const { lateMs, roundTripMs } = this.world.cables()
+    return electionTrips * roundTripMs + lateMs
   }
 
   /** Called before `known.standing` is updated. */
@@ -91,14 +100,15 @@ export class ReignOracle {
   waits(known: Known): void {
     const { disturbances, fail, nowMs } = this.world
     const { isUp, name, process, slot } = known.node
+    const withinMs = hostWithinMs + this.slowerMs
     const broken = disturbances.calmMs((scope) => scope === "cuts" || scope === "holes" || scope === "cables") < wholeMs
     // A node that is waiting for its disk at startup cannot run an election.
     const isLoading = known.standing === null && disturbances.calmMs((scope) => scope === slot) < wholeMs
     const hindered = !process.isRunning || broken || disturbances.lasts(slot) || isLoading || this.isHeldUp()
     if (!isUp || hindered || (known.standing !== null && known.standing.role !== "electing")) {
       known.hostedAtMs = nowMs()
-    } else if (nowMs() - Math.max(known.hostedAtMs, known.node.lastStop?.endedAtMs ?? 0) > hostWithinMs) {
-      fail("elects", `${name} has had no host for ${hostWithinMs} ms`)
+    } else if (nowMs() - Math.max(known.hostedAtMs, known.node.lastStop?.endedAtMs ?? 0) > withinMs) {
+      fail("elects", `${name} has had no host for ${Math.round(withinMs)} ms`)
     }
   }
 
@@ -175,7 +185,7 @@ export class ReignOracle {
     const { world } = this
     // A node's own pause does not justify a takeover either.
     const calmMs = world.disturbances.calmMs((scope) => scope !== known.node.slot)
-    if (calmMs < wellMs || world.nowMs() - this.recoveredAtMs < recoversMs) return
+    if (calmMs < wellMs + this.slowerMs || world.nowMs() - this.recoveredAtMs < recoversMs) return
     const well = world.alive().find((other) =>
       other !== known && other.standing?.role === "host" && other.node.state === "running"
       && other.node.process.isRunning && world.nowMs() - other.reignedAtMs >= wellMs
@@ -203,7 +213,7 @@ export class ReignOracle {
         scope !== "cuts" && (typeof scope !== "number" || scope === one || scope === other)
       )
     )
-    if (calmMs < reachedMs) return
+    if (calmMs < reachedMs + this.slowerMs) return
     world.fail(
       "takeover",
       `${known.node.name} left its host ${host.node.name}, which had been reachable for ${Math.round(calmMs)} ms`

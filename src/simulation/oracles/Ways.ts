@@ -7,6 +7,8 @@ import type { World } from "./World.ts"
 const playWithinMs = 2_000
 /** The deadline during or just after an MTU black hole, which takes longer to detect. */
 const playDespiteHolesWithinMs = 6_000
+/** On wide-area paths, detecting a failure, linking through a relay and syncing take this many round trips more. */
+const playTrips = 12
 
 export class WayOracle {
   /** Each node's game clock, and when it last advanced. */
@@ -18,7 +20,7 @@ export class WayOracle {
     const { disturbances, fail, nowMs } = this.world
     const now = nowMs()
     const isWhole = disturbances.calmMs((scope) => scope === "holes") > playDespiteHolesWithinMs
-    const withinMs = isWhole ? playWithinMs : playDespiteHolesWithinMs
+    const withinMs = (isWhole ? playWithinMs : playDespiteHolesWithinMs) + playTrips * this.world.cables().roundTripMs
     const runs = ({ node }: Known): boolean => node.state === "running" && node.process.isRunning
     const stands = this.world.alive().filter((known) => this.standsForMs(known, now) > withinMs && runs(known))
     if (stands.length === 0 || disturbances.steadyMs() <= withinMs || this.world.cables().unjammedForMs <= withinMs) {
@@ -31,7 +33,7 @@ export class WayOracle {
       if (host !== undefined) {
         fail(
           "reaches",
-          `${known.node.name} has had no tick for ${withinMs} ms although it can reach ${host.node.name}`
+          `${known.node.name} has had no tick for ${Math.round(withinMs)} ms although it can reach ${host.node.name}`
         )
       }
     }

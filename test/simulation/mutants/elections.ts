@@ -108,7 +108,7 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
     edits: [
       edit(
         "core/bully/Draft.ts",
-        "this.enter({ _tag: \"electing\" }, this.state.options.okMs)",
+        "this.enter({ _tag: \"electing\" }, this.timeoutMs(\"okMs\", higher))",
         "this.enter({ _tag: \"electing\" }, null)"
       )
     ],
@@ -120,12 +120,12 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
     edits: [
       edit(
         "core/bully/Messages.ts",
-        "draft.enter({ _tag: \"awaiting\" }, draft.state.options.coordinatorMs)",
+        "draft.enter({ _tag: \"awaiting\" }, draft.timeoutMs(\"coordinatorMs\"))",
         "draft.enter({ _tag: \"awaiting\" }, null)"
       ),
       edit(
         "core/bully/Draft.ts",
-        "this.enter({ _tag: \"awaiting\" }, options.headStartMs)",
+        "this.enter({ _tag: \"awaiting\" }, this.timeoutMs(\"headStartMs\"))",
         "this.enter({ _tag: \"awaiting\" }, null)"
       )
     ],

@@ -1,0 +1,54 @@
+/** The allowance of a path, and the timeouts that grow by it. */
+import { assert, describe, it } from "vitest"
+import * as Path from "../../src/core/health/Path.ts"
+import * as Timeouts from "../../src/core/health/Timeouts.ts"
+
+const times = (count: number, ...samplesMs: ReadonlyArray<number>): ReadonlyArray<number> =>
+  Array.from({ length: count }, () => samplesMs).flat()
+
+/** The allowance after each sample. */
+const allowances = (...runs: ReadonlyArray<ReadonlyArray<number>>): ReadonlyArray<number> => {
+  const path = Path.make(0)
+  return runs.flat().map((ms) => {
+    Path.sample(path, ms)
+    return Path.allowanceMs(path)
+  })
+}
+
+describe("a path's allowance", () => {
+  it("stays 0 on a LAN, even when it is busy or slow for ten seconds", () => {
+    assert.strictEqual(Math.max(...allowances(times(200, 1, 40, 300, 14))), 0)
+    assert.strictEqual(Math.max(...allowances(times(200, 1), times(200, 120))), 0)
+  })
+
+  it("is the round trip on a steady path, plus four deviations with jitter", () => {
+    for (const ms of [20, 60, 300]) assert.strictEqual(allowances(times(50, ms)).at(-1), ms)
+    assert.closeTo(allowances(times(100, 90, 110)).at(-1)!, 140, 3)
+  })
+
+  it("follows a change of network in both directions", () => {
+    assert.closeTo(allowances(times(200, 1), times(400, 120)).at(-1)!, 120, 1)
+    assert.strictEqual(allowances(times(200, 120), times(20, 1)).at(-1), 0)
+  })
+
+  it("changes little when either node is paused", () => {
+    assert.isBelow(Math.max(...allowances(times(200, 60), [3_000])), 100)
+    assert.isAtLeast(Math.min(...allowances(times(200, 300), times(6, 0))), 300)
+  })
+
+  it("is capped, and starts from a slow handshake", () => {
+    assert.strictEqual(allowances(times(50, 3_000)).at(-1), Path.allowanceMsMax)
+    const after = (handshakeMs: number): number => Path.allowanceMs(Path.make(Path.allowanceAfter(handshakeMs)))
+    assert.deepStrictEqual([100, 300, 9_000].map(after), [0, 300, Path.allowanceMsMax])
+  })
+})
+
+describe("timeouts", () => {
+  it("grow with the allowance, unless they were changed from their defaults", () => {
+    for (const [name, ms] of Object.entries(Timeouts.defaults) as Array<[Timeouts.Name, number]>) {
+      assert.strictEqual(Timeouts.of(Timeouts.defaults, name, 0), ms)
+      assert.isAtLeast(Timeouts.of(Timeouts.defaults, name, 300), ms + 300)
+      assert.strictEqual(Timeouts.of({ ...Timeouts.defaults, [name]: ms + 1 }, name, 300), ms + 1)
+    }
+  })
+})

@@ -8,13 +8,14 @@
  * - A player concedes when the ball reaches their edge. With two players the opponent scores. With more, the last
  *   opponent to touch the ball scores, or nobody if no opponent has touched it since the serve.
  * - 90 ticks after a point, the ball is served from the centre towards a random guarded side.
+ * - With the option `lagMs`, a move that reaches the host late can still hit the ball (`pong/LateHits`).
  * - When a player leaves, their side becomes a wall. The last remaining player wins.
  */
 import { Record, Schema } from "effect"
 import * as Random from "../core/Random.ts"
 import type { SeatId } from "../protocol/Ids.ts"
 import { define, type Outcome, type SeatInput } from "./Game.ts"
-import { type Flight, fly, restingBall, serve, turnedToGuards } from "./pong/Ball.ts"
+import { type Flight, fly, restingBall, serve, speedAfter, struck, turnedToGuards } from "./pong/Ball.ts"
 import {
   along,
   type Board,
@@ -28,6 +29,7 @@ import {
   within
 } from "./pong/Board.ts"
 import { pongBot } from "./pong/Bot.ts"
+import * as LateHits from "./pong/LateHits.ts"
 import { type PongGoal, PongInput, PongOptions, type PongPaddle, PongState, PongView } from "./pong/Schemas.ts"
 
 // --- paddles ---------------------------------------------------------------------------------------------------------
@@ -98,7 +100,11 @@ const score = (state: PongState, side: Side): PongState => {
 
 // --- a tick ----------------------------------------------------------------------------------------------------------
 
-const landed = <View extends PongView>(view: View, paddles: Paddles, { ball, hits }: Flight): View => {
+const landed = <View extends PongView>(
+  view: View,
+  paddles: Paddles,
+  { ball, hits }: Pick<Flight, "ball" | "hits">
+): View => {
   if (hits.length === 0) return { ...view, paddles, ball }
   const touched = [...new Set([...[...hits].reverse(), ...view.touched])]
   return { ...view, paddles, ball, rally: view.rally + hits.length, touched }
@@ -110,7 +116,7 @@ const landed = <View extends PongView>(view: View, paddles: Paddles, { ball, hit
 const advance = <View extends PongView>(
   view: View,
   moves: Moves
-): { readonly view: View; readonly goal: Side | null } => {
+): { readonly view: View; readonly goal: Side | null; readonly miss?: Flight["miss"] } => {
   const board = boardOf(view.seats)
   const guards = guardsOf(view.paddles)
   const paddles = movePaddles(view.paddles, board, guards, moves)
@@ -125,7 +131,7 @@ const advance = <View extends PongView>(
     }
     case "playing": {
       const flight = fly(view.ball, board, paddles === view.paddles ? guards : guardsOf(paddles), view.rally)
-      return { view: landed(view, paddles, flight), goal: flight.goal }
+      return { view: landed(view, paddles, flight), goal: flight.goal, miss: flight.miss }
     }
   }
 }
@@ -135,9 +141,25 @@ const noMoves: Moves = new Map()
 const movesOf = (inputs: ReadonlyArray<SeatInput<PongInput>>): Moves =>
   inputs.length === 0 ? noMoves : new Map(inputs.map(({ input, seat }) => [seat, input.move]))
 
+/** Bounces the ball where it passed the paddle, and moves it on to where the player already sees it. */
+const hitLate = (state: PongState, { age, at, ball, side }: NonNullable<LateHits.Review["hit"]>): PongState => {
+  const { paddles, rally, seats } = state
+  const guards = guardsOf(paddles)
+  let next = landed(state, paddles, { ball: struck(side, ball, at, speedAfter(rally + 1)), hits: [guards[side]!.seat] })
+  for (let tick = 0; tick < age; tick++) {
+    next = landed(next, paddles, fly(next.ball, boardOf(seats), guards, next.rally))
+  }
+  return next
+}
+
 const step = (state: PongState, inputs: ReadonlyArray<SeatInput<PongInput>>): PongState => {
-  const { goal, view } = advance(state, movesOf(inputs))
-  return goal === null ? view : score(view, goal)
+  const { goal, miss = null, view } = advance(state, movesOf(inputs))
+  if (state.late === undefined || state.phase === "over") return goal === null ? view : score(view, goal)
+  const { hit, late } = LateHits.review(state.late, state, view, miss)
+  const next = { ...view, late }
+  if (hit !== null) return hitLate(next, hit)
+  // The ball waits at the edge while a late move could still save it.
+  return goal === null || late.miss !== null ? next : score(next, goal)
 }
 
 /** Predicts a whole tick. Other paddles keep their direction, and a ball that reaches a goal waits at the edge. */
@@ -151,7 +173,7 @@ const predict = (view: PongView, seat: SeatId, inputs: ReadonlyArray<PongInput>)
 const decodeOptions = Schema.decodeUnknownSync(PongOptions)
 
 const initial = (seed: number, options: unknown = {}): PongState => {
-  const { points, seats } = decodeOptions(options)
+  const { lagMs = 0, points, seats } = decodeOptions(options)
   return {
     seats,
     points,
@@ -165,7 +187,8 @@ const initial = (seed: number, options: unknown = {}): PongState => {
     touched: [],
     goal: null,
     winner: null,
-    random: Random.make(seed)
+    random: Random.make(seed),
+    ...(lagMs > 0 && { late: LateHits.initial(lagMs) })
   }
 }
 
@@ -205,7 +228,7 @@ const outcome = ({ paddles, phase, scores, winner }: PongState): Outcome => ({
   over: phase === "over"
 })
 
-const view = ({ random: _random, ...shown }: PongState): PongView => shown
+const view = ({ late: _late, random: _random, ...shown }: PongState): PongView => shown
 
 /**
  * Pong, a game of matches for two to four players. `initial` takes `PongOptions` and throws a ParseError if they are
@@ -220,6 +243,7 @@ export const Pong = define<PongState, PongInput, PongView>({
   match: {
     Options: Schema.typeSchema(PongOptions),
     defaults: decodeOptions({}),
+    internetDefaults: { lagMs: 150 },
     players: ({ seats }: PongOptions) => ({ min: seats, max: seats }),
     absence: ({ absence }: PongOptions) => absence
   },

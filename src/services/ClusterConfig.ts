@@ -23,6 +23,11 @@ export interface ClusterSettings extends Bully.Options, Health.Options {
    */
   readonly invitation?: Invitation.Invitation | undefined
   /**
+   * Whether new rooms get their game's `internetDefaults`.
+   * @default false, except for games in browser tabs
+   */
+  readonly isInternet?: boolean | undefined
+  /**
    * The algorithm that elects the host. It must be the same on all nodes of a cluster.
    * @default "bully"
    */

@@ -3,6 +3,7 @@ export const tabSettings = {
   cluster: "web",
   // A newcomer never takes over. `HostChoice` decides when a tab hands over.
   preempt: false,
+  isInternet: true,
   seatKeptMs: 600_000
 } as const
 

@@ -101,7 +101,7 @@ const reflected = (side: Side, ball: PongBall): PongBall =>
   isAcross(side) ? { ...ball, vx: -ball.vx } : { ...ball, vy: -ball.vy }
 
 /** Bounces the ball off a paddle: straight from its middle, and most steeply from its ends. */
-const struck = (side: Side, ball: PongBall, at: number, speed: number): PongBall => {
+export const struck = (side: Side, ball: PongBall, at: number, speed: number): PongBall => {
   const slope = pongRules.slopeMax * ((along(side, ball) - at) / reach)
   const away = speed / Math.sqrt(1 + slope * slope)
   return { x: ball.x, y: ball.y, ...velocityFrom(side, away, away * slope) }
@@ -114,6 +114,8 @@ export interface Flight {
   readonly hits: ReadonlyArray<SeatId>
   /** The guarded side at whose edge the ball stopped, or null if it is still in play. */
   readonly goal: Side | null
+  /** Where the ball passed a paddle, unless another paddle then hit it. */
+  readonly miss: { readonly side: Side; readonly ball: PongBall } | null
 }
 
 /** More contacts than fit in a tick at top speed, which is at most a paddle and a wall in each of two corners. */
@@ -123,24 +125,28 @@ const contactsMax = 8
 export const fly = (start: PongBall, board: Board, guards: Guards, hitsBefore: number): Flight => {
   let ball = start
   let left = 1
+  let miss: Flight["miss"] = null
   const missed: Array<Side> = []
   const hits: Array<SeatId> = []
   for (let contacts = 0; contacts < contactsMax; contacts++) {
     const contact = nextContact(ball, board, guards, missed)
-    if (contact === null || contact.after > left) return { ball: moved(ball, left), hits, goal: null }
+    if (contact === null || contact.after > left) return { ball: moved(ball, left), hits, goal: null, miss }
     const { depth, side } = contact
     left -= contact.after
     ball = atDepth(side, board, moved(ball, contact.after), depth)
     const guard = guards[side]
     if (guard === null) ball = reflected(side, ball)
-    else if (depth === ballHalf) return { ball, hits, goal: side }
-    else if (Math.abs(along(side, ball) - guard.at) > reach) missed.push(side)
-    else {
+    else if (depth === ballHalf) return { ball, hits, goal: side, miss }
+    else if (Math.abs(along(side, ball) - guard.at) > reach) {
+      missed.push(side)
+      miss ??= { side, ball }
+    } else {
+      miss = null
       hits.push(guard.seat)
       ball = struck(side, ball, guard.at, speedAfter(hitsBefore + hits.length))
     }
   }
-  return { ball, hits, goal: null }
+  return { ball, hits, goal: null, miss }
 }
 
 /**

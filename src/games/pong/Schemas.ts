@@ -4,6 +4,9 @@ import * as Wire from "../../protocol/Wire.ts"
 import { bySeat, Count, Random, Seat, strict } from "../Schemas.ts"
 import { ballHalf, boardOf, guardsOf, paddleHalf, pongRules, rangeOf, sides } from "./Board.ts"
 
+const lagMsMax = 250
+const lagTicksMax = lagMsMax * pongRules.tickRate / 1_000
+
 const Seats = Schema.Literal(2, 3, 4)
 const Points = Schema.Int.pipe(Schema.between(1, pongRules.pointsMax))
 
@@ -12,11 +15,14 @@ const Points = Schema.Int.pipe(Schema.between(1, pongRules.pointsMax))
  * - `seats`: the number of players, 2 to 4. The default is 2.
  * - `points`: the score that wins, 1 to 99. The default is 5.
  * - `absence`: whether a player who stays away is replaced by a `bot` (the default) or must `forfeit`.
+ * - `lagMs`: how late a move may reach the host and still hit the ball, up to 250 ms (see `LateHits`). Without it, no late
+ *   move counts.
  */
 export const PongOptions = Schema.Struct({
   seats: Schema.optionalWith(Seats, { default: () => 2 as const }),
   points: Schema.optionalWith(Points, { default: () => 5 }),
-  absence: Schema.optionalWith(Schema.Literal("bot", "forfeit"), { default: () => "bot" as const })
+  absence: Schema.optionalWith(Schema.Literal("bot", "forfeit"), { default: () => "bot" as const }),
+  lagMs: Schema.optionalWith(Schema.Int.pipe(Schema.between(0, lagMsMax)), { exact: true })
 }).annotations(strict)
 export type PongOptions = typeof PongOptions.Type
 
@@ -32,6 +38,8 @@ const SideName = Schema.Literal(...sides)
 const Across = Schema.Number.pipe(Schema.between(0, boardOf(2).width))
 const Along = Schema.Number.pipe(Schema.between(paddleHalf, boardOf(4).width - paddleHalf))
 const Speed = Schema.Number.pipe(Schema.between(-pongRules.speedMax, pongRules.speedMax))
+
+const Ball = Schema.Struct({ x: Across, y: Across, vx: Speed, vy: Speed })
 
 const Paddle = Schema.Struct({
   side: SideName,
@@ -66,7 +74,7 @@ export const PongView = Schema.Struct({
   paddles: bySeat(Paddle),
   scores: bySeat(Schema.Int.pipe(Schema.between(0, pongRules.pointsMax))).annotations(Wire.rare),
   /** During a serve the ball waits in the centre, but already has its launch velocity. */
-  ball: Schema.Struct({ x: Across, y: Across, vx: Speed, vy: Speed }),
+  ball: Ball,
   /** Ticks until the serve. */
   serveIn: Schema.Int.pipe(Schema.between(0, pongRules.serveTicks)),
   /** The number of serves, including the upcoming one. */
@@ -80,7 +88,21 @@ export const PongView = Schema.Struct({
 })
 export interface PongView extends Schema.Schema.Type<typeof PongView> {}
 
-const State = Schema.Struct({ ...PongView.fields, random: Random })
+const LagTicks = Schema.Int.pipe(Schema.between(0, lagTicksMax))
+
+/** What `LateHits` remembers. Only rooms with `lagMs` have it. */
+const Late = Schema.Struct({
+  ticks: LagTicks,
+  /** Each paddle's positions in the last `ticks` ticks, and for how many more ticks its last turn counts as recent. */
+  trails: bySeat(Schema.Struct({ at: Schema.Array(Along).pipe(Schema.maxItems(lagTicksMax + 1)), turned: LagTicks })),
+  /** A ball that passed a paddle `age` ticks ago. `at` is where that paddle was when it covered the spot, if it has. */
+  miss: Schema.NullOr(
+    Schema.Struct({ side: SideName, ball: Ball, age: LagTicks, at: Schema.NullOr(Along), hasTurned: Schema.Boolean })
+  )
+})
+export interface PongLate extends Schema.Schema.Type<typeof Late> {}
+
+const State = Schema.Struct({ ...PongView.fields, random: Random, late: Schema.optionalWith(Late, { exact: true }) })
 export interface PongState extends Schema.Schema.Type<typeof State> {}
 
 const isOnBoard = ({ ball: { x, y }, seats }: PongState): boolean => {

@@ -99,7 +99,8 @@ export const make = (context: HostContext, own: TokenHash | null) => {
   let moderator = own
   const currentModerator = () => moderator = store.get(mainRoom)?.state.moderation?.moderator ?? moderator
 
-  const open = Effect.fnUntraced(function*(mine: Hosting, room: RoomId, options: RoomOptions | undefined) {
+  const open = Effect.fnUntraced(function*(mine: Hosting, room: RoomId, given: RoomOptions | undefined) {
+    const options = given && config.isInternet === true ? { ...game.match?.internetDefaults, ...given } : given
     const seeds = yield* freshSeeds(game)
     // Inputs buffered for an earlier room of this name belong to other players, or their numbering restarts.
     buffers.delete(room)

@@ -13,6 +13,10 @@ export const beatBytesMax = 512
 export const TabState = Schema.Literal("visible", "hidden", "suspending")
 export type TabState = typeof TabState.Type
 
+/** How well a node is placed to host. */
+export const Reach = Schema.Struct({ peers: Count, worstMs: Count })
+export type Reach = typeof Reach.Type
+
 export const Beat = Schema.Struct({
   hostless: Schema.Int,
   cluster: Name,
@@ -43,6 +47,8 @@ export const Beat = Schema.Struct({
   rests: Schema.optionalWith(Schema.Literal(true), { exact: true }),
   /** Set if the sender runs in a browser tab. */
   tab: Schema.optionalWith(TabState, { exact: true }),
+  /** Set beyond a LAN if the sender hears all its peers: how many they are, and the longest round trip to one. */
+  reach: Schema.optionalWith(Reach, { exact: true }),
   /** Reserved for a message authentication code. */
   mac: Schema.NullOr(Schema.String.pipe(Schema.maxLength(64)))
 })

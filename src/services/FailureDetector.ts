@@ -1,6 +1,6 @@
 /** Tracks which linked peers are alive. Subscribe here rather than to `PeerLinks` to get all changes in one order. */
 import { Context, type Effect, type Stream } from "effect"
-import type { TabState } from "../protocol/Beat.ts"
+import type { Reach, TabState } from "../protocol/Beat.ts"
 import type { PeerId } from "../protocol/Ids.ts"
 import type { ReignRef } from "../protocol/Reign.ts"
 import type { LinkChange } from "./PeerLinks.ts"
@@ -28,6 +28,8 @@ export interface PeerHealth {
   readonly leaving: boolean
   /** The state of the peer's browser tab, if it runs in one. */
   readonly tab?: TabState
+  /** The peer's own longest round trip. It is absent on a LAN. */
+  readonly reach?: Reach
 }
 
 /** A change in a peer's health. `up` comes first, and again after `down`; all other changes fall between the two. */
@@ -58,6 +60,8 @@ export interface Detector {
   readonly tooSlow: Effect.Effect<ReadonlyArray<PeerId>>
   /** Nodes that have sent heartbeats at the normal rate for a while. A node can be neither `well` nor `tooSlow`. */
   readonly well: Effect.Effect<ReadonlyArray<PeerId>>
+  /** This node's longest round trip. Null on a LAN, and while a peer is suspected or not yet measured. */
+  readonly reach?: Effect.Effect<Reach | null>
   /** Emits the current state of each linked peer, then every change in order. */
   readonly changes: Stream.Stream<HealthChange>
   /** The same values as `changes`, delivered to an observer. */

@@ -163,6 +163,13 @@ export class Liveness {
     return seats.filter(({ awaySince }) => awaySince === null).length < this.cluster.seatsMax(options)
   }
 
+  /** Whether the host has handed over on wide-area paths, which it may do at any time if nobody preempts. */
+  private hasMovedCloser(): boolean {
+    const { paths, settings } = this.cluster.options
+    return paths !== undefined && settings.preempt === false
+      && this.oracles.alive().every(({ standing }) => standing?.cause === "handover")
+  }
+
   private play() {
     return Effect.gen(this, function*() {
       const before = this.oracles.alive().map(({ node }) => ({ node, state: stateOf(node)! }))
@@ -174,7 +181,9 @@ export class Liveness {
         const { ordering, tickRate } = this.cluster.options.game
         // A committed game does not tick by itself.
         const due = ordering === "committed" ? 0 : playForMs * tickRate / 1_000
-        if (!equals(now.reign, reign)) this.fail("5", `the host changed again, to ${now.reign.host}`)
+        if (!equals(now.reign, reign) && !this.hasMovedCloser()) {
+          this.fail("5", `the host changed again, to ${now.reign.host}`)
+        }
         if (now.clock - state.clock < due * ticksShareMin) {
           this.fail("5", `${node.name} applied only ${now.clock - state.clock} of ${Math.round(due)} ticks`)
         }

@@ -171,6 +171,7 @@ export class SimulatedCluster {
       game: this.game,
       bots,
       serves: players > 0,
+      isFar: this.options.paths !== undefined,
       settings,
       election,
       identity: slot.disk?.identity(name) ?? NodeIdentityFixed.layer({ peerId, name }),

@@ -2,6 +2,7 @@
 import { Context, Effect, FiberId, Layer, type Scope, Stream } from "effect"
 import type { RoomState } from "../core/Room.ts"
 import * as AtEnd from "../layers/engine/AtEnd.ts"
+import * as HostPlacement from "../layers/engine/HostPlacement.ts"
 import { twinCheck } from "../layers/links/TwinCheck.ts"
 import * as VirtualNode from "../layers/virtual/VirtualNode.ts"
 import { mainRoom, type PeerId } from "../protocol/Ids.ts"
@@ -43,6 +44,8 @@ export interface Options extends ProcessOptions, Layers {
   readonly bots: number
   /** Whether the node accepts thin clients. */
   readonly serves: boolean
+  /** Whether it is on wide-area paths, where a host looks for a closer successor. */
+  readonly isFar?: boolean
   /** For a committed game: options for its Raft group. */
   readonly log?: VirtualNode.Options["log"]
   /** Runs with the node's services before the bots start. */
@@ -140,6 +143,7 @@ export class SimulatedNode extends SimulatedProcess {
       yield* (yield* PeerLinks).watch((change) =>
         Effect.sync(() => change._tag === "up" && observer.linked?.(this, change.peer.name))
       )
+      if (this.options.isFar === true) yield* HostPlacement.run
       if (this.options.beside !== undefined) yield* this.options.beside
       const { notices } = yield* GameClient
       yield* Effect.forkScoped(

@@ -8,7 +8,7 @@
  * All times are milliseconds of this node's running time (`RunningTime`), so its own pauses never make it suspect a
  * peer.
  */
-import type { Beat, TabState } from "../../protocol/Beat.ts"
+import type { Beat, Reach, TabState } from "../../protocol/Beat.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import type { Path } from "./Path.ts"
@@ -84,6 +84,8 @@ export interface Watched<P extends Linked> {
   leaving: boolean
   /** The state of the peer's browser tab, if it runs in one. */
   tab?: TabState | undefined
+  /** The longest round trip from the peer, if it reports one. */
+  reach?: Reach | undefined
   /**
    * Whether the peer's last heartbeat offered rest. `offeredSince` is this node's first heartbeat that did (see
    * `Resting`).
@@ -143,7 +145,7 @@ export type Input<P extends Linked> =
 /** A heartbeat without its addressing fields. */
 export type BeatContent = Pick<
   Beat,
-  "number" | "echo" | "echoAgeMs" | "passed" | "reign" | "held" | "behind" | "leaving" | "rests" | "tab"
+  "number" | "echo" | "echoAgeMs" | "passed" | "reign" | "held" | "behind" | "leaving" | "rests" | "tab" | "reach"
 >
 
 /** The actions that the driver must perform, in order. */

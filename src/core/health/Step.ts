@@ -1,4 +1,5 @@
 /** The failure detector's step function, which takes an input and returns actions. It has no clock or I/O. */
+import type { Reach } from "../../protocol/Beat.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
 import * as Path from "./Path.ts"
@@ -149,6 +150,7 @@ const onHeard = <P extends Linked>(
   entry.heardNumberAt = now
   entry.rests = beat.rests === true
   entry.tab = beat.tab
+  entry.reach = beat.reach
   entry.echoed = Math.max(entry.echoed, beat.echo)
   measure(state, entry, beat, hears, now)
   entry.held = beat.held ?? 0
@@ -222,8 +224,9 @@ const onTick = <P extends Linked>(state: State<P>, sight: Sight): ReadonlyArray<
   const outputs = [...look(state, sight)]
   state.sent++
   state.lookedAt = now
+  const reach = reachOf(state)
   for (const entry of peers.values()) {
-    if (!isAtRest(entry) || Resting.isDue(state, entry)) outputs.push(beatTo(state, entry, now))
+    if (!isAtRest(entry) || Resting.isDue(state, entry)) outputs.push(beatTo(state, entry, reach, now))
   }
   for (const [peerId, entry] of peers) {
     if (entry.suspect) {
@@ -274,7 +277,17 @@ const pass = <P extends Linked>({ options, sent }: State<P>, entry: Watched<P>, 
   return patienceMs + beatEveryMs < suspectAfterMs + slackMs && now - sentAt[passed % rememberedBeats]! <= patienceMs
 }
 
-const beatTo = <P extends Linked>(state: State<P>, entry: Watched<P>, now: number): Output<P> => {
+/** This node's longest round trip. Null on a LAN, and while a peer is suspected or not yet measured. */
+export const reachOf = <P extends Linked>({ peers }: State<P>): Reach | null => {
+  let worstMs = 0
+  for (const { path, suspect } of peers.values()) {
+    if (suspect || path.samples === 0) return null
+    if (Path.allowanceMs(path) > 0) worstMs = Math.max(worstMs, path.meanMs)
+  }
+  return worstMs === 0 ? null : { peers: peers.size, worstMs: Math.round(worstMs) }
+}
+
+const beatTo = <P extends Linked>(state: State<P>, entry: Watched<P>, reach: Reach | null, now: number): Output<P> => {
   const { eventsBehind, held, leaving, reign, sent } = state
   const { direct, heardNumber, heardNumberAt, peer, sentAt } = entry
   const way = peer.via.length === 0 && (isAtRest(entry) ? entry.passed >= entry.echoed : pass(state, entry, now))
@@ -293,7 +306,8 @@ const beatTo = <P extends Linked>(state: State<P>, entry: Watched<P>, now: numbe
       held,
       ...(eventsBehind === null ? {} : { behind: eventsBehind }),
       ...(leaving ? { leaving } : {}),
-      ...(entry.offeredSince === null ? {} : { rests: true })
+      ...(entry.offeredSince === null ? {} : { rests: true }),
+      ...(reach === null ? {} : { reach })
     },
     way
   }

@@ -16,6 +16,10 @@ const rankOfProcess = 3
 const rankOf = ({ isOverloaded, tab }: Candidate): number =>
   isOverloaded ? unfit : tab === null ? rankOfProcess : ranks[tab]
 
+/** Whether the follower is fit to host, and no less so than the host. */
+export const isAsFit = (follower: Candidate, host: Candidate): boolean =>
+  rankOf(follower) > unfit && rankOf(follower) >= rankOf(host)
+
 /**
  * The follower that should take over, or null. A host hands over if it is overloaded or about to be suspended, or if it
  * `isStandIn`: it has just won an election, which only compares ids. Otherwise it stays, even if a better node joins.

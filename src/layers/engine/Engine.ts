@@ -18,6 +18,7 @@ import * as MembersLinks from "../links/MembersLinks.ts"
 import * as GameServerSequencing from "../ticking/GameServerSequencing.ts"
 import * as ReplicaFolding from "../ticking/ReplicaFolding.ts"
 import * as AtEnd from "./AtEnd.ts"
+import * as HostPlacement from "./HostPlacement.ts"
 import * as NodeStatusLive from "./NodeStatusLive.ts"
 import * as Observation from "./Observation.ts"
 
@@ -49,6 +50,8 @@ export const abrupt = {
 /** Adds metrics, logs and the handover on release to an `abrupt` engine. */
 export const around = Layer.provideMerge(AtEnd.layer, Observation.layer)
 
+const aroundPlaced = Layer.provideMerge(HostPlacement.layer, around)
+
 /**
  * An engine that elects its host with the bully algorithm. Most programs use `LanNode`, which includes it.
  *
@@ -60,10 +63,10 @@ export const around = Layer.provideMerge(AtEnd.layer, Observation.layer)
  * )
  * ```
  */
-export const layer = labelled(Layer.provideMerge(around, abrupt.bully))
+export const layer = labelled(Layer.provideMerge(aroundPlaced, abrupt.bully))
 
 /** An engine whose host is the leader of a Raft group. `ClusterConfig` must have `quorum` enabled. */
-export const raftLayer = labelled(Layer.provideMerge(around, abrupt.raft))
+export const raftLayer = labelled(Layer.provideMerge(aroundPlaced, abrupt.raft))
 
 /** The election algorithm. It must be the same on all nodes of a cluster. */
 export type ElectionBy = ElectionStatus["by"]

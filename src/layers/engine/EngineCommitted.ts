@@ -11,6 +11,7 @@ import * as Rooms from "../committed/Rooms.ts"
 import * as ElectionRaft from "../election/ElectionRaft.ts"
 import * as RaftGroupLinks from "../group/RaftGroupLinks.ts"
 import * as Engine from "./Engine.ts"
+import * as HostPlacement from "./HostPlacement.ts"
 import * as NodeStatusLive from "./NodeStatusLive.ts"
 
 /** Options for the Raft group. The engine supplies the state machine. */
@@ -26,7 +27,8 @@ const group = (options: Options) =>
   Layer.unwrapEffect(Effect.map(Rooms.Rooms, ({ machine }) => RaftGroupLinks.layer({ ...options, machine })))
 
 /** The engine. It requires a `RaftGroupStorage` in addition to what `Engine.layer` requires. */
-export const layer = (options: Options = {}) => labelled(Layer.provideMerge(Engine.around, abrupt(options)))
+export const layer = (options: Options = {}) =>
+  labelled(HostPlacement.layer.pipe(Layer.provideMerge(Engine.around), Layer.provideMerge(abrupt(options))))
 
 /** The same engine without the handover on release, so that it stops like a crashed process. */
 export const abrupt = (options: Options = {}) =>

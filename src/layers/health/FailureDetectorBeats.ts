@@ -5,7 +5,7 @@
 import { Clock, Duration, Effect, Layer } from "effect"
 import * as Path from "../../core/health/Path.ts"
 import * as Health from "../../core/health/State.ts"
-import { step } from "../../core/health/Step.ts"
+import { reachOf, step } from "../../core/health/Step.ts"
 import { TooSlow } from "../../core/health/TooSlow.ts"
 import type { Beat } from "../../protocol/Beat.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
@@ -40,7 +40,7 @@ const noEvents = "The host's heartbeats arrive, but its events do not. The netwo
 
 const healthOf = ({ peers }: Health.State<Peer>, now: number): ReadonlyMap<PeerId, PeerHealth> => {
   const health = new Map<PeerId, PeerHealth>()
-  for (const [peerId, { eventsBehind: behind, heardAt, leaving, path, reign, rttMs, suspect, tab }] of peers) {
+  for (const [peerId, { eventsBehind: behind, heardAt, leaving, path, reach, reign, rttMs, suspect, tab }] of peers) {
     const allowanceMs = Path.allowanceMs(path)
     const state = suspect ? "suspect" : "up"
     health.set(peerId, {
@@ -52,6 +52,7 @@ const healthOf = ({ peers }: Health.State<Peer>, now: number): ReadonlyMap<PeerI
       behind,
       leaving,
       ...(allowanceMs > 0 && { allowanceMs }),
+      ...(reach && { reach }),
       ...(tab && { tab })
     })
   }
@@ -193,6 +194,7 @@ export const layer = Layer.scoped(
       health: Effect.sync(() => healthOf(state, ranMs())),
       tooSlow: Effect.sync(() => tooSlow.nodes),
       well: Effect.sync(() => tooSlow.well),
+      reach: Effect.sync(() => reachOf(state)),
       changes: changes.stream(present),
       watch: (observer) => changes.watch(present, observer),
       behind: Effect.sync(() => state.eventsBehind),

@@ -1,0 +1,52 @@
+/** Makes a host hand over when `Placement` finds a follower that is clearly closer to the other members. */
+import { Clock, Effect, Layer } from "effect"
+import { Placement } from "../../core/health/Placement.ts"
+import { type Candidate, isAsFit } from "../../core/tab/HostChoice.ts"
+import type { Reach } from "../../protocol/Beat.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
+import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import { Election } from "../../services/Election.ts"
+import { FailureDetector } from "../../services/FailureDetector.ts"
+import { GameServer } from "../../services/GameServer.ts"
+import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { every, organ } from "../../services/Organs.ts"
+import { TabPresence } from "../../services/TabPresence.ts"
+
+const lookEveryMs = 1_000
+
+export const run = Effect.gen(function*() {
+  const [election, detector, server] = [yield* Election, yield* FailureDetector, yield* GameServer]
+  // With preemption the highest id hosts, and would take the role back.
+  if ((yield* ClusterConfig).preempt && (yield* election.status).by === "bully") return
+  const { peerId: self } = yield* NodeIdentity
+  const presence = yield* TabPresence
+  const placement = new Placement()
+
+  /** The followers that would keep the role: neither overloaded, nor in a tab that is less fit than this node. */
+  const eligible = Effect.gen(function*() {
+    const [health, well] = [yield* detector.health, yield* detector.well]
+    const host: Candidate = { peerId: self, tab: presence(), isOverloaded: false }
+    const followers = new Map<PeerId, Reach>()
+    for (const peerId of yield* server.followers) {
+      const { leaving, reach, tab = null } = health.get(peerId) ?? {}
+      const isFit = isAsFit({ peerId, tab, isOverloaded: !well.includes(peerId) }, host)
+      if (reach !== undefined && leaving === false && isFit) followers.set(peerId, reach)
+    }
+    return followers
+  })
+
+  const look = Effect.gen(function*() {
+    const own = election.now().role === "host" && detector.reach !== undefined ? yield* detector.reach : null
+    const followers = own === null ? new Map<PeerId, Reach>() : yield* eligible
+    const to = placement.next(own, followers, Number(yield* Clock.currentTimeNanos) / 1e6)
+    if (to === null || server.handOver === undefined || !(yield* server.handOver(to))) return
+    yield* Effect.annotateLogs(Effect.logInfo("handing over to a closer node"), {
+      to: to.slice(0, 8),
+      worst_rtt_ms: own?.worstMs,
+      new_worst_rtt_ms: followers.get(to)?.worstMs
+    })
+  })
+  yield* organ("host placement", every(lookEveryMs, look))
+})
+
+export const layer = Layer.scopedDiscard(run)

@@ -80,6 +80,9 @@ export const lateMs = (paths: Paths): number => {
   return paths.loss ? ms + resendsMax * Math.max(resendMsMin, ms + lossNoticedMs) : ms
 }
 
+/** How long a node that starts may take to link with all others. It may wait for their next announcements. */
+export const linkedWithinMs = (paths: Paths): number => (paths.loss ? 3_000 : 1_000) + 6 * longestMs(paths)
+
 /** The conditions from one slot to another, on top of those that all paths share. */
 export const conditionsOf = (paths: Paths, from: number, to: number, shared: Conditions = wholeCable): Conditions => ({
   ...shared,

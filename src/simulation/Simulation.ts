@@ -321,13 +321,16 @@ const clusterOptionsOf = (
   const { nodes, players, preempt, script, textbook = false } = settings
   const { election, isCommitted, quorum } = rulesOf(settings)
   const invitation = settings.private === true ? Invitation.create(bytesOf(chance.stream("invitation"))) : undefined
+  const paths = settings.internet === true ? Paths.draw(chance.stream("paths"), nodes, nodes + players) : script?.paths
+  // No round trip is known before the first link, so a node beyond a LAN is set to listen for longer, as tabs are.
+  const listening = paths && { listenMs: Paths.linkedWithinMs(paths) }
   const disks = script === undefined ? disksOf(settings, plan, chance) : script.disks ?? "identity"
   return {
     nodes,
     players,
     game: gameOf(settings),
     mayThrow: plan.some(({ fault }) => fault.kind === "rules"),
-    settings: { quorum, preempt: preempt && election === "bully", textbook, invitation },
+    settings: { quorum, preempt: preempt && election === "bully", textbook, invitation, ...listening },
     election,
     bots: players === 0 ? 1 : 0,
     kept: disks !== "none",
@@ -335,7 +338,7 @@ const clusterOptionsOf = (
     ranked: script !== undefined,
     driftPpm: driftOf(plan),
     base: script === undefined ? baseOf(chance.stream("cables")) : { ...scriptedNetwork, ...script.network },
-    paths: settings.internet === true ? Paths.draw(chance.stream("paths"), nodes, nodes + players) : script?.paths,
+    paths,
     verbose
   }
 }

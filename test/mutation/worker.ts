@@ -2,6 +2,7 @@
 import { writeFileSync } from "node:fs"
 import { play as actions } from "../actions/bursts.ts"
 import { play as raft } from "../core/raft/mutants/play.ts"
+import { play as internet } from "../internet/scenarios.ts"
 import { play as lab } from "../lab/mutants/play.ts"
 import { play as webrtc } from "../layers/webrtc/scenarios.ts"
 import { play as members } from "../members/scenarios.ts"
@@ -24,6 +25,7 @@ export interface Task {
 
 const plays: Readonly<Record<Suite, Play<never>>> = {
   cluster,
+  internet,
   privacy,
   members,
   runners,

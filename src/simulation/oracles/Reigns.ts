@@ -59,7 +59,7 @@ export class ReignOracle {
   /** How much longer an election or a new link may take than on a LAN. */
   private get slowerMs(): number {
     const { lateMs, roundTripMs } = this.world.cables()
-    return electionTrips * roundTripMs + lateMs
+    return electionTrips * roundTripMs + 2 * lateMs
   }
 
   /** Called before `known.standing` is updated. */

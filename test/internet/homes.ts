@@ -3,7 +3,7 @@ import { Context, Effect } from "effect"
 import { FailureDetector } from "../../src/services/FailureDetector.ts"
 import * as Paths from "../../src/simulation/Paths.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
-import { advance, type Cluster, idOf, makeCluster, type TestNode } from "./cluster.ts"
+import { advance, type Cluster, idOf, makeCluster, type TestNode } from "../cluster/cluster.ts"
 
 /** Five players with round trips of 40 to 200 ms, 20 ms of jitter and 2 % loss. */
 export const fiveHomes: Paths.Paths = { upMs: [10, 10, 30, 50, 50], jitterMs: 20, loss: 0.02 }

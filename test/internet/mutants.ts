@@ -1,0 +1,48 @@
+/** Mutants of the timeouts that follow the round trip, and of the choice of a well-placed host. */
+import { edit, type Mutant } from "../mutation/Mutant.ts"
+import type { Scenario } from "./scenarios.ts"
+
+export const mutants: ReadonlyArray<Mutant<Scenario>> = [
+  {
+    lacks: "the allowance before the first heartbeat",
+    edits: [edit("core/health/Step.ts", "Path.make(input.allowanceMs ?? 0)", "Path.make(0)")],
+    scenario: "suspects nobody while links of 300 ms come up",
+    caughtBy: /^alarm:/
+  },
+  {
+    lacks: "the allowance in failure detection",
+    edits: [edit("core/health/Step.ts", "\"suspectAfterMs\", Path.allowanceMs(path))", "\"suspectAfterMs\", 0)")],
+    scenario: "keeps its host over a lossy relay",
+    caughtBy: /^(alarm|role):/
+  },
+  {
+    lacks: "the allowance in the bully election",
+    edits: [edit("core/bully/Draft.ts", "Math.max(0, ...peers.map(allowanceMs))", "0")],
+    scenario: "hands over in one epoch through a relay",
+    caughtBy: /^epochs:/
+  },
+  {
+    lacks: "the allowance in Raft's election timeout",
+    edits: [edit("layers/group/RaftGroupLinks.ts", "1 + 2 * allowanceMs / timeoutMs", "1")],
+    scenario: "keeps its Raft leader on lossy paths",
+    caughtBy: /^(alarm|role):/
+  },
+  {
+    lacks: "the minimum gain for moving the host",
+    edits: [edit("core/health/Placement.ts", "Math.max(gainMsMin, gainShareMin * host.worstMs)", "1")],
+    scenario: "keeps the host for a small gain",
+    caughtBy: /^hosts:/
+  },
+  {
+    lacks: "the precedence of preemption over placement",
+    edits: [edit("layers/engine/HostPlacement.ts", "(yield* ClusterConfig).preempt &&", "false &&")],
+    scenario: "keeps the host that preemption chose",
+    caughtBy: /^hosts:/
+  },
+  {
+    lacks: "the precedence of fitness over placement",
+    edits: [edit("core/tab/HostChoice.ts", " && rankOf(follower) >= rankOf(host)", "")],
+    scenario: "keeps a Node process as host rather than a closer tab",
+    caughtBy: /^hosts:/
+  }
+]

@@ -1,0 +1,97 @@
+/** Clusters on long paths. Each scenario returns its first finding, or null. */
+import { Effect, Layer, type Scope } from "effect"
+import * as HostPlacement from "../../src/layers/engine/HostPlacement.ts"
+import type { TabState } from "../../src/protocol/Beat.ts"
+import type { ClusterSettings } from "../../src/services/ClusterConfig.ts"
+import { TabPresence } from "../../src/services/TabPresence.ts"
+import type { Paths } from "../../src/simulation/Paths.ts"
+import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import { advance, type Cluster, idOf } from "../cluster/cluster.ts"
+import { tallyOf } from "../cluster/tally.ts"
+import type { Play } from "../mutation/Mutant.ts"
+import { alarmsOf, evenly, hostOf, overInternet } from "./homes.ts"
+
+const game = tallyOf({ tickRate: 2 })
+const far: Paths = { ...evenly(3, 300), jitterMs: 20 }
+
+const changesOf = (cluster: Cluster): number => cluster.live().reduce((sum, { standings }) => sum + standings.length, 0)
+
+/** No node raises an alarm or changes its role once the cluster has formed. */
+const steady = (paths: Paths, election: "bully" | "raft", forMs: number) =>
+  Effect.gen(function*() {
+    const cluster = yield* overInternet(paths, { election, game })
+    for (const n of [1, 2, 3]) yield* cluster.start(n)
+    yield* advance(12_000)
+    const [alarms, changes] = [yield* alarmsOf(cluster), changesOf(cluster)]
+    yield* advance(forMs)
+    if (alarms.length > 0) return `alarm: ${alarms[0]}`
+    return changesOf(cluster) > changes ? "role: a node changed its role without a fault" : null
+  })
+
+/** Node 3 hosts first. Returns the hosts that node 1 follows from then on. */
+const hostsOn = (
+  paths: Paths,
+  settings: Partial<ClusterSettings>,
+  { election = "bully", tab = null }: { readonly election?: "bully" | "raft"; readonly tab?: TabState | null } = {}
+) =>
+  Effect.gen(function*() {
+    const cluster = yield* overInternet(paths, { election, game, settings })
+    for (const n of [3, 2, 1]) {
+      const node = yield* Effect.provideService(cluster.start(n), TabPresence, () => n === 1 ? tab : null)
+      yield* cluster.inside(node, Layer.launch(HostPlacement.layer))
+      if (n === 3) yield* advance(500)
+    }
+    yield* advance(7_000)
+    const { standings } = cluster.node(1)
+    const from = standings.length - 1
+    yield* advance(11_000)
+    return standings.slice(from).map(({ reign }) => reign!.host[0]).filter((host, at, all) => host !== all[at - 1])
+      .join("")
+  })
+
+const expectHosts = (expected: string, ...given: Parameters<typeof hostsOn>) =>
+  Effect.map(hostsOn(...given), (hosts) => hosts === expected ? null : `hosts: ${hosts} instead of ${expected}`)
+
+/** Node 1 is 60 ms from both others, which are 110 ms from each other. */
+const central: Paths = { upMs: [2.5, 27.5, 27.5], jitterMs: 4 }
+
+export const scenarios = {
+  "suspects nobody while links of 300 ms come up": () =>
+    Effect.gen(function*() {
+      const cluster = yield* overInternet(far, { game })
+      for (const n of [1, 2, 3]) yield* cluster.start(n)
+      const alarms = yield* alarmsOf(cluster)
+      yield* advance(3_000)
+      return alarms.length === 0 ? null : `alarm: ${alarms[0]}`
+    }),
+  "keeps its host over a lossy relay": () => steady({ ...far, loss: 0.01, relayed: [[0, 2]] }, "bully", 8_000),
+  "keeps its Raft leader on lossy paths": () => steady({ ...evenly(3, 200), loss: 0.02 }, "raft", 8_000),
+  "hands over in one epoch through a relay": () =>
+    Effect.gen(function*() {
+      const cluster = yield* overInternet({ ...far, relayed: [[1, 2]] }, { game })
+      for (const n of [1, 2, 3]) yield* cluster.start(n)
+      yield* advance(12_000)
+      const host = hostOf(cluster)
+      const { epoch } = host.standings.at(-1)!.reign!
+      yield* cluster.quit(host)
+      yield* advance(2_000)
+      const reigns = [host, ...cluster.live()].map(({ standings }) => standings.at(-1)!.reign!)
+      return reigns.every((reign) => reign.epoch === epoch + 1 && reign.host === idOf(2))
+        ? null
+        : `epochs: ${reigns.map((reign) => reign.epoch).join(", ")} after ${epoch}`
+    }),
+  "moves the host to a clearly closer node": () => expectHosts("31", central, { preempt: false }),
+  "moves a Raft leader to a clearly closer node": () => expectHosts("31", central, {}, { election: "raft" }),
+  "keeps the host for a small gain": () => expectHosts("3", { upMs: [20, 27.5, 27.5] }, { preempt: false }),
+  "keeps the host that preemption chose": () => expectHosts("3", central, { preempt: true }),
+  "keeps a Node process as host rather than a closer tab": () =>
+    expectHosts("3", central, { preempt: false }, { tab: "visible" })
+} satisfies Record<string, () => Effect.Effect<string | null, unknown, Scope.Scope>>
+
+export type Scenario = keyof typeof scenarios
+
+export const play: Play<Scenario> = (scenario, variation) =>
+  VirtualTime.runSync(Effect.scoped<string | null, unknown, Scope.Scope>(scenarios[scenario]()), {
+    seed: variation + 1,
+    timeLimit: "1 minute"
+  })

@@ -5,6 +5,14 @@
 import type { Schema, SchemaAST } from "effect"
 import { hash } from "./StateHash.ts"
 
+const unhashedKey = Symbol.for("hostless/Shape/unhashed")
+
+/**
+ * Leaves an optional field out of the hash. It suits a field that only rooms with a new option have, so that nodes and
+ * stored logs from before that option remain compatible.
+ */
+export const unhashed = { [unhashedKey]: true } as const
+
 type Suspended = ReadonlyArray<SchemaAST.AST>
 
 const shapeOf = (ast: SchemaAST.AST, within: Suspended): unknown => {
@@ -27,6 +35,7 @@ const shapeOf = (ast: SchemaAST.AST, within: Suspended): unknown => {
       return [
         ast._tag,
         ast.propertySignatures
+          .filter(({ isOptional, type }) => !(isOptional && unhashedKey in type.annotations))
           .map(({ isOptional, name, type }) => [String(name), isOptional, shapeOf(type, within)] as const)
           .sort(([a], [b]) => a < b ? -1 : 1),
         ast.indexSignatures.map(({ parameter, type }) => all([parameter, type]))

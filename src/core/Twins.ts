@@ -46,8 +46,11 @@ export class Newcomers {
   private readonly all = new Map<string, Newcomer>()
   private pings = 0
 
-  /** A process has introduced itself, on a connection that began at `beganAt` in the caller's order. */
-  meet(process: string, beganAt: number, nowMs: number): Finding {
+  /**
+   * A process has introduced itself, on a connection that began at `beganAt` in the caller's order. `allowanceMs` is that
+   * of the path to the linked process.
+   */
+  meet(process: string, beganAt: number, nowMs: number, allowanceMs = 0): Finding {
     const known = this.all.get(process)
     if (known === undefined || nowMs - known.sinceMs > answerValidMs) {
       this.all.set(process, { ping: ++this.pings, sinceMs: nowMs, answeredAt: null })
@@ -55,7 +58,7 @@ export class Newcomers {
       return { _tag: "ping", number: this.pings }
     }
     if (known.answeredAt !== null) return { _tag: beganAt > known.answeredAt ? "overlap" : "pending" }
-    return { _tag: nowMs - known.sinceMs < answerWithinMs ? "pending" : "silent" }
+    return { _tag: nowMs - known.sinceMs < answerWithinMs + allowanceMs ? "pending" : "silent" }
   }
 
   /** The linked process has answered a ping, so it was running after each newcomer that was met before that ping. */

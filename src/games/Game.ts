@@ -72,7 +72,7 @@ export interface Game<State = any, Input = any, View = any, Action = any, Privat
      */
     readonly Options: Schema.Schema<any>
     readonly defaults: RoomOptions
-    /** Options that rooms played in browser tabs get unless their creator sets them, such as lag compensation. */
+    /** Options that rooms played over WebRTC get unless their creator sets them, such as lag compensation. */
     readonly internetDefaults?: RoomOptions
     /** The number of players in a match. `max` is also the room's number of seats. */
     readonly players: (options: any) => { readonly min: number; readonly max: number }

@@ -243,7 +243,7 @@ export const Pong = define<PongState, PongInput, PongView>({
   match: {
     Options: Schema.typeSchema(PongOptions),
     defaults: decodeOptions({}),
-    internetDefaults: { lagMs: 150 },
+    internetDefaults: { lagMs: LateHits.internetLagMs },
     players: ({ seats }: PongOptions) => ({ min: seats, max: seats }),
     absence: ({ absence }: PongOptions) => absence
   },

@@ -24,7 +24,7 @@ export interface ClusterSettings extends Bully.Options, Health.Options {
   readonly invitation?: Invitation.Invitation | undefined
   /**
    * Whether new rooms get their game's `internetDefaults`.
-   * @default false, except for games in browser tabs
+   * @default false, except for tabs and other nodes that use WebRTC
    */
   readonly isInternet?: boolean | undefined
   /**

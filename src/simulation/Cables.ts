@@ -9,7 +9,12 @@ import * as Paths from "./Paths.ts"
 /** Returns true if traffic from one slot to another is dropped. */
 export type Cut = (from: number, to: number) => boolean
 
+/** How long after it has ended a retransmission can still explain a late step, in milliseconds. */
+const resendRememberedMs = 20_000
+
 export class Cables {
+  /** The longest round trip of wide-area paths, in milliseconds, or 0 on a LAN. Oracles extend their deadlines by it. */
+  readonly roundTripMs: number
   private readonly cuts = new Map<number, Cut>()
   private readonly holes = new Map<number, Cut>()
   private readonly disturbances = new Map<number, Partial<Conditions>>()
@@ -19,6 +24,8 @@ export class Cables {
   private readonly mendedAtMs = new Map<string, number>()
   /** The slot of every process so far. The last packets of a dead one still take its path. */
   private readonly slotOf = new Map<PeerId, number>()
+  /** The longest delays that retransmissions have recently caused on wide-area paths. */
+  private resends: ReadonlyArray<{ readonly lateMs: number; readonly untilMs: number }> = []
 
   constructor(
     private readonly network: VirtualNetwork,
@@ -30,19 +37,24 @@ export class Cables {
     private readonly paths: Paths.Paths | null = null
   ) {
     this.network.conditions = base
+    this.roundTripMs = paths === null ? 0 : Paths.longestMs(paths)
     if (paths === null) return
     network.pathOf = (from, to) =>
       Paths.conditionsOf(paths, this.slotOf.get(from)!, this.slotOf.get(to)!, network.conditions)
+    network.onResend = (lateMs) => {
+      const longer = this.resends.filter((resend) => resend.lateMs > lateMs && resend.untilMs > nowMs())
+      this.resends = [...longer, { lateMs, untilMs: nowMs() + lateMs + resendRememberedMs }]
+    }
   }
 
-  /** The longest round trip of wide-area paths, in milliseconds, or 0 on a LAN. Oracles extend their deadlines by it. */
-  get roundTripMs(): number {
-    return this.paths === null ? 0 : Paths.longestMs(this.paths)
-  }
-
-  /** How much longer than on a LAN an answer may take, in milliseconds, even if packets are lost. */
+  /**
+   * How much longer than on a LAN an answer may take now, in milliseconds: a round trip, and the longest delay that a
+   * retransmission has recently caused.
+   */
   get lateMs(): number {
-    return this.paths === null ? 0 : Paths.lateMs(this.paths)
+    if (this.paths === null) return 0
+    const recent = this.resends.find(({ untilMs }) => untilMs > this.nowMs())
+    return this.roundTripMs + Math.max(Paths.resendMs(this.paths), recent?.lateMs ?? 0)
   }
 
   /** Applies a cut until `mend` is called with the same key. */

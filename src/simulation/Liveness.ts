@@ -49,6 +49,11 @@ export class Liveness {
     return this.cluster.cables.lateMs
   }
 
+  private get settleMs(): number {
+    const listenMs = Math.max(0, ...this.cluster.nodes().map((node) => node.listensLongerMs))
+    return settleWithinMs + listenMs + settleTrips * this.cluster.cables.roundTripMs + 2 * this.lateMs
+  }
+
   private ticksOf(ms: number): number {
     return ms * this.cluster.options.game.tickRate / 1_000
   }
@@ -92,10 +97,10 @@ export class Liveness {
       // The twin oracle limits this wait.
       while (this.cluster.twin?.isUp === true) yield* Effect.sleep(Duration.millis(lookEveryMs))
       if (this.cluster.hasWiped) yield* this.recover()
-      const deadline = this.time.elapsedMs + settleWithinMs + settleTrips * this.cluster.cables.roundTripMs
+      const beganAtMs = this.time.elapsedMs
       let since: number | null = null
       let why = ""
-      while (this.time.elapsedMs < deadline) {
+      while (this.time.elapsedMs < beganAtMs + this.settleMs) {
         const wrong = this.unsettled()
         if (wrong === null) {
           since ??= this.time.elapsedMs
@@ -106,7 +111,7 @@ export class Liveness {
         }
         yield* Effect.sleep(Duration.millis(lookEveryMs))
       }
-      this.fail("5", `not settled ${settleWithinMs} ms after the last fault: ${why}`)
+      this.fail("5", `not settled ${Math.round(this.settleMs)} ms after the last fault: ${why}`)
       return false
     })
   }
@@ -174,7 +179,9 @@ export class Liveness {
     return Effect.gen(this, function*() {
       const before = this.oracles.alive().map(({ node }) => ({ node, state: stateOf(node)! }))
       const reign = before[0]!.state.reign
-      yield* Effect.sleep(Duration.millis(playForMs + this.lateMs))
+      yield* Effect.sleep(Duration.millis(playForMs))
+      // A retransmission that begins meanwhile lengthens the wait.
+      for (let ms = 0; ms < this.lateMs; ms += lookEveryMs) yield* Effect.sleep(Duration.millis(lookEveryMs))
       const states = new Map<number, Set<number>>()
       for (const { node, state } of before) {
         const now = stateOf(node)!

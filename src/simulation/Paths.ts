@@ -70,18 +70,8 @@ export const longestMs = (paths: Paths): number => {
 /** A stream notices a loss once a few later packets have been acknowledged, which takes about this long. */
 const lossNoticedMs = 50
 
-/** A packet that is lost three times is resent after 1, 2 and 4 timeouts. */
-const resendsMax = 7
-const resendMsMin = 200
-
-/** How long an answer may take on the longest path. */
-export const lateMs = (paths: Paths): number => {
-  const ms = longestMs(paths)
-  return paths.loss ? ms + resendsMax * Math.max(resendMsMin, ms + lossNoticedMs) : ms
-}
-
-/** How long a node that starts may take to link with all others. It may wait for their next announcements. */
-export const linkedWithinMs = (paths: Paths): number => (paths.loss ? 3_000 : 1_000) + 6 * longestMs(paths)
+/** How long it takes to resend a lost packet once on the longest path, or 0 if the paths lose none. */
+export const resendMs = (paths: Paths): number => paths.loss ? longestMs(paths) + lossNoticedMs : 0
 
 /** The conditions from one slot to another, on top of those that all paths share. */
 export const conditionsOf = (paths: Paths, from: number, to: number, shared: Conditions = wholeCable): Conditions => ({

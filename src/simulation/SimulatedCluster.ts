@@ -1,6 +1,7 @@
 /** The machines of a run, their processes, and the operations that faults perform on them. */
 import { Layer } from "effect"
 import type { RoomState } from "../core/Room.ts"
+import { listenMsAfter } from "../core/tab/Settings.ts"
 import type { AnyGame } from "../games/Game.ts"
 import type { ElectionBy } from "../layers/engine/Engine.ts"
 import * as RaftGroupStorageMemory from "../layers/group/RaftGroupStorageMemory.ts"
@@ -172,7 +173,7 @@ export class SimulatedCluster {
       bots,
       serves: players > 0,
       isFar: this.options.paths !== undefined,
-      settings,
+      settings: { ...settings, ...this.arrival() },
       election,
       identity: slot.disk?.identity(name) ?? NodeIdentityFixed.layer({ peerId, name }),
       disk: slot.disk,
@@ -180,6 +181,17 @@ export class SimulatedCluster {
       groups: slot.disk?.groups() ?? RaftGroupStorageMemory.layer,
       ...this.options.extras?.(slot.index)
     })
+  }
+
+  /**
+   * On wide-area paths, nodes start as tabs and `play --join` do. The first founds the game at once, and the others are
+   * guests. Only if no running node has the game does a later one found it again, after listening for seconds.
+   */
+  private arrival(): Partial<ClusterSettings> {
+    if (this.options.paths === undefined) return {}
+    const isFirst = this.slots.every((slot) => slot.index >= this.options.nodes || slot.process === null)
+    const guest = this.nodes().some((node) => !node.awaitsGame)
+    return { guest, listenMs: isFirst ? listenMsAfter.never : listenMsAfter.last }
   }
 
   /** Starts a node without players from a copy of a slot's disk. Partitions treat its machine like that slot. */
@@ -193,7 +205,7 @@ export class SimulatedCluster {
       game: this.game,
       bots: 0,
       serves: false,
-      settings,
+      settings: { ...settings, ...this.arrival() },
       election,
       identity: Layer.merge(disk.identity(name), Layer.succeed(MachineId, machine)),
       disk,

@@ -6,6 +6,7 @@ import * as HostPlacement from "../layers/engine/HostPlacement.ts"
 import { twinCheck } from "../layers/links/TwinCheck.ts"
 import * as VirtualNode from "../layers/virtual/VirtualNode.ts"
 import { mainRoom, type PeerId } from "../protocol/Ids.ts"
+import { ClusterConfig } from "../services/ClusterConfig.ts"
 import { Election, type Standing } from "../services/Election.ts"
 import { FailureDetector } from "../services/FailureDetector.ts"
 import { type Client, GameClient } from "../services/GameClient.ts"
@@ -69,6 +70,16 @@ export class SimulatedNode extends SimulatedProcess {
 
   get disk(): SimulatedDisk | null {
     return this.options.disk
+  }
+
+  /** Whether it is a guest without a game, which waits for a host however long that takes. */
+  get awaitsGame(): boolean {
+    return this.options.settings?.guest === true && (this.room?.state() ?? null) === null
+  }
+
+  /** How much longer than on a LAN it listens for a host after a start or a pause, in milliseconds. */
+  get listensLongerMs(): number {
+    return Math.max(0, (this.options.settings?.listenMs ?? 0) - ClusterConfig.defaults.listenMs)
   }
 
   protected override main() {

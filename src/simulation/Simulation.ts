@@ -322,15 +322,13 @@ const clusterOptionsOf = (
   const { election, isCommitted, quorum } = rulesOf(settings)
   const invitation = settings.private === true ? Invitation.create(bytesOf(chance.stream("invitation"))) : undefined
   const paths = settings.internet === true ? Paths.draw(chance.stream("paths"), nodes, nodes + players) : script?.paths
-  // No round trip is known before the first link, so a node beyond a LAN is set to listen for longer, as tabs are.
-  const listening = paths && { listenMs: Paths.linkedWithinMs(paths) }
   const disks = script === undefined ? disksOf(settings, plan, chance) : script.disks ?? "identity"
   return {
     nodes,
     players,
     game: gameOf(settings),
     mayThrow: plan.some(({ fault }) => fault.kind === "rules"),
-    settings: { quorum, preempt: preempt && election === "bully", textbook, invitation, ...listening },
+    settings: { quorum, preempt: preempt && election === "bully", textbook, invitation },
     election,
     bots: players === 0 ? 1 : 0,
     kept: disks !== "none",

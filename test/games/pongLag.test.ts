@@ -1,6 +1,7 @@
 /** Pong's lag compensation. */
 import { Schema } from "effect"
 import { assert, describe, it } from "vitest"
+import { gameShape } from "../../src/core/Shape.ts"
 import { Pong, type PongState } from "../../src/games/index.ts"
 import type { SeatId } from "../../src/protocol/Ids.ts"
 
@@ -66,6 +67,7 @@ describe("Pong with lagMs", () => {
   it("leaves the states of other rooms, and all views, as they were", () => {
     assert.notProperty(rally({}, 250, 6, [[19, 1]], 3), "late")
     assert.notProperty(Pong.view(rally({ lagMs: 100 }, 250, 6, [], 0)), "late")
+    assert.strictEqual(gameShape(Pong), 4_174_796_312, "Released nodes and their stored logs expect this shape.")
     assert.throws(() => Pong.initial(1, { lagMs: 251 }), /lagMs/)
   })
 })

@@ -16,11 +16,15 @@ const far: Paths = { ...evenly(3, 300), jitterMs: 20 }
 
 const changesOf = (cluster: Cluster): number => cluster.live().reduce((sum, { standings }) => sum + standings.length, 0)
 
+/** Node 3 founds the game, and the others join it as guests. */
+const join = (cluster: Cluster, n: number) => cluster.start(n, { settings: { guest: n < 3 } })
+const gather = (cluster: Cluster) => Effect.forEach([3, 2, 1], (n) => join(cluster, n))
+
 /** No node raises an alarm or changes its role once the cluster has formed. */
 const steady = (paths: Paths, election: "bully" | "raft", forMs: number) =>
   Effect.gen(function*() {
     const cluster = yield* overInternet(paths, { election, game })
-    for (const n of [1, 2, 3]) yield* cluster.start(n)
+    yield* gather(cluster)
     yield* advance(12_000)
     const [alarms, changes] = [yield* alarmsOf(cluster), changesOf(cluster)]
     yield* advance(forMs)
@@ -37,9 +41,8 @@ const hostsOn = (
   Effect.gen(function*() {
     const cluster = yield* overInternet(paths, { election, game, settings })
     for (const n of [3, 2, 1]) {
-      const node = yield* Effect.provideService(cluster.start(n), TabPresence, () => n === 1 ? tab : null)
+      const node = yield* Effect.provideService(join(cluster, n), TabPresence, () => n === 1 ? tab : null)
       yield* cluster.inside(node, Layer.launch(HostPlacement.layer))
-      if (n === 3) yield* advance(500)
     }
     yield* advance(7_000)
     const { standings } = cluster.node(1)
@@ -59,7 +62,7 @@ export const scenarios = {
   "suspects nobody while links of 300 ms come up": () =>
     Effect.gen(function*() {
       const cluster = yield* overInternet(far, { game })
-      for (const n of [1, 2, 3]) yield* cluster.start(n)
+      yield* gather(cluster)
       const alarms = yield* alarmsOf(cluster)
       yield* advance(3_000)
       return alarms.length === 0 ? null : `alarm: ${alarms[0]}`
@@ -69,7 +72,7 @@ export const scenarios = {
   "hands over in one epoch through a relay": () =>
     Effect.gen(function*() {
       const cluster = yield* overInternet({ ...far, relayed: [[1, 2]] }, { game })
-      for (const n of [1, 2, 3]) yield* cluster.start(n)
+      yield* gather(cluster)
       yield* advance(12_000)
       const host = hostOf(cluster)
       const { epoch } = host.standings.at(-1)!.reign!

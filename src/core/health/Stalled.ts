@@ -13,8 +13,12 @@ import { isAtRest, type Linked, type Output, type Sight, type State } from "./St
 /** The multiples of `stalledAfterMs` after which an idle link is redialled and closed. */
 const renewShare = 0.5
 const abandonShare = 1.5
-/** On a long path, a packet that is lost twice holds up its stream for this many round trips more. */
+/**
+ * On a long path, a packet that is lost twice holds up its stream for a few round trips and a retransmission timeout,
+ * which in WebRTC can be a second.
+ */
 const resentTrips = 3
+const retransmitMs = 1_000
 /** A keepalive is sent over each link once per this many heartbeats. */
 const hereEvery = 5
 
@@ -45,7 +49,7 @@ const lookAtLinks = <P extends Linked>(state: State<P>, { now, streamed }: Sight
     const isHeard = bytes > 0 && now - entry.heardAt < suspectAfterMs
     if (bytes !== entry.streamed || !isHeard || entry.suspect) entry.streamedAt = now
     entry.streamed = bytes
-    const resentMs = resentTrips * entry.slackMs
+    const resentMs = entry.slackMs === 0 ? 0 : retransmitMs + resentTrips * entry.slackMs
     const isLate = (at: number): boolean => at - entry.streamedAt >= stalledAfterMs * renewShare + resentMs
     if (now - entry.streamedAt >= stalledAfterMs * abandonShare + 2 * resentMs) {
       outputs.push({ _tag: "abandon", peerId })

@@ -12,6 +12,9 @@ import type { PongLate, PongView } from "./Schemas.ts"
 
 type Paddles = PongView["paddles"]
 
+/** The `lagMs` of rooms on the internet. It covers a round trip of 100 ms with jitter. */
+export const internetLagMs = 150
+
 export const initial = (lagMs: number): PongLate => ({
   ticks: Math.ceil(lagMs * pongRules.tickRate / 1_000),
   trails: {},

@@ -1,5 +1,6 @@
 /** Pong's schemas for options, inputs, views and states. */
 import { Schema } from "effect"
+import { unhashed } from "../../core/Shape.ts"
 import * as Wire from "../../protocol/Wire.ts"
 import { bySeat, Count, Random, Seat, strict } from "../Schemas.ts"
 import { ballHalf, boardOf, guardsOf, paddleHalf, pongRules, rangeOf, sides } from "./Board.ts"
@@ -99,7 +100,7 @@ const Late = Schema.Struct({
   miss: Schema.NullOr(
     Schema.Struct({ side: SideName, ball: Ball, age: LagTicks, at: Schema.NullOr(Along), hasTurned: Schema.Boolean })
   )
-})
+}).annotations(unhashed)
 export interface PongLate extends Schema.Schema.Type<typeof Late> {}
 
 const State = Schema.Struct({ ...PongView.fields, random: Random, late: Schema.optionalWith(Late, { exact: true }) })

@@ -1,6 +1,7 @@
 /** Reads the state of one running node, and records it whenever it changes. */
 import { Effect } from "effect"
 import { hasQuorum, type Phase } from "../../core/bully/State.ts"
+import * as Timeouts from "../../core/health/Timeouts.ts"
 import type { Raft } from "../../core/raft/Raft.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { captionOf } from "../../core/trace/Captions.ts"
@@ -113,11 +114,12 @@ export class Inspection {
     const isHeldUp = phase._tag === "hosting" && election.now().role !== "host"
     const [role, waitsFor] = phases[isHeldUp ? "claiming" : phase._tag]
     const host = phase._tag === "following" ? Effect.runSync(detector.health).get(accepted!.host) : undefined
+    const silenceMs = Timeouts.of(config, "suspectAfterMs", host?.allowanceMs ?? 0)
     const lags = room !== null && phase._tag === "hosting" ? [...Effect.runSync(server.lag(mainRoom))] : []
     return {
       role: isHeldUp && !hasQuorum(state) ? "no majority" : role,
       timer: host !== undefined
-        ? this.timerOf(`${this.recorder.names.get(host.peerId)} silent for`, host.silentMs, config.suspectAfterMs)
+        ? this.timerOf(`${this.recorder.names.get(host.peerId)} silent for`, host.silentMs, silenceMs)
         : timer === null
         ? undefined
         : this.timerOf(waitsFor, timer.elapsedMs, timer.timeoutMs),

@@ -11,7 +11,6 @@ import { errand, watched } from "../../services/Organs.ts"
 import { DialTargets, type Target } from "./DialTargets.ts"
 import type { DialOutcome, Link, LinkEnd, Wire } from "./Link.ts"
 import type { ManagedMesh } from "./LinkMesh.ts"
-import { handshakeTimeoutMs } from "./LinkProtocol.ts"
 import * as Unanswered from "./Unanswered.ts"
 
 /** The initial delay between two dials, in milliseconds. */
@@ -58,6 +57,7 @@ const attempt = <Connection>(
   Effect.useSpan("hostless.dial", { attributes: { ...target.place } }, (span) => {
     let isReached = false
     const beganAt = now()
+    const handshakeMs = mesh.handshakeMs()
     target.connectingSince = beganAt
     return Effect.async<DialOutcome>((resume) => {
       let link: Link | null = null
@@ -78,10 +78,10 @@ const attempt = <Connection>(
       })
     }).pipe(
       Effect.timeoutTo({
-        duration: negotiateMs + handshakeTimeoutMs,
+        duration: negotiateMs + handshakeMs,
         onSuccess: (outcome) => outcome,
         onTimeout: (): DialOutcome => {
-          isReached ||= now() - beganAt > BigInt(handshakeTimeoutMs + overdueMs) * 1_000_000n
+          isReached ||= Number(now() - beganAt) / 1e6 > handshakeMs + overdueMs
           return { _tag: "failed", detail: "no answer" }
         }
       }),

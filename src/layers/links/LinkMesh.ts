@@ -132,7 +132,7 @@ export class LinkMesh implements LinkOwner {
 
   /**
    * Takes ownership of an open connection and starts its handshake. `settled` is called once with the result. The
-   * caller must call `expire` after `handshakeTimeoutMs`; `ManagedMesh.attach` does so.
+   * caller must call `expire` after `handshakeMs`; `ManagedMesh.attach` does so.
    */
   begin(
     role: Role,
@@ -196,6 +196,12 @@ export class LinkMesh implements LinkOwner {
   }
 
   readonly allowanceMs = (peerId: PeerId): number => this.links.get(peerId)?.allowanceMs ?? 0
+
+  /** The time allowed for a handshake. Its route is not measured yet, so each hop is taken to be as slow as any link. */
+  handshakeMs(via: Carriers = []): number {
+    const hopMs = Iterable.reduce(this.links.values(), 0, (ms, link) => Math.max(ms, link.allowanceMs))
+    return handshakeTimeoutMs + 2 * (via.length + 1) * hopMs
+  }
 
   renewing(peerId: PeerId): boolean {
     return this.stale.has(peerId)
@@ -552,9 +558,7 @@ export const make = Effect.fnUntraced(function*(options: MeshOptions) {
   const run = yield* runner("peer links")
   const nowNanos = () => clock.unsafeCurrentTimeNanos()
   const attach: ManagedMesh["attach"] = (role, expected, wire, settled, via = []) => {
-    // Only the first hop of a route has been measured, so the others are assumed to be as slow.
-    const routeMs = via.length === 0 ? 0 : (via.length + 1) * mesh.allowanceMs(via[0]!)
-    const timer = run(Effect.delay(Effect.sync(() => mesh.expire(link)), handshakeTimeoutMs + 2 * routeMs))
+    const timer = run(Effect.delay(Effect.sync(() => mesh.expire(link)), mesh.handshakeMs(via)))
     const onSettled = (outcome: DialOutcome) => {
       timer.unsafeInterruptAsFork(FiberId.none)
       settled?.(outcome)

@@ -50,7 +50,7 @@ export const ofPeer = (
 ): Refusal | null | undefined => {
   const linked = known.handshake.other!
   if (!Twins.mayBeTwins(linked, other)) return undefined
-  const finding = known.newcomers.meet(other.process, link.serial, owner.nowMs())
+  const finding = known.newcomers.meet(other.process, link.serial, owner.nowMs(), known.allowanceMs)
   if (finding._tag === "silent") return undefined
   if (finding._tag === "ping") known.say({ _tag: "ping", number: finding.number })
   if (finding._tag !== "overlap") {

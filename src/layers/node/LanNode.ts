@@ -204,6 +204,7 @@ const selfOf = (options: Options, capacity = ofPlayer) =>
         ...options.timeouts,
         invitation: options.invitation,
         guest: options.guest,
+        isInternet: options.webrtc !== undefined,
         cluster: options.cluster ?? ClusterConfig.defaults.cluster,
         preempt: !byRaft(options) && (options.preempt ?? ClusterConfig.defaults.preempt),
         textbook: options.textbook ?? false,

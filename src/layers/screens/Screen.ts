@@ -4,6 +4,7 @@
  */
 import type { Source } from "../../core/admission/Source.ts"
 import { TokenBucket } from "../../core/admission/TokenBucket.ts"
+import * as Path from "../../core/health/Path.ts"
 import type { RoomFeed, Watcher } from "../../core/screen/RoomFeed.ts"
 import { ViewSender } from "../../core/screen/ViewSender.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
@@ -67,6 +68,9 @@ export class Screen implements Watcher {
   /** Whether the client has ever sent a valid message. */
   hasSpoken = false
   private readonly sinceMs: number
+  private readonly path = Path.make(0)
+  /** When the unanswered keepalive probe was sent, if there is one. */
+  private askedAtMs: number | null = null
 
   private busySinceMs: number | null = null
   private cluster: Uint8Array | null = null
@@ -159,7 +163,21 @@ export class Screen implements Watcher {
   ping(): void {
     const isMute = !this.hasSpoken && this.now() - this.sinceMs >= speaksWithinMs
     if (isMute || this.now() - this.heardAtMs > silentAfterMs) this.socket.end("silent")
-    else if (this.isOpen && !this.closeIfSlow()) this.socket.ask()
+    else if (this.isOpen && !this.closeIfSlow()) {
+      this.askedAtMs ??= this.now()
+      this.socket.ask()
+    }
+  }
+
+  /** Records the answer to a keepalive probe. */
+  answered(): void {
+    if (this.askedAtMs !== null) Path.sample(this.path, this.now() - this.askedAtMs)
+    this.askedAtMs = null
+  }
+
+  /** The allowance of the path to the client, or 0 on a LAN. */
+  get allowanceMs(): number {
+    return (this.socket.isNearby ?? this.source.isHere) ? 0 : Path.allowanceMs(this.path)
   }
 
   end(why: ScreenEnd): void {

@@ -6,6 +6,7 @@
 import { Effect, Layer, Schedule, Stream } from "effect"
 import { Quota } from "../../core/admission/Quota.ts"
 import type { Source } from "../../core/admission/Source.ts"
+import * as Timeouts from "../../core/health/Timeouts.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { EndReason } from "../../protocol/Event.ts"
 import { encodeBody, withNumber } from "../../protocol/Frame.ts"
@@ -56,7 +57,7 @@ const hear = (screen: Screen, nowMs: number, run: Run): void => {
 const lookForSilent = (screen: Screen, nowMs: number, freezeAfterMs: number, run: Run): void => {
   const match = screen.feed?.newest?.view.match ?? null
   if (match === null || screen.seating === null || !screen.isPresent) return
-  if (nowMs - screen.heardAtMs < freezeAfterMs) return
+  if (nowMs - screen.heardAtMs < Timeouts.of({ freezeAfterMs }, "freezeAfterMs", screen.allowanceMs)) return
   screen.isPresent = false
   run(screen.seating.held.present(false))
 }
@@ -143,7 +144,10 @@ const make = Effect.gen(function*() {
         hear(screen, now(), run)
         receive(screen, body)
       },
-      heard: () => hear(screen, now(), run),
+      heard: () => {
+        screen.answered()
+        hear(screen, now(), run)
+      },
       drained: () => screen.drained(),
       broke: () => {
         rejections.add()

@@ -93,6 +93,8 @@ export class VirtualNetwork implements Cables {
   /** If set, returns the conditions in each direction, instead of `conditions`. */
   pathOf: ((from: PeerId, to: PeerId) => Conditions) | null = null
   backsOff = false
+  /** If set, is called with each delay that retransmissions cause, which then does not count as congestion. */
+  onResend: ((lateMs: number) => void) | null = null
   /** Called for every delivery. */
   onDelivery: ((delivery: Delivery) => void) | null = null
   /** Called for everything sent. The function that it returns is called when the data arrives or is lost. */
@@ -368,7 +370,8 @@ export class VirtualNetwork implements Cables {
     let late = 0
     for (let i = 0; i < retransmissionsMax && isLost(); i++) late += firstNanos * 2 ** i
     const arrival = this.arrival(from, to, bytes) + late
-    if (late > jamNanos) this.jammedUntil = Math.max(this.jammedUntil, arrival)
+    if (late > 0 && this.onResend !== null) this.onResend(late / 1e6)
+    else if (late > jamNanos) this.jammedUntil = Math.max(this.jammedUntil, arrival)
     return this.directions.size === 0 ? arrival : Math.max(arrival, this.direction(from.peerId, to.peerId).stuckUntil)
   }
 

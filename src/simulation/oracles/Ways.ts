@@ -20,7 +20,8 @@ export class WayOracle {
     const { disturbances, fail, nowMs } = this.world
     const now = nowMs()
     const isWhole = disturbances.calmMs((scope) => scope === "holes") > playDespiteHolesWithinMs
-    const withinMs = (isWhole ? playWithinMs : playDespiteHolesWithinMs) + playTrips * this.world.cables().roundTripMs
+    const { lateMs, roundTripMs } = this.world.cables()
+    const withinMs = (isWhole ? playWithinMs : playDespiteHolesWithinMs) + playTrips * roundTripMs + 2 * lateMs
     const runs = ({ node }: Known): boolean => node.state === "running" && node.process.isRunning
     const stands = this.world.alive().filter((known) => this.standsForMs(known, now) > withinMs && runs(known))
     if (stands.length === 0 || disturbances.steadyMs() <= withinMs || this.world.cables().unjammedForMs <= withinMs) {

@@ -28,8 +28,8 @@ export const mutants: ReadonlyArray<Mutant<Probe>> = [
     edit("core/bully/Draft.ts", "options.textbook === true", "false")
   ]),
   probe(3, "suspicion of silent peers", /^probe:/, [
-    edit("core/health/State.ts", "now - heardAt >= patience.ms", "false"),
-    edit("core/health/State.ts", "now - echoedAt >= patience.ms * deafFactor", "false")
+    edit("core/health/State.ts", "now - heardAt >= patience.ms + slackMs", "false"),
+    edit("core/health/State.ts", "now - echoedAt >= (patience.ms + slackMs) * deafFactor", "false")
   ]),
   probe(4, "adopting the newest log"),
   probe(5, "fencing", /older (epoch|reign)/),

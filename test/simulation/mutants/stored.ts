@@ -97,7 +97,11 @@ export const stored: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "keeping a link while a newcomer claims its id",
     edits: [
-      edit("core/Twins.ts", "nowMs - known.sinceMs < answerWithinMs ? \"pending\" : \"silent\"", "\"silent\""),
+      edit(
+        "core/Twins.ts",
+        "nowMs - known.sinceMs < answerWithinMs + allowanceMs ? \"pending\" : \"silent\"",
+        "\"silent\""
+      ),
       edit("layers/links/Link.ts", "this.owner.answered(this, message.number)", "undefined")
     ],
     scenario: { nodes: 2, durationMs: 6_000, faults: [at(4_500, copy(A, true))] },

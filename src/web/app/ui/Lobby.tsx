@@ -56,7 +56,7 @@ const Colors = ({ color, choose, taken }: {
   )
 }
 
-/** The options for a new room. */
+/** The options for a new room. One without a default can be left to the host. */
 const Options = ({ chosen, options, set }: {
   readonly options: RoomOptions
   readonly chosen: RoomOptions["defaults"]
@@ -68,8 +68,13 @@ const Options = ({ chosen, options, set }: {
         <span>{label}</span>
         <select
           value={choices.findIndex(({ value }) => value === chosen[option])}
-          onChange={(event) => set({ ...chosen, [option]: choices[Number(event.currentTarget.value)]!.value })}
+          onChange={(event) => {
+            const { [option]: _before, ...others } = chosen
+            const choice = choices[Number(event.currentTarget.value)]
+            set(choice === undefined ? others : { ...others, [option]: choice.value })
+          }}
         >
+          {!(option in options.defaults) && <option value={-1}>{words.lobby.automatic}</option>}
           {choices.map((one, index) => <option key={one.label} value={index}>{one.label}</option>)}
         </select>
       </label>

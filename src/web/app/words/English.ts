@@ -63,6 +63,7 @@ export const english = {
   },
 
   lobby: {
+    automatic: "automatic",
     name: "Name",
     namePlaceholder: "Your name",
     color: "Colour",
@@ -407,6 +408,9 @@ export const english = {
     players: "Players",
     points: "Points to win",
     absence: "If a player leaves",
+    lag: "Lag compensation",
+    lagOn: "on",
+    lagOff: "off",
     botPlays: "a bot takes over",
     forfeits: "they forfeit",
     you: "YOU",

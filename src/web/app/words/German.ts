@@ -62,6 +62,7 @@ export const german: Words = {
   },
 
   lobby: {
+    automatic: "automatisch",
     name: "Name",
     namePlaceholder: "Dein Name",
     color: "Farbe",
@@ -413,6 +414,9 @@ export const german: Words = {
     players: "Spieler",
     points: "Punkte zum Sieg",
     absence: "Wenn jemand geht",
+    lag: "Latenzausgleich",
+    lagOn: "an",
+    lagOff: "aus",
     botPlays: "Bot übernimmt",
     forfeits: "gilt als verloren",
     you: "DU",

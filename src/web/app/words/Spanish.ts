@@ -61,6 +61,7 @@ export const spanish: Words = {
   },
 
   lobby: {
+    automatic: "automático",
     name: "Nombre",
     namePlaceholder: "Tu nombre",
     color: "Color",
@@ -410,6 +411,9 @@ export const spanish: Words = {
     players: "Jugadores",
     points: "Puntos para ganar",
     absence: "Si alguien se va",
+    lag: "Compensación de latencia",
+    lagOn: "sí",
+    lagOff: "no",
     botPlays: "lo sustituye un bot",
     forfeits: "pierde la partida",
     you: "TÚ",

@@ -1,6 +1,7 @@
 /** The description of Pong that the browser and the terminal share. */
 import { Pong } from "../../../../games/Pong.ts"
 import { boardOf } from "../../../../games/pong/Board.ts"
+import { internetLagMs } from "../../../../games/pong/LateHits.ts"
 import type { PongInput, PongView } from "../../../../games/pong/Schemas.ts"
 import type { SceneDescription } from "../../../Scene.ts"
 import { words } from "../../words/words.ts"
@@ -32,6 +33,11 @@ export const pongDescription: SceneDescription<PongInput, PongView> = {
         option: "absence",
         label: words.pong.absence,
         choices: [{ label: words.pong.botPlays, value: "bot" }, { label: words.pong.forfeits, value: "forfeit" }]
+      },
+      {
+        option: "lagMs",
+        label: words.pong.lag,
+        choices: [{ label: words.pong.lagOn, value: internetLagMs }, { label: words.pong.lagOff, value: 0 }]
       }
     ]
   },

@@ -66,3 +66,12 @@ export const equals = (a: ReignRef | null, b: ReignRef | null): boolean =>
   a === b || (a !== null && b !== null && a.epoch === b.epoch && a.host === b.host)
 
 export const ref = (reign: ReignRef): ReignRef => ({ epoch: reign.epoch, host: reign.host })
+
+/** A copy with every field of the schema, and no others. */
+export const storedPartOf = ({ epoch, host, members, recoveries, root }: Reign): Reign => ({
+  epoch,
+  host,
+  members,
+  root,
+  ...(recoveries !== undefined && { recoveries })
+})

@@ -5,7 +5,7 @@ import { join } from "node:path"
 import { idOfKey } from "../../core/noise/KeyedId.ts"
 import { keyBytes, keyPairOf } from "../../core/noise/KeyPair.ts"
 import { Count, PeerId } from "../../protocol/Ids.ts"
-import { compare, equals, Reign } from "../../protocol/Reign.ts"
+import { compare, equals, Reign, storedPartOf } from "../../protocol/Reign.ts"
 import { formatOfJson, tooNew } from "../../protocol/StoredFormat.ts"
 import { type Identity, IdentityError, NodeIdentity } from "../../services/NodeIdentity.ts"
 import * as DirectoryLock from "./DirectoryLock.ts"
@@ -112,8 +112,7 @@ const make = Effect.fnUntraced(function*(
   const accept = Effect.fnUntraced(function*(reign: Reign) {
     if (kept.reign !== null && compare(reign, kept.reign) < 0) return
     if (equals(reign, kept.reign) && sameMembers(reign, kept.reign!)) return
-    const { epoch, host, members, root } = reign
-    const next = { ...kept, reign: { epoch, host, members, root } }
+    const next = { ...kept, reign: storedPartOf(reign) }
     yield* save(next)
     kept = next
   })

@@ -4,7 +4,7 @@ import { idOfKey } from "../../core/noise/KeyedId.ts"
 import { keyPairOf } from "../../core/noise/KeyPair.ts"
 import { Count, type TokenHash } from "../../protocol/Ids.ts"
 import { deriveKey } from "../../protocol/Invitation.ts"
-import { compare, Reign } from "../../protocol/Reign.ts"
+import { compare, Reign, storedPartOf } from "../../protocol/Reign.ts"
 import { tooNew } from "../../protocol/StoredFormat.ts"
 import { type Identity, IdentityError } from "../../services/NodeIdentity.ts"
 import { SecureRandom } from "../../services/SecureRandom.ts"
@@ -48,8 +48,8 @@ export const make = Effect.fnUntraced(function*(store: Store, label: string) {
   const keyPair = keyPairOf(kept.secret)
   const peerId = idOfKey(keyPair.publicKey)
   const oneAtATime = (yield* Effect.makeSemaphore(1)).withPermits(1)
-  const accept = Effect.fnUntraced(function*({ epoch, host, members, root }: Reign) {
-    const reign = { epoch, host, members, root }
+  const accept = Effect.fnUntraced(function*(accepted: Reign) {
+    const reign = storedPartOf(accepted)
     if (kept.reign !== null && compare(reign, kept.reign) < 0) return
     yield* save({ ...kept, reign })
     kept = { ...kept, reign }

@@ -120,6 +120,15 @@ describe("a stored identity", () => {
       assert.deepStrictEqual([third.incarnation, third.acceptedBefore], [3, reign(3)])
     }))
 
+  it.scopedLive("remembers a recovery, so that it still overrides the old majority after a restart", () =>
+    Effect.gen(function*() {
+      const [path, recovered] = [yield* directory, { ...reign(3), recoveries: 1 }]
+      const first = yield* start(path)
+      yield* first.accept(recovered)
+      yield* first.stop
+      assert.deepStrictEqual((yield* start(path)).acceptedBefore, recovered)
+    }))
+
   it.scopedLive("has an id that is the hash of its key, which it keeps", () =>
     Effect.gen(function*() {
       const path = yield* directory

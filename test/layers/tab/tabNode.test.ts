@@ -13,7 +13,7 @@ import * as TabNode from "../../../src/layers/tab/TabNode.ts"
 import * as VirtualLan from "../../../src/layers/virtual/VirtualLan.ts"
 import * as VirtualNode from "../../../src/layers/virtual/VirtualNode.ts"
 import type { TabState } from "../../../src/protocol/Beat.ts"
-import { GroupId, mainRoom, type SeatToken } from "../../../src/protocol/Ids.ts"
+import { type Epoch, GroupId, mainRoom, type SeatToken } from "../../../src/protocol/Ids.ts"
 import { Election } from "../../../src/services/Election.ts"
 import { GameClient } from "../../../src/services/GameClient.ts"
 import { NodeIdentity } from "../../../src/services/NodeIdentity.ts"
@@ -158,6 +158,16 @@ describe("a tab's storage", () => {
       })
     )
   )
+
+  it("keeps the accepted reign, with its count of recoveries", () => {
+    const store = Store.inMemory()
+    const open = () => Effect.runSync(StoredIdentity.make(store, "tab")).identity
+    const { accept, peerId: host } = open()
+    const root = { epoch: 3 as Epoch, host }
+    const reign = { ...root, members: [host], root, recoveries: 1 }
+    Effect.runSync(accept(reign))
+    assert.deepEqual(open().acceptedBefore, reign)
+  })
 
   it.each([[{ format: 2 }, /format 2.*left untouched/], ["nonsense", /damaged/]])(
     "refuses the identity %j",

@@ -62,6 +62,7 @@ import { bodiesOf, streamOf } from "./Mutation.ts"
 import { page } from "./page.ts"
 import { committed, followed } from "./rooms.ts"
 import { sealed } from "./sealed.ts"
+import { sealedDatagrams } from "./sealedDatagrams.ts"
 import type { Target } from "./Target.ts"
 import { codec, viewStream } from "./views.ts"
 import { dataChannels, meetingServer } from "./webrtc.ts"
@@ -460,6 +461,8 @@ export const targets: ReadonlyArray<Target> = [
   sealed("acceptor"),
   sealed("dialer"),
   datagrams,
+  sealedDatagrams("acceptor"),
+  sealedDatagrams("dialer"),
   endpoint,
   page,
   discovery,

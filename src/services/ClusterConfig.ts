@@ -23,11 +23,6 @@ export interface ClusterSettings extends Bully.Options, Health.Options {
    */
   readonly invitation?: Invitation.Invitation | undefined
   /**
-   * Whether new rooms get their game's `internetDefaults`.
-   * @default false, except for tabs and other nodes that use WebRTC
-   */
-  readonly isInternet?: boolean | undefined
-  /**
    * The algorithm that elects the host. It must be the same on all nodes of a cluster.
    * @default "bully"
    */

@@ -62,6 +62,11 @@ export interface Detector {
   readonly well: Effect.Effect<ReadonlyArray<PeerId>>
   /** This node's longest round trip. Null on a LAN, and while a peer is suspected or not yet measured. */
   readonly reach?: Effect.Effect<Reach | null>
+  /**
+   * How much longer this node should wait before it plays alone, in milliseconds, because its own network seems to have
+   * failed. It is 0 otherwise.
+   */
+  readonly cutOffMs?: Effect.Effect<number>
   /** Emits the current state of each linked peer, then every change in order. */
   readonly changes: Stream.Stream<HealthChange>
   /** The same values as `changes`, delivered to an observer. */

@@ -54,6 +54,13 @@ export const draw = (chance: Chance, nodes: number, machines: number): Paths => 
 export const isRelayed = ({ relayed = [] }: Paths, one: number, other: number): boolean =>
   relayed.some(([a, b]) => (a === one && b === other) || (a === other && b === one))
 
+/** Whether these machines can all reach each other, directly or through one another. */
+export const areConnected = (paths: Paths, slots: ReadonlyArray<number>): boolean => {
+  const reached = new Set(slots.slice(0, 1))
+  for (const one of reached) for (const other of slots) if (!isRelayed(paths, one, other)) reached.add(other)
+  return reached.size === slots.length
+}
+
 const delayMs = ({ upMs, downMs = upMs }: Paths, from: number, to: number): number =>
   (upMs[from] ?? 0) + (downMs[to] ?? 0)
 

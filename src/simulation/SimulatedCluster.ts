@@ -13,7 +13,7 @@ import { ClusterConfig, type ClusterSettings } from "../services/ClusterConfig.t
 import { Cables } from "./Cables.ts"
 import { FaultyRules } from "./faults/FaultyRules.ts"
 import { lieIn } from "./faults/Lies.ts"
-import type { Paths } from "./Paths.ts"
+import { areConnected, type Paths } from "./Paths.ts"
 import { SimulatedDisk } from "./SimulatedDisk.ts"
 import { type NodeObserver, SimulatedNode } from "./SimulatedNode.ts"
 import { type PlayerObserver, SimulatedPlayer } from "./SimulatedPlayer.ts"
@@ -124,6 +124,12 @@ export class SimulatedCluster {
   /** Nodes that are starting or running. */
   nodes(): ReadonlyArray<SimulatedNode> {
     return this.slots.flatMap(({ process }) => process instanceof SimulatedNode && process.isUp ? [process] : [])
+  }
+
+  /** Whether some of the nodes can only reach each other through a node that is down. */
+  get isSplit(): boolean {
+    const { paths } = this.options
+    return paths !== undefined && !areConnected(paths, this.nodes().map(({ slot }) => slot))
   }
 
   /** The live processes that have players: all nodes in a mesh, otherwise the thin clients. */

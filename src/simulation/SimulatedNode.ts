@@ -125,6 +125,11 @@ export class SimulatedNode extends SimulatedProcess {
     return this.detector === null ? [] : Effect.runSync(this.detector.tooSlow)
   }
 
+  /** Whether it waits because it assumes that its own network has failed. */
+  get isCutOff(): boolean {
+    return this.options.isFar === true && Effect.runSync(this.detector?.cutOffMs ?? Effect.succeed(0)) > 0
+  }
+
   /** Interrupts one supervised fiber, selected by 0 ≤ `which` < 1. Returns false if there is none yet. */
   killOrgan(which: number): boolean {
     const living = Array.from(this.organs?.living ?? [])

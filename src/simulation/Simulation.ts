@@ -151,6 +151,8 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
   let injector: FaultInjector | null = null
   let cables: Cables | null = null
   let twins: Twins | null = null
+  /** Whether a fault has ever left nodes without a relay between them, which is a partition. */
+  let wasSplit = false
   let look = (): void => {}
 
   const body = Effect.gen(function*() {
@@ -178,7 +180,7 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
       quorum,
       isCommitted,
       isKept: options.kept,
-      silenced: () => injector!.silenced,
+      silenced: () => injector!.silenced || wasSplit,
       cables: () => cables!,
       disturbances,
       fail
@@ -203,6 +205,7 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
     injector = new FaultInjector(cluster, time, disturbances, (words) => note(null, words), twins)
     look = () => {
       nowMs = time.elapsedMs
+      wasSplit ||= injector!.fired.size > 0 && cluster.isSplit
       oracles.look()
       undone.look()
       twins!.look()
@@ -328,7 +331,13 @@ const clusterOptionsOf = (
     players,
     game: gameOf(settings),
     mayThrow: plan.some(({ fault }) => fault.kind === "rules"),
-    settings: { quorum, preempt: preempt && election === "bully", textbook, invitation },
+    settings: {
+      quorum,
+      preempt: preempt && election === "bully",
+      textbook,
+      invitation,
+      isInternet: paths !== undefined
+    },
     election,
     bots: players === 0 ? 1 : 0,
     kept: disks !== "none",

@@ -28,6 +28,30 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^(alarm|role):/
   },
   {
+    lacks: "a follower's wait when it is cut off",
+    edits: [edit("core/bully/Draft.ts", "this.moment.isCutOff === true", "false")],
+    scenario: "undoes nothing when a follower is offline for 3 s",
+    caughtBy: /^undone:/
+  },
+  {
+    lacks: "a host's wait when it is cut off",
+    edits: [edit("core/sync/Followers.ts", "nowMs < this.cutOffUntilMs", "false")],
+    scenario: "undoes nothing when the host is offline for 3 s",
+    caughtBy: /^undone:/
+  },
+  {
+    lacks: "the end of the wait when cut off",
+    edits: [edit("core/health/CutOff.ts", "last + waitMs", "Infinity")],
+    scenario: "lets a follower play alone 5 s after both peers died",
+    caughtBy: /^stands:/
+  },
+  {
+    lacks: "the condition that peers fell silent together",
+    edits: [edit("core/health/CutOff.ts", "last - before < togetherMs", "true")],
+    scenario: "plays alone at once if the peers died one after the other",
+    caughtBy: /^stands:/
+  },
+  {
     lacks: "the minimum gain for moving the host",
     edits: [edit("core/health/Placement.ts", "Math.max(gainMsMin, gainShareMin * host.worstMs)", "1")],
     scenario: "keeps the host for a small gain",

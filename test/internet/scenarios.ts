@@ -6,10 +6,10 @@ import type { ClusterSettings } from "../../src/services/ClusterConfig.ts"
 import { TabPresence } from "../../src/services/TabPresence.ts"
 import type { Paths } from "../../src/simulation/Paths.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
-import { advance, type Cluster, idOf } from "../cluster/cluster.ts"
+import { advance, type Cluster, idOf, lostOf } from "../cluster/cluster.ts"
 import { tallyOf } from "../cluster/tally.ts"
 import type { Play } from "../mutation/Mutant.ts"
-import { alarmsOf, evenly, hostOf, overInternet } from "./homes.ts"
+import { alarmsOf, evenly, hostOf, overInternet, unplug } from "./homes.ts"
 
 const game = tallyOf({ tickRate: 2 })
 const far: Paths = { ...evenly(3, 300), jitterMs: 20 }
@@ -55,6 +55,44 @@ const hostsOn = (
 const expectHosts = (expected: string, ...given: Parameters<typeof hostsOn>) =>
   Effect.map(hostsOn(...given), (hosts) => hosts === expected ? null : `hosts: ${hosts} instead of ${expected}`)
 
+/** Three players over the internet, of whom node 3 hosts. */
+const threePlayers = Effect.gen(function*() {
+  const settings = { isInternet: true, preempt: false }
+  const cluster = yield* overInternet(evenly(3, 60), { game: tallyOf({ tickRate: 10 }), settings })
+  for (const n of [3, 2, 1]) yield* cluster.start(n, { bots: 1, settings: { guest: n < 3 } })
+  yield* advance(3_000)
+  return cluster
+})
+
+/** The node loses its network for 3 s. Nobody sees play undone, and all end up in one epoch. */
+const offline = (n: number) =>
+  Effect.gen(function*() {
+    const cluster = yield* threePlayers
+    yield* cluster.lan.detach(idOf(n))
+    yield* advance(3_000)
+    yield* cluster.lan.attach(idOf(n))
+    yield* advance(3_000)
+    const undone = cluster.live().find((node) => lostOf(node).length > 0)
+    if (undone !== undefined) return `undone: node ${undone.n} lost play that it had shown`
+    const epochs = new Set(cluster.live().map(({ views }) => views.at(-1)!.epoch))
+    return epochs.size === 1 ? null : `epochs: ${[...epochs].join(", ")}`
+  })
+
+/** The other two nodes are unplugged `apartMs` after each other. Node `n` must then play alone within `withinMs`. */
+const survives = (n: number, apartMs: number, withinMs: number) =>
+  Effect.gen(function*() {
+    const cluster = yield* threePlayers
+    const [first, second] = cluster.live().filter((node) => node.n !== n)
+    yield* unplug(cluster)(first!)
+    yield* advance(apartMs)
+    yield* unplug(cluster)(second!)
+    yield* advance(withinMs - 200)
+    const { views } = cluster.node(n)
+    const { clock } = views.at(-1)!.view
+    yield* advance(200)
+    return views.at(-1)!.view.clock > clock ? null : `stands: no tick ${withinMs} ms after the last peer fell silent`
+  })
+
 /** Node 1 is 60 ms from both others, which are 110 ms from each other. */
 const central: Paths = { upMs: [2.5, 27.5, 27.5], jitterMs: 4 }
 
@@ -83,6 +121,11 @@ export const scenarios = {
         ? null
         : `epochs: ${reigns.map((reign) => reign.epoch).join(", ")} after ${epoch}`
     }),
+  "undoes nothing when a follower is offline for 3 s": () => offline(1),
+  "undoes nothing when the host is offline for 3 s": () => offline(3),
+  "lets a follower play alone 5 s after both peers died": () => survives(1, 0, 6_000),
+  "lets the host play alone 5 s after both peers died": () => survives(3, 0, 5_500),
+  "plays alone at once if the peers died one after the other": () => survives(1, 2_000, 1_000),
   "moves the host to a clearly closer node": () => expectHosts("31", central, { preempt: false }),
   "moves a Raft leader to a clearly closer node": () => expectHosts("31", central, {}, { election: "raft" }),
   "keeps the host for a small gain": () => expectHosts("3", { upMs: [20, 27.5, 27.5] }, { preempt: false }),

@@ -251,7 +251,7 @@ export class Draft {
       const yielded = held.every((ref) => accepted.has(ref.host))
       return yielded ? this.claim(phase.cause, dedupe([...phase.over, ...held])) : this.wait()
     }
-    if (!enough) this.wait()
+    if (!enough || (this.moment.isCutOff === true && accepted.size === 0)) this.wait()
     // A founder's members are only the peers that accepted its claim, so that every member belongs to its line.
     else if (options.quorum && newest === null && votes < reign.members.length) {
       this.claim(phase.cause, [], reign.members.filter((id) => id === self || accepted.has(id)))

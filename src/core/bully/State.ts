@@ -192,6 +192,11 @@ export interface Moment {
    * @default () => 0
    */
   readonly allowanceMs?: (peer: PeerId) => number
+  /**
+   * Whether this node seems to have lost its own network, so that it must not start a reign without any follower.
+   * @default false
+   */
+  readonly isCutOff?: boolean
   /** Overloaded nodes, possibly including this one. */
   readonly tooSlow: ReadonlyArray<PeerId>
   /** Nodes that have been healthy for a long time. */

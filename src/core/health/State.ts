@@ -35,6 +35,12 @@ export interface Options {
    * @default 2000
    */
   readonly stalledAfterMs: number
+  /**
+   * Whether the game is played over the internet. A node whose peers all fall silent together then waits 5 s before it
+   * plays alone, and new rooms get their game's `internetDefaults`.
+   * @default false, except for tabs and other nodes that use WebRTC
+   */
+  readonly isInternet?: boolean | undefined
 }
 
 /** The parts of a peer that the detector needs. `via` lists the nodes that relay its link. */
@@ -115,6 +121,8 @@ export interface State<P extends Linked> {
   sent: number
   /** When the peers were last checked for silence. */
   lookedAt: number
+  /** Until when this node assumes that its own network has failed (see `CutOff`). */
+  cutOffUntil: number
 }
 
 /** The measurements passed in with each tick. */
@@ -198,7 +206,8 @@ export const initial = <P extends Linked>(options: Options, reign: ReignRef | nu
   eventsBehind: null,
   leaving: false,
   sent: 0,
-  lookedAt: -Infinity
+  lookedAt: -Infinity,
+  cutOffUntil: -Infinity
 })
 
 /**

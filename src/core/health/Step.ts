@@ -2,6 +2,7 @@
 import type { Reach } from "../../protocol/Beat.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
+import * as CutOff from "./CutOff.ts"
 import * as Path from "./Path.ts"
 import * as Patience from "./Patience.ts"
 import * as Resting from "./Resting.ts"
@@ -237,6 +238,7 @@ const onTick = <P extends Linked>(state: State<P>, sight: Sight): ReadonlyArray<
     if (!isSilent(entry, now) && !deaf) continue
     entry.suspect = true
     entry.suspectAt = now
+    CutOff.look(state)
     outputs.push({
       _tag: "suspected",
       peerId,

@@ -29,6 +29,8 @@ export class Followers {
   private readonly expected = new Map<PeerId, number>()
   private readonly readers = new Set<PeerId>()
   private turn = 0
+  /** Until when a host without followers shows nothing, because it may have lost its own network. */
+  cutOffUntilMs = -Infinity
 
   constructor(private readonly quorum: Quorum | null) {}
 
@@ -100,7 +102,7 @@ export class Followers {
   shownSeq(room: RoomId, tip: Seq, nowMs: number): Seq {
     if (this.quorum === null && this.held.size === 0) {
       for (const untilMs of this.expected.values()) if (nowMs < untilMs) return 0 as Seq
-      return tip
+      return nowMs < this.cutOffUntilMs ? 0 as Seq : tip
     }
     const held = new Map<PeerId, Seq>()
     for (const [peer, rooms] of this.held) held.set(peer, rooms.get(room) ?? (0 as Seq))

@@ -11,7 +11,7 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import { ref } from "../../protocol/Reign.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { Election, type ElectionService, type Standing } from "../../services/Election.ts"
-import { FailureDetector, type HealthChange } from "../../services/FailureDetector.ts"
+import { type Detector, FailureDetector, type HealthChange } from "../../services/FailureDetector.ts"
 import { Inspector } from "../../services/Inspector.ts"
 import { Invariants } from "../../services/Invariants.ts"
 import { Medium } from "../../services/Medium.ts"
@@ -22,6 +22,7 @@ import { PeerLinks } from "../../services/PeerLinks.ts"
 import { Stalls } from "../../services/Stalls.ts"
 import * as Backlog from "./Backlog.ts"
 import { takeEach } from "./ElectionMailbox.ts"
+import * as Overtaking from "./Overtaking.ts"
 import { PeersExpected } from "./PeersExpected.ts"
 import { Standings } from "./Standings.ts"
 import * as Timers from "./Timers.ts"
@@ -53,6 +54,16 @@ const statusOf = ({ newest, options }: Bully.State) => ({
 })
 
 const received = ({ from, message }: Envelope<"bully">): Mail => ({ input: { _tag: "received", from, message } })
+
+/** The failure detector's part of a `Moment`. */
+const healthOf = ({ cutOffMs = Effect.succeed(0), health, tooSlow, well }: Detector) =>
+  Effect.map(Effect.all([cutOffMs, health, tooSlow, well]), ([waitMs, peers, tooSlow, well]) => ({
+    silentMs: (peer: PeerId) => peers.get(peer)?.silentMs ?? Infinity,
+    allowanceMs: (peer: PeerId) => peers.get(peer)?.allowanceMs ?? 0,
+    isCutOff: waitMs > 0,
+    tooSlow,
+    well
+  }))
 
 /** Replaces the end of the listening period with its start while peers are expected. */
 const orListenOn = (input: Bully.Input, { phase }: Bully.State): Effect.Effect<Bully.Input> =>
@@ -103,7 +114,7 @@ export const layer = Layer.scoped(
   Effect.gen(function*() {
     const config = yield* ClusterConfig
     const { acceptedBefore, peerId } = yield* NodeIdentity
-    const backlog = yield* Backlog.make
+    const [backlog, inOrder] = [yield* Backlog.make, Overtaking.make()]
     const links = yield* PeerLinks
     const queues = yield* MessageQueues
     const detector = yield* FailureDetector
@@ -153,15 +164,9 @@ export const layer = Layer.scoped(
     }
 
     const advance: (input: Bully.Input) => Effect.Effect<unknown> = Effect.fnUntraced(function*(input: Bully.Input) {
-      const health = yield* detector.health
-      const result = step(state, input, {
-        now: Number(clock.unsafeCurrentTimeNanos()) / 1e6,
-        weight: weigh(),
-        silentMs: (peer) => health.get(peer)?.silentMs ?? Infinity,
-        allowanceMs: (peer) => health.get(peer)?.allowanceMs ?? 0,
-        tooSlow: yield* detector.tooSlow,
-        well: yield* detector.well
-      })
+      const health = yield* healthOf(detector)
+      const now = Number(clock.unsafeCurrentTimeNanos()) / 1e6
+      const result = step(state, input, { now, weight: weigh(), ...health })
       state = result.state
       check("bully", invariants, state)
       for (const output of result.outputs) {
@@ -175,7 +180,8 @@ export const layer = Layer.scoped(
 
     const take = Effect.fnUntraced(function*({ input, read, setting = {} }: Mail) {
       const isStale = input?._tag === "timer" && !timers.isSet(input.name, setting)
-      if (input !== null && backlog.admits(input) && !isStale) yield* advance(yield* orListenOn(input, state))
+      const inputs = input !== null && backlog.admits(input) && !isStale ? inOrder(input, state) : []
+      for (const each of inputs) yield* advance(yield* orListenOn(each, state))
       if (read !== undefined) Deferred.unsafeDone(read, Effect.void)
     })
 

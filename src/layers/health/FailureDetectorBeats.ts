@@ -195,6 +195,7 @@ export const layer = Layer.scoped(
       tooSlow: Effect.sync(() => tooSlow.nodes),
       well: Effect.sync(() => tooSlow.well),
       reach: Effect.sync(() => reachOf(state)),
+      cutOffMs: Effect.sync(() => Math.max(0, state.cutOffUntil - ranMs())),
       changes: changes.stream(present),
       watch: (observer) => changes.watch(present, observer),
       behind: Effect.sync(() => state.eventsBehind),

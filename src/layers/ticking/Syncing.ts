@@ -31,13 +31,23 @@ const continuing = ({ store }: HostContext, { order }: Ordering) =>
     mine.followers.began(room, store.get(room)!.state.seq)
   })
 
+/** Stops waiting for a peer's acknowledgements. */
+const dropping = ({ detector, nowMs, store }: HostContext, { showWhatIsHeld }: Ordering) =>
+  Effect.fnUntraced(function*(mine: Hosting, peer: PeerId) {
+    mine.followers.cutOffUntilMs = nowMs() + (yield* detector.cutOffMs ?? Effect.succeed(0))
+    mine.followers.remove(peer)
+    mine.late.delete(peer)
+    for (const room of store.ids()) showWhatIsHeld(mine, room)
+  })
+
 /** Runs `each` only if this node is the host. */
 const whileHostingIn =
   (context: HostContext) => (each: (mine: Hosting) => Effect.Effect<unknown>): Effect.Effect<unknown> =>
     Effect.suspend(() => context.hosting === null ? Effect.void : each(context.hosting))
 
 export const make = (context: HostContext, ordering: Ordering, running: Effect.Latch) => {
-  const { open, order, showWhatIsHeld } = ordering
+  const { open, order } = ordering
+  const drop = dropping(context, ordering)
   const { detector, game, links, nowMs, periodMs, rooms, store } = context
   const isState = guard(game.State)
   const logRefusal = StateAudit.refusals(game)
@@ -143,12 +153,7 @@ export const make = (context: HostContext, ordering: Ordering, running: Effect.L
       }),
 
     peerGone: (peer: PeerId) =>
-      whileHosting((mine) => {
-        mine.followers.remove(peer)
-        mine.late.delete(peer)
-        for (const room of store.ids()) showWhatIsHeld(mine, room)
-        return step(mine, { _tag: "gone", peer })
-      }),
+      whileHosting((mine) => Effect.andThen(drop(mine, peer), () => step(mine, { _tag: "gone", peer }))),
 
     peerThere: (peer: PeerId) => whileHosting((mine) => step(mine, { _tag: "there", peer })),
 

@@ -99,14 +99,16 @@ export class ReignOracle {
    */
   waits(known: Known): void {
     const { disturbances, fail, nowMs } = this.world
-    const { awaitsGame, isUp, lastStop, listensLongerMs, name, process, slot } = known.node
+    const { awaitsGame, isCutOff, isUp, lastStop, listensLongerMs, name, process, slot } = known.node
     const mayListen = known.followed.size === 0 || (lastStop?.endedAtMs ?? -Infinity) >= known.hostedAtMs - wholeMs
     const withinMs = hostWithinMs + this.slowerMs + (mayListen ? listensLongerMs : 0)
     const broken = disturbances.calmMs((scope) => scope === "cuts" || scope === "holes" || scope === "cables") < wholeMs
     // A node that is waiting for its disk at startup cannot run an election.
     const isLoading = known.standing === null && disturbances.calmMs((scope) => scope === slot) < wholeMs
     const hindered = !process.isRunning || broken || disturbances.lasts(slot) || isLoading || this.isHeldUp()
-    if (!isUp || hindered || awaitsGame || (known.standing !== null && known.standing.role !== "electing")) {
+    if (
+      !isUp || hindered || awaitsGame || isCutOff || (known.standing !== null && known.standing.role !== "electing")
+    ) {
       known.hostedAtMs = nowMs()
     } else if (nowMs() - Math.max(known.hostedAtMs, lastStop?.endedAtMs ?? 0) > withinMs) {
       fail("elects", `${name} has had no host for ${Math.round(withinMs)} ms`)

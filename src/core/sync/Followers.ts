@@ -6,6 +6,7 @@ import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
 import * as Held from "../Held.ts"
 import type { RoomStore } from "../RoomStore.ts"
 import type { Quorum } from "./Sync.ts"
+import type { Context } from "./Sync.ts"
 
 /** How many events a follower may lag and still be named successor. */
 const inStepEvents = 60
@@ -70,6 +71,14 @@ export class Followers {
   /** Records that the peer has been asked for its heads. `allowanceMs` is that of the path to it. */
   expect(peer: PeerId, nowMs: number, allowanceMs = 0): void {
     if (!this.expected.has(peer)) this.expected.set(peer, nowMs + expectedMs + 2 * allowanceMs)
+  }
+
+  /** Expects those of the peers that are not suspected. A suspect that recovers is asked again. */
+  expectLive(peers: ReadonlyArray<PeerId>, health: Context["health"], nowMs: number): void {
+    for (const peer of peers) {
+      const { allowanceMs, state } = health.get(peer) ?? {}
+      if (state !== "suspect") this.expect(peer, nowMs, allowanceMs)
+    }
   }
 
   /** From now on the peer receives every event. What it holds is not known yet. */

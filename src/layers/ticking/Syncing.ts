@@ -73,7 +73,7 @@ export const make = (context: HostContext, ordering: Ordering, running: Effect.L
   const carryOut = (mine: Hosting, output: Sync.Output, health: Sync.Context["health"]): Effect.Effect<unknown> => {
     switch (output._tag) {
       case "ask":
-        for (const peer of output.peers) mine.followers.expect(peer, nowMs(), health.get(peer)?.allowanceMs)
+        mine.followers.expectLive(output.peers, health, nowMs())
         return links.broadcast(output.peers, "sync", { _tag: "sync-request", reign: mine.reign })
       case "fetch":
         return links.send(output.peer, "sync", { _tag: "sync-fetch", reign: mine.reign, room: output.room })

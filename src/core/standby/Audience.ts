@@ -13,6 +13,11 @@ export class Audience {
   shown: RoomState | null = null
   private readonly recent: Array<Event> = []
 
+  /** Adds the events that led to the state from which the room was taken over. Call it before the first `show`. */
+  recall(events: ReadonlyArray<Event>): void {
+    this.recent.push(...events)
+  }
+
   show({ events, state }: Step): void {
     this.shown = state
     this.recent.push(...events)

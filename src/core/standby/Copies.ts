@@ -1,11 +1,15 @@
 /**
  * A runner's copies of the shards for which it is the standby. It applies every step, so it can take over immediately.
  */
+import type { Event } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Lock } from "../../protocol/Registry.ts"
 import type { LogEvents } from "../../protocol/Replication.ts"
 import { after } from "../journal/Recorded.ts"
 import * as Room from "../Room.ts"
+
+/** At least this many of a room's latest events are kept, if the copy is that old. */
+const recentMin = 16
 
 export interface Copy {
   readonly epoch: number
@@ -13,6 +17,15 @@ export interface Copy {
   readonly turn: number
   step: number
   readonly rooms: Map<RoomId, Room.RoomState>
+  /** The events that led to each room's state. After a takeover, a gateway that lacks them needs no snapshot. */
+  recent?: Map<RoomId, Array<Event>>
+}
+
+const remember = (copy: Copy, room: RoomId, events: ReadonlyArray<Event>): void => {
+  copy.recent ??= new Map()
+  const recent = copy.recent.get(room)
+  if (recent === undefined) copy.recent.set(room, [...events])
+  else if (recent.push(...events) > 2 * recentMin) recent.splice(0, recent.length - recentMin)
 }
 
 export class Copies {
@@ -40,6 +53,7 @@ export class Copies {
     if (digest !== null && digest.hash !== Room.hash(state)) return "differs"
     copy!.rooms.set(room, state)
     copy!.step = step
+    remember(copy!, room, events)
     return "held"
   }
 

@@ -111,6 +111,21 @@ export class AttachedRooms {
     if (reign !== null) post.send(reign.host, { _tag: "watch", room, epoch: reign.epoch, head: from && headOf(from) })
   }
 
+  /**
+   * Call when a runner's link has closed. Its removal is probably the registry's next change, so this subscribes to its
+   * rooms at their standbys, which hold the requests until then. A standby ignores a request for any other epoch.
+   */
+  expectTakeover(owner: PeerId): void {
+    const { post } = this.ground
+    const registry = this.ground.registry()
+    const epoch = registry.version + 1 as Epoch
+    for (const [room, attached] of this.all) {
+      if (attached.reign?.host !== owner) continue
+      const [standby, state] = [memberOf(registry, this.lockOf(attached)?.standby ?? 0), this.stateOf(room)]
+      if (standby !== undefined) post.send(standby.peerId, { _tag: "watch", room, epoch, head: state && headOf(state) })
+    }
+  }
+
   /** The rooms that have not advanced for `forMs`, including those that have not opened yet. */
   stalled(forMs: number): ReadonlyArray<RoomId> {
     const sinceMs = this.ground.post.nowMs() - forMs

@@ -42,6 +42,7 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
 
   known.watch(() => rooms.look())
   yield* post.watch((peer, isFresh) => {
+    if (!post.health.has(peer)) rooms.expectTakeover(peer)
     if (!isFresh) return
     post.send(peer, { _tag: "gateway", group })
     rooms.look(peer)
@@ -53,7 +54,8 @@ export const layer = Layer.scopedContext(Effect.gen(function*() {
       case "room":
         return rooms.room(from, message)
       case "absent":
-        return wake(message.room)
+        // A standby also answers this if the expected takeover did not happen.
+        return rooms.all.get(message.room)?.reign?.host === from && wake(message.room)
       case "lobby":
         return view.lobbies.set(from, message)
       case "registry":

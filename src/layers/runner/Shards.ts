@@ -26,6 +26,9 @@ import { shardOf } from "../cluster/Ring.ts"
 import { Bundles } from "./Bundles.ts"
 import { HostedRoom, type RoomContext } from "./HostedRoom.ts"
 
+/** The most watch requests that wait for a newer registry. Gateways repeat those that are dropped. */
+const earlyMax = 4 * roomsMax
+
 export interface RunnerContext extends RoomContext {
   readonly group: string
   readonly post: Post
@@ -54,8 +57,8 @@ export class Shards {
   private readonly changed = new Set<OwnedShard>()
   private readonly shown = new Set<HostedRoom>()
   private readonly unconfirmed = new Set<number>()
-  /** Watch requests from gateways that have a newer registry than this runner. */
-  private readonly early: Array<readonly [PeerId, ShardMessageOf<"watch">]> = []
+  /** Each gateway's latest request to watch a room in an epoch that this runner's registry has not reached. */
+  private readonly early = new Map<string, readonly [PeerId, ShardMessageOf<"watch">]>()
   private readonly toStandbys: Bundles<number>
   private readonly toGateways: Bundles<PeerId>
 
@@ -90,7 +93,9 @@ export class Shards {
     }
     if (this.self === 0) copies.byShard.clear()
     copies.tidy(locks, this.self)
-    for (const [from, message] of this.early.splice(0)) this.watch(from, message)
+    const early = [...this.early.values()]
+    this.early.clear()
+    for (const [from, message] of early) this.watch(from, message)
   }
 
   /** Whether the shard may order events now. */
@@ -147,7 +152,10 @@ export class Shards {
 
   watch(from: PeerId, message: ShardMessageOf<"watch">): void {
     const { epoch, head, room } = message
-    if (epoch > this.registry.version) return void (this.early.length < roomsMax && this.early.push([from, message]))
+    if (epoch > this.registry.version) {
+      if (this.early.size < earlyMax) this.early.set(`${from} ${room}`, [from, message])
+      return
+    }
     const hosted = this.rooms.get(room)
     if (hosted === undefined || (hosted.state.ended && head === null)) {
       return this.ground.post.send(from, { _tag: "absent", room })
@@ -251,7 +259,11 @@ export class Shards {
     const shard = new OwnedShard(number, lock, new Map())
     this.owned.set(number, shard)
     // Tick immediately: the old owner's last tick and this runner's next one may each be a whole period away.
-    this.tick(states.map((state) => this.host(shard, state, [{ _tag: "reigned", reign: this.reignOf(shard), cause }])))
+    this.tick(states.map((state) => {
+      const room = this.host(shard, state, [{ _tag: "reigned", reign: this.reignOf(shard), cause }])
+      room.audience.recall(this.copies.byShard.get(number)!.recent?.get(state.room) ?? [])
+      return room
+    }))
     if (states.length > 0) this.ground.measure("takeovers", states.length, cause)
   }
 

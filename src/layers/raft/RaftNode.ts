@@ -14,6 +14,7 @@ import type { Leadership, RaftLogError } from "../../services/RaftLog.ts"
 import type { StateMachineService } from "../../services/StateMachine.ts"
 import { Applied, decodeState, type Notes } from "./Applied.ts"
 import * as Command from "./Command.ts"
+import { CommitNotices } from "./CommitNotices.ts"
 import { CommittedWindow } from "./CommittedWindow.ts"
 import { Conditions } from "./Conditions.ts"
 import { type Proposal, ProposalWindow } from "./ProposalWindow.ts"
@@ -55,6 +56,7 @@ export class RaftNode {
   /** Writes waiting to be stored. */
   writes: Array<Write> = []
   private readonly linked = new Set<PeerId>()
+  private readonly notices = new CommitNotices()
   private readonly sending: SnapshotSending
   private readonly receiving = new SnapshotReceiving()
   /** Proposals that the leader had no room for. They are resent on the next tick. */
@@ -82,6 +84,7 @@ export class RaftNode {
   }
 
   tick(): void {
+    for (const notice of this.notices.tick()) this.post(notice)
     this.raft.tick()
     this.proposals.tick()
     this.reads.tick()
@@ -119,6 +122,8 @@ export class RaftNode {
   /** Returns null, or the reason why the message is invalid. */
   receive(from: PeerId, message: RaftMessage): string | null {
     this.owner.wake()
+    const notice = message._tag === "proposals" || message._tag === "read" ? this.notices.requested(from) : undefined
+    if (notice !== undefined) this.post(notice)
     switch (message._tag) {
       case "snapshot-part": {
         const { index, of, offset } = message
@@ -169,7 +174,7 @@ export class RaftNode {
     reads.ask((id) => raft.read(id)._tag === "accepted")
     const output = raft.take()
     if (output.write !== null) this.writes.push(output.write)
-    for (const envelope of output.messages) this.post(envelope)
+    for (const envelope of output.messages) if (!this.notices.holds(envelope)) this.post(envelope)
     if (output.restore !== null) {
       applied.restore(output.restore)
       this.lastSnapshot = output.restore.index

@@ -5,13 +5,14 @@
 import type { Schema } from "effect"
 import * as Acts from "../core/screen/Acts.ts"
 import type { NodeLink } from "../core/screen/NodeLink.ts"
+import { pingEveryMs, Pings } from "../core/screen/Pings.ts"
 import * as Session from "../core/screen/State.ts"
 import { step } from "../core/screen/Step.ts"
 import { confirm, renewing, type TokenStore } from "../core/screen/TokenChain.ts"
 import { protocolVersion } from "../protocol/Discovery.ts"
 import type { RoomId } from "../protocol/Ids.ts"
 import { schemaProblem } from "../protocol/SchemaProblem.ts"
-import type { Cluster } from "../protocol/Session.ts"
+import type { Cluster, Ping } from "../protocol/Session.ts"
 import { guard } from "../protocol/Validation.ts"
 import { RoomView } from "../protocol/View.ts"
 import { ClientError } from "./ClientError.ts"
@@ -20,8 +21,7 @@ import { Play, type Played } from "./Play.ts"
 import { randomToken } from "./TabStore.ts"
 import type { Endpoint } from "./Transport.ts"
 
-const pingEveryMs = 1_000
-/** Ping interval during a match. The match freezes if the node hears nothing from a player for `freezeAfterMs`. */
+/** The longest silence during a match, which freezes if the node hears nothing from a player for `freezeAfterMs`. */
 const heardEveryMs = 90
 const pingsKept = 5
 /** Inputs and actions are resent on a timer, because a hidden page draws no frames. */
@@ -54,7 +54,7 @@ export class Client {
   private schemas: Schemas = {}
   private acts = Acts.initial
   private pings: ReadonlyArray<number> = []
-  private pingedAtMs = -Infinity
+  private readonly pinging = new Pings()
   private timers: ReadonlyArray<ReturnType<typeof setInterval>> = []
   private readonly actions = new Map<number, (error: ClientError | null) => void>()
   private lastAction = 0
@@ -68,7 +68,7 @@ export class Client {
       connected: () => this.put({ _tag: "connected" }),
       message: (message) => this.put({ _tag: "received", message })
     })
-    this.play = new Play(60, this.connection.send)
+    this.play = new Play(60, (inputs) => this.connection.send(this.pinging.withInputs(inputs, performance.now())))
   }
 
   get link(): NodeLink {
@@ -82,7 +82,10 @@ export class Client {
 
   start(endpoint: Endpoint): void {
     void this.connection.run(endpoint)
-    this.timers = [setInterval(() => this.ping(), pingEveryMs), setInterval(() => this.flush(), flushEveryMs)]
+    this.timers = [
+      setInterval(() => this.ping(this.pinging.periodic(performance.now())), pingEveryMs),
+      setInterval(() => this.flush(), flushEveryMs)
+    ]
   }
 
   close(): void {
@@ -168,6 +171,7 @@ export class Client {
         return void this.actions.delete(output.id)
       case "welcomed":
         this.pings = []
+        this.pinging.inInputs = output.node.pingsInInputs === true
         this.play.reconnected()
         break
       case "viewed":
@@ -192,16 +196,15 @@ export class Client {
     const nowMs = performance.now()
     if (message._tag === "cluster") this.cluster = message
     else if (message._tag === "pong") {
-      this.pings = [...this.pings, Math.max(0, nowMs - message.at)].slice(-pingsKept)
+      this.pings = [...this.pings, Math.max(0, nowMs - message.at - (message.heldMs ?? 0))].slice(-pingsKept)
       this.pingMs = Math.min(...this.pings)
     } else if (message._tag === "input-refused" && this.play.refused(message, nowMs)) {
       this.events.error(new ClientError("invalid", message.detail))
     }
   }
 
-  private ping(): void {
-    this.pingedAtMs = performance.now()
-    this.connection.send({ _tag: "ping", at: this.pingedAtMs })
+  private ping(ping: typeof Ping.Type | null): void {
+    if (ping !== null) this.connection.send(ping)
   }
 
   private flush(): void {
@@ -217,7 +220,7 @@ export class Client {
     this.acts = Acts.viewed(this.acts, shown.view)
     if (seat === null) return
     const nowMs = performance.now()
-    if (nowMs - this.pingedAtMs >= heardEveryMs) this.ping()
+    this.ping(this.pinging.keepAlive(nowMs, heardEveryMs))
     const [acts, due] = Acts.due(this.acts, shown.view, seat, nowMs)
     this.acts = acts
     if (due !== null) this.connection.send({ _tag: "act", ...due })

@@ -54,7 +54,9 @@ export const Join = Schema.TaggedStruct("join", {
 /** All unacknowledged inputs, oldest first. `epoch` is the newest that the client has seen. */
 export const Inputs = Schema.TaggedStruct("inputs", {
   epoch: Epoch,
-  inputs: Schema.Array(NumberedInput).pipe(Schema.minItems(1), Schema.maxItems(inputsPerMessageMax))
+  inputs: Schema.Array(NumberedInput).pipe(Schema.minItems(1), Schema.maxItems(inputsPerMessageMax)),
+  /** Makes this message a `Ping` too, to be answered `later`. See `Welcome.pingsInInputs`. */
+  at: Schema.optionalWith(Schema.Number, { exact: true })
 })
 
 /** Requests a snapshot, because the client lacks a delta's base or is switching to another view codec. */
@@ -67,7 +69,9 @@ export const Leave = Schema.TaggedStruct("leave", {})
 export const Ping = Schema.TaggedStruct("ping", {
   at: Schema.Number,
   /** On lossy transports, the number of the latest view received. The node may use it as the base of later deltas. */
-  holds: Schema.optionalWith(Count, { exact: true })
+  holds: Schema.optionalWith(Count, { exact: true }),
+  /** `later` lets the pong wait briefly for the next view. Older releases ignore this and answer at once. */
+  answer: Schema.optionalWith(Schema.Literal("later", "never"), { exact: true })
 })
 
 /** A match action (see `Match.due`), repeated until the view shows it. */
@@ -157,6 +161,8 @@ export const Welcome = Schema.TaggedStruct("welcome", {
   name: Name,
   /** How long the cluster keeps a disconnected player's seat, in milliseconds. */
   seatKeptMs: Schema.optionalWith(Count, { exact: true }),
+  /** Whether the node answers a ping that is part of an `inputs` message. */
+  pingsInInputs: Schema.optionalWith(Schema.Boolean, { exact: true }),
   /** Whether the game has a bot. */
   hasBots: Schema.optionalWith(Schema.Boolean, { exact: true }),
   /** Whether a node needs an invitation to join the cluster. */
@@ -281,7 +287,11 @@ export const InputRefused = Schema.TaggedStruct("input-refused", {
 })
 export type InputRefused = typeof InputRefused.Type
 
-export const Pong = Schema.TaggedStruct("pong", { at: Schema.Number })
+export const Pong = Schema.TaggedStruct("pong", {
+  at: Schema.Number,
+  /** How long the pong waited for a view, which is not part of the round trip. */
+  heldMs: Schema.optionalWith(Schema.Number, { exact: true })
+})
 
 export const NodeMessage = Schema.Union(
   Delta,

@@ -18,6 +18,8 @@ export interface ScreenSocket {
   readonly bufferedBytes: () => number
   /** Sends one message, reliably and in order. */
   readonly send: (body: Uint8Array) => void
+  /** Sends two messages like `send`, in one write. */
+  readonly sendBoth?: (first: Uint8Array, second: Uint8Array) => void
   /**
    * Sends a room's latest view, superseding any undelivered older one. Null if the transport is always reliable and
    * ordered, in which case each view can be a delta against the previous one.

@@ -4,13 +4,13 @@
  */
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { RoomView } from "../../protocol/View.ts"
-import { basesMax, encodeView, heartbeatMs } from "../../protocol/ViewBits.ts"
+import { type Ack, basesMax, encodeView, forSubscription, heartbeatMs } from "../../protocol/ViewBits.ts"
 import { BitWriter } from "../codec/Bits.ts"
 import { diff } from "../Delta.ts"
 import type { ViewCodec } from "./ViewCodec.ts"
 import type { ReceivedView } from "./Views.ts"
 
-/** A subscriber that is notified of each new view. */
+/** A subscriber that is notified of new views. */
 export interface Watcher {
   readonly viewed: () => void
 }
@@ -36,21 +36,32 @@ export interface Base {
 
 const out = new BitWriter()
 
+/** News may wait for the next tick if ticks are at most this far apart. Clients draw other objects later than that. */
+const waitMsMax = 20
+
 const noAcks: RoomView["acks"] = {}
 
-const sameAcks = (a: RoomView["acks"], b: RoomView["acks"]): boolean =>
-  a === b || Object.keys(b).every((seat) => a[seat]?.[0] === b[seat]![0])
+const sameAcks = (a: RoomView["acks"], b: RoomView["acks"]): boolean => {
+  if (a !== b) { for (const seat in b) if (a[seat]?.[0] !== b[seat]![0]) return false }
+  return true
+}
 
 export class RoomFeed {
   readonly watchers = new Set<Watcher>()
+  /** The watchers that are notified of every view. The others are notified only of news and acknowledgements. */
+  readonly eager = new Set<Watcher>()
   /** The newest view. */
   head: Base | null = null
 
   private readonly heartbeatTicks: number
+  private readonly mayWait: boolean
   private readonly nothing: Pick<Base, "encoded"> = { encoded: null }
   private news: Base | null = null
   /** The number of the last view that `newsNumber` has examined. */
   private judged = 0
+  /** The last result of `addressed` without an ack. Most clients of a room can share it. */
+  private shared: { readonly message: Uint8Array; readonly subscription: number; readonly body: Uint8Array } | null =
+    null
 
   /**
    * `counts.encoded` is increased for each message encoded. `number` is the latest view's number, or 0, so that a
@@ -63,20 +74,23 @@ export class RoomFeed {
     public number = 0
   ) {
     this.heartbeatTicks = Math.floor(heartbeatMs * tickRate / 1_000)
+    this.mayWait = 1_000 / tickRate <= waitMsMax
   }
 
   get newest(): ReceivedView | null {
     return this.head?.shown ?? null
   }
 
-  /** Publishes a new view and notifies all watchers. */
+  /** Publishes a new view and notifies the watchers that may need it. */
   show(shown: ReceivedView): void {
     const view = this.codec.own === undefined ? shown.view : { ...shown.view, acks: noAcks }
+    const { eager, head: before, watchers } = this
     this.head = { number: ++this.number, shown, view, writer: null, encoded: null }
-    for (const watcher of this.watchers) watcher.viewed()
+    const isForAll = eager.size === watchers.size || this.newsNumber === this.number || view.acks !== before?.view.acks
+    for (const watcher of isForAll ? watchers : eager) watcher.viewed()
   }
 
-  /** The number of the latest view that an extrapolating client needs. All later ones match the game's `ahead`. */
+  /** The number of the latest view that all extrapolating clients need. */
   get newsNumber(): number {
     const { head, news, number } = this
     if (head !== null && this.judged < number && (news === null || this.isNews(head, news))) this.news = head
@@ -94,17 +108,36 @@ export class RoomFeed {
     return (isNear ? this.once(base, asBits) : null) ?? this.once(null, asBits) ?? this.once(null, false)
   }
 
+  /** Completes a result of `message` for one client. */
+  addressed(message: Uint8Array, subscription: number, ack: Ack): Uint8Array {
+    if (ack !== "same") return forSubscription(message, subscription, ack)
+    if (this.shared?.message !== message || this.shared.subscription !== subscription) {
+      this.shared = { message, subscription, body: forSubscription(message, subscription, ack) }
+    }
+    return this.shared.body
+  }
+
   /** Whether a result of `message` is a delta against this base, as opposed to a full view. */
   isDelta(message: Uint8Array, { encoded }: Base): boolean {
     return encoded?.asBits === message || encoded?.asMsgpack === message
   }
 
+  /**
+   * At high tick rates, news waits for at most one tick. Inputs wait only in the tick after the last news, so that a
+   * busy room sends half as many messages. Other deviations from `ahead` are looked for in every second tick.
+   */
   private isNews({ shown: { epoch }, view }: Base, since: Base): boolean {
     const before = { epoch: since.shown.epoch, view: since.view }
-    if (epoch !== before.epoch || !sameAcks(before.view.acks, view.acks)) return true
+    if (epoch !== before.epoch) return true
     if (this.codec.next === null || view.clock - before.view.clock >= this.heartbeatTicks) return true
+    const ticks = view.clock - before.view.clock
+    // After any event but a tick, the next tick may never come.
+    const mayWait = this.mayWait && ticks === view.seq - before.view.seq && !view.ended && ticks % 2 === 1
+    if (mayWait && ticks === 1) return false
+    if (!sameAcks(before.view.acks, view.acks)) return true
+    if (mayWait) return false
     try {
-      if (!this.write(view, since)) return false
+      if (!this.write(view, since, true)) return false
       // Cache the bits, because nearly all clients hold this base and will need them next.
       const { number } = this
       this.counts.encoded++
@@ -130,11 +163,11 @@ export class RoomFeed {
   }
 
   /** Writes the view to `out`. Returns false if it matches the extrapolation. */
-  private write(view: RoomView, base: Base | null): boolean {
+  private write(view: RoomView, base: Base | null, onlyIfNews = false): boolean {
     out.clear()
     if (base === null) return this.codec.write(out, view)
     base.writer ??= this.codec.writerFrom(base.view)
-    return base.writer(out, view)
+    return base.writer(out, view, onlyIfNews)
   }
 
   /**

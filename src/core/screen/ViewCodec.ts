@@ -29,9 +29,9 @@ export interface ViewCodec extends ViewReader {
   readonly next: ((view: SharedView) => SharedView) | null
   /**
    * Returns a `write` for successive views against one base that extrapolates each tick only once. The writer returns
-   * false if the view matches the extrapolation.
+   * false if the view matches the extrapolation. With `onlyIfNews`, what it has written is then incomplete.
    */
-  readonly writerFrom: (base: SharedView) => (out: BitWriter, view: SharedView) => boolean
+  readonly writerFrom: (base: SharedView) => (out: BitWriter, view: SharedView, onlyIfNews?: boolean) => boolean
 }
 
 /** The width of the field that gives a delta's distance from its base, in ticks. */
@@ -87,13 +87,13 @@ const foreseeing = (game: Viewed, codec: Codec<SharedView>, ahead: Ahead): ViewC
   const after = (view: SharedView, ticks: number): SharedView => ticks === 0 ? view : after(next(view), ticks - 1)
   const writerFrom: ViewCodec["writerFrom"] = (base) => {
     let expected = codec.held(base)
-    return (out, view) => {
+    return (out, view, onlyIfNews = false) => {
       const ticks = ticksBetween(base, view)
       const further = base.clock + ticks - expected.clock
       expected = further < 0 ? after(codec.held(base), ticks) : after(expected, further)
       out.bits(ticks, ticksBits)
       const isNews = codec.write(out, view, expected)
-      if (isChecked(base, view)) out.bits(checksum(view), checkBits)
+      if (isChecked(base, view) && (isNews || !onlyIfNews)) out.bits(checksum(view), checkBits)
       return isNews
     }
   }

@@ -1,6 +1,6 @@
 /** Tracks which of a room's views one client has been sent, and produces its next message. */
 import type { SeatId } from "../../protocol/Ids.ts"
-import { type Ack, basesMax, forSubscription } from "../../protocol/ViewBits.ts"
+import { type Ack, basesMax } from "../../protocol/ViewBits.ts"
 import { OwnViews } from "./OwnViews.ts"
 import type { Base, RoomFeed } from "./RoomFeed.ts"
 
@@ -16,9 +16,11 @@ export class ViewSender {
   private base: Base | null = null
   /** The views sent since then, which may have been lost. Oldest first. */
   private unconfirmed: Array<Base> = []
-  /** The number, seat and ack of the last view sent. */
+  /** The number and seat of the last view sent, and that seat's last applied input. */
   private number = 0
   private seat: SeatId | null = null
+  private applied: number | undefined
+  /** The ack in `base`, if views cannot be lost. */
   private ack: Exclude<Ack, "same"> = null
 
   /** `isLossy` is whether the transport can lose views. */
@@ -37,12 +39,18 @@ export class ViewSender {
     if (at >= 0) this.base = this.unconfirmed.splice(0, at + 1)[at]!
   }
 
+  /** Whether views can be due that are neither news nor acknowledge an input. */
+  isEager({ codec }: RoomFeed): boolean {
+    return !this.foresees || !this.readsBits || codec.own !== undefined
+  }
+
   /** Whether the feed has a view that this client needs. */
   isDue(feed: RoomFeed, seat: SeatId | null): boolean {
     if (feed.head === null) return false
     if (this.number >= feed.number) return false
     return !this.foresees || !this.readsBits || seat !== this.seat || this.number < feed.newsNumber
-      || this.own.hasChanged(feed.head)
+      || (seat !== null && feed.head.view.acks[seat]?.[0] !== this.applied)
+      || (feed.codec.own !== undefined && this.own.hasChanged(feed.head))
   }
 
   /** Returns the message for the feed's latest view and records it as sent. Null if there is no view. */
@@ -51,20 +59,32 @@ export class ViewSender {
     const message = feed.message(this.base, this.readsBits)
     if (head === null || message === null) return null
     const ack = feed.codec.tellsAcks ? "same" : this.acknowledge(head, seat)
-    const shared = forSubscription(message, subscription, ack)
+    const shared = feed.addressed(message, subscription, ack)
     const base = this.base !== null && feed.isDelta(message, this.base) ? this.base : null
     const body = feed.codec.own === undefined ? shared : this.own.add(shared, feed, base, subscription)
     this.number = head.number
     this.seat = seat
-    if (!this.isLossy) this.base = head
-    else if (this.unconfirmed.push(head) > basesMax) this.unconfirmed.shift()
+    this.applied = seat === null ? undefined : head.view.acks[seat]?.[0]
+    if (this.isLossy) {
+      if (this.unconfirmed.push(head) > basesMax) this.unconfirmed.shift()
+    } else if (!this.keepsBase(feed, base)) {
+      this.base = head
+      if (ack !== "same") this.ack = ack
+    }
     return body
+  }
+
+  /**
+   * A view that only this client needs does not become its base. The next news is then encoded once for the whole room.
+   */
+  private keepsBase(feed: RoomFeed, base: Base | null): boolean {
+    return base !== null && !this.isEager(feed) && base.number === feed.newsNumber
   }
 
   private acknowledge({ view }: Base, seat: SeatId | null): Ack {
     const at = seat === null ? undefined : view.acks[seat]
-    if (seat === null || at === undefined) return this.ack = null
+    if (seat === null || at === undefined) return null
     const known = this.isLossy || this.base === null ? null : this.ack
-    return known?.seat === seat && known.at[0] === at[0] && known.at[1] === at[1] ? "same" : this.ack = { seat, at }
+    return known?.seat === seat && known.at[0] === at[0] && known.at[1] === at[1] ? "same" : { seat, at }
   }
 }

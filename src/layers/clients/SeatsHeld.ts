@@ -9,6 +9,7 @@ import type { Player } from "../../core/screen/State.ts"
 import { Claim } from "../../core/SeatTokens.ts"
 import type { SeatRecord } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, SeatId, TokenHash } from "../../protocol/Ids.ts"
+import type { NumberedInput } from "../../protocol/Input.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import {
   type Client,
@@ -22,6 +23,7 @@ import type { GameServer } from "../../services/GameServer.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, every, organ } from "../../services/Organs.ts"
 import type { Replica } from "../../services/Replica.ts"
+import { shortcutOf, withShortcut } from "../queues/Shortcuts.ts"
 import { type Dependencies, LocalActions, requestOf } from "./LocalActions.ts"
 import { randomToken } from "./Tokens.ts"
 
@@ -144,6 +146,29 @@ const countHolder = (
   )
 }
 
+type Request = Parameters<Wishes["submit"]>[0]
+
+/** A seat's `input`. `submit` sends a request once the seat is here. */
+const inputSender = (
+  server: Wishes,
+  room: RoomId,
+  standing: () => HeldSeats.Standing,
+  submit: (of: (seat: SeatId) => Request) => Effect.Effect<void>
+): HeldSeat["input"] => {
+  const submitNow = shortcutOf(server.submit)
+  const requestFor = (seat: SeatId, inputs: ReadonlyArray<NumberedInput>): Request => (reign) => (
+    { _tag: "inputs", reign, room, seat, inputs }
+  )
+  return withShortcut(
+    (inputs: ReadonlyArray<NumberedInput>) =>
+      inputs.length === 0 ? Effect.void : submit((mine) => requestFor(mine, inputs)),
+    (inputs) => {
+      const stands = standing()
+      return stands._tag === "here" && submitNow(requestFor(stands.seat, inputs))
+    }
+  )
+}
+
 const take = (deps: SeatDeps): Client["take"] =>
   Effect.fnUntraced(function*(room, player) {
     const { config, looks, peerId, replica, server, stateOf } = deps
@@ -221,7 +246,7 @@ const take = (deps: SeatDeps): Client["take"] =>
     yield* organ("seat refusal watcher", Effect.forever(lookAtRefusal))
     yield* countHolder(deps, room, tokenHash, quit("away"), () => held.end === "left")
 
-    const submit = (of: (seat: SeatId) => Parameters<typeof server.submit>[0]): Effect.Effect<void> =>
+    const submit = (of: (seat: SeatId) => Request): Effect.Effect<void> =>
       Effect.suspend(() => {
         const stands = standing()
         return stands._tag === "here"
@@ -238,10 +263,7 @@ const take = (deps: SeatDeps): Client["take"] =>
         { haltStrategy: "either" }
       ),
       within: (shown) => stateOf(shown)?.seats.find((one) => claim.owns(one))?.seat ?? null,
-      input: (inputs) =>
-        inputs.length === 0
-          ? Effect.void
-          : submit((mine) => (reign) => ({ _tag: "inputs", reign, room, seat: mine, inputs })),
+      input: inputSender(server, room, standing, submit),
       act: (act, ballot) => submit((mine) => (reign) => ({ _tag: "act", reign, room, seat: mine, act, ballot })),
       action: (action) => actions.send(action, null),
       relay,

@@ -17,18 +17,25 @@ export const handleEach = <A>(
 
 /**
  * Runs effects submitted by plain callbacks in order on one supervised fiber, which is cheaper than a fiber each. An
- * effect is dropped if `capacity` others are already waiting.
+ * effect is dropped if `capacity` others are already waiting. `isIdle` tells whether all have finished.
  */
 export const queued = (name: string, capacity: number) =>
   Effect.suspend(() => {
     const waiting: Array<Effect.Effect<unknown>> = []
     const work = Effect.unsafeMakeLatch(false)
-    const take = Effect.map(work.await, () => {
-      work.unsafeClose()
-      return waiting.splice(0)
+    let isRunning = false
+    const take = Effect.suspend(() => {
+      isRunning = false
+      return Effect.map(work.await, () => {
+        isRunning = true
+        work.unsafeClose()
+        return waiting.splice(0)
+      })
     })
-    return Effect.as(handleEach(name, take, (effect) => effect), (effect: Effect.Effect<unknown>): void => {
+    const submit = (effect: Effect.Effect<unknown>): void => {
       if (waiting.length < capacity) waiting.push(effect)
       work.unsafeOpen()
-    })
+    }
+    const isIdle = (): boolean => !isRunning && waiting.length === 0
+    return Effect.as(handleEach(name, take, (effect) => effect), Object.assign(submit, { isIdle }))
   })

@@ -7,7 +7,7 @@ import type { NumberedInput } from "../../protocol/Input.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { schemaProblem } from "../../protocol/SchemaProblem.ts"
-import { type BotLevel, ScreenMessage } from "../../protocol/Session.ts"
+import { type BotLevel, type Ping, ScreenMessage } from "../../protocol/Session.ts"
 import { isShowing } from "../../protocol/Showing.ts"
 import { guard } from "../../protocol/Validation.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
@@ -15,6 +15,7 @@ import { GameClient } from "../../services/GameClient.ts"
 import { runner } from "../../services/Organs.ts"
 import { Rejections } from "../../services/Rejections.ts"
 import { queued } from "../queues/HandleEach.ts"
+import { shortcutOf } from "../queues/Shortcuts.ts"
 import * as Companions from "./Companions.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
 import type { Holdings } from "./Holdings.ts"
@@ -51,6 +52,12 @@ const areConsecutive = (inputs: ReadonlyArray<NumberedInput>): boolean =>
 const refusalOf = (Input: Schema.Schema.AnyNoContext, [number, input]: NumberedInput): Uint8Array => {
   const detail = `The input does not match the game's Input schema: ${schemaProblem(Input, input)}`
   return encode({ _tag: "input-refused", number, fingerprint: fingerprintOf(input), detail })
+}
+
+const answerPing = (screen: Screen, { answer, at, holds }: typeof Ping.Type): void => {
+  if (holds !== undefined) screen.views.confirm(holds)
+  if (answer === undefined) screen.send(encode({ _tag: "pong", at }))
+  else if (answer === "later") screen.pongLater(at)
 }
 
 export const make = Effect.fnUntraced(function*(
@@ -94,7 +101,8 @@ export const make = Effect.fnUntraced(function*(
     const valid = invalidAt < 0 ? inputs : inputs.slice(0, invalidAt)
     if (valid.length === 0) return
     if (!seating.audit.sent(valid)) return reject(screen)
-    submit(seating.held.input(valid))
+    // An input must not overtake the same client's earlier requests.
+    if (!submit.isIdle() || !shortcutOf(seating.held.input)(valid)) submit(seating.held.input(valid))
   }
 
   const join = (screen: Screen, join: ScreenSeats.Join): void => {
@@ -120,13 +128,13 @@ export const make = Effect.fnUntraced(function*(
   const handle = (screen: Screen, message: ScreenMessage): void => {
     switch (message._tag) {
       case "inputs":
+        if (message.at !== undefined) screen.pongLater(message.at)
         return sendInputs(screen, message.epoch, message.inputs)
       case "actions":
         screen.actions ??= new ScreenActions(screen, game, client, submit)
         return screen.actions.receive(message) ? undefined : reject(screen)
       case "ping":
-        if (message.holds !== undefined) screen.views.confirm(message.holds)
-        return screen.send(encode({ _tag: "pong", at: message.at }))
+        return answerPing(screen, message)
       case "resync":
         screen.views.readsBits = message.views === feeds.codec.hash
         return screen.resync()
@@ -158,7 +166,7 @@ export const make = Effect.fnUntraced(function*(
   }
 
   /** Handles one message. `body` is null for a frame that cannot hold one, such as a WebSocket text frame. */
-  const receive = (screen: Screen, body: Uint8Array | null): void => {
+  return (screen: Screen, body: Uint8Array | null): void => {
     if (!screen.allowance.take(1, now())) {
       if (!screen.patience.take(1, now())) screen.end("invalid")
       return metrics.limited(1)
@@ -170,6 +178,4 @@ export const make = Effect.fnUntraced(function*(
     if (cost > 0 && !screen.allowance.take(cost, now())) return metrics.limited(1)
     handle(screen, message)
   }
-
-  return receive
 })

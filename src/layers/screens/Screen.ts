@@ -10,6 +10,8 @@ import { ViewSender } from "../../core/screen/ViewSender.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { NodeMessage, SendActions } from "../../protocol/Session.ts"
+import type { RoomView } from "../../protocol/View.ts"
+import { heartbeatMs } from "../../protocol/ViewBits.ts"
 import type { HeldSeat } from "../../services/GameClient.ts"
 import type { ScreenEnd, ScreenSocket } from "../../services/Screens.ts"
 import type { GatewayMetrics } from "./GatewayMetrics.ts"
@@ -62,7 +64,7 @@ export class Screen implements Watcher {
   /** The token of the seat that the client holds or is waiting for. */
   token: string | null = null
   /** Null until the client sends an action. */
-  actions: (Watcher & { readonly receive: (batch: SendActions) => boolean }) | null = null
+  actions: (Watcher & { readonly isAnswered: boolean; readonly receive: (batch: SendActions) => boolean }) | null = null
   invalidMessages = 0
   heardAtMs: number
   /** Whether the client has ever sent a valid message. */
@@ -74,6 +76,13 @@ export class Screen implements Watcher {
 
   private busySinceMs: number | null = null
   private cluster: Uint8Array | null = null
+  /** The ping whose pong waits for the next view, and when it arrived. */
+  private pinged: { readonly at: number; readonly sinceMs: number } | null = null
+  /** The parts of the last audited view that the audit depends on. */
+  private auditedSeats: RoomView["seats"] | null = null
+  private auditedLineage: RoomView["lineage"] | null = null
+  private auditedInput: number | undefined
+  private auditedHash: number | undefined
 
   constructor(
     private readonly socket: ScreenSocket,
@@ -108,10 +117,30 @@ export class Screen implements Watcher {
     this.flush()
   }
 
+  /** Answers a ping together with the next view, which saves a write. */
+  pongLater(at: number): void {
+    if (this.pinged !== null) this.send(this.takePong())
+    if (this.socket.sendBoth === undefined) this.send(encode({ _tag: "pong", at }))
+    else this.pinged = { at, sinceMs: this.now() }
+  }
+
+  /** Call periodically, to send a pong for which no view has come. */
+  pongIfLate(nowMs: number): void {
+    if (this.pinged !== null && nowMs - this.pinged.sinceMs > heartbeatMs) this.send(this.takePong())
+  }
+
+  private takePong(): Uint8Array {
+    const { at, sinceMs } = this.pinged!
+    this.pinged = null
+    return encode({ _tag: "pong", at, heldMs: this.now() - sinceMs })
+  }
+
   seat(seating: Seating): void {
     this.seating = seating
     this.had = null
     this.isPresent = true
+    this.auditedSeats = null
+    this.feed?.eager.add(this)
     this.audit()
   }
 
@@ -120,7 +149,10 @@ export class Screen implements Watcher {
       this.audit()
       this.flush()
     }
-    this.actions?.viewed()
+    const { actions, feed } = this
+    actions?.viewed()
+    if (feed === null || feed.eager.size === 0 || this.views.isEager(feed)) return
+    if (actions?.isAnswered !== false && this.busySinceMs === null) feed.eager.delete(this)
   }
 
   private get isDue(): boolean {
@@ -130,8 +162,17 @@ export class Screen implements Watcher {
   private audit(): void {
     const { feed, seating } = this
     const newest = feed?.newest ?? null
+    if (seating === null || newest === null) return
+    const { acks, lineage, seats } = newest.view
+    const ack = acks[seating.seat]
+    const isSameAck = ack?.[0] === this.auditedInput && ack?.[1] === this.auditedHash
+    if (isSameAck && seats === this.auditedSeats && lineage === this.auditedLineage) return
     // After a network split the seat number may belong to another player, so check that it is this token's.
-    if (seating === null || newest === null || seating.held.within(newest) !== seating.seat) return
+    if (seating.held.within(newest) !== seating.seat) return
+    this.auditedSeats = seats
+    this.auditedLineage = lineage
+    this.auditedInput = ack?.[0]
+    this.auditedHash = ack?.[1]
     if (!seating.audit.viewed(newest.view)) this.disputed(this, seating)
   }
 
@@ -139,6 +180,7 @@ export class Screen implements Watcher {
   resync(): void {
     const { feed } = this
     this.views.reset()
+    feed?.eager.add(this)
     // A client ignores a view whose number it knows, so a different own part needs a new number.
     if (feed?.head != null && this.views.own.isOutdated(feed.head)) feed.show(feed.head.shown)
     else this.flush()
@@ -154,6 +196,7 @@ export class Screen implements Watcher {
   unwatch(): RoomFeed | null {
     const feed = this.feed
     feed?.watchers.delete(this)
+    feed?.eager.delete(this)
     this.feed = null
     this.room = null
     this.views.reset()
@@ -197,8 +240,9 @@ export class Screen implements Watcher {
     const body = this.views.take(this.feed!, this.subscription, this.seating?.seat ?? this.had)
     if (body === null) return
     this.metrics.views.sent++
-    if (this.socket.sendNewest === null) this.socket.send(body)
-    else this.socket.sendNewest(body)
+    if (this.socket.sendNewest !== null) this.socket.sendNewest(body)
+    else if (this.pinged === null) this.socket.send(body)
+    else this.socket.sendBoth!(body, this.takePong())
   }
 
   /** Call when the socket's buffer drains, to send the views that were held back. */

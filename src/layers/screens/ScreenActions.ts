@@ -12,7 +12,7 @@ import { encode, type Screen } from "./Screen.ts"
 export class ScreenActions implements Watcher {
   /** The client's latest batch. */
   private batch: SendActions | null = null
-  private isAnswered = true
+  isAnswered = true
 
   constructor(
     private readonly screen: Screen,
@@ -33,6 +33,7 @@ export class ScreenActions implements Watcher {
     if (room !== screen.room) return true
     this.batch = batch
     this.isAnswered = false
+    screen.feed?.eager.add(screen)
     const refusal = isShowing(room) || client.resultIn === undefined
       ? "This room does not accept actions."
       : Actions.refusalOf(game, spectator !== null)

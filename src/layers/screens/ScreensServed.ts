@@ -120,6 +120,7 @@ const make = Effect.gen(function*() {
     peerId,
     name,
     seatKeptMs: keptMs,
+    pingsInInputs: true,
     hasBots: game.bot !== undefined,
     isPrivate: invitation !== undefined
   })
@@ -182,7 +183,10 @@ const make = Effect.gen(function*() {
   const each = (act: (screen: Screen) => void) => Effect.sync(() => screens.forEach((screen) => act(screen)))
   const lookAround = Effect.sync(() => {
     const nowMs = now()
-    for (const screen of screens) lookForSilent(screen, nowMs, freezeAfterMs, run)
+    for (const screen of screens) {
+      screen.pongIfLate(nowMs)
+      lookForSilent(screen, nowMs, freezeAfterMs, run)
+    }
     storedLosses.deliver(screens, nowMs)
   })
   yield* organ("client pings", Effect.repeat(each((screen) => screen.ping()), Schedule.spaced(pingEveryMs)))

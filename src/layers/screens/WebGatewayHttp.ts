@@ -21,24 +21,10 @@ import * as PageReplays from "./PageReplays.ts"
 import * as PageRoutes from "./PageRoutes.ts"
 import { refuseUpgrade } from "./RequestChecks.ts"
 import { atOnce } from "./Screen.ts"
+import * as WebSocketWriter from "./WebSocketWriter.ts"
 
 /** WebSocket close codes (RFC 6455, 7.4.1). */
 const closeCodes: { readonly [why in ScreenEnd]: number } = { leaving: 1001, invalid: 1008, slow: 1013, silent: 1001 }
-
-/** The longest payload whose length fits in the frame's second byte (RFC 6455, 5.2). */
-const shortBytesMax = 125
-
-/**
- * Builds a short binary frame in one buffer. `ws` writes the header and body separately, which would be the largest
- * cost of sending a view.
- */
-const shortFrame = (body: Uint8Array): Buffer => {
-  const frame = Buffer.allocUnsafe(2 + body.length)
-  frame[0] = 0x82
-  frame[1] = body.length
-  frame.set(body, 2)
-  return frame
-}
 
 const make = Effect.gen(function*() {
   const socket = yield* PageServer
@@ -62,11 +48,13 @@ const make = Effect.gen(function*() {
       )
     }
     sockets.handleUpgrade(request, duplex, head, (ws) => {
+      const { send, sendBoth } = WebSocketWriter.make(ws, duplex)
       const screen = screens.attach({
         isNearby: visitor.isHere && !socket.isProxied,
         isOpen: () => ws.readyState === 1,
         bufferedBytes: () => ws.bufferedAmount,
-        send: (body) => body.length > shortBytesMax ? ws.send(body) : void duplex.write(shortFrame(body)),
+        send,
+        sendBoth,
         sendNewest: null,
         ask: () => ws.ping(),
         end: (why) => {

@@ -54,7 +54,8 @@ export const spend = (work: () => void, most = pieceMsMost): number => {
   tookMs += pieceMs
   // Cap the charge: the OS may have preempted the process, and charging for that would starve the connections.
   spentMs += Math.min(pieceMs, most)
-  schedule()
+  // Starting a turn takes an iteration of the event loop, which costs more than reading a player's message.
+  if (spentMs >= pieceMsMost) schedule()
   return pieceMs
 }
 

@@ -16,6 +16,7 @@ import { Moderator } from "../../services/Moderator.ts"
 import { errand, every, organ, repeatedly } from "../../services/Organs.ts"
 import { Stalls } from "../../services/Stalls.ts"
 import { inOrder } from "../queues/HandleEach.ts"
+import { withShortcut } from "../queues/Shortcuts.ts"
 import * as HandingOver from "./HandingOver.ts"
 import * as HostContext from "./HostContext.ts"
 import { Hosting } from "./Hosting.ts"
@@ -164,18 +165,20 @@ export const layer = Layer.scoped(
       TickLoop.make(context, { election, medium, running, stalls, tick: (mine) => alone(ordering.tick(mine)) })
     )
 
+    const submit: Server["submit"] = (say) =>
+      Effect.suspend((): Effect.Effect<void> => {
+        const { reign, role } = election.now()
+        if (reign === null || role === "electing") return Effect.void
+        const message = say(ref(reign))
+        if (role !== "host") return Effect.asVoid(links.send(reign.host, "input", message))
+        return seating.takeOwn(message) ? Effect.void : Effect.asVoid(alone(seating.onInput(self, message)))
+      })
+
     return {
-      submit: (say) =>
-        Effect.suspend((): Effect.Effect<void> => {
-          const { reign, role } = election.now()
-          if (reign === null || role === "electing") return Effect.void
-          const message = say(ref(reign))
-          if (role !== "host") return Effect.asVoid(links.send(reign.host, "input", message))
-          const isPlain = message._tag === "inputs" && context.hosting?.running === true
-          return isPlain
-            ? Effect.succeed(seating.onInputs(self, message))
-            : Effect.asVoid(alone(seating.onInput(self, message)))
-        }),
+      submit: withShortcut(submit, (say) => {
+        const { reign, role } = election.now()
+        return reign !== null && role === "host" && seating.takeOwn(say(ref(reign)))
+      }),
       refusals: Stream.fromPubSub(refusals),
       followers: Effect.sync(() => context.hosting?.followers.inStep(store) ?? []),
       lag: (room) =>

@@ -35,6 +35,13 @@ export const make = (
     }
   }
 
+  /** Buffers a local client's inputs if this node is ticking. Returns false for any other request. */
+  const takeOwn = (message: InputMessage): boolean => {
+    if (message._tag !== "inputs" || context.hosting?.running !== true) return false
+    onInputs(self, message)
+    return true
+  }
+
   const onInput = Effect.fnUntraced(function*(from: PeerId, message: InputMessage) {
     if (message._tag === "seat-refused") return yield* refused(message)
     if (message._tag === "inputs") return onInputs(from, message)
@@ -60,5 +67,5 @@ export const make = (
     else yield* ordering.open(mine, room, game.match === undefined ? undefined : options)
   })
 
-  return { onInput, onInputs, counters }
+  return { onInput, takeOwn, counters }
 }

@@ -67,14 +67,19 @@ const lying: AnyGame = { ...Gather, ahead: (view) => ({ ...view, players: {} }) 
 const throwing: AnyGame = { ...Gather, ahead: () => assert.fail("no foresight") }
 
 describe("a predicting client", () => {
-  it("gets a view at once for an input, even one with no effect, and otherwise ten per second", () => {
+  it("gets a view at once for its input, even one with no effect, and otherwise ten per second", () => {
     assert.deepStrictEqual(toldOf(roomOf(Gather), 22, { 1: right, 15: right }), [1, 7, 13, 15, 21])
   })
 
-  it("gets every tick if `ahead` is wrong or throws, like a client that does not predict", () => {
-    for (const room of [roomOf(lying), roomOf(throwing), roomOf(Gather, { foresees: false })]) {
-      assert.lengthOf(toldOf(room, 70, { 1: right }), 70)
+  it("gets every second tick if `ahead` is wrong or throws, and every tick at a low tick rate", () => {
+    for (const game of [lying, throwing]) {
+      assert.lengthOf(toldOf(roomOf(game), 70, {}), 35)
+      assert.lengthOf(toldOf(roomOf({ ...game, tickRate: 30 }), 70, {}), 70)
     }
+  })
+
+  it("gets fewer views than a client that does not predict, which gets every tick", () => {
+    assert.lengthOf(toldOf(roomOf(Gather, { foresees: false }), 70, { 1: right }), 70)
   })
 
   it("requests a full view after 64 ticks if it diverges from its node", () => {
@@ -85,6 +90,70 @@ describe("a predicting client", () => {
       return message && room.receive(message)
     })
     assert.include(receptions, "resync")
+  })
+})
+
+describe("in a room of several predicting clients", () => {
+  const seats = [1, 2, 3] as Array<SeatId>
+
+  /** `movers` lists the seats that give an input in each tick. Returns the ticks at which each seat got a view. */
+  const play = (movers: ReadonlyArray<ReadonlyArray<SeatId>>) => {
+    const counts = { encoded: 0 }
+    const feed = new RoomFeed(viewCodec(Gather), Gather.tickRate, counts)
+    let state = Room.apply(Gather, null, Room.numbered({ _tag: "opened", room: mainRoom, seed: 1 }, null), reign)
+    let view: RoomView
+    const apply = (draft: Room.Draft): void => {
+      state = Room.apply(Gather, state as Room.RoomState, Room.numbered(draft, state as Room.RoomState), reign)
+      feed.show({ epoch: reign.epoch, view: view = Room.view(Gather, state as Room.RoomState) })
+    }
+    const clients = seats.map((seat) => {
+      const sender = Object.assign(new ViewSender(false), { readsBits: true, foresees: true })
+      const client = { clocks: [] as Array<number>, inputs: 0, views: Views.none }
+      feed.watchers.add({
+        viewed: () => {
+          if (!sender.isDue(feed, seat)) return
+          const message = readFromNode(sender.take(feed, 1, seat)!) as ViewBits
+          client.views = Views.receive(client.views, message, 0, { codec: feed.codec, isView })[0]
+          const ack = view.acks[seat]
+          assert.deepStrictEqual(client.views.shown!.view, { ...view, acks: ack === undefined ? {} : { [seat]: ack } })
+          if (view.clock > 0) client.clocks.push(view.clock)
+        }
+      })
+      return client
+    })
+    for (const seat of seats) {
+      const profile = { name: `Ada ${seat}`, color: "#123456" }
+      apply({ _tag: "seated", seat, tokenHash: `${seat}`.repeat(64) as never, profile, node: reign.host })
+    }
+    counts.encoded = 0
+    for (const moving of movers) {
+      const inputs = moving.map((seat) => [seat, ++clients[seat - 1]!.inputs as never] as const)
+      apply({ _tag: "tick", inputs: inputs.map(([seat, number]) => [seat, number, { dx: number % 3 - 1, dy: 0 }]) })
+    }
+    return { clocks: clients.map(({ clocks }) => clocks), encoded: counts.encoded }
+  }
+
+  it("inputs in every tick reach their player at once, and the others in every second tick", () => {
+    const { clocks, encoded } = play(Array.from({ length: 6 }, () => [seats[0]!]))
+    assert.deepStrictEqual(clocks, [[1, 2, 3, 4, 5, 6], [2, 4, 6], [2, 4, 6]])
+    assert.strictEqual(encoded, 6)
+  })
+
+  it("views are exact, no input waits for more than one tick, and no tick is encoded twice", () => {
+    const ticks = FastCheck.array(FastCheck.oneof(FastCheck.constant([]), FastCheck.subarray(seats)), { minLength: 80 })
+    FastCheck.assert(
+      FastCheck.property(ticks, (movers) => {
+        const { clocks, encoded } = play([...movers, []])
+        for (const [at, moving] of movers.entries()) {
+          for (const seat of moving.length === 0 ? [] : seats) {
+            const waited = clocks[seat - 1]!.find((clock) => clock > at)! - at - 1
+            assert.isAtMost(waited, moving.includes(seat) ? 0 : 1)
+          }
+        }
+        assert.strictEqual(encoded, new Set(clocks.flat()).size)
+      }),
+      { numRuns: 5 }
+    )
   })
 })
 

@@ -32,6 +32,8 @@ export class DeskScreen {
   readonly newest: Array<FromNode> = []
   /** The reason for each disconnect. */
   readonly ends: Array<ScreenEnd> = []
+  /** The tags of the messages that shared a write. */
+  readonly pairs: Array<ReadonlyArray<Tag>> = []
   asked = 0
   buffered = 0
   private readonly attached: AttachedScreen
@@ -42,6 +44,10 @@ export class DeskScreen {
       isOpen: () => this.ends.length === 0,
       bufferedBytes: () => this.buffered,
       send: keep(this.messages),
+      sendBoth: (...bodies) => {
+        bodies.forEach(keep(this.messages))
+        this.pairs.push(this.messages.slice(-2).map(({ _tag }) => _tag))
+      },
       sendNewest: isLossy ? keep(this.newest) : null,
       ask: () => void this.asked++,
       end: (why) => void this.ends.push(why)

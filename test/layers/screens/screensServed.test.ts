@@ -21,6 +21,35 @@ const inputs = (epoch: number, ...numbers: ReadonlyArray<number>) =>
   ({ _tag: "inputs", epoch, inputs: numbers.map((number) => [number, right]) }) as const
 const views = (screen: DeskScreen) => screen.all("snapshot", "delta")
 
+describe("Screens: pongs", () => {
+  inTime("are sent at once, unless the client lets them wait or wants none", () =>
+    Effect.gen(function*() {
+      const screen = (yield* house()).open()
+      yield* screen.say({ _tag: "ping", at: 1 }, { _tag: "ping", at: 2, answer: "never" })
+      assert.deepStrictEqual(screen.all("pong"), [{ _tag: "pong", at: 1 }])
+      yield* screen.say({ _tag: "ping", at: 3, answer: "later" }, { _tag: "ping", at: 4, answer: "later" })
+      assert.strictEqual(screen.last("pong")!.at, 3)
+      yield* Effect.sleep(1_000)
+      assert.deepStrictEqual(screen.all("pong").map(({ at }) => at), [1, 3, 4])
+      assert.isAtMost(screen.last("pong")!.heldMs!, 150)
+    }))
+
+  inTime(
+    "for a ping in an input share a write with the next view, and report how long they waited",
+    () =>
+      Effect.gen(function*() {
+        const { open, tick } = yield* house()
+        const screen = open()
+        assert.isTrue(screen.last("welcome")!.pingsInInputs)
+        yield* screen.join("main", token(1))
+        yield* screen.say({ ...inputs(1, 1), at: 7 })
+        yield* Effect.delay(tick, 10)
+        assert.deepStrictEqual(screen.pairs, [["delta", "pong"]])
+        assert.deepStrictEqual(screen.all("pong"), [{ _tag: "pong", at: 7, heldMs: 10 }])
+      })
+  )
+})
+
 describe("Screens: views", () => {
   inTime("have increasing numbers on one connection, across rooms", () =>
     Effect.gen(function*() {

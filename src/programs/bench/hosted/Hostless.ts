@@ -2,12 +2,13 @@
 import { Effect } from "effect"
 import { WebSocket } from "ws"
 import * as Match from "../../../core/Match.ts"
+import { pingEveryMs, Pings } from "../../../core/screen/Pings.ts"
 import { type ViewCodec, viewCodec } from "../../../core/screen/ViewCodec.ts"
 import * as Views from "../../../core/screen/Views.ts"
 import { games } from "../../../games/index.ts"
 import { protocolVersion } from "../../../protocol/Discovery.ts"
 import { encodeBody } from "../../../protocol/Frame.ts"
-import type { SeatId } from "../../../protocol/Ids.ts"
+import type { Epoch, InputNumber, SeatId } from "../../../protocol/Ids.ts"
 import type { ScreenMessage } from "../../../protocol/Session.ts"
 import { guard } from "../../../protocol/Validation.ts"
 import { RoomView } from "../../../protocol/View.ts"
@@ -16,8 +17,8 @@ import * as BenchCluster from "../BenchCluster.ts"
 import type { Contender, Load } from "./Contender.ts"
 import * as Lateness from "./Lateness.ts"
 
-/** The page's ping interval in milliseconds. It is shorter in a match, where a silent player holds up the others. */
-const pingEveryMs = { gather: 1_000, pong: 200 }
+/** The longest silence in a match, where a silent player holds up the others. The page also checks it at each view. */
+const heardEveryMs = 190
 
 /** Once play has started, clients decode only the header of a view, because thousands of them share this process. */
 const clientsOf = (page: URL, codec: ViewCodec, { game, players }: Load): Contender["connect"] => {
@@ -26,8 +27,11 @@ const clientsOf = (page: URL, codec: ViewCodec, { game, players }: Load): Conten
   return (roomNumber, player, listener) =>
     new Promise((resolve, reject) => {
       const socket = new WebSocket(`ws://${page.host}/session`, { headers })
-      const post = (message: typeof ScreenMessage.Encoded): void => socket.send(encodeBody(message, "msgpack"))
-      let epoch = 0
+      const post = (message: typeof ScreenMessage.Encoded | null): void => {
+        if (message !== null) socket.send(encodeBody(message, "msgpack"))
+      }
+      const pings = new Pings()
+      let epoch = 0 as Epoch
       let seat: SeatId | null = null
       let views: Views.Views | null = Views.none
 
@@ -48,21 +52,26 @@ const clientsOf = (page: URL, codec: ViewCodec, { game, players }: Load): Conten
         }
         post({ _tag: "open", room, options: game === "pong" ? { seats: players, points: 99, absence: "bot" } : {} })
         post({ _tag: "join", version: protocolVersion, subscription: 1, room, seat, views: codec.hash, foresees: true })
-        const pings = setInterval(() => post({ _tag: "ping", at: performance.now() }), pingEveryMs[game])
-        socket.on("close", () => clearInterval(pings))
+        const timer = setInterval(() => post(pings.periodic(performance.now())), pingEveryMs)
+        socket.on("close", () => clearInterval(timer))
       }).on("message", (data: Buffer) => {
         listener.took(data.length)
         // Room lists are long and not needed here.
         const message = views === null && data.length > 1_024 ? null : readFromNode(data)
         if (message?._tag === "refused") reject(new Error(message.detail))
+        else if (message?._tag === "welcome") pings.inInputs = message.pingsInInputs === true
         else if (message?._tag === "seated") {
           seat = message.seat
           resolve({
-            send: (number, input) => post({ _tag: "inputs", epoch, inputs: [[number, input]] }),
+            send: (number, input) =>
+              post(
+                pings.withInputs({ _tag: "inputs", epoch, inputs: [[number as InputNumber, input]] }, performance.now())
+              ),
             close: () => socket.terminate()
           })
         } else if (message?._tag === "view") {
-          epoch = message.epoch
+          epoch = message.epoch as Epoch
+          if (game === "pong") post(pings.keepAlive(performance.now(), heardEveryMs))
           views &&= untilPlay(views, message)
           if (message.ack !== "same" && message.ack !== null) listener.applied(message.ack.at[0])
         }

@@ -41,12 +41,17 @@ export const startOptions = [
   "--scene",
   "--app",
   "--relay",
+  "--relay-only",
   "--allow-origin",
   "--share",
   "--stun",
   "--textbook",
   "--transport",
   "--trust-proxy",
+  "--turn",
+  "--turn-credentials",
+  "--turn-password",
+  "--turn-user",
   "--version",
   "--wire"
 ]

@@ -26,6 +26,16 @@ export interface HostOptions<G extends AnyGame = AnyGame>
    */
   readonly iceServers?: ReadonlyArray<RTCIceServer> | undefined
   /**
+   * A URL that answers with TURN servers and short-lived credentials. It is asked again before they expire.
+   * @default the one in the site's hostless.json, or none
+   */
+  readonly turnCredentials?: string | undefined
+  /**
+   * Hides this player's IP addresses from the others, by using only TURN and `hostless meet`.
+   * @default the setting in the site's hostless.json, or false
+   */
+  readonly relayOnly?: boolean | undefined
+  /**
    * Starts a Worker whose module calls `runNode` from `hostless/worker` with the same game.
    * @default the Worker that `hostless build` has written
    */
@@ -76,6 +86,8 @@ export const host = async <G extends AnyGame>(options: HostOptions<G>): Promise<
     invitation: text === null ? null : Link.parse(text),
     relays: options.relays ?? site?.relays ?? [],
     iceServers: options.iceServers ?? site?.iceServers ?? [],
+    turnCredentials: options.turnCredentials ?? site?.turnCredentials,
+    relayOnly: options.relayOnly ?? site?.relayOnly,
     timeouts: site?.timeouts ?? {},
     worker: options.worker?.() ?? Site.siteWorker(folder!)
   })

@@ -20,6 +20,7 @@ const unitBytes = 4_096
 
 export interface Client {
   readonly send: (text: string) => void
+  readonly subscribed?: (id: string, topic: string) => void
 }
 
 interface Subscription {
@@ -80,8 +81,10 @@ export class MeetRelay {
       unsubscribe(id)
       if (type === "CLOSE") return limited
       const refusal = limited ?? subscribe(id, filters)
-      if (refusal === null) reply("EOSE", id)
-      else reply("CLOSED", id, refusal)
+      if (refusal === null) {
+        reply("EOSE", id)
+        for (const topic of subscriptions.get(id)!.topics) client.subscribed?.(id, topic)
+      } else reply("CLOSED", id, refusal)
       return refusal
     }
     return {

@@ -4,6 +4,7 @@ import { Console, Effect, Option } from "effect"
 import { hasSecrets } from "../protocol/View.ts"
 import { isIceUrl, relayUrl } from "../webrtc/ServerUrls.ts"
 import * as ExitCode from "./ExitCode.ts"
+import * as IceOptions from "./IceOptions.ts"
 import * as NodeOptions from "./NodeOptions.ts"
 import * as NodeProgram from "./NodeProgram.ts"
 import * as OptionChecks from "./OptionChecks.ts"
@@ -19,9 +20,7 @@ const urls = (option: string, what: string, isValid: (text: string) => boolean, 
     (all) => `--${option} takes ${what}, not ${JSON.stringify(all.find((one) => !isValid(one)))}.`
   )
 
-/** A relative URL must look like one, so that a host name without its scheme is not mistaken for a path. */
-const isRelay = (text: string): boolean =>
-  relayUrl(text, /^\.{0,2}\//.test(text) ? "https://site/" : undefined) !== null
+const isRelay = (text: string): boolean => relayUrl(text, IceOptions.baseFor(text)) !== null
 
 const options = {
   out: Options.text("out").pipe(
@@ -39,8 +38,9 @@ const options = {
     "stun",
     "a URL such as stun:stun.example:3478",
     (text) => isIceUrl(text) && /^stun/i.test(text),
-    "a STUN server, which players on different networks need; repeatable (default: none)"
+    "a STUN server, with which players on different networks connect directly; repeatable (default: none)"
   ),
+  ...IceOptions.turn,
   scene: OptionChecks.optional(
     Options.text("scene"),
     "FILE",
@@ -55,13 +55,20 @@ const options = {
 
 type Given = Command.Command.ParseConfig<typeof options> & OwnGame.Chosen
 
-const warningsOf = ({ game, relay, stun }: Given): ReadonlyArray<string> => [
+const warningsOf = ({ game, relay, relayOnly, stun, turn, turnCredentials }: Given): ReadonlyArray<string> => [
   ...relay.length > 0 ? [] : [
     "No relay is named, so only tabs of one browser can play together. Add --relay URL, or serve the site with "
     + "\"hostless meet\"."
   ],
-  ...relay.length === 0 || stun.length > 0 ? [] : [
-    "No STUN server is named, so most players on different networks cannot connect. Add --stun URL."
+  ...relay.length === 0 || relayOnly || stun.length + turn.length > 0 || Option.isSome(turnCredentials) ? [] : [
+    "No STUN server is named, so most players on different networks cannot connect, except through \"hostless meet\". "
+    + "Add --stun URL."
+  ],
+  ...!relayOnly || turn.length > 0 || Option.isSome(turnCredentials) ? [] : [
+    "No TURN server is named, so with --relay-only players can only connect through \"hostless meet\"."
+  ],
+  ...turn.length === 0 ? [] : [
+    "Every visitor can read the TURN password in hostless.json, and use the server. Prefer --turn-credentials URL."
   ],
   ...relay.filter((url) => /^(?:ws|http):\/\/(?!localhost|127\.)/i.test(url)).map((url) =>
     `Browsers block ${url} on a site that is served over HTTPS. Use wss:// there.`
@@ -74,7 +81,7 @@ const warningsOf = ({ game, relay, stun }: Given): ReadonlyArray<string> => [
 
 const build = (given: Given) =>
   Effect.gen(function*() {
-    const { app, file, game, out, relay: relays, scene, stun } = given
+    const { app, file, game, out, relay: relays, scene } = given
     if (Option.isSome(app) && Option.isSome(scene)) {
       return yield* new NodeProgram.StartError({ detail: "An app does not use a scene. Remove --app or --scene." })
     }
@@ -83,10 +90,10 @@ const build = (given: Given) =>
     }
     yield* NodeProgram.checkScene(scene)
     yield* NodeProgram.checkApp(app)
-    const iceServers = stun.map((url) => ({ urls: url }))
+    const servers = { relays, iceServers: [], ...yield* IceOptions.serversOf(given) }
     const sources = { file, scene: Option.getOrUndefined(scene), app: Option.getOrUndefined(app) }
     const notes = yield* Effect.tryPromise({
-      try: () => Site.write({ ...sources, game, out, relays, iceServers }),
+      try: () => Site.write({ ...sources, game, out, servers }),
       catch: (error) => new NodeProgram.StartError({ detail: (error as Error).message })
     })
     for (const warning of [...notes, ...warningsOf(given)]) yield* Console.error(`hostless: ${warning}`)

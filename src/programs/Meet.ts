@@ -13,6 +13,13 @@ import * as OwnAddress from "./OwnAddress.ts"
 
 const { defaults } = MeetServer
 
+const megabytes = (option: string, least: number, usual: number, description: string): Options.Options<number> =>
+  OptionChecks.integer(option, least, 100_000_000).pipe(
+    Options.withPseudoName("MB"),
+    Options.withDescription(`${description} (default: ${usual})`),
+    Options.withDefault(usual)
+  )
+
 const options = {
   directory: Args.text({ name: "folder" }).pipe(
     Args.withDescription("a folder from \"hostless build\" to serve; its page then uses this relay"),
@@ -39,6 +46,13 @@ const options = {
     defaults.perSecondMax,
     "the rate limit per client, in messages per second"
   ),
+  roomQuota: megabytes(
+    "room-quota",
+    0,
+    defaults.roomMegabytes,
+    "the megabytes per room and hour that are carried for players with no other route; 0 carries none"
+  ),
+  totalQuota: megabytes("total-quota", 1, defaults.totalMegabytes, "the megabytes per hour for all rooms together"),
   trustProxy: NodeOptions.all.trustProxy,
   proxyIp: NodeOptions.all.proxyIp
 }
@@ -63,6 +77,8 @@ const meet = Effect.fnUntraced(function*(given: Command.Command.ParseConfig<type
     connectionsMax: given.connections,
     perAddressMax: given.perAddress,
     perSecondMax: given.rate,
+    roomMegabytes: given.roomQuota,
+    totalMegabytes: given.totalQuota,
     proxies: given.trustProxy || given.proxyIp.length > 0 ? given.proxyIp : undefined
   })
   const scheme = directory === undefined ? "ws" : "http"

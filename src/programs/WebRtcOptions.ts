@@ -1,5 +1,5 @@
 /** How `play` and `serve` join a game that is played in browser tabs. */
-import { type Command, Options } from "@effect/cli"
+import type { Command } from "@effect/cli"
 import { Effect } from "effect"
 import { readSite } from "../client/tab/SiteSettings.ts"
 import { listenMsAfter, tabSettings } from "../core/tab/Settings.ts"
@@ -7,29 +7,25 @@ import { games } from "../games/index.ts"
 import type * as LanNode from "../layers/node/LanNode.ts"
 import { ClusterConfig, type Timeouts } from "../services/ClusterConfig.ts"
 import type { Servers } from "../webrtc/Driver.ts"
-import { isIceUrl, relayUrl } from "../webrtc/ServerUrls.ts"
+import { credentialsUrl, relayUrl } from "../webrtc/ServerUrls.ts"
+import * as IceOptions from "./IceOptions.ts"
 import type { Joining } from "./Invitations.ts"
 import { StartError } from "./NodeProgram.ts"
-import * as OptionChecks from "./OptionChecks.ts"
 import type { Chosen } from "./OwnGame.ts"
 
-const urls = (option: string, example: string, isValid: (text: string) => boolean, description: string) =>
-  OptionChecks.understood(
-    Options.repeated(Options.text(option)),
-    (all) => all.every(isValid) ? all : null,
-    () => `--${option} takes a URL such as ${example}, without a password.`
-  ).pipe(Options.withPseudoName("URL"), Options.withDescription(`${description}; repeatable`))
-
 export const all = {
-  relay: urls(
+  relay: IceOptions.urls(
     "relay",
     "wss://relay.example",
     (text) => relayUrl(text) !== null,
     "also links over WebRTC, to the tabs and nodes that meet at this relay (default: the relays of the link's page)"
   ),
-  stun: urls("stun", "stun:stun.example:3478", isIceUrl, "a STUN server for WebRTC (default: those of the link's page)")
+  ...IceOptions.all
 }
-type Given = Command.Command.ParseConfig<typeof all> & { readonly join: Joining | undefined }
+type Given = Command.Command.ParseConfig<typeof all> & {
+  readonly join: Joining | undefined
+  readonly peer?: ReadonlyArray<string>
+}
 
 export interface Site extends Servers {
   /** The name of the page's game; undefined if the page was not read. */
@@ -53,19 +49,41 @@ const fetchSite = Effect.fnUntraced(function*(link: string) {
         + "Build it with --relay, or serve it with \"hostless meet\"."
     })
   }
-  return { ...site, relays: site.relays.map((text) => relayUrl(text, folder) ?? text) }
+  const { relays, turnCredentials } = site
+  return {
+    ...site,
+    relays: relays.map((text) => relayUrl(text, folder) ?? text),
+    turnCredentials: turnCredentials && (credentialsUrl(turnCredentials, folder) ?? turnCredentials)
+  }
 })
 
 /** The servers to use, or null without WebRTC. With `--relay`, the link's page is not contacted. */
-export const siteOf = Effect.fnUntraced(function*({ join, relay, stun }: Given) {
+export const siteOf = Effect.fnUntraced(function*(given: Given) {
+  const { join, relay, stun, turn } = given
+  const flags = yield* IceOptions.serversOf(given)
+  if (flags.relayOnly && (given.peer?.length ?? 0) > 0) {
+    return yield* new StartError({ detail: "--relay-only opens no direct links. Remove --peer." })
+  }
   const site: Site | null = relay.length > 0
     ? { relays: relay, timeouts: {} }
     : join?.link === undefined
     ? null
     : yield* fetchSite(join.link)
-  if (stun.length === 0) return site
-  if (site === null) return yield* new StartError({ detail: "--stun needs --relay, or a link for --join." })
-  return { ...site, iceServers: stun.map((urls) => ({ urls })) }
+  if (Object.keys(flags).length === 0) return site
+  if (site === null) {
+    const flag = stun.length > 0
+      ? "stun"
+      : turn.length > 0
+      ? "turn"
+      : flags.relayOnly
+      ? "relay-only"
+      : "turn-credentials"
+    return yield* new StartError({ detail: `--${flag} needs --relay, or a link for --join.` })
+  }
+  // `--stun` replaces only the page's STUN servers, and `--turn` only its TURN servers.
+  const isKept = (url: string): boolean => (/^stun/i.test(url) ? stun : turn).length === 0
+  const kept = (site.iceServers ?? []).map((server) => ({ ...server, urls: [server.urls].flat().filter(isKept) }))
+  return { ...site, ...flags, iceServers: [...flags.iceServers ?? [], ...kept.filter(({ urls }) => urls.length > 0)] }
 })
 
 /** The page's game, if the user has named none. Fails if the two differ. */

@@ -1,7 +1,8 @@
 /** The messages with which nodes find each other and negotiate WebRTC connections. They always travel encrypted. */
 import { Schema } from "effect"
 import { announcementBytesMax } from "./Discovery.ts"
-import { Count } from "./Ids.ts"
+import { Count, PeerId } from "./Ids.ts"
+import { NetworkReport } from "./NetworkReport.ts"
 import { membersMax } from "./Reign.ts"
 
 /**
@@ -25,16 +26,28 @@ export const Signal = Schema.TaggedStruct("signal", {
   /** Numbers the connections that the offering side has opened. */
   connection: Count,
   role: Schema.Literal("offer", "answer"),
+  /** Empty if the sender cannot use WebRTC. */
   sdp: Schema.String.pipe(Schema.maxLength(6_144)),
   candidates: Schema.Array(Schema.String.pipe(Schema.maxLength(candidateLengthMax))).pipe(
     Schema.maxItems(candidatesMax)
+  ),
+  /** Missing if the sender predates sessions, so that its link ends with the connection. */
+  session: Schema.optionalWith(
+    Schema.Struct({
+      /** The number of the session's first connection. */
+      number: Count,
+      /** For the first connection, the sender's public key. For a later one, a MAC of its number and description. */
+      proof: bytes(32)
+    }),
+    { exact: true }
   )
 })
 export type Signal = typeof Signal.Type
 
 export const MeetingBody = Schema.Union(
   Schema.TaggedStruct("discovery", { datagram: bytes(2 * announcementBytesMax) }),
-  Signal
+  Signal,
+  Schema.TaggedStruct("network", { peerId: PeerId, report: NetworkReport })
 )
 export type MeetingBody = typeof MeetingBody.Type
 
@@ -47,6 +60,12 @@ export const MeetingMessage = Schema.Struct({
   body: MeetingBody
 })
 export type MeetingMessage = typeof MeetingMessage.Type
+
+/** An encrypted packet of a session, on its way through another player or `hostless meet`. */
+export const Packet = bytes(17 * 1024)
+
+/** A packet with its addressee on the way to the player who forwards it, and with its sender from there on. */
+export const Forwarded = Schema.Tuple(Endpoint, Packet)
 
 /** An encrypted message on its way through the mesh. It is forwarded only to endpoints that are not yet `covered`. */
 export const MeshEnvelope = Schema.Struct({

@@ -5,6 +5,7 @@ import { OtherProtocol, Unanswered } from "./Discovery.ts"
 import { Clock, Count, Epoch, GroupId, Name, PeerId, RoomId, SeatId, Seq } from "./Ids.ts"
 import { Stage } from "./Match.ts"
 import { ReignCause } from "./Reign.ts"
+import { RoutesStatus } from "./Routes.ts"
 import { VotersStatus } from "./Voters.ts"
 
 export { NodeState }
@@ -160,6 +161,8 @@ export const Status = Schema.Struct({
   /** How long the program's modules took to load. */
   loadMs: Schema.NullOr(Schema.Number),
   peers: Schema.Array(PeerStatus),
+  /** On a node that uses WebRTC, the route to each peer and the state of the servers. */
+  routes: Schema.optionalWith(RoutesStatus, { exact: true }),
   players: Schema.Array(PlayerStatus),
   rooms: Schema.Array(RoomStatus),
   reigns: Schema.Array(ReignStatus),

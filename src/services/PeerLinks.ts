@@ -4,6 +4,7 @@ import type { Conversation, MessageOf } from "../protocol/Conversation.ts"
 import type { Unanswered } from "../protocol/Discovery.ts"
 import type { Introduction } from "../protocol/Handshake.ts"
 import type { PeerId } from "../protocol/Ids.ts"
+import type { RoutesStatus } from "../protocol/Routes.ts"
 import type { Counters } from "../protocol/Status.ts"
 import { type Place, unbound } from "./Discovery.ts"
 import { Told } from "./Told.ts"
@@ -141,6 +142,11 @@ export interface Links {
    * @default Effect.succeed([])
    */
   readonly unanswered?: Effect.Effect<ReadonlyArray<Unanswered>>
+  /**
+   * The route to each peer, and the state of the servers that routes depend on. Null without WebRTC.
+   * @default Effect.succeed(null)
+   */
+  readonly routes?: Effect.Effect<RoutesStatus | null>
   readonly counters: Effect.Effect<LinkCounters>
 }
 

@@ -1,7 +1,7 @@
 /** Peer connections in a browser. `RTCPeerConnection` exists only on a page's main thread. */
 import {
+  channelClosed,
   hintBacklogBytesMax,
-  type IceServer,
   type RtcCommand,
   type RtcDriver,
   type RtcEvent,
@@ -10,12 +10,25 @@ import {
 
 const detailOf = (error: unknown): string => error instanceof Error ? error.message : String(error)
 
+/** A browser may move a connection to a better pair of candidates at any time, and not all of them report that. */
+const routeEveryMs = 1_000
+
+/** Whether the selected pair of candidates includes a TURN server. Firefox marks the pair itself. */
+const isRelayed = async (connection: RTCPeerConnection): Promise<boolean> => {
+  const stats = await connection.getStats()
+  const all = Array.from(stats.values())
+  const pair = stats.get(all.find(({ type }) => type === "transport")?.selectedCandidatePairId)
+    ?? all.find(({ selected }) => selected === true)
+  return [pair?.localCandidateId, pair?.remoteCandidateId].map((id) => stats.get(id))
+    .some((candidate) => candidate?.candidateType === "relay" || candidate?.relayProtocol !== undefined)
+}
+
 const connect = (
-  iceServers: ReadonlyArray<IceServer>,
+  configuration: RTCConfiguration,
   role: RtcRole,
   emit: (event: RtcEvent) => void
 ): (command: RtcCommand) => void => {
-  const connection = new RTCPeerConnection({ iceServers: iceServers as Array<RTCIceServer> })
+  const connection = new RTCPeerConnection(configuration)
   const fail = (error: unknown): void => emit({ _tag: "closed", detail: detailOf(error) })
   // Both sides create both channels, which saves a round trip.
   const channels = {
@@ -28,8 +41,19 @@ const connect = (
       if (data instanceof ArrayBuffer) emit({ _tag, bytes: new Uint8Array(data) })
     })
   }
-  channels.message.addEventListener("open", () => emit({ _tag: "open" }))
-  channels.message.addEventListener("close", () => fail("the data channel closed"))
+  const followRoute = async (): Promise<void> => {
+    for (let isFirst = true; channels.message.readyState === "open"; isFirst = false) {
+      const route = { _tag: "route", isRelayed: await isRelayed(connection).catch(() => false) } as const
+      emit(route)
+      if (isFirst) emit({ _tag: "open" })
+      await new Promise((resolve) => setTimeout(resolve, route.isRelayed ? routeEveryMs : 10 * routeEveryMs))
+    }
+  }
+  channels.message.addEventListener("open", () => void followRoute())
+  channels.message.addEventListener("close", () => fail(channelClosed))
+  connection.addEventListener("icecandidateerror", ({ errorCode, errorText, url }) => {
+    emit({ _tag: "error", url, code: errorCode, detail: errorText })
+  })
   connection.addEventListener("connectionstatechange", () => {
     if (connection.connectionState === "failed") fail("no route to the peer")
   })
@@ -50,6 +74,8 @@ const connect = (
       case "candidate":
         // One unusable candidate does not rule out the others.
         return void connection.addIceCandidate({ candidate: command.candidate, sdpMLineIndex: 0 }).catch(() => {})
+      case "will":
+        return
       case "close":
         return connection.close()
       default: {
@@ -66,9 +92,9 @@ const connect = (
   }
 }
 
-export const driver = (iceServers: ReadonlyArray<IceServer>): RtcDriver => (role, emit) => {
+export const driver = (configuration: RTCConfiguration): RtcDriver => (role, emit) => {
   try {
-    return connect(iceServers, role, emit)
+    return connect(configuration, role, emit)
   } catch (error) {
     // WebRTC is disabled, the page has too many connections, or an ICE server's URL is invalid.
     queueMicrotask(() => emit({ _tag: "closed", detail: detailOf(error) }))

@@ -15,6 +15,13 @@ export interface Servers {
   /** The URLs of Nostr relays, which are all used at once. */
   readonly relays: ReadonlyArray<string>
   readonly iceServers?: ReadonlyArray<IceServer> | undefined
+  /** A URL that answers with TURN servers and short-lived credentials for them. It is asked again before they expire. */
+  readonly turnCredentials?: string | undefined
+  /**
+   * Hides this node's IP addresses from its peers, by using only TURN and `hostless meet`.
+   * @default false
+   */
+  readonly relayOnly?: boolean | undefined
 }
 
 /** Travels in both directions: a command carries it to the peer, and an event brings it from there. */
@@ -29,12 +36,26 @@ type Negotiation =
   | { readonly _tag: "description"; readonly sdp: string }
   | { readonly _tag: "candidate"; readonly candidate: string }
 
-export type RtcCommand = Traffic | Negotiation | { readonly _tag: "close" }
+/** Leaves a message with the driver, which sends it if the page closes. Null bytes withdraw the one of that name. */
+export interface Will {
+  readonly _tag: "will"
+  readonly name: string
+  readonly bytes: Uint8Array | null
+}
+
+export type RtcCommand = Traffic | Negotiation | Will | { readonly _tag: "close" }
 export type RtcEvent =
   | Traffic
   | Negotiation
   | { readonly _tag: "open" }
+  /** Whether the connection passes through a TURN server. It may change. */
+  | { readonly _tag: "route"; readonly isRelayed: boolean }
+  /** A STUN or TURN server has failed. */
+  | { readonly _tag: "error"; readonly url: string; readonly code: number; readonly detail: string }
   | { readonly _tag: "closed"; readonly detail: string }
+
+/** The `detail` of a connection that the peer has closed. */
+export const channelClosed = "the data channel closed"
 
 export type RtcRole = "offer" | "answer"
 
@@ -44,7 +65,18 @@ export type RtcRole = "offer" | "answer"
  */
 export type RtcDriver = (role: RtcRole, emit: (event: RtcEvent) => void) => (command: RtcCommand) => void
 
-/** The first byte of a message on the reliable channel. */
+/** A driver that is not ready yet. It keeps its commands until then. */
+export const deferred = (ready: Promise<RtcDriver>): RtcDriver => (role, emit) => {
+  const early: Array<RtcCommand> = []
+  let control: ((command: RtcCommand) => void) | null = null
+  ready.then(
+    (driver) => early.some(({ _tag }) => _tag === "close") || early.splice(0).forEach(control = driver(role, emit)),
+    (error: Error) => emit({ _tag: "closed", detail: error.message })
+  )
+  return (command) => control === null ? void early.push(command) : control(command)
+}
+
+/** The first byte of a stream's message. Packets of a session, which carry those, have higher numbers. */
 export const Kind = {
   /** The next piece of the byte stream. */
   piece: 0,
@@ -71,8 +103,34 @@ export interface RelayStatus {
   readonly detail: string | null
 }
 
-export type MeetingCommand = { readonly _tag: "publish"; readonly bytes: Uint8Array } | { readonly _tag: "close" }
+/** The STUN and TURN servers in use. */
+export interface IceStatus {
+  readonly iceUrls: ReadonlyArray<string>
+  /** Null unless credentials are fetched from a URL. */
+  readonly credentials: { readonly state: "fetching" | "ready" | "failed"; readonly detail: string | null } | null
+  readonly isRelayOnly: boolean
+}
+
+/** `hostless meet` answers a subscription with this id with its first binary message. Other relays see nothing odd. */
+export const framesSubscription = "frames-1"
+
+/** A binary message to or from a relay. None is sent to a relay that has not sent one first. */
+interface Frame {
+  readonly _tag: "frame"
+  readonly url: string
+  readonly bytes: Uint8Array
+}
+
+export type MeetingCommand =
+  | { readonly _tag: "publish"; readonly bytes: Uint8Array }
+  | Frame
+  | Will & { readonly url: string }
+  /** The network may have changed: replace the connections to relays that no longer answer. */
+  | { readonly _tag: "check" }
+  | { readonly _tag: "close" }
 export type MeetingEvent =
+  | Frame
+  | { readonly _tag: "ice"; readonly status: IceStatus }
   | { readonly _tag: "message"; readonly bytes: Uint8Array }
   | { readonly _tag: "relay"; readonly status: RelayStatus }
 

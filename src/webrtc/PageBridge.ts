@@ -4,7 +4,8 @@
  */
 import * as Bridge from "./Bridge.ts"
 import * as BrowserRtc from "./BrowserRtc.ts"
-import { allOf, Kind, type MeetingDriver, type RtcDriver, type Servers } from "./Driver.ts"
+import { allOf, Kind, type MeetingDriver, type RtcDriver, type Servers, type Will } from "./Driver.ts"
+import * as IceServers from "./IceServers.ts"
 import * as Nostr from "./Nostr.ts"
 import { relayUrl } from "./ServerUrls.ts"
 
@@ -17,7 +18,10 @@ const otherTabs: MeetingDriver = (topic, emit) => {
   channel.addEventListener("message", ({ data }) => {
     if (data instanceof Uint8Array) emit({ _tag: "message", bytes: data })
   })
-  return (command) => command._tag === "close" ? channel.close() : channel.postMessage(command.bytes)
+  return (command) => {
+    if (command._tag === "close") channel.close()
+    else if (command._tag === "publish") channel.postMessage(command.bytes)
+  }
 }
 
 const invalidRelay = (url: string): MeetingDriver => (_topic, emit) => {
@@ -26,29 +30,64 @@ const invalidRelay = (url: string): MeetingDriver => (_topic, emit) => {
   return () => {}
 }
 
+/** The messages that one use of a driver sends when the page closes. */
+class Wills {
+  private readonly all = new Map<string, () => void>()
+
+  keep({ bytes, name }: Will, send: (bytes: Uint8Array) => void): void {
+    if (bytes === null) this.all.delete(name)
+    else this.all.set(name, () => send(bytes))
+  }
+
+  readonly send = (): void => this.all.forEach((send) => send())
+}
+
 /**
- * Serves the node at the other end of the port. Relative relay URLs are resolved against the page's.
+ * Serves the node at the other end of the port. Relative URLs are resolved against the page's.
  *
  * WebRTC takes many seconds to notice a closed tab, and a Worker gets no chance to run when its page goes. So this
  * thread says goodbye to every peer itself, at `pagehide` and on `close`.
  */
-export const serve = (port: MessagePort, { iceServers = [], relays }: Servers): { readonly close: () => void } => {
-  const connect = BrowserRtc.driver(iceServers)
+export const serve = (port: MessagePort, servers: Servers): { readonly close: () => void } => {
+  const { relayOnly, relays } = servers
+  const ice = IceServers.make(servers, location.href, (iceServers) =>
+    BrowserRtc.driver({
+      iceServers: iceServers as Array<RTCIceServer>,
+      iceTransportPolicy: relayOnly === true ? "relay" : "all"
+    }))
   const goodbyes = new Set<() => void>()
   const rtc: RtcDriver = (role, emit) => {
-    const control = connect(role, emit)
-    const goodbye = (): void => control({ _tag: "message", bytes: Uint8Array.of(Kind.goodbye) })
+    const control = ice.rtc(role, emit)
+    const wills = new Wills()
+    const goodbye = (): void => {
+      wills.send()
+      control({ _tag: "message", bytes: Uint8Array.of(Kind.goodbye) })
+    }
     goodbyes.add(goodbye)
     return (command) => {
       if (command._tag === "close") goodbyes.delete(goodbye)
-      control(command)
+      if (command._tag === "will") wills.keep(command, (bytes) => control({ _tag: "message", bytes }))
+      else control(command)
     }
   }
-  const meeting = allOf([
+  const join = allOf([
     otherTabs,
+    ice.meeting,
     Nostr.driver(relays.flatMap((text) => relayUrl(text, location.href) ?? []), WebSocket),
     ...relays.filter((text) => relayUrl(text, location.href) === null).map(invalidRelay)
   ])
+  const meeting: MeetingDriver = (topic, emit) => {
+    const control = join(topic, emit)
+    const wills = new Wills()
+    const check = (): void => control({ _tag: "check" })
+    goodbyes.add(wills.send)
+    addEventListener("online", check)
+    return (command) => {
+      if (command._tag === "close") removeEventListener("online", check)
+      if (command._tag === "will") wills.keep(command, (bytes) => control({ _tag: "frame", url: command.url, bytes }))
+      else control(command)
+    }
+  }
   const stop = Bridge.serve(port, { rtc, meeting })
   const sayGoodbye = (): void => goodbyes.forEach((goodbye) => goodbye())
   addEventListener("pagehide", sayGoodbye)

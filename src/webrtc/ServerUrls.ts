@@ -18,3 +18,9 @@ export const relayUrl = (text: string, base?: string): string | null => {
 /** Whether the text names a STUN or TURN server (RFC 7064 and RFC 7065), such as `stun:stun.example:3478`. */
 export const isIceUrl = (text: string): boolean =>
   /^(?:stun|turn)s?:(?:[\w.-]+|\[[\da-f:.]+\])(?::\d{1,5})?(?:\?transport=(?:udp|tcp))?$/i.test(text)
+
+/** The URL from which TURN credentials are fetched, or null if it is invalid. With a `base`, it may be relative. */
+export const credentialsUrl = (text: string, base?: string): string | null => {
+  const url = URL.canParse(text, base) ? new URL(text, base) : null
+  return url !== null && /^https?:$/.test(url.protocol) && url.username + url.password === "" ? url.href : null
+}

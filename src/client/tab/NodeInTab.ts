@@ -16,6 +16,8 @@ import * as Slots from "./Slots.ts"
 export interface SiteSettings {
   readonly relays: ReadonlyArray<string>
   readonly iceServers: ReadonlyArray<RTCIceServer>
+  readonly turnCredentials?: string | undefined
+  readonly relayOnly?: boolean | undefined
   /** Overrides for the node's timeouts, such as `suspectAfterMs`. */
   readonly timeouts: Readonly<Record<string, number>>
 }
@@ -75,7 +77,7 @@ export class NodeInTab {
     private readonly worker: Worker,
     invitation: Invitation.Invitation,
     { isFounder, name: database, release, storage }: Slots.Slot,
-    { iceServers, relays, timeouts }: SiteSettings
+    { timeouts, ...servers }: SiteSettings
   ) {
     this.link = Link.linkTo(invitation)
     this.storage = storage
@@ -83,7 +85,7 @@ export class NodeInTab {
     this.endpoint = portEndpoint((port) => this.post({ _tag: "client", port }, port), () => !signal.aborted)
 
     const { port1, port2: bridge } = new MessageChannel()
-    const connections = serve(port1, { relays, iceServers })
+    const connections = serve(port1, servers)
     const timer = setInterval(() => this.refresh(), refreshEveryMs)
     signal.addEventListener("abort", () => {
       clearInterval(timer)

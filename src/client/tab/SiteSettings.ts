@@ -1,4 +1,4 @@
-/** Reads `hostless.json`, in which a site names its relays and STUN servers. */
+/** Reads `hostless.json`, in which a site names its relays, and its STUN and TURN servers. */
 import { ClientError } from "../ClientError.ts"
 import type { SiteSettings } from "./NodeInTab.ts"
 
@@ -10,15 +10,18 @@ export const readSite = async (folder: string): Promise<SiteSettings & { readonl
   try {
     const response = await fetch(url, { cache: "no-cache" })
     if (!response.ok) throw new Error(`The server answered ${response.status}.`)
-    const { game, iceServers = [], relays = [], timeouts = {} } = await response.json()
+    const { game, iceServers = [], relayOnly = false, relays = [], timeouts = {}, turnCredentials } = await response
+      .json()
     if (!isListOf(relays, (one) => typeof one === "string")) throw new Error("\"relays\" must be a list of URLs.")
     if (!isListOf(iceServers, (one) => "urls" in Object(one))) {
       throw new Error("\"iceServers\" must be a list of objects with \"urls\".")
     }
+    if (typeof (turnCredentials ?? "") !== "string") throw new Error("\"turnCredentials\" must be a URL.")
+    if (typeof relayOnly !== "boolean") throw new Error("\"relayOnly\" must be true or false.")
     if (!Object.entries(timeouts).every(([name, ms]) => name.endsWith("Ms") && typeof ms === "number" && ms > 0)) {
       throw new Error("\"timeouts\" must map names such as \"suspectAfterMs\" to positive numbers.")
     }
-    return { game, relays, iceServers, timeouts }
+    return { game, relays, iceServers, turnCredentials: turnCredentials ?? undefined, relayOnly, timeouts }
   } catch (error) {
     throw new ClientError("invalid", `Cannot read ${url.href}. ${(error as Error).message}`)
   }

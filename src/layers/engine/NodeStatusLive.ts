@@ -61,6 +61,27 @@ export const roomOf = (game: AnyGame, state: RoomState, lag: ReadonlyMap<PeerId,
 const seenBy = (self: PeerId, reign: Status["reigns"][number]): Status["reigns"][number] =>
   reign.host === self ? { ...reign, interregnumMs: null } : reign
 
+/** The peers that are up, and those that went down recently. */
+const trackPeers = Effect.fnUntraced(function*(nowMs: () => number) {
+  const detector = yield* FailureDetector
+  const here = new Map<PeerId, Peer>()
+  const gone = new Map<PeerId, { readonly peer: Peer; readonly at: number }>()
+  yield* detector.watch((change) =>
+    Effect.sync(() => {
+      if (change._tag === "up") {
+        here.set(change.peer.peerId, change.peer)
+        gone.delete(change.peer.peerId)
+      } else if (change._tag === "down") {
+        const peer = here.get(change.peerId)
+        here.delete(change.peerId)
+        if (peer !== undefined) gone.set(change.peerId, { peer, at: nowMs() })
+        for (const [id, entry] of gone) if (nowMs() - entry.at > downShownMs) gone.delete(id)
+      }
+    })
+  )
+  return { here, gone }
+})
+
 export const layer = Layer.scoped(
   NodeStatus,
   Effect.gen(function*() {
@@ -69,7 +90,8 @@ export const layer = Layer.scoped(
     const identity = yield* NodeIdentity
     const discovery = yield* Discovery
     const beats = yield* BeatChannel
-    const { counters: linkCounters, unanswered = Effect.succeed([]) } = yield* PeerLinks
+    const { counters: linkCounters, routes: linkRoutes = Effect.succeed(null), unanswered = Effect.succeed([]) } =
+      yield* PeerLinks
     const otherProtocols = yield* OtherProtocols.ofNode
     const detector = yield* FailureDetector
     const election = yield* Election
@@ -94,21 +116,7 @@ export const layer = Layer.scoped(
         }))
     )
 
-    const here = new Map<PeerId, Peer>()
-    const gone = new Map<PeerId, { readonly peer: Peer; readonly at: number }>()
-    yield* detector.watch((change) =>
-      Effect.sync(() => {
-        if (change._tag === "up") {
-          here.set(change.peer.peerId, change.peer)
-          gone.delete(change.peer.peerId)
-        } else if (change._tag === "down") {
-          const peer = here.get(change.peerId)
-          here.delete(change.peerId)
-          if (peer !== undefined) gone.set(change.peerId, { peer, at: nowMs() })
-          for (const [id, entry] of gone) if (nowMs() - entry.at > downShownMs) gone.delete(id)
-        }
-      })
-    )
+    const { gone, here } = yield* trackPeers(nowMs)
 
     const status = Effect.gen(function*() {
       const { reign } = yield* election.standing
@@ -121,10 +129,11 @@ export const layer = Layer.scoped(
       const { inputsInvalid, ...serverCounters } = yield* server.counters
       const rejected = framesRejected + (yield* discovery.rejected) + (yield* beats.rejected)
         + (yield* rejections.count) + inputsInvalid
+      const routes = yield* linkRoutes
       const peers: Array<PeerStatus> = []
       for (const [peerId, peer] of here) {
         const { rttMs = null } = health.get(peerId) ?? {}
-        const via = carriersOf(peer)[0] ?? null
+        const via = carriersOf(peer)[0] ?? routes?.peers.find((one) => one.peerId === peerId)?.via ?? null
         peers.push({ peerId, name: peer.name, address: peer.address, ...states.of(peerId), rttMs, via })
       }
       for (const [peerId, { at, peer }] of gone) {
@@ -163,6 +172,7 @@ export const layer = Layer.scoped(
         firstViewMs,
         loadMs: times.loadMs,
         peers: peers.sort((a, b) => a.peerId < b.peerId ? 1 : -1),
+        ...(routes && { routes }),
         players: rooms.flatMap((state) => playersOf(game, state)),
         rooms: yield* Effect.forEach(
           rooms,

@@ -30,6 +30,8 @@ export interface Wire {
   readonly ends: Ends | null
   /** For a relayed link, the remote address as last reported by the relaying peer; null if unknown. */
   readonly seen?: string | null
+  /** Whether the transport is repairing an outage and loses nothing meanwhile. The link is then not renewed. */
+  readonly isHealing?: () => boolean
   /** Called when the outbox has frames. Send only what the transport accepts now, and leave the rest in the outbox. */
   readonly wake: () => void
   /** Flushes pending frames, waiting only briefly, and then closes. */

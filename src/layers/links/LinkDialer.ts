@@ -147,6 +147,8 @@ export const run = Effect.fnUntraced(function*<Connection>(
         if (outcome._tag === "up") {
           // A different node now has this address. The expected node will announce its new one.
           if (target.expected !== null && outcome.peerId !== target.expected) targets.remove(target)
+          // A renewal that was requested since the link came up has found this dial still running.
+          else if (mesh.renewing(outcome.peerId)) continue
           return
         }
         if (outcome._tag === "refused") target.failingSinceNanos = null

@@ -13,6 +13,7 @@ import { bodyBytesMax, type Format } from "../../protocol/Frame.ts"
 import type { HandshakeMessage, Introduction } from "../../protocol/Handshake.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { encodeMessage } from "../../protocol/LinkBody.ts"
+import type { RoutesStatus } from "../../protocol/Routes.ts"
 import { AddressLimits, usual } from "../../services/AddressLimits.ts"
 import { BeatChannel } from "../../services/BeatChannel.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
@@ -176,6 +177,12 @@ export class LinkMesh implements LinkOwner {
 
   /** Set by the dialer. */
   unanswered: () => ReadonlyArray<Unanswered> = () => []
+
+  /** Set by a transport that chooses among routes. */
+  routes: () => RoutesStatus | null = () => null
+
+  readonly wires = (): ReadonlyArray<{ readonly peer: Peer; readonly wire: Wire }> =>
+    Array.from(this.links.values(), ({ peer, wire }) => ({ peer: peer!, wire }))
 
   get peerId(): PeerId {
     return this.me.peerId
@@ -430,9 +437,9 @@ export class LinkMesh implements LinkOwner {
         return Effect.sync(() => this.abort(link))
       }),
     renew: (peerId) =>
-      this.ifLinked(peerId, ({ role, via }) => {
+      this.ifLinked(peerId, ({ role, via, wire }) => {
         if (via.length > 0) this.renewals.publish(peerId)
-        else if (role === "dialer") this.makeStale(peerId)
+        else if (role === "dialer" && wire.isHealing?.() !== true) this.makeStale(peerId)
       }),
     received: (peerId) => this.links.get(peerId)?.bytesIn ?? 0,
     allowanceMs: this.allowanceMs,
@@ -440,6 +447,7 @@ export class LinkMesh implements LinkOwner {
       this.ifLinked(peerId, (link) => this.end(link, reason, "disconnected by this node")),
     reject: (peerId, detail) => this.ifLinked(peerId, (link) => this.invalid(link, detail)),
     unanswered: Effect.sync(() => this.unanswered()),
+    routes: Effect.sync(() => this.routes()),
     counters: Effect.sync(() => ({ ...this.counters }))
   })
 

@@ -1,8 +1,10 @@
 /** The interface that a transport implements, and the function that builds links on it. */
 import { Context, Effect, type Scope } from "effect"
 import type { Format } from "../../protocol/Frame.ts"
+import type { RoutesStatus } from "../../protocol/Routes.ts"
 import { Discovery, type DiscoveryService, type Place } from "../../services/Discovery.ts"
-import type { LinkError } from "../../services/PeerLinks.ts"
+import type { LinkError, Peer } from "../../services/PeerLinks.ts"
+import type { Wire } from "./Link.ts"
 import * as LinkDialer from "./LinkDialer.ts"
 import * as LinkMesh from "./LinkMesh.ts"
 import { announce, type LinkNeeds, nonce as randomNonce } from "./LinkPlace.ts"
@@ -13,6 +15,11 @@ export interface Transport<Connection> extends LinkDialer.Dialling<Connection> {
   readonly place: Place
   /** Registers the callback for incoming connections. */
   readonly listen: (taken: (connection: Connection) => void) => void
+  /** For a transport that chooses among routes. It is given all of the node's links, and returns its status. */
+  readonly routes?: (
+    links: () => ReadonlyArray<{ readonly peer: Peer; readonly wire: Wire }>,
+    discovery: DiscoveryService
+  ) => Effect.Effect<() => RoutesStatus, never, Scope.Scope>
 }
 
 export interface Options {
@@ -44,6 +51,7 @@ const join = Effect.fnUntraced(function*<Connection>(
   { discovery, transport }: Network<Connection>
 ) {
   const { listen, place, wire } = transport
+  if (transport.routes !== undefined) managed.mesh.routes = yield* transport.routes(managed.mesh.wires, discovery)
   listen((connection) => void managed.attach("acceptor", null, (end) => wire(connection, end), null))
   yield* LinkDialer.run(managed, discovery, transport)
   yield* announce(discovery, place)

@@ -64,7 +64,7 @@ export interface Options {
   readonly format?: Format | undefined
   /**
    * Also links over WebRTC, to the browser tabs and nodes that meet at these relays. It needs an invitation and the
-   * package `node-datachannel`.
+   * package `node-datachannel`. With `relayOnly`, WebRTC is the only transport.
    * @example { relays: ["wss://relay.example"], iceServers: [{ urls: "stun:stun.example:3478" }] }
    */
   readonly webrtc?: Servers | undefined
@@ -114,6 +114,11 @@ export const layer = (options: Options, servesClients = false): Transport =>
   labelled(
     options.webrtc === undefined
       ? transportOf(options, servesClients)
+      : options.webrtc.relayOnly === true
+      ? Layer.provideMerge(
+        WebRtcNode.layerAlone(options.webrtc, options.address, options),
+        Layer.merge(BeatChannelNone.layer, MessageQueuesBounded.layer)
+      )
       : Layer.provide(transportOf(options, servesClients), WebRtcNode.layer(options.webrtc, options.address))
   )
 

@@ -8,6 +8,7 @@ import * as Dgram from "node:dgram"
 import type { EventEmitter } from "node:events"
 import * as Http from "node:http"
 import * as Net from "node:net"
+import * as Tls from "node:tls"
 import { tell } from "./HandlerErrors.ts"
 
 interface Closable {
@@ -38,6 +39,10 @@ export const server = (options: Net.ServerOpts): Net.Server =>
   guarded(Net.createServer(options)).prependListener("connection", guarded)
 
 export const connect = (options: Net.NetConnectOpts): Net.Socket => guarded(Net.connect(options))
+
+/** Checks the certificate against `host`. */
+export const connectTls = (options: Net.TcpNetConnectOpts & { readonly host: string }): Net.Socket =>
+  guarded(Tls.connect({ ...options, ...Net.isIP(options.host) === 0 && { servername: options.host } }))
 
 /**
  * Request timeouts in milliseconds, to the end of the headers and to the end of the body. They start at the connection

@@ -1,5 +1,5 @@
 /** Implements `Meeting` over a driver and over the node's open connections. */
-import { Effect, Layer } from "effect"
+import { Effect, Encoding, Layer } from "effect"
 import { ReplayWindow } from "../../core/ReplayWindow.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import { keysOf } from "../../protocol/Invitation.ts"
@@ -11,8 +11,9 @@ import { Meeting, type MeetingListener, type MeetingService } from "../../servic
 import { runner } from "../../services/Organs.ts"
 import { LinkError } from "../../services/PeerLinks.ts"
 import { SecureRandom } from "../../services/SecureRandom.ts"
-import type { MeetingDriver, RelayStatus } from "../../webrtc/Driver.ts"
+import type { IceStatus, MeetingDriver, MeetingEvent, RelayStatus } from "../../webrtc/Driver.ts"
 import * as Endpoints from "./Endpoints.ts"
+import { MeetFrames } from "./MeetFrames.ts"
 import * as MeetingCipher from "./MeetingCipher.ts"
 
 const readEnvelope = bodyReader(MeshEnvelope)
@@ -36,6 +37,17 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
   const neighbours = new Set<{ readonly endpoint: string; readonly send: (bytes: Uint8Array) => void }>()
   const relays = new Map<string, RelayStatus>()
   const refusing = new Set<string>()
+  const clock = yield* Effect.clock
+  const warn = (message: string): void => void run(Effect.logWarning(message))
+  const frames: MeetFrames = new MeetFrames({
+    endpoint,
+    token: Encoding.encodeHex(randomBytes(16)),
+    listeners,
+    control: (command) => control(command),
+    nowMs: () => clock.unsafeCurrentTimeMillis(),
+    warn
+  })
+  let ice: IceStatus | null = null
   let number = 0
 
   /**
@@ -66,19 +78,36 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
     const { detail, state, url } = status
     const before = relays.get(url)
     relays.set(url, status)
+    if (state !== "connected") frames.disconnected(url)
     if (state === "failed" && before?.state !== "failed") {
-      run(Effect.logWarning(`Cannot reach the relay ${url}: ${detail}. Retrying. Linked players are not affected.`))
+      warn(`Cannot reach the relay ${url}: ${detail}. Retrying. Players with another route are not affected.`)
     } else if (state === "connected" && detail !== null && !refusing.has(url)) {
       refusing.add(url)
-      run(Effect.logWarning(`The relay ${url} refused a message: ${detail}. If nobody can join, use another relay.`))
+      warn(`The relay ${url} refused a message: ${detail}. If nobody can join, use another relay.`)
     }
     for (const listener of listeners) listener.relay?.(status, state === "connected" && before?.state !== "connected")
   }
 
+  const onEvent = (event: MeetingEvent): void => {
+    switch (event._tag) {
+      case "message":
+        return receive(event.bytes, null)
+      case "frame":
+        return frames.receive(event.url, event.bytes)
+      case "relay":
+        return onRelay(event.status)
+      case "ice": {
+        const { credentials } = event.status
+        if (credentials?.state === "failed" && ice?.credentials?.state !== "failed") {
+          warn(`Cannot fetch TURN credentials: ${credentials.detail}. Retrying.`)
+        }
+        ice = event.status
+      }
+    }
+  }
+
   const control = yield* Effect.acquireRelease(
-    Effect.sync(() =>
-      driver(topic, (event) => event._tag === "relay" ? onRelay(event.status) : receive(event.bytes, null))
-    ),
+    Effect.sync(() => driver(topic, onEvent)),
     (control) => Effect.sync(() => control({ _tag: "close" }))
   )
 
@@ -102,7 +131,10 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
       }
     },
     isNeighbour: (endpoint) => Array.from(neighbours).some((one) => one.endpoint === endpoint),
-    relays: () => Array.from(relays.values())
+    relays: () => Array.from(relays.values()),
+    frames,
+    check: () => control({ _tag: "check" }),
+    ice: () => ice
   }
   return service
 })

@@ -1,8 +1,10 @@
 /** Peer connections in Node, through the optional package `node-datachannel`. */
-import { Effect } from "effect"
-import type { DataChannel, PeerConnection } from "node-datachannel"
+import { Effect, type Scope } from "effect"
+import type { DataChannel, PeerConnection, RtcConfig } from "node-datachannel"
 import { LinkError } from "../../services/PeerLinks.ts"
 import {
+  channelClosed,
+  deferred,
   hintBacklogBytesMax,
   type IceServer,
   type RtcCommand,
@@ -12,18 +14,14 @@ import {
 import { attempt } from "../sockets/HandlerErrors.ts"
 import { isMissing } from "../sockets/Missing.ts"
 import { everywhere } from "../sockets/Networks.ts"
+import * as NodeIceServers from "./NodeIceServers.ts"
 
 const library = "node-datachannel"
 
 const detailOf = (error: unknown): string => error instanceof Error ? error.message : String(error)
 
-/** The library takes credentials inside the URL. */
-const urlsOf = ({ credential = "", urls, username }: IceServer): ReadonlyArray<string> =>
-  [urls].flat().map((url) =>
-    username === undefined
-      ? url
-      : url.replace(":", () => `:${encodeURIComponent(username)}:${encodeURIComponent(credential)}@`)
-  )
+/** A peer that reads nothing must not fill the memory. Browsers have the same limit. */
+const backlogBytesMax = 16 * 1024 * 1024
 
 /**
  * Browsers hide their addresses behind mDNS names, which the library would look up in the DNS. There is no need: it
@@ -41,8 +39,13 @@ const open = (connection: PeerConnection, role: "offer" | "answer", emit: (event
       typeof data === "string" ? undefined : emit({ _tag, bytes: new Uint8Array(data) })
     )
   }
-  channels.message.onOpen(() => emit({ _tag: "open" }))
-  channels.message.onClosed(() => emit({ _tag: "closed", detail: "the data channel closed" }))
+  channels.message.onOpen(() => {
+    // The library keeps the pair that it has nominated. The connection may have closed since it opened.
+    const pair = channels.message.isOpen() ? connection.getSelectedCandidatePair() : null
+    emit({ _tag: "route", isRelayed: pair?.local.type === "relay" || pair?.remote.type === "relay" })
+    emit({ _tag: "open" })
+  })
+  channels.message.onClosed(() => emit({ _tag: "closed", detail: channelClosed }))
   connection.onStateChange((state) => {
     if (state === "failed") emit({ _tag: "closed", detail: "no route to the peer" })
   })
@@ -72,12 +75,16 @@ const open = (connection: PeerConnection, role: "offer" | "answer", emit: (event
           // One unusable candidate does not rule out the others.
           return
         }
+      case "will":
+        // A process that stops closes its links itself.
+        return
       case "close":
         channels.message.close()
         channels.hint.close()
         return connection.close()
       default: {
         const channel = channels[command._tag]
+        if (channel.bufferedAmount() > backlogBytesMax) throw new Error("the peer does not read its messages")
         const isStale = command._tag === "hint" && channel.bufferedAmount() > hintBacklogBytesMax
         if (channel.isOpen() && !isStale) channel.sendMessageBinary(command.bytes)
       }
@@ -91,8 +98,11 @@ export interface Options {
   readonly iceServers?: ReadonlyArray<IceServer> | undefined
 }
 
-/** Loads the library. Fails with `LinkError` if it is not installed or has no binary for this machine. */
-export const driver = Effect.fnUntraced(function*({ address, iceServers = [] }: Options) {
+/**
+ * Loads the library, and returns a function that gives the driver for a list of servers. Fails with `LinkError` if the
+ * library is not installed or has no binary for this machine.
+ */
+export const drivers = Effect.fnUntraced(function*(address: string) {
   const { PeerConnection } = yield* Effect.tryPromise({
     try: () => import("node-datachannel"),
     catch: (error) =>
@@ -103,12 +113,12 @@ export const driver = Effect.fnUntraced(function*({ address, iceServers = [] }: 
           : `WebRTC needs the package ${library}, which failed to load: ${detailOf(error).split("\n")[0]}`
       })
   })
-  const config = {
-    iceServers: iceServers.flatMap(urlsOf),
-    disableAutoNegotiation: true,
-    ...(address === everywhere ? {} : { bindAddress: address })
-  }
-  const made: RtcDriver = (role, emit) => {
+  const bindAddress = address === everywhere ? undefined : address
+  /** The tunnels are shared, so the newest connection reports their errors. */
+  let report = (_event: RtcEvent): void => {}
+  const convert = yield* NodeIceServers.make(bindAddress, (error) => report({ _tag: "error", ...error }))
+  const driverWith = (iceServers: RtcConfig["iceServers"]): RtcDriver => (role, emit) => {
+    const config = { iceServers, disableAutoNegotiation: true, ...bindAddress !== undefined && { bindAddress } }
     const orFail = <A>(act: () => A): A | undefined => {
       try {
         return act()
@@ -116,8 +126,14 @@ export const driver = Effect.fnUntraced(function*({ address, iceServers = [] }: 
         queueMicrotask(() => emit({ _tag: "closed", detail: detailOf(error) }))
       }
     }
-    const control = orFail(() => open(new PeerConnection("", config), role, (event) => attempt(() => emit(event))))
+    const guarded = report = (event) => attempt(() => emit(event))
+    const control = orFail(() => open(new PeerConnection("", config), role, guarded))
     return (command) => orFail(() => control?.(command))
   }
-  return made
+  return (iceServers: ReadonlyArray<IceServer>): RtcDriver => (role, emit) =>
+    deferred(convert(iceServers).then(driverWith))(role, emit)
 })
+
+/** The driver for a fixed list of servers. */
+export const driver = ({ address, iceServers = [] }: Options): Effect.Effect<RtcDriver, LinkError, Scope.Scope> =>
+  Effect.map(drivers(address), (driverFor) => driverFor(iceServers))

@@ -1,27 +1,33 @@
 /** Peer links over WebRTC data channels. */
-import { Effect, type Layer } from "effect"
+import { Effect, type Layer, Stream } from "effect"
 import { lengthBytes } from "../../protocol/Frame.ts"
+import type { RoutesStatus } from "../../protocol/Routes.ts"
 import { Meeting } from "../../services/Meeting.ts"
+import { errand } from "../../services/Organs.ts"
 import type { LinkError, PeerLinks } from "../../services/PeerLinks.ts"
 import type { Progress, RtcDriver } from "../../webrtc/Driver.ts"
 import type { LinkEnd, Wire } from "../links/Link.ts"
 import * as PeerLinksOver from "../links/PeerLinksOver.ts"
 import * as Endpoints from "./Endpoints.ts"
+import { RouteTable } from "./RouteTable.ts"
 import { negotiateMs } from "./RtcConnection.ts"
 import * as RtcEndpoint from "./RtcEndpoint.ts"
+import type { RtcSession } from "./RtcSession.ts"
 import type { RtcStream } from "./RtcStream.ts"
 
 export interface Options extends Pick<PeerLinksOver.Options, "format"> {
   readonly driver: RtcDriver
-  /** Called whenever the search for peers advances. */
-  readonly onProgress?: ((progress: Progress) => void) | undefined
+  /** Called whenever the search for peers advances, and at most once a second for changes of `routes` alone. */
+  readonly onProgress?: ((progress: Progress & { readonly routes: RoutesStatus }) => void) | undefined
 }
+
+const reportEveryMs = 1_000
 
 /**
  * Heartbeats use the unordered channel, where a lost packet delays nothing else. While the stream is full, all other
  * frames stay in the outbox, whose limit therefore bounds the memory used per peer.
  */
-const wireOf = (stream: RtcStream, end: LinkEnd): Wire => {
+const wireOf = (stream: RtcStream, session: RtcSession, end: LinkEnd): Wire => {
   const flush = (): void => {
     for (const frame of end.outbox.takeHints()) if (!stream.post(frame.subarray(lengthBytes))) stream.write([frame])
     if (!stream.isFull) stream.write(end.outbox.takeAll())
@@ -35,6 +41,7 @@ const wireOf = (stream: RtcStream, end: LinkEnd): Wire => {
   return {
     remote: "WebRTC",
     ends: null,
+    isHealing: () => session.isHealing,
     wake: flush,
     end: () => {
       flush()
@@ -46,13 +53,41 @@ const wireOf = (stream: RtcStream, end: LinkEnd): Wire => {
 }
 
 export const transport = Effect.fnUntraced(function*({ driver, onProgress }: Options) {
-  const { dial, listen } = yield* RtcEndpoint.make(driver, onProgress)
+  const sessions = new WeakMap<Wire, RtcSession>()
+  let table: RouteTable | null = null
+  const reported = { progress: "", routes: "" }
+  const report = (isDue: boolean): void => {
+    if (onProgress === undefined || table === null) return
+    const progress = endpoint.progress()
+    const isNew = JSON.stringify(progress) !== reported.progress
+    if (!isNew && !isDue) return
+    const routes = table.status()
+    if (isNew || JSON.stringify(routes) !== reported.routes) onProgress({ ...progress, routes })
+    reported.progress = JSON.stringify(progress)
+    reported.routes = JSON.stringify(routes)
+  }
+  const { dial, endpoint, listen } = yield* RtcEndpoint.make(driver, () => report(false))
   const made: PeerLinksOver.Transport<RtcStream> = {
     place: Endpoints.placeOf((yield* Meeting).endpoint),
     negotiateMs,
     listen,
     connect: (place, connected, failed) => dial(Endpoints.of(place), connected, failed),
-    wire: wireOf
+    wire: (stream, end) => {
+      const session = endpoint.sessionOf.get(stream)!
+      const wire = wireOf(stream, session, end)
+      sessions.set(wire, session)
+      return wire
+    },
+    routes: Effect.fnUntraced(function*(links, { announcements }) {
+      const routes = table = new RouteTable(
+        endpoint,
+        () => links().map(({ peer, wire }) => ({ peer, session: sessions.get(wire) }))
+      )
+      yield* errand("route table", Stream.runForEach(announcements, (one) => Effect.sync(() => routes.hear(one))))
+      const reports = Effect.forever(Effect.zipRight(Effect.sync(() => report(true)), Effect.sleep(reportEveryMs)))
+      if (onProgress !== undefined) yield* errand("route reports", reports)
+      return () => routes.status()
+    })
   }
   return made
 })

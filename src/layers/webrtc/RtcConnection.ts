@@ -1,9 +1,7 @@
-/** One peer connection, from its first signal until it closes. Synchronous; owned by `RtcEndpoint`. */
-import { joined } from "../../protocol/Bytes.ts"
+/** One peer connection, from its first signal until it closes. Synchronous; owned by `RtcConnections`. */
+import { Carrier } from "../../core/routes/Multipath.ts"
 import { candidateLengthMax, candidatesMax, type Signal } from "../../protocol/Meeting.ts"
-import type { MeetingService, Neighbour } from "../../services/Meeting.ts"
-import { Kind, type RtcCommand, type RtcDriver, type RtcEvent, type RtcRole } from "../../webrtc/Driver.ts"
-import { RtcStream } from "./RtcStream.ts"
+import type { RtcCommand, RtcDriver, RtcEvent, RtcRole } from "../../webrtc/Driver.ts"
 
 /** How long a negotiation may take. */
 export const negotiateMs = 10_000
@@ -11,50 +9,57 @@ export const negotiateMs = 10_000
 const gatherMs = 15
 /** The offer is repeated at this interval until the connection opens. Each repetition is answered. */
 const repeatMs = 1_000
-/** How long a connection outlives its stream, since closing it discards the data that is still in flight. */
-const lingerMs = 500
+
+export type Description = Pick<Signal, "sdp" | "candidates">
+export type IceErrorEvent = Extract<RtcEvent, { readonly _tag: "error" }>
 
 export interface ConnectionOwner {
   readonly driver: RtcDriver
-  readonly meeting: MeetingService
   /** Starts a timer, and returns a function that cancels it. */
   readonly after: (delayMs: number, run: () => void) => () => void
-  readonly opened: (connection: RtcConnection, stream: RtcStream) => void
-  readonly failed: (connection: RtcConnection, detail: string) => void
-  /** The peer's tab is closing. */
-  readonly leaving: (connection: RtcConnection) => void
-  /** Nothing more needs to be sent. Called at least once. */
-  readonly finished: (connection: RtcConnection) => void
-  readonly closed: (connection: RtcConnection) => void
+  readonly signal: (connection: RtcConnection, description: Description) => void
+  readonly opened: (connection: RtcConnection) => void
+  readonly received: (connection: RtcConnection, bytes: Uint8Array, isReliable: boolean) => void
+  readonly iceError: (error: IceErrorEvent) => void
+  /** The connection has ended, or its negotiation has run out of time. Not called after `close`. */
+  readonly ended: (connection: RtcConnection, detail: string) => void
 }
 
 export class RtcConnection {
-  private readonly control: (command: RtcCommand) => void
-  private readonly local = { sdp: null as string | null, candidates: [] as Array<string> }
+  readonly path: Carrier = new Carrier(
+    "direct",
+    null,
+    (bytes, isReliable) => this.control({ _tag: isReliable ? "message" : "hint", bytes })
+  )
+  isOpen = false
+  private readonly command: (command: RtcCommand) => void
+  private readonly local = { sdp: "", candidates: [] as Array<string> }
   /** The peer's candidates; null until its description has arrived. */
   private remoteCandidates: Set<string> | null = null
-  private open: { readonly stream: RtcStream; readonly neighbour: Neighbour } | null = null
+  /** Why the connection cannot open. Signals are still sent, because they also start the session. */
+  private failure: string | null = null
   private isClosed = false
   private isSignalDue = false
   private cancelSignal = (): void => {}
-  private cancelDeadline: () => void
+  private readonly cancelDeadline: () => void
 
   /** `number` comes from the side that offers. */
-  constructor(
-    private readonly owner: ConnectionOwner,
-    readonly role: RtcRole,
-    readonly remote: string,
-    readonly number: number
-  ) {
-    this.control = owner.driver(role, (event) => this.onEvent(event))
+  constructor(private readonly owner: ConnectionOwner, readonly role: RtcRole, readonly number: number) {
+    this.command = owner.driver(role, (event) => this.onEvent(event))
     this.cancelDeadline = owner.after(
       negotiateMs,
-      () => this.close(this.remoteCandidates === null ? "no answer to the offer" : "no route to the peer")
+      () =>
+        this.end(this.failure ?? (this.remoteCandidates === null ? "no answer to the offer" : "no route to the peer"))
     )
   }
 
-  onSignal({ candidates, sdp }: Signal): void {
+  control(command: RtcCommand): void {
+    if (!this.isClosed && this.failure === null) this.command(command)
+  }
+
+  onSignal({ candidates, sdp }: Description): void {
     const known = this.remoteCandidates ?? new Set()
+    if (sdp === "" && !this.isOpen) this.failure ??= "the peer cannot use WebRTC"
     if (this.remoteCandidates === null) this.control({ _tag: "description", sdp })
     this.remoteCandidates = known
     for (const candidate of candidates) {
@@ -66,20 +71,29 @@ export class RtcConnection {
   }
 
   /** Closes immediately. */
-  close(detail: string): void {
+  close(): void {
     if (this.isClosed) return
     this.isClosed = true
     this.cancelSignal()
     this.cancelDeadline()
-    this.control({ _tag: "close" })
-    this.owner.finished(this)
-    this.owner.closed(this)
-    if (this.open === null) this.owner.failed(this, detail)
-    else this.open.stream.onEnded("reset", detail)
+    this.command({ _tag: "close" })
+  }
+
+  /** Sends this side's signal, unless the connection is open already. */
+  signalSoon(): void {
+    if (this.isSignalDue || this.isOpen || this.isClosed) return
+    this.isSignalDue = true
+    this.cancelSignal()
+    this.cancelSignal = this.owner.after(gatherMs, () => this.signal())
+  }
+
+  private end(detail: string): void {
+    this.close()
+    this.owner.ended(this, detail)
   }
 
   private onEvent(event: RtcEvent): void {
-    if (this.isClosed) return
+    if (this.isClosed || this.failure !== null) return
     switch (event._tag) {
       case "description":
         this.local.sdp = event.sdp
@@ -88,59 +102,36 @@ export class RtcConnection {
         if (this.local.candidates.length >= candidatesMax || event.candidate.length > candidateLengthMax) return
         this.local.candidates.push(event.candidate)
         return this.signalSoon()
+      case "route":
+        return this.path.setRelayed("here", event.isRelayed)
+      case "error":
+        return this.owner.iceError(event)
       case "open":
-        return void this.opened()
+        return this.opened()
       case "message":
-        return this.onMessage(event.bytes)
       case "hint":
-        return this.open?.stream.onHint(event.bytes)
+        // A driver may report the first message before it reports that the channel is open.
+        if (event._tag === "message") this.opened()
+        return this.isOpen ? this.owner.received(this, event.bytes, event._tag === "message") : undefined
       case "closed":
-        return this.close(event.detail)
+        if (this.isOpen) return this.end(event.detail)
+        this.failure = event.detail
+        return this.signalSoon()
     }
   }
 
-  private onMessage(bytes: Uint8Array): void {
-    // A driver may report the first message before it reports that the channel is open.
-    const { neighbour, stream } = this.opened()
-    const [kind] = bytes
-    if (kind === Kind.meeting) return neighbour.receive(bytes.subarray(1))
-    if (kind === Kind.goodbye) this.owner.leaving(this)
-    stream.onMessage(bytes)
-    if (kind === Kind.end || kind === Kind.reset || kind === Kind.goodbye) this.owner.finished(this)
-  }
-
-  private opened(): NonNullable<RtcConnection["open"]> {
-    if (this.open !== null) return this.open
+  private opened(): void {
+    if (this.isOpen) return
+    this.isOpen = true
     this.cancelSignal()
     this.cancelDeadline()
-    const control = (command: RtcCommand): void => this.isClosed ? undefined : this.control(command)
-    const neighbour = this.owner.meeting.addNeighbour(
-      this.remote,
-      (bytes) => control({ _tag: "message", bytes: joined([Uint8Array.of(Kind.meeting), bytes]) })
-    )
-    const closing = (): void => {
-      neighbour.remove()
-      if (!this.isClosed) this.cancelDeadline = this.owner.after(lingerMs, () => this.close("closed"))
-    }
-    const stream = new RtcStream({ control, closing })
-    this.open = { stream, neighbour }
-    this.owner.opened(this, stream)
-    return this.open
-  }
-
-  /** Sends this side's signal, unless the connection is open already. */
-  signalSoon(): void {
-    if (this.isSignalDue || this.open !== null) return
-    this.isSignalDue = true
-    this.cancelSignal()
-    this.cancelSignal = this.owner.after(gatherMs, () => this.signal())
+    this.owner.opened(this)
   }
 
   private signal(): void {
     this.isSignalDue = false
-    const { local: { candidates, sdp }, number, owner, remote, role } = this
-    if (sdp === null) return
-    owner.meeting.send(remote, { _tag: "signal", connection: number, role, sdp, candidates })
-    if (role === "offer") this.cancelSignal = owner.after(repeatMs, () => this.signal())
+    if (this.local.sdp === "" && this.failure === null) return
+    this.owner.signal(this, this.local)
+    if (this.role === "offer") this.cancelSignal = this.owner.after(repeatMs, () => this.signal())
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Dials and accepts WebRTC connections, with signalling through the `Meeting`.
+ * Dials and accepts sessions, with signalling through the `Meeting`.
  *
  * Peers have no IP address to hold a quota against. Instead, only a node with the invitation can send a signal at all,
  * each endpoint has a quota of negotiations, and all endpoints share a limit and a rate.
@@ -8,13 +8,19 @@ import { Effect, FiberId } from "effect"
 import { SourceBuckets } from "../../core/admission/SourceBuckets.ts"
 import { TokenBucket } from "../../core/admission/TokenBucket.ts"
 import { WaitingRoom } from "../../core/admission/WaitingRoom.ts"
+import { keyBytes, type KeyPair, keyPairOf } from "../../core/noise/KeyPair.ts"
 import type { MeetingBody, Signal } from "../../protocol/Meeting.ts"
 import { membersMax } from "../../protocol/Reign.ts"
+import type { IceError } from "../../protocol/Routes.ts"
 import { Meeting, type MeetingService } from "../../services/Meeting.ts"
 import { runner } from "../../services/Organs.ts"
+import { SecureRandom } from "../../services/SecureRandom.ts"
 import type { Progress, RtcDriver, RtcRole } from "../../webrtc/Driver.ts"
+import { Detours } from "./Detours.ts"
 import * as Endpoints from "./Endpoints.ts"
-import { type ConnectionOwner, negotiateMs, RtcConnection } from "./RtcConnection.ts"
+import { negotiateMs } from "./RtcConnection.ts"
+import type { Findings } from "./RtcConnections.ts"
+import { RtcSession, type SessionOwner } from "./RtcSession.ts"
 import type { RtcStream } from "./RtcStream.ts"
 
 /** Limits on incoming negotiations. A new one evicts the oldest. */
@@ -25,10 +31,15 @@ export const dialLimits = { perSecond: 0.2, burst: 6 }
 const heardMs = 15_000
 /** How long a stopping node waits for its last messages to arrive. */
 const leaveMs = 250
+/** The interval at which sessions check their routes. */
+const reviewEveryMs = 100
+/** The interval at which the relays are checked while a peer is cut off. */
+const checkEveryMs = 1_000
+const iceErrorsMax = 32
 
-interface Remote {
+export interface Remote extends Findings {
   heardAtMs: number
-  /** The number of its newest offer. Repetitions of older ones must not open new connections. */
+  /** The number of its newest session. Repetitions of older offers must not open new ones. */
   offered: number
   /** Whether its tab has closed since it was last heard. */
   hasLeft: boolean
@@ -40,34 +51,39 @@ interface Dial {
   readonly failed: (detail: string) => void
 }
 
-const keyOf = (role: RtcRole, remote: string, number: number): string => `${role} ${remote} ${number}`
-
 const unreachable = (detail: string): string =>
   `Found a player at the relay, but cannot connect over WebRTC: ${detail}. Retrying. `
   + "Players on different networks need a STUN server (--stun), and UDP must not be blocked."
 
 interface Context {
-  readonly nowMs: () => number
   readonly warn: (message: string) => void
   /** Called when `progress` may have changed. */
   readonly changed: () => void
 }
 
-class RtcEndpoint implements ConnectionOwner {
+export class RtcEndpoint implements SessionOwner {
   accept: ((stream: RtcStream) => void) | null = null
-  /** Each latch opens when its connection has nothing more to send. */
-  readonly unfinished = new Map<RtcConnection, Effect.Latch>()
-  private readonly remotes = new Endpoints.Table<Remote>(() => ({
+  /** Each latch opens when its session has nothing more to send. */
+  readonly unfinished = new Map<RtcSession, Effect.Latch>()
+  readonly sessionOf = new WeakMap<RtcStream, RtcSession>()
+  readonly iceErrors = new Map<string, IceError>()
+  readonly keyPair: KeyPair
+  readonly detours: Detours
+  readonly remotes = new Endpoints.Table<Remote>(() => ({
     heardAtMs: -Infinity,
     offered: 0,
     hasLeft: false,
-    hasFailed: false
+    hasFailed: false,
+    local: new Set(),
+    remote: null,
+    failure: null
   }))
-  private readonly connections = new Map<string, RtcConnection>()
-  /** The connections that are being negotiated: outgoing and incoming. */
-  private readonly dials = new Map<RtcConnection, Dial>()
-  private readonly offers = new Set<RtcConnection>()
-  private readonly waiting = new WaitingRoom<RtcConnection>({
+  /** The sessions with each endpoint, oldest first. */
+  private readonly sessions = new Map<string, ReadonlyArray<RtcSession>>()
+  /** The sessions that are being negotiated: outgoing and incoming. */
+  private readonly dials = new Map<RtcSession, Dial>()
+  private readonly offers = new Set<RtcSession>()
+  private readonly waiting = new WaitingRoom<RtcSession>({
     each: offerLimits.each,
     strangers: offerLimits.all,
     here: 0
@@ -75,19 +91,31 @@ class RtcEndpoint implements ConnectionOwner {
   private readonly rate: TokenBucket
   private readonly redials = new SourceBuckets(dialLimits.perSecond, dialLimits.burst)
   private dialled = 0
+  private checkedAtMs = -Infinity
 
   constructor(
     readonly driver: RtcDriver,
     readonly meeting: MeetingService,
-    readonly after: ConnectionOwner["after"],
+    readonly after: SessionOwner["after"],
+    readonly nowMs: () => number,
+    readonly randomBytes: (length: number) => Uint8Array,
     private readonly context: Context
   ) {
-    this.rate = new TokenBucket(offerLimits.perSecond, offerLimits.burst, context.nowMs())
+    this.rate = new TokenBucket(offerLimits.perSecond, offerLimits.burst, nowMs())
+    this.keyPair = keyPairOf(randomBytes(keyBytes))
+    this.detours = new Detours({
+      meeting,
+      nowMs,
+      remotes: () => this.sessions.keys(),
+      directTo: (endpoint) => this.sessions.get(endpoint)?.findLast(({ direct }) => direct !== undefined)?.direct,
+      deliver: this.deliver
+    })
   }
 
+  readonly isHeard = ({ hasLeft, heardAtMs }: Remote): boolean => !hasLeft && this.nowMs() - heardAtMs < heardMs
+
   progress(): Progress {
-    const nowMs = this.context.nowMs()
-    const heard = this.remotes.values().filter(({ hasLeft, heardAtMs }) => !hasLeft && nowMs - heardAtMs < heardMs)
+    const heard = this.remotes.values().filter(this.isHeard)
     return {
       relays: this.meeting.relays(),
       heard: heard.length,
@@ -104,46 +132,71 @@ class RtcEndpoint implements ConnectionOwner {
       ? "the peer is already dialling this node"
       : this.dials.size >= membersMax
       ? "too many connections are being negotiated"
-      : this.redials.take(to, 1, this.context.nowMs())
+      : this.redials.take(to, 1, this.nowMs())
       ? null
       : "dialled too often"
     if (refusal !== null) return this.after(0, () => failed(refusal))
-    const connection = this.begin("offer", to, ++this.dialled)
-    this.dials.set(connection, { connected, failed })
+    const session = this.begin("offer", to, ++this.dialled)
+    this.dials.set(session, { connected, failed })
     this.context.changed()
-    return () => this.dials.has(connection) ? this.cancel(connection) : undefined
+    return () => this.dials.has(session) ? this.cancel(session) : undefined
   }
 
   onMessage(from: string, body: MeetingBody): void {
-    const remote = Object.assign(this.remotes.get(from), { heardAtMs: this.context.nowMs(), hasLeft: false })
+    const remote = Object.assign(this.remotes.get(from), { heardAtMs: this.nowMs(), hasLeft: false })
     if (body._tag === "signal") this.onSignal(from, remote, body)
+    // A peer announces itself as soon as it is back at a relay.
+    else for (const session of this.sessions.get(from) ?? []) if (session.isCutOff) session.connections.repeatOffer()
     this.context.changed()
   }
 
-  repeatOffers(): void {
-    for (const connection of this.dials.keys()) connection.signalSoon()
+  /** Hands a packet from a detour to the session that can decrypt it. */
+  readonly deliver = (from: string, through: string, sealed: Uint8Array): void =>
+    void this.sessions.get(from)?.findLast((session) => session.receiveSealed(through, sealed))
+
+  /** A relay has connected, possibly because this node is on another network now. */
+  onRelayBack(): void {
+    for (const session of this.all()) {
+      if (session.isHealing) session.connections.moved(this.nowMs())
+      else session.connections.repeatOffer()
+    }
+  }
+
+  review(): void {
+    const all = this.all()
+    for (const session of all) session.review()
+    if (this.nowMs() - this.checkedAtMs < checkEveryMs || !all.some(({ isCutOff }) => isCutOff)) return
+    this.checkedAtMs = this.nowMs()
+    this.meeting.check?.()
   }
 
   cancelAll(): void {
-    for (const connection of this.connections.values()) this.cancel(connection)
+    for (const session of this.all()) this.cancel(session)
   }
 
-  opened(connection: RtcConnection, stream: RtcStream): void {
-    const take = this.settle(connection)?.connected ?? this.accept
-    this.remotes.get(connection.remote).hasFailed = false
-    this.unfinished.set(connection, Effect.unsafeMakeLatch(false))
+  readonly mayAnswer = (): boolean => this.rate.take(1, this.nowMs())
+
+  readonly iceError = ({ code, detail, url }: IceError): void => {
+    if (this.iceErrors.size < iceErrorsMax || this.iceErrors.has(url)) this.iceErrors.set(url, { url, code, detail })
+  }
+
+  opened(session: RtcSession, stream: RtcStream): void {
+    const take = this.settle(session)?.connected ?? this.accept
+    this.remotes.get(session.remote).hasFailed = false
+    this.unfinished.set(session, Effect.unsafeMakeLatch(false))
+    this.sessionOf.set(stream, session)
     this.context.changed()
     if (take === null) stream.destroy()
     else take(stream)
   }
 
-  failed(connection: RtcConnection, detail: string): void {
-    const isWanted = this.dials.has(connection) || this.offers.has(connection)
-    const dial = this.settle(connection)
-    const remote = this.remotes.get(connection.remote)
+  failed(session: RtcSession, detail: string): void {
+    const isWanted = this.dials.has(session) || this.offers.has(session)
+    const dial = this.settle(session)
+    const remote = this.remotes.get(session.remote)
     // A peer that has not been heard during the attempt is gone, rather than unreachable.
-    const isPresent = this.context.nowMs() - remote.heardAtMs < negotiateMs
-    if (isWanted && isPresent && !this.meeting.isNeighbour(connection.remote)) {
+    const isPresent = this.nowMs() - remote.heardAtMs < negotiateMs
+    if (isWanted && isPresent && !this.meeting.isNeighbour(session.remote)) {
       if (!remote.hasFailed) this.context.warn(unreachable(detail))
       remote.hasFailed = true
     }
@@ -151,63 +204,71 @@ class RtcEndpoint implements ConnectionOwner {
     dial?.failed(detail)
   }
 
-  leaving({ remote }: RtcConnection): void {
+  leaving({ remote }: RtcSession): void {
     this.remotes.get(remote).hasLeft = true
+    // The sessions that it forwarded for must move before the election starts.
+    this.after(0, () => this.review())
     this.context.changed()
   }
 
-  finished(connection: RtcConnection): void {
-    this.unfinished.get(connection)?.unsafeOpen()
-    this.unfinished.delete(connection)
+  finished(session: RtcSession): void {
+    this.unfinished.get(session)?.unsafeOpen()
+    this.unfinished.delete(session)
   }
 
-  closed({ number, remote, role }: RtcConnection): void {
-    this.connections.delete(keyOf(role, remote, number))
+  closed(session: RtcSession): void {
+    const others = this.sessions.get(session.remote)!.filter((one) => one !== session)
+    if (others.length === 0) this.sessions.delete(session.remote)
+    else this.sessions.set(session.remote, others)
+  }
+
+  private all(): ReadonlyArray<RtcSession> {
+    return Array.from(this.sessions.values()).flat()
   }
 
   private onSignal(from: string, remote: Remote, signal: Signal): void {
-    const known = this.connections.get(keyOf(signal.role === "offer" ? "answer" : "offer", from, signal.connection))
-    if (known !== undefined) return known.onSignal(signal)
-    if (this.accept === null || signal.role !== "offer" || signal.connection <= remote.offered) return
-    if (!this.rate.take(1, this.context.nowMs())) return
-    remote.offered = signal.connection
-    const connection = this.begin("answer", from, signal.connection)
-    this.offers.add(connection)
-    connection.onSignal(signal)
-    const oldest = this.waiting.enter(connection, { name: from, isHere: false })
+    const number = signal.session?.number ?? signal.connection
+    const known = this.sessions.get(from)?.find((one) => one.role !== signal.role && one.number === number)
+    if (known !== undefined) return known.connections.onSignal(signal)
+    if (this.accept === null || signal.role !== "offer" || signal.connection !== number) return
+    if (number <= remote.offered || !this.mayAnswer()) return
+    remote.offered = number
+    const session = this.begin("answer", from, number)
+    this.offers.add(session)
+    session.connections.onSignal(signal)
+    const oldest = this.waiting.enter(session, { name: from, isHere: false })
     if (oldest !== null) this.cancel(oldest)
   }
 
-  private begin(role: RtcRole, remote: string, number: number): RtcConnection {
-    const connection = new RtcConnection(this, role, remote, number)
-    this.connections.set(keyOf(role, remote, number), connection)
-    return connection
+  private begin(role: RtcRole, remote: string, number: number): RtcSession {
+    const session = new RtcSession(this, role, remote, number, this.remotes.get(remote))
+    this.sessions.set(remote, [...this.sessions.get(remote) ?? [], session])
+    return session
   }
 
   /** Ends a negotiation, and returns its dial if it has one. */
-  private settle(connection: RtcConnection): Dial | undefined {
-    const dial = this.dials.get(connection)
-    this.dials.delete(connection)
-    this.offers.delete(connection)
-    this.waiting.leave(connection, { name: connection.remote, isHere: false })
+  private settle(session: RtcSession): Dial | undefined {
+    const dial = this.dials.get(session)
+    this.dials.delete(session)
+    this.offers.delete(session)
+    this.waiting.leave(session, { name: session.remote, isHere: false })
     return dial
   }
 
-  /** Closes a connection without blaming the peer. */
-  private cancel(connection: RtcConnection): void {
-    this.settle(connection)
-    connection.close("cancelled")
+  /** Closes a session without blaming the peer. */
+  private cancel(session: RtcSession): void {
+    this.settle(session)
+    session.close("cancelled")
   }
 }
 
-/** Creates an endpoint, whose connections close with the scope. */
-export const make = Effect.fnUntraced(function*(driver: RtcDriver, onProgress?: (progress: Progress) => void) {
+/** Creates an endpoint, whose sessions close with the scope. `changed` is called when its progress may have changed. */
+export const make = Effect.fnUntraced(function*(driver: RtcDriver, changed: () => void = () => {}) {
   const meeting = yield* Meeting
   const clock = yield* Effect.clock
   const run = yield* runner("WebRTC connections")
-  let reported = ""
 
-  const after: ConnectionOwner["after"] = (delayMs, act) => {
+  const after: SessionOwner["after"] = (delayMs, act) => {
     let isCancelled = false
     const timer = run(Effect.delay(Effect.sync(() => isCancelled || act()), delayMs))
     return () => {
@@ -215,26 +276,21 @@ export const make = Effect.fnUntraced(function*(driver: RtcDriver, onProgress?: 
       timer.unsafeInterruptAsFork(FiberId.none)
     }
   }
-  const changed = (): void => {
-    if (onProgress === undefined) return
-    const progress = endpoint.progress()
-    const text = JSON.stringify(progress)
-    if (text !== reported) onProgress(progress)
-    reported = text
-  }
-  const endpoint: RtcEndpoint = new RtcEndpoint(driver, meeting, after, {
-    nowMs: () => Number(clock.unsafeCurrentTimeNanos()) / 1e6,
+  const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const endpoint = new RtcEndpoint(driver, meeting, after, nowMs, yield* SecureRandom, {
     warn: (message) => void run(Effect.logWarning(message)),
     changed
   })
   meeting.listen({
     message: (from, body) => endpoint.onMessage(from, body),
+    frame: endpoint.deliver,
+    framesReady: () => endpoint.review(),
     relay: (_status, isBack) => {
-      if (isBack) endpoint.repeatOffers()
+      if (isBack) endpoint.onRelayBack()
       changed()
     }
   })
-  if (onProgress !== undefined) run(Effect.forever(Effect.zipRight(Effect.sync(changed), Effect.sleep(1_000))))
+  run(Effect.forever(Effect.delay(Effect.sync(() => endpoint.review()), reviewEveryMs)))
 
   yield* Effect.addFinalizer(() =>
     Effect.gen(function*() {
@@ -245,6 +301,7 @@ export const make = Effect.fnUntraced(function*(driver: RtcDriver, onProgress?: 
     })
   )
   return {
+    endpoint,
     dial: endpoint.dial,
     listen: (take: (stream: RtcStream) => void): void => {
       endpoint.accept = take

@@ -7,6 +7,7 @@ import type { AnyGame } from "../../games/Game.ts"
 import { withHeadTags } from "../../layers/screens/AppFiles.ts"
 import * as PageFiles from "../../layers/screens/PageFiles.ts"
 import { shapesViews } from "../../layers/screens/RulesFiles.ts"
+import type { Servers } from "../../webrtc/Driver.ts"
 import * as NodeFolder from "./NodeFolder.ts"
 import * as ProjectVite from "./ProjectVite.ts"
 
@@ -17,8 +18,7 @@ export interface Plan {
   readonly scene: string | undefined
   readonly app: string | undefined
   readonly out: string
-  readonly relays: ReadonlyArray<string>
-  readonly iceServers: ReadonlyArray<{ readonly urls: string }>
+  readonly servers: Servers
 }
 
 const settingsName = "hostless.json"
@@ -108,7 +108,7 @@ const markPages = (site: string, folder: string): ReadonlyArray<string> =>
 /** Returns warnings. A failed build leaves an earlier one as it was. */
 export const write = async (given: Plan): Promise<ReadonlyArray<string>> => {
   const plan = { ...given, file: given.file && resolve(given.file) }
-  const { game, iceServers, out, relays } = plan
+  const { game, out, servers } = plan
   checkOut(plan)
   const node = await NodeFolder.make(game, plan.file, builtFolder("tab", "exports.json"))
   const site = Fs.mkdtempSync(join(tmpdir(), "hostless-site-"))
@@ -117,7 +117,7 @@ export const write = async (given: Plan): Promise<ReadonlyArray<string>> => {
     const warnings = markPages(site, node.name)
     Fs.mkdirSync(join(site, node.name))
     for (const [name, text] of node.files) Fs.writeFileSync(join(site, node.name, name), text)
-    Fs.writeFileSync(join(site, settingsName), `${JSON.stringify({ game: game.name, relays, iceServers }, null, 2)}\n`)
+    Fs.writeFileSync(join(site, settingsName), `${JSON.stringify({ game: game.name, ...servers }, null, 2)}\n`)
 
     Fs.mkdirSync(out, { recursive: true })
     const names = Fs.readdirSync(site)

@@ -1,17 +1,30 @@
 /** WebRTC and a meeting server in memory, and the wiring that runs the link suite over any drivers. */
 import { Effect, Layer, Queue, type Scope } from "effect"
 import * as BeatChannelNone from "../../../src/layers/health/BeatChannelNone.ts"
+import * as NodeIdentityFixed from "../../../src/layers/identity/NodeIdentityFixed.ts"
+import * as MessageQueuesBounded from "../../../src/layers/queues/MessageQueuesBounded.ts"
+import * as DiscoveryMeeting from "../../../src/layers/webrtc/DiscoveryMeeting.ts"
 import * as Endpoints from "../../../src/layers/webrtc/Endpoints.ts"
 import * as MeetingOver from "../../../src/layers/webrtc/MeetingOver.ts"
 import * as PeerLinksWebRtc from "../../../src/layers/webrtc/PeerLinksWebRtc.ts"
 import * as RtcEndpoint from "../../../src/layers/webrtc/RtcEndpoint.ts"
 import type { RtcStream } from "../../../src/layers/webrtc/RtcStream.ts"
 import * as Invitation from "../../../src/protocol/Invitation.ts"
+import { Application } from "../../../src/services/Application.ts"
 import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
 import { Meeting } from "../../../src/services/Meeting.ts"
-import { RawConnection, type Wiring } from "../../../src/testing/LinkNodes.ts"
+import { MessageQueues } from "../../../src/services/MessageQueues.ts"
+import { PeerLinks } from "../../../src/services/PeerLinks.ts"
+import { idOf, RawConnection, type Wiring } from "../../../src/testing/LinkNodes.ts"
 import type { Drivers } from "../../../src/webrtc/Bridge.ts"
-import type { MeetingDriver, MeetingEvent, RtcCommand, RtcDriver, RtcEvent } from "../../../src/webrtc/Driver.ts"
+import type {
+  MeetingDriver,
+  MeetingEvent,
+  Progress,
+  RtcCommand,
+  RtcDriver,
+  RtcEvent
+} from "../../../src/webrtc/Driver.ts"
 
 export const invitation = Invitation.create((length) => new Uint8Array(length).fill(7))
 
@@ -64,7 +77,7 @@ export const inMemory = Effect.gen(function*() {
       } else if (command._tag === "close") {
         end.isClosed = true
         deliver(end.peer, { _tag: "closed", detail: "the data channel closed" })
-      } else deliver(end.peer, command)
+      } else if (command._tag !== "will") deliver(end.peer, command)
     }
   }
   const meeting: MeetingDriver = (topic, emit) => {
@@ -73,6 +86,7 @@ export const inMemory = Effect.gen(function*() {
     later(() => emit({ _tag: "relay", status: { url: "ws://memory", state: "connected", detail: null } }))
     return (command) => {
       if (command._tag === "close") return void members.delete(member)
+      if (command._tag !== "publish") return
       network.published.push(command.bytes)
       if (!network.forwards()) return
       for (const other of members) {
@@ -92,6 +106,33 @@ export const bare = Effect.fnUntraced(function*({ meeting, rtc }: Drivers) {
   const context = yield* Layer.build(meetingOf(meeting))
   const service = yield* Effect.provide(Meeting, context)
   return { meeting: service, ...yield* Effect.provide(RtcEndpoint.make(rtc), context) }
+})
+
+/** A node with links, which stays until the scope closes. */
+export const node = Effect.fnUntraced(function*({ meeting, rtc }: Drivers, n: number, version: number = 1) {
+  const progress: Array<Progress> = []
+  const context = yield* PeerLinksWebRtc.layer({
+    driver: rtc,
+    onProgress: ({ routes: _, ...next }) => progress.push(next)
+  }).pipe(
+    Layer.provide(DiscoveryMeeting.layer),
+    Layer.provideMerge(Layer.mergeAll(
+      meetingOf(meeting),
+      BeatChannelNone.layer,
+      MessageQueuesBounded.layer,
+      NodeIdentityFixed.layer({ peerId: idOf(n), name: `player-${n}` }),
+      ClusterConfig.layer({ cluster: "birthday" }),
+      Application.layer({ name: "hopscotch", version })
+    )),
+    Layer.build
+  )
+  const links = yield* Effect.provide(PeerLinks, context)
+  return {
+    links,
+    queues: yield* Effect.provide(MessageQueues, context),
+    progress,
+    linked: Effect.map(links.peers, ({ length }) => length)
+  }
 })
 
 export const streamTo = (drivers: Drivers, to: string): Effect.Effect<RtcStream, never, Scope.Scope> =>

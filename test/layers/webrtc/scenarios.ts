@@ -1,29 +1,22 @@
 /** Signalling and negotiation over drivers in memory, in virtual time. */
-import { Cause, Effect, Exit, Layer, Logger, LogLevel, type Scope } from "effect"
+import { Cause, Effect, Exit, Logger, LogLevel, type Scope } from "effect"
 import { AssertionError, strict as assert } from "node:assert"
-import * as BeatChannelNone from "../../../src/layers/health/BeatChannelNone.ts"
-import * as NodeIdentityFixed from "../../../src/layers/identity/NodeIdentityFixed.ts"
-import * as MessageQueuesBounded from "../../../src/layers/queues/MessageQueuesBounded.ts"
-import * as DiscoveryMeeting from "../../../src/layers/webrtc/DiscoveryMeeting.ts"
 import * as MeetingOver from "../../../src/layers/webrtc/MeetingOver.ts"
-import * as PeerLinksWebRtc from "../../../src/layers/webrtc/PeerLinksWebRtc.ts"
 import { negotiateMs } from "../../../src/layers/webrtc/RtcConnection.ts"
 import { dialLimits, offerLimits } from "../../../src/layers/webrtc/RtcEndpoint.ts"
 import * as Invitation from "../../../src/protocol/Invitation.ts"
 import type { MeetingBody } from "../../../src/protocol/Meeting.ts"
-import { Application } from "../../../src/services/Application.ts"
 import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
-import { PeerLinks } from "../../../src/services/PeerLinks.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import { idOf } from "../../../src/testing/LinkNodes.ts"
-import type { Progress } from "../../../src/webrtc/Driver.ts"
-import { bare, inMemory, invitation, meetingOf } from "./network.ts"
+import * as Ladder from "./ladder.ts"
+import { bare, inMemory, invitation, node } from "./network.ts"
 
 type Network = Effect.Effect.Success<typeof inMemory>
 
 type Body = (network: Network) => Effect.Effect<void, unknown, Scope.Scope>
 
-export const scenarios = new Map<string, Body>()
+export const scenarios = new Map<string, Body>(Ladder.scenarios)
 
 /** Runs a scenario, and returns its failed assertion or null. */
 export const play = (name: string): string | null => {
@@ -34,24 +27,6 @@ export const play = (name: string): string | null => {
   if (error instanceof AssertionError) return `${name}: ${error.message}`
   throw error
 }
-
-const node = Effect.fnUntraced(function*({ meeting, rtc }: Network, n: number, version: number = 1) {
-  const progress: Array<Progress> = []
-  const context = yield* PeerLinksWebRtc.layer({ driver: rtc, onProgress: (next) => progress.push(next) }).pipe(
-    Layer.provide(DiscoveryMeeting.layer),
-    Layer.provide(Layer.mergeAll(
-      meetingOf(meeting),
-      BeatChannelNone.layer,
-      MessageQueuesBounded.layer,
-      NodeIdentityFixed.layer({ peerId: idOf(n), name: `player-${n}` }),
-      ClusterConfig.layer({ cluster: "birthday" }),
-      Application.layer({ name: "hopscotch", version })
-    )),
-    Layer.build
-  )
-  const links = yield* Effect.provide(PeerLinks, context)
-  return { links, progress, linked: Effect.map(links.peers, ({ length }) => length) }
-})
 
 const listener = Effect.fnUntraced(function*(network: Network) {
   const { meeting } = yield* bare(network)
@@ -134,10 +109,11 @@ scenarios.set(
     network.connects = false
     yield* a.links.disconnect(idOf(2), "abandoned")
     yield* Effect.sleep(30_000)
-    assert.strictEqual(yield* b.linked, 1)
+    const routes = Effect.map(b.links.routes!, (status) => status!.peers.map(({ route }) => route).sort())
+    assert.deepStrictEqual(yield* routes, ["direct", "player"])
     network.connects = true
     yield* Effect.sleep(negotiateMs + 3_000)
-    assert.deepStrictEqual([yield* a.linked, yield* b.linked], [2, 2])
+    assert.deepStrictEqual([yield* a.linked, yield* routes], [2, ["direct", "direct"]])
     assert.strictEqual(network.open(), 6)
   })
 )

@@ -1,0 +1,147 @@
+/**
+ * Chooses the path on which a node sends to one peer: the best one whose pings are answered. Times are monotonic, in
+ * milliseconds.
+ *
+ * Declaring a path dead takes longer than a peer waits for a heartbeat. So as soon as the chosen path falls quiet,
+ * everything is also sent on the others, and the receiver drops the copies.
+ */
+import type { Route } from "../../protocol/Routes.ts"
+
+const ranks: { readonly [route in Route]: number } = { direct: 0, player: 1, turn: 2, meet: 3 }
+
+/** A path is quiet after two missed heartbeats. */
+export const quietMs = 125
+/** The intervals between pings: normally, on a chosen path that is in doubt, and while looking for another. */
+const pingMs = { usual: 1_000, doubt: 100, search: 250 }
+/** A search slows down to the usual interval after this long. */
+const searchMs = 10_000
+/** A path is down when pings go unanswered for two round trips plus this; or plus `oneWayMs` if it still delivers. */
+const patienceMs = 400
+const oneWayMs = 2_000
+/** The number of paths through other players that are kept ready, and that are tried at a time. */
+const players = { ready: 2, tried: 3 }
+/** The following side moves to the path that its peer uses, once its own has carried nothing for this long. */
+const followMs = 500
+
+export class Path {
+  isUp = false
+  /** The smoothed round trip; null until a ping is answered. */
+  rttMs: number | null = null
+  /** When any packet last arrived, and when one that is not a ping or its answer did. */
+  heardAt = -Infinity
+  carriedAt = -Infinity
+  pingedAt = -Infinity
+  /** When the oldest unanswered ping was sent. */
+  waitingSince: number | null = null
+
+  constructor(public route: Route) {}
+
+  /** Records the answer to the ping that was sent at `sentAt`. */
+  answered(sentAt: number, now: number): void {
+    const sample = now - sentAt
+    // The answer was held up by an outage, or is a replay.
+    if (sample < 0 || sample > oneWayMs) return
+    this.rttMs = this.rttMs === null || !this.isUp ? sample : this.rttMs + (sample - this.rttMs) / 4
+    this.isUp = true
+    this.waitingSince = null
+  }
+
+  /** Whether an answer is later than two round trips plus `marginMs`. */
+  isOverdue(marginMs: number, now: number): boolean {
+    return this.waitingSince !== null && now - this.waitingSince > 2 * (this.rttMs ?? patienceMs) + marginMs
+  }
+}
+
+export class Ladder<P extends Path> {
+  readonly paths = new Set<P>()
+  /** Null while no path is up. */
+  chosen: P | null = null
+  /** When a path was last chosen or kept. */
+  connectedAt: number
+  /** When the chosen path was last in doubt or missing, after the first one came up. */
+  troubledAt = -Infinity
+  private heartbeatAt = -Infinity
+  private quietAt = -Infinity
+
+  /** Among equally good paths one side decides and the other `follows`, so that both use the same. */
+  constructor(private readonly follows: boolean, now: number) {
+    this.connectedAt = now
+  }
+
+  /** Whether the peer is reached directly and heard, so that no other path is needed. */
+  isSettled(now: number): boolean {
+    return this.chosen?.route === "direct" && !this.isInDoubt(now)
+  }
+
+  /** Call before sending a heartbeat. Frequent heartbeats are mutual, so silence then means trouble. */
+  beat(now: number): void {
+    const isFrequent = now - this.heartbeatAt < quietMs
+    this.heartbeatAt = now
+    if (isFrequent && this.chosen !== null && now - this.chosen.heardAt > quietMs) this.quietAt = now
+  }
+
+  /** The paths on which to send now. */
+  targets(now: number): ReadonlyArray<P> {
+    if (!this.isInDoubt(now)) return [this.chosen!]
+    return Array.from(this.paths).filter(({ isUp, route }) => isUp || route !== "player")
+  }
+
+  /** Takes overdue paths down, and chooses among the rest. */
+  choose(now: number): void {
+    const before = this.chosen
+    let best: P | null = null
+    for (const path of this.paths) {
+      if (path.isOverdue(now - path.heardAt < patienceMs ? oneWayMs : patienceMs, now)) path.isUp = false
+      if (path.isUp && (best === null || this.isBetter(path, best, now))) best = path
+    }
+    if (before !== null && (!before.isUp || !this.paths.has(before) || before.isOverdue(quietMs, now))) {
+      this.troubledAt = now
+    }
+    if (best !== null) this.connectedAt = now
+    else if (this.troubledAt > -Infinity) this.troubledAt = now
+    this.chosen = best
+  }
+
+  /** Returns the paths to ping now, and records the pings. */
+  pings(now: number): ReadonlyArray<P> {
+    const isInDoubt = this.isInDoubt(now)
+    const isSettled = this.isSettled(now)
+    const everyMs = isInDoubt && now - this.connectedAt < searchMs ? pingMs.search : pingMs.usual
+    const all = Array.from(this.paths)
+    const isUntried = ({ heardAt, isUp, route }: P): boolean =>
+      route === "player" && !isUp && now - heardAt > pingMs.usual
+    const due = all.filter((path) => {
+      if (path === this.chosen) {
+        return now - path.pingedAt >= (isInDoubt || path.isOverdue(0, now) ? pingMs.doubt : pingMs.usual)
+      }
+      // A direct pair must cost other players and the meeting server nothing.
+      if (isSettled && (path.route === "player" || path.route === "meet")) {
+        path.waitingSince = null
+        return path.isUp = false
+      }
+      return !isUntried(path) && now - path.pingedAt >= (path.isOverdue(0, now) && path.isUp ? pingMs.search : everyMs)
+    })
+    const untried = all.filter(isUntried).sort((a, b) => a.pingedAt < b.pingedAt ? -1 : 1)
+    const ready = all.filter(({ isUp, route }) => isUp && route === "player").length
+    if (!isSettled && ready < players.ready && untried.every(({ pingedAt }) => now - pingedAt >= everyMs)) {
+      due.push(...untried.slice(0, players.tried))
+    }
+    for (const path of due) {
+      path.pingedAt = now
+      path.waitingSince ??= now
+    }
+    return due
+  }
+
+  private isInDoubt(now: number): boolean {
+    const { chosen } = this
+    return chosen === null || this.quietAt > chosen.heardAt || chosen.isOverdue(quietMs, now)
+  }
+
+  private isBetter(path: P, other: P, now: number): boolean {
+    if (path.route !== other.route) return ranks[path.route] < ranks[other.route]
+    if (this.follows && Math.abs(path.carriedAt - other.carriedAt) > followMs) return path.carriedAt > other.carriedAt
+    if (path.isOverdue(quietMs, now) !== other.isOverdue(quietMs, now)) return other.isOverdue(quietMs, now)
+    return path === this.chosen || (other !== this.chosen && (path.rttMs ?? Infinity) < (other.rttMs ?? Infinity))
+  }
+}

@@ -1,0 +1,136 @@
+/**
+ * A reliable channel and a lossy one to one peer, over whichever path works best. Paths may be added and removed at any
+ * time, and no message is lost, repeated or reordered. Times are monotonic, in milliseconds.
+ */
+import type { Route } from "../../protocol/Routes.ts"
+import { Ladder, Path } from "./Ladder.ts"
+import { encode, type Packet, PacketKind } from "./Packets.ts"
+import { Sequence } from "./Sequence.ts"
+
+/** The unacknowledged bytes on a path through another player or a server, which have little room to queue them. */
+const sharedWindowBytes = 128 * 1024
+/** Such a path may drop the last message, which leaves no gap. So it resends after this long without progress. */
+const resendMs = 1_500
+/** The minimum interval between two reports of a gap, beyond the round trip. */
+const gapEveryMs = 200
+
+const nothing = new Uint8Array(0)
+
+export class Carrier extends Path {
+  /** The number of the last message that was sent on it. */
+  sent = 0
+  gapAt = -Infinity
+  /** Whether this side, and the peer, see a TURN server on the path. Either may be unaware of the other's. */
+  readonly relayed = { here: false, there: false }
+
+  /** `through` is the endpoint of the player or the URL of the server; null for a peer connection. */
+  constructor(
+    route: Route,
+    readonly through: string | null,
+    readonly send: (bytes: Uint8Array, isReliable: boolean) => void
+  ) {
+    super(route)
+  }
+
+  setRelayed(side: "here" | "there", isRelayed: boolean): void {
+    this.relayed[side] = isRelayed
+    if (this.through === null) this.route = this.relayed.here || this.relayed.there ? "turn" : "direct"
+  }
+}
+
+export interface Receiver {
+  readonly message: (bytes: Uint8Array) => void
+  readonly hint: (bytes: Uint8Array) => void
+}
+
+export class Multipath {
+  readonly ladder: Ladder<Carrier>
+  private readonly sequence = new Sequence()
+  private progressAt = 0
+
+  constructor(private readonly receiver: Receiver, follows: boolean, now: number) {
+    this.ladder = new Ladder(follows, now)
+  }
+
+  get keptBytes(): number {
+    return this.sequence.keptBytes
+  }
+
+  send(bytes: Uint8Array, now: number): void {
+    if (this.keptBytes === 0) this.progressAt = now
+    this.sequence.add(bytes)
+    this.flush(now)
+  }
+
+  post(bytes: Uint8Array, now: number): void {
+    for (const path of this.ladder.targets(now)) this.put(path, PacketKind.hint, 0, bytes)
+    this.flush(now)
+  }
+
+  receive(path: Carrier, { kind, number, payload, received }: Packet, now: number): void {
+    path.heardAt = now
+    const isProgress = this.sequence.acknowledge(received)
+    if (isProgress) this.progressAt = now
+    switch (kind) {
+      case PacketKind.message:
+        path.carriedAt = now
+        this.onMessage(path, number, payload, now)
+        break
+      case PacketKind.hint:
+        path.carriedAt = now
+        this.receiver.hint(payload)
+        break
+      case PacketKind.ping:
+        path.setRelayed("there", payload[0] === 1)
+        this.put(path, PacketKind.pong, number, nothing)
+        // The peer has found a path, which this side need not search for.
+        if (!path.isUp && this.ladder.chosen === null && now - path.pingedAt > gapEveryMs / 4) this.ping(path, now)
+        break
+      case PacketKind.pong:
+        path.answered(now - ((Math.floor(now) - number) | 0), now)
+        if (path !== this.ladder.chosen) this.ladder.choose(now)
+        return this.flush(now)
+      case PacketKind.gap:
+        path.sent = 0
+        return this.flush(now)
+    }
+    if (isProgress) this.flush(now)
+  }
+
+  /** Call about ten times a second, and whenever the paths have changed. */
+  review(now: number): void {
+    this.ladder.choose(now)
+    for (const path of this.ladder.pings(now)) this.ping(path, now)
+    if (this.keptBytes > 0 && now - this.progressAt > resendMs + 2 * (this.ladder.chosen?.rttMs ?? 0)) {
+      this.progressAt = now
+      for (const path of this.ladder.paths) if (path.through !== null && path.heardAt > now - resendMs) path.sent = 0
+    }
+    this.flush(now)
+  }
+
+  ping(path: Carrier, now: number): void {
+    path.pingedAt = now
+    path.waitingSince ??= now
+    this.put(path, PacketKind.ping, Math.floor(now), Uint8Array.of(Number(path.relayed.here)))
+  }
+
+  private onMessage(path: Carrier, number: number, payload: Uint8Array, now: number): void {
+    const verdict = this.sequence.accept(number)
+    if (verdict === "next") return this.receiver.message(payload)
+    if (verdict === "copy" || now - path.gapAt < gapEveryMs + (path.rttMs ?? 0)) return
+    path.gapAt = now
+    this.put(path, PacketKind.gap, 0, nothing)
+  }
+
+  private flush(now: number): void {
+    if (this.keptBytes === 0) return
+    for (const path of this.ladder.targets(now)) {
+      const windowBytes = path.through === null ? Infinity : sharedWindowBytes
+      this.sequence.flush(path, windowBytes, (number, bytes) => this.put(path, PacketKind.message, number, bytes))
+    }
+  }
+
+  private put(path: Carrier, kind: PacketKind, number: number, payload: Uint8Array): void {
+    path.send(encode({ kind, number, received: this.sequence.received, payload }), kind === PacketKind.message)
+  }
+}

@@ -1,0 +1,75 @@
+/** Builds a node's `RoutesStatus` from its links, its sessions and the announcements at the meeting. */
+import type { Announcement } from "../../protocol/Discovery.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
+import { membersMax } from "../../protocol/Reign.ts"
+import type { PeerRoute, RoutesStatus } from "../../protocol/Routes.ts"
+import { carriersOf, type Peer } from "../../services/PeerLinks.ts"
+import * as Endpoints from "./Endpoints.ts"
+import type { RtcEndpoint } from "./RtcEndpoint.ts"
+import type { RtcSession } from "./RtcSession.ts"
+
+/** A link, with its session if it runs over one. */
+export interface Linked {
+  readonly peer: Peer
+  readonly session: RtcSession | undefined
+}
+
+export class RouteTable {
+  private readonly announced = new Map<PeerId, { readonly name: string; readonly endpoint: string }>()
+  /** Since when each listed peer has had no route. */
+  private waiting = new Map<PeerId, number>()
+
+  constructor(private readonly endpoint: RtcEndpoint, private readonly links: () => ReadonlyArray<Linked>) {}
+
+  hear(announcement: Announcement): void {
+    const { kind, name, peerId } = announcement
+    this.announced.delete(peerId)
+    if (kind !== "bye") this.announced.set(peerId, { name, endpoint: Endpoints.of(announcement) })
+    if (this.announced.size > 2 * membersMax) this.announced.delete(this.announced.keys().next().value!)
+  }
+
+  status(): RoutesStatus {
+    const { iceErrors, meeting } = this.endpoint
+    const { credentials = null, iceUrls = [], isRelayOnly = false } = meeting.ice?.() ?? {}
+    return {
+      relays: meeting.relays().map((relay) => ({ ...relay, frames: meeting.frames?.quota(relay.url) ?? null })),
+      iceUrls,
+      iceErrors: Array.from(iceErrors.values()),
+      credentials,
+      isRelayOnly,
+      peers: this.peers()
+    }
+  }
+
+  private peers(): ReadonlyArray<PeerRoute> {
+    const { isHeard, nowMs, remotes } = this.endpoint
+    const links = new Map(this.links().map((link) => [link.peer.peerId, link]))
+    const idOf = (endpoint: string | null | undefined): PeerId | null =>
+      Array.from(links.values()).find(({ session }) => session !== undefined && session.remote === endpoint)?.peer
+        .peerId
+        ?? null
+    const heard = Array.from(this.announced).filter(([, { endpoint }]) => isHeard(remotes.get(endpoint)))
+    const waited = this.waiting
+    this.waiting = new Map()
+    return Array.from(new Set([...links.keys(), ...heard.map(([peerId]) => peerId)]), (peerId): PeerRoute => {
+      const [link, announced] = [links.get(peerId), this.announced.get(peerId)]
+      const carrier = link && carriersOf(link.peer)[0]
+      const path = link?.session?.path
+      const route = link === undefined || path === null ? null : path?.route ?? (carrier ? "player" : "direct")
+      if (route === null) this.waiting.set(peerId, waited.get(peerId) ?? nowMs())
+      const findings = link?.session?.findings ?? (announced && remotes.get(announced.endpoint))
+      const rttMs = path?.rttMs ?? null
+      return {
+        peerId,
+        name: link?.peer.name ?? announced!.name,
+        route,
+        via: carrier ?? idOf(path?.through),
+        rttMs: rttMs === null ? null : Math.round(rttMs),
+        waitedMs: route === null ? Math.round(nowMs() - this.waiting.get(peerId)!) : 0,
+        local: Array.from(findings?.local ?? []),
+        remote: findings?.remote ? Array.from(findings.remote) : null,
+        failure: findings?.failure ?? null
+      }
+    })
+  }
+}

@@ -1,0 +1,146 @@
+/** Homes on an internet in memory: peer connections that take time and can be cut, and a meeting server with frames. */
+import { Effect } from "effect"
+import { FrameRelay } from "../../../src/core/routes/FrameRelay.ts"
+import { encodeBody } from "../../../src/protocol/Frame.ts"
+import { readToServer } from "../../../src/protocol/MeetFrames.ts"
+import type { Drivers } from "../../../src/webrtc/Bridge.ts"
+import { channelClosed, Kind, type MeetingEvent, type RtcEvent } from "../../../src/webrtc/Driver.ts"
+
+/** The one-way delay between any two machines. */
+export const delayMs = 20
+const url = "ws://meet"
+
+type Reach = "direct" | "turn" | null
+
+interface Home {
+  /** Counts the changes of address. Connections from an earlier address deliver nothing. */
+  address: number
+  isOffline: boolean
+  /** What the page sends when it closes. */
+  readonly wills: Map<string, () => void>
+}
+
+interface End {
+  readonly n: number
+  readonly address: number
+  readonly emit: (event: RtcEvent) => void
+  peer: End | null
+  reach: Reach
+  isClosed: boolean
+}
+
+export const make = Effect.fnUntraced(
+  function*(options: { readonly roomBytes?: number; readonly isMeet?: boolean } = {}) {
+    const { isMeet = true, roomBytes = 1e9 } = options
+    const clock = yield* Effect.clock
+    const nowMs = (): number => clock.unsafeCurrentTimeMillis()
+    const agenda: Array<{ readonly atMs: number; readonly act: () => void }> = []
+    const later = (act: () => void): void => void agenda.push({ atMs: nowMs() + delayMs, act })
+    const frames = new FrameRelay({ roomBytes, totalBytes: 1e12 })
+    yield* Effect.forkScoped(Effect.forever(Effect.delay(
+      Effect.sync(() => {
+        while (agenda[0] !== undefined && agenda[0].atMs <= nowMs()) agenda.shift()!.act()
+        frames.report(nowMs())
+      }),
+      delayMs / 2
+    )))
+
+    const homes: Array<Home> = []
+    const home = (n: number): Home => homes[n] ??= { address: 0, isOffline: false, wills: new Map() }
+    const isAt = ({ address, n }: { n: number; address: number }): boolean =>
+      !home(n).isOffline && home(n).address === address
+    const ends: Array<End> = []
+    const members = new Set<(event: MeetingEvent) => void>()
+    const internet = {
+      /** How two homes can connect. A connection that needs more than this delivers nothing. */
+      reach: (_a: number, _b: number): Reach => "direct",
+      /** Whether the meeting server passes a frame on. */
+      passes: (): boolean => true,
+      /** The frames that the meeting server has been sent. */
+      frames: [] as Array<Uint8Array>,
+      created: (): number => ends.length,
+      open: (): number => ends.filter(({ isClosed }) => !isClosed).length,
+      move: (n: number): void => void home(n).address++,
+      kill: (n: number): void => void (home(n).isOffline = true),
+      closePage: (n: number): void => {
+        home(n).wills.forEach((send) => send())
+        for (const end of ends) if (end.n === n) carry(end, { _tag: "message", bytes: Uint8Array.of(Kind.goodbye) })
+        internet.kill(n)
+      }
+    }
+    const reachOf = (a: End, b: End): Reach =>
+      isAt(a) && isAt(b) ? internet.reach(Math.min(a.n, b.n), Math.max(a.n, b.n)) : null
+    const deliver = (end: End, event: RtcEvent): void => later(() => end.isClosed || end.emit(event))
+    const carry = (end: End, event: RtcEvent): void => {
+      const reach = end.peer && end.reach && reachOf(end, end.peer)
+      if (reach === "direct" || (reach === "turn" && end.reach === "turn")) deliver(end.peer!, event)
+    }
+
+    const driversOf = (n: number): Drivers => ({
+      rtc: (role, emit) => {
+        const end: End = { n, address: home(n).address, emit, peer: null, reach: null, isClosed: false }
+        const sdp = String(ends.push(end) - 1)
+        const describe = (): void => {
+          deliver(end, { _tag: "description", sdp })
+          deliver(end, { _tag: "candidate", candidate: `candidate:${sdp} typ srflx` })
+        }
+        if (role === "offer") describe()
+        return (command) => {
+          if (command._tag === "description") {
+            end.peer = ends[Number(command.sdp)]!
+            if (role === "answer") describe()
+          } else if (command._tag === "candidate") {
+            const reach = role === "offer" ? reachOf(end, end.peer!) : null
+            for (const one of reach === null ? [] : [end, end.peer!]) {
+              one.reach = reach
+              // Only one side sees the TURN server.
+              deliver(one, { _tag: "route", isRelayed: reach === "turn" && one === end })
+              deliver(one, { _tag: "open" })
+            }
+          } else if (command._tag === "close") {
+            carry(end, { _tag: "closed", detail: channelClosed })
+            end.isClosed = true
+          } else if (command._tag !== "will") carry(end, command)
+          else leave(n, command, (bytes) => carry(end, { _tag: "message", bytes }))
+        }
+      },
+      meeting: (topic, emit) => {
+        const connect = () => {
+          const from = { n, address: home(n).address }
+          const hear = (event: MeetingEvent): void => later(() => isAt(from) && members.has(hear) && emit(event))
+          const session = frames.open({
+            address: String(n),
+            send: (message) => hear({ _tag: "frame", url, bytes: encodeBody(message, "msgpack") }),
+            disconnect: () => members.delete(hear)
+          }, nowMs())
+          members.add(hear)
+          for (const state of ["connecting", "connected"] as const) {
+            hear({ _tag: "relay", status: { url, state, detail: null } })
+          }
+          if (isMeet) session.welcome(topic, nowMs())
+          return { from, hear, session }
+        }
+        let socket = connect()
+        const sendFrame = (bytes: Uint8Array): void => {
+          const { from, session } = socket
+          internet.frames.push(bytes)
+          if (isAt(from) && internet.passes()) later(() => session.receive(() => readToServer(bytes), nowMs()))
+        }
+        return (command) => {
+          if (command._tag === "close") members.delete(socket.hear)
+          else if (command._tag === "frame") sendFrame(command.bytes)
+          else if (command._tag === "will") leave(n, command, sendFrame)
+          else if (command._tag === "check") socket = isAt(socket.from) ? socket : connect()
+          else if (isAt(socket.from)) later(() => members.forEach((hear) => hear({ ...command, _tag: "message" })))
+        }
+      }
+    })
+    const leave = (
+      n: number,
+      { bytes, name }: { name: string; bytes: Uint8Array | null },
+      send: (bytes: Uint8Array) => void
+    ): void => void (bytes === null ? home(n).wills.delete(name) : home(n).wills.set(name, () => send(bytes)))
+
+    return Object.assign(internet, { driversOf })
+  }
+)

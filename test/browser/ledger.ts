@@ -94,13 +94,16 @@ export const startPlayers = async (machine?: Namespace): Promise<
 export const longestGapMs = ({ seen }: Viewer, sinceMs: number): number =>
   seen.reduce((most, { atMs }, at) => atMs > sinceMs && at > 0 ? Math.max(most, atMs - seen[at - 1]!.atMs) : most, 0)
 
-/** A view acknowledges every input in it, so all views must belong to one history. */
-export const checkHistory = (players: ReadonlyArray<Viewer>): void => {
+/**
+ * A view acknowledges every input in it, so all views must belong to one history. `outages` counts the times that a
+ * player's network has failed.
+ */
+export const checkHistory = (players: ReadonlyArray<Viewer>, outages = 0): void => {
   const hashes = new Map<number, number>()
   for (const { seen, tab } of players) {
     assert.deepEqual(tab?.errors ?? [], [])
-    // Each page load may find its seat marked away.
-    const returns = new Set(seen.map(({ loadedAtMs }) => loadedAtMs)).size
+    // Each page load or outage may end with the seat marked away.
+    const returns = outages + new Set(seen.map(({ loadedAtMs }) => loadedAtMs)).size
     assert.ok((seen.at(-1)?.restated ?? 0) <= returns, "a held input was applied more often than its player returned")
     for (const [at, { count, hash, repeats, seat, tick }] of seen.entries()) {
       const before = seen[at - 1] ?? seen[0]!

@@ -28,6 +28,12 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^(alarm|role):/
   },
   {
+    lacks: "the time for retransmissions on a stalled stream",
+    edits: [edit("core/health/Stalled.ts", "retransmitMs + resentTrips * entry.slackMs", "0")],
+    scenario: "keeps a link whose stream stalls for 4 s while heartbeats arrive",
+    caughtBy: /^role:/
+  },
+  {
     lacks: "a follower's wait when it is cut off",
     edits: [edit("core/bully/Draft.ts", "this.moment.isCutOff === true", "false")],
     scenario: "undoes nothing when a follower is offline for 3 s",
@@ -48,6 +54,12 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "the condition that peers fell silent together",
     edits: [edit("core/health/CutOff.ts", "last - before < togetherMs", "true")],
+    scenario: "plays alone at once if the peers died one after the other",
+    caughtBy: /^stands:/
+  },
+  {
+    lacks: "the last survivor's memory of its silent host",
+    edits: [edit("layers/ticking/GameServerSequencing.ts", "isAlone ? lastHost :", "isAlone ? self :")],
     scenario: "plays alone at once if the peers died one after the other",
     caughtBy: /^stands:/
   },

@@ -121,11 +121,20 @@ export const scenarios = {
         ? null
         : `epochs: ${reigns.map((reign) => reign.epoch).join(", ")} after ${epoch}`
     }),
+  "keeps a link whose stream stalls for 4 s while heartbeats arrive": () =>
+    Effect.gen(function*() {
+      const cluster = yield* threePlayers
+      const { standings } = cluster.node(1)
+      const before = standings.length
+      cluster.lan.network.stick(idOf(3), idOf(1), 4_000)
+      yield* advance(5_000)
+      return standings.length === before ? null : "role: a node changed its role during a stall"
+    }),
   "undoes nothing when a follower is offline for 3 s": () => offline(1),
   "undoes nothing when the host is offline for 3 s": () => offline(3),
   "lets a follower play alone 5 s after both peers died": () => survives(1, 0, 6_000),
   "lets the host play alone 5 s after both peers died": () => survives(3, 0, 5_500),
-  "plays alone at once if the peers died one after the other": () => survives(1, 2_000, 1_000),
+  "plays alone at once if the peers died one after the other": () => survives(1, 2_000, 700),
   "moves the host to a clearly closer node": () => expectHosts("31", central, { preempt: false }),
   "moves a Raft leader to a clearly closer node": () => expectHosts("31", central, {}, { election: "raft" }),
   "keeps the host for a small gain": () => expectHosts("3", { upMs: [20, 27.5, 27.5] }, { preempt: false }),

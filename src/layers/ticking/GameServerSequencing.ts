@@ -37,7 +37,12 @@ const atATime = 64
 /** Reacts to this node gaining, claiming or losing a reign. `stallEnd` is when its last stall ended. */
 const follow = (context: HostContext.HostContext, { step }: Syncing.Syncing, stallEnd: Effect.Effect<number>) => {
   const { buffers, config, nowMs, rooms, self } = context
+  let lastHost = self
   return Effect.fnUntraced(function*(standing: Standing) {
+    // A node without live peers becomes the host in one step, so only its previous standing names the silent host.
+    const isAlone = standing.role === "host" && standing.cause === "silence"
+    const before = isAlone ? lastHost : standing.reign?.host ?? self
+    lastHost = standing.reign?.host ?? self
     const reign = standing.role === "host" ? standing.reign : standing.claim
     if (reign === null) {
       // A host that is only checking with its peers keeps its state. It either resumes or learns of a newer reign.
@@ -46,13 +51,12 @@ const follow = (context: HostContext.HostContext, { step }: Syncing.Syncing, sta
       return
     }
     if (context.hosting === null || !equals(context.hosting.reign, reign)) {
-      const before = standing.reign?.host ?? self
       context.hosting = new Hosting({
         self,
         reign,
         cause: standing.cause,
         needsQuorum: config.quorum,
-        deposed: standing.role === "host" || before === self ? null : before,
+        deposed: before === self ? null : before,
         forgot: rooms.forgot(),
         knownStall: yield* stallEnd,
         sinceMs: nowMs()

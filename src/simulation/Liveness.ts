@@ -83,7 +83,7 @@ export class Liveness {
         ?? this.cluster.nodes().find((node) => node !== host?.node)
       if (host === undefined || forgetful === undefined) return
       const isOrdering = equals(stateOf(host.node)?.reign ?? null, host.standing!.reign)
-      if (isOrdering || !this.cluster.nodes().some((node) => node.forgot())) return
+      if (isOrdering || !(host.node.hadForgotten || this.cluster.nodes().some((node) => node.forgot()))) return
       this.cluster.crash(forgetful.slot, true)
       yield* pause
       if (host.node.recover()) this.oracles.recovered()

@@ -58,6 +58,8 @@ export class SimulatedNode extends SimulatedProcess {
   room: MainRoom | null = null
   /** Whether the node knows that it lost state which its previous process had. */
   forgot = (): boolean => false
+  /** Whether it knew so when it started. A host then does not rely on its own log, even after adopting another. */
+  hadForgotten = false
   /** Continues without the missing members if the node waits for them, as `hostless recover` does. False if not. */
   recover = (): boolean => false
   private organs: OrgansService | null = null
@@ -89,6 +91,7 @@ export class SimulatedNode extends SimulatedProcess {
       (context) => {
         const { forgot, store } = Context.get(context, RoomOrdering)
         this.forgot = forgot
+        this.hadForgotten = forgot()
         this.room = {
           state: () => store.get(mainRoom)?.state ?? null,
           shown: () => store.get(mainRoom)?.shown ?? null

@@ -2,6 +2,12 @@
 import { assert, describe, it } from "vitest"
 import * as Path from "../../src/core/health/Path.ts"
 import * as Timeouts from "../../src/core/health/Timeouts.ts"
+import { Followers } from "../../src/core/sync/Followers.ts"
+import * as Sync from "../../src/core/sync/Sync.ts"
+import { Newcomers } from "../../src/core/Twins.ts"
+import { MuteLinks } from "../../src/layers/group/MuteLinks.ts"
+import { Screen } from "../../src/layers/screens/Screen.ts"
+import { mainRoom, type PeerId, type Seq } from "../../src/protocol/Ids.ts"
 
 const times = (count: number, ...samplesMs: ReadonlyArray<number>): ReadonlyArray<number> =>
   Array.from({ length: count }, () => samplesMs).flat()
@@ -50,5 +56,49 @@ describe("timeouts", () => {
       assert.isAtLeast(Timeouts.of(Timeouts.defaults, name, 300), ms + 300)
       assert.strictEqual(Timeouts.of({ ...Timeouts.defaults, [name]: ms + 1 }, name, 300), ms + 1)
     }
+  })
+})
+
+describe("on a long path", () => {
+  const [self, peer] = ["a", "b"] as [PeerId, PeerId]
+  /** The results on a LAN, and with an allowance of 300 ms. */
+  const both = <A>(result: (allowanceMs: number) => A): ReadonlyArray<A> => [0, 300].map(result)
+
+  it("a new host waits longer for a suspect's log, and for a follower's answer", () => {
+    const state = Sync.initial({ self, deposed: null, forgot: false, quorum: null, sinceMs: 0 })
+    const awaited = (allowanceMs: number) =>
+      Sync.awaited(state, { nowMs: 500, health: new Map([[peer, { state: "suspect", allowanceMs }]]) })
+    assert.deepStrictEqual(both(awaited), [[], [peer]])
+    const shown = (allowanceMs: number): number => {
+      const followers = new Followers(null)
+      followers.expectLive([peer], new Map([[peer, { state: "up", allowanceMs }]]), 0)
+      return followers.shownSeq(mainRoom, 9 as Seq, 1_500)
+    }
+    assert.deepStrictEqual(both(shown), [9, 0])
+  })
+
+  it("a mute link is replaced later, and a twin has longer to answer", () => {
+    const replaced = (allowanceMs: number) => {
+      const links = new MuteLinks()
+      return [0, 1_000].flatMap((nowMs) => links.next([peer], nowMs, allowanceMs))
+    }
+    assert.deepStrictEqual(both(replaced), [[peer], []])
+    const finding = (allowanceMs: number) => {
+      const newcomers = new Newcomers()
+      return [0, 500].map((nowMs) => newcomers.meet("copy", 1, nowMs, allowanceMs)._tag).at(-1)
+    }
+    assert.deepStrictEqual(both(finding), ["silent", "pending"])
+  })
+
+  it("a thin client earns an allowance by its pongs, unless it is on this machine", () => {
+    const allowanceOf = (isHere: boolean, roundTripMs: number): number => {
+      let nowMs = 0
+      const socket = { isOpen: () => true, bufferedBytes: () => 0, sendNewest: null, ask: () => nowMs += roundTripMs }
+      const screen = new Screen(socket as never, { name: "Ada", isHere }, null as never, () => nowMs, () => {})
+      screen.ping()
+      screen.answered()
+      return screen.allowanceMs
+    }
+    assert.deepStrictEqual([allowanceOf(false, 2), allowanceOf(false, 200), allowanceOf(true, 200)], [0, 200, 0])
   })
 })

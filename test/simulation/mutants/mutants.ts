@@ -3,8 +3,18 @@ import { clients } from "./clients.ts"
 import { elections } from "./elections.ts"
 import { journal } from "./journal.ts"
 import { network } from "./network.ts"
+import { paths } from "./paths.ts"
 import { replication } from "./replication.ts"
 import { secrets } from "./secrets.ts"
 import { stored } from "./stored.ts"
 
-export const mutants = [...elections, ...replication, ...network, ...clients, ...secrets, ...journal, ...stored]
+export const mutants = [
+  ...elections,
+  ...replication,
+  ...network,
+  ...clients,
+  ...secrets,
+  ...journal,
+  ...stored,
+  ...paths
+]

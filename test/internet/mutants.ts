@@ -28,6 +28,12 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^(alarm|role):/
   },
   {
+    lacks: "learning from stalls that stay below the timeout",
+    edits: [edit("core/health/Step.ts", "entry.slackMs > 0", "false")],
+    scenario: "learns from short stalls not to suspect a peer in a longer one",
+    caughtBy: /^alarm:/
+  },
+  {
     lacks: "the time for retransmissions on a stalled stream",
     edits: [edit("core/health/Stalled.ts", "retransmitMs + resentTrips * entry.slackMs", "0")],
     scenario: "keeps a link whose stream stalls for 4 s while heartbeats arrive",

@@ -121,6 +121,16 @@ export const scenarios = {
         ? null
         : `epochs: ${reigns.map((reign) => reign.epoch).join(", ")} after ${epoch}`
     }),
+  "learns from short stalls not to suspect a peer in a longer one": () =>
+    Effect.gen(function*() {
+      const cluster = yield* threePlayers
+      const alarms = yield* alarmsOf(cluster)
+      for (const ms of [230, 310, 420]) {
+        cluster.lan.network.clog(idOf(3), idOf(1), ms)
+        yield* advance(1_000)
+      }
+      return alarms.length === 0 ? null : `alarm: ${alarms[0]}`
+    }),
   "keeps a link whose stream stalls for 4 s while heartbeats arrive": () =>
     Effect.gen(function*() {
       const cluster = yield* threePlayers

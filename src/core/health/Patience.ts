@@ -53,3 +53,11 @@ export const learn = (patience: Patience, silentMs: number, deafMs: number, leas
     patience.ms = Math.max(ms / 2, leastMs)
   }
 }
+
+/**
+ * Raises the timeout to twice a silence that came close to it. Beyond a LAN, retransmissions and congestion control hold
+ * heartbeats back, and short stalls are a warning of longer ones. Call it after `learn`.
+ */
+export const heed = (patience: Patience, silentMs: number, leastMs: number): void => {
+  if (silentMs < patience.ms) patience.ms = Math.min(Math.max(patience.ms, 2 * silentMs), mostMs(leastMs))
+}

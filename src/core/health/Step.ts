@@ -133,6 +133,7 @@ const onHeard = <P extends Linked>(
     state.options.suspectAfterMs,
     now
   )
+  if (entry.slackMs > 0) Patience.heed(entry.patience, silentMs, state.options.suspectAfterMs)
   entry.heardAt = now
   if (hears) entry.echoedAt = now
   if (beat.passed <= state.sent) entry.passed = Math.max(entry.passed, beat.passed)

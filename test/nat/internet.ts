@@ -135,6 +135,8 @@ export const startInternet = async (): Promise<Internet> => {
     ip link add servers type bridge
     ip link set servers up
     ${serverAddresses.map((address) => `ip address add ${address}/24 dev servers`).join("\n")}`)
+  // As on the internet, packets for private addresses vanish. Without a route, coturn ends the allocation that sent one.
+  core.sh("ip link add nowhere type bridge; ip link set nowhere arp off up; ip route add default dev nowhere")
   let homes = 0
   return { core, addHome: (nat, line) => addHome(core, ++homes, nat, line) }
 }

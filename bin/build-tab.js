@@ -36,7 +36,8 @@ const bundle = async (folder, entryPoints) =>
 
 const metafiles = await Promise.all([
   bundle("shell", { shell: "src/web/shell/main.ts" }),
-  bundle("built-in", { "run-node": "src/worker/builtIn.ts" }),
+  bundle("built-in-tick", { "run-node": "src/worker/builtInTick.ts" }),
+  bundle("built-in-committed", { "run-node": "src/worker/builtInCommitted.ts" }),
   bundle("own", {
     "run-node": "src/worker/index.ts",
     "rules-effect": "src/web/app/rules/effect.ts",
@@ -50,7 +51,7 @@ writeFileSync(
   licencesOf(root, "Third-party licences in this folder", metafiles.flatMap(packagesIn))
 )
 // `hostless build` checks the imports of a game's rules against these.
-const exported = Object.entries(metafiles[2].outputs).filter(([path]) => basename(path).startsWith("rules-"))
+const exported = Object.entries(metafiles[3].outputs).filter(([path]) => basename(path).startsWith("rules-"))
 writeFileSync(
   join(outdir, "exports.json"),
   JSON.stringify(Object.fromEntries(exported.map(([path, { exports }]) => [basename(path), exports])))

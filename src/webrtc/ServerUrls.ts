@@ -21,6 +21,10 @@ export const isIceUrl = (text: string): boolean =>
 
 /** The URL from which TURN credentials are fetched, or null if it is invalid. With a `base`, it may be relative. */
 export const credentialsUrl = (text: string, base?: string): string | null => {
-  const url = URL.canParse(text, base) ? new URL(text, base) : null
-  return url !== null && /^https?:$/.test(url.protocol) && url.username + url.password === "" ? url.href : null
+  try {
+    const url = new URL(text, base)
+    return /^https?:$/.test(url.protocol) && url.username + url.password === "" ? url.href : null
+  } catch {
+    return null
+  }
 }

@@ -7,6 +7,7 @@ import type { AnyGame } from "../games/Game.ts"
 import { prepare } from "../games/Prepare.ts"
 import * as Store from "../layers/tab/Store.ts"
 import * as StoreIndexedDb from "../layers/tab/StoreIndexedDb.ts"
+import * as TabEngines from "../layers/tab/TabEngines.ts"
 import * as TabNode from "../layers/tab/TabNode.ts"
 import * as WebRtcWorker from "../layers/webrtc/WebRtcWorker.ts"
 import { ClusterMembers, MembersError } from "../services/ClusterMembers.ts"
@@ -28,48 +29,52 @@ const factsOf = ({ host, missing, nodes, voters = 0 }: ClusterView): Partial<Fac
   majority: missing === undefined ? null : { open: voters - missing.length, needed: majority(voters), of: voters }
 })
 
-const run = Effect.fnUntraced(function*(game: AnyGame, start: Start, inbox: Mailbox.Mailbox<ToWorker>) {
-  yield* Effect.promise(() => prepare(game))
-  const saved = yield* Effect.orElseSucceed(StoreIndexedDb.open(start.database), () => null)
-  let { tab } = start
-  let facts: Facts = { relays: [], heard: 0, failed: 0, linked: 0, hasHost: false, majority: null }
-  let isRunning = false
-  const learn = (news: Partial<Facts>): void => {
-    facts = { ...facts, ...news }
-    if (isRunning) post({ _tag: "facts", facts, isSaved: saved !== null })
-  }
-
-  const serve = Effect.gen(function*() {
-    const screens = yield* Screens
-    const { cluster } = yield* GameClient
-    isRunning = true
-    yield* errand("progress reports", Stream.runForEach(cluster, (view) => Effect.sync(() => learn(factsOf(view)))))
-    for (let next = yield* inbox.take; next._tag !== "stop"; next = yield* inbox.take) {
-      if (next._tag === "tab") tab = next.tab
-      else if (next._tag === "client") PortClients.attach(screens, next.port)
-      else if (next._tag === "order") {
-        const { port } = next
-        yield* errand("order", Effect.map(carryOut(next), (answer) => port.postMessage(answer, [])))
-      }
+const run = Effect.fnUntraced(
+  function*(engine: TabEngines.TabEngine, game: AnyGame, start: Start, inbox: Mailbox.Mailbox<ToWorker>) {
+    yield* Effect.promise(() => prepare(game))
+    const saved = yield* Effect.orElseSucceed(StoreIndexedDb.open(start.database), () => null)
+    let { tab } = start
+    let facts: Facts = { relays: [], heard: 0, failed: 0, linked: 0, hasHost: false, majority: null }
+    let isRunning = false
+    const learn = (news: Partial<Facts>): void => {
+      facts = { ...facts, ...news }
+      if (isRunning) post({ _tag: "facts", facts, isSaved: saved !== null })
     }
-    yield* Effect.sleep(lingerMs)
-  })
 
-  const node = TabNode.layer({
-    ...start,
-    game,
-    invitation: Redacted.make(start.invitation),
-    isConnecting: () => expectsPeers(facts),
-    store: saved ?? Store.inMemory(),
-    transport: WebRtcWorker.layer({ port: start.bridge, onProgress: learn })
-  })
-  yield* Effect.scoped(serve).pipe(
-    Effect.raceFirst(Effect.flatMap(Organs, ({ failure }) => failure)),
-    Effect.raceFirst(Effect.flatMap(ClusterMembers, ({ excluded }) => excluded)),
-    Effect.provide(node),
-    Effect.provideService(TabPresence, () => tab)
-  )
-}, Effect.scoped)
+    const serve = Effect.gen(function*() {
+      const screens = yield* Screens
+      const { cluster } = yield* GameClient
+      isRunning = true
+      yield* errand("progress reports", Stream.runForEach(cluster, (view) => Effect.sync(() => learn(factsOf(view)))))
+      for (let next = yield* inbox.take; next._tag !== "stop"; next = yield* inbox.take) {
+        if (next._tag === "tab") tab = next.tab
+        else if (next._tag === "client") PortClients.attach(screens, next.port)
+        else if (next._tag === "order") {
+          const { port } = next
+          yield* errand("order", Effect.map(carryOut(next), (answer) => port.postMessage(answer, [])))
+        }
+      }
+      yield* Effect.sleep(lingerMs)
+    })
+
+    const node = TabNode.layer({
+      ...start,
+      engine,
+      game,
+      invitation: Redacted.make(start.invitation),
+      isConnecting: () => expectsPeers(facts),
+      store: saved ?? Store.inMemory(),
+      transport: WebRtcWorker.layer({ port: start.bridge, onProgress: learn })
+    })
+    yield* Effect.scoped(serve).pipe(
+      Effect.raceFirst(Effect.flatMap(Organs, ({ failure }) => failure)),
+      Effect.raceFirst(Effect.flatMap(ClusterMembers, ({ excluded }) => excluded)),
+      Effect.provide(node),
+      Effect.provideService(TabPresence, () => tab)
+    )
+  },
+  Effect.scoped
+)
 
 const endOf = (exit: Exit.Exit<void, unknown>): FromWorker => {
   if (Exit.isSuccess(exit)) return { _tag: "stopped", failure: null, isRefused: false }
@@ -83,13 +88,15 @@ const endOf = (exit: Exit.Exit<void, unknown>): FromWorker => {
   }
 }
 
-/** Call it once, at the top level of a Worker's module and before any `await`, so that it gets the first message. */
-export const runNode = (game: AnyGame | Promise<AnyGame>): void => {
+export const runWith = (engine: TabEngines.TabEngine, game: AnyGame | Promise<AnyGame>): void => {
   const inbox = Effect.runSync(Mailbox.make<ToWorker>())
   addEventListener("message", ({ data }: MessageEvent<ToWorker>) => inbox.unsafeOffer(data))
   const program = Effect.gen(function*() {
     const rules = yield* Effect.promise(async () => game)
-    yield* run(rules, (yield* inbox.take) as Start, inbox)
+    yield* run(engine, rules, (yield* inbox.take) as Start, inbox)
   })
   Effect.runFork(Logger.withMinimumLogLevel(program, LogLevel.Warning)).addObserver((exit) => post(endOf(exit)))
 }
+
+/** Call it once, at the top level of a Worker's module and before any `await`, so that it gets the first message. */
+export const runNode = (game: AnyGame | Promise<AnyGame>): void => runWith(TabEngines.either, game)

@@ -24,8 +24,12 @@ test("names no server by default, and replaces only its own earlier build", asyn
   const first = await run(["build", "gather", "--out", out])
   assert.match(first.stderr, /No relay is named/)
   assert.deepEqual(JSON.parse(read(out, "hostless.json")), { game: "gather", relays: [], iceServers: [] })
-  figure("the Worker of the built-in games", workerBytes(out) / 1_000, "KB")
+  figure("the Worker of the built-in games that tick", workerBytes(out) / 1_000, "KB")
   assert.ok(workerBytes(out) <= 300_000)
+  const committed = temporaryDirectory()
+  await run(["build", "raftian", "--out", committed])
+  figure("the Worker of the built-in committed game", workerBytes(committed) / 1_000, "KB")
+  assert.ok(workerBytes(committed) <= 300_000)
 
   writeFileSync(join(out, "CNAME"), "game.example")
   const servers = ["--relay", "wss://a.example", "--relay", "./meet", "--stun", "stun:b.example:3478"]

@@ -10,7 +10,7 @@ import * as ReplicaCommitted from "../committed/ReplicaCommitted.ts"
 import * as Rooms from "../committed/Rooms.ts"
 import * as ElectionRaft from "../election/ElectionRaft.ts"
 import * as RaftGroupLinks from "../group/RaftGroupLinks.ts"
-import * as Engine from "./Engine.ts"
+import * as EngineParts from "./EngineParts.ts"
 import * as HostPlacement from "./HostPlacement.ts"
 import * as NodeStatusLive from "./NodeStatusLive.ts"
 
@@ -28,7 +28,7 @@ const group = (options: Options) =>
 
 /** The engine. It requires a `RaftGroupStorage` in addition to what `Engine.layer` requires. */
 export const layer = (options: Options = {}) =>
-  labelled(HostPlacement.layer.pipe(Layer.provideMerge(Engine.around), Layer.provideMerge(abrupt(options))))
+  labelled(HostPlacement.layer.pipe(Layer.provideMerge(EngineParts.around), Layer.provideMerge(abrupt(options))))
 
 /** The same engine without the handover on release, so that it stops like a crashed process. */
 export const abrupt = (options: Options = {}) =>
@@ -39,5 +39,5 @@ export const abrupt = (options: Options = {}) =>
     Layer.provideMerge(ElectionRaft.layer),
     Layer.provideMerge(group(options)),
     Layer.provideMerge(Rooms.layer),
-    Layer.provideMerge(Engine.health)
+    Layer.provideMerge(EngineParts.health)
   )

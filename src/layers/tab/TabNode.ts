@@ -14,22 +14,20 @@ import { Moderator } from "../../services/Moderator.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { Organs } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
-import type { RaftStorageError } from "../../services/RaftStorage.ts"
 import type { Needs } from "../discovery/DiscoveryCore.ts"
 import { PeersExpected } from "../election/PeersExpected.ts"
-import * as Engine from "../engine/Engine.ts"
-import * as EngineCommitted from "../engine/EngineCommitted.ts"
 import * as JournalOver from "../journal/JournalOver.ts"
 import * as ScreensServed from "../screens/ScreensServed.ts"
 import * as HostPreference from "./HostPreference.ts"
 import { put, type Store } from "./Store.ts"
 import * as StoredDisk from "./StoredDisk.ts"
-import * as StoredGroup from "./StoredGroup.ts"
 import * as StoredIdentity from "./StoredIdentity.ts"
 import * as StoredMembers from "./StoredMembers.ts"
+import type { TabEngine } from "./TabEngines.ts"
 
 export interface Options<E> {
   readonly game: AnyGame
+  readonly engine: TabEngine
   readonly invitation: Invitation
   /** Whether this tab created the invitation. Any other tab waits for a host, unless it has the match stored. */
   readonly isFounder: boolean
@@ -66,22 +64,9 @@ const companyRecord = (store: Store) =>
       ))
   )
 
-type EngineServices = Extract<
-  Layer.Layer.Success<typeof Engine.layer>,
-  Layer.Layer.Success<ReturnType<typeof EngineCommitted.layer>>
->
-
-const engineOf = (
-  game: AnyGame,
-  store: Store
-): Layer.Layer<EngineServices, RaftStorageError, Layer.Layer.Context<typeof Engine.layer>> =>
-  game.ordering === "committed"
-    ? Layer.provide(EngineCommitted.layer(EngineCommitted.forPlayers), StoredGroup.layer(store, game))
-    : Engine.layer
-
 /** Provides `Screens`, `GameClient` and the engine's other services. A host hands over when the scope closes. */
 export const layer = <E>(
-  { game, invitation, isConnecting, isFounder, label, store, timeouts, transport }: Options<E>
+  { engine, game, invitation, isConnecting, isFounder, label, store, timeouts, transport }: Options<E>
 ) =>
   Layer.unwrapEffect(Effect.gen(function*() {
     const { identity, moderator } = yield* StoredIdentity.make(store, label)
@@ -112,7 +97,7 @@ export const layer = <E>(
       ? Layer.succeed(Journal, noJournal)
       : JournalOver.layer(yield* StoredDisk.make(store), journal)
     return Layer.mergeAll(ScreensServed.layer, HostPreference.layer, companyRecord(store)).pipe(
-      Layer.provideMerge(engineOf(game, store)),
+      Layer.provideMerge(engine(game, store)),
       Layer.provideMerge(transport),
       Layer.provideMerge(stored),
       Layer.provideMerge(self)

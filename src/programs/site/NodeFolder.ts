@@ -70,7 +70,7 @@ export const make = async (game: AnyGame, file: string | undefined, prebuilt: st
   const rules = file === undefined ? null : await rulesOf(file, prebuilt)
   const files = new Map([
     ...filesIn(join(prebuilt, "shell")),
-    ...filesIn(join(prebuilt, rules === null ? "built-in" : "own")),
+    ...filesIn(join(prebuilt, rules === null ? `built-in-${game.ordering}` : "own")),
     ...rules?.sources ?? [],
     ["node.js", rules === null ? builtInEntry(game) : ownEntry(game, rules.entry)]
   ])

@@ -9,6 +9,7 @@ import * as MessageQueuesBounded from "../../../src/layers/queues/MessageQueuesB
 import * as Store from "../../../src/layers/tab/Store.ts"
 import * as StoredGroup from "../../../src/layers/tab/StoredGroup.ts"
 import * as StoredIdentity from "../../../src/layers/tab/StoredIdentity.ts"
+import * as TabEngines from "../../../src/layers/tab/TabEngines.ts"
 import * as TabNode from "../../../src/layers/tab/TabNode.ts"
 import * as VirtualLan from "../../../src/layers/virtual/VirtualLan.ts"
 import * as VirtualNode from "../../../src/layers/virtual/VirtualNode.ts"
@@ -34,7 +35,16 @@ const openTab = Effect.fnUntraced(function*(
   // A closed tab saves nothing more.
   const guarded: Store.Store = { ...store, write: (...all) => tab.isOpen ? store.write(...all) : Effect.void }
   const scope = yield* Scope.make()
-  const layer = TabNode.layer({ game, invitation, isConnecting, isFounder, label: "tab", store: guarded, transport })
+  const layer = TabNode.layer({
+    engine: TabEngines.either,
+    game,
+    invitation,
+    isConnecting,
+    isFounder,
+    label: "tab",
+    store: guarded,
+    transport
+  })
   const context = yield* Effect.provideService(Layer.buildWithScope(layer, scope), TabPresence, () => tab.state)
   const { peerId } = Context.get(context, NodeIdentity)
   const close = Effect.suspend(() => {

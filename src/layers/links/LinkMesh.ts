@@ -1,15 +1,12 @@
 /**
- * The table of a node's links, shared by all transports. It implements all of `PeerLinks` except moving bytes.
- * `LinkRules` decides which connection becomes the link to a peer.
+ * Takes a node's links through their lives, for all transports. It implements all of `PeerLinks` except moving bytes.
+ * `LinkTable` decides which connection becomes the link to a peer.
  */
-import { Cause, Effect, FiberId, Iterable } from "effect"
-import { type Source, sourceOf } from "../../core/admission/Source.ts"
-import { WaitingRoom } from "../../core/admission/WaitingRoom.ts"
+import { Cause, Effect, FiberId } from "effect"
 import { allowanceAfter } from "../../core/health/Path.ts"
 import type { Carriers } from "../../core/Ways.ts"
-import { type Conversation, deliveryOf, type MessageOf } from "../../protocol/Conversation.ts"
 import type { Unanswered } from "../../protocol/Discovery.ts"
-import { bodyBytesMax, type Format } from "../../protocol/Frame.ts"
+import type { Format } from "../../protocol/Frame.ts"
 import type { HandshakeMessage, Introduction } from "../../protocol/Handshake.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { encodeMessage } from "../../protocol/LinkBody.ts"
@@ -28,9 +25,11 @@ import * as Networks from "../sockets/Networks.ts"
 import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 import { Affiliation, type AffiliationService } from "./Affiliation.ts"
 import { type DialOutcome, Link, type LinkEnd, type LinkOwner, type Wire } from "./Link.ts"
-import { handshakeTimeoutMs, type Incoming, type Refusal, type Role, type Stage } from "./LinkProtocol.ts"
+import type { Incoming, Refusal, Role, Stage } from "./LinkProtocol.ts"
 import { LinkRelay } from "./LinkRelay.ts"
 import * as LinkRules from "./LinkRules.ts"
+import { LinkSender } from "./LinkSender.ts"
+import { LinkTable } from "./LinkTable.ts"
 import * as OwnIntroduction from "./OwnIntroduction.ts"
 import * as Privacy from "./Privacy.ts"
 import * as ProvenPlace from "./ProvenPlace.ts"
@@ -38,25 +37,8 @@ import { RefusalLog } from "./RefusalLog.ts"
 import { SealedBeats } from "./SealedBeats.ts"
 import * as TwinCheck from "./TwinCheck.ts"
 
-/** How long a peer must wait to reconnect after this node has dropped it, in milliseconds. */
-const putOffMs = 1_000
 /** How long a replaced connection stays open, in milliseconds. */
 const renewedMs = 1_000
-/** The maximum number of connections awaiting a handshake, per address and in total. A new one evicts the oldest. */
-const pendingEach = 16
-const pendingMax = 128
-
-/**
- * The quota that a pending connection counts against. Outgoing and relayed connections have their own quotas, so that
- * incoming connections cannot crowd them out.
- */
-const sourceOfLink = ({ role, via: [carrier], wire }: Link): Source =>
-  role === "dialer"
-    ? { name: "dialled", isHere: true }
-    : carrier === undefined
-    ? sourceOf(wire.ends?.there ?? "")
-    : { name: carrier, isHere: true }
-
 /** Nothing is relayed to a peer whose outbox holds this many bytes. */
 const relayBytesMax = 4 * 1024 * 1024
 /** The maximum number of changes buffered for a subscriber. One that falls further behind fails. */
@@ -89,17 +71,14 @@ const peerOf = (other: Introduction, { via, wire }: Link, page: string | null): 
 type Fork = (effect: Effect.Effect<void>) => void
 
 export class LinkMesh implements LinkOwner {
-  private readonly links = new Map<PeerId, Link>()
-  private readonly pending = new Set<Link>()
-  private readonly waiting = new WaitingRoom<Link>({ each: pendingEach, strangers: pendingMax, here: pendingMax })
-  private readonly putOff = new Map<PeerId, bigint>()
+  readonly table: LinkTable
+  private readonly links: Map<PeerId, Link>
+  private readonly sender: LinkSender
   private readonly subscribers = new Subscribers<LinkChange>("links", changesMax, "dying")
-  /** Peers whose link needs replacing. They are dialled as if they had no link. */
-  private readonly stale = new Set<PeerId>()
   private readonly renewals = new Subscribers<PeerId>("renewed links", changesMax, "sliding")
   private readonly refusals: RefusalLog
   /** Used only in a private cluster. */
-  readonly beats = new SealedBeats(this.links, this.pending)
+  readonly beats: SealedBeats
   private readonly relay: LinkRelay
   private serial = 0
   private closed = false
@@ -113,6 +92,10 @@ export class LinkMesh implements LinkOwner {
     private readonly fork: Fork,
     attach: LinkMesh["begin"]
   ) {
+    this.table = new LinkTable(me.peerId, options.perAddressMax ?? usual.links, nowNanos)
+    this.links = this.table.links
+    this.sender = new LinkSender(this.links, options, fork)
+    this.beats = new SealedBeats(this.links, this.table.pending)
     this.refusals = new RefusalLog(options.otherProtocols)
     this.relay = new LinkRelay({
       peerId: me.peerId,
@@ -122,7 +105,7 @@ export class LinkMesh implements LinkOwner {
         const link = this.links.get(to)
         // Relayed traffic must not overflow a slow peer's outbox, which would end its link.
         const takes = link !== undefined && link.via.length === 0 && link.outbox.bytes() < relayBytesMax
-        return takes && this.send(to, "relay", message)
+        return takes && this.sender.send(to, "relay", message)
       },
       connected: attach,
       later: (run) => fork(Effect.sync(run))
@@ -133,7 +116,7 @@ export class LinkMesh implements LinkOwner {
 
   /**
    * Takes ownership of an open connection and starts its handshake. `settled` is called once with the result. The
-   * caller must call `expire` after `handshakeMs`; `ManagedMesh.attach` does so.
+   * caller must call `expire` after `table.handshakeMs`; `ManagedMesh.attach` does so.
    */
   begin(
     role: Role,
@@ -152,8 +135,7 @@ export class LinkMesh implements LinkOwner {
       this.drop(link, "this node is leaving", "destroy")
       return link
     }
-    this.pending.add(link)
-    const oldest = this.waiting.enter(link, sourceOfLink(link))
+    const oldest = this.table.addPending(link)
     if (oldest !== null) {
       this.counters.framesRejected += 1
       this.drop(oldest, "too many connections without a handshake", "destroy")
@@ -181,37 +163,12 @@ export class LinkMesh implements LinkOwner {
   /** Set by a transport that chooses among routes. */
   routes: () => RoutesStatus | null = () => null
 
-  readonly wires = (): ReadonlyArray<{ readonly peer: Peer; readonly wire: Wire }> =>
-    Array.from(this.links.values(), ({ peer, wire }) => ({ peer: peer!, wire }))
-
   get peerId(): PeerId {
     return this.me.peerId
   }
 
   get place(): Place {
     return this.options.place
-  }
-
-  /** Whether the peer needs no dial: it has a direct link that is not due for replacement. */
-  linked(peerId: PeerId): boolean {
-    return this.links.get(peerId)?.via.length === 0 && !this.stale.has(peerId)
-  }
-
-  /** Whether the peer has any link, direct or relayed. */
-  reaches(peerId: PeerId): boolean {
-    return this.links.has(peerId)
-  }
-
-  readonly allowanceMs = (peerId: PeerId): number => this.links.get(peerId)?.allowanceMs ?? 0
-
-  /** The time allowed for a handshake. Its route is not measured yet, so each hop is taken to be as slow as any link. */
-  handshakeMs(via: Carriers = []): number {
-    const hopMs = Iterable.reduce(this.links.values(), 0, (ms, link) => Math.max(ms, link.allowanceMs))
-    return handshakeTimeoutMs + 2 * (via.length + 1) * hopMs
-  }
-
-  renewing(peerId: PeerId): boolean {
-    return this.stale.has(peerId)
   }
 
   readonly watchRenewals = (observer: (peerId: PeerId) => Effect.Effect<unknown>) =>
@@ -228,27 +185,9 @@ export class LinkMesh implements LinkOwner {
   }
 
   private makeStale(peerId: PeerId): void {
-    if (this.stale.has(peerId)) return
-    this.stale.add(peerId)
+    if (this.table.stale.has(peerId)) return
+    this.table.stale.add(peerId)
     this.renewals.publish(peerId)
-  }
-
-  /**
-   * Whether the peer has a handshake in progress. Anyone can claim a peer's id, so `from` restricts the check to
-   * connections from that address.
-   */
-  beingDialledBy(peerId: PeerId, from?: string): boolean {
-    return Iterable.some(
-      this.pending,
-      ({ handshake, wire }) =>
-        handshake.other?.peerId === peerId && (from === undefined || wire.ends === null || wire.ends.there === from)
-    )
-  }
-
-  /** How long to wait before dialling the peer, in milliseconds; 0 if it may be dialled now. */
-  putOffMs(peerId: PeerId): number {
-    const until = this.putOff.get(peerId)
-    return until === undefined ? 0 : Math.max(0, Math.ceil(Number(until - this.nowNanos()) / 1e6))
   }
 
   // ------------------------------------------------------------------------------------------------ the link's owner
@@ -266,50 +205,7 @@ export class LinkMesh implements LinkOwner {
     const linked = this.links.get(other.peerId)
     const verdict = linked && TwinCheck.ofPeer(this.twinOwner, linked, link, other, stage)
     if (verdict !== undefined) return verdict
-    const known = this.links.get(other.peerId)
-    const existing = known === undefined || this.yields(known, link, other.peerId) ? undefined : known
-    return LinkRules.judge({
-      me: this.me.peerId,
-      role: link.role,
-      stage,
-      other,
-      existing: existing?.handshake.other ?? null,
-      existingIsNewer: existing !== undefined && existing.upSerial > link.serial,
-      links: this.links.size,
-      isCrowded: this.isCrowded(link),
-      putOff: link.via.length === 0 && this.putOffMs(other.peerId) > 0,
-      dialling: this.dialling(other.peerId),
-      dialled: this.beingDialledBy(other.peerId)
-    })
-  }
-
-  /**
-   * Whether the link's source address (for a relayed link, the relay's) has used up its quota of links. This machine
-   * has no quota.
-   */
-  private isCrowded(link: Link): boolean {
-    const source = this.cameFrom(link)
-    if (source === null || source.isHere) return false
-    const { perAddressMax = usual.links } = this.options
-    return Iterable.size(Iterable.filter(this.links.values(), (one) => this.cameFrom(one)?.name === source.name))
-      >= perAddressMax
-  }
-
-  /** The link's source, or null if the transport has no addresses, as with a broker. */
-  private cameFrom({ via: [carrier], wire }: Link): Source | null {
-    const { ends } = carrier === undefined ? wire : this.links.get(carrier)?.wire ?? wire
-    return ends === null ? null : sourceOf(ends.there)
-  }
-
-  /**
-   * Whether an existing link gives way to a new one regardless of `LinkRules`. It does so for a link with fewer relays,
-   * for a direct dial when it is due for replacement, and for a relayed dial, which is only made when the existing link
-   * has stopped working.
-   */
-  private yields(known: Link, link: Link, peerId: PeerId): boolean {
-    if (link.via.length < known.via.length) return true
-    if (link.role === "acceptor") return false
-    return link.via.length === 0 ? this.stale.has(peerId) : known.upSerial < link.serial
+    return this.table.judge(link, other, stage)
   }
 
   private readonly twinOwner: TwinCheck.TwinOwner = {
@@ -322,7 +218,7 @@ export class LinkMesh implements LinkOwner {
   private stopAsTwin(other: string): Effect.Effect<void> {
     if (this.closed) return Effect.void
     this.closed = true
-    for (const link of Array.from(this.pending)) this.drop(link, "duplicate id", "destroy")
+    for (const link of Array.from(this.table.pending)) this.drop(link, "duplicate id", "destroy")
     for (const link of Array.from(this.links.values())) this.end(link, "closed", "duplicate id")
     const cause = Cause.fail(TwinCheck.errorOf(this.me.peerId, other))
     return Effect.flatMap(Organs, ({ ended }) => ended(TwinCheck.twinCheck, cause))
@@ -350,7 +246,7 @@ export class LinkMesh implements LinkOwner {
     const { name, peerId } = peer
     const before = this.links.get(peerId)
     if (before !== undefined) this.giveWay(before, link, other)
-    this.noLongerPending(link)
+    this.table.noLongerPending(link)
     link.allowanceMs = allowanceAfter(Number(this.nowNanos() - link.beganAtNanos) / 1e6)
     link.confirm(peer, ++this.serial)
     this.links.set(peerId, link)
@@ -429,8 +325,8 @@ export class LinkMesh implements LinkOwner {
     peers: Effect.sync(() => Array.from(this.links.values(), (link) => link.peer!)),
     changes: this.subscribers.stream(() => this.ups()),
     watch: (observer) => this.subscribers.watch(() => this.ups(), observer),
-    send: (to, conversation, message) => Effect.sync(() => this.send(to, conversation, message)),
-    broadcast: (to, conversation, message) => Effect.sync(() => this.broadcast(to, conversation, message)),
+    send: (to, conversation, message) => Effect.sync(() => this.sender.send(to, conversation, message)),
+    broadcast: (to, conversation, message) => Effect.sync(() => this.sender.broadcast(to, conversation, message)),
     reach: (peerId, via) =>
       Effect.async<void>((resume) => {
         const link = this.relay.dial(peerId, carriersOf({ via }), () => resume(Effect.void))
@@ -442,7 +338,7 @@ export class LinkMesh implements LinkOwner {
         else if (role === "dialer" && wire.isHealing?.() !== true) this.makeStale(peerId)
       }),
     received: (peerId) => this.links.get(peerId)?.bytesIn ?? 0,
-    allowanceMs: this.allowanceMs,
+    allowanceMs: this.table.allowanceMs,
     disconnect: (peerId, reason) =>
       this.ifLinked(peerId, (link) => this.end(link, reason, "disconnected by this node")),
     reject: (peerId, detail) => this.ifLinked(peerId, (link) => this.invalid(link, detail)),
@@ -462,54 +358,14 @@ export class LinkMesh implements LinkOwner {
     for (const link of this.links.values()) yield { _tag: "up", peer: link.peer! }
   }
 
-  private send<C extends Conversation>(to: PeerId, conversation: C, message: MessageOf<C>): boolean {
-    const link = this.links.get(to)
-    if (link === undefined) return false
-    const frame = this.frame(conversation, message)
-    return frame !== null && this.put(link, frame, conversation, message)
-  }
-
-  private broadcast<C extends Conversation>(to: Iterable<PeerId>, conversation: C, message: MessageOf<C>): void {
-    let frame: Uint8Array | null = null
-    for (const peerId of to) {
-      const link = this.links.get(peerId)
-      if (link === undefined) continue
-      frame ??= this.frame(conversation, message)
-      if (frame === null) return
-      this.put(link, frame, conversation, message)
-    }
-  }
-
-  private put(link: Link, frame: Uint8Array, conversation: Conversation, message: object): boolean {
-    const isSent = link.send(frame, deliveryOf(conversation))
-    if (isSent && conversation !== "beat" && conversation !== "handshake") {
-      this.options.tap?.(true, link.peer!.peerId, ++link.numbers.sent, conversation, message)
-    }
-    return isSent
-  }
-
-  /** Encodes a message. Logs an error and returns null if it exceeds the frame size limit. */
-  private frame<C extends Conversation>(conversation: C, message: MessageOf<C>): Uint8Array | null {
-    const frame = encodeMessage(conversation, message, this.options.format)
-    if (frame.length <= bodyBytesMax) return frame
-    this.fork(
-      Effect.logError("message too large to send", { conversation, bytes: frame.length, bytesMax: bodyBytesMax })
-    )
-    return null
-  }
-
   /** Sends a goodbye to every peer and stops accepting links. */
   close(): void {
     this.closed = true
-    for (const link of Array.from(this.pending)) this.drop(link, "this node is leaving", "destroy")
+    for (const link of Array.from(this.table.pending)) this.drop(link, "this node is leaving", "destroy")
     // Close relayed links first, while the direct links that carry them are still up.
     const links = Array.from(this.links.values()).sort((a, b) => b.via.length - a.via.length)
     for (const link of links) this.end(link, "left", "this node is leaving")
     this.subscribers.end()
-  }
-
-  private dialling(peerId: PeerId): boolean {
-    return Iterable.some(this.pending, ({ expected, role }) => role === "dialer" && expected === peerId)
   }
 
   /** Takes down an established link. */
@@ -518,8 +374,8 @@ export class LinkMesh implements LinkOwner {
     const { peerId } = link.peer!
     link.phase = "over"
     if (this.links.get(peerId) === link) this.links.delete(peerId)
-    this.stale.delete(peerId)
-    if (reason === "abandoned" || reason === "invalid" || reason === "slow") this.hold(peerId)
+    this.table.stale.delete(peerId)
+    if (reason === "abandoned" || reason === "invalid" || reason === "slow") this.table.hold(peerId)
     this.subscribers.publish({ _tag: "down", peerId, reason })
     if (link.via.length === 0) this.relay.gone(peerId)
     if (how === "destroy" || reason === "slow") link.wire.destroy()
@@ -535,20 +391,9 @@ export class LinkMesh implements LinkOwner {
   private drop(link: Link, detail: string, how: "end" | "destroy"): void {
     if (link.phase === "over") return
     link.phase = "over"
-    this.noLongerPending(link)
+    this.table.noLongerPending(link)
     link.wire[how]()
     link.settle({ _tag: "failed", detail })
-  }
-
-  private noLongerPending(link: Link): void {
-    this.pending.delete(link)
-    this.waiting.leave(link, sourceOfLink(link))
-  }
-
-  private hold(peerId: PeerId): void {
-    const now = this.nowNanos()
-    for (const [id, until] of this.putOff) if (until <= now) this.putOff.delete(id)
-    this.putOff.set(peerId, now + BigInt(putOffMs) * 1_000_000n)
   }
 }
 
@@ -566,7 +411,7 @@ export const make = Effect.fnUntraced(function*(options: MeshOptions) {
   const run = yield* runner("peer links")
   const nowNanos = () => clock.unsafeCurrentTimeNanos()
   const attach: ManagedMesh["attach"] = (role, expected, wire, settled, via = []) => {
-    const timer = run(Effect.delay(Effect.sync(() => mesh.expire(link)), mesh.handshakeMs(via)))
+    const timer = run(Effect.delay(Effect.sync(() => mesh.expire(link)), mesh.table.handshakeMs(via)))
     const onSettled = (outcome: DialOutcome) => {
       timer.unsafeInterruptAsFork(FiberId.none)
       settled?.(outcome)

@@ -51,7 +51,7 @@ const join = Effect.fnUntraced(function*<Connection>(
   { discovery, transport }: Network<Connection>
 ) {
   const { listen, place, wire } = transport
-  if (transport.routes !== undefined) managed.mesh.routes = yield* transport.routes(managed.mesh.wires, discovery)
+  if (transport.routes !== undefined) managed.mesh.routes = yield* transport.routes(managed.mesh.table.wires, discovery)
   listen((connection) => void managed.attach("acceptor", null, (end) => wire(connection, end), null))
   yield* LinkDialer.run(managed, discovery, transport)
   yield* announce(discovery, place)

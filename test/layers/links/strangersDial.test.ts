@@ -46,16 +46,16 @@ it.scoped("a partial handshake in a peer's name does not block dialling the real
   Effect.gen(function*() {
     const { begin, mesh } = yield* house
     begin("10.0.0.99", 2)
-    assert.isFalse(mesh.beingDialledBy(idOf(2), "10.0.0.2"))
+    assert.isFalse(mesh.table.beingDialledBy(idOf(2), "10.0.0.2"))
     begin("10.0.0.2", 2)
-    assert.isTrue(mesh.beingDialledBy(idOf(2), "10.0.0.2"))
+    assert.isTrue(mesh.table.beingDialledBy(idOf(2), "10.0.0.2"))
   }).pipe(Effect.provide(alone)))
 
 it.scoped("an address that links a hundred fake nodes keeps its share, and leaves room for others", () =>
   Effect.gen(function*() {
     const { link, mesh } = yield* house
     const linked = (from: number, to: number) =>
-      Array.from({ length: to - from }, (_, i) => idOf(from + i)).filter((id) => mesh.linked(id)).length
+      Array.from({ length: to - from }, (_, i) => idOf(from + i)).filter((id) => mesh.table.linked(id)).length
     for (let n = 100; n < 200; n++) link("10.0.0.99", n)
     assert.strictEqual(linked(100, 200), usual.links)
     link("10.0.0.2", 2)

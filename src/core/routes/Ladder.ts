@@ -3,13 +3,13 @@
  * milliseconds.
  *
  * Declaring a path dead takes longer than a peer waits for a heartbeat. So as soon as the chosen path falls quiet,
- * everything is also sent on the others, and the receiver drops the copies.
+ * everything is also sent on another, and the receiver drops the copies.
  */
 import type { Route } from "../../protocol/Routes.ts"
 
 const ranks: { readonly [route in Route]: number } = { direct: 0, player: 1, turn: 2, meet: 3 }
 
-/** A path is quiet after two missed heartbeats. */
+/** A path is quiet after two missed heartbeats, plus half its round trip, since peers wait longer on long paths. */
 export const quietMs = 125
 /** The intervals between pings: normally, on a chosen path that is in doubt, and while looking for another. */
 const pingMs = { usual: 1_000, doubt: 100, search: 250 }
@@ -22,11 +22,22 @@ const oneWayMs = 2_000
 const players = { ready: 2, tried: 3 }
 /** The following side moves to the path that its peer uses, once its own has carried nothing for this long. */
 const followMs = 500
+/** An equally ranked path replaces the chosen one if its round trip is shorter by this factor and this margin. */
+const closer = { factor: 0.75, marginMs: 10 }
+/**
+ * A player's connections carry several sessions, and packet loss limits their rate. So a path through a player becomes
+ * the last choice if it fails, or if its round trip rises this far above its shortest. The time doubles on each repeat.
+ */
+const congestedMs = 250
+const avoidMs = { least: 20_000, most: 600_000 }
 
 export class Path {
   isUp = false
   /** The smoothed round trip; null until a ping is answered. */
   rttMs: number | null = null
+  shortestMs = Infinity
+  /** Until when this side and the peer avoid the path, and for how long this side will the next time. */
+  readonly avoided = { until: -Infinity, untilThere: -Infinity, nextMs: avoidMs.least }
   /** When any packet last arrived, and when one that is not a ping or its answer did. */
   heardAt = -Infinity
   carriedAt = -Infinity
@@ -42,8 +53,20 @@ export class Path {
     // The answer was held up by an outage, or is a replay.
     if (sample < 0 || sample > oneWayMs) return
     this.rttMs = this.rttMs === null || !this.isUp ? sample : this.rttMs + (sample - this.rttMs) / 4
+    this.shortestMs = Math.min(this.shortestMs, sample)
     this.isUp = true
     this.waitingSince = null
+  }
+
+  rank(now: number): number {
+    return now < Math.max(this.avoided.until, this.avoided.untilThere) ? ranks.meet + 1 : ranks[this.route]
+  }
+
+  avoidIfCongested(now: number): void {
+    const { avoided, isUp, route, rttMs, shortestMs } = this
+    if (route !== "player" || now < avoided.until || (isUp && (rttMs ?? 0) - shortestMs < congestedMs)) return
+    avoided.until = now + avoided.nextMs
+    avoided.nextMs = Math.min(2 * avoided.nextMs, avoidMs.most)
   }
 
   /** Whether an answer is later than two round trips plus `marginMs`. */
@@ -61,7 +84,8 @@ export class Ladder<P extends Path> {
   /** When the chosen path was last in doubt or missing, after the first one came up. */
   troubledAt = -Infinity
   private heartbeatAt = -Infinity
-  private quietAt = -Infinity
+  /** When the chosen path was last found quiet. */
+  quietAt = -Infinity
 
   /** Among equally good paths one side decides and the other `follows`, so that both use the same. */
   constructor(private readonly follows: boolean, now: number) {
@@ -77,23 +101,31 @@ export class Ladder<P extends Path> {
   beat(now: number): void {
     const isFrequent = now - this.heartbeatAt < quietMs
     this.heartbeatAt = now
-    if (isFrequent && this.chosen !== null && now - this.chosen.heardAt > quietMs) this.quietAt = now
+    const { heardAt = now, rttMs } = this.chosen ?? {}
+    if (isFrequent && now - heardAt > quietMs + (rttMs ?? 0) / 2) this.quietAt = now
   }
 
   /** The paths on which to send now. */
   targets(now: number): ReadonlyArray<P> {
     if (!this.isInDoubt(now)) return [this.chosen!]
-    return Array.from(this.paths).filter(({ isUp, route }) => isUp || route !== "player")
+    const others = Array.from(this.paths).filter((path) => path !== this.chosen)
+    // Copies through another player would add to the congestion that may be the cause.
+    const costOf = ({ route }: P): number => route === "player" ? ranks.meet + 1 : ranks[route]
+    const [spare] = others.filter((path) => path.isUp && !path.isOverdue(quietMs, now))
+      .sort((a, b) => costOf(a) - costOf(b))
+    const copies = spare === undefined ? others.filter(({ route }) => route !== "player") : [spare]
+    return this.chosen === null ? copies : [this.chosen, ...copies]
   }
 
   /** Takes overdue paths down, and chooses among the rest. */
   choose(now: number): void {
     const before = this.chosen
-    let best: P | null = null
     for (const path of this.paths) {
       if (path.isOverdue(now - path.heardAt < patienceMs ? oneWayMs : patienceMs, now)) path.isUp = false
-      if (path.isUp && (best === null || this.isBetter(path, best, now))) best = path
     }
+    before?.avoidIfCongested(now)
+    let best: P | null = null
+    for (const path of this.paths) if (path.isUp && (best === null || this.isBetter(path, best, now))) best = path
     if (before !== null && (!before.isUp || !this.paths.has(before) || before.isOverdue(quietMs, now))) {
       this.troubledAt = now
     }
@@ -139,9 +171,13 @@ export class Ladder<P extends Path> {
   }
 
   private isBetter(path: P, other: P, now: number): boolean {
-    if (path.route !== other.route) return ranks[path.route] < ranks[other.route]
+    if (path.rank(now) !== other.rank(now)) return path.rank(now) < other.rank(now)
     if (this.follows && Math.abs(path.carriedAt - other.carriedAt) > followMs) return path.carriedAt > other.carriedAt
     if (path.isOverdue(quietMs, now) !== other.isOverdue(quietMs, now)) return other.isOverdue(quietMs, now)
-    return path === this.chosen || (other !== this.chosen && (path.rttMs ?? Infinity) < (other.rttMs ?? Infinity))
+    const lengthOf = (one: P): number => {
+      const rttMs = one.rttMs ?? Infinity
+      return one !== this.chosen ? rttMs : this.follows ? -Infinity : closer.factor * rttMs - closer.marginMs
+    }
+    return lengthOf(path) < lengthOf(other)
   }
 }

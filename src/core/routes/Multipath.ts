@@ -13,6 +13,8 @@ const sharedWindowBytes = 128 * 1024
 const resendMs = 1_500
 /** The minimum interval between two reports of a gap, beyond the round trip. */
 const gapEveryMs = 200
+/** How long a path is avoided after the peer has said in a ping that it avoids it. */
+const avoidedThereMs = 2_500
 
 const nothing = new Uint8Array(0)
 
@@ -82,6 +84,7 @@ export class Multipath {
         break
       case PacketKind.ping:
         path.setRelayed("there", payload[0] === 1)
+        if (payload[1] === 1) path.avoided.untilThere = now + avoidedThereMs
         this.put(path, PacketKind.pong, number, nothing)
         // The peer has found a path, which this side need not search for.
         if (!path.isUp && this.ladder.chosen === null && now - path.pingedAt > gapEveryMs / 4) this.ping(path, now)
@@ -111,7 +114,12 @@ export class Multipath {
   ping(path: Carrier, now: number): void {
     path.pingedAt = now
     path.waitingSince ??= now
-    this.put(path, PacketKind.ping, Math.floor(now), Uint8Array.of(Number(path.relayed.here)))
+    this.put(
+      path,
+      PacketKind.ping,
+      Math.floor(now),
+      Uint8Array.of(Number(path.relayed.here), Number(now < path.avoided.until))
+    )
   }
 
   private onMessage(path: Carrier, number: number, payload: Uint8Array, now: number): void {

@@ -6,7 +6,7 @@ export const PacketKind = {
   /** The numbered message of the stream. */
   message: 6,
   hint: 7,
-  /** Its number is the sender's time. Its payload is 1 if the sender sees a TURN server on the path. */
+  /** Its number is the sender's time. Two bytes follow: whether it sees a TURN server on the path, and avoids it. */
   ping: 8,
   /** Repeats the number of a ping. */
   pong: 9,

@@ -30,7 +30,7 @@ export interface Wire {
   readonly ends: Ends | null
   /** For a relayed link, the remote address as last reported by the relaying peer; null if unknown. */
   readonly seen?: string | null
-  /** Whether the transport is repairing an outage and loses nothing meanwhile. The link is then not renewed. */
+  /** Whether the transport is repairing an outage, which loses nothing. The link is then not renewed, or relayed soon. */
   readonly isHealing?: () => boolean
   /** Called when the outbox has frames. Send only what the transport accepts now, and leave the rest in the outbox. */
   readonly wake: () => void

@@ -37,6 +37,8 @@ import { RefusalLog } from "./RefusalLog.ts"
 import { SealedBeats } from "./SealedBeats.ts"
 import * as TwinCheck from "./TwinCheck.ts"
 
+/** How long a link that is repairing itself is left to do so, before a relayed one is tried. */
+const healingMs = 5_000
 /** How long a replaced connection stays open, in milliseconds. */
 const renewedMs = 1_000
 /** Nothing is relayed to a peer whose outbox holds this many bytes. */
@@ -328,9 +330,12 @@ export class LinkMesh implements LinkOwner {
     send: (to, conversation, message) => Effect.sync(() => this.sender.send(to, conversation, message)),
     broadcast: (to, conversation, message) => Effect.sync(() => this.sender.broadcast(to, conversation, message)),
     reach: (peerId, via) =>
-      Effect.async<void>((resume) => {
-        const link = this.relay.dial(peerId, carriersOf({ via }), () => resume(Effect.void))
-        return Effect.sync(() => this.abort(link))
+      Effect.suspend(() => {
+        const dial = Effect.async<void>((resume) => {
+          const link = this.relay.dial(peerId, carriersOf({ via }), () => resume(Effect.void))
+          return Effect.sync(() => this.abort(link))
+        })
+        return this.links.get(peerId)?.wire.isHealing?.() === true ? Effect.delay(dial, healingMs) : dial
       }),
     renew: (peerId) =>
       this.ifLinked(peerId, ({ role, via, wire }) => {

@@ -84,9 +84,10 @@ export class RtcSession implements Session {
     return this.open !== null && this.phase === "running" && this.path === null
   }
 
-  /** Whether the route has failed recently. The session resends what was lost, so a new link would gain nothing. */
+  /** Whether the route has faltered recently. The session resends what was lost, so a new link would gain nothing. */
   get isHealing(): boolean {
-    return this.owner.nowMs() - this.channel.ladder.troubledAt < healingMs
+    const { quietAt, troubledAt } = this.channel.ladder
+    return this.owner.nowMs() - Math.max(quietAt, troubledAt) < healingMs
   }
 
   readonly isLive = (): boolean => this.open !== null && this.path !== null && !this.isHealing

@@ -77,7 +77,7 @@ const expectWhole = (a: Player, b: Player): void => {
 /** No peer was silent for long enough to be suspected. */
 const expectHeard = (a: Player, b: Player): void => {
   const silenceMs = Math.max(a.from(b.n).silenceMs, b.from(a.n).silenceMs)
-  assert.ok(silenceMs > 0 && silenceMs <= 250, `silent for ${silenceMs} ms`)
+  assert.ok(silenceMs > 0 && silenceMs <= 250 + 2 * Homes.delayMs, `silent for ${silenceMs} ms`)
 }
 
 const pair = (internet: Internet) => Effect.all([player(internet, 1), player(internet, 2)])

@@ -29,6 +29,7 @@ const sidebars = {
     ),
     "Run": guide(
       "operations",
+      "latency",
       "private-clusters",
       "members",
       "run-a-cluster",

@@ -1,7 +1,7 @@
 /** The choice of Pong's lag compensation in the lobby. */
 import { assert, describe, it } from "vitest"
 import { Lan } from "../process/nodes.ts"
-import { browsing, known, until } from "./browsing.ts"
+import { browsing, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 
 describe.skipIf(findChromium() === null)("the lobby of Pong", () => {
@@ -21,8 +21,8 @@ describe.skipIf(findChromium() === null)("the lobby of Pong", () => {
       await choice.selectOption({ label })
       await page.screenshot({ path: "test-results/screenshots/lag-choice.png" })
       await page.getByRole("button", { name: "Play", exact: true }).click()
-      await until(page, ({ seat, view }, room) => seat !== null && view?.room === room, label)
-      assert.strictEqual((await known(page)).view!.options!["lagMs"], lagMs)
+      const { options } = await until(page, ({ rooms }, name) => rooms.find(({ room }) => room === name), label)
+      assert.strictEqual(options!["lagMs"], lagMs)
       assert.deepStrictEqual(errors, [])
       await page.close()
     }

@@ -16,6 +16,9 @@ const exposed = (controller: Controller, registry: Registry.Registry) => ({
   get log() {
     return registry.get(state.cluster)?.log ?? null
   },
+  get rooms() {
+    return registry.get(state.cluster)?.rooms ?? []
+  },
   /** The player's seat, or null while watching. */
   get seat() {
     return controller.play.seat

@@ -10,16 +10,24 @@ import type { NodeProcess } from "./NodeProcess.ts"
 export const arePossible = process.platform !== "win32" && !ChildNode.isExecutable
 
 /** Long enough for a node to found a game of its own and to warm up its failover code. */
-const warmUpMs = 2_500
+const warmUpMs = 6_000
 
 /** Preloaded, so that it works with any version of hostless. On resuming, it sends the newest announcement. */
 const mute = `
 import { Socket } from "node:dgram"
 const { emit, send } = Socket.prototype
-let newest = () => {}
-Socket.prototype.send = function(...args) { newest = () => send.apply(this, args) }
-Socket.prototype.emit = function(name, ...args) { return name !== "message" && emit.call(this, name, ...args) }
-process.once("SIGCONT", () => { Object.assign(Socket.prototype, { emit, send }); newest() })`
+let [isMuted, newest] = [true, () => {}]
+Socket.prototype.send = function(...args) {
+  if (isMuted) newest = () => send.apply(this, args)
+  else send.apply(this, args)
+}
+Socket.prototype.emit = function(name, ...args) {
+  return !(isMuted && name === "message") && emit.call(this, name, ...args)
+}
+process.once("SIGCONT", () => {
+  isMuted = false
+  newest()
+})`
 
 /** Starts `count` spares. `start` must pass the flags on to Node. */
 export const make = Effect.fnUntraced(function*<E, R>(

@@ -88,8 +88,12 @@ const round = Effect.fnUntraced(
   }
 )
 
-const everyNodePlays = (all: ReadonlyArray<Status>): boolean =>
-  all.every(({ players }) => all.every(({ peerId }) => players.some(({ away, node }) => node === peerId && !away)))
+/** Whether every node has a direct link to every other, and a bot that plays. */
+const isSettled = (all: ReadonlyArray<Status>): boolean =>
+  all.every(({ peers, players }) =>
+    peers.every(({ via }) => via === null)
+    && all.every(({ peerId }) => players.some(({ away, node }) => node === peerId && !away))
+  )
 
 /** Starts a cluster, and makes its host fail once for each number in `kills`. */
 const inOneCluster = Effect.fnUntraced(function*(
@@ -106,9 +110,9 @@ const inOneCluster = Effect.fnUntraced(function*(
       // A spare gives up its own game when it joins, and would warn about that.
       ...(given.isBrisk ? ["--no-preempt", "--log-level", "error"] : [])
     ],
-    ...(given.isBrisk && { anyHost: true, startedMs: 2_500, spares: mode === "silent" ? 0 : kills.length - 1 }),
+    ...(given.isBrisk && { anyHost: true, spares: mode === "silent" ? 0 : kills.length - 1 }),
     // Another game may have too few seats for all the bots, or a match that they must wait for.
-    ...(file === undefined ? { isSettled: everyNodePlays } : { game: file, isSettled: () => true })
+    ...(file === undefined ? { isSettled } : { game: file, isSettled: () => true })
   })
   const turn: Turn = { samples: [], causes: [], preemptionsMs: [], tally: Audit.tally(), badExits: 0, tickRate: 0 }
   for (const kill of kills) {

@@ -1,31 +1,34 @@
 /**
  * Warms up the failover code. A failover is rare but urgent, and the first one runs code that the JIT has not compiled:
- * 15 ms instead of 3. So, shortly after starting, a node runs three nodes on an in-memory LAN and removes two hosts in
+ * 15 ms instead of 3. So, shortly after starting, a node runs five nodes on an in-memory LAN and removes their hosts in
  * turn.
  */
-import { Duration, Effect, Layer, Logger, LogLevel } from "effect"
+import { Duration, Effect, Layer, Logger, LogLevel, Stream } from "effect"
 import { randomBytes } from "node:crypto"
 import { setFlagsFromString } from "node:v8"
 import { runInNewContext } from "node:vm"
 import { mainRoom, SeatToken } from "../../protocol/Ids.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
+import { Election } from "../../services/Election.ts"
 import { GameClient } from "../../services/GameClient.ts"
 import { Journal } from "../../services/Journal.ts"
 import { errand } from "../../services/Organs.ts"
+import { Replica } from "../../services/Replica.ts"
 import { MessageTap } from "../../services/Tracing.ts"
 import * as VirtualLan from "../virtual/VirtualLan.ts"
 import * as VirtualNode from "../virtual/VirtualNode.ts"
 
 /** Late enough for the first view to be shown and the first players to join. */
-const startAfter = Duration.millis(300)
+const startAfter = Duration.millis(500)
 /** After a restart from the journal, wait for the real election and for the match to resume. */
 const restartAfter = Duration.seconds(8)
-/** Long enough for three nodes to elect a host and run a few ticks. */
-const play = Duration.millis(100)
-const interregnum = Duration.millis(60)
-const pause = Duration.millis(50)
-const times = 2
+/** The real node's timers and messages get a turn between the steps. */
+const pause = Duration.millis(20)
+/** A game whose rules throw never ticks. */
+const stepTimeout = Duration.seconds(5)
+/** Highest first, which is the order in which they host. */
+const ranks = [5, 4, 3, 2, 1]
 
 const seat = (name: string) =>
   Effect.flatMap(GameClient, (client) =>
@@ -34,32 +37,57 @@ const seat = (name: string) =>
       profile: { name, color: "#000000" }
     }))
 
-const once = Effect.scoped(Effect.gen(function*() {
+/** Waits until the node shows a tick that `host` ordered. */
+const playsUnder = (node: VirtualNode.VirtualNode, host: VirtualNode.VirtualNode) =>
+  node.run(Effect.flatMap(Replica, (replica) =>
+    replica.shown(mainRoom).pipe(
+      Stream.takeUntil(({ state }) => state.reign.host === host.peerId && state.clock > state.lineage.at(-1)!.clock),
+      Stream.runDrain,
+      Effect.timeout(stepTimeout)
+    )))
+
+/** With a quorum, the host adds members one at a time. */
+const hasAllMembers = (node: VirtualNode.VirtualNode) =>
+  node.run(Effect.flatMap(Election, ({ changes }) =>
+    changes.pipe(
+      Stream.takeUntil(({ reign }) => reign?.members.length === ranks.length),
+      Stream.runDrain,
+      Effect.timeout(stepTimeout)
+    )))
+
+/** Fails if a host is not replaced. */
+export const rehearse = Effect.scoped(Effect.gen(function*() {
   const game = yield* CurrentGame
   const { quorum } = yield* ClusterConfig
   const lan = yield* VirtualLan.make({ latencyMs: 0 })
-  const nodes = yield* Effect.forEach(
-    [3, 2, 1],
-    (rank) => VirtualNode.start(lan, { rank, game, settings: { quorum, listenMs: 20, preempt: false } })
-  )
-  // If the rules throw, the seat is refused. That must not stop the node, whose own room reports the error.
-  yield* Effect.forEach(
-    nodes,
-    (node) => errand("warm-up player", Effect.ignore(node.run(seat(`rehearsal ${node.peerId}`))))
-  )
-  yield* Effect.sleep(play)
-  yield* nodes[0]!.kill
-  yield* Effect.sleep(interregnum)
-  yield* nodes[1]!.stop
+  const nodes: Array<VirtualNode.VirtualNode> = []
+  for (const rank of ranks) {
+    const settings = { quorum, listenMs: 20, preempt: false, guest: nodes.length > 0 }
+    const node = yield* Effect.delay(VirtualNode.start(lan, { rank, game, settings }), pause)
+    nodes.push(node)
+    // If the rules throw, the seat is refused. That must not stop the node, whose own room reports the error.
+    yield* errand("warm-up player", Effect.ignore(node.run(seat(`rehearsal ${rank}`))))
+    yield* playsUnder(node, nodes[0]!)
+  }
+  if (quorum) yield* hasAllMembers(nodes.at(-1)!)
+  // A majority of five nodes survives only two losses.
+  for (const end of quorum ? ["kill", "kill"] as const : ["kill", "kill", "kill", "stop"] as const) {
+    yield* Effect.delay(nodes.shift()![end], pause)
+    yield* playsUnder(nodes.at(-1)!, nodes[0]!)
+  }
 }))
+
+const tidyFlags = ["expose-gc", "compact-on-every-full-gc"]
 
 /**
  * Returns the memory used by start-up and warm-up to the OS. This speeds up failover, because a killed process's
  * sockets close only after its memory is freed. The first collection finds the garbage, and the second releases it.
  */
 const tidy = Effect.sync(() => {
-  setFlagsFromString("--expose-gc")
+  for (const flag of tidyFlags) setFlagsFromString(`--${flag}`)
   runInNewContext("gc")()
+  // V8's code cache is valid only with the flags that the process started with.
+  for (const flag of tidyFlags) setFlagsFromString(`--no-${flag}`)
 }).pipe(Effect.delay(pause), Effect.repeatN(1))
 
 const leisure = Effect.flatMap(
@@ -71,7 +99,7 @@ export const layer = Layer.scopedDiscard(
   errand(
     "failover warm-up",
     leisure.pipe(
-      Effect.zipRight(Effect.repeatN(Effect.delay(once, pause), times - 1)),
+      Effect.zipRight(rehearse),
       // Keep the simulated nodes out of the trace and the log.
       Effect.provideService(MessageTap, null),
       Logger.withMinimumLogLevel(LogLevel.None),

@@ -6,8 +6,9 @@ import { Election } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import { GameClient } from "../../services/GameClient.ts"
 import { GameServer } from "../../services/GameServer.ts"
-import { organ } from "../../services/Organs.ts"
+import { every, organ } from "../../services/Organs.ts"
 import { Replica } from "../../services/Replica.ts"
+import { inline } from "../queues/Subscribers.ts"
 import * as ClusterPicture from "./ClusterPicture.ts"
 import * as OverReplica from "./OverReplica.ts"
 import * as ServiceDefaults from "./ServiceDefaults.ts"
@@ -36,16 +37,17 @@ export const layer = Layer.scoped(
     const refresh = Effect.flatMap(lookAround, (view) => SubscriptionRef.set(cluster, view))
     /** Open when something has changed since the last refresh. */
     const changed = yield* Effect.makeLatch(false)
-    yield* election.watch(() => changed.open)
-    yield* detector.watch((change) => change._tag === "reported" ? Effect.void : changed.open)
+    yield* election.watch(inline(() => changed.unsafeOpen()))
+    yield* detector.watch(inline((change) => change._tag === "reported" || changed.unsafeOpen()))
     // Players of a committed game are shown the log's index, so refresh on every commit.
     if (game.ordering === "committed") {
       yield* replica.follow(mainRoom, () => changed.unsafeOpen())
     }
+    yield* organ("cluster view timer", every(clusterEveryMs, changed.open))
     yield* organ(
       "cluster view",
       Effect.forever(Effect.gen(function*() {
-        yield* Effect.timeoutOption(changed.await, Duration.millis(clusterEveryMs))
+        yield* changed.await
         yield* Effect.sleep(Duration.millis(settleMs))
         yield* changed.close
         yield* refresh

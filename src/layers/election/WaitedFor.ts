@@ -6,6 +6,7 @@ import { Election } from "../../services/Election.ts"
 import { FailureDetector } from "../../services/FailureDetector.ts"
 import { Medium } from "../../services/Medium.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { inline } from "../queues/Subscribers.ts"
 
 /** How many node names are remembered, including those of nodes that have left. */
 const namesMax = 256
@@ -23,8 +24,8 @@ export const make = Effect.gen(function*() {
   const { name, peerId } = yield* NodeIdentity
   const names = new Map<PeerId, string>([[peerId, name]])
   const nameOf = (peer: PeerId): string => names.get(peer) ?? peer.slice(0, 8)
-  yield* detector.watch((change) =>
-    Effect.sync(() => {
+  yield* detector.watch(
+    inline((change) => {
       if (change._tag !== "up") return
       names.delete(change.peer.peerId)
       names.set(change.peer.peerId, change.peer.name)

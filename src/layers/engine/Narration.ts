@@ -8,6 +8,7 @@ import { FailureDetector, type HealthChange } from "../../services/FailureDetect
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand } from "../../services/Organs.ts"
 import { Replica } from "../../services/Replica.ts"
+import { inline } from "../queues/Subscribers.ts"
 
 type Words = Omit<Note, "atMs" | "kind">
 type NameOf = (peer: PeerId) => string
@@ -53,14 +54,14 @@ export const tell = Effect.fnUntraced(function*(nameOf: NameOf, note: (note: Omi
   const self = nameOf(peerId)
   const say = (words: Words | null): void => void (words && note({ kind: "state", ...words }))
   let stood = ""
-  yield* election.watch((standing) =>
-    Effect.sync(() => {
+  yield* election.watch(
+    inline((standing) => {
       const words = ofStanding(self, standing, nameOf)
       if (words.detail !== stood) say(words)
       stood = words.detail
     })
   )
-  yield* detector.watch((change) => Effect.sync(() => say(ofHealth(self, change, nameOf))))
+  yield* detector.watch(inline((change) => say(ofHealth(self, change, nameOf))))
   let ticked: RoomState["reign"]["epoch"] | null = null
   yield* replica.follow(mainRoom, ({ epoch, state: { clock, lineage } }) => {
     if (epoch === ticked || clock === lineage.at(-1)!.clock) return

@@ -23,6 +23,7 @@ import { Rejections } from "../../services/Rejections.ts"
 import { Replica } from "../../services/Replica.ts"
 import * as NodeStates from "../election/NodeStates.ts"
 import * as WaitedFor from "../election/WaitedFor.ts"
+import { inline } from "../queues/Subscribers.ts"
 import * as OtherProtocols from "../sockets/OtherProtocols.ts"
 
 /** How long a disconnected peer stays listed in the status, so that users can see that it left. */
@@ -66,8 +67,8 @@ const trackPeers = Effect.fnUntraced(function*(nowMs: () => number) {
   const detector = yield* FailureDetector
   const here = new Map<PeerId, Peer>()
   const gone = new Map<PeerId, { readonly peer: Peer; readonly at: number }>()
-  yield* detector.watch((change) =>
-    Effect.sync(() => {
+  yield* detector.watch(
+    inline((change) => {
       if (change._tag === "up") {
         here.set(change.peer.peerId, change.peer)
         gone.delete(change.peer.peerId)

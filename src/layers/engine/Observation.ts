@@ -29,6 +29,7 @@ import * as NodeLabels from "../../services/NodeLabels.ts"
 import { errand, organ } from "../../services/Organs.ts"
 import { Replica, type ReplicaService } from "../../services/Replica.ts"
 import * as WaitedFor from "../election/WaitedFor.ts"
+import { inline } from "../queues/Subscribers.ts"
 import * as StateAudit from "../ticking/StateAudit.ts"
 
 type Notice = Stream.Stream.Success<ReplicaService["notices"]>
@@ -185,16 +186,15 @@ export const layer = Layer.scopedDiscard(Effect.gen(function*() {
       Effect.flatMap(notes.takeAll, ([happened]) => Effect.ensuring(Effect.sleep(reportAfter), report(happened)))
     )
   )
-  const note = (toReport: (nowNs: bigint) => Effect.Effect<void>) =>
-    Effect.sync(() => {
-      const nowNs = clock.unsafeCurrentTimeNanos()
-      notes.unsafeOffer(Effect.suspend(() => toReport(nowNs)))
-    })
-  yield* detector.watch((change) => note(() => heard(change)))
-  yield* election.watch((standing) => note((nowNs) => stood(standing, nowNs)))
+  const note = (toReport: (nowNs: bigint) => Effect.Effect<void>): void => {
+    const nowNs = clock.unsafeCurrentTimeNanos()
+    notes.unsafeOffer(Effect.suspend(() => toReport(nowNs)))
+  }
+  yield* detector.watch(inline((change) => note(() => heard(change))))
+  yield* election.watch(inline((standing) => note((nowNs) => stood(standing, nowNs))))
   yield* errand(
     "replica notice logger",
-    Stream.runForEach(replica.notices, (notice) => note((nowNs) => onNotice(notice, nowNs)))
+    Stream.runForEach(replica.notices, (notice) => Effect.sync(() => note((nowNs) => onNotice(notice, nowNs))))
   )
   yield* organ("gauge updates", Effect.repeat(Effect.zipRight(look, yield* makeAudit), Schedule.spaced(lookEvery)))
 }))

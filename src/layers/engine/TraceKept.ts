@@ -13,6 +13,7 @@ import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { MessageTap, Traces } from "../../services/Tracing.ts"
 import { Calls } from "../links/Calls.ts"
+import { inline } from "../queues/Subscribers.ts"
 import * as Narration from "./Narration.ts"
 
 const notesMax = 1_024
@@ -46,8 +47,8 @@ export const layer = Layer.scoped(
     const names = new Map([[peerId, name]])
     const notes: Array<Note> = []
     const startedMs = nowMs()
-    yield* links.watch((change) =>
-      Effect.sync(() => {
+    yield* links.watch(
+      inline((change) => {
         if (change._tag === "up" && names.set(change.peer.peerId, change.peer.name).size > namesMax) {
           names.delete([...names.keys()][1]!)
         }

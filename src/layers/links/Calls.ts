@@ -6,6 +6,7 @@ import { MessageQueues } from "../../services/MessageQueues.ts"
 import { runner } from "../../services/Organs.ts"
 import { PeerLinks } from "../../services/PeerLinks.ts"
 import { handleEach } from "../queues/HandleEach.ts"
+import { inline } from "../queues/Subscribers.ts"
 
 const answerWithinMs = 2_000
 const servedAtOnceMax = 1_024
@@ -40,13 +41,12 @@ const make = Effect.gen(function*() {
       run(Effect.flatMap(inTime(handler(message.body, from)), reply)).addObserver(() => served--)
     )
   })
-  yield* links.watch((change) =>
-    Effect.forEach(
-      [...asked.values()].filter(({ to }) => change._tag === "down" && to === change.peerId),
-      ({ answer }) => Deferred.succeed(answer, null),
-      { discard: true }
-    )
-  )
+  yield* links.watch(inline((change) => {
+    if (change._tag !== "down") return
+    for (const { answer, to } of asked.values()) {
+      if (to === change.peerId) Deferred.unsafeDone(answer, Effect.succeed(null))
+    }
+  }))
 
   return {
     serve: (callee: typeof Callee.Type, handler: Handler): void => void handlers.set(callee, handler),

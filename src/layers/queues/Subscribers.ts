@@ -2,6 +2,15 @@
 import { Cause, Effect, Exit, Mailbox, type Scope, Stream } from "effect"
 import { errand } from "../../services/Organs.ts"
 
+type Observer<A> = ((item: A) => Effect.Effect<unknown>) & { readonly listener?: (item: A) => void }
+
+/**
+ * An observer for `watch` that only takes notes. It is called during `publish`, so it must not call back into the
+ * publisher. That saves waking a fiber, and a failover would wake dozens.
+ */
+export const inline = <A>(listener: (item: A) => void): Observer<A> =>
+  Object.assign((item: A) => Effect.sync(() => listener(item)), { listener })
+
 export class Subscribers<A> {
   private readonly mailboxes = new Set<Mailbox.Mailbox<A>>()
   private readonly listeners = new Set<(item: A) => void>()
@@ -32,10 +41,8 @@ export class Subscribers<A> {
   }
 
   /** Runs `observer` on the same items as `stream`, in a fiber that ends with the scope. */
-  watch(
-    first: () => Iterable<A>,
-    observer: (item: A) => Effect.Effect<unknown>
-  ): Effect.Effect<void, never, Scope.Scope> {
+  watch(first: () => Iterable<A>, observer: Observer<A>): Effect.Effect<void, never, Scope.Scope> {
+    if (observer.listener !== undefined) return this.listen(first, observer.listener)
     return Effect.gen(this, function*() {
       const mailbox = yield* this.subscribe(first)
       yield* errand(

@@ -83,8 +83,35 @@ const withNotice: Plugin = {
     appendFileSync(resolve(dir, "licences.md"), `\n#${readFileSync(new URL("NOTICE.md", import.meta.url), "utf8")}`)
 }
 
-/** `--mode own` builds the program for users' games, which bring their own Effect and library. */
+/** `charset` leaves regular expressions as they are. */
+const inAscii: Plugin = {
+  name: "in-ascii",
+  generateBundle: (_, bundle) => {
+    const escaped = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`
+    for (const file of Object.values(bundle)) {
+      if (file.type === "chunk") file.code = file.code.replace(/[\u0080-\uffff]/g, escaped)
+    }
+  }
+}
+
+/** One CommonJS script, which `program/codeCache.js` can cache, and the chunks that it loads on demand. */
+const asScript = {
+  format: "cjs",
+  entryFileNames: "[name].cjs",
+  chunkFileNames: "[name]-[hash].cjs",
+  dynamicImportInCjs: false
+} as const
+
+/**
+ * `--mode own` builds the program for users' games, which bring their own Effect and library. `--mode play` builds
+ * `hostless play` alone.
+ */
 export default defineConfig(({ mode }) => {
+  if (mode === "play") {
+    const config = built("dist/program", { play: "src/programs/playMain.ts" })
+    const rollupOptions = { ...config.build?.rollupOptions, output: asScript }
+    return { ...config, plugins: [inAscii], build: { ...config.build, rollupOptions, sourcemap: false } }
+  }
   if (mode === "own") {
     const input = { own: "src/programs/own.ts", ownSimulation: "src/programs/simulate/worker.ts" }
     return { ...built("dist/program", input), plugins: [withoutLibrary] }

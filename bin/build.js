@@ -40,6 +40,7 @@ const page = join(root, "src", "web", "app", "index.html")
 /** @param {string} next */
 const toPlay = (next) => [
   bundle("program", "vite.program.config.ts", join(next, "program")),
+  bundle("play command", "vite.program.config.ts", join(next, "program"), "--mode", "play"),
   ...(existsSync(page)
     ? [
       bundle("browser client", "vite.config.ts", join(next, "web"), "--emptyOutDir", "false"),

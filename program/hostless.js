@@ -1,15 +1,21 @@
 #!/usr/bin/env node
 /** The `hostless` command: loads the built program. */
 import "./oldNode.js"
-import { spawnSync } from "node:child_process"
 import { existsSync } from "node:fs"
+import { dirname, join } from "node:path"
 import { fileURLToPath, pathToFileURL } from "node:url"
+import { runCached } from "./codeCache.js"
 import { gameFile, takeLibraryOf } from "./own.js"
 import { runStudy, studyOf } from "./studies.js"
 import "./v8.js"
 
 /** @param {string} path */
 const at = (path) => fileURLToPath(new URL(path, import.meta.url))
+
+const args = process.argv.slice(2)
+/** `play` has a bundle of its own that starts faster. It has no source map, and knows no other command. */
+const isPlainPlay = args[0] === "play" && !process.sourceMapsEnabled
+  && !args.some((arg) => /^--(?:completions|wizard)/.test(arg))
 
 /** @param {string | null} own the file of the user's own game, if the command line names one */
 const runProgram = async (own) => {
@@ -21,6 +27,7 @@ const runProgram = async (own) => {
   // A fresh clone is built on first use, with progress on stderr. A package is already built.
   if (!existsSync(main) && existsSync(build)) {
     const part = own === null ? ["--to-play"] : []
+    const { spawnSync } = await import("node:child_process")
     spawnSync(process.execPath, [build, "--if-needed", ...part], { stdio: ["ignore", 2, 2] })
   }
   const problem = !existsSync(main)
@@ -30,14 +37,16 @@ const runProgram = async (own) => {
     : own === null
     ? null
     : takeLibraryOf(own, main)
-  if (problem === null) {
-    await import(pathToFileURL(main).href)
-  } else {
+  const play = join(dirname(main), "play.cjs")
+  if (problem !== null) {
     console.error(problem)
     process.exitCode = 1
+  } else if (own === null && isPlainPlay && existsSync(play)) {
+    runCached(play, join(main, `../../../.cache/play-${process.version}-${process.arch}.bin`))
+  } else {
+    await import(pathToFileURL(main).href)
   }
 }
 
-const args = process.argv.slice(2)
 const study = studyOf(args)
 await (study === null ? runProgram(gameFile(args)) : runStudy(study))

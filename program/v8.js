@@ -1,5 +1,20 @@
 /** V8 flags for a node. Import this first in anything that runs or measures one. */
+import module from "node:module"
 import { setFlagsFromString } from "node:v8"
+
+// Node ships its own modules compiled, but can use that code only until a flag is changed.
+const builtIn = [
+  "child_process",
+  "crypto",
+  "dgram",
+  "dns/promises",
+  "http",
+  "https",
+  "readline",
+  "worker_threads",
+  "zlib"
+]
+builtIn.forEach((name) => module.createRequire(import.meta.url)(`node:${name}`))
 
 // A killed process closes its sockets only after its memory is freed, at about 0.1 ms per megabyte, and its peers
 // cannot take over sooner. A fixed-size young generation keeps a node 30 MB smaller, and a node allocates little.

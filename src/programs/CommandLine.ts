@@ -69,3 +69,23 @@ export const run = <Name extends string, E, A>(
     NodeRuntime.runMain({ disableErrorReporting: true, disablePrettyLogger: true })
   )
 }
+
+// oxlint-disable-next-line typescript/no-explicit-any -- a command is invariant in its name and its options
+type AnyCommand = Command.Command<any, NodeContext.NodeContext | Scope.Scope, unknown, any>
+
+/**
+ * Runs `hostless` with commands that are loaded on demand, because loading takes most of a command's start-up. The
+ * program's help, a typo, completions and the wizard need all of them.
+ */
+export const runHostless = (
+  commands: Readonly<Record<string, () => Promise<AnyCommand>>>,
+  groups?: Help.Groups
+): void => {
+  const [, [name = "", ...rest]] = splitLogLevel(process.argv.slice(2))
+  const isOne = Object.hasOwn(commands, name) && !rest.some((arg) => /^--(?:completions|wizard)/.test(arg))
+  const root = Command.withDescription(Command.make("hostless"), "Multiplayer games that outlive their host.")
+  // The caller must not await this at its top level: the commands' chunks import from it, and would wait forever.
+  void Promise.all((isOne ? [commands[name]!] : Object.values(commands)).map((load) => load())).then((loaded) =>
+    run(Command.withSubcommands(root, loaded as [AnyCommand]), "hostless", groups)
+  )
+}

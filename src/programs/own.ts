@@ -3,28 +3,17 @@
  * those of the game's project (`program/own.js`), so that the process has one copy of each.
  */
 import { Command } from "@effect/cli"
-import * as Failover from "./bench/Failover.ts"
-import * as Build from "./Build.ts"
-import * as Cluster from "./Cluster.ts"
 import * as CommandLine from "./CommandLine.ts"
 import * as OwnGame from "./OwnGame.ts"
-import * as Play from "./Play.ts"
-import * as Replay from "./Replay.ts"
-import * as Serve from "./Serve.ts"
-import * as Simulate from "./Simulate.ts"
 
-const hostless = Command.make("hostless").pipe(
-  Command.withDescription("Multiplayer games that outlive their host."),
-  Command.withSubcommands([
-    Play.commandOf(OwnGame.argument),
-    Serve.commandOf(OwnGame.option),
-    Simulate.commandOf(OwnGame.option),
-    Command.withSubcommands(Command.make("bench"), [Failover.commandOf(OwnGame.option)]),
-    Build.ownCommand,
-    Replay.command,
-    Cluster.runner,
-    Cluster.gateway
-  ])
-)
-
-CommandLine.run(hostless, "hostless")
+CommandLine.runHostless({
+  bench: async () =>
+    Command.withSubcommands(Command.make("bench"), [(await import("./bench/Failover.ts")).commandOf(OwnGame.option)]),
+  build: async () => (await import("./Build.ts")).ownCommand,
+  gateway: async () => (await import("./Cluster.ts")).gateway,
+  play: async () => (await import("./Play.ts")).commandOf(OwnGame.argument),
+  replay: async () => (await import("./Replay.ts")).command,
+  runner: async () => (await import("./Cluster.ts")).runner,
+  serve: async () => (await import("./Serve.ts")).commandOf(OwnGame.option),
+  simulate: async () => (await import("./Simulate.ts")).commandOf(OwnGame.option)
+})

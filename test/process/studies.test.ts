@@ -82,13 +82,16 @@ describe("the hostless command", () => {
     })
   }
 
-  test("loads benchmark code for bench only", async () => {
-    const loadsBenchmarks = async (command: string): Promise<boolean> => {
+  test("loads a command's code for that command only", async () => {
+    const loads = async (command: string, source: string): Promise<boolean> => {
       const { stderr } = await run([command, "--help"], { NODE_DEBUG: "esm" })
       return [...new Set(stderr.match(/file:\S*\/dist\/program\/[\w-]+\.js/g))].some((url) =>
-        existsSync(new URL(`${url}.map`)) && readFileSync(new URL(`${url}.map`), "utf8").includes("programs/bench/")
+        existsSync(new URL(`${url}.map`)) && readFileSync(new URL(`${url}.map`), "utf8").includes(source)
       )
     }
-    assert.deepEqual([await loadsBenchmarks("play"), await loadsBenchmarks("bench")], [false, true])
+    assert.deepEqual([await loads("status", "programs/Serve.ts"), await loads("serve", "programs/Serve.ts")], [
+      false,
+      true
+    ])
   })
 })

@@ -1,0 +1,62 @@
+/**
+ * Runs a CommonJS bundle with V8's code cache, which saves compiling it at every start. Node 20 has no cache of its own,
+ * and cannot use one for ES modules.
+ */
+import { accessSync, constants, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs"
+import module from "node:module"
+import { dirname } from "node:path"
+import { Script } from "node:vm"
+
+/**
+ * The cache holds only the functions that have run. It is written once when a node has started, and once more when it
+ * has played and warmed up its failover code.
+ */
+const stagesMs = [300, 5_000]
+const hashBytes = 32
+
+/** @param {string} file */
+const readIfPossible = (file) => {
+  try {
+    return readFileSync(file)
+  } catch {
+    return Buffer.alloc(0)
+  }
+}
+
+/**
+ * @param {string} file the bundle
+ * @param {string} cacheFile where its code is cached. If that is not writable, the bundle is compiled every time.
+ */
+export const runCached = (file, cacheFile) => {
+  const require = module.createRequire(file)
+  const source = readFileSync(file)
+  // V8 checks its own version and flags, but would run code that is damaged or belongs to another build.
+  const ofSource = require("node:crypto").createHash("sha256").update(source)
+  const hashOf = (/** @type {Buffer} */ data) => ofSource.copy().update(data).digest()
+  // The file holds a hash, the number of completed stages in one byte, and V8's data.
+  const stored = readIfPossible(cacheFile)
+  const data = stored.subarray(hashBytes)
+  const isIntact = data.length > 0 && hashOf(data).equals(stored.subarray(0, hashBytes))
+  const script = new Script(`(function(exports,require,module,__filename,__dirname){${source}\n})`, {
+    filename: file,
+    cachedData: isIntact ? data.subarray(1) : undefined
+  })
+  // Chunks that the bundle loads on demand require it in turn.
+  const bundle = require.cache[file] = Object.assign(new module(file), { filename: file, loaded: true })
+  script.runInThisContext()(bundle.exports, require, bundle, file, dirname(file))
+
+  const store = (/** @type {number} */ stages) => {
+    try {
+      mkdirSync(dirname(cacheFile), { recursive: true })
+      accessSync(dirname(cacheFile), constants.W_OK)
+      const fresh = Buffer.concat([Buffer.of(stages), script.createCachedData()])
+      // Several nodes may start at once, so the file is replaced atomically.
+      writeFileSync(`${cacheFile}.${process.pid}`, Buffer.concat([hashOf(fresh), fresh]))
+      renameSync(`${cacheFile}.${process.pid}`, cacheFile)
+    } catch {
+      // The next start only takes longer.
+    }
+  }
+  const completed = isIntact && !script.cachedDataRejected ? data[0] ?? 0 : 0
+  stagesMs.forEach((ms, stage) => stage < completed || setTimeout(store, ms, stage + 1).unref())
+}

@@ -1,0 +1,48 @@
+import assert from "node:assert/strict"
+import { execFile } from "node:child_process"
+import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs"
+import { tmpdir } from "node:os"
+import { join } from "node:path"
+import { promisify } from "node:util"
+import { onTestFinished, test } from "vitest"
+
+const codeCache = new URL("../../program/codeCache.js", import.meta.url).href
+
+/** A bundle that prints a word, and a chunk that requires it back. `start` returns what they print. */
+const project = () => {
+  const directory = mkdtempSync(join(tmpdir(), "hostless-cache-"))
+  onTestFinished(() => rmSync(directory, { recursive: true }))
+  const [bundle, cache] = [join(directory, "bundle.cjs"), join(directory, "cache", "code.bin")]
+  const build = (word: string) => writeFileSync(bundle, `exports.word = "${word}"; require("./chunk.cjs")`)
+  writeFileSync(join(directory, "chunk.cjs"), `console.log(require("./bundle.cjs").word)`)
+  build("one")
+  const start = async (cacheFile = cache): Promise<string> => {
+    const script = `const { runCached } = await import(${JSON.stringify(codeCache)})
+      globalThis.setTimeout = (store, _, stages) => ({ unref: () => store(stages) })
+      runCached(...process.argv.slice(1))`
+    const args = ["--input-type=module", "-e", script, bundle, cacheFile]
+    return (await promisify(execFile)(process.execPath, args)).stdout.trim()
+  }
+  return { build, bundle, cache, start }
+}
+
+test("a bundle's code is cached once, and again after a rebuild of the same length", async () => {
+  const { build, cache, start } = project()
+  assert.equal(await start(), "one")
+  const { ino } = statSync(cache)
+  const first = readFileSync(cache)
+  assert.deepEqual([await start(), statSync(cache).ino, readFileSync(cache)], ["one", ino, first])
+  build("two")
+  assert.equal(await start(), "two")
+  assert.notDeepEqual(readFileSync(cache), first)
+})
+
+test("a damaged or unwritable cache does not stop the bundle", async () => {
+  const { bundle, cache, start } = project()
+  await start()
+  const damaged = readFileSync(cache).fill(7, 100)
+  writeFileSync(cache, damaged)
+  assert.equal(await start(), "one")
+  assert.notDeepEqual(readFileSync(cache), damaged)
+  assert.equal(await start(join(bundle, "code.bin")), "one")
+})

@@ -9,7 +9,9 @@
  * room.setReady()
  * ```
  */
+export type { Explanation } from "../core/diagnosis/Explain.ts"
 export type { Point, Points } from "../core/smoothing/Smoothing.ts"
+export type { PeerRoute, RoutesStatus } from "../protocol/Routes.ts"
 export * from "./ClientError.ts"
 export * from "./connect.ts"
 export * from "./host.ts"

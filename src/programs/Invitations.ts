@@ -15,7 +15,8 @@ export interface Joining {
   readonly link?: string
 }
 
-const parse = (text: string): Either.Either<Joining, string> => {
+/** Reads an invitation, or a link that holds one. */
+export const parse = (text: string): Either.Either<Joining, string> => {
   if (!/^https?:\/\//i.test(text) || !URL.canParse(text)) {
     return Either.map(Invitation.parse(text), (invitation) => ({ invitation }))
   }

@@ -1,5 +1,7 @@
 /** Formats a node's status for a terminal. */
 import * as Advice from "../core/Advice.ts"
+import { english } from "../core/diagnosis/English.ts"
+import { paragraphOf, routeText } from "../core/diagnosis/Explain.ts"
 import { readable } from "../protocol/Ids.ts"
 import type { PeerStatus, ReignStatus, Status } from "../protocol/Status.ts"
 import type { VotersStatus } from "../protocol/Voters.ts"
@@ -41,6 +43,10 @@ const nodes = (status: Status, ink: Ink): ReadonlyArray<string> => {
   const self: Node = { peerId, name, address: "", state: "self", behind, rttMs: null, via: null }
   const all: ReadonlyArray<Node> = [self, ...status.peers].sort((a, b) => a.peerId < b.peerId ? 1 : -1)
   const hosts = (node: Node) => node.peerId === status.host
+  const routeOf = (node: Node): string => {
+    const route = status.routes?.peers.find((peer) => peer.peerId === node.peerId)?.route
+    return route ? routeText(route, null, english) : none
+  }
   return Table.format<Node>(
     [
       { title: "node", cell: (node) => node.name, ink: () => ink.bold },
@@ -59,6 +65,7 @@ const nodes = (status: Status, ink: Ink): ReadonlyArray<string> => {
         ink: (node) =>
           node.state === "up" ? ink.good : node.state === "self" ? asIs : node.state === "down" ? ink.bad : ink.odd
       },
+      ...status.routes === undefined ? [] : [{ title: "route", cell: routeOf }],
       { title: "round trip", cell: (node) => ms(node.rttMs), align: "right" },
       { title: "id", cell: (node) => node.peerId, ink: () => ink.quiet }
     ],
@@ -257,6 +264,7 @@ export const format = (status: Status, ink: Ink): string => {
     ),
     ...(status.waitsFor === null ? [] : [ink.odd(`waiting for ${status.waitsFor}`)]),
     ...(status.missing.length === 0 ? [] : [ink.quiet("if they are permanently gone, run \"hostless recover\"")]),
+    ...(status.diagnoses ?? []).map((one) => ink.odd(`${paragraphOf(one, english)} (${readable(one.code)})`)),
     ...status.unanswered.map((one) => ink.odd(Advice.ofUnanswered(one))),
     ...otherProtocols(status, ink),
     ...(status.trouble === undefined ? [] : [ink.odd(readable(status.trouble.detail))]),

@@ -35,12 +35,19 @@ export interface Site extends Servers {
 
 const fetchTimeoutMs = 10_000
 
+/** Makes the site's URLs absolute. */
+export const resolved = <A extends Servers>(site: A, folder: string): A => ({
+  ...site,
+  relays: site.relays.map((text) => relayUrl(text, folder) ?? text),
+  turnCredentials: site.turnCredentials && (credentialsUrl(site.turnCredentials, folder) ?? site.turnCredentials)
+})
+
 const fetchSite = Effect.fnUntraced(function*(link: string) {
   const folder = new URL(".", link).href
   const fail = (problem: string) =>
     new StartError({ detail: `${problem.replace(/\.?$/, ".")} Check the link, or name the game's relay with --relay.` })
   const site = yield* Effect.tryPromise({
-    try: () => readSite(`${folder}node/`),
+    try: (signal) => readSite(`${folder}node/`, signal),
     catch: (error) => fail((error as Error).message)
   }).pipe(Effect.timeoutFail({ duration: fetchTimeoutMs, onTimeout: () => fail(`${folder} does not answer`) }))
   if (site.relays.length === 0) {
@@ -49,13 +56,19 @@ const fetchSite = Effect.fnUntraced(function*(link: string) {
         + "Build it with --relay, or serve it with \"hostless meet\"."
     })
   }
-  const { relays, turnCredentials } = site
-  return {
-    ...site,
-    relays: relays.map((text) => relayUrl(text, folder) ?? text),
-    turnCredentials: turnCredentials && (credentialsUrl(turnCredentials, folder) ?? turnCredentials)
-  }
+  return resolved(site, folder)
 })
+
+/** `--stun` replaces only the page's STUN servers, and `--turn` only its TURN servers. */
+export const withFlags = <A extends Servers>(
+  site: A,
+  { stun, turn }: IceOptions.Given,
+  flags: Omit<Servers, "relays">
+): A => {
+  const isKept = (url: string): boolean => (/^stun/i.test(url) ? stun : turn).length === 0
+  const kept = (site.iceServers ?? []).map((server) => ({ ...server, urls: [server.urls].flat().filter(isKept) }))
+  return { ...site, ...flags, iceServers: [...flags.iceServers ?? [], ...kept.filter(({ urls }) => urls.length > 0)] }
+}
 
 /** The servers to use, or null without WebRTC. With `--relay`, the link's page is not contacted. */
 export const siteOf = Effect.fnUntraced(function*(given: Given) {
@@ -80,10 +93,7 @@ export const siteOf = Effect.fnUntraced(function*(given: Given) {
       : "turn-credentials"
     return yield* new StartError({ detail: `--${flag} needs --relay, or a link for --join.` })
   }
-  // `--stun` replaces only the page's STUN servers, and `--turn` only its TURN servers.
-  const isKept = (url: string): boolean => (/^stun/i.test(url) ? stun : turn).length === 0
-  const kept = (site.iceServers ?? []).map((server) => ({ ...server, urls: [server.urls].flat().filter(isKept) }))
-  return { ...site, ...flags, iceServers: [...flags.iceServers ?? [], ...kept.filter(({ urls }) => urls.length > 0)] }
+  return withFlags(site, given, flags)
 })
 
 /** The page's game, if the user has named none. Fails if the two differ. */

@@ -12,6 +12,7 @@
 import { Schema } from "effect"
 import * as Action from "./Action.ts"
 import { NodeState, Trouble } from "./Condition.ts"
+import { Diagnosis, Label } from "./Diagnosis.ts"
 import { Port, Unanswered } from "./Discovery.ts"
 import { Count, Epoch, Name, PeerId, Profile, RoomId, SeatId, SeatToken } from "./Ids.ts"
 import { inputsPerMessageMax, NumberedInput, SeatRefusal } from "./Input.ts"
@@ -114,6 +115,10 @@ export const NodeView = Schema.Struct({
   /** Set if the node is stalled: how many events it is behind its host. */
   behind: Schema.optionalWith(Count, { exact: true }),
   rttMs: Schema.NullOr(Schema.Number),
+  /** Over the internet, the route to the node: `direct`, `player`, `turn` or `meet`. */
+  route: Schema.optionalWith(Label, { exact: true }),
+  /** On the route `player`, the name of the node that forwards. */
+  via: Schema.optionalWith(Name, { exact: true }),
   /** The port on which the node accepts thin clients, if any. */
   clientPort: Schema.NullOr(Port),
   /** The last epoch that the node is known to have accepted. */
@@ -193,6 +198,8 @@ export const Cluster = Schema.TaggedStruct("cluster", {
   voters: Schema.optionalWith(Count, { exact: true }),
   /** Nodes that announce themselves but do not answer when dialled. */
   unanswered: Schema.optionalWith(Schema.Array(Unanswered).pipe(Schema.minItems(1)), { exact: true }),
+  /** Why this node cannot connect over the internet. */
+  diagnoses: Schema.optionalWith(Schema.Array(Diagnosis), { exact: true }),
   /** A problem at this node that does not stop play. */
   trouble: Schema.optionalWith(Trouble.fields.what, { exact: true }),
   /** The names of overloaded nodes. */

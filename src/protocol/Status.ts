@@ -1,6 +1,7 @@
 /** `GET /api/status`: the cluster as one node sees it. Stable: fields are added, never changed or removed. */
 import { Schema } from "effect"
 import { NodeState, Trouble } from "./Condition.ts"
+import { Diagnosis } from "./Diagnosis.ts"
 import { OtherProtocol, Unanswered } from "./Discovery.ts"
 import { Clock, Count, Epoch, GroupId, Name, PeerId, RoomId, SeatId, Seq } from "./Ids.ts"
 import { Stage } from "./Match.ts"
@@ -145,6 +146,8 @@ export const Status = Schema.Struct({
   missing: Schema.Array(Name),
   /** Nodes that announce themselves but do not answer when dialled. */
   unanswered: Schema.Array(Unanswered),
+  /** Why this node cannot connect over the internet. Missing if there is no such problem. */
+  diagnoses: Schema.optionalWith(Schema.Array(Diagnosis), { exact: true }),
   /** Nodes heard in the last 10 s that speak another protocol version. Missing in the status of older releases. */
   otherProtocols: Schema.optionalWith(Schema.Array(OtherProtocol), { exact: true }),
   /** The names of overloaded nodes, which send heartbeats at under half the normal rate. */

@@ -1,6 +1,7 @@
 /** Links to the other nodes of the cluster. */
 import { Context, type Effect, type Stream } from "effect"
 import type { Conversation, MessageOf } from "../protocol/Conversation.ts"
+import type { Diagnosis } from "../protocol/Diagnosis.ts"
 import type { Unanswered } from "../protocol/Discovery.ts"
 import type { Introduction } from "../protocol/Handshake.ts"
 import type { PeerId } from "../protocol/Ids.ts"
@@ -143,10 +144,11 @@ export interface Links {
    */
   readonly unanswered?: Effect.Effect<ReadonlyArray<Unanswered>>
   /**
-   * The route to each peer, and the state of the servers that routes depend on. Null without WebRTC.
+   * The route to each peer, the state of the servers that routes depend on, and why connections fail. Null
+   * without WebRTC.
    * @default Effect.succeed(null)
    */
-  readonly routes?: Effect.Effect<RoutesStatus | null>
+  readonly routes?: Effect.Effect<RoutesStatus & { readonly diagnoses?: ReadonlyArray<Diagnosis> } | null>
   readonly counters: Effect.Effect<LinkCounters>
 }
 

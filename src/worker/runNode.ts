@@ -1,6 +1,6 @@
 /** Runs a `TabNode` for the page that started this Worker. */
 import { Cause, Effect, Exit, Logger, LogLevel, Mailbox, Predicate, Redacted, Stream } from "effect"
-import type { FromWorker, Start, ToWorker } from "../client/tab/Messages.ts"
+import { type FromWorker, listen, type Start, type ToWorker } from "../client/tab/Messages.ts"
 import { majority } from "../core/raft/Quorum.ts"
 import { expectsPeers, type Facts } from "../core/tab/Joining.ts"
 import type { AnyGame } from "../games/Game.ts"
@@ -10,6 +10,7 @@ import * as StoreIndexedDb from "../layers/tab/StoreIndexedDb.ts"
 import * as TabEngines from "../layers/tab/TabEngines.ts"
 import * as TabNode from "../layers/tab/TabNode.ts"
 import * as WebRtcWorker from "../layers/webrtc/WebRtcWorker.ts"
+import type { NetworkReport } from "../protocol/NetworkReport.ts"
 import { ClusterMembers, MembersError } from "../services/ClusterMembers.ts"
 import { type ClusterView, GameClient } from "../services/GameClient.ts"
 import { errand, Organs } from "../services/Organs.ts"
@@ -23,7 +24,18 @@ const lingerMs = 200
 
 const post = (message: FromWorker): void => postMessage(message, {})
 
-const factsOf = ({ host, missing, nodes, voters = 0 }: ClusterView): Partial<Facts> => ({
+/** Only the page can make peer connections. */
+const probe = Effect.async<NetworkReport>((resume) => {
+  const { port1, port2: port } = new MessageChannel()
+  listen<NetworkReport>(port1, (report) => {
+    port1.close()
+    resume(Effect.succeed(report))
+  })
+  postMessage({ _tag: "probe", port } satisfies FromWorker, { transfer: [port] })
+})
+
+const factsOf = ({ diagnoses = [], host, missing, nodes, voters = 0 }: ClusterView): Partial<Facts> => ({
+  diagnoses,
   hasHost: host !== null,
   linked: nodes.length - 1,
   majority: missing === undefined ? null : { open: voters - missing.length, needed: majority(voters), of: voters }
@@ -34,7 +46,16 @@ const run = Effect.fnUntraced(
     yield* Effect.promise(() => prepare(game))
     const saved = yield* Effect.orElseSucceed(StoreIndexedDb.open(start.database), () => null)
     let { tab } = start
-    let facts: Facts = { relays: [], heard: 0, failed: 0, linked: 0, hasHost: false, majority: null }
+    let facts: Facts = {
+      relays: [],
+      heard: 0,
+      failed: 0,
+      linked: 0,
+      hasHost: false,
+      majority: null,
+      diagnoses: [],
+      routes: null
+    }
     let isRunning = false
     const learn = (news: Partial<Facts>): void => {
       facts = { ...facts, ...news }
@@ -64,7 +85,7 @@ const run = Effect.fnUntraced(
       invitation: Redacted.make(start.invitation),
       isConnecting: () => expectsPeers(facts),
       store: saved ?? Store.inMemory(),
-      transport: WebRtcWorker.layer({ port: start.bridge, onProgress: learn })
+      transport: WebRtcWorker.layer({ port: start.bridge, onProgress: learn, probe })
     })
     yield* Effect.scoped(serve).pipe(
       Effect.raceFirst(Effect.flatMap(Organs, ({ failure }) => failure)),

@@ -4,7 +4,16 @@ import { connectMs, type Facts, searchMs, stageOf } from "../../src/core/tab/Joi
 import { peerIdOf } from "../../src/layers/virtual/VirtualNode.ts"
 
 describe("the stage of joining", () => {
-  const none: Facts = { relays: [], heard: 0, failed: 0, linked: 0, hasHost: false, majority: null }
+  const none: Facts = {
+    relays: [],
+    heard: 0,
+    failed: 0,
+    linked: 0,
+    hasHost: false,
+    majority: null,
+    diagnoses: [],
+    routes: null
+  }
   const majority = { open: 1, needed: 2, of: 3 }
   it.each<[Partial<Facts>, string]>([
     [{}, "searching nobody nobody"],
@@ -12,6 +21,7 @@ describe("the stage of joining", () => {
     [{ relays: [{ state: "connected" }, { state: "failed" }] }, "searching nobody nobody"],
     [{ heard: 1 }, "connecting connecting unreachable"],
     [{ heard: 1, failed: 1 }, "connecting unreachable unreachable"],
+    [{ heard: 1, diagnoses: [{ code: "no-stun", causes: [], peer: "Bo" }] }, "unreachable unreachable unreachable"],
     [{ heard: 1, linked: 1 }, "syncing nobody nobody"],
     [{ heard: 2, linked: 1, failed: 1 }, "connecting unreachable unreachable"],
     [{ majority }, "searching no-majority no-majority"],

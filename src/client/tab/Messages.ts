@@ -40,6 +40,8 @@ export type ToWorker =
 export type FromWorker =
   /** Sent once the node runs, and on every change. `isSaved` is false if the browser denies access to its storage. */
   | { readonly _tag: "facts"; readonly facts: Facts; readonly isSaved: boolean }
+  /** Asks the page to probe the network. The port receives the `NetworkReport`. */
+  | { readonly _tag: "probe"; readonly port: MessagePort }
   | { readonly _tag: "stopped"; readonly failure: string | null; readonly isRefused: boolean }
 
 /** The node sends `open` first. The client echoes `ping`. Either may send `close`. */

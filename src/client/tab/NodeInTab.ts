@@ -1,9 +1,15 @@
 /** The page's side of the node in its Worker: starts it, reports its progress, and passes on the tab's state. */
 import { Redacted } from "effect"
+import { explain, type Explanation } from "../../core/diagnosis/Explain.ts"
+import { wordingFor } from "../../core/diagnosis/Languages.ts"
+import { reportOf } from "../../core/diagnosis/Network.ts"
 import { type Facts, type Majority, type Stage, stageOf } from "../../core/tab/Joining.ts"
 import type { TabState } from "../../protocol/Beat.ts"
 import * as Invitation from "../../protocol/Invitation.ts"
+import type { RoutesStatus } from "../../protocol/Routes.ts"
+import { gatherer } from "../../webrtc/BrowserProbe.ts"
 import { serve } from "../../webrtc/PageBridge.ts"
+import { probeServers } from "../../webrtc/Probe.ts"
 import { ClientError } from "../ClientError.ts"
 import { Listeners } from "../Listeners.ts"
 import type { Endpoint, Transport } from "../Transport.ts"
@@ -38,6 +44,10 @@ export interface TabStatus {
   readonly failure: string | null
   /** False if the browser denies access to its storage, so that a reload loses the seat. */
   readonly isSaved: boolean
+  /** Why this tab cannot connect, in the browser's language. There can be some while `playing`, if others cannot join. */
+  readonly diagnoses: ReadonlyArray<Explanation>
+  /** The route and round trip to each peer, and the state of the servers. It changes about once a second. */
+  readonly routes: RoutesStatus | null
 }
 
 /** Stages also change with time. */
@@ -54,7 +64,7 @@ const browserName = (): string =>
     .find(([token]) => navigator.userAgent.includes(`${token}/`))?.[1] ?? "Browser"
 
 export class NodeInTab {
-  status: TabStatus = { stage: "starting", majority: null, failure: null, isSaved: true }
+  status: TabStatus = { stage: "starting", majority: null, failure: null, isSaved: true, diagnoses: [], routes: null }
   readonly link: string
   readonly storage: Slots.SlotStorage
   readonly endpoint: Endpoint
@@ -77,8 +87,9 @@ export class NodeInTab {
     private readonly worker: Worker,
     invitation: Invitation.Invitation,
     { isFounder, name: database, release, storage }: Slots.Slot,
-    { timeouts, ...servers }: SiteSettings
+    private readonly settings: SiteSettings
   ) {
+    const { timeouts, ...servers } = settings
     this.link = Link.linkTo(invitation)
     this.storage = storage
     const { signal } = this.running
@@ -147,6 +158,10 @@ export class NodeInTab {
 
   private hear(message: FromWorker): void {
     if (message._tag === "stopped") return this.end(message.failure, message.isRefused ? "refused" : "stopped")
+    if (message._tag === "probe") {
+      return void probeServers(gatherer, this.settings, location.href)
+        .then((result) => message.port.postMessage(reportOf(result), []))
+    }
     if (this.facts?.hasHost === true) this.hostedAtMs = performance.now()
     this.facts = message.facts
     this.refresh(message.isSaved)
@@ -155,13 +170,15 @@ export class NodeInTab {
   private refresh(isSaved = this.status.isSaved): void {
     if (this.facts === null || this.running.signal.aborted) return
     const stage = stageOf(this.facts, performance.now() - this.hostedAtMs)
-    this.report({ stage, majority: stage === "no-majority" ? this.facts.majority : null, failure: null, isSaved })
+    const majority = stage === "no-majority" ? this.facts.majority : null
+    const diagnoses = this.facts.diagnoses.map((one) => explain(one, wordingFor(navigator.languages)))
+    this.report({ stage, majority, failure: null, isSaved, diagnoses, routes: this.facts.routes })
   }
 
   private end(failure: string | null, stage: "stopped" | "refused" = "stopped"): void {
     if (this.running.signal.aborted) return
     this.running.abort()
-    this.report({ ...this.status, stage, majority: null, failure })
+    this.report({ ...this.status, stage, majority: null, failure, diagnoses: [], routes: null })
   }
 
   private report(status: TabStatus): void {

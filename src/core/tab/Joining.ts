@@ -1,4 +1,6 @@
 /** Turns what a tab's node knows into the stage that its player sees. */
+import type { Diagnosis } from "../../protocol/Diagnosis.ts"
+import type { RoutesStatus } from "../../protocol/Routes.ts"
 
 /**
  * Progress, in order: `contacting` the relays, `searching` for players, `connecting` to them, `syncing` with the host,
@@ -35,6 +37,8 @@ export interface Facts {
   readonly hasHost: boolean
   /** Null unless the game waits for a majority. */
   readonly majority: Majority | null
+  readonly diagnoses: ReadonlyArray<Diagnosis>
+  readonly routes: RoutesStatus | null
 }
 
 /** How long the search may take before it is reported as a problem. */
@@ -52,6 +56,7 @@ export const stageOf = (facts: Facts, waitedMs: number): Stage => {
   if (facts.hasHost) return "playing"
   const isLate = waitedMs >= searchMs
   if (majority !== null && isLate) return "no-majority"
+  if (facts.diagnoses.some(({ peer }) => peer !== null)) return "unreachable"
   // Other guests may be waiting too.
   if (linked > 0 && linked >= heard) return isLate ? "nobody" : "syncing"
   if (heard > 0) return (isLate && failed > 0) || waitedMs >= connectMs ? "unreachable" : "connecting"

@@ -1,5 +1,6 @@
 /** Builds the `ClusterView` that a node shows its clients, from its links, failure detector, election and rooms. */
 import { Effect } from "effect"
+import { relevant } from "../../core/diagnosis/Diagnose.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { type AnyGame, seatsMax } from "../../games/Game.ts"
 import { membersMax } from "../../protocol/Reign.ts"
@@ -50,9 +51,12 @@ export const make = Effect.gen(function*() {
     const tooSlow = yield* detector.tooSlow
     const peers = yield* links.peers
     const unanswered = links.unanswered === undefined ? [] : yield* links.unanswered
+    const routes = yield* links.routes ?? Effect.succeed(null)
+    const diagnoses = relevant(routes?.diagnoses ?? [], reign !== null)
     const host = role === "electing" || reign === null ? null : reign.host
     const nodes: Array<NodeView> = peers.map((peer) => {
       const { behind, state } = states.of(peer.peerId)
+      const { route, via } = routes?.peers.find(({ peerId }) => peerId === peer.peerId) ?? {}
       return {
         peerId: peer.peerId,
         name: peer.name,
@@ -62,6 +66,8 @@ export const make = Effect.gen(function*() {
         state,
         ...behindOf(behind),
         rttMs: round(health.get(peer.peerId)?.rttMs ?? null),
+        ...(route && { route }),
+        ...(via && { via: waitedFor.nameOf(via) }),
         clientPort: peer.clientPort,
         epoch: health.get(peer.peerId)?.reign?.epoch ?? null
       }
@@ -91,6 +97,7 @@ export const make = Effect.gen(function*() {
       ...(broker === null ? {} : { waitsFor: broker }),
       ...(missing.length === 0 ? {} : { missing, voters: voters.length }),
       ...(unanswered.length === 0 ? {} : { unanswered }),
+      ...(diagnoses.length === 0 ? {} : { diagnoses }),
       ...(tooSlow.length === 0 ? {} : { tooSlow: tooSlow.slice(0, membersMax).map(waitedFor.nameOf) }),
       ...behindOf(states.behind),
       ...(trouble && { trouble: trouble.what }),

@@ -1,5 +1,6 @@
 /** Implements `NodeStatus` by collecting the state of the other services. */
-import { Clock, Effect, Layer, Stream } from "effect"
+import { Clock, Effect, Layer, Stream, Struct } from "effect"
+import { relevant } from "../../core/diagnosis/Diagnose.ts"
 import { type RoomState, standingsOf } from "../../core/Room.ts"
 import { hasSecrets } from "../../core/Secrets.ts"
 import type { AnyGame } from "../../games/Game.ts"
@@ -130,7 +131,8 @@ export const layer = Layer.scoped(
       const { inputsInvalid, ...serverCounters } = yield* server.counters
       const rejected = framesRejected + (yield* discovery.rejected) + (yield* beats.rejected)
         + (yield* rejections.count) + inputsInvalid
-      const routes = yield* linkRoutes
+      const linked = yield* linkRoutes
+      const routes = linked && Struct.omit(linked, "diagnoses")
       const peers: Array<PeerStatus> = []
       for (const [peerId, peer] of here) {
         const { rttMs = null } = health.get(peerId) ?? {}
@@ -143,6 +145,7 @@ export const layer = Layer.scoped(
         peers.push({ peerId, name, address, state: "down", behind: null, rttMs: null, via: null })
       }
       const isUnanswered = config.guest === true && rooms.length === 0
+      const diagnoses = relevant(linked?.diagnoses ?? [], reign !== null)
       const trouble = replica.trouble?.()
       const result: Status = {
         peerId: identity.peerId,
@@ -163,6 +166,7 @@ export const layer = Layer.scoped(
             : null),
         missing,
         unanswered: yield* unanswered,
+        ...(diagnoses.length > 0 && { diagnoses }),
         otherProtocols: otherProtocols.list(),
         tooSlow: (yield* detector.tooSlow).map(waitedFor.nameOf),
         ...(trouble && { trouble }),

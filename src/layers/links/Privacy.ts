@@ -104,8 +104,10 @@ const searchMs = 5_000
 /** Logs a warning unless a link has come up by then. Announcements and handshakes give a stranger no hint to report. */
 export const warnIfNobodyFound = (links: Links): Effect.Effect<void> =>
   Effect.timeoutOption(Stream.runHead(links.changes), searchMs).pipe(
-    Effect.flatMap((found) =>
-      Option.isSome(found) ? Effect.void : Effect.logWarning(
+    Effect.zip(links.routes ?? Effect.succeed(null)),
+    // A node with WebRTC logs a diagnosis instead.
+    Effect.flatMap(([found, routes]) =>
+      Option.isSome(found) || routes !== null ? Effect.void : Effect.logWarning(
         "No node with this invitation has answered yet, so this node keeps waiting. Check that the game is running, that "
           + "this is its current invitation, and that both nodes use the same game, cluster name and transport. "
           + "If it is on another network, give its address with --peer."

@@ -1,5 +1,6 @@
 /** Peer connections in Node, through the optional package `node-datachannel`. */
 import { Effect, type Scope } from "effect"
+import type * as DataChannels from "node-datachannel"
 import type { DataChannel, PeerConnection, RtcConfig } from "node-datachannel"
 import { LinkError } from "../../services/PeerLinks.ts"
 import {
@@ -15,6 +16,8 @@ import { attempt } from "../sockets/HandlerErrors.ts"
 import { isMissing } from "../sockets/Missing.ts"
 import { everywhere } from "../sockets/Networks.ts"
 import * as NodeIceServers from "./NodeIceServers.ts"
+
+type Library = Pick<typeof DataChannels, "PeerConnection">
 
 const library = "node-datachannel"
 
@@ -98,21 +101,21 @@ export interface Options {
   readonly iceServers?: ReadonlyArray<IceServer> | undefined
 }
 
-/**
- * Loads the library, and returns a function that gives the driver for a list of servers. Fails with `LinkError` if the
- * library is not installed or has no binary for this machine.
- */
+/** Loads the library. Fails with `LinkError` if it is not installed or has no binary for this machine. */
+export const load: Effect.Effect<Library, LinkError> = Effect.tryPromise({
+  try: () => import("node-datachannel"),
+  catch: (error) =>
+    new LinkError({
+      reason: "network",
+      detail: isMissing(error, library)
+        ? `WebRTC needs a package that is not installed. Run "npm install ${library}".`
+        : `WebRTC needs the package ${library}, which failed to load: ${detailOf(error).split("\n")[0]}`
+    })
+})
+
+/** Returns a function that gives the driver for a list of servers. */
 export const drivers = Effect.fnUntraced(function*(address: string) {
-  const { PeerConnection } = yield* Effect.tryPromise({
-    try: () => import("node-datachannel"),
-    catch: (error) =>
-      new LinkError({
-        reason: "network",
-        detail: isMissing(error, library)
-          ? `WebRTC needs a package that is not installed. Run "npm install ${library}".`
-          : `WebRTC needs the package ${library}, which failed to load: ${detailOf(error).split("\n")[0]}`
-      })
-  })
+  const { PeerConnection } = yield* load
   const bindAddress = address === everywhere ? undefined : address
   /** The tunnels are shared, so the newest connection reports their errors. */
   let report = (_event: RtcEvent): void => {}

@@ -1,13 +1,17 @@
 /** Peer links over WebRTC data channels. */
-import { Effect, type Layer, Stream } from "effect"
+import { Context, Effect, type Layer, type Scope, Stream } from "effect"
 import { lengthBytes } from "../../protocol/Frame.ts"
+import type { NetworkReport } from "../../protocol/NetworkReport.ts"
 import type { RoutesStatus } from "../../protocol/Routes.ts"
+import type { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { Meeting } from "../../services/Meeting.ts"
+import type { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand } from "../../services/Organs.ts"
 import type { LinkError, PeerLinks } from "../../services/PeerLinks.ts"
 import type { Progress, RtcDriver } from "../../webrtc/Driver.ts"
 import type { LinkEnd, Wire } from "../links/Link.ts"
 import * as PeerLinksOver from "../links/PeerLinksOver.ts"
+import * as Diagnosing from "./Diagnosing.ts"
 import * as Endpoints from "./Endpoints.ts"
 import { RouteTable } from "./RouteTable.ts"
 import { negotiateMs } from "./RtcConnection.ts"
@@ -19,6 +23,8 @@ export interface Options extends Pick<PeerLinksOver.Options, "format"> {
   readonly driver: RtcDriver
   /** Called whenever the search for peers advances, and at most once a second for changes of `routes` alone. */
   readonly onProgress?: ((progress: Progress & { readonly routes: RoutesStatus }) => void) | undefined
+  /** Finds out what this node's network allows. Without it, failed connections are not diagnosed. */
+  readonly probe?: Effect.Effect<NetworkReport> | undefined
 }
 
 const reportEveryMs = 1_000
@@ -52,7 +58,8 @@ const wireOf = (stream: RtcStream, session: RtcSession, end: LinkEnd): Wire => {
   }
 }
 
-export const transport = Effect.fnUntraced(function*({ driver, onProgress }: Options) {
+export const transport = Effect.fnUntraced(function*({ driver, onProgress, probe }: Options) {
+  const context = yield* Effect.context<Meeting | NodeIdentity | ClusterConfig>()
   const sessions = new WeakMap<Wire, RtcSession>()
   let table: RouteTable | null = null
   const reported = { progress: "", routes: "" }
@@ -86,7 +93,11 @@ export const transport = Effect.fnUntraced(function*({ driver, onProgress }: Opt
       yield* errand("route table", Stream.runForEach(announcements, (one) => Effect.sync(() => routes.hear(one))))
       const reports = Effect.forever(Effect.zipRight(Effect.sync(() => report(true)), Effect.sleep(reportEveryMs)))
       if (onProgress !== undefined) yield* errand("route reports", reports)
-      return () => routes.status()
+      const diagnoses = probe && (yield* Effect.mapInputContext(
+        Diagnosing.make(probe, announcements, () => routes.status()),
+        (own: Context.Context<Scope.Scope>) => Context.merge(context, own)
+      ))
+      return () => ({ ...routes.status(), diagnoses: diagnoses?.() ?? [] })
     })
   }
   return made

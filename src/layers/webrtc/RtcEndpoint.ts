@@ -51,12 +51,7 @@ interface Dial {
   readonly failed: (detail: string) => void
 }
 
-const unreachable = (detail: string): string =>
-  `Found a player at the relay, but cannot connect over WebRTC: ${detail}. Retrying. `
-  + "Players on different networks need a STUN server (--stun), and UDP must not be blocked."
-
 interface Context {
-  readonly warn: (message: string) => void
   /** Called when `progress` may have changed. */
   readonly changed: () => void
 }
@@ -196,10 +191,7 @@ export class RtcEndpoint implements SessionOwner {
     const remote = this.remotes.get(session.remote)
     // A peer that has not been heard during the attempt is gone, rather than unreachable.
     const isPresent = this.nowMs() - remote.heardAtMs < negotiateMs
-    if (isWanted && isPresent && !this.meeting.isNeighbour(session.remote)) {
-      if (!remote.hasFailed) this.context.warn(unreachable(detail))
-      remote.hasFailed = true
-    }
+    if (isWanted && isPresent && !this.meeting.isNeighbour(session.remote)) remote.hasFailed = true
     this.context.changed()
     dial?.failed(detail)
   }
@@ -278,7 +270,6 @@ export const make = Effect.fnUntraced(function*(driver: RtcDriver, changed: () =
   }
   const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
   const endpoint = new RtcEndpoint(driver, meeting, after, nowMs, yield* SecureRandom, {
-    warn: (message) => void run(Effect.logWarning(message)),
     changed
   })
   meeting.listen({

@@ -1,11 +1,13 @@
 /** Adds WebRTC to the links of a Node process, so that it can share a mesh with browser tabs. */
 import { Context, Effect, Layer } from "effect"
+import { reportOf } from "../../core/diagnosis/Network.ts"
 import { Discovery } from "../../services/Discovery.ts"
 import { Meeting } from "../../services/Meeting.ts"
 import { LinkError, PeerLinks } from "../../services/PeerLinks.ts"
 import { SharedPage } from "../../services/SharedPage.ts"
 import { allOf, type MeetingDriver, type Servers } from "../../webrtc/Driver.ts"
 import * as IceServers from "../../webrtc/IceServers.ts"
+import { probeServers } from "../../webrtc/Probe.ts"
 import * as RelayOnly from "../../webrtc/RelayOnly.ts"
 import { credentialsUrl, isIceUrl, relayUrl } from "../../webrtc/ServerUrls.ts"
 import type { LinkNeeds } from "../links/LinkPlace.ts"
@@ -13,6 +15,7 @@ import * as Transport from "../links/Transport.ts"
 import * as Networks from "../sockets/Networks.ts"
 import * as DiscoveryMeeting from "./DiscoveryMeeting.ts"
 import * as MeetingOver from "./MeetingOver.ts"
+import * as NodeProbe from "./NodeProbe.ts"
 import * as NodeRtc from "./NodeRtc.ts"
 import * as PeerLinksWebRtc from "./PeerLinksWebRtc.ts"
 
@@ -33,8 +36,8 @@ export const nostr = (relays: ReadonlyArray<string>): Effect.Effect<MeetingDrive
     return Nostr.driver(relays, RelaySocket as unknown as typeof globalThis.WebSocket)
   })
 
-const problemOf = ({ iceServers = [], relays, turnCredentials }: Servers): string | null => {
-  if (relays.length === 0) return "WebRTC needs at least one relay, through which the nodes find each other."
+/** Why one of the URLs is invalid, or null. */
+export const problemOf = ({ iceServers = [], relays, turnCredentials }: Servers): string | null => {
   if (relays.some((text) => relayUrl(text) === null)) {
     return "A relay's URL is invalid. Write wss://HOST or ws://HOST:PORT, without a password."
   }
@@ -47,14 +50,21 @@ const problemOf = ({ iceServers = [], relays, turnCredentials }: Servers): strin
 }
 
 const network = Effect.fnUntraced(function*(servers: Servers, address: string) {
-  const detail = problemOf(servers)
+  const detail = servers.relays.length === 0
+    ? "WebRTC needs at least one relay, through which the nodes find each other."
+    : problemOf(servers)
   if (detail !== null) return yield* new LinkError({ reason: "network", detail })
   const ice = IceServers.make(servers, undefined, yield* NodeRtc.drivers(address))
   const driver = servers.relayOnly === true ? RelayOnly.confined(ice.rtc) : ice.rtc
   const relays = yield* nostr(servers.relays.map((text) => relayUrl(text)!))
   const meeting = yield* MeetingOver.make(allOf([ice.meeting, relays]))
   yield* Networks.watch(address, () => meeting.check?.())
-  const parts = Effect.all({ discovery: DiscoveryMeeting.make, transport: PeerLinksWebRtc.transport({ driver }) })
+  const gatherer = yield* NodeProbe.gatherer(address)
+  const probe = Effect.map(Effect.promise(() => probeServers(gatherer, servers)), reportOf)
+  const parts = Effect.all({
+    discovery: DiscoveryMeeting.make,
+    transport: PeerLinksWebRtc.transport({ driver, probe })
+  })
   return yield* Effect.provideService(parts, Meeting, meeting)
 })
 

@@ -14,18 +14,18 @@ import * as DiscoveryMeeting from "./DiscoveryMeeting.ts"
 import * as MeetingOver from "./MeetingOver.ts"
 import * as PeerLinksWebRtc from "./PeerLinksWebRtc.ts"
 
-export interface Options extends Pick<PeerLinksWebRtc.Options, "onProgress"> {
+export interface Options extends Pick<PeerLinksWebRtc.Options, "onProgress" | "probe"> {
   /** The port whose other end was given to `PageBridge.serve`. */
   readonly port: MessagePort
 }
 
 /** Provides a tab's links, discovery and heartbeats. Fails with `LinkError` if the cluster is not private. */
 export const layer = (
-  { onProgress, port }: Options
+  { onProgress, port, probe }: Options
 ): Layer.Layer<PeerLinks | Discovery | BeatChannel | MessageQueues | Meeting, LinkError, Needs> =>
   labelled(Layer.suspend(() => {
     const { meeting, rtc } = Bridge.remote(port)
-    return PeerLinksWebRtc.layer({ driver: rtc, onProgress }).pipe(
+    return PeerLinksWebRtc.layer({ driver: rtc, onProgress, probe }).pipe(
       Layer.provideMerge(DiscoveryMeeting.layer),
       Layer.provideMerge(Layer.mergeAll(MeetingOver.layer(meeting), BeatChannelNone.layer, MessageQueuesBounded.layer))
     )

@@ -1,5 +1,7 @@
 /** The shell's screens. */
+import type { Explanation } from "../../core/diagnosis/Explain.ts"
 import type { Majority } from "../../core/tab/Joining.ts"
+import { type Connections, notes } from "./connections.ts"
 import { button, type Card, type Child, element } from "./Overlay.ts"
 import { words } from "./words.ts"
 
@@ -32,7 +34,13 @@ const qrCode = (link: string): HTMLElement => {
   return image
 }
 
-export const invitation = (link: string, hasRelay: boolean, isSaved: boolean, dismiss: () => void): Card => {
+export const invitation = (
+  link: string,
+  hasRelay: boolean,
+  isSaved: boolean,
+  { peers, problems }: Connections,
+  dismiss: () => void
+): Card => {
   const isShareable = hasRelay && !/^(?:localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname)
   const field = element("input", { readOnly: true, value: link })
   field.setAttribute("aria-label", words.link)
@@ -46,10 +54,12 @@ export const invitation = (link: string, hasRelay: boolean, isSaved: boolean, di
     title: words.inviteTitle,
     dismiss,
     content: [
+      problems,
       isShareable ? text(words.share) : text(hasRelay ? words.onlyThisComputer : words.onlyHere, "note"),
       isShareable && qrCode(link),
       element("div", { className: "link" }, field, button("secondary", words.copy, copy)),
       !isSaved && text(words.notSaved, "note"),
+      peers,
       actions(
         isShareable
           ? "share" in navigator &&
@@ -76,10 +86,14 @@ export const progress = (current: Step, hasRelay: boolean): Card => {
   return { name: "joining", title: words.joining, content: [element("ol", {}, ...rows)] }
 }
 
-export const problem = (name: "nobody" | "no-relay" | "unreachable", hasRelay: boolean): Card => {
+export const problem = (
+  name: "nobody" | "no-relay" | "unreachable",
+  hasRelay: boolean,
+  diagnoses: ReadonlyArray<Explanation>
+): Card => {
   const [title, because] = words[name]
   const content = [
-    text(because),
+    ...diagnoses.length === 0 ? [text(because)] : notes(diagnoses),
     name === "nobody" && !hasRelay && text(words.onlyHere, "note"),
     text(words.trying, "trying"),
     actions(startNew("secondary"))

@@ -7,6 +7,7 @@ import { NodeInTab } from "../../client/tab/NodeInTab.ts"
 import { type Shell, siteFolder } from "../../client/tab/SiteFolder.ts"
 import { readSite, siteWorker } from "../../client/tab/SiteSettings.ts"
 import * as cards from "./cards.ts"
+import { Connections } from "./connections.ts"
 import { button, type Card, Overlay } from "./Overlay.ts"
 import { words } from "./words.ts"
 
@@ -16,31 +17,36 @@ let showInvitation = (): void => {}
 /** Keeps the overlay in step with the node. A game that is under way explains its own short interruptions. */
 const follow = (node: NodeInTab, overlay: Overlay, hasRelay: boolean, isApp: boolean, isNew: boolean): void => {
   let [isInviting, hasPlayed] = [isNew, false]
+  const connections = new Connections()
   const setInviting = (wanted: boolean): void => {
     isInviting = wanted
     overlay.show(cardNow())
   }
   const cardNow = (): Card | null => {
-    const { failure, isSaved, majority, stage } = node.status
+    const { diagnoses, failure, isSaved, majority, stage } = node.status
     if (stage === "stopped") return failure === null ? null : cards.stopped(failure)
     if (stage === "refused") return cards.unusable(stage)
-    if (isInviting) return cards.invitation(node.link, hasRelay, isSaved, () => setInviting(false))
+    if (isInviting) return cards.invitation(node.link, hasRelay, isSaved, connections, () => setInviting(false))
     if (majority !== null && (isApp || !hasPlayed)) {
       return cards.noMajority(majority, () => void node.recover())
     }
     if (stage === "playing" || stage === "no-majority" || hasPlayed) return null
-    return cards.isStep(stage) ? cards.progress(stage, hasRelay) : cards.problem(stage, hasRelay)
+    return cards.isStep(stage) ? cards.progress(stage, hasRelay) : cards.problem(stage, hasRelay, diagnoses)
   }
   let shown = ""
-  node.onStatus(({ failure, isSaved, majority, stage }) => {
+  node.onStatus(({ diagnoses, failure, isSaved, majority, routes, stage }) => {
     hasPlayed ||= stage === "playing"
+    connections.showPeers(routes?.peers ?? [])
+    connections.showDiagnoses(hasPlayed ? diagnoses : [])
     // Redrawing the invitation would make its QR code flicker.
-    const key = JSON.stringify(isInviting && failure === null ? isSaved : [stage, majority])
+    const key = JSON.stringify(isInviting && failure === null ? isSaved : [stage, majority, hasPlayed || diagnoses])
     if (key !== shown) overlay.show(cardNow())
     shown = key
   })
   showInvitation = () => setInviting(true)
-  if (isApp) overlay.pin(button("pinned", words.invite, showInvitation))
+  if (!isApp) return
+  overlay.pin(button("pinned", words.invite, showInvitation))
+  overlay.pin(connections.notice)
 }
 
 const start = async (isApp: boolean): Promise<NodeInTab> => {

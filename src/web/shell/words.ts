@@ -1,12 +1,12 @@
 /** The shell's text in the browser's preferred language, falling back to English. */
-import { inLanguage } from "../language.ts"
+import { inLanguage } from "../../core/Language.ts"
 
 const english = {
   locale: "en-GB",
   about: "Play with friends in your browsers. The game keeps going even if the host closes their tab.",
   start: "Start a game",
   haveLink: "Invited? Open the link that you received.",
-  onlyHere: "This site has no relay, so only other tabs and windows of this browser can join.",
+  onlyHere: "This site has no meeting server, so only other tabs and windows of this browser can join.",
   onlyThisComputer: "This address works only on this computer. To invite others, open the site at its network address.",
   invite: "Invite",
   inviteTitle: "Invite players",
@@ -18,11 +18,13 @@ const english = {
   send: "Share…",
   openWindow: "Open a second window",
   continue: "Continue",
+  close: "Close",
+  connections: "Connections to other players",
   notSaved: "This browser blocks storage, so reloading the page loses your seat.",
   joining: "Joining the game",
   steps: {
     starting: "Loading the game",
-    contacting: "Contacting the relay",
+    contacting: "Contacting the meeting server",
     searching: "Looking for players",
     connecting: "Connecting to them",
     syncing: "Catching up with the host"
@@ -32,8 +34,8 @@ const english = {
   reload: "Reload",
   nobody: ["Nobody is here", "No host has this game open. Ask the person who invited you to open the link."],
   "no-relay": [
-    "Cannot reach the relay",
-    "Players find each other through a relay, and it is not responding. Check your internet connection."
+    "Cannot reach the meeting server",
+    "Players find each other through a meeting server, and it is not responding. Check your internet connection."
   ],
   unreachable: [
     "Cannot connect",
@@ -57,7 +59,8 @@ const german: typeof english = {
   about: "Spiel mit Freunden im Browser. Das Spiel läuft weiter, auch wenn der Host seinen Tab schließt.",
   start: "Spiel starten",
   haveLink: "Du wurdest eingeladen? Öffne den Link, den du bekommen hast.",
-  onlyHere: "Diese Website hat kein Relay. Deshalb können nur andere Tabs und Fenster dieses Browsers beitreten.",
+  onlyHere:
+    "Diese Website hat keinen Vermittlungsserver. Deshalb können nur andere Tabs und Fenster dieses Browsers beitreten.",
   onlyThisComputer:
     "Diese Adresse funktioniert nur auf diesem Computer. Öffne die Website unter ihrer Netzwerkadresse, um andere einzuladen.",
   invite: "Einladen",
@@ -70,11 +73,13 @@ const german: typeof english = {
   send: "Teilen…",
   openWindow: "Zweites Fenster öffnen",
   continue: "Weiter",
+  close: "Schließen",
+  connections: "Verbindungen zu anderen Spielern",
   notSaved: "Dieser Browser blockiert den Speicher. Beim Neuladen verlierst du deinen Platz.",
   joining: "Du trittst dem Spiel bei",
   steps: {
     starting: "Spiel laden",
-    contacting: "Relay kontaktieren",
+    contacting: "Vermittlungsserver kontaktieren",
     searching: "Spieler suchen",
     connecting: "Verbindung aufbauen",
     syncing: "Spielstand vom Host holen"
@@ -87,8 +92,8 @@ const german: typeof english = {
     "Kein Host hat dieses Spiel geöffnet. Bitte die Person, die dich eingeladen hat, den Link zu öffnen."
   ],
   "no-relay": [
-    "Relay nicht erreichbar",
-    "Die Spieler finden sich über ein Relay, aber es antwortet nicht. Prüfe deine Internetverbindung."
+    "Server nicht erreichbar",
+    "Die Spieler finden sich über einen Vermittlungsserver, aber er antwortet nicht. Prüfe deine Internetverbindung."
   ],
   unreachable: [
     "Keine Verbindung",
@@ -115,7 +120,8 @@ const spanish: typeof english = {
   about: "Juega con tus amigos en el navegador. La partida continúa aunque el anfitrión cierre su pestaña.",
   start: "Empezar una partida",
   haveLink: "¿Te han invitado? Abre el enlace que has recibido.",
-  onlyHere: "Este sitio no tiene relé, así que solo pueden unirse otras pestañas y ventanas de este navegador.",
+  onlyHere:
+    "Este sitio no tiene servidor de encuentro, así que solo pueden unirse otras pestañas y ventanas de este navegador.",
   onlyThisComputer:
     "Esta dirección solo funciona en este ordenador. Para invitar a otros, abre el sitio con su dirección de red.",
   invite: "Invitar",
@@ -128,11 +134,13 @@ const spanish: typeof english = {
   send: "Compartir…",
   openWindow: "Abrir otra ventana",
   continue: "Continuar",
+  close: "Cerrar",
+  connections: "Conexiones con otros jugadores",
   notSaved: "Este navegador bloquea el almacenamiento, así que perderás tu sitio si recargas la página.",
   joining: "Entrando en la partida",
   steps: {
     starting: "Cargando el juego",
-    contacting: "Contactando con el relé",
+    contacting: "Contactando con el servidor de encuentro",
     searching: "Buscando jugadores",
     connecting: "Conectando con ellos",
     syncing: "Sincronizando con el anfitrión"
@@ -142,8 +150,8 @@ const spanish: typeof english = {
   reload: "Recargar",
   nobody: ["No hay nadie", "Ningún anfitrión tiene abierta esta partida. Pide a quien te invitó que abra el enlace."],
   "no-relay": [
-    "El relé no responde",
-    "Los jugadores se encuentran a través de un relé, pero no responde. Comprueba tu conexión a internet."
+    "El servidor no responde",
+    "Los jugadores se encuentran a través de un servidor de encuentro, pero no responde. Comprueba tu conexión a internet."
   ],
   unreachable: [
     "No se puede conectar",

@@ -1,9 +1,13 @@
 /** The line below the field: the host, the ping, key hints and connection warnings. */
 import { useAtomValue } from "@effect-atom/atom-react"
 import type { JSX } from "react"
+import { paragraphOf } from "../../../core/diagnosis/Explain.ts"
 import * as state from "../state.ts"
-import { words } from "../words/words.ts"
+import { wording, words } from "../words/words.ts"
 import { ms } from "./NodesPanel.tsx"
+
+/** More would push the field off the screen. */
+const diagnosesMax = 2
 
 const Keys = (): JSX.Element => {
   const keys = useAtomValue(state.keys)
@@ -57,6 +61,11 @@ export const HostLine = (): JSX.Element => {
       {cluster?.trouble !== undefined && <p role="status">{words.trouble[cluster.trouble]}</p>}
       {cluster?.unanswered?.map((one) => <p key={one.name + one.address} role="status">{words.host.unanswered(one)}
       </p>)}
+      {cluster?.diagnoses?.slice(0, diagnosesMax).map((one, at) => (
+        <p key={at} className="diagnosis" role="status" data-diagnosis={one.code} data-causes={one.causes.join(" ")}>
+          {paragraphOf(one, wording)}
+        </p>
+      ))}
     </footer>
   )
 }

@@ -1,18 +1,19 @@
 /** The list of nodes as this node sees them, and the history of hosts. */
 import { useAtomValue } from "@effect-atom/atom-react"
 import type { JSX } from "react"
+import { routeText } from "../../../core/diagnosis/Explain.ts"
 import type { HostChanged, NodeView } from "../../../protocol/Session.ts"
 import { isAtThisMachine } from "../net/Place.ts"
 import { attendanceOf } from "../play/Attendance.ts"
 import * as state from "../state.ts"
-import { words } from "../words/words.ts"
+import { wording, words } from "../words/words.ts"
 import { MembersDialog } from "./MembersDialog.tsx"
 
 /** Formats a duration in milliseconds. */
 export const ms = (value: number): string =>
   value < 1 ? "< 1 ms" : value < 10 ? `${value.toFixed(1)} ms` : `${Math.round(value)} ms`
 
-type Row = Pick<NodeView, "behind" | "epoch" | "name" | "role" | "rttMs" | "self" | "state">
+type Row = Pick<NodeView, "behind" | "epoch" | "name" | "role" | "route" | "rttMs" | "self" | "state" | "via">
 
 const offline = { epoch: null, role: "peer", rttMs: null, self: false, state: "down" } as const
 
@@ -23,11 +24,14 @@ const Part = ({ node: { behind, role, state } }: { readonly node: Row }): JSX.El
 }
 
 const Node = ({ node }: { readonly node: Row }): JSX.Element => (
-  <tr className={node.state === "down" ? "node-down" : ""}>
+  <tr className={node.state === "down" ? "node-down" : ""} data-route={node.route}>
     <th scope="row">
       <i className={`lamp lamp-${node.state}`} aria-hidden="true" />
       <span className="node-name">{node.name}</span>
       {node.self && <span className="tag tag-own">{words.nodes.thisOne}</span>}
+      {node.route !== undefined && (
+        <small className="node-route">{routeText(node.route, node.via ?? null, wording)}</small>
+      )}
     </th>
     <td>
       <Part node={node} />

@@ -1,5 +1,6 @@
 /** The page's text in the browser's preferred language, falling back to English. */
-import { inLanguage } from "../../language.ts"
+import { wordingFor } from "../../../core/diagnosis/Languages.ts"
+import { inLanguage } from "../../../core/Language.ts"
 import { english, type Words } from "./English.ts"
 import { german } from "./German.ts"
 import { spanish } from "./Spanish.ts"
@@ -10,6 +11,9 @@ export const wordsOf = (preferred: ReadonlyArray<string>): Words =>
 
 /** The terminal client has no `document` and always uses English, like the rest of the CLI. */
 export const words = wordsOf(typeof document === "undefined" ? [] : navigator.languages)
+
+/** The text of diagnoses and routes, which the page shares with nodes and apps. */
+export const wording = wordingFor([words.locale])
 
 const list = new Intl.ListFormat(words.locale, { type: "conjunction" })
 

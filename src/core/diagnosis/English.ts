@@ -1,0 +1,91 @@
+/** The text of each diagnosis. */
+import type { Cause } from "./Diagnose.ts"
+
+export interface Wording {
+  readonly cannotConnect: (peer: string) => string
+  /** For each cause: what happened, and what to do about it. */
+  readonly causes: Readonly<Record<Cause, readonly [what: string, advice: string]>>
+  readonly routes: Readonly<Record<"direct" | "player" | "turn" | "meet", string>>
+  readonly through: (player: string) => string
+}
+
+const addTurn = "The game's developer can fix this with a TURN server."
+const otherNetwork = `Try another network, or turn off your VPN. ${addTurn}`
+
+export const english: Wording = {
+  cannotConnect: (peer) => `Cannot connect to ${peer}.`,
+  causes: {
+    "meeting-unreachable": [
+      "The meeting server is not responding, so new players cannot find the game.",
+      "Check your internet connection. If it works, the server may be down."
+    ],
+    "meeting-refused": [
+      "The meeting server refuses this game's messages, so new players cannot find the game.",
+      "Try again later. The game's developer can name another meeting server."
+    ],
+    nobody: [
+      "Nobody else has this game open.",
+      "Ask the person who invited you to open the link, and check that it is their latest one."
+    ],
+    "no-answer": [
+      "They are in the room, but do not answer.",
+      "Their device may be asleep or overloaded. Ask them to open the game again."
+    ],
+    "no-stun": [
+      "No STUN server is named, so players on different networks cannot find a route to each other.",
+      "Play on the same network, or ask the game's developer to name a STUN server."
+    ],
+    "stun-unreachable": [
+      "No STUN server answers. Either the servers are down, or UDP is blocked on both sides.",
+      "Try another network. The game's developer can check the servers with “hostless doctor”."
+    ],
+    "udp-blocked-here": [
+      "Your network seems to block UDP: the STUN server answers them, but not you.",
+      "Try another network, or turn off your VPN. The game's developer can fix this with a TURN server over TCP."
+    ],
+    "udp-blocked-there": [
+      "Their network seems to block UDP: the STUN server answers you, but not them.",
+      "Ask them to try another network. The game's developer can fix this with a TURN server over TCP."
+    ],
+    "strict-nat-both": ["You are both behind strict NATs, which allow no direct connection.", otherNetwork],
+    "strict-nat-here": [
+      "You are behind a strict NAT, and their router or firewall does not let your packets in.",
+      otherNetwork
+    ],
+    "strict-nat-there": [
+      "They are behind a strict NAT, and your router or firewall does not let their packets in.",
+      `Ask them to try another network. ${addTurn}`
+    ],
+    "no-route": ["No direct route was found. A strict NAT or a firewall may be in the way.", otherNetwork],
+    "relay-only-here": [
+      "You are in relay-only mode, which hides your IP address, and no relay is available.",
+      "The game's developer needs to provide a TURN server or “hostless meet”, or turn off relay-only mode."
+    ],
+    "relay-only-there": [
+      "They are in relay-only mode, which hides their IP address, and no relay is available.",
+      "The game's developer needs to provide a TURN server or “hostless meet”, or turn off relay-only mode."
+    ],
+    "credentials-failed": [
+      "The credentials for the TURN server could not be fetched.",
+      "Try again later. The game's developer can check the credentials URL with “hostless doctor”."
+    ],
+    "turn-refused": [
+      "The TURN server refused the credentials, or has no capacity left.",
+      "Reload the game. If that does not help, its developer needs to check the TURN server's secret and quotas."
+    ],
+    "turn-unreachable": [
+      "The TURN server cannot be reached.",
+      "Try another network. The game's developer can check the server with “hostless doctor”."
+    ],
+    "turn-no-traffic": [
+      "The TURN server accepted the credentials, but no traffic gets through it.",
+      "The game's developer needs to check the TURN server's public address, and open its relay ports."
+    ],
+    "quota-used-up": [
+      "This room has used up its traffic quota at the meeting server.",
+      "Try again later, or on another network. The game's developer can raise the quota or add a TURN server."
+    ]
+  },
+  routes: { direct: "direct", player: "via a player", turn: "via TURN", meet: "via meeting server" },
+  through: (player) => `via ${player}`
+}

@@ -1,0 +1,136 @@
+/**
+ * Finds out why a node cannot connect, and logs it. Once a peer has had no route for a while, both sides probe their
+ * networks and exchange the results at the meeting. A node whose peers all connect sends nothing.
+ */
+import { Effect, type Fiber, Schedule, Stream } from "effect"
+import { diagnose, type Finding, type Stranded } from "../../core/diagnosis/Diagnose.ts"
+import { english } from "../../core/diagnosis/English.ts"
+import { paragraphOf } from "../../core/diagnosis/Explain.ts"
+import type { PeerId } from "../../protocol/Ids.ts"
+import type { NetworkReport } from "../../protocol/NetworkReport.ts"
+import type { RoutesStatus } from "../../protocol/Routes.ts"
+import { ClusterConfig } from "../../services/ClusterConfig.ts"
+import type { DiscoveryService } from "../../services/Discovery.ts"
+import { Meeting } from "../../services/Meeting.ts"
+import { NodeIdentity } from "../../services/NodeIdentity.ts"
+import { errand, organ, runner } from "../../services/Organs.ts"
+import * as Endpoints from "./Endpoints.ts"
+
+const checkEveryMs = 250
+/** Most connections open sooner, and need no probe. */
+const probeAfterMs = 1_500
+/** The network or its servers may have changed since the last probe. */
+const probeEveryMs = 20_000
+/** A report is repeated, because meeting messages can be lost. */
+const sendEveryMs = 3_500
+const reportKeptMs = 3 * sendEveryMs
+
+interface Heard {
+  atMs: number
+  report: { readonly network: NetworkReport; readonly atMs: number } | null
+}
+
+const log = (finding: Finding): Effect.Effect<void> =>
+  Effect.annotateLogs(Effect.logWarning(paragraphOf(finding, english)), {
+    diagnosis: finding.code,
+    ...(finding.peer !== null && { peer: finding.peer })
+  })
+
+/** Returns a function that gives the current findings. */
+export const make = Effect.fnUntraced(function*(
+  probe: Effect.Effect<NetworkReport>,
+  announcements: DiscoveryService["announcements"],
+  routes: () => RoutesStatus
+) {
+  const meeting = yield* Meeting
+  const { peerId: self } = yield* NodeIdentity
+  const { guest } = yield* ClusterConfig
+  const clock = yield* Effect.clock
+  const run = yield* runner("network probe")
+  const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
+  const startedAtMs = nowMs()
+  const heard = new Endpoints.Table<Heard>(() => ({ atMs: -Infinity, report: null }))
+  /** The stranded peers that have answered an offer. Each new attempt begins without an answer. */
+  let answered: ReadonlySet<PeerId> = new Set()
+  let probing: Fiber.RuntimeFiber<unknown> | null = null
+  let network: NetworkReport | null = null
+  let [sentAtMs, reachedAtMs, isAlone] = [-Infinity, startedAtMs, guest === true]
+  let findings: ReadonlyArray<Finding> = []
+
+  meeting.listen({
+    message: (_from, body) => {
+      if (body._tag !== "network") return
+      Object.assign(heard.get(body.peerId), { atMs: nowMs(), report: { network: body.report, atMs: nowMs() } })
+    }
+  })
+  yield* errand(
+    "diagnosis listener",
+    Stream.runForEach(
+      announcements,
+      ({ kind, peerId }) => Effect.sync(() => heard.get(peerId).atMs = kind === "bye" ? -Infinity : nowMs())
+    )
+  )
+
+  const strandedIn = ({ peers }: RoutesStatus): ReadonlyArray<Stranded> => {
+    const without = peers.filter(({ route }) => route === null)
+    answered = new Set(
+      without.filter((one) => one.remote !== null || answered.has(one.peerId)).map((one) => one.peerId)
+    )
+    return without.map(({ local, name, peerId, remote, waitedMs }) => {
+      const { atMs, report } = heard.get(peerId)
+      const isFresh = report !== null && nowMs() - report.atMs < reportKeptMs
+      const hasAnswered = answered.has(peerId)
+      return {
+        name,
+        waitedMs,
+        silentMs: nowMs() - atMs,
+        hasAnswered,
+        isTurnTried: [...local, ...remote ?? []].includes("relay"),
+        network: isFresh ? report.network : null
+      }
+    })
+  }
+
+  const probeRepeatedly = Effect.repeat(
+    Effect.map(probe, (report) => {
+      network = report
+      sentAtMs = -Infinity
+    }),
+    Schedule.spaced(probeEveryMs)
+  )
+
+  const exchange = (stranded: ReadonlyArray<Stranded>): void => {
+    if (!stranded.some(({ waitedMs }) => waitedMs >= probeAfterMs)) {
+      probing?.unsafeInterruptAsFork(probing.id())
+      probing = network = null
+    } else probing ??= run(probeRepeatedly)
+    if (network === null || nowMs() - sentAtMs < sendEveryMs) return
+    sentAtMs = nowMs()
+    meeting.send(null, { _tag: "network", peerId: self, report: network })
+  }
+
+  const check = Effect.gen(function*() {
+    const status = routes()
+    const { peers, relays } = status
+    const stranded = strandedIn(status)
+    exchange(stranded)
+    const atMs = nowMs()
+    if (relays.length === 0 || relays.some(({ detail, state }) => state === "connected" && detail === null)) {
+      reachedAtMs = atMs
+    }
+    isAlone &&= peers.every(({ route }) => route === null)
+    const before = findings
+    findings = diagnose({
+      meetingServers: relays,
+      cutOffMs: atMs - reachedAtMs,
+      aloneMs: isAlone ? atMs - startedAtMs : 0,
+      isQuotaUsedUp: relays.some(({ frames }) => frames?.state === "used-up"),
+      network,
+      stranded
+    })
+    const isNew = ({ code, peer }: Finding): boolean => !before.some((one) => one.code === code && one.peer === peer)
+    yield* Effect.forEach(findings.filter(isNew), log, { discard: true })
+  })
+  yield* organ("diagnosis", Effect.repeat(check, Schedule.spaced(checkEveryMs)))
+  return (): ReadonlyArray<Finding> => findings
+})

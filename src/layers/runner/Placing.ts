@@ -59,6 +59,8 @@ export const make = Effect.fnUntraced(
         others.some(({ isDraining, number }) =>
           isDraining && locksOf(known.now, group).some((lock) => lock?.owner === number)
         )
+      let isPrompt: boolean | undefined
+      const mayMove = () => isPrompt ??= shards.promptness.mayMove(post.nowMs(), restMs)
       isSettled = true
       // Shards without a standby come first.
       for (
@@ -71,6 +73,7 @@ export const make = Effect.fnUntraced(
         const waitMs = membership.gatewaysOf(wanted) >= gateways.size ? warmAfterMs : foundWithinMs
         const isFound = rooms.size === 0 || post.nowMs() - joined.atMs > waitMs
         const isHeir = heir !== undefined && isFound && (releasing.has(shard) || me!.isDraining)
+          && (rooms.size === 0 || heir !== lock.standby || mayMove())
         const next = isDue ? owned.towards(wanted, isHeir) : null
         if (next !== null || !isDue || heir !== undefined || (wanted !== 0 && wanted !== lock.standby)) {
           isSettled = false
@@ -79,6 +82,7 @@ export const make = Effect.fnUntraced(
         if (next !== "copy" && next !== null) changes.push(next)
         shards.touch(owned)
       }
+      if (isSettled) shards.promptness.settled()
       for (const [shard, settled] of releasing) {
         if (shards.owned.has(shard) && heirs[shard] !== me!.number) continue
         releasing.delete(shard)

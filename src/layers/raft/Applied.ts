@@ -81,7 +81,7 @@ export class Applied {
       case "new": {
         const result = this.machine.apply(body)
         this.sessions.settle(numbered, result)
-        this.committed.add({ _tag: "command", index: entry.index, command: body, result })
+        this.committed.addEntry(entry.index, entry.data, result)
         return this.proposals.settled(session, number, result)
       }
       case "repeated":

@@ -41,8 +41,23 @@ const setInteger = (bytes: Uint8Array, at: number, value: number): void => {
   }
 }
 
+/** Small commands share a buffer, because the garbage collector tracks each buffer for as long as the log keeps it. */
+const slabBytes = 8_192
+let slab = new ArrayBuffer(0)
+let slabUsed = 0
+
+const allocate = (length: number): Uint8Array => {
+  if (length > slabBytes / 8) return new Uint8Array(length)
+  if (slabUsed + length > slab.byteLength) {
+    slab = new ArrayBuffer(slabBytes)
+    slabUsed = 0
+  }
+  slabUsed += length
+  return new Uint8Array(slab, slabUsed - length, length)
+}
+
 export const numbered = (session: number, number: number, acknowledged: number, body: Uint8Array): Uint8Array => {
-  const bytes = new Uint8Array(headerBytes + body.length)
+  const bytes = allocate(headerBytes + body.length)
   bytes[0] = kindNumbered
   setInteger(bytes, 1, session)
   setInteger(bytes, 7, number)

@@ -6,7 +6,7 @@ import type { RunnerStorage } from "@effect/cluster/RunnerStorage"
 import * as ShardId from "@effect/cluster/ShardId"
 import { Effect } from "effect"
 import { locksOf } from "../../core/standby/Registry.ts"
-import { type LockChange, shardCount } from "../../protocol/Registry.ts"
+import { type LockChange, type Member, type Registry, shardCount } from "../../protocol/Registry.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { runner } from "../../services/Organs.ts"
 import { KnownRegistry } from "../cluster/KnownRegistry.ts"
@@ -26,6 +26,15 @@ const restMs = 60
  */
 const warmAfterMs = 2_000
 const foundWithinMs = 5_000
+
+/** Whether the runner holds nothing that another runner could take. */
+const isRelieved = (registry: Registry, group: string, me: Member | undefined): boolean => {
+  const staying = Ring.membersOf(registry, group).filter(({ isDraining }) => !isDraining).length
+  return me === undefined || me.isDraining
+      && locksOf(registry, group).every((lock) =>
+        (staying < 1 || lock?.owner !== me.number) && (staying < 2 || lock?.standby !== me.number)
+      )
+}
 
 export type Placing = Effect.Effect.Success<ReturnType<typeof make>>
 
@@ -114,19 +123,9 @@ export const make = Effect.fnUntraced(
         })
     }
 
-    /** Whether this runner holds nothing that another runner could take. */
-    const isRelieved = (): boolean => {
-      const staying = members().filter(({ isDraining }) => !isDraining).length
-      const number = membership.me?.number
-      return number === undefined || membership.me!.isDraining
-          && locksOf(known.now, group).every((lock) =>
-            (staying < 1 || lock?.owner !== number) && (staying < 2 || lock?.standby !== number)
-          )
-    }
-
     return {
       storage,
-      isRelieved,
+      isRelieved: () => isRelieved(known.now, group, membership.me),
       isReady: () =>
         isSettled && membership.me?.isKnown === true && !membership.wantsToDrain
         && owners().every((number, shard) => number !== membership.me!.number || shards.owned.has(shard)),

@@ -212,11 +212,11 @@ export class Shards {
 
   held(from: PeerId, { by, shards }: ShardMessageOf<"held">): void {
     if (memberOf(this.registry, by)?.peerId !== from) return
-    const nowMs = this.ground.nowMs()
+    const [nowMs, { waitsForJournal }] = [this.ground.nowMs(), this.ground]
     for (const [number, epoch, step, turn] of shards) {
       const shard = this.owned.get(number)
       if (shard?.lock.epoch !== epoch) continue
-      if (!this.ground.waitsForJournal) this.promptness.acknowledged(shard.lagMs(nowMs), nowMs)
+      if (!waitsForJournal) this.promptness.acknowledged(shard.lagMs(nowMs), nowMs)
       shard.confirm(by, step, turn, nowMs)
       this.changed.add(shard)
     }

@@ -2,9 +2,13 @@
 import { strict as assert } from "node:assert"
 import { MeetRelay } from "../../src/core/MeetRelay.ts"
 import * as Envelope from "../../src/core/noise/Envelope.ts"
+import { FrameRelay } from "../../src/core/routes/FrameRelay.ts"
+import { Carrier, Multipath } from "../../src/core/routes/Multipath.ts"
+import * as Packets from "../../src/core/routes/Packets.ts"
 import * as MeetingCipher from "../../src/layers/webrtc/MeetingCipher.ts"
 import { messageBytesMax, RtcStream, windowBytes } from "../../src/layers/webrtc/RtcStream.ts"
-import { encodeFrame, frameOf } from "../../src/protocol/Frame.ts"
+import { encodeBody, encodeFrame, frameOf } from "../../src/protocol/Frame.ts"
+import { readFromServer, readToServer } from "../../src/protocol/MeetFrames.ts"
 import { MeshEnvelope } from "../../src/protocol/Meeting.ts"
 import * as Nostr from "../../src/protocol/Nostr.ts"
 import { bodyReader, jsonReader } from "../../src/protocol/Reading.ts"
@@ -20,9 +24,20 @@ export const meetingServer: Target = {
     const [id, sig] = ["0".repeat(64), "0".repeat(128)]
     const event = { id, pubkey: id, sig, created_at: 1, kind: 20_001, tags: [["x", "a"]], content: "" }
     const messages = [["REQ", "s", { kinds: [20_001], "#x": ["a"] }], ["EVENT", event], ["CLOSE", "s"]]
-    return [Buffer.concat(messages.map((message) => encodeFrame(message, "json")))]
+    const frames = [["join", "240.0.0.1:1", "0".repeat(32)], ["send", "240.0.0.1:1", new Uint8Array(48)]]
+    return [
+      Buffer.concat(messages.map((message) => encodeFrame(message, "json"))),
+      Buffer.concat(frames.map((message) => encodeFrame(message, "msgpack")))
+    ]
   },
   run: (input) => {
+    const frames = new FrameRelay({ roomBytes: 100, totalBytes: 1_000 }).open({
+      address: "peer",
+      send: (message) => assert.notEqual(readFromServer(encodeBody(message, "msgpack")), null),
+      disconnect: () => {}
+    }, 0)
+    frames.welcome("a", 0)
+    for (const body of bodiesOf(input)) frames.receive(() => readToServer(body), 0)
     const session = new MeetRelay(20).open({ send: (text) => assert.ok(Array.isArray(JSON.parse(text))) }, "peer", 0)
     for (const body of bodiesOf(input)) session.receive(body.length, () => readClient(body.subarray(1)), 0)
     session.close()
@@ -42,6 +57,11 @@ export const dataChannels: Target = {
     return [
       encodeFrame({ from, to: null, number: 1, body }, "msgpack"),
       encodeFrame({ covered: [from], sealed: zeros(48) }, "msgpack"),
+      streamOf(
+        Object.values(Packets.PacketKind).map((kind) =>
+          Packets.encode({ kind, number: 1, received: 1, payload: zeros(2) })
+        )
+      ),
       ...Object.values(Kind).map((kind) => streamOf([Uint8Array.of(kind, 0, 1, 0, 0), Uint8Array.of(Kind.piece, 1)]))
     ]
   },
@@ -50,11 +70,17 @@ export const dataChannels: Target = {
       control: (command) => assert.ok(!("bytes" in command) || command.bytes.length <= messageBytesMax),
       closing: () => {}
     })
+    const channel = new Multipath({ message: () => {}, hint: () => {} }, false, 0)
+    const path = new Carrier("direct", null, (bytes) => assert.notEqual(Packets.decode(bytes), null))
+    channel.ladder.paths.add(path)
+    channel.send(zeros(1), 0)
     stream.write([zeros(windowBytes + 1)])
     for (const body of bodiesOf(input)) {
       assert.equal(cipher.open(body), null)
       for (const plain of [body, frameOf(body)]) cipher.open(Envelope.seal(zeros(32), plain, zeros))
       readEnvelope(body)
+      const packet = Packets.decode(body)
+      if (packet !== null) channel.receive(path, packet, 0)
       stream.onHint(body)
       stream.onMessage(body)
     }

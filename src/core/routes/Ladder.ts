@@ -28,8 +28,10 @@ const closer = { factor: 0.75, marginMs: 10 }
  * A player's connections carry several sessions, and packet loss limits their rate. So a path through a player becomes
  * the last choice if it fails, or if its round trip rises this far above its shortest. The time doubles on each repeat.
  */
-const congestedMs = 250
+const congestedMs = 150
 const avoidMs = { least: 20_000, most: 600_000 }
+/** That rate also falls with the round trip. So a longer path through a player is not used if a server's is shorter. */
+const playerMsMax = 150
 
 export class Path {
   isUp = false
@@ -124,6 +126,7 @@ export class Ladder<P extends Path> {
       if (path.isOverdue(now - path.heardAt < patienceMs ? oneWayMs : patienceMs, now)) path.isUp = false
     }
     before?.avoidIfCongested(now)
+    this.avoidFarPlayers(now)
     let best: P | null = null
     for (const path of this.paths) if (path.isUp && (best === null || this.isBetter(path, best, now))) best = path
     if (before !== null && (!before.isUp || !this.paths.has(before) || before.isOverdue(quietMs, now))) {
@@ -163,6 +166,15 @@ export class Ladder<P extends Path> {
       path.waitingSince ??= now
     }
     return due
+  }
+
+  private avoidFarPlayers(now: number): void {
+    const working = Array.from(this.paths).filter(({ isUp }) => isUp)
+    const serverMs = Math.min(...working.filter(({ route }) => route !== "player").map((path) => path.shortestMs))
+    for (const { avoided, route, shortestMs } of working) {
+      if (route !== "player" || shortestMs <= Math.max(playerMsMax, serverMs)) continue
+      avoided.until = Math.max(avoided.until, now + pingMs.usual)
+    }
   }
 
   private isInDoubt(now: number): boolean {

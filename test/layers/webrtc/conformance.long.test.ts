@@ -1,5 +1,5 @@
 /** The conformance suites over WebRTC: in memory, and over real connections with a real meeting server on loopback. */
-import { describe, it } from "@effect/vitest"
+import { assert, describe, it } from "@effect/vitest"
 import { Effect, Layer, Logger, LogLevel } from "effect"
 import * as MeetServer from "../../../src/layers/meet/MeetServer.ts"
 import * as DiscoveryMeeting from "../../../src/layers/webrtc/DiscoveryMeeting.ts"
@@ -9,7 +9,9 @@ import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import { discoverySuite } from "../../../src/testing/DiscoverySuite.ts"
 import { type Runner, suite } from "../../../src/testing/PeerLinksSuite.ts"
 import type { MeetingDriver } from "../../../src/webrtc/Driver.ts"
+import { isSlow } from "./ladder.ts"
 import { inMemory, meetingOf, wiringOf } from "./network.ts"
+import { play, scenarios } from "./scenarios.ts"
 
 const address = "127.0.0.1"
 
@@ -20,6 +22,8 @@ const relay = Effect.orDie(Effect.flatMap(
 
 const live: Runner = (name, body, timeout) =>
   it.scopedLive(name, () => Logger.withMinimumLogLevel(body() as never, LogLevel.None), timeout)
+
+for (const name of scenarios.keys()) if (isSlow(name)) it(name, () => assert.isNull(play(name)))
 
 suite(
   "WebRTC in memory",

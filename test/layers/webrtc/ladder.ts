@@ -4,18 +4,22 @@ import { strict as assert } from "node:assert"
 import { hourMs } from "../../../src/core/routes/HourlyQuota.ts"
 import { handleEach } from "../../../src/layers/queues/HandleEach.ts"
 import { cutOffMsMax } from "../../../src/layers/webrtc/RtcSession.ts"
+import type { RtcStream } from "../../../src/layers/webrtc/RtcStream.ts"
 import type { Beat } from "../../../src/protocol/Beat.ts"
 import { protocolVersion } from "../../../src/protocol/Discovery.ts"
 import type { Signal } from "../../../src/protocol/Meeting.ts"
 import type { LinkChange } from "../../../src/services/PeerLinks.ts"
 import { probe } from "../../../src/testing/LinkMessages.ts"
 import { idOf } from "../../../src/testing/LinkNodes.ts"
+import { Kind } from "../../../src/webrtc/Driver.ts"
 import * as Homes from "./homes.ts"
 import { bare, node } from "./network.ts"
 
 type Internet = Effect.Effect.Success<ReturnType<typeof Homes.make>>
 
 export const scenarios = new Map<string, () => Effect.Effect<void, unknown, Scope.Scope>>()
+
+export const isSlow = (name: string): boolean => /climbs the ladder|quota/.test(name)
 
 const beatEveryMs = 50
 
@@ -204,6 +208,45 @@ for (const route of ["player", "meet"]) {
       internet.closePage(2)
       yield* Effect.sleep(3 * Homes.delayMs)
       assert.deepStrictEqual(a.changesOf(2), ["up", "closed"])
+    })
+  )
+}
+
+for (const older of [1, 2]) {
+  scenarios.set(
+    `a node links to one without sessions, which ${older === 1 ? "dials" : "answers"}`,
+    Effect.fnUntraced(function*() {
+      const { driversOf } = yield* Homes.make()
+      const node = yield* bare(driversOf(3 - older))
+      const { meeting } = yield* bare(driversOf(older))
+      const got: Array<Uint8Array> = []
+      const echo = (stream: RtcStream): void => {
+        stream.handler = { ...stream.handler, receive: (chunk) => stream.write([chunk]) }
+      }
+      const role = older === 1 ? "offer" : "answer"
+      const control = driversOf(older).rtc(role, (event) => {
+        if (event._tag === "open") control({ _tag: "message", bytes: Uint8Array.of(Kind.piece, 7) })
+        if (event._tag === "message") got.push(event.bytes)
+        if (event._tag !== "description") return
+        meeting.send(node.meeting.endpoint, {
+          _tag: "signal",
+          connection: 1,
+          role,
+          sdp: event.sdp,
+          candidates: ["old"]
+        })
+      })
+      meeting.listen({
+        message: (_from, body) => {
+          if (body._tag !== "signal") return
+          control({ _tag: "description", sdp: body.sdp })
+          control({ _tag: "candidate", candidate: body.candidates[0]! })
+        }
+      })
+      if (older === 1) node.listen(echo)
+      else node.dial(meeting.endpoint, echo, assert.fail)
+      yield* Effect.sleep(500)
+      assert.deepStrictEqual(got, [Uint8Array.of(Kind.piece, 7)])
     })
   )
 }

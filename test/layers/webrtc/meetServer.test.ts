@@ -3,11 +3,14 @@ import { assert, it } from "@effect/vitest"
 import { Effect, Exit, Queue, Scope } from "effect"
 import { once } from "node:events"
 import { mkdtempSync, writeFileSync } from "node:fs"
+import { type AddressInfo, connect, createServer, type Socket } from "node:net"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
-import { WebSocket } from "ws"
+import { WebSocket, WebSocketServer } from "ws"
 import * as MeetServer from "../../../src/layers/meet/MeetServer.ts"
 import * as WebRtcNode from "../../../src/layers/webrtc/WebRtcNode.ts"
+import { encodeBody } from "../../../src/protocol/Frame.ts"
+import { readFromServer, type ToServer } from "../../../src/protocol/MeetFrames.ts"
 import { sealedBytesMax } from "../../../src/protocol/Meeting.ts"
 import { messageBytesMax } from "../../../src/protocol/Nostr.ts"
 import type { MeetingEvent } from "../../../src/webrtc/Driver.ts"
@@ -21,6 +24,11 @@ const member = Effect.fnUntraced(function*(urls: ReadonlyArray<string>) {
   const next = (until: (event: MeetingEvent) => boolean) => Effect.repeat(Queue.take(events), { until })
   return {
     publish: (bytes: Uint8Array) => control({ _tag: "publish", bytes }),
+    control,
+    frame: Effect.map(
+      next(({ _tag }) => _tag === "frame"),
+      (event) => readFromServer((event as { bytes: Uint8Array }).bytes)
+    ),
     message: next(({ _tag }) => _tag === "message"),
     state: (state: string) => next((event) => event._tag === "relay" && event.status.state === state)
   }
@@ -43,6 +51,56 @@ it.scopedLive("carries the largest message through whichever relay works, and re
     yield* Scope.close(first, Exit.void)
     yield* MeetServer.serve({ address, port })
     yield* exchange
+  }))
+
+it.scopedLive("carries frames, and replaces a connection that has gone silent", () =>
+  Effect.gen(function*() {
+    const port = yield* MeetServer.serve({ address, port: 0 })
+    const sockets: Array<Socket> = []
+    const router = createServer((near) => {
+      const far = connect(port, address)
+      for (const [from, to] of [[near, far], [far, near]] as const) sockets.push(from.on("error", () => {}).pipe(to))
+    })
+    yield* Effect.addFinalizer(() => Effect.sync(() => router.close() && sockets.forEach((one) => one.destroy())))
+    yield* Effect.promise(() => once(router.listen(0, address), "listening"))
+    const url = `ws://${address}:${(router.address() as AddressInfo).port}`
+    const { control, frame } = yield* member([url])
+    const [endpoint, bytes] = ["240.0.0.1:1", new Uint8Array(17 * 1024)]
+    const echo = Effect.gen(function*() {
+      assert.strictEqual((yield* frame)![0], "welcome")
+      for (const message of [["join", endpoint, "0".repeat(32)], ["send", endpoint, bytes]] satisfies Array<ToServer>) {
+        control({ _tag: "frame", url, bytes: encodeBody(message, "msgpack") })
+      }
+      assert.deepStrictEqual(yield* frame, ["frame", endpoint, bytes])
+    })
+    yield* echo
+    for (const socket of sockets) socket.unpipe()
+    control({ _tag: "check" })
+    yield* echo
+  }))
+
+it.scopedLive("sends no frame to another project's relay", () =>
+  Effect.gen(function*() {
+    const kinds = yield* Queue.unbounded<string>()
+    const relay = new WebSocketServer({ host: address, port: 0 }).on("connection", (socket) =>
+      socket.on("message", (data, isBinary) => {
+        const [kind, id] = isBinary ? ["binary"] : JSON.parse(String(data))
+        if (kind === "REQ") {
+          socket.send(JSON.stringify(["EOSE", id]))
+        } else kinds.unsafeOffer(kind)
+      }))
+    yield* Effect.addFinalizer(() =>
+      Effect.sync(() =>
+        relay.close()
+      )
+    )
+    yield* Effect.promise(() => once(relay, "listening"))
+    const url = `ws://${address}:${(relay.address() as AddressInfo).port}`
+    const { control, publish, state } = yield* member([url])
+    yield* state("connected")
+    control({ _tag: "frame", url, bytes: Uint8Array.of(1) })
+    publish(Uint8Array.of(2))
+    assert.strictEqual(yield* Effect.repeat(Queue.take(kinds), { while: (kind) => kind === "CLOSE" }), "EVENT")
   }))
 
 it.scopedLive("closes a connection that sends too much, and refuses too many", () =>

@@ -1,4 +1,6 @@
 import { assert, it } from "vitest"
+import { isSlow } from "./ladder.ts"
 import { play, scenarios } from "./scenarios.ts"
 
-for (const name of scenarios.keys()) it(name, () => assert.isNull(play(name)))
+// The others run with the conformance suites.
+for (const name of scenarios.keys()) if (!isSlow(name)) it(name, () => assert.isNull(play(name)))

@@ -29,5 +29,30 @@ export const mutants: ReadonlyArray<Mutant<string>> = [
     "the limit on negotiations",
     "negotiations are limited for each endpoint and in total, and expire",
     edit("layers/webrtc/RtcEndpoint.ts", "if (oldest !== null) this.cancel(oldest)", "")
+  ),
+  mutant(
+    "copying heartbeats to a spare route",
+    "a pair keeps its link when the player who forwards for it dies, without any server",
+    edit("core/routes/Ladder.ts", "[this.chosen, ...copies]", "[this.chosen]")
+  ),
+  mutant(
+    "dropping the copies of a message",
+    "a pair keeps its link when the player who forwards for it dies, without any server",
+    edit("core/routes/Multipath.ts", "if (verdict === \"next\") return", "if (verdict !== \"gap\") return")
+  ),
+  mutant(
+    "resending after a gap",
+    "frames that the server drops are sent again",
+    edit("core/routes/Multipath.ts", "this.put(path, PacketKind.gap, 0, nothing)", "")
+  ),
+  mutant(
+    "checking the relays when a peer is cut off",
+    "the side that answered changes its address, without frames",
+    edit("layers/webrtc/RtcEndpoint.ts", "this.meeting.check?.()", "")
+  ),
+  mutant(
+    "authenticating a session's later connections",
+    "another invited node cannot add a connection to a session",
+    edit("layers/webrtc/RtcConnections.ts", "this.keys?.verify(number, sdp, proof) !== true", "false")
   )
 ]

@@ -26,8 +26,11 @@ const overlapMs = 1_000
 const stableMs = 10_000
 /** How long a relay may be silent before it is pinged. */
 const idleMs = 5_000
-/** How long a ping may go unanswered before a second connection is opened, and before the first is given up. */
-const pingMs = { replace: 500, fail: 10_000 }
+/**
+ * How long a ping may go unanswered before a second connection is opened, normally and if the network may have changed,
+ * and before the first is given up.
+ */
+const pingMs = { usual: 2_000, urgent: 500, fail: 10_000 }
 /** A frame is dropped if this many bytes are waiting to be sent. */
 const backlogBytesMax = 1024 * 1024
 
@@ -69,6 +72,7 @@ class RelayClient {
   private connectedAt = -Infinity
   private heardAt = -Infinity
   private pingedAt: number | null = null
+  private isClosed = false
   private timer: Timer | undefined
 
   constructor(
@@ -95,15 +99,22 @@ class RelayClient {
         return socket.send(command.bytes as Uint8Array<ArrayBuffer>)
       }
       case "check":
-        if (current === null ? Date.now() - this.attemptedAt >= overlapMs : this.pingedAt === null) this.act()
-        return
+        return this.check()
       case "close":
+        this.isClosed = true
         clearTimeout(this.timer)
         this.current = null
         this.cancelAttempts()
         // The library sends in a microtask, so wait for a last message to leave.
         return queueMicrotask(() => current?.relay.close())
     }
+  }
+
+  private check(): void {
+    const { current, pingedAt } = this
+    const isDue = current !== null && pingedAt === null
+      || Date.now() - this.attemptedAt >= overlapMs && Date.now() - (pingedAt ?? -Infinity) >= pingMs.urgent
+    if (isDue && !this.isClosed) this.act(pingMs.urgent)
   }
 
   private report(state: RelayStatus["state"], detail: string | null): void {
@@ -117,15 +128,13 @@ class RelayClient {
   }
 
   /** Takes the next step: pings a connection, or tries a new one. */
-  private act(): void {
+  private act(patienceMs: number = pingMs.usual): void {
     const { current, pingedAt } = this
     if (current !== null && pingedAt === null) {
       this.pingedAt = Date.now()
       // Browsers cannot send WebSocket pings. Every relay answers a request, even if only to refuse it.
-      for (const message of [["REQ", "ping", { ids: ["0".repeat(64)], limit: 1 }], ["CLOSE", "ping"]]) {
-        current.relay.send(JSON.stringify(message)).catch(() => {})
-      }
-      return this.after(pingMs.replace)
+      current.relay.send(JSON.stringify(["REQ", "ping", { ids: ["0".repeat(64)], limit: 1 }])).catch(() => {})
+      return this.after(patienceMs)
     }
     if (current !== null && Date.now() - pingedAt! > pingMs.fail) return this.fail(current, "no answer")
     this.connect()

@@ -100,7 +100,7 @@ it.scopedLive("sends no frame to another project's relay", () =>
     yield* state("connected")
     control({ _tag: "frame", url, bytes: Uint8Array.of(1) })
     publish(Uint8Array.of(2))
-    assert.strictEqual(yield* Effect.repeat(Queue.take(kinds), { while: (kind) => kind === "CLOSE" }), "EVENT")
+    assert.strictEqual(yield* Queue.take(kinds), "EVENT")
   }))
 
 it.scopedLive("closes a connection that sends too much, and refuses too many", () =>

@@ -70,13 +70,16 @@ const accessOf = (setup: Setup): string =>
 export const lines = (setup: Setup, { game, isShared, name, page }: Running): ReadonlyArray<string> => {
   const isLocal = Networks.isLoopback(setup.address)
   const where = isLocal ? "in another terminal on this machine" : "on another machine in this network"
-  const browsers = isLocal
+  const hasLink = setup.join?.link !== undefined
+  const browsers = hasLink
+    ? "open the game's link."
+    : isLocal
     ? `cannot connect, because this node listens on ${setup.address} only.`
     : isShared
     ? "scan the QR code above, or open the address below it."
     : "choose Invite on the page, or restart with --share."
   const others: ReadonlyArray<readonly [string, string]> = setup.command === "play"
-    ? [["Other players", `run this ${where}: ${joinCommand(setup)}`]]
+    ? [["Other players", `${hasLink ? "open the game's link, or run" : `run this ${where}`}: ${joinCommand(setup)}`]]
     : [
       ["Players", `run this ${where}: ${joinCommand(setup)}`],
       [

@@ -5,6 +5,7 @@ CommandLine.runHostless({
   bench: async () => (await import("./Bench.ts")).load(process.argv.slice(2)),
   build: async () => (await import("./Build.ts")).command,
   demo: async () => (await import("./Demo.ts")).command,
+  doctor: async () => (await import("./Doctor.ts")).command,
   drain: async () => (await import("./Cluster.ts")).drain,
   gateway: async () => (await import("./Cluster.ts")).gateway,
   join: async () => (await import("./Join.ts")).command,
@@ -31,6 +32,6 @@ CommandLine.runHostless({
   Make: ["new", "build"],
   Host: ["serve", "members", "meet", "relay", "lobby", "recover"],
   Cluster: ["runner", "gateway", "drain", "voters"],
-  Look: ["status", "replay", "trace", "lab", "demo"],
+  Look: ["status", "doctor", "replay", "trace", "lab", "demo"],
   Measure: ["bench", "simulate", "maelstrom"]
 })

@@ -31,6 +31,7 @@ describe("help", () => {
     "rooms",
     "relay",
     "meet",
+    "doctor",
     "runner",
     "gateway",
     "drain",

@@ -1,0 +1,80 @@
+/** Decides which servers `hostless doctor` checks: those of a site, changed by the flags as they would be for `play`. */
+import { Effect, Either, Option } from "effect"
+import { statSync } from "node:fs"
+import { join as joinPath } from "node:path"
+import { parseSite, readSite } from "../../client/tab/SiteSettings.ts"
+import { decodeText } from "../../core/text/Typed.ts"
+import { problemOf } from "../../layers/webrtc/WebRtcNode.ts"
+import type { Invitation } from "../../protocol/Invitation.ts"
+import type { Servers } from "../../webrtc/Driver.ts"
+import * as IceOptions from "../IceOptions.ts"
+import * as InputFile from "../InputFile.ts"
+import * as Invitations from "../Invitations.ts"
+import { StartError } from "../NodeProgram.ts"
+import * as WebRtcOptions from "../WebRtcOptions.ts"
+
+export interface Target {
+  readonly servers: Servers
+  readonly invitation: Invitation | null
+  /** The origin of the game's page, if it was read from the web. */
+  readonly origin: string | null
+}
+
+interface Given extends IceOptions.Given {
+  readonly site: Option.Option<string>
+  readonly relay: ReadonlyArray<string>
+  readonly join: Invitations.Joining | undefined
+}
+
+const siteTimeoutMs = 3_000
+
+const fail = (detail: string): StartError => new StartError({ detail })
+
+const fromWeb = (link: string): Effect.Effect<Servers, StartError> => {
+  const { href, pathname } = new URL(link)
+  // People leave out the final slash, which a web server would add by redirecting.
+  const folder = new URL(/\/[^/.]+$/.test(pathname) ? `${pathname}/` : ".", href).href
+  return Effect.tryPromise({
+    try: async (signal) => WebRtcOptions.resolved(await readSite(`${folder}node/`, signal), folder),
+    catch: (error) => fail((error as Error).message)
+  }).pipe(Effect.timeoutFail({ duration: siteTimeoutMs, onTimeout: () => fail(`${folder} does not answer.`) }))
+}
+
+const fromDisk = Effect.fnUntraced(function*(path: string) {
+  const found = Option.liftThrowable(() => statSync(path))()
+  // The text is not quoted, because it may be a link that lacks its scheme.
+  if (Option.isNone(found)) return yield* fail("The site is neither a file nor an address that starts with https://.")
+  const file = found.value.isDirectory() ? joinPath(path, "hostless.json") : path
+  const bytes = yield* Effect.mapError(InputFile.read(file, { kind: "a site's settings", megabytesMax: 1 }), fail)
+  return yield* Effect.try({
+    try: (): Servers => parseSite(JSON.parse(decodeText(bytes))),
+    catch: (error) =>
+      fail(`Cannot read ${file}. ${error instanceof SyntaxError ? "It is not JSON." : (error as Error).message}`)
+  })
+})
+
+export const of = Effect.fnUntraced(function*(given: Given): Effect.fn.Return<Target, StartError> {
+  const text = Option.getOrNull(given.site)
+  const hasSecret = text !== null && /#join=|^h1-/.test(text)
+  const joining = hasSecret ? yield* Either.mapLeft(Invitations.parse(text), fail) : given.join
+  const named = hasSecret || text === null ? joining?.link ?? null : text
+  const link = named !== null && /^https?:\/\//i.test(named) && URL.canParse(named) ? named : null
+  if (link !== null && new URL(link).username !== "") return yield* fail("The site's address must not hold a password.")
+  const site = link !== null ? yield* fromWeb(link) : named !== null ? yield* fromDisk(named) : { relays: [] }
+  const servers = {
+    ...WebRtcOptions.withFlags(site, given, yield* IceOptions.serversOf(given)),
+    relays: given.relay.length > 0 ? given.relay : site.relays
+  }
+  const urls = [...servers.relays, ...servers.turnCredentials === undefined ? [] : [servers.turnCredentials]]
+  if (named === null && urls.length === 0 && servers.iceServers?.length === 0) {
+    return yield* fail(
+      "Give a game's link or folder, or name servers with --relay, --stun or --turn. There is no default."
+    )
+  }
+  if (urls.some((url) => IceOptions.baseFor(url) !== undefined)) {
+    return yield* fail("A server's URL is relative to the page. Give the address at which the site is served.")
+  }
+  const problem = problemOf(servers)
+  if (problem !== null) return yield* fail(problem)
+  return { servers, invitation: joining?.invitation ?? null, origin: link === null ? null : new URL(link).origin }
+})

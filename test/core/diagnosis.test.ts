@@ -5,7 +5,9 @@ import { english } from "../../src/core/diagnosis/English.ts"
 import { explain } from "../../src/core/diagnosis/Explain.ts"
 import { wordingFor } from "../../src/core/diagnosis/Languages.ts"
 import { type Mapping, natOf } from "../../src/core/diagnosis/Network.ts"
+import { Epoch } from "../../src/protocol/Ids.ts"
 import type { NetworkReport } from "../../src/protocol/NetworkReport.ts"
+import { ofCluster } from "../../src/web/app/play/Halt.ts"
 
 const mapping = (port: number, more: Partial<Mapping> = {}): Mapping => ({
   socket: "a",
@@ -120,6 +122,12 @@ describe("the diagnosis", () => {
     assert.equal(codesOf({ ...late, meetingServers: [{ state: "connecting", detail: null }] }), "meeting-unreachable")
     assert.equal(codesOf({ ...late, meetingServers: [{ state: "connected", detail: "blocked" }] }), "meeting-refused")
     assert.equal(codesOf({ aloneMs: patienceMs, cutOffMs: 1 }), "")
+  })
+
+  it("covers the page of a node that has never reached the game, and no other", () => {
+    const cluster = { host: null, diagnoses: [{ code: "nobody", causes: ["nobody"], peer: null }] }
+    assert.equal(ofCluster({ ...cluster, epoch: null })?.because, english.causes.nobody[0])
+    assert.isNull(ofCluster({ ...cluster, epoch: Epoch.make(1) }))
   })
 
   it("is explained in each language, even if it comes from a later release", () => {

@@ -2,6 +2,7 @@
 import type { Cause } from "./Diagnose.ts"
 
 export interface Wording {
+  readonly cannotJoin: string
   readonly cannotConnect: (peer: string) => string
   /** For each cause: what happened, and what to do about it. */
   readonly causes: Readonly<Record<Cause, readonly [what: string, advice: string]>>
@@ -13,6 +14,7 @@ const addTurn = "The game's developer can fix this with a TURN server."
 const otherNetwork = `Try another network, or turn off your VPN. ${addTurn}`
 
 export const english: Wording = {
+  cannotJoin: "Cannot join the game yet",
   cannotConnect: (peer) => `Cannot connect to ${peer}.`,
   causes: {
     "meeting-unreachable": [

@@ -8,6 +8,7 @@ const addRelay =
   "Der Entwickler des Spiels muss einen TURN-Server oder „hostless meet“ bereitstellen oder den Nur-Relay-Modus ausschalten."
 
 export const german: Wording = {
+  cannotJoin: "Beitritt noch nicht möglich",
   cannotConnect: (peer) => `Keine Verbindung zu ${peer}.`,
   causes: {
     "meeting-unreachable": [

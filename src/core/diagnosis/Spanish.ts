@@ -8,6 +8,7 @@ const addRelay =
   "El desarrollador del juego debe ofrecer un servidor TURN o «hostless meet», o desactivar el modo de solo relé."
 
 export const spanish: Wording = {
+  cannotJoin: "Aún no puedes unirte",
   cannotConnect: (peer) => `No se puede conectar con ${peer}.`,
   causes: {
     "meeting-unreachable": [

@@ -2,10 +2,11 @@
  * Explains why play is blocked and what to do about it. A halt lasts until someone acts or something comes back online.
  * Interruptions of a few seconds are shown as a `Banner` instead.
  */
+import { explain } from "../../../core/diagnosis/Explain.ts"
 import { majority } from "../../../core/raft/Quorum.ts"
 import type * as NodeLink from "../../../core/screen/NodeLink.ts"
 import type { Cluster } from "../../../protocol/Session.ts"
-import { listed, words } from "../words/words.ts"
+import { listed, wording, words } from "../words/words.ts"
 
 export interface Halt {
   readonly title: string
@@ -127,10 +128,12 @@ export const ofLink = (around: NodeContext, nowMs: number): Halt | null =>
 
 /** The halt for a cluster that cannot make progress. Null if it can, or has only been waiting briefly. */
 export const ofCluster = (
-  { behind, host, missing, servers, voters = 0, waitsFor }: Pick<
-    Cluster,
-    "behind" | "host" | "missing" | "servers" | "voters" | "waitsFor"
-  >
+  { behind, diagnoses: [diagnosis] = [], epoch, host, missing, servers, voters = 0, waitsFor }:
+    & Pick<
+      Cluster,
+      "behind" | "diagnoses" | "host" | "missing" | "servers" | "voters" | "waitsFor"
+    >
+    & Partial<Pick<Cluster, "epoch">>
 ): Halt | null => {
   if (servers === "unavailable") return halt(words.halt.servers, words.halt.serversBecause, words.halt.serversTodo)
   if (behind !== undefined) {
@@ -157,5 +160,8 @@ export const ofCluster = (
       { majority: { missing, needed, of: voters } }
     )
   }
-  return null
+  // A node that has no epoch has never reached the game.
+  if (diagnosis === undefined || epoch !== null) return null
+  const { advice, message } = explain(diagnosis, wording)
+  return halt(wording.cannotJoin, message, advice)
 }

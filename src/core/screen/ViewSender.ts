@@ -20,7 +20,7 @@ export class ViewSender {
   private number = 0
   private seat: SeatId | null = null
   private applied: number | undefined
-  /** The ack in `base`, if views cannot be lost. */
+  /** The ack in `base`. It stays null if views can be lost, so that each of them carries its ack. */
   private ack: Exclude<Ack, "same"> = null
 
   /** `isLossy` is whether the transport can lose views. */
@@ -84,7 +84,7 @@ export class ViewSender {
   private acknowledge({ view }: Base, seat: SeatId | null): Ack {
     const at = seat === null ? undefined : view.acks[seat]
     if (seat === null || at === undefined) return null
-    const known = this.isLossy || this.base === null ? null : this.ack
+    const known = this.base === null ? null : this.ack
     return known?.seat === seat && known.at[0] === at[0] && known.at[1] === at[1] ? "same" : { seat, at }
   }
 }

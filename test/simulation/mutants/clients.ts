@@ -141,7 +141,11 @@ export const clients: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "repeating acknowledgements when views can be lost",
     edits: [
-      edit("core/screen/ViewSender.ts", "this.isLossy || this.base === null ? null", "this.base === null ? null")
+      edit(
+        "core/screen/ViewSender.ts",
+        "if (this.isLossy) {",
+        "if (this.isLossy) { if (ack !== 'same') this.ack = ack;"
+      )
     ],
     scenario: lossyClients,
     caughtBy: /^exact:/

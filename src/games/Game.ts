@@ -202,6 +202,11 @@ const problemOf = (game: AnyGame): string | null => {
   if (ordering === "committed") {
     return "matches need a clock, so they cannot be used with the committed ordering"
   }
+  if (
+    match.internetDefaults && Either.isLeft(exactly(match.Options)({ ...match.defaults, ...match.internetDefaults }))
+  ) {
+    return "match.internetDefaults do not fit match.Options"
+  }
   const players = match.players(match.defaults)
   if (!isCountUpTo(players.min, players.max)) {
     return `a match has ${players.min} to ${players.max} players by default, but needs 1 <= min <= max`

@@ -38,7 +38,7 @@ export const written = (options: RoomOptions): string =>
  */
 export const check = ({ match, name }: AnyGame, given: RoomOptions): Effect.Effect<RoomOptions | null, StartError> => {
   if (Object.keys(given).length === 0) return Effect.succeed(null)
-  const known = Object.keys(match?.defaults ?? {})
+  const known = Object.keys({ ...match?.defaults, ...match?.internetDefaults })
   const spelt = (option: string) =>
     known.includes(option) ? option : known.find((one) => one.toLowerCase() === option.toLowerCase()) ?? option
   // Values are tried as given, then in lower case.
@@ -49,8 +49,10 @@ export const check = ({ match, name }: AnyGame, given: RoomOptions): Effect.Effe
     const all: RoomOptions = { ...match?.defaults, ...Object.fromEntries(entries) }
     if (match !== undefined && Schema.is(match.Options)(all)) return Effect.succeed(all)
   }
+  const others = known.filter((option) => match?.defaults[option] === undefined)
+  const also = others.length === 0 ? "" : ` It also takes ${others.join(", ")}.`
   const takes = match === undefined
     ? "It has no room options"
     : `Its options and their defaults are ${written(match.defaults)}`
-  return new StartError({ detail: `${name} does not accept these room options. ${takes}.` })
+  return new StartError({ detail: `${name} does not accept these room options. ${takes}.${also}` })
 }

@@ -1,8 +1,10 @@
 /** Pong's lag compensation. */
-import { Schema } from "effect"
+import { Effect, Schema } from "effect"
 import { assert, describe, it } from "vitest"
 import { gameShape } from "../../src/core/Shape.ts"
+import { define } from "../../src/games/Game.ts"
 import { Pong, type PongState } from "../../src/games/index.ts"
+import * as RoomSet from "../../src/programs/RoomSet.ts"
 import type { SeatId } from "../../src/protocol/Ids.ts"
 
 const [left, right] = [1, 2] as [SeatId, SeatId]
@@ -69,5 +71,12 @@ describe("Pong with lagMs", () => {
     assert.notProperty(Pong.view(rally({ lagMs: 100 }, 250, 6, [], 0)), "late")
     assert.strictEqual(gameShape(Pong), 4_174_796_312, "Released nodes and their stored logs expect this shape.")
     assert.throws(() => Pong.initial(1, { lagMs: 251 }), /lagMs/)
+  })
+
+  it("can be set in any letter case, and is named when an option is refused", () => {
+    assert.strictEqual(Effect.runSync(RoomSet.check(Pong, { lagms: 100 }))!["lagMs"], 100)
+    assert.include(Effect.runSync(Effect.flip(RoomSet.check(Pong, { lagMs: 999 }))).detail, "It also takes lagMs.")
+    const match = { ...Pong.match!, internetDefaults: { lagMs: 999 } }
+    assert.throws(() => define({ ...Pong, match }), /internetDefaults/)
   })
 })

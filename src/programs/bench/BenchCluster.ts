@@ -88,13 +88,12 @@ export const make = Effect.fnUntraced(function*(count: number, options: ClusterO
     scopes.set(node, scope)
     return node
   })
-  const spares = yield* Spares.make(options.spares ?? 0, (i, flags) => start(count + i, flags), startsAtOnce)
+  const nextSpare = yield* Spares.make(options.spares ?? 0, (i, flags) => start(count + i, flags))
   let nodes: ReadonlyArray<NodeProcess.NodeProcess> = yield* Effect.forEach(
     Array.from({ length: count }, (_, i) => i),
     (index) => start(index),
     { concurrency: startsAtOnce }
   )
-  yield* spares.suspended
 
   const look = Effect.suspend(() => NodeProcess.statuses(nodes))
   return {
@@ -110,7 +109,7 @@ export const make = Effect.fnUntraced(function*(count: number, options: ClusterO
     replace: (node) =>
       Effect.gen(function*() {
         yield* Scope.close(scopes.get(node)!, Exit.void)
-        const fresh = spares.take() ?? (yield* start(node.index))
+        const fresh = nextSpare() ?? (yield* start(node.index))
         nodes = nodes.map((one) => one === node ? fresh : one)
       }),
     remove: (node) =>

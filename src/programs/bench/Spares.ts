@@ -2,21 +2,27 @@
  * Replacement nodes that are started in advance. A spare warms up alone, with its datagrams muted so that it discovers
  * no other node. It is then suspended, so it uses no CPU until it is resumed and joins the cluster.
  */
-import { Effect, Fiber } from "effect"
+import { Effect } from "effect"
 import * as ChildNode from "../ChildNode.ts"
 import type { NodeProcess } from "./NodeProcess.ts"
 
 /** Windows cannot suspend a process, and the single executable cannot preload a module. */
 export const arePossible = process.platform !== "win32" && !ChildNode.isExecutable
 
-/** Long enough for a node to found a game of its own and to warm up its failover code. */
-const warmUpMs = 6_000
+/** A node's warm-up spends much of its time waiting, so more than two can share two cores. */
+const warmingAtOnce = 4
+/** For a version of hostless that does not end its warm-up with two forced garbage collections. */
+const warmUpMsMax = 15_000
 
-/** Preloaded, so that it works with any version of hostless. On resuming, it sends the newest announcement. */
-const mute = `
+/**
+ * Preloaded, so that it works with any version of hostless. On resuming, it drops the announcements that piled up, most
+ * of them from nodes that have since been killed, and sends its own.
+ */
+const preload = `
 import { Socket } from "node:dgram"
+import { constants } from "node:perf_hooks"
 const { emit, send } = Socket.prototype
-let [isMuted, newest] = [true, () => {}]
+let [isMuted, newest, forced] = [true, () => {}, 0]
 Socket.prototype.send = function(...args) {
   if (isMuted) newest = () => send.apply(this, args)
   else send.apply(this, args)
@@ -24,32 +30,39 @@ Socket.prototype.send = function(...args) {
 Socket.prototype.emit = function(name, ...args) {
   return !(isMuted && name === "message") && emit.call(this, name, ...args)
 }
-process.once("SIGCONT", () => {
+process.once("SIGCONT", () => setTimeout(() => {
   isMuted = false
   newest()
-})`
+}, 20))
+new PerformanceObserver((list, observer) => {
+  forced += list.getEntries().filter(({ detail }) => detail.flags & constants.NODE_PERFORMANCE_GC_FLAGS_FORCED).length
+  if (forced < 2) return
+  observer.disconnect()
+  setTimeout(() => console.log("warm"), 200)
+}).observe({ entryTypes: ["gc"] })`
 
-/** Starts `count` spares. `start` must pass the flags on to Node. */
+const warm = ({ child }: NodeProcess): Effect.Effect<unknown> =>
+  Effect.async((resume) => {
+    child.stdout!.on("data", (chunk: Buffer) => /^warm$/m.test(chunk.toString()) && resume(Effect.void))
+  }).pipe(Effect.timeoutOption(warmUpMsMax))
+
+/**
+ * Starts `count` spares, and returns a function that resumes the next one, if any is left. `start` must pass the flags
+ * on to Node.
+ */
 export const make = Effect.fnUntraced(function*<E, R>(
   count: number,
-  start: (index: number, flags: ReadonlyArray<string>) => Effect.Effect<NodeProcess, E, R>,
-  concurrency: number
+  start: (index: number, flags: ReadonlyArray<string>) => Effect.Effect<NodeProcess, E, R>
 ) {
-  const flags = ["--import", `data:text/javascript,${encodeURIComponent(mute)}`]
-  const started = yield* Effect.forEach(Array(count).keys(), (index) =>
-    Effect.gen(function*() {
-      const node = yield* start(index, flags)
-      const suspend = Effect.sync(() => node.child.kill("SIGSTOP"))
-      return { node, warming: yield* Effect.forkScoped(Effect.delay(suspend, warmUpMs)) }
-    }), { concurrency })
-  return {
-    /** Waits until all spares are suspended. */
-    suspended: Fiber.joinAll(started.map(({ warming }) => warming)),
-    /** Resumes the next spare, if one is left. */
-    take: (): NodeProcess | undefined => {
-      const node = started.shift()?.node
-      node?.child.kill("SIGCONT")
-      return node
-    }
+  const flags = ["--import", `data:text/javascript,${encodeURIComponent(preload)}`]
+  const spares = yield* Effect.forEach(
+    Array(count).keys(),
+    (index) => start(index, flags).pipe(Effect.tap(warm), Effect.tap(({ child }) => child.kill("SIGSTOP"))),
+    { concurrency: warmingAtOnce }
+  )
+  return (): NodeProcess | undefined => {
+    const node = spares.shift()
+    node?.child.kill("SIGCONT")
+    return node
   }
 })

@@ -18,7 +18,7 @@ const quietMs = { before: 300, kill: 200, silent: 500, handover: 200 }
 /** A host that returns sooner counts as a false alarm, and the other nodes then lengthen their timeout. */
 const outageMs = 1_000
 /** With spares or another build, each cluster serves for at most this many failures. */
-const killsPerTurn = 10
+const killsPerTurn = 25
 
 export interface Options {
   readonly nodes: number

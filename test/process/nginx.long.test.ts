@@ -1,18 +1,14 @@
 /** A class plays behind a real nginx, configured as in docs/operations.md. Skipped if nginx is not installed. */
 import assert from "node:assert/strict"
-import { spawnSync } from "node:child_process"
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { createServer } from "node:net"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { onTestFinished, test } from "vitest"
 import { certificate } from "../browser/fixture/proxy.ts"
-import { eventually, Lan, Run } from "./nodes.ts"
+import { filledIn, hasNginx, startNginx } from "./nginx.ts"
+import { eventually, Lan } from "./nodes.ts"
 import { dialler, letIn, thirtyPlay } from "./pupils.ts"
-
-// Debian installs it in a directory that is only on root's PATH.
-const PATH = `${process.env["PATH"]}:/usr/sbin`
-const isThere = spawnSync("nginx", ["-v"], { env: { PATH } }).status === 0
 
 const documented = /^server \{\n[^]*?^\}$/m.exec(
   readFileSync(new URL("../../docs/operations.md", import.meta.url), "utf8")
@@ -26,14 +22,7 @@ const freePort = (): Promise<number> =>
     })
   })
 
-/** Substitutes local values into the documented configuration, and fails if a placeholder is missing. */
-const setUp = (places: Readonly<Record<string, string>>): string =>
-  Object.entries(places).reduce((text, [given, own]) => {
-    assert.ok(text.includes(given), given)
-    return text.replace(given, own)
-  }, documented)
-
-test.skipIf(!isThere)("thirty players connect through a real nginx (skipped if it is not installed)", async () => {
+test.skipIf(!hasNginx)("thirty players connect through a real nginx (skipped if it is not installed)", async () => {
   const lan = new Lan()
   const { page } = await lan.start({
     command: ["serve", "--game", "gather"],
@@ -45,26 +34,13 @@ test.skipIf(!isThere)("thirty players connect through a real nginx (skipped if i
   const { cert, key } = certificate()
   writeFileSync(join(place, "cert.pem"), cert)
   writeFileSync(join(place, "key.pem"), key)
-  const server = setUp({
+  const server = filledIn(documented, {
     "listen 443 ssl": `listen 127.0.0.1:${port} ssl`,
     "/etc/ssl/game.example.pem": join(place, "cert.pem"),
     "/etc/ssl/game.example.key": join(place, "key.pem"),
     "127.0.0.1:8080": new URL(page).host
   })
-  const temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"]
-    .map((name) => `${name}_temp_path ${join(place, name)};`).join("\n")
-  writeFileSync(
-    join(place, "nginx.conf"),
-    `daemon off;\npid ${
-      join(place, "pid")
-    };\nerror_log stderr;\nevents {}\nhttp {\naccess_log off;\n${temporary}\n${server}\n}\n`
-  )
-  const nginx = new Run(["-p", place, "-c", join(place, "nginx.conf"), "-e", "stderr"], { PATH }, ["nginx"])
-  // SIGKILL would leave its workers running.
-  onTestFinished(async () => {
-    nginx.signal("SIGTERM")
-    await nginx.ended
-  })
+  const nginx = startNginx(server)
   const address = `https://127.0.0.1:${port}/pong/`
   const dial = dialler(address, new URL("https://game.example/"), page)
   await eventually("nginx", async () => {

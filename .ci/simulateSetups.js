@@ -18,6 +18,7 @@ const pongOfFour = { game: "pong", room: { seats: 4, points: 2, absence: "bot" }
 const setups = [
   ...product(nodes(2, 3, 5, 9), modes, quorums, [{}, { preempt: false }]),
   ...product(nodes(3, 5), [{ election: "raft" }, { game: "raftian" }], modes),
+  ...product([{ nodes: 3, internet: true, preempt: false }], modes),
   ...product([{ nodes: 3, players: 4, transport: "udp" }], modes, quorums, [{}, pongOfFour])
 ]
 
@@ -46,5 +47,6 @@ export const commandOf = ({ seed, setup }) =>
     ...Object.entries(setup.room ?? {}).map(([name, value]) => `--set ${name}=${value}`),
     setup.election && `--election ${setup.election}`,
     setup.quorum && "--quorum",
+    setup.internet && "--internet",
     setup.preempt === false && "--no-preempt"
   ].filter(Boolean).join(" ")

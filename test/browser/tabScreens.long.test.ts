@@ -1,5 +1,6 @@
 /** The screens of a static site, on a computer and a phone. The pictures are kept in `test-results/tabs`. */
 import { Redacted } from "effect"
+import { build } from "esbuild"
 import { strict as assert } from "node:assert"
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"
@@ -8,6 +9,7 @@ import { describe, test } from "vitest"
 import * as Invitation from "../../src/protocol/Invitation.ts"
 import { english } from "../../src/web/app/words/English.ts"
 import { root } from "../process/commands.ts"
+import { temporaryDirectory } from "../process/nodes.ts"
 import { barriers } from "./axe.ts"
 import { join as sitDown, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
@@ -43,11 +45,20 @@ const speaking = (language: string) => ({
     page.addInitScript(`Object.defineProperty(navigator, "languages", { value: ["${language}"] })`)
 })
 
+/** With only relayed routes allowed and no TURN server, no route exists, as behind a strict firewall. */
+const walled = {
+  prepare: (page: Page) =>
+    page.addInitScript(`RTCPeerConnection = class extends RTCPeerConnection {
+      constructor(options) { super({ ...options, iceTransportPolicy: "relay" }) }
+    }`)
+}
+
 const unusedLink = (url: string): string => `${url}#join=${Redacted.value(Invitation.create())}`
 
 describe.skipIf(findChromium() === null)("a static site's screens (skipped without Chromium)", () => {
   test("start, invite, and explain why a player cannot connect", async () => {
-    const url = await serveStatic(await buildSite("gather", "--relay", (await startRelay()).url), insecureHost)
+    const relay = await startRelay("--room-quota", "0")
+    const url = await serveStatic(await buildSite("gather", "--relay", relay.url), insecureHost)
     const open = await startBrowser()
     const { page } = await open(url)
     await show(page, "start")
@@ -60,14 +71,38 @@ describe.skipIf(findChromium() === null)("a static site's screens (skipped witho
     await page.keyboard.press("Escape")
     await entered(page)
 
-    // With only relayed routes allowed and no TURN server, no route exists, as behind a strict firewall.
-    const walled = `RTCPeerConnection = class extends RTCPeerConnection {
-      constructor(options) { super({ ...options, iceTransportPolicy: "relay" }) }
-    }`
-    const { page: guest } = await open(link, { prepare: (one) => one.addInitScript(walled) })
-    await guest.locator("li.current", { hasText: "Connecting to them" }).waitFor()
-    await show(guest, "joining")
+    // A node that never starts keeps its first step on the screen.
+    const stuck = "Worker.prototype.postMessage = () => {}"
+    const { page: slow } = await open(link, { prepare: (one) => one.addInitScript(stuck) })
+    await slow.locator("li.current", { hasText: "Loading the game" }).waitFor()
+    await show(slow, "joining")
+    await slow.close()
+
+    const { page: guest } = await open(link, walled)
+    await guest.locator("dialog [data-diagnosis=no-stun]").waitFor()
     await show(guest, "unreachable")
+  })
+
+  test("an app gets a notice when a player cannot connect, and the routes in its invitation", async () => {
+    const app = temporaryDirectory()
+    const contents = `import { connect } from "./src/client/index.ts"
+      import { Gather } from "./src/games/index.ts"
+      connect({ game: Gather })`
+    await build({ stdin: { contents, resolveDir: root }, outfile: join(app, "app.js"), bundle: true, format: "esm" })
+    writeFileSync(join(app, "index.html"), `<!doctype html><script type="module" src="app.js"></script>`)
+    const open = await startBrowser()
+    const { page } = await open(await serveStatic(await buildSite("gather", "--app", app)))
+    const link = await startGame(page)
+    await open(link)
+    const { page: guest } = await open(link, walled)
+    await guest.locator("dialog [data-diagnosis=no-stun]").waitFor()
+    const notice = page.locator(".notice [data-diagnosis=no-stun]")
+    await notice.waitFor()
+    await page.screenshot({ path: join(root, "test-results/tabs/notice.png") })
+    await press(page, "Close")
+    await notice.waitFor({ state: "detached" })
+    await press(page, "Invite")
+    await page.locator("li[data-route=direct]", { hasText: /\d ms/ }).waitFor()
   })
 
   test("a guest reports that nobody is there, founds nothing, and joins when the founder returns", async () => {

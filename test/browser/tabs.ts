@@ -66,8 +66,10 @@ export const serveStatic = async (site: string, host = "127.0.0.1"): Promise<str
 }
 
 /** Starts `hostless meet`. */
-export const startRelay = async (): Promise<{ readonly url: string; readonly relay: Run }> => {
-  const relay = new Run(["meet", "--ip", "127.0.0.1", "--port", "0"])
+export const startRelay = async (
+  ...options: ReadonlyArray<string>
+): Promise<{ readonly url: string; readonly relay: Run }> => {
+  const relay = new Run(["meet", ...options, "--ip", "127.0.0.1", "--port", "0"])
   return { url: await relay.firstLine(), relay }
 }
 

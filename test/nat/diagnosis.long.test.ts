@@ -37,7 +37,8 @@ describe.skipIf(missing !== null)(`a diagnosis (needs ${missing ?? "nothing more
     const site = siteWith({ iceServers: [{ urls: stunUrls }, { urls: turnUrls, ...turnUser }] })
     const meet = await startMeet(internet, site, ...withoutFrames)
     const link = newLink(meet.url)
-    const server = await startAt(await internet.addHome("symmetric"), ["serve", "--join", link])
+    const office = await internet.addHome("symmetric")
+    const server = await startAt(office, ["serve", "--join", link])
     await diagnosed(server, "nobody")
 
     const home = await internet.addHome("symmetric")
@@ -56,6 +57,9 @@ describe.skipIf(missing !== null)(`a diagnosis (needs ${missing ?? "nothing more
     await startCoturn(internet)
     await server.until("the game", ({ clock, diagnoses }) => clock > 0 && diagnoses === undefined)
     assert.match(await printed(), /via TURN/)
+    const key = /p1-\w+/.exec(server.run.stdout)![0]
+    office.machine.hostless(["join", "--player-key", key, "--cluster", "web", "--ui", "bot", "--name", "Thin"])
+    await founder.until("the server's thin client", ({ players }) => players.some(({ name }) => name === "Thin"))
     await meet.run.kill()
     await diagnosed(founder, "meeting-unreachable")
   })

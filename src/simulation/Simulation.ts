@@ -151,8 +151,8 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
   let injector: FaultInjector | null = null
   let cables: Cables | null = null
   let twins: Twins | null = null
-  /** Whether a fault has ever left nodes without a relay between them, which is a partition. */
-  let wasSplit = false
+  /** Whether nodes are, or ever were, without a relay between them, which is a partition. */
+  let [isSplit, wasSplit] = [false, false]
   let look = (): void => {}
 
   const body = Effect.gen(function*() {
@@ -205,7 +205,11 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
     injector = new FaultInjector(cluster, time, disturbances, (words) => note(null, words), twins)
     look = () => {
       nowMs = time.elapsedMs
-      wasSplit ||= injector!.fired.size > 0 && cluster.isSplit
+      if (nowMs > startWithinMs && cluster.isSplit !== isSplit) {
+        isSplit = !isSplit
+        wasSplit = true
+        disturbances.happen("rest")
+      }
       oracles.look()
       undone.look()
       twins!.look()

@@ -77,6 +77,16 @@ describe("on a long path", () => {
     assert.deepStrictEqual(both(shown), [9, 0])
   })
 
+  it("a new host outwaits a stalled stream before it starts without a live peer's log", () => {
+    const state = Sync.initial({ self, deposed: null, forgot: false, quorum: null, sinceMs: 0 })
+    const stage = (allowanceMs: number) => {
+      const health = new Map([[peer, { state: "up" as const, allowanceMs }]])
+      const context = { nowMs: 7_000, health, head: () => undefined }
+      return Sync.step(state, { _tag: "accepted", whole: false }, context).state.stage
+    }
+    assert.deepStrictEqual(both(stage), ["over", "begun"])
+  })
+
   it("a mute link is replaced later, and a twin has longer to answer", () => {
     const replaced = (allowanceMs: number) => {
       const links = new MuteLinks()

@@ -1,5 +1,10 @@
 import { assert, describe, it } from "vitest"
+import * as Bully from "../../src/core/bully/State.ts"
+import { step } from "../../src/core/bully/Step.ts"
 import { Placement } from "../../src/core/health/Placement.ts"
+import * as Overtaking from "../../src/layers/election/Overtaking.ts"
+import type { Epoch, Seq } from "../../src/protocol/Ids.ts"
+import { ClusterConfig } from "../../src/services/ClusterConfig.ts"
 import { idOf } from "../cluster/cluster.ts"
 import { play, type Scenario } from "./scenarios.ts"
 
@@ -11,6 +16,29 @@ const quick: ReadonlyArray<Scenario> = [
 
 describe("a cluster on long paths", () => {
   for (const scenario of quick) it(scenario, () => assert.isNull(play(scenario, 0)))
+})
+
+describe("a COORDINATOR that overtakes its link", () => {
+  const host = idOf(2)
+  const ref = { epoch: 3 as Epoch, host }
+  const reign = { ...ref, members: [idOf(1), host], root: ref }
+  const message = { _tag: "coordinator", reign, cause: "start", over: [], after: ref } as const
+
+  it("makes a restarted node follow once the link is up", () => {
+    const inOrder = Overtaking.make()
+    let state = Bully.initial(idOf(1), ClusterConfig.defaults, reign)
+    const moment = { now: 0, weight: { seated: false, seq: 0 as Seq }, silentMs: () => 0, tooSlow: [], well: [] }
+    const inputs: ReadonlyArray<Bully.Input> = [
+      { _tag: "start" },
+      { _tag: "received", from: host, message },
+      { _tag: "up", peer: host, preempts: false }
+    ]
+    const phases = inputs.map((input) => {
+      for (const each of inOrder(input, state)) state = step(state, each, moment).state
+      return state.phase._tag
+    })
+    assert.deepStrictEqual(phases, ["listening", "listening", "following"])
+  })
 })
 
 describe("placement", () => {

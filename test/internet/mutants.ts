@@ -35,7 +35,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "the time for retransmissions on a stalled stream",
-    edits: [edit("core/health/Stalled.ts", "retransmitMs + resentTrips * entry.slackMs", "0")],
+    edits: [edit("core/health/Stalled.ts", "retransmitMs + resentTrips * allowanceMs", "0")],
     scenario: "keeps a link whose stream stalls for 4 s while heartbeats arrive",
     caughtBy: /^role:/
   },

@@ -19,6 +19,9 @@ const abandonShare = 1.5
  */
 const resentTrips = 3
 const retransmitMs = 1_000
+/** How much longer than on a LAN a stream may stall before its link is replaced. It is closed after twice that. */
+export const resentMs = (allowanceMs: number): number =>
+  allowanceMs === 0 ? 0 : retransmitMs + resentTrips * allowanceMs
 /** A keepalive is sent over each link once per this many heartbeats. */
 const hereEvery = 5
 
@@ -49,9 +52,9 @@ const lookAtLinks = <P extends Linked>(state: State<P>, { now, streamed }: Sight
     const isHeard = bytes > 0 && now - entry.heardAt < suspectAfterMs
     if (bytes !== entry.streamed || !isHeard || entry.suspect) entry.streamedAt = now
     entry.streamed = bytes
-    const resentMs = entry.slackMs === 0 ? 0 : retransmitMs + resentTrips * entry.slackMs
-    const isLate = (at: number): boolean => at - entry.streamedAt >= stalledAfterMs * renewShare + resentMs
-    if (now - entry.streamedAt >= stalledAfterMs * abandonShare + 2 * resentMs) {
+    const extraMs = resentMs(entry.slackMs)
+    const isLate = (at: number): boolean => at - entry.streamedAt >= stalledAfterMs * renewShare + extraMs
+    if (now - entry.streamedAt >= stalledAfterMs * abandonShare + 2 * extraMs) {
       outputs.push({ _tag: "abandon", peerId })
     } else if (isLate(now) && !isLate(lookedAt)) outputs.push({ _tag: "renew", peerId })
   }

@@ -8,6 +8,8 @@
  */
 import type { Head } from "../../protocol/Event.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
+import { longestOf } from "../health/Path.ts"
+import { resentMs } from "../health/Stalled.ts"
 import { majority } from "../raft/Quorum.ts"
 import { compareHeads } from "../Room.ts"
 import { isEndOf } from "../RoomStore.ts"
@@ -213,7 +215,9 @@ export const awaited = (
 const settle = (state: State, context: Context): Step => {
   if (state.stage !== "begun") return { state, outputs: [] }
   const { fetching, quorum, sinceMs } = state
-  const isLate = (since: number) => quorum === null && context.nowMs - since >= patienceMs
+  // A link whose stream has stalled must be closed before the sync gives up on its peer, as on a LAN.
+  const withinMs = patienceMs + 2 * resentMs(longestOf(context.health))
+  const isLate = (since: number) => quorum === null && context.nowMs - since >= withinMs
   const waits = awaited(state, context).some((peer) => counts(state, peer) && !state.answers.has(peer))
   if (waits && !isLate(sinceMs)) return { state, outputs: [] }
   if (quorum === null && context.restart != null && ColdStart.waits(context.restart, state.answers)) {

@@ -3,11 +3,11 @@
  * that it catches on a LAN.
  */
 import type { Paths } from "../../../src/simulation/Paths.ts"
-import { edit, type Mutant } from "../../mutation/Mutant.ts"
+import type { Mutant } from "../../mutation/Mutant.ts"
 import { elections } from "./elections.ts"
 import { network } from "./network.ts"
 import { replication } from "./replication.ts"
-import { A, at, B, C, crash, D, forever, hangDisk, pause, type Scenario } from "./scenario.ts"
+import { A, at, B, C, crash, forever, hangDisk, pause, type Scenario } from "./scenario.ts"
 
 /** Round trips of about 80 ms, with 2 % loss. */
 const lossy: Paths = { upMs: [17, 17, 17], jitterMs: 6, loss: 0.02 }
@@ -46,20 +46,5 @@ export const paths: ReadonlyArray<Mutant<Scenario>> = [
     mode: "liveness",
     durationMs: 2_500,
     faults: [at(1_500, { kind: "rules" })]
-  }),
-  {
-    lacks: "delivering a COORDINATOR that overtakes its link",
-    edits: [edit("layers/election/Overtaking.ts", "early = input", "early = null")],
-    scenario: onPaths({
-      nodes: 4,
-      paths: { upMs: [17, 17, 17, 17] },
-      network: { jitterMs: 0 },
-      startsMs: [0, 20, 20, 20],
-      preempt: false,
-      disks: "100ms",
-      durationMs: 5_000,
-      faults: [B, C, D].map((slot) => at(1_000, crash(slot, 100)))
-    }),
-    caughtBy: /^reaches:/
-  }
+  })
 ]

@@ -113,14 +113,14 @@ export const run = Effect.fnUntraced(function*<Connection>(
   const satisfied = (target: Target): boolean => {
     const peerId = target.expected ?? target.found
     // An address that announces this node's id is dialled until it turns out to be this process.
-    return peerId !== null && (peerId === mesh.peerId ? target.found === peerId : mesh.table.linked(peerId))
+    return peerId !== null && (peerId === mesh.peerId ? target.found === peerId : mesh.linked(peerId))
   }
   const targets = new DialTargets(now, satisfied, ({ key }) => FiberMap.unsafeHas(dials, key))
 
   const unanswered = Unanswered.make(targets.all, {
     here: mesh.place,
     nowNanos: now,
-    reaches: (peerId) => peerId === mesh.peerId || mesh.table.reaches(peerId)
+    reaches: (peerId) => peerId === mesh.peerId || mesh.reaches(peerId)
   })
   const isNegotiated = transport.negotiateMs !== undefined
   if (!isNegotiated) mesh.unanswered = unanswered.all
@@ -131,13 +131,13 @@ export const run = Effect.fnUntraced(function*<Connection>(
     while (!target.hasLeft && !satisfied(target)) {
       let pauses: Schedule.ScheduleDriver<unknown> = failing
       if (targets.isForgotten(target)) return targets.remove(target)
-      const waitMs = target.expected === null ? 0 : mesh.table.putOffMs(target.expected)
+      const waitMs = target.expected === null ? 0 : mesh.putOffMs(target.expected)
       if (waitMs > 0) {
         yield* Effect.sleep(waitMs)
         continue
       }
       if (
-        (target.expected === null || !mesh.table.beingDialledBy(target.expected, target.place.address)) &&
+        (target.expected === null || !mesh.beingDialledBy(target.expected, target.place.address)) &&
         targets.mayDial(target)
       ) {
         const beganAt = now()
@@ -148,7 +148,7 @@ export const run = Effect.fnUntraced(function*<Connection>(
           // A different node now has this address. The expected node will announce its new one.
           if (target.expected !== null && outcome.peerId !== target.expected) targets.remove(target)
           // A renewal that was requested since the link came up has found this dial still running.
-          else if (mesh.table.renewing(outcome.peerId)) continue
+          else if (mesh.renewing(outcome.peerId)) continue
           return
         }
         if (outcome._tag === "refused") target.failingSinceNanos = null
@@ -164,7 +164,7 @@ export const run = Effect.fnUntraced(function*<Connection>(
 
   /** Starts dialling after `afterMs`, unless the target is already being dialled. */
   const dialUntilLinked = (target: Target, afterMs: number): Effect.Effect<void> => {
-    const waitMs = target.expected !== null && target.expected < mesh.peerId && !mesh.table.renewing(target.expected)
+    const waitMs = target.expected !== null && target.expected < mesh.peerId && !mesh.renewing(target.expected)
       ? Math.max(afterMs, lowerFirstMs)
       : afterMs
     const dialling = watched("peer dialer", Effect.delay(dial(target), waitMs))

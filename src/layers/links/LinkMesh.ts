@@ -114,6 +114,28 @@ export class LinkMesh implements LinkOwner {
     })
   }
 
+  // ------------------------------------------------------------------------------------- for diallers, from the table
+
+  linked(peerId: PeerId): boolean {
+    return this.table.linked(peerId)
+  }
+
+  reaches(peerId: PeerId): boolean {
+    return this.table.reaches(peerId)
+  }
+
+  renewing(peerId: PeerId): boolean {
+    return this.table.renewing(peerId)
+  }
+
+  beingDialledBy(peerId: PeerId, from?: string): boolean {
+    return this.table.beingDialledBy(peerId, from)
+  }
+
+  putOffMs(peerId: PeerId): number {
+    return this.table.putOffMs(peerId)
+  }
+
   // ------------------------------------------------------------------------------------------------ for transports
 
   /**

@@ -1,5 +1,5 @@
 /** `npm run bench -- private`: what encryption costs a host, and whether it slows a failover. */
-import { Command } from "@effect/cli"
+import { Command, Options } from "@effect/cli"
 import { Console, Effect, Random, Redacted } from "effect"
 import * as BenchCluster from "../src/programs/bench/BenchCluster.ts"
 import * as Lineage from "../src/programs/bench/Lineage.ts"
@@ -13,7 +13,8 @@ import { spentMs } from "./SideBySide.ts"
 const options = {
   nodes: OptionChecks.nodes(3),
   kills: OptionChecks.count("kills", 1, 1_000, 30, "the number of hosts to kill in each cluster"),
-  seconds: OptionChecks.count("seconds", 1, 3_600, 20, "how long to measure the hosts' CPU time")
+  seconds: OptionChecks.count("seconds", 1, 3_600, 20, "how long to measure the hosts' CPU time"),
+  json: Options.boolean("json").pipe(Options.withDescription("prints the report as JSON"))
 }
 
 const hostOf = Effect.fnUntraced(function*({ nodes, settle }: BenchCluster.BenchCluster) {
@@ -35,7 +36,7 @@ const failOver = Effect.fnUntraced(function*(cluster: BenchCluster.BenchCluster)
   return after.flatMap(({ epoch, reigns }) => reigns.find((one) => one.epoch === epoch)?.interregnumMs ?? [])
 })
 
-export const command = Command.make("private", options, ({ kills, nodes, seconds }) =>
+export const command = Command.make("private", options, ({ json, kills, nodes, seconds }) =>
   Effect.gen(function*() {
     const start = (more: ReadonlyArray<string>, env = {}) =>
       BenchCluster.make(nodes, { env, more: () => ["--no-preempt", ...more], anyHost: true, startedMs: 3_000 })
@@ -45,12 +46,17 @@ export const command = Command.make("private", options, ({ kills, nodes, seconds
     yield* Effect.sleep(seconds * 500)
     const before = pids.map(spentMs)
     yield* Effect.sleep(seconds * 1_000)
-    const [open, sealed] = pids.map((pid, at) => ((spentMs(pid) - before[at]!) / seconds / 10).toFixed(1))
-    yield* Console.log(`A host of ${nodes} nodes uses ${open} % of a core if open, and ${sealed} % if private.\n`)
+    const percents = pids.map((pid, at) => (spentMs(pid) - before[at]!) / seconds / 10)
     const rounds = yield* Effect.replicateEffect(Effect.forEach(clusters, failOver), kills)
-    const rows = ["open", "private"].map((name, at) =>
-      Figures.row(name, Figures.distribution(rounds.flatMap((round) => round[at]!)))
-    )
+    const results = ["open", "private"].map((name, at) => ({
+      name,
+      hostCpuPercent: percents[at]!,
+      failoverMs: Figures.distribution(rounds.flatMap((round) => round[at]!))
+    }))
+    if (json) return yield* Console.log(JSON.stringify({ nodes, results }, null, 2))
+    const [open, sealed] = percents.map((percent) => percent.toFixed(1))
+    yield* Console.log(`A host of ${nodes} nodes uses ${open} % of a core if open, and ${sealed} % if private.\n`)
+    const rows = results.map(({ failoverMs, name }) => Figures.row(name, failoverMs))
     yield* Console.log(Figures.table([Figures.titles("failover time (ms)"), ...rows]))
   }).pipe(Effect.scoped, Effect.catchTag("BenchError", ExitCode.complain))).pipe(
     Command.withDescription(

@@ -72,23 +72,28 @@ export class Liveness {
 
   /**
    * A host with a majority still waits for a wiped member if too many of the others have lost their logs, for example to
-   * a full disk. `recover` only applies without a majority, so the operator first stops one of those nodes.
+   * a full disk. `recover` only applies without a majority, so the operator stops nodes until it does, those first.
    */
   private unblockSync() {
     return Effect.gen(this, function*() {
       const pause = Effect.sleep(Duration.millis(recoverEveryMs))
       yield* pause
       const host = this.oracles.alive().find(({ standing }) => standing?.role === "host")
-      const forgetful = this.cluster.nodes().find((node) => node !== host?.node && node.forgot())
-        ?? this.cluster.nodes().find((node) => node !== host?.node)
-      if (host === undefined || forgetful === undefined) return
+      if (host === undefined) return
       const isOrdering = equals(stateOf(host.node)?.reign ?? null, host.standing!.reign)
       if (isOrdering || !(host.node.hadForgotten || this.cluster.nodes().some((node) => node.forgot()))) return
-      this.cluster.crash(forgetful.slot, true)
+      const others = this.cluster.nodes().filter((node) => node !== host.node)
+      const stopped: Array<number> = []
+      for (const { slot } of others.sort((a, b) => Number(b.forgot()) - Number(a.forgot()))) {
+        this.cluster.crash(slot, true)
+        stopped.push(slot)
+        yield* pause
+        if (!host.node.recover()) continue
+        this.oracles.recovered()
+        break
+      }
       yield* pause
-      if (host.node.recover()) this.oracles.recovered()
-      yield* pause
-      this.cluster.bringBack(forgetful.slot)
+      for (const slot of stopped) this.cluster.bringBack(slot)
     })
   }
 

@@ -27,6 +27,8 @@ interface Finding {
   readonly pong?: boolean
   /** Raftian, whose events Raft commits. */
   readonly raftian?: boolean
+  /** On wide-area paths. */
+  readonly internet?: boolean
   /** Default: all faults that the seed plans. */
   readonly only?: ReadonlyArray<number>
 }
@@ -365,6 +367,15 @@ const findings: ReadonlyArray<Finding> = [
     mode: "liveness",
     quorum: false,
     nodes: 2
+  },
+  {
+    what: "a majority of five out of six members, with too few intact logs, could not be recovered",
+    seed: 49047n,
+    seconds: 60,
+    knew: [...later],
+    mode: "liveness",
+    quorum: true,
+    internet: true
   }
 ]
 
@@ -376,6 +387,7 @@ describe("regression", () => {
     const {
       cluster,
       election = "bully",
+      internet = false,
       kinds,
       knew = [],
       mode,
@@ -405,6 +417,7 @@ describe("regression", () => {
         every: kinds !== undefined,
         mode,
         election,
+        internet,
         quorum
       })
       assert.isNull(violation)

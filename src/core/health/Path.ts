@@ -15,7 +15,7 @@ export interface Path {
 
 /** A round trip below this is short. Even busy Wi-Fi has many of them. */
 const shortMs = 15
-/** A pause of this node makes a few round trips look short, because its running time stands still meanwhile. */
+/** A pause of this node makes a few round trips look short, because paused time is not counted. */
 const shortShareMax = 0.1
 /** The number of samples that the averages cover. A LAN must be slow for about 15 s before it counts as long. */
 const meanSamples = 16

@@ -258,6 +258,22 @@ const heardEnough = ({ answers, forgetful, quorum }: State): boolean => {
   return heard.length === members.length || remembering.length > members.length - majority(members.length)
 }
 
+/** A sync that has a majority, but too few intact logs to rule out that a missing member holds a later event. */
+export interface Blocked {
+  readonly missing: ReadonlyArray<PeerId>
+  /** How many members must be stopped before a manual recovery applies, which it does only without a majority. */
+  readonly toStop: number
+}
+
+/** Null unless lost logs keep the sync from completing. */
+export const blocked = (state: State): Blocked | null => {
+  if (state.quorum === null || state.stage !== "begun" || heardEnough(state)) return null
+  const { members, self } = state.quorum
+  const missing = members.filter((id) => id !== self && !state.answers.has(id))
+  const toStop = members.length - missing.length - majority(members.length) + 1
+  return toStop > 0 ? { missing, toStop } : null
+}
+
 /**
  * The first room in which a peer's log is ahead of this node's, with the peer that is furthest ahead. A room that any
  * peer has seen end is over, even if others missed its end.

@@ -36,7 +36,7 @@ const isTold = (output: Health.Output<Peer>): output is Told => {
 
 /** Logged once per stall. */
 const noEvents = "The host's heartbeats arrive, but its events do not. The network may be dropping large packets "
-  + "(a VPN, or a wrong MTU), unless the host's log reports a problem with the game's state. Reconnecting."
+  + "(a VPN, or a wrong MTU), unless the host's log reports another problem. Reconnecting."
 
 const healthOf = ({ peers }: Health.State<Peer>, now: number): ReadonlyMap<PeerId, PeerHealth> => {
   const health = new Map<PeerId, PeerHealth>()

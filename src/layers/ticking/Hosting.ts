@@ -25,6 +25,8 @@ export class Hosting {
   readonly followers: Followers
   /** The rooms requested from peers whose journals arrived late (see `LateLogs`). */
   readonly late = new Map<PeerId, Set<RoomId>>()
+  /** Whether the log has said that lost logs block the sync. */
+  hasReportedBlock = false
 
   constructor({ cause, knownStall, needsQuorum, reign, ...rest }: Options) {
     const quorum = needsQuorum ? { members: reign.members, self: rest.self } : null

@@ -40,6 +40,18 @@ const dropping = ({ detector, nowMs, store }: HostContext, { showWhatIsHeld }: O
     for (const room of store.ids()) showWhatIsHeld(mine, room)
   })
 
+/** Warns once per reign if lost logs have blocked the sync for a while. */
+const reportBlock = (mine: Hosting, nowMs: number): Effect.Effect<void> => {
+  const block = mine.hasReportedBlock || nowMs - mine.sync.sinceMs < Sync.patienceMs ? null : Sync.blocked(mine.sync)
+  if (block === null) return Effect.void
+  mine.hasReportedBlock = true
+  return Effect.logWarning(
+    `The game is waiting for ${block.missing.join(", ")}, because too many other members have lost their logs. `
+      + `To continue anyway, stop ${block.toStop} of the other nodes, run "hostless recover" here, `
+      + "and start them again."
+  )
+}
+
 /** Runs `each` only if this node is the host. */
 const whileHostingIn =
   (context: HostContext) => (each: (mine: Hosting) => Effect.Effect<unknown>): Effect.Effect<unknown> =>
@@ -158,6 +170,6 @@ export const make = (context: HostContext, ordering: Ordering, running: Effect.L
     peerThere: (peer: PeerId) => whileHosting((mine) => step(mine, { _tag: "there", peer })),
 
     /** Repeats the request to peers that have not answered. */
-    askAgain: whileHosting((mine) => step(mine, { _tag: "ask" }))
+    askAgain: whileHosting((mine) => Effect.flatMap(step(mine, { _tag: "ask" }), () => reportBlock(mine, nowMs())))
   }
 }

@@ -257,6 +257,20 @@ describe("with a quorum, the sync completes", () => {
     assert.deepStrictEqual(host.answered(c, [], true), begin)
   })
 
+  it("but not with a majority that has too few intact logs, and it says what an operator must stop", () => {
+    const host = new Host([b, c, d], [], { members: [a, b, c, d, e], forgot: true })
+    host.accepted()
+    host.answered(b, [], true)
+    assert.isNull(Sync.blocked(host.state), "without a majority, recovery applies already")
+    host.answered(c, [head(6, 1)])
+    host.answered(d, [head(6, 1)])
+    assert.deepStrictEqual(host.taken(head(6, 1)), nothing)
+    assert.deepStrictEqual(Sync.blocked(host.state), { missing: [e], toStop: 2 })
+    host.answered(e, [head(6, 1)])
+    assert.isNull(Sync.blocked(host.state))
+    assert.strictEqual(host.state.stage, "over")
+  })
+
   it("without waiting for non-members or using their logs", () => {
     const host = new Host([b, d], [head(6, 1)], { members: [a, b, c] })
     host.accepted()

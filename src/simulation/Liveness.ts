@@ -10,6 +10,7 @@ import { equals } from "../protocol/Reign.ts"
 import { type Known, stateOf } from "./oracles/Known.ts"
 import type { Oracles } from "./oracles/Oracles.ts"
 import type { SimulatedCluster } from "./SimulatedCluster.ts"
+import type { SimulatedNode } from "./SimulatedNode.ts"
 import type { VirtualClock } from "./time/VirtualClock.ts"
 import type { PromiseName } from "./Violation.ts"
 
@@ -28,6 +29,11 @@ const ticksShareMin = 0.9
 const recoverEveryMs = 2_000
 const endWithinMs = 8_000
 
+interface Start {
+  readonly node: SimulatedNode
+  readonly state: RoomState
+}
+
 export class Liveness {
   constructor(
     private readonly cluster: SimulatedCluster,
@@ -38,8 +44,17 @@ export class Liveness {
 
   demand(): Effect.Effect<void> {
     return Effect.gen(this, function*() {
+      // The twin oracle limits this wait.
+      while (this.cluster.twin?.isUp === true) yield* Effect.sleep(Duration.millis(lookEveryMs))
+      if (this.cluster.hasWiped) yield* this.recover()
       if (!(yield* this.settle())) return
-      yield* this.play()
+      let before = yield* this.play()
+      if (this.isMovingCloser(before)) {
+        if (!(yield* this.settle())) return
+        const { cause, reign } = this.oracles.alive()[0]!.standing!
+        if (cause === "handover" && reign!.host !== before[0]!.state.reign.host) before = yield* this.play()
+      }
+      this.checkPlay(before)
       yield* this.end()
     })
   }
@@ -99,9 +114,6 @@ export class Liveness {
 
   private settle() {
     return Effect.gen(this, function*() {
-      // The twin oracle limits this wait.
-      while (this.cluster.twin?.isUp === true) yield* Effect.sleep(Duration.millis(lookEveryMs))
-      if (this.cluster.hasWiped) yield* this.recover()
       const beganAtMs = this.time.elapsedMs
       let since: number | null = null
       let why = ""
@@ -173,41 +185,46 @@ export class Liveness {
     return seats.filter(({ awaySince }) => awaySince === null).length < this.cluster.seatsMax(options)
   }
 
-  /** Whether the host has handed over on wide-area paths, which it may do at any time if nobody preempts. */
-  private hasMovedCloser(): boolean {
+  /** Whether the host is changing on wide-area paths, where it may hand over at any time if nobody preempts. */
+  private isMovingCloser(before: ReadonlyArray<Start>): boolean {
     const { paths, settings } = this.cluster.options
+    const { reign } = before[0]!.state
     return paths !== undefined && settings.preempt === false
-      && this.oracles.alive().every(({ standing }) => standing?.cause === "handover")
+      && this.oracles.alive().some(({ standing }) =>
+        standing?.role === "electing" || !equals(standing?.reign ?? null, reign)
+      )
   }
 
-  private play() {
+  /** Lets the cluster play for a while, and returns each node's state at the start. */
+  private play(): Effect.Effect<ReadonlyArray<Start>> {
     return Effect.gen(this, function*() {
       const before = this.oracles.alive().map(({ node }) => ({ node, state: stateOf(node)! }))
-      const reign = before[0]!.state.reign
       yield* Effect.sleep(Duration.millis(playForMs))
       // A retransmission that begins meanwhile lengthens the wait.
       for (let ms = 0; ms < this.lateMs; ms += lookEveryMs) yield* Effect.sleep(Duration.millis(lookEveryMs))
-      const states = new Map<number, Set<number>>()
-      for (const { node, state } of before) {
-        const now = stateOf(node)!
-        const { ordering, tickRate } = this.cluster.options.game
-        // A committed game does not tick by itself.
-        const due = ordering === "committed" ? 0 : playForMs * tickRate / 1_000
-        if (!equals(now.reign, reign) && !this.hasMovedCloser()) {
-          this.fail("5", `the host changed again, to ${now.reign.host}`)
-        }
-        if (now.clock - state.clock < due * ticksShareMin) {
-          this.fail("5", `${node.name} applied only ${now.clock - state.clock} of ${Math.round(due)} ticks`)
-        }
-        states.set(now.seq, (states.get(now.seq) ?? new Set()).add(Room.hash(now)))
-      }
-      for (const player of this.oracles.unheard(this.time.elapsedMs - playForMs - this.lateMs)) {
-        this.fail("5", `the inputs of ${player} are not acknowledged`)
-      }
-      for (const [seq, hashes] of states) {
-        if (hashes.size > 1) this.fail("5", `${hashes.size} different states at event ${seq}`)
-      }
+      return before
     })
+  }
+
+  private checkPlay(before: ReadonlyArray<Start>): void {
+    const { ordering, tickRate } = this.cluster.options.game
+    // A committed game does not tick by itself.
+    const due = ordering === "committed" ? 0 : playForMs * tickRate / 1_000
+    const states = new Map<number, Set<number>>()
+    for (const { node, state } of before) {
+      const now = stateOf(node)!
+      if (!equals(now.reign, before[0]!.state.reign)) this.fail("5", `the host changed again, to ${now.reign.host}`)
+      if (now.clock - state.clock < due * ticksShareMin) {
+        this.fail("5", `${node.name} applied only ${now.clock - state.clock} of ${Math.round(due)} ticks`)
+      }
+      states.set(now.seq, (states.get(now.seq) ?? new Set()).add(Room.hash(now)))
+    }
+    for (const player of this.oracles.unheard(this.time.elapsedMs - playForMs - this.lateMs)) {
+      this.fail("5", `the inputs of ${player} are not acknowledged`)
+    }
+    for (const [seq, hashes] of states) {
+      if (hashes.size > 1) this.fail("5", `${hashes.size} different states at event ${seq}`)
+    }
   }
 
   private end() {

@@ -44,4 +44,11 @@ describe("a rollback", () => {
     at.ms = 2_000
     assert.deepEqual(setbacks.overdue(), ["a client of P1.1 saw another without a notice"])
   })
+
+  it("is a change of room once for each room that has ended", () => {
+    const { setbacks } = scene()
+    setbacks.ended(screen)
+    setbacks.ended(screen)
+    assert.deepEqual([1, 2, 3].map(() => setbacks.seesAnother(screen)), [true, true, false])
+  })
 })

@@ -21,20 +21,25 @@ export class Setbacks {
    */
   private readonly notifiedAtMs = new Map<SimulatedProcess, number>()
 
-  /** Processes that were notified of their room's end and have not seen the next room yet. */
-  private readonly roomless = new Set<SimulatedProcess>()
+  /**
+   * For each process, the end notices after which it has not seen the next room yet. A process that catches up may be
+   * shown a whole room and its end in one instant, and then has two.
+   */
+  private readonly roomless = new Map<SimulatedProcess, number>()
 
   constructor(private readonly nowMs: () => number) {}
 
   /** Over UDP, the next room's first view may overtake the notice. */
   ended(process: SimulatedProcess): void {
     this.waiting = this.waiting.filter((setback) => setback.process !== process)
-    this.roomless.add(process)
+    this.roomless.set(process, (this.roomless.get(process) ?? 0) + 1)
   }
 
   /** Whether the process is now seeing a new room. */
   seesAnother(process: SimulatedProcess): boolean {
-    return this.roomless.delete(process)
+    const ends = this.roomless.get(process) ?? 0
+    if (ends > 0) this.roomless.set(process, ends - 1)
+    return ends > 0
   }
 
   /** Records a loss notice. */

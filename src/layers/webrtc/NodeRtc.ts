@@ -16,6 +16,7 @@ import { attempt } from "../sockets/HandlerErrors.ts"
 import { isMissing } from "../sockets/Missing.ts"
 import { everywhere } from "../sockets/Networks.ts"
 import * as NodeIceServers from "./NodeIceServers.ts"
+import { withholding } from "./PublicCandidates.ts"
 import { TurnGate } from "./TurnGate.ts"
 
 type Library = Pick<typeof DataChannels, "PeerConnection">
@@ -121,7 +122,7 @@ export const drivers = Effect.fnUntraced(function*(address: string) {
   /** The tunnels are shared, so the newest connection reports their errors. */
   let report = (_event: RtcEvent): void => {}
   const convert = yield* NodeIceServers.make(bindAddress, (error) => report({ _tag: "error", ...error }))
-  const driverWith = (iceServers: RtcConfig["iceServers"], gate: TurnGate | null): RtcDriver => (role, emit) => {
+  const driverWith = (iceServers: RtcConfig["iceServers"], gate: TurnGate): RtcDriver => (role, emit) => {
     const config = { iceServers, disableAutoNegotiation: true, ...bindAddress !== undefined && { bindAddress } }
     const orFail = <A>(act: () => A): A | undefined => {
       try {
@@ -133,17 +134,23 @@ export const drivers = Effect.fnUntraced(function*(address: string) {
     const guarded = report = (event) => attempt(() => emit(event))
     const control = orFail(() => {
       const connection = new PeerConnection("", config)
-      connection.onIceStateChange((state) => (state === "connected" || state === "completed") && gate?.open())
-      return open(connection, role, guarded)
+      connection.onIceStateChange((state) => (state === "connected" || state === "completed") && gate.open())
+      return open(connection, role, (event) => {
+        if (event._tag === "description") gate.describe(event.sdp)
+        guarded(event)
+      })
     })
     return (command) => orFail(() => control?.(command))
   }
   return (iceServers: ReadonlyArray<IceServer>): RtcDriver => (role, emit) => {
-    const gate = role === "offer" ? new TurnGate(bindAddress) : null
-    const ready = convert(iceServers).then(async (all) => driverWith(await gate?.before(all) ?? all, gate))
+    const gate = new TurnGate(bindAddress)
+    const ready = convert(iceServers).then((all) => gate.before(all)).then((servers) => {
+      const hasTurn = servers.some((server) => typeof server !== "string")
+      return hasTurn ? withholding(driverWith(servers, gate)) : driverWith(servers, gate)
+    })
     const control = deferred(ready)(role, emit)
     return (command) => {
-      if (command._tag === "close") gate?.close()
+      if (command._tag === "close") gate.close()
       control(command)
     }
   }

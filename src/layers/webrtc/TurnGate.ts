@@ -1,29 +1,23 @@
 /**
- * Works around a deadlock in libdatachannel 0.24 (fixed by its pull request 1630). If a DTLS handshake arrives before
- * ICE has connected, and the answer goes through TURN, the library's threads can block each other, and then the whole
- * process. Only the side that offers is the DTLS server. It therefore reaches its TURN servers through local UDP ports,
- * which hold the handshake back until ICE has connected.
+ * The Node library reaches its TURN servers through local UDP ports, which work around two bugs:
+ *
+ * - libdatachannel 0.24 can deadlock, and then block the whole process, if a DTLS handshake arrives through TURN before
+ *   ICE has connected (fixed by its pull request 1630). The handshake is held back until then.
+ * - libjuice 1.7 rejects a connectivity check whose tie-breaker is 0, which is what Chrome and Safari send through TURN
+ *   over TCP or TLS. Such checks are repaired.
  */
 import type { IceServer } from "node-datachannel"
 import type { RemoteInfo, Socket } from "node:dgram"
 import { lookup } from "node:dns/promises"
 import * as Guarded from "../sockets/Guarded.ts"
+import * as Stun from "./Stun.ts"
 
 type Servers = ReadonlyArray<string | IceServer>
 
 const heldMax = 8
 /** A connection sends its last packets after it has been closed. */
 const lingerMs = 1_000
-const [dataIndication, dataAttribute, dtlsHandshake] = [0x0017, 0x0013, 22]
-
-/** The first byte that a message from a TURN server carries for a peer (RFC 8656, sections 11.4 and 12.4). */
-const firstRelayedByte = (message: Buffer): number | undefined => {
-  if (message.length < 4 || message[0]! >= 0x40) return message[4]
-  if (message.readUInt16BE(0) !== dataIndication) return undefined
-  for (let at = 20; at + 4 <= message.length; at += 4 + ((message.readUInt16BE(at + 2) + 3) & ~3)) {
-    if (message.readUInt16BE(at) === dataAttribute) return message[at + 4]
-  }
-}
+const dtlsHandshake = 22
 
 const isStun = (server: string | IceServer): boolean => typeof server === "string"
 
@@ -33,6 +27,7 @@ export class TurnGate {
   /** Null once the gate is open. */
   private held: Array<() => void> | null = []
   private isClosed = false
+  private password = ""
 
   /** `localAddress` is the address from which to reach the servers, or undefined for any. */
   constructor(private readonly localAddress: string | undefined) {}
@@ -45,6 +40,11 @@ export class TurnGate {
     const asStun = turns.filter(({ hostname }) => hostname !== "127.0.0.1")
       .map(({ hostname, port }) => `stun:${hostname.includes(":") ? `[${hostname}]` : hostname}:${port}`)
     return [...servers.some(isStun) ? servers.filter(isStun) : asStun, ...gated.flat()]
+  }
+
+  /** Call with this side's description. */
+  describe(sdp: string): void {
+    this.password = /^a=ice-pwd:(\S+)/m.exec(sdp)?.[1] ?? ""
   }
 
   /** Call when ICE has connected. */
@@ -73,8 +73,9 @@ export class TurnGate {
     outer.on("message", (message, from) => {
       if (library === undefined || from.port !== server.port || from.address !== address) return
       const to = library
+      Stun.repairTieBreaker(message, this.password)
       const deliver = (): void => inner.send(message, to.port, to.address, () => {})
-      if (this.held === null || firstRelayedByte(message) !== dtlsHandshake) deliver()
+      if (this.held === null || Stun.relayedIn(message)?.[0] !== dtlsHandshake) deliver()
       else if (this.held.length < heldMax) this.held.push(deliver)
     })
     return { ...server, hostname: "127.0.0.1", port: inner.address().port }

@@ -34,6 +34,12 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^alarm:/
   },
   {
+    lacks: "forgetting those stalls when the path turns out to be a LAN",
+    edits: [edit("core/health/Step.ts", "wasLong && entry.slackMs === 0", "false")],
+    scenario: "returns to the LAN's timeout as soon as a slow start is over",
+    caughtBy: /^late:/
+  },
+  {
     lacks: "the time for retransmissions on a stalled stream",
     edits: [edit("core/health/Stalled.ts", "retransmitMs + resentTrips * allowanceMs", "0")],
     scenario: "keeps a link whose stream stalls for 4 s while heartbeats arrive",

@@ -131,6 +131,19 @@ export const scenarios = {
       }
       return alarms.length === 0 ? null : `alarm: ${alarms[0]}`
     }),
+  "returns to the LAN's timeout as soon as a slow start is over": () =>
+    Effect.gen(function*() {
+      const cluster = yield* threePlayers
+      const { network } = cluster.lan
+      network.clog(idOf(3), idOf(1), 250)
+      yield* advance(1_000)
+      network.pathOf = () => network.conditions
+      yield* advance(1_000)
+      const alarms = yield* alarmsOf(cluster, [cluster.node(1)])
+      network.clog(idOf(3), idOf(1), 1_000)
+      yield* advance(310)
+      return alarms.length === 0 ? "late: a silent peer is not suspected after 310 ms" : null
+    }),
   "keeps a link whose stream stalls for 4 s while heartbeats arrive": () =>
     Effect.gen(function*() {
       const cluster = yield* threePlayers

@@ -210,7 +210,10 @@ const measure = <P extends Linked>(
   entry.rttMs = entry.rttMs === null ? sample : entry.rttMs + (sample - entry.rttMs) * rttGain
   if (!isNewEcho) return
   Path.sample(entry.path, sample)
+  const wasLong = entry.slackMs !== 0
   entry.slackMs = slackOf(state, entry.path)
+  // A LAN looks long while its nodes are busy starting. What was learned from their stalls no longer applies.
+  if (wasLong && entry.slackMs === 0) entry.patience.ms = state.options.suspectAfterMs
 }
 
 // -------------------------------------------------------------------- time

@@ -4,7 +4,7 @@ import { crc32 } from "node:zlib"
 import { assert, describe, it } from "vitest"
 import { withholding } from "../../../src/layers/webrtc/PublicCandidates.ts"
 import { repairTieBreaker } from "../../../src/layers/webrtc/Stun.ts"
-import type { RtcEvent } from "../../../src/webrtc/Driver.ts"
+import type { RtcDriver, RtcEvent } from "../../../src/webrtc/Driver.ts"
 import { fc } from "../../setup/chance.ts"
 
 /** Appends an attribute of this size, whose value may depend on what comes before it. */
@@ -62,7 +62,11 @@ describe("a process's public addresses", () => {
   const toldTo = async (origin: string, ...remote: ReadonlyArray<string>) => {
     const told: Array<string> = []
     let emit = (_event: RtcEvent) => {}
-    const control = withholding((_role, inner) => (emit = inner, () => {}))("offer", (event) => {
+    const driver: RtcDriver = (_role, inner) => {
+      emit = inner
+      return () => {}
+    }
+    const control = withholding(driver)("offer", (event) => {
       if (event._tag === "candidate") told.push(event.candidate)
     })
     for (const candidate of [...publicOnes, ...harmless]) emit({ _tag: "candidate", candidate })

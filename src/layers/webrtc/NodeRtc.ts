@@ -10,7 +10,8 @@ import {
   type IceServer,
   type RtcCommand,
   type RtcDriver,
-  type RtcEvent
+  type RtcEvent,
+  type RtcRole
 } from "../../webrtc/Driver.ts"
 import { attempt } from "../sockets/HandlerErrors.ts"
 import { isMissing } from "../sockets/Missing.ts"
@@ -34,7 +35,7 @@ const backlogBytesMax = 16 * 1024 * 1024
  */
 const isHidden = (candidate: string): boolean => /\.local /.test(candidate)
 
-const open = (connection: PeerConnection, role: "offer" | "answer", emit: (event: RtcEvent) => void) => {
+const open = (connection: PeerConnection, gate: TurnGate, role: RtcRole, emit: (event: RtcEvent) => void) => {
   const channels: Record<"message" | "hint", DataChannel> = {
     message: connection.createDataChannel("stream", { negotiated: true, id: 0 }),
     hint: connection.createDataChannel("hints", { negotiated: true, id: 1, unordered: true, maxRetransmits: 0 })
@@ -44,17 +45,28 @@ const open = (connection: PeerConnection, role: "offer" | "answer", emit: (event
       typeof data === "string" ? undefined : emit({ _tag, bytes: new Uint8Array(data) })
     )
   }
-  channels.message.onOpen(() => {
-    // The library keeps the pair that it has nominated. The connection may have closed since it opened.
+  const reportRoute = (): void => {
+    // The connection may have closed since the event.
     const pair = channels.message.isOpen() ? connection.getSelectedCandidatePair() : null
-    emit({ _tag: "route", isRelayed: pair?.local.type === "relay" || pair?.remote.type === "relay" })
+    if (pair !== null) emit({ _tag: "route", isRelayed: pair.local.type === "relay" || pair.remote.type === "relay" })
+  }
+  channels.message.onOpen(() => {
+    reportRoute()
     emit({ _tag: "open" })
+  })
+  connection.onIceStateChange((state) => {
+    if (state === "connected" || state === "completed") gate.open()
+    // The channel opens on the first pair that works. The library settles on the best one a few seconds later.
+    if (state === "completed") reportRoute()
   })
   channels.message.onClosed(() => emit({ _tag: "closed", detail: channelClosed }))
   connection.onStateChange((state) => {
     if (state === "failed") emit({ _tag: "closed", detail: "no route to the peer" })
   })
-  connection.onLocalDescription((sdp) => emit({ _tag: "description", sdp }))
+  connection.onLocalDescription((sdp) => {
+    gate.describe(sdp)
+    emit({ _tag: "description", sdp })
+  })
   // An offer's candidates wait for the answer. If the peer got through earlier, the library would begin DTLS before it
   // has stored the answer's fingerprint, and then reject the certificate or wait a second for a retransmission.
   let withheld: Array<RtcEvent> | null = role === "offer" ? [] : null
@@ -132,14 +144,7 @@ export const drivers = Effect.fnUntraced(function*(address: string) {
       }
     }
     const guarded = report = (event) => attempt(() => emit(event))
-    const control = orFail(() => {
-      const connection = new PeerConnection("", config)
-      connection.onIceStateChange((state) => (state === "connected" || state === "completed") && gate.open())
-      return open(connection, role, (event) => {
-        if (event._tag === "description") gate.describe(event.sdp)
-        guarded(event)
-      })
-    })
+    const control = orFail(() => open(new PeerConnection("", config), gate, role, guarded))
     return (command) => orFail(() => control?.(command))
   }
   return (iceServers: ReadonlyArray<IceServer>): RtcDriver => (role, emit) => {

@@ -1,7 +1,7 @@
 /**
  * Five players on long, lossy lines, with the default timeouts. It needs a machine that is not overloaded.
  * `NAT_MINUTES` sets how long they play, `NAT_ROUNDS` how often the host is closed and killed, and `NAT_TABS` how many
- * of them are tabs, up to four.
+ * of them are tabs, up to four. Tabs need more than two cores.
  */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
@@ -12,7 +12,7 @@ import { type Nat, startInternet } from "./internet.ts"
 import { type Resident, residentOf, routesOf } from "./players.ts"
 
 const setting = (name: string, usual: number): number => Number(process.env[name] ?? usual)
-const [minutes, rounds, tabs] = [setting("NAT_MINUTES", 15), setting("NAT_ROUNDS", 10), setting("NAT_TABS", 2)]
+const [minutes, rounds, tabs] = [setting("NAT_MINUTES", 15), setting("NAT_ROUNDS", 10), setting("NAT_TABS", 0)]
 
 /**
  * A packet between two players passes both their lines. That makes round trips of 40 to 200 ms, and in each direction

@@ -54,6 +54,27 @@ describe("a room whose rules throw", () => {
         assert.lengthOf((yield* stateOf(cluster.node(1))).seats, 1)
       }).pipe(quiet))
   }
+
+  inTime(
+    "is reopened by the next host if a majority held its end, but the old host had not shown it",
+    () =>
+      Effect.gen(function*() {
+        const cluster = yield* makeCluster({ game: games["as the game goes on"], settings: { quorum: true } })
+        yield* cluster.startAll([3, 1, 2])
+        const { seed } = yield* stateOf(cluster.node(3))
+        yield* cluster.addBot(cluster.node(1))
+        while (ends(cluster.node(1)).length === 0) {
+          if (ends(cluster.node(3)).length > 0) {
+            for (const n of [1, 2]) cluster.lan.network.clog(idOf(n), idOf(3), 100)
+          }
+          yield* advance(1)
+        }
+        yield* advance(10)
+        yield* cluster.kill(cluster.node(3))
+        yield* advance(3_000)
+        for (const node of cluster.live()) assert.notEqual((yield* stateOf(node)).seed, seed, `node ${node.n}`)
+      }).pipe(quiet)
+  )
 })
 
 describe("a match whose game throws when handling absent players", () => {

@@ -33,6 +33,13 @@ export const make = ({ links, store }: HostContext, { showWhatIsHeld }: Ordering
       return showMore(mine, said.logs.map(({ room }) => room))
     },
 
+    /**
+     * Call when followers have reported their heads. A room that ended in an earlier reign gets no more events, so no
+     * acknowledgement will follow.
+     */
+    showEnds: (mine: Hosting): Effect.Effect<unknown> =>
+      showMore(mine, store.ids().filter((room) => store.get(room)!.state.ended)),
+
     /** The journal has written more events. */
     kept: (mine: Hosting): Effect.Effect<unknown> => mine.running ? showMore(mine, store.ids()) : Effect.void
   }

@@ -64,7 +64,7 @@ export const make = (context: HostContext, ordering: Ordering, running: Effect.L
   const isState = guard(game.State)
   const logRefusal = StateAudit.refusals(game)
   const { activate, counters, differs, missing } = CatchingUp.make(context, ordering)
-  const { held, kept } = Holding.make(context, ordering)
+  const { held, kept, showEnds } = Holding.make(context, ordering)
   const continueRoom = continuing(context, ordering)
   const late = LateLogs.make(context, activate)
   const whileHosting = whileHostingIn(context)
@@ -93,7 +93,8 @@ export const make = (context: HostContext, ordering: Ordering, running: Effect.L
         rooms.conclude(output.end)
         return step(mine, { _tag: "taken", from: output.peer, head: output.end })
       case "follow":
-        return mine.followers.has(output.peer) ? Effect.void : late.welcome(mine, output.peer, output.heads)
+        if (mine.followers.has(output.peer)) return Effect.void
+        return Effect.flatMap(late.welcome(mine, output.peer, output.heads), () => showEnds(mine))
       case "begin":
         return begin(mine)
     }
@@ -110,6 +111,7 @@ export const make = (context: HostContext, ordering: Ordering, running: Effect.L
     for (const [peer, heads] of mine.sync.answers) yield* late.welcome(mine, peer, heads)
     if (store.get(mainRoom) === undefined) yield* open(mine, mainRoom, game.match?.defaults)
     for (const room of store.ids()) yield* continueRoom(mine, room)
+    yield* showEnds(mine)
     yield* running.open
   })
 

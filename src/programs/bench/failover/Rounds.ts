@@ -17,6 +17,8 @@ const signals = { kill: "SIGKILL", silent: "SIGSTOP", handover: "SIGTERM" } as c
 const quietMs = { before: 300, kill: 200, silent: 500, handover: 200 }
 /** A host that returns sooner counts as a false alarm, and the other nodes then lengthen their timeout. */
 const outageMs = 1_000
+/** Nodes that warm up together on few cores may suspect each other, and have doubled timeouts until about then. */
+const timeoutsSettledMs = 15_000
 /** With spares or another build, each cluster serves for at most this many failures. */
 const killsPerTurn = 25
 
@@ -105,6 +107,7 @@ const inOneCluster = Effect.fnUntraced(function*(
   let starts = 0
   const cluster = yield* BenchCluster.make(nodes, {
     ...given,
+    ...(mode === "silent" && { startedMs: timeoutsSettledMs }),
     more: (_, directory) => [
       ...(journal === true ? ["--data-dir", `${directory}/data-${starts++}`] : []),
       // A spare gives up its own game when it joins, and would warn about that.

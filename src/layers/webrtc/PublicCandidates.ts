@@ -3,19 +3,15 @@
  * on this node's own TURN route. So such a browser is told this node's public addresses only once it has shown that it
  * can use UDP. Otherwise the library would settle on a route from its own socket, on which no check succeeds.
  */
-import { BlockList, isIPv6 } from "node:net"
 import { udpCandidateOf } from "../../webrtc/Candidate.ts"
 import type { RtcDriver } from "../../webrtc/Driver.ts"
 
-const local = new BlockList()
-for (const subnet of ["10.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16", "172.16.0.0/12", "192.168.0.0/16", "fc00::/7"]) {
-  const [address = "", bits] = subnet.split("/")
-  local.addSubnet(address, Number(bits), isIPv6(address) ? "ipv6" : "ipv4")
-}
+/** Private, loopback and link-local IPv4 addresses, and unique local IPv6 addresses. */
+const local = /^(?:10\.|127\.|169\.254\.|172\.(?:1[6-9]|2\d|3[01])\.|192\.168\.|f[cd][\da-f]{2}:)/i
 
 const isPublic = (line: string): boolean => {
   const { address = "", type = "relay" } = udpCandidateOf(line) ?? {}
-  return type !== "relay" && !local.check(address, isIPv6(address) ? "ipv6" : "ipv4")
+  return type !== "relay" && !local.test(address)
 }
 
 /** Chrome and Safari, which share libwebrtc, leave the user name of a description's origin empty. */

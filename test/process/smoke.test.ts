@@ -9,7 +9,6 @@ import {
   agreed,
   eventually,
   Lan,
-  Run,
   run,
   settled,
   split,
@@ -60,11 +59,10 @@ const projectOf = async (directory: string): Promise<string> => {
 test("it plays a user's game with only that project's Effect and library", async () => {
   const directory = temporaryDirectory()
   const loaded = join(directory, "loaded")
-  const args = ["play", await projectOf(directory), "--headless", "--bots", "1", "--http-port", "0"]
-  const node = new Run(args, { GAME_IP: new Lan().nextAddress(), NODE_V8_COVERAGE: loaded })
-  const page = new URL(await node.firstLine())
+  const command = ["play", await projectOf(directory), "--headless", "--bots", "1"]
+  const node = await new Lan().start({ command, env: { NODE_V8_COVERAGE: loaded } })
   const { game } = await eventually("its bot to play", async () => {
-    const status = await (await fetch(new URL("/api/status", page))).json() as {
+    const status = await (await fetch(new URL("/api/status", node.page))).json() as {
       readonly game: string
       readonly players: ReadonlyArray<{ readonly score: number }>
     }

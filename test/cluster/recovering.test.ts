@@ -1,9 +1,9 @@
 /** Most members are gone for good, and a person decides to continue without them. */
-import { Context, Effect } from "effect"
+import { Context, Effect, Logger } from "effect"
 import { assert, describe } from "vitest"
 import { Election } from "../../src/services/Election.ts"
 import { inTime, settledOn, unbroken } from "./checks.ts"
-import { advance, agreedHost, makeCluster, stateOf, statusOf, type TestNode } from "./cluster.ts"
+import { advance, agreedHost, idOf, makeCluster, stateOf, statusOf, type TestNode } from "./cluster.ts"
 
 const recover = (node: TestNode) => Context.get(node.context, Election).recover
 
@@ -65,3 +65,39 @@ for (const election of ["bully", "raft"] as const) {
     )
   })
 }
+
+inTime("a majority with too few intact logs logs how to continue, and the advice works", () => {
+  const lines: Array<string> = []
+  const logger = Logger.make(({ message }) => void lines.push(String(message)))
+  return Effect.gen(function*() {
+    const cluster = yield* makeCluster({ settings: { quorum: true } })
+    yield* cluster.startAll([1, 2, 3, 4, 5], { bots: 1 })
+    const before = yield* stateOf(cluster.node(1))
+    const acceptedBefore = cluster.node(1).standings.at(-1)!.reign!
+    for (const n of [3, 4, 5]) yield* cluster.kill(cluster.node(n))
+    yield* advance(1_000)
+    // They keep their identities, but have no journal.
+    for (const n of [3, 4]) yield* cluster.start(n, { acceptedBefore })
+    yield* advance(15_000)
+    assert.deepStrictEqual(lines.filter((line) => line.includes("waiting for")), [
+      `The game is waiting for ${idOf(5)}, because too many other members have lost their logs. `
+      + `To continue anyway, stop 2 of the other nodes, run "hostless recover" here, and start them again.`
+    ])
+
+    const host = cluster.node(2)
+    assert.strictEqual((yield* statusOf(host)).role, "host")
+    // Node 1 has the only other intact log.
+    for (const n of [1, 3]) yield* cluster.kill(cluster.node(n))
+    yield* advance(3_000)
+    assert.isTrue(yield* recover(host))
+    yield* advance(3_000)
+    for (const n of [1, 3]) yield* cluster.start(n, { acceptedBefore })
+    yield* advance(5_000)
+    assert.isNotNull(yield* agreedHost(cluster.live()))
+    for (const node of cluster.live()) {
+      const { clock, seed } = yield* stateOf(node)
+      assert.strictEqual(seed, before.seed)
+      assert.isAbove(clock, before.clock)
+    }
+  }).pipe(Effect.provide(Logger.replace(Logger.defaultLogger, logger)))
+})

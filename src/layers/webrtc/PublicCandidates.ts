@@ -1,7 +1,7 @@
 /**
- * Chrome and Safari may reach TURN only over TCP or TLS. Their checks then need a repair, which `TurnGate` can make only
- * on this node's own TURN route. So such a browser is told this node's public addresses only once it has shown that it
- * can use UDP. Otherwise the library would settle on a route from its own socket, on which no check succeeds.
+ * A Chrome without UDP reaches TURN over TCP or TLS. Its checks then need a repair, which `TurnGate` can make only on
+ * this node's own TURN route. So a browser built on libwebrtc gets this node's public addresses only once it has shown
+ * that it can use UDP. Otherwise the library would settle on a route from its own socket, on which no check succeeds.
  */
 import { udpCandidateOf } from "../../webrtc/Candidate.ts"
 import type { RtcDriver } from "../../webrtc/Driver.ts"
@@ -14,7 +14,7 @@ const isPublic = (line: string): boolean => {
   return type !== "relay" && !local.test(address)
 }
 
-/** Chrome and Safari, which share libwebrtc, leave the user name of a description's origin empty. */
+/** libwebrtc leaves the user name of a description's origin empty. */
 const isLibwebrtc = (sdp: string): boolean => /^o=- /m.test(sdp)
 
 /** The first byte of a relayed candidate's priority is 0 for TLS, 1 for TCP and 2 for UDP. */

@@ -3,8 +3,8 @@
  *
  * - libdatachannel 0.24 can deadlock, and then block the whole process, if a DTLS handshake arrives through TURN before
  *   ICE has connected (fixed by its pull request 1630). The handshake is held back until then.
- * - libjuice 1.7 rejects a connectivity check whose tie-breaker is 0, which is what Chrome and Safari send through TURN
- *   over TCP or TLS. Such checks are repaired.
+ * - libjuice 1.7 rejects a connectivity check whose tie-breaker is 0, which is what Chrome sends through TURN over
+ *   TCP or TLS. Such checks are repaired.
  */
 import type { IceServer } from "node-datachannel"
 import type { RemoteInfo, Socket } from "node:dgram"

@@ -21,7 +21,10 @@ export default defineConfig({
     // Concurrent tests start processes.
     maxConcurrency: processors,
     // Imports are loaded once per worker instead of once per file.
-    poolOptions: { forks: { isolate: false, minForks: 1, maxForks: processors } },
+    poolOptions: {
+      // Simulated nodes allocate faster than a young generation of the default size can absorb.
+      forks: { isolate: false, minForks: 1, maxForks: processors, execArgv: ["--max-semi-space-size=64"] }
+    },
     projects: [
       {
         extends: true,

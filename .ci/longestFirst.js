@@ -9,7 +9,6 @@ const long = new Set([
   "test/cluster/raft.test.ts",
   "test/process/garbage.test.ts",
   "test/process/servers.test.ts",
-  "test/process/eventRelay.test.ts",
   "test/broker/games.test.ts",
   "test/broker/peerLinks.test.ts",
   "test/lan/lan.test.ts",

@@ -86,7 +86,7 @@ describe.skipIf(findChromium() === null)("pages on real nodes", () => {
   }
 
   const refuges = [["that shares", ["--share"]], ["of the same machine that does not share", []]] as const
-  it.each(refuges)(
+  it.each(refuges.slice(0, often(1, 2)))(
     "a page of the killed node moves to another %s, keeps its seat and shows the host change",
     async (_, args) => {
       const net = lan()

@@ -1,6 +1,7 @@
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
 import { Gather, type GatherInput, type GatherState } from "../../src/games/index.ts"
+import { often } from "../setup/often.ts"
 import { botsPlay } from "./bots.ts"
 import { input, type Inputs, joined, scene, seatOf } from "./gatherScenes.ts"
 
@@ -18,7 +19,7 @@ describe("GatherBot", () => {
   it("1 or 16 bots finish a round within two minutes, even with stale views", () => {
     for (const seats of [1, 2, 4, 16]) {
       for (const lag of [0, 3, 8]) {
-        for (let seed = 0; seed < 3; seed++) {
+        for (let seed = 0; seed < often(1, 3); seed++) {
           const start = joined(seed, ...Array.from({ length: seats }, (_, index) => index + 1))
           const end = playBots(start, 7200, lag)
           assert.isAtLeast(end.round, 2, `${seats} bots, lag ${lag}, seed ${seed}`)

@@ -4,6 +4,7 @@
  */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
+import { rarely } from "../setup/often.ts"
 import { stopwatch } from "./machine.ts"
 import { agreed, allVote, figure, Lan, run, sleep, split, untilAll, watch } from "./nodes.ts"
 
@@ -70,22 +71,24 @@ describe("with --election raft", () => {
     assert.equal((await run(["recover", "--yes", "--url", last!.url])).code, 1, "nobody is waited for")
   })
 
-  test("a host that shuts down hands over, and the rest keep playing down to the last one", async () => {
-    const lan = new Lan()
-    let nodes = await lan.startAll(3, raft)
-    while (nodes.length > 1) {
-      const statuses = await untilAll("all to vote", nodes, allVote)
-      const { host, hostStatus, others } = split(nodes, statuses)
-      host.signal("SIGTERM")
-      await untilAll(
-        "another host",
-        others,
-        (status, all) => allVote(status, all) && status.epoch! > hostStatus.epoch! && status.clock > hostStatus.clock
-      )
-      assert.equal((await host.end()).code, 0)
-      nodes = others
-    }
-    const { clock } = await nodes[0]!.status()
-    await untilAll("the last one to play on", nodes, (status) => status.clock > clock + 60)
+  rarely(() => {
+    test("a host that shuts down hands over, and the rest keep playing down to the last one", async () => {
+      const lan = new Lan()
+      let nodes = await lan.startAll(3, raft)
+      while (nodes.length > 1) {
+        const statuses = await untilAll("all to vote", nodes, allVote)
+        const { host, hostStatus, others } = split(nodes, statuses)
+        host.signal("SIGTERM")
+        await untilAll(
+          "another host",
+          others,
+          (status, all) => allVote(status, all) && status.epoch! > hostStatus.epoch! && status.clock > hostStatus.clock
+        )
+        assert.equal((await host.end()).code, 0)
+        nodes = others
+      }
+      const { clock } = await nodes[0]!.status()
+      await untilAll("the last one to play on", nodes, (status) => status.clock > clock + 60)
+    })
   })
 })

@@ -7,7 +7,7 @@ import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { describe, onTestFinished, test } from "vitest"
 import * as EventRelayClientTcp from "../../src/layers/eventrelay/EventRelayClientTcp.ts"
-import { often } from "../setup/often.ts"
+import { often, rarely } from "../setup/often.ts"
 import * as Garbage from "./garbage.ts"
 import { eventually, Run, run } from "./nodes.ts"
 
@@ -120,7 +120,7 @@ describe("hostless relay", () => {
     }
   })
 
-  test("drops a killed client at once and a paused one later, and reports a port in use", async () => {
+  test("reports a port in use", async () => {
     const server = createServer()
     await new Promise<void>((done) => server.listen(0, host, done))
     onTestFinished(() => void server.close())
@@ -128,22 +128,29 @@ describe("hostless relay", () => {
     const refused = await run(["relay", "--host", host, "--port", String(taken)])
     assert.equal(refused.code, 1)
     assert.match(refused.stderr, /TCP port \d+ of 127\.41\.8\.1 is taken by another program.*See --port\./)
+  })
 
-    const { port } = await relay()
-    const ada = open(port, "Bo")
-    await eventually("a connection", async () => ada.id())
-    const [killed, stopped] = [0, 1].map(() =>
-      new Run([example("js", "client.mjs"), host, String(port)], {}, [process.execPath])
-    )
-    await heard(ada, "node")
-    await eventually("both", async () => stopped!.stdout.includes("heard") && killed!.stdout.includes("heard") || null)
-    killed!.signal("SIGKILL")
-    stopped!.signal("SIGSTOP")
-    const reasons: Array<string> = []
-    await eventually("both ends", async () => {
-      for (const event of ada.events()) if (event._tag === "gone") reasons.push(event.reason)
-      return reasons.length === 2 || null
-    }, { timeoutMs: 30_000 })
-    assert.ok(reasons[0] !== "silent" && reasons[1] === "silent", reasons.join())
+  rarely(() => {
+    test("drops a killed client at once and a paused one later", async () => {
+      const { port } = await relay()
+      const ada = open(port, "Bo")
+      await eventually("a connection", async () => ada.id())
+      const [killed, stopped] = [0, 1].map(() =>
+        new Run([example("js", "client.mjs"), host, String(port)], {}, [process.execPath])
+      )
+      await heard(ada, "node")
+      await eventually(
+        "both",
+        async () => stopped!.stdout.includes("heard") && killed!.stdout.includes("heard") || null
+      )
+      killed!.signal("SIGKILL")
+      stopped!.signal("SIGSTOP")
+      const reasons: Array<string> = []
+      await eventually("both ends", async () => {
+        for (const event of ada.events()) if (event._tag === "gone") reasons.push(event.reason)
+        return reasons.length === 2 || null
+      }, { timeoutMs: 30_000 })
+      assert.ok(reasons[0] !== "silent" && reasons[1] === "silent", reasons.join())
+    })
   })
 })

@@ -94,25 +94,27 @@ describe("nodes on one network", () => {
     assert.deepEqual(same[0].players, same[1].players)
   })
 
-  test("a host stays when higher nodes use --no-preempt", async () => {
-    const lan = new Lan()
-    const first = await lan.start({ args: ["--data-dir", lowestNode()] })
-    const [before] = await untilAll("a host", [first], agreed)
-    await lan.startAll(2, { args: ["--no-preempt"] })
-    await untilAll("everybody", lan.nodes, agreed)
-    // A preemption would come 2 s after a node has joined.
-    await sleep(3_000)
-    for (const status of await untilAll("everybody", lan.nodes, agreed)) {
-      // Two nodes that find each other before the host form the larger side, which is not a handover.
-      assert.deepEqual(status.reigns.filter((reign) => reign.cause === "handover"), [])
-    }
-    // A node that is allowed to preempt does so.
-    await lan.start()
-    await untilAll(
-      "a handover",
-      lan.nodes,
-      (status, all) => agreed(status, all) && status.host !== before!.peerId
-    )
+  rarely(() => {
+    test("a host stays when higher nodes use --no-preempt", async () => {
+      const lan = new Lan()
+      const first = await lan.start({ args: ["--data-dir", lowestNode()] })
+      const [before] = await untilAll("a host", [first], agreed)
+      await lan.startAll(2, { args: ["--no-preempt"] })
+      await untilAll("everybody", lan.nodes, agreed)
+      // A preemption would come 2 s after a node has joined.
+      await sleep(3_000)
+      for (const status of await untilAll("everybody", lan.nodes, agreed)) {
+        // Two nodes that find each other before the host form the larger side, which is not a handover.
+        assert.deepEqual(status.reigns.filter((reign) => reign.cause === "handover"), [])
+      }
+      // A node that is allowed to preempt does so.
+      await lan.start()
+      await untilAll(
+        "a handover",
+        lan.nodes,
+        (status, all) => agreed(status, all) && status.host !== before!.peerId
+      )
+    })
   })
 
   rarely(() => {

@@ -67,35 +67,37 @@ describe("a cluster of servers", () => {
 
   const end = (runs: ReadonlyArray<Run>) => Promise.all(runs.map((run) => run.kill()))
 
-  it("is discovered, and four players start within a frame or two, finish a match and play a rematch", async () => {
-    const { net, servers } = await serve(3)
-    const [status] = await untilAll("the highest to host", servers, settled)
-    assert.strictEqual(status!.shape, "cluster")
-    const { all, sitters } = players(net)
-    const watching = stopwatch()
-    const began = await until("the match", sitters, ({ round, stage }) => stage === "playing" && round === 1)
-    const apartMs = Math.abs(began[0]!.atMs - began[1]!.atMs)
-    figure("between the starts of a match on two screens", apartMs)
-    watching.within("between the starts of a match on two screens", apartMs, 100)
-    // If the match waited for a player, it counts down again.
-    await eventually("the room on the list", async () => {
-      const listed = JSON.parse((await net.rooms("--json")).stdout) as ReadonlyArray<RoomSummary>
-      const four = listed.find(({ room }) => room === "four")
-      assert.deepInclude(four, { seatsMax: 4 })
-      return four!.players === 4 && four!.stage === "playing" || null
+  rarely(() => {
+    it("is discovered, and four players start within a frame or two, finish a match and play a rematch", async () => {
+      const { net, servers } = await serve(3)
+      const [status] = await untilAll("the highest to host", servers, settled)
+      assert.strictEqual(status!.shape, "cluster")
+      const { all, sitters } = players(net)
+      const watching = stopwatch()
+      const began = await until("the match", sitters, ({ round, stage }) => stage === "playing" && round === 1)
+      const apartMs = Math.abs(began[0]!.atMs - began[1]!.atMs)
+      figure("between the starts of a match on two screens", apartMs)
+      watching.within("between the starts of a match on two screens", apartMs, 100)
+      // If the match waited for a player, it counts down again.
+      await eventually("the room on the list", async () => {
+        const listed = JSON.parse((await net.rooms("--json")).stdout) as ReadonlyArray<RoomSummary>
+        const four = listed.find(({ room }) => room === "four")
+        assert.deepInclude(four, { seatsMax: 4 })
+        return four!.players === 4 && four!.stage === "playing" || null
+      })
+      await eventually("the room in the table", async () => {
+        const { stdout } = await net.rooms()
+        return new RegExp(`^ {2}four +4 of 4 +[a-z]+ +.*points=${points}.* hostless join .*--room four$`, "m").test(
+          stdout
+        ) || null
+      })
+      const won = await until("a winner", sitters, ({ round, winner }) => round === 1 && winner !== null, 120_000)
+      assert.strictEqual(won[0]!.winner, won[1]!.winner)
+      await until("the rematch", sitters, ({ round, stage }) => round === 2 && stage === "playing")
+      const rooms = (await servers[0]!.status()).rooms
+      assert.deepInclude(rooms.find(({ room }) => room === "four"), { game: "pong", seats: 4 })
+      await end(all)
     })
-    await eventually("the room in the table", async () => {
-      const { stdout } = await net.rooms()
-      return new RegExp(`^ {2}four +4 of 4 +[a-z]+ +.*points=${points}.* hostless join .*--room four$`, "m").test(
-        stdout
-      ) || null
-    })
-    const won = await until("a winner", sitters, ({ round, winner }) => round === 1 && winner !== null, 120_000)
-    assert.strictEqual(won[0]!.winner, won[1]!.winner)
-    await until("the rematch", sitters, ({ round, stage }) => round === 2 && stage === "playing")
-    const rooms = (await servers[0]!.status()).rooms
-    assert.deepInclude(rooms.find(({ room }) => room === "four"), { game: "pong", seats: 4 })
-    await end(all)
   })
 
   it("loses its leader during a rally and continues, with the same seats and no rollback", async () => {

@@ -3,7 +3,7 @@ import { strict as assert } from "node:assert"
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, test } from "vitest"
-import { often } from "../setup/often.ts"
+import { often, rarely } from "../setup/often.ts"
 import { run, temporaryDirectory } from "./nodes.ts"
 
 describe("hostless simulate", () => {
@@ -20,29 +20,31 @@ describe("hostless simulate", () => {
     assert.ok(one!.equals(two!))
   })
 
-  test("reports many runs, and can resume them later", async () => {
-    const kept = join(temporaryDirectory(), "runs.json")
-    const options = ["simulate", "--seed", "7", "--duration", "5s", "--nodes", "3", "--faults", "crash,partition"]
-    const first = await run([...options, "--seeds", "2", "--resume", kept, "--json"])
-    assert.equal(first.code, 0, first.stderr)
-    const report = JSON.parse(first.stdout)
-    assert.equal(report.totals.runs, 2)
-    assert.deepEqual(report.totals.findings, [])
-    assert.ok(report.totals.fired.crash >= 2 && report.totals.fired.partition >= 2)
-    const second = await run([...options, "--seeds", "3", "--resume", kept, "--json"])
-    assert.equal(second.code, 0, second.stderr)
-    const more = JSON.parse(second.stdout)
-    assert.equal(more.totals.runs, 3)
-    assert.ok(more.totals.simulatedMs > report.totals.simulatedMs)
-    assert.ok(!existsSync(`${kept}.new`))
+  rarely(() => {
+    test("reports many runs, and can resume them later", async () => {
+      const kept = join(temporaryDirectory(), "runs.json")
+      const options = ["simulate", "--seed", "7", "--duration", "5s", "--nodes", "3", "--faults", "crash,partition"]
+      const first = await run([...options, "--seeds", "2", "--resume", kept, "--json"])
+      assert.equal(first.code, 0, first.stderr)
+      const report = JSON.parse(first.stdout)
+      assert.equal(report.totals.runs, 2)
+      assert.deepEqual(report.totals.findings, [])
+      assert.ok(report.totals.fired.crash >= 2 && report.totals.fired.partition >= 2)
+      const second = await run([...options, "--seeds", "3", "--resume", kept, "--json"])
+      assert.equal(second.code, 0, second.stderr)
+      const more = JSON.parse(second.stdout)
+      assert.equal(more.totals.runs, 3)
+      assert.ok(more.totals.simulatedMs > report.totals.simulatedMs)
+      assert.ok(!existsSync(`${kept}.new`))
 
-    const other = await run([...options, "--quorum", "--seeds", "3", "--resume", kept])
-    assert.equal(other.code, 1)
-    assert.match(other.stderr, /holds runs with different options.*--resume/s)
-    writeFileSync(kept, "{}")
-    const broken = await run([...options, "--seeds", "3", "--resume", kept])
-    assert.equal(broken.code, 1)
-    assert.match(broken.stderr, /is not a file of saved runs\. Pass another file to --resume/)
+      const other = await run([...options, "--quorum", "--seeds", "3", "--resume", kept])
+      assert.equal(other.code, 1)
+      assert.match(other.stderr, /holds runs with different options.*--resume/s)
+      writeFileSync(kept, "{}")
+      const broken = await run([...options, "--seeds", "3", "--resume", kept])
+      assert.equal(broken.code, 1)
+      assert.match(broken.stderr, /is not a file of saved runs\. Pass another file to --resume/)
+    })
   })
 
   test("picks and prints a seed if none is given", async () => {

@@ -5,7 +5,7 @@ import { type FaultKind, faultKinds } from "../../src/simulation/faults/Fault.ts
 import * as Shrinker from "../../src/simulation/Shrinker.ts"
 import * as Simulation from "../../src/simulation/Simulation.ts"
 import * as TimeSpaceDiagram from "../../src/simulation/TimeSpaceDiagram.ts"
-import { often } from "../setup/often.ts"
+import { often, rarely } from "../setup/often.ts"
 import { divergent } from "./divergent.ts"
 
 const settings = (change: Partial<Simulation.Settings> = {}): Simulation.Settings => ({
@@ -49,17 +49,19 @@ describe("a simulation", () => {
     assert.strictEqual(Simulation.run(settings()).fingerprint, silent.fingerprint)
   })
 
-  it("injects every requested kind of fault", () => {
-    const missing = new Set(faultKinds)
-    // A planned fault may have no effect, for example because its target is down.
-    for (let seed = 3n; missing.size > 0 && seed < 8n; seed++) {
-      const { fired, violation } = Simulation.run(
-        settings({ every: true, durationMs: often(25_000, 40_000), nodes: 4, seed })
-      )
-      assert.isNull(violation, `seed ${seed}`)
-      for (const kind of fired.keys()) missing.delete(kind)
-    }
-    assert.deepStrictEqual([...missing], [])
+  rarely(() => {
+    it("injects every requested kind of fault", () => {
+      const missing = new Set(faultKinds)
+      // A planned fault may have no effect, for example because its target is down.
+      for (let seed = 3n; missing.size > 0 && seed < 8n; seed++) {
+        const { fired, violation } = Simulation.run(
+          settings({ every: true, durationMs: 40_000, nodes: 4, seed })
+        )
+        assert.isNull(violation, `seed ${seed}`)
+        for (const kind of fired.keys()) missing.delete(kind)
+      }
+      assert.deepStrictEqual([...missing], [])
+    })
   })
 
   for (const kind of faultKinds) {
@@ -124,17 +126,19 @@ describe("a simulation", () => {
     }
   })
 
-  it("plays a match to its end and starts another", () => {
-    const room = { ...Pong.match!.defaults, seats: 4, points: 1 }
-    const stages: Array<string> = []
-    const write = (line: string): void => {
-      // Read from the cluster's own messages, because views are bit-packed.
-      const stage = /"stage":"(\w+)"/.exec(line)?.[1] ?? stages.at(-1)
-      if (stage !== undefined && stage !== stages.at(-1)) stages.push(stage)
-    }
-    const given = settings({ ...cluster, game: Pong, room, kinds: [], every: true, durationMs: 20_000 })
-    assert.isNull(Simulation.run(given, { kept: 0, write }).violation)
-    assert.match(stages.join(), /lobby,.*countdown,playing,.*countdown,playing/)
+  rarely(() => {
+    it("plays a match to its end and starts another", () => {
+      const room = { ...Pong.match!.defaults, seats: 4, points: 1 }
+      const stages: Array<string> = []
+      const write = (line: string): void => {
+        // Read from the cluster's own messages, because views are bit-packed.
+        const stage = /"stage":"(\w+)"/.exec(line)?.[1] ?? stages.at(-1)
+        if (stage !== undefined && stage !== stages.at(-1)) stages.push(stage)
+      }
+      const given = settings({ ...cluster, game: Pong, room, kinds: [], every: true, durationMs: 20_000 })
+      assert.isNull(Simulation.run(given, { kept: 0, write }).violation)
+      assert.match(stages.join(), /lobby,.*countdown,playing,.*countdown,playing/)
+    })
   })
 
   it("injects only the selected faults", () => {

@@ -6,6 +6,7 @@ import { LeakError } from "../../src/simulation/time/Leaks.ts"
 import { MachineClock } from "../../src/simulation/time/VirtualClock.ts"
 import { RestlessError } from "../../src/simulation/time/VirtualScheduler.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import { rarely } from "../setup/often.ts"
 
 /** The order in which ten ready fibers ran. */
 const race = Effect.gen(function*() {
@@ -93,8 +94,12 @@ describe("a run detects", () => {
 
   it("a livelock", () => {
     assert.throws(() => VirtualTime.runSync(Effect.forever(Effect.yieldNow())), RestlessError)
-    // The scheduler becomes idle now and then, but time still does not advance.
-    assert.throws(() => VirtualTime.runSync(Effect.forever(Effect.sleep(1e-10))), RestlessError)
+  })
+
+  rarely(() => {
+    it("a livelock in which the scheduler becomes idle, but time does not advance", () => {
+      assert.throws(() => VirtualTime.runSync(Effect.forever(Effect.sleep(1e-10))), RestlessError)
+    })
   })
 
   const leaks: ReadonlyArray<readonly [string, Effect.Effect<unknown, unknown>]> = [

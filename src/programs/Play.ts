@@ -81,7 +81,7 @@ const play = (asked: Command.Command.ParseConfig<typeof options> & { readonly ga
     const privacy = yield* NodeOptions.invitationOf(given, given.game)
     const node = LanNode.layer(
       yield* WebRtcOptions.applied(site, {
-        rehearse: true,
+        rehearse: yield* Timeouts.warmsUp,
         timeouts: yield* Timeouts.fromEnvironment,
         ...NodeOptions.layerOptions(given, { address, game: given.game, privacy }),
         transport: given.transport,

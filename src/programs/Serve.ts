@@ -133,7 +133,7 @@ const serve = (asked: Asked) =>
     if (Option.isSome(given.storage)) return yield* sharded(given, node, setup)
     const server = LanNode.serverLayer(
       yield* WebRtcOptions.applied(site, {
-        rehearse: true,
+        rehearse: yield* Timeouts.warmsUp,
         timeouts: yield* Timeouts.fromEnvironment,
         ...node,
         transport: given.transport,

@@ -1,4 +1,4 @@
-/** Overrides of a node's timeouts from the environment, for machines and networks that are slower than a LAN. */
+/** A node's timing settings from the environment, for machines and networks that are slower than a LAN. */
 import { Config, Effect } from "effect"
 import { ClusterConfig, type Timeouts } from "../services/ClusterConfig.ts"
 import { StartError } from "./NodeProgram.ts"
@@ -22,4 +22,10 @@ const read = Effect.fnUntraced(function*(name: string) {
 export const fromEnvironment: Effect.Effect<Partial<Timeouts>, StartError> = Effect.map(
   Effect.forEach(names, read),
   (found) => Object.fromEntries(found.flat())
+)
+
+/** Whether to warm up the failover code. Many nodes that do so at once on a small machine can miss their heartbeats. */
+export const warmsUp: Effect.Effect<boolean, StartError> = Config.boolean("GAME_WARM_UP").pipe(
+  Config.withDefault(true),
+  Effect.mapError(() => new StartError({ detail: "GAME_WARM_UP takes 1 or 0." }))
 )

@@ -6,7 +6,8 @@ import { createServer, type Server } from "node:http"
 import { createServer as createTcpServer } from "node:net"
 import { describe, onTestFinished, test } from "vitest"
 import { often, rarely } from "../setup/often.ts"
-import { agreed, Lan, Run, run, temporaryDirectory, untilAll } from "./nodes.ts"
+import { relaxed } from "./machine.ts"
+import { agreed, eventually, Lan, Run, run, temporaryDirectory, untilAll } from "./nodes.ts"
 
 /** A server on any free port, for the duration of the test. */
 const served = async (address: string, answer: Parameters<typeof createServer>[1]): Promise<Server> => {
@@ -175,6 +176,17 @@ describe("errors before anything starts", () => {
     const node = await lan.start({ env: { GAME_IP: "192.0.2.77" } })
     assert.ok(node.url.startsWith(`http://${node.address}:`))
   })
+
+  test("a node warms up its failover code unless GAME_WARM_UP is 0", async () => {
+    const wrong = await run(new Lan().headless(), { GAME_WARM_UP: "later" })
+    assert.deepEqual([wrong.code, wrong.stderr], [1, "hostless: GAME_WARM_UP takes 1 or 0.\n"])
+    const start = (value: string) => new Lan().start({ args: ["--log-level", "debug"], env: { GAME_WARM_UP: value } })
+    const cold = await start("0")
+    const warm = await start("")
+    await eventually("the warm-up", async () => warm.stderr.includes("failover warm-up ended") || null)
+    assert.doesNotMatch(warm.stderr, /warm-up failed/)
+    assert.doesNotMatch(cold.stderr, /warm-up/)
+  })
 })
 
 describe("ports", () => {
@@ -310,8 +322,8 @@ test.skipIf(!namespaces)("without a network, the node plays alone on loopback an
 describe("status", () => {
   test("shows the cluster as a table and as JSON", async () => {
     const lan = new Lan()
-    // Prevent handovers while the status is read.
-    const [first, second] = await lan.startAll(2, { args: ["--no-preempt"] })
+    // Prevent handovers and elections while the status is read.
+    const [first, second] = await lan.startAll(2, { args: ["--no-preempt"], env: relaxed() })
     const nodes = [first!, second!]
     const [status] = await untilAll("bots at play", nodes, (one, all) => agreed(one, all) && one.players.length === 2)
     const json = await run(["status", "--url", first!.page, "--json"])

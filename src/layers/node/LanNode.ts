@@ -116,7 +116,7 @@ export interface Options extends NodeTransport.Options, Pick<ClusterSettings, "g
   /**
    * Whether to warm up the failover code shortly after the start, so that the first failover is as fast as later ones.
    * The warm-up runs the game on an in-memory cluster and then forces a garbage collection in the whole process.
-   * `hostless play` enables it.
+   * `hostless play` and `serve` enable it, unless `GAME_WARM_UP=0`.
    * @default false
    */
   readonly rehearse?: boolean | undefined

@@ -104,7 +104,8 @@ export const layer = Layer.scopedDiscard(
       Effect.provideService(MessageTap, null),
       Logger.withMinimumLogLevel(LogLevel.None),
       Effect.catchAllCause((cause) => Effect.logDebug("failover warm-up failed", cause)),
-      Effect.zipRight(tidy)
+      Effect.zipRight(tidy),
+      Effect.zipRight(Effect.logDebug("failover warm-up ended"))
     )
   )
 )

@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join as pathOf } from "node:path"
 import { assert, describe, it } from "vitest"
+import { relaxed } from "../process/machine.ts"
 import { agreed, Lan, untilAll } from "../process/nodes.ts"
 import { browsing, join } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
@@ -17,7 +18,7 @@ describe.skipIf(findChromium() === null)("the moderator", () => {
     for (const name of ["teacher", "pupil"]) {
       const home = mkdtempSync(pathOf(tmpdir(), "hostless-test-"))
       atEnd(async () => rmSync(home, { recursive: true, force: true }))
-      const node = await lan.start({ name, bots: 0, env: { XDG_STATE_HOME: home } })
+      const node = await lan.start({ name, bots: 0, env: { ...relaxed(), XDG_STATE_HOME: home } })
       atEnd(() => node.kill())
       nodes.push(node)
       await untilAll("a host", nodes, agreed)

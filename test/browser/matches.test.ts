@@ -1,6 +1,7 @@
 /** Pong matches in the pages of two real servers: from an empty room to a winner and a rematch, with an absence. */
 import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"
+import { relaxed } from "../process/machine.ts"
 import { Lan, type RealNode, settled, untilAll } from "../process/nodes.ts"
 import { rarely } from "../setup/often.ts"
 import { browsing, known, type Opened, until } from "./browsing.ts"
@@ -16,7 +17,7 @@ describe.skipIf(findChromium() === null)("a match on servers", () => {
   const serve = async (): Promise<{ readonly net: Lan; readonly servers: ReadonlyArray<RealNode> }> => {
     const net = new Lan()
     atEnd(() => Promise.all(net.nodes.map((node) => node.kill())))
-    const servers = await net.startAll(2, { command: ["serve"] })
+    const servers = await net.startAll(2, { command: ["serve"], env: relaxed() })
     await untilAll("the highest to host", servers, settled)
     return { net, servers }
   }

@@ -2,9 +2,10 @@
 import { strict as assert } from "node:assert"
 import { test } from "vitest"
 import { rarely } from "../setup/often.ts"
+import { relaxed } from "./machine.ts"
 import { agreed, eventually, Lan, Run, temporaryDirectory, untilAll } from "./nodes.ts"
 
-const env = { GAME_QUIET: "" }
+const env = { ...relaxed(), GAME_QUIET: "" }
 
 const printed = (node: Run, line: RegExp) => eventually(`a line like ${line}`, async () => line.exec(node.stderr))
 

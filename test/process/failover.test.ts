@@ -8,7 +8,7 @@ import { agreed, eventually, figure, Lan, now, type RealNode, settled, sleep, sp
 
 /** Starts nodes with bots, and waits until the highest hosts and someone has scored. */
 const play = async (lan: Lan, count: number, env = relaxed()) => {
-  const nodes = await lan.startAll(count, { env })
+  const nodes = await lan.startAll(count, { env: { ...env, GAME_WARM_UP: "1" } })
   await untilAll("the highest to host", nodes, settled)
   const statuses = await untilAll(
     "bots at play",

@@ -101,6 +101,8 @@ export class Run {
         ...process.env,
         GAME_IP: undefined,
         GAME_QUIET: "1",
+        // Tests start many nodes at once, whose warm-ups would stall each other. The failover tests turn it on.
+        GAME_WARM_UP: "0",
         npm_execpath: undefined,
         NODE_OPTIONS: undefined,
         NO_COLOR: "1",

@@ -5,6 +5,7 @@ import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { transformWithEsbuild } from "vite"
 import { test } from "vitest"
+import { relaxed } from "./machine.ts"
 import {
   agreed,
   eventually,
@@ -32,7 +33,7 @@ test("it simulates", async () => {
 })
 
 test("two nodes play, and one continues when the other is killed", async () => {
-  const nodes = await new Lan().startAll(2)
+  const nodes = await new Lan().startAll(2, { env: { ...relaxed(), GAME_WARM_UP: "1" } })
   const { host, hostStatus, others } = split(nodes, await untilAll("bots at play", nodes, settled))
   const page = await fetch(others[0]!.page)
   assert.equal(page.status, 200)
@@ -60,7 +61,7 @@ test("it plays a user's game with only that project's Effect and library", async
   const directory = temporaryDirectory()
   const loaded = join(directory, "loaded")
   const command = ["play", await projectOf(directory), "--headless", "--bots", "1"]
-  const node = await new Lan().start({ command, env: { NODE_V8_COVERAGE: loaded } })
+  const node = await new Lan().start({ command, env: { NODE_V8_COVERAGE: loaded, GAME_WARM_UP: "1" } })
   const { game } = await eventually("its bot to play", async () => {
     const status = await (await fetch(new URL("/api/status", node.page))).json() as {
       readonly game: string

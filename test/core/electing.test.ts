@@ -238,6 +238,19 @@ describe("a joining node", () => {
     assert.isNull(electing.next(0))
   })
 
+  it("needs no further reign if its report of the group's own reign arrives late", () => {
+    const electing = host()
+    for (const epoch of [6, 7]) {
+      const reign = { ...electing.accepted!, ...ref(epoch, self) }
+      const declared = { reign, cause: "heal", over: [ref(2, third)], term: 1 } as const
+      electing.look(null, declared)
+      electing.accept(declared)
+    }
+    assert.isTrue(electing.mayJoin(ref(5, self), true))
+    assert.isTrue(electing.mayJoin(ref(6, self), true))
+    assert.isFalse(electing.mayJoin(ref(4, third), true))
+  })
+
   it("changes the voters only at a leader, based on what a majority holds", () => {
     const all = [self, other, third]
     const holders = (...ids: ReadonlyArray<PeerId>) => () => new Set(ids)

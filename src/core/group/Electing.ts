@@ -10,6 +10,8 @@ import * as Reigning from "./Reigning.ts"
 export const noteAgainMs = 1_000
 /** The maximum number of other reigns that one new reign absorbs. The rest wait for the next. */
 const givenMax = 8
+/** How many of its own earlier reigns a leader remembers. */
+const replacedMax = 16
 
 const nobody: Reigning.Place = {
   term: 0,
@@ -39,6 +41,8 @@ export interface Standing {
 export class Electing {
   private cause: ReignCause = "start"
   private over: ReadonlyArray<ReignRef> = []
+  /** The latest reigns of this node that it has replaced with another of its own. */
+  private replaced: ReadonlyArray<ReignRef> = []
   private declared: Reigning.Declared | null = null
   private place = nobody
   /** Replaced on every change, so callers can compare it by identity. */
@@ -97,6 +101,8 @@ export class Electing {
 
   /** Accepts a reign that has been persisted. */
   accept({ cause, over, reign }: Reigning.Declared): void {
+    const { accepted, replaced, self } = this
+    this.replaced = accepted?.host === self && reign.host === self ? [...replaced, accepted].slice(-replacedMax) : []
     this.accepted = reign
     this.cause = cause
     this.over = over
@@ -137,8 +143,8 @@ export class Electing {
     const { accepted, declared, wants } = this
     if (reign === null || accepted === null || declared === null) return true
     // A learner from a dissolved group still reports `given` after it has accepted this group's reign. Ending that
-    // reign for it would repeat with each new one.
-    if (equals(reign, accepted)) return true
+    // reign for it would repeat with each new one. On a long path, its report may be several reigns old.
+    if (equals(reign, accepted) || this.replaced.some((one) => equals(one, reign))) return true
     // A joining node must be able to accept this log's reign, so its own must not be newer.
     const isAbove = reign.epoch >= accepted.epoch
     const isGiven = given && !declared.over.some((one) => equals(one, reign))

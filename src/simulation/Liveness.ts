@@ -161,6 +161,10 @@ export class Liveness {
       if (standing?.role !== "host" && standing?.role !== "peer") return describe(known)
       const state = stateOf(node)
       if (state === null) return `${node.name} has no room`
+      // On a long path, a reign's first event may arrive well after the reign is known.
+      if (this.cluster.options.game.ordering !== "committed" && !equals(state.reign, host.standing!.reign)) {
+        return `${node.name} has no event of the current epoch`
+      }
       if (newest.seq - state.seq > lagMax + this.ticksOf(this.lateMs)) {
         return `${node.name} lags ${newest.seq - state.seq} events behind`
       }

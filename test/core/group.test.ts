@@ -123,6 +123,16 @@ describe("a group's leader", () => {
     assert.deepStrictEqual(next({ voters: [1, 3], learners: [2], asks: [[2, "fresh"]] }), change("remove", 2))
   })
 
+  it("admits newcomers before it changes the voters, which may have to wait for them", () => {
+    const ready = [2, "learner"] as const
+    assert.deepStrictEqual(next({ voters: [1], learners: [2, 3], asks: [ready, [3, "fresh"]] }), change("remove", 3))
+    assert.deepStrictEqual(next({ voters: [1], learners: [2], asks: [ready, [3, "welcomed"]] }), change("learner", 3))
+    assert.deepStrictEqual(next({ voters: [1, 2], asks: [[2, "fresh"], [3, "fresh"]] }), {
+      _tag: "welcome",
+      peer: id(3)
+    })
+  })
+
   it("removes a member that said goodbye, however few remain", () => {
     assert.deepStrictEqual(next({ voters: [1, 2, 3], absences: [[3, "left", 0]] }), change("remove", 3))
     assert.deepStrictEqual(next({ voters: [1, 2], absences: [[2, "left", 0]] }), change("remove", 2))

@@ -376,6 +376,26 @@ const findings: ReadonlyArray<Finding> = [
     mode: "liveness",
     quorum: true,
     internet: true
+  },
+  {
+    what: "late join requests made a leader declare one epoch after another",
+    seed: 60003n,
+    seconds: 60,
+    knew: [...later],
+    mode: "liveness",
+    quorum: false,
+    election: "raft",
+    internet: true
+  },
+  {
+    what: "a promotion that had to wait kept out the node that it was waiting for",
+    seed: 60123n,
+    seconds: 60,
+    knew: [...later],
+    mode: "liveness",
+    quorum: false,
+    election: "raft",
+    internet: true
   }
 ]
 

@@ -47,22 +47,33 @@ const gone = ({ absences, learners, self, voters }: Situation): Step | null => {
   return voters.length === 2 && other !== undefined && absences.get(other)?.how === "ended" ? remove(other) : null
 }
 
-const asked = ({ absences, asks, hasCaughtUp, learners, self, voters }: Situation): Step | null => {
-  for (const [peer, { stage }] of [...asks].sort(([a], [b]) => a < b ? -1 : 1)) {
-    if (peer === self || absences.has(peer)) continue
-    const isVoter = voters.includes(peer)
-    const isLearner = learners.includes(peer)
-    if (stage === "fresh") {
-      // The node has forgotten its earlier votes, so its old membership must be removed first.
-      if (isVoter || isLearner) return remove(peer)
-      if (voters.length + learners.length < membersMax) return { _tag: "welcome", peer }
-    } else if (!isVoter && !isLearner) {
-      return { _tag: "change", change: { _tag: "learner", node: peer } }
-    } else if (isLearner && stage === "learner" && hasCaughtUp(peer)) {
-      return { _tag: "change", change: { _tag: "voter", node: peer } }
-    }
+const answer = ({ hasCaughtUp, learners, voters }: Situation, peer: PeerId, stage: Join["stage"]): Step | null => {
+  const isLearner = learners.includes(peer)
+  const isMember = isLearner || voters.includes(peer)
+  if (stage === "fresh") {
+    // The node has forgotten its earlier votes, so its old membership must be removed first.
+    if (isMember) return remove(peer)
+    return voters.length + learners.length < membersMax ? { _tag: "welcome", peer } : null
   }
-  return null
+  if (!isMember) return { _tag: "change", change: { _tag: "learner", node: peer } }
+  return isLearner && stage === "learner" && hasCaughtUp(peer)
+    ? { _tag: "change", change: { _tag: "voter", node: peer } }
+    : null
+}
+
+/**
+ * Steps that leave the voters alone come first. A change of voters must wait for the host's sync, which may itself be
+ * waiting for a node that has yet to be admitted.
+ */
+const asked = (situation: Situation): Step | null => {
+  const { absences, asks, self, voters } = situation
+  const steps = [...asks]
+    .filter(([peer]) => peer !== self && !absences.has(peer))
+    .sort(([a], [b]) => a < b ? -1 : 1)
+    .flatMap(([peer, { stage }]) => answer(situation, peer, stage) ?? [])
+  const keepsVoters = (step: Step): boolean =>
+    step._tag === "welcome" || votersAfter(voters, step.change).length === voters.length
+  return steps.find(keepsVoters) ?? steps[0] ?? null
 }
 
 const vanished = ({ absences, learners, voters }: Situation, removeAfterMs: number): Step | null => {

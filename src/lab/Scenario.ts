@@ -101,7 +101,7 @@ const msOf = (word = ""): number => {
 
 /** A line's words in lower case, each number joined to its unit. A comma separates words unless it is inside a number. */
 const wordsOf = (line: string): ReadonlyArray<string> =>
-  plainSpelling(line.split("#", 1)[0]!).split(/ |(?<!\d),|,(?!\d)/).filter((word) => word !== "")
+  plainSpelling(line.split("#", 1)[0]!).match(/(?:\d,(?=\d)|[^ ,])+/g) ?? []
 
 const actionOf = (atMs: number, [verb = "", ...words]: ReadonlyArray<string>): Action | string => {
   if (!Object.hasOwn(examples, verb)) return `the time must be followed by one of ${Object.keys(examples).join(", ")}`

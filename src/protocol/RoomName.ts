@@ -7,7 +7,7 @@ const isRoomId = Schema.is(RoomId)
 
 /** Characters that leave no mark, such as soft hyphens. Joiners and tags stay, because they form emoji and words. */
 const invisible = /(?!\u200c|\u200d|[\u{e0020}-\u{e007f}])\p{Default_Ignorable_Code_Point}/gu
-const strayJoiners = /(?<=^|\s)[\u200c\u200d]+|[\u200c\u200d]+(?=\s|$)/gu
+const strayJoiners = /(^|\s)[\u200c\u200d]+|[\u200c\u200d]+(?=\s|$)/gu
 const typedMax = 256
 
 /** The distance from an ASCII character to its full-width form. */
@@ -31,7 +31,7 @@ export const roomIdOf = (typed: string): RoomId | null => {
   if (typed.length > typedMax) return null
   const id = typed
     .replace(invisible, "")
-    .replace(strayJoiners, "")
+    .replace(strayJoiners, "$1")
     .replace(/[\uff01-\uffee]+/g, (text) => text.normalize("NFKC"))
     .toLowerCase()
     // A Turkish İ keeps its dot as a combining mark when it is lower-cased.

@@ -20,6 +20,7 @@ describe.skipIf(!isRootWith("debootstrap", "unshare"))("the one file (skipped wi
     "env",
     "-i",
     `HOME=${home}`,
+    "GAME_QUIET=1",
     "/hostless"
   ]
   const launcher = asNobody("/tmp/ada")

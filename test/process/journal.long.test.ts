@@ -46,7 +46,7 @@ it("a match is recorded, listed, exported, shown, verified and compared", async 
   assert.include(await replay(0, "verify", kept, "--twice"), "OK: ticks 0 to")
   assert.include(await replay(0, "show", kept), `${name} joins`)
   assert.include(await replay(0, "show", kept, "--player", name), "input 1: {")
-  assert.include(await replay(0, "diff", kept, recorded), "the same")
+  assert.include(await replay(0, "diff", kept, recorded), "identical")
   writeFileSync(kept, readFileSync(kept).subarray(0, -1))
   assert.include(await replay(1, "verify", kept), "damaged or cut short from tick")
 })

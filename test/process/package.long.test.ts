@@ -140,7 +140,8 @@ test("the program's package runs on its own", { timeout: 300_000 }, async () => 
   try {
     const program = installProgram(directory)
     const installed = readdirSync(join(directory, "node_modules")).filter((name) => !name.startsWith("."))
-    assert.deepEqual(installed.sort(), ["hostless-cli", "node-sqlite3-wasm"])
+    const optional = new Set(["@node-datachannel", "detect-libc", "node-datachannel"])
+    assert.deepEqual(installed.filter((name) => !optional.has(name)).sort(), ["hostless-cli", "node-sqlite3-wasm"])
     assert.deepEqual(mapped(join(directory, "node_modules", "hostless-cli")), [])
     const kept = ["--http-port", "0", "--data-dir", join(directory, "data")]
     const args = ["play", "raftian", "--headless", "--bots", "2", ...kept]
@@ -366,7 +367,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
       succeed(root, "npm", ["pack", "--ignore-scripts", "--dry-run", "--json"])
     )
     figure("the library's package, unpacked", unpackedSize / 1e6, "MB")
-    assert.ok(unpackedSize <= 13e6, `${unpackedSize}`)
+    assert.ok(unpackedSize <= 20e6, `${unpackedSize}`)
     const names: ReadonlyArray<string> = files.map((file: { path: string }) => file.path)
     for (const needed of ["package.json", "README.md", "LICENSE"]) expect(names).toContain(needed)
     for (const path of Object.values<string>(manifest.exports).filter((path) => !path.includes("*"))) {

@@ -72,6 +72,8 @@ const onUp = <P extends Linked>(state: State<P>, peer: P, path: Path.Path, now: 
   const known = state.peers.get(peer.peerId)
   if (known !== undefined) {
     known.peer = peer
+    // Observers start afresh with every connection, so the next heartbeat must report the peer's reign again.
+    known.reign = null
     // The new connection may take another route.
     known.path = path
     known.slackMs = slackOf(state, path)

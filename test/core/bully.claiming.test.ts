@@ -347,6 +347,18 @@ it("a host announces itself to every peer until that peer follows it", () => {
   same(node.beats(2, refOf(1, 1)), ["2: coordinator 1.3 (start)"])
 })
 
+it("a host retries a peer that refused it after a second, plus one round trip on a long path", () => {
+  for (const allowanceMs of [0, 600]) {
+    const node = hostOf(3, [1])
+    node.allowanceMs = allowanceMs
+    node.up(2)
+    const toldAt = node.now
+    node.hears(2, refused(refOf(1, 3), reignOf(1, 4), true))
+    while (!node.timeout("repeat").includes("2: coordinator 1.3 (start)")) assert.isBelow(node.now - toldAt, 10_000)
+    same(node.now - toldAt, 1_000 + allowanceMs)
+  }
+})
+
 it("the link to a peer that sends heartbeats but never answers the host is repeatedly reopened", () => {
   const node = hostOf(3, [1])
   node.up(2)

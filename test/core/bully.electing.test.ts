@@ -319,3 +319,18 @@ describe("a follower whose host's heartbeats show another reign", () => {
     same(node.phase, "waiting")
   })
 })
+
+describe("a guest that loses its host before the match has arrived", () => {
+  for (const timeouts of [0, 1, 5]) {
+    for (const lower of [[], [1]]) {
+      it(`follows it again after ${timeouts} timeouts, with ${lower.length} other peers`, () => {
+        const node = new Script(3, { guest: true, peers: [2, ...lower] })
+        node.hears(2, coordinator(reignOf(1, 2)))
+        same(node.silent(2), [])
+        for (let i = 0; i < timeouts; i++) same(node.timeout(), [])
+        same(node.recovered(2), ["accepts 1.2", "2: accepted 1.2"])
+        same(node.phase, "following")
+      })
+    }
+  }
+})

@@ -9,8 +9,8 @@ import { majority } from "../raft/Quorum.ts"
 import type { Grounds, Moment, Options, Output, PeerState, Phase, State } from "./State.ts"
 import { follows, hasQuorum, hosts, isLive, livePeers, reigns } from "./State.ts"
 
-/** A peer that refused is retried this many times more slowly. */
-const refusedPatience = 10
+/** A peer that refused is retried this many intervals later than one that has not answered. */
+const refusedPauses = 9
 /** After this many unanswered messages, a peer's stream is considered stuck. */
 const tellsMax = 10
 /** No honest peer is bound to this many higher reigns in a row. One that claims so is disconnected. */
@@ -154,13 +154,15 @@ export class Draft {
     return this.state.options.guest === true && this.moment.weight.seq === 0
   }
 
-  private listen(): void {
-    this.enter({ _tag: "listening" }, this.state.options.listenMs)
+  /** A guest that has lost a host waits instead of listening, so that it follows that host again when it is back. */
+  private awaitHost(): void {
+    if (this.state.lossCause === "start") this.enter({ _tag: "listening" }, this.state.options.listenMs)
+    else this.wait()
   }
 
   /** Sends ELECTION to the higher nodes among `candidates`, or claims if there are none. */
   elect(candidates: Iterable<PeerId> = livePeers(this.state)): void {
-    if (this.awaitsMatch) return this.listen()
+    if (this.awaitsMatch) return this.awaitHost()
     const higher = [...candidates].filter((id) => id > this.state.self && !this.isForeign(id))
     const isOverdue = !this.state.options.quorum && (this.state.deferrals ?? 0) >= deferralsMax
     if (higher.length === 0 || isOverdue) return this.claim(this.state.lossCause)
@@ -200,7 +202,7 @@ export class Draft {
    * members are those of the newest known reign, except for the one that a host adds or removes.
    */
   claim(cause: ReignCause, ended: ReadonlyArray<ReignRef> = [], members?: ReadonlyArray<PeerId>): void {
-    if (this.awaitsMatch) return this.listen()
+    if (this.awaitsMatch) return this.awaitHost()
     const live = livePeers(this.state)
     const { accepted, newest, options, self } = this.state
     // If a member has accepted a newer reign, consent to end this one does not cover what that member may hold.
@@ -306,7 +308,7 @@ export class Draft {
       for (const id of livePeers(this.state)) if (!phase.accepted.has(id)) this.sendClaim(id)
     } else if (phase._tag === "hosting") {
       for (const [id, peer] of this.state.peers) {
-        const patience = this.timeoutMs("repeatMs", [id]) * (peer.refused ? refusedPatience : 1)
+        const patience = this.timeoutMs("repeatMs", [id]) + (peer.refused ? refusedPauses * options.repeatMs : 0)
         if (peer.live && !follows(this.state, id) && this.moment.now - peer.toldAt >= patience) this.tell(id)
       }
       this.renewMembers()

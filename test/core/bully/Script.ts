@@ -61,6 +61,7 @@ export class Script {
   weight: Bully.Moment["weight"] = { seated: false, seq: 0 as Bully.Moment["weight"]["seq"] }
   /** The time since any peer was heard. */
   silentMs = 0
+  allowanceMs = 0
   /** Peers whose machines are too slow. */
   tooSlow: ReadonlyArray<number> = []
   /** Peers whose machines are known to be fast enough. */
@@ -81,6 +82,7 @@ export class Script {
       now: this.now,
       weight: this.weight,
       silentMs: () => this.silentMs,
+      allowanceMs: () => this.allowanceMs,
       tooSlow: this.tooSlow.map(idOf),
       well: this.well.map(idOf)
     })

@@ -2,6 +2,7 @@
  * The rooms that a node restored from its journal, until its clients see them again. Before the restart, clients saw
  * these rooms up to about the end of their logs, so replacing one undoes play although this process has shown nothing.
  */
+import type { Head } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
 import { contains, partedAt, type RoomState } from "../Room.ts"
 import { undoes } from "./Losses.ts"
@@ -15,8 +16,19 @@ export interface Replaced {
   readonly wasAcknowledged: boolean
 }
 
+/** The last event that two logs have in common, or null if their lineages show none. */
+const lastShared = (log: RoomState, other: RoomState): Pick<Head, "reign" | "seq"> | null => {
+  const entry = log.lineage.findLast((entry) => log.seed === other.seed && contains(other, entry))
+  if (entry === undefined) return null
+  const endIn = ({ lineage, seq }: RoomState): number =>
+    (lineage.find((next) => next.seq > entry.seq)?.seq ?? seq + 1) - 1
+  return { reign: entry.reign, seq: Math.min(endIn(log), endIn(other)) as Seq }
+}
+
 export class Restored {
   private readonly rooms: Map<RoomId, RoomState>
+  /** For a room that a snapshot has already cut short, the last restored event that survived. */
+  private readonly survived = new Map<RoomId, Pick<Head, "reign" | "seq">>()
 
   constructor(rooms: ReadonlyArray<RoomState>, private readonly self: PeerId, private readonly tickRate: number) {
     this.rooms = new Map(rooms.map((state) => [state.room, state]))
@@ -25,6 +37,7 @@ export class Restored {
   /** Clients see the room again, or it has ended. */
   release(room: RoomId): void {
     this.rooms.delete(room)
+    this.survived.delete(room)
   }
 
   /**
@@ -34,7 +47,12 @@ export class Restored {
   replace(snapshot: RoomState, isSameQuorum: boolean): Replaced | null {
     const state = this.rooms.get(snapshot.room)
     if (state === undefined || !undoes(snapshot, state)) return null
-    this.release(snapshot.room)
+    const survived = this.survived.get(snapshot.room)
+    if (survived !== undefined && state.seed === snapshot.seed && contains(snapshot, survived)) return null
+    // A sync may adopt several logs in turn, and a later one can undo more.
+    const shared = lastShared(state, snapshot)
+    if (shared === null) this.release(snapshot.room)
+    else this.survived.set(snapshot.room, shared)
     const droppedMs = (state.clock - partedAt(state, snapshot)) * 1_000 / this.tickRate
     const isUnsure = isSameQuorum || (droppedMs < unshownMs && this.dropsOnlyOwn(state, snapshot))
     return { state, wasAcknowledged: state.seed !== snapshot.seed || !isUnsure }

@@ -24,6 +24,17 @@ describe("stored events that node 1 drops after its restart", () => {
     assert.isTrue(wasAcknowledged(logOf(170, [1, 2, 1], [2, 1, 100]), logOf(200, [1, 2, 1], [3, 3, 100])))
   })
 
+  it("are reported again only if a later snapshot undoes more", () => {
+    const restored = new Restored([stored], idOf(1), 60)
+    const replace = (snapshot) => restored.replace(snapshot, false)?.wasAcknowledged
+    assert.isFalse(replace(logOf(200, [1, 2, 1], [2, 1, 100], [3, 3, 103])))
+    assert.isUndefined(replace(logOf(300, [1, 2, 1], [2, 1, 100], [4, 3, 103])))
+    assert.isTrue(replace(logOf(95, [1, 2, 1], [5, 4, 90])))
+    assert.isUndefined(replace(logOf(99, [1, 2, 1], [5, 4, 90])))
+    assert.isTrue(replace({ ...logOf(400, [6, 4, 1]), seed: 2 }))
+    assert.isUndefined(replace({ ...logOf(500, [7, 5, 1]), seed: 3 }))
+  })
+
   it("are none if the snapshot continues its log", () => {
     assert.isUndefined(wasAcknowledged(stored, logOf(200, [1, 2, 1], [2, 1, 100], [3, 3, 106])))
   })

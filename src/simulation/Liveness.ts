@@ -146,6 +146,10 @@ export class Liveness {
     const members = host.standing!.reign!.members
     const isRemovalDue = this.cluster.options.election === "raft" && members.length > Math.max(all.length, votersKept)
     if (isRemovalDue) return `${host.node.name} has not removed a voter that is gone`
+    // Each admission starts an epoch, and on long paths they follow each other slowly.
+    const hasVoters = this.cluster.options.election === "raft" || this.cluster.options.settings.quorum === true
+    const outsider = all.find(({ node }) => hasVoters && !members.includes(node.peerId))
+    if (outsider !== undefined) return `${host.node.name} has not made ${outsider.node.name} a voter`
     const highest = all.map(({ node }) => node.peerId).sort().at(-1)!
     if (this.cluster.options.settings.preempt !== false && host.node.peerId !== highest) {
       return `${host.node.name} is the host but does not have the highest id`

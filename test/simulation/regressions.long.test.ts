@@ -17,6 +17,8 @@ interface Finding {
   readonly knew?: ReadonlyArray<FaultKind>
   readonly mode: Simulation.Mode
   readonly quorum: boolean
+  /** Default: true. */
+  readonly preempt?: boolean
   /** Default: bully. */
   readonly election?: "raft"
   /** Three servers over UDP, and four thin clients, instead of five nodes. */
@@ -396,6 +398,36 @@ const findings: ReadonlyArray<Finding> = [
     quorum: false,
     election: "raft",
     internet: true
+  },
+  {
+    what: "after a link was replaced, a node followed a host that had stepped down",
+    seed: 60280n,
+    seconds: 60,
+    knew: [...later],
+    mode: "liveness",
+    quorum: true,
+    preempt: false,
+    internet: true
+  },
+  {
+    what: "a guest that lost its host before the match had arrived never returned",
+    seed: 61414n,
+    seconds: 60,
+    knew: [...later],
+    mode: "liveness",
+    quorum: true,
+    preempt: false,
+    internet: true
+  },
+  {
+    what: "the cluster counted as settled while Raft was still promoting learners",
+    seed: 60153n,
+    seconds: 60,
+    knew: [...later],
+    mode: "liveness",
+    quorum: false,
+    election: "raft",
+    internet: true
   }
 ]
 
@@ -414,6 +446,7 @@ describe("regression", () => {
       nodes,
       only = null,
       pong,
+      preempt = true,
       quorum,
       raftian,
       seconds,
@@ -438,6 +471,7 @@ describe("regression", () => {
         mode,
         election,
         internet,
+        preempt,
         quorum
       })
       assert.isNull(violation)

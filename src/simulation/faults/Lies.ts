@@ -22,11 +22,13 @@ export const lieIn = (frame: Uint8Array, chance: () => number): Uint8Array => {
   return encodeFrame([conversation, lie(message, chance)], "msgpack")
 }
 
-/** Values near the true number and near the limits that nodes enforce. */
-const liesAbout = (truth: number): ReadonlyArray<number> => [
+/**
+ * Values near the true number and near the limits that nodes enforce. A host takes a `seq` within its own log as an
+ * acknowledgement, so that one is never raised by only a little.
+ */
+const liesAbout = (truth: number, name: string): ReadonlyArray<number> => [
   0,
-  truth + 1,
-  truth + 1000,
+  ...name === "seq" ? [truth, truth] : [truth + 1, truth + 1000],
   truth + stepMax,
   countMax / 2,
   countMax / 2 + stepMax,
@@ -38,14 +40,14 @@ const liesAbout = (truth: number): ReadonlyArray<number> => [
  * Replaces each integer with probability 1/2; `chance` returns 0 ≤ r < 1. A reign's `root` is left alone: a host that
  * sends each member a different root separates them permanently, which only signatures could detect.
  */
-export const lie = (value: unknown, chance: () => number): unknown => {
+export const lie = (value: unknown, chance: () => number, name = ""): unknown => {
   if (typeof value === "number") {
-    const lies = liesAbout(value)
+    const lies = liesAbout(value, name)
     return Number.isInteger(value) && chance() < 0.5 ? lies[Math.floor(chance() * lies.length)] : value
   }
   if (Array.isArray(value)) return value.map((one) => lie(one, chance))
   if (typeof value !== "object" || value === null || value instanceof Uint8Array) return value
   return Object.fromEntries(
-    Object.entries(value).map(([name, one]) => [name, name === "root" ? one : lie(one, chance)])
+    Object.entries(value).map(([name, one]) => [name, name === "root" ? one : lie(one, chance, name)])
   )
 }

@@ -138,6 +138,21 @@ describe("a group's leader", () => {
     assert.deepStrictEqual(next({ voters: [1, 2], absences: [[2, "left", 0]] }), change("remove", 2))
   })
 
+  it("never lets a leaving voter take the last majority with it", () => {
+    const down = [3, "ended", 0] as const
+    assert.deepStrictEqual(next({ voters: [1, 2, 3], absences: [[2, "leaving", 0], down] }), change("remove", 3))
+    assert.isNull(next({ voters: [1, 2, 3], absences: [[2, "left", 0], down] }))
+    assert.deepStrictEqual(next({ voters: [1, 2, 3, 4], absences: [[2, "left", 0], down] }), change("remove", 2))
+    assert.deepStrictEqual(
+      next({ voters: [1, 2, 3, 4, 5], absences: [[2, "leaving", 0], down, [4, "silent", 0]] }),
+      change("remove", 3)
+    )
+    assert.deepStrictEqual(
+      next({ voters: [1, 2, 3], absences: [[2, "leaving", 0], [3, "leaving", 0]] }),
+      change("remove", 2)
+    )
+  })
+
   it("removes vanished members, longest absent first, while three remain", () => {
     const five = { voters: [1, 2, 3, 4, 5] }
     assert.isNull(next({ ...five, absences: [[4, "ended", 9_999]] }))

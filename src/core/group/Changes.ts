@@ -3,6 +3,7 @@ import type { Join } from "../../protocol/Group.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { membersMax } from "../../protocol/Reign.ts"
 import type { Change } from "../raft/ConfigurationChange.ts"
+import { majority } from "../raft/Quorum.ts"
 
 /** Missing voters are not removed below this number, because they may return and be needed. */
 export const votersKept = 3
@@ -37,14 +38,27 @@ export const next = (situation: Situation, removeAfterMs: number): Step | null =
   gone(situation) ?? asked(situation) ?? vanished(situation, removeAfterMs)
 
 /** Removes members that have left, and then those that are leaving while they can still vote. */
-const gone = ({ absences, learners, self, voters }: Situation): Step | null => {
+const gone = (situation: Situation): Step | null => {
+  const { absences, learners, self, voters } = situation
   const others = [...voters, ...learners].filter((member) => member !== self)
   const leaver = others.find((member) => absences.get(member)?.how === "left")
     ?? others.find((member) => absences.get(member)?.how === "leaving")
-  if (leaver !== undefined) return remove(leaver)
+  if (leaver !== undefined) return voters.includes(leaver) ? release(situation, leaver) : remove(leaver)
   // With two voters, the leader can safely remove the other, which cannot become leader without its vote.
   const other = voters.find((voter) => voter !== self)
   return voters.length === 2 && other !== undefined && absences.get(other)?.how === "ended" ? remove(other) : null
+}
+
+/**
+ * A change applies as soon as it is written. If B leaves while C is down, removing B would make A depend on C, which
+ * may never return. So C is removed first, with B's vote. If B has already gone, both are kept, since either will do.
+ */
+const release = ({ absences, voters }: Situation, leaver: PeerId): Step | null => {
+  const canVote = (voter: PeerId): boolean => (absences.get(voter)?.how ?? "leaving") === "leaving"
+  const rest = voters.filter((voter) => voter !== leaver)
+  const needed = majority(rest.length)
+  if (rest.filter(canVote).length >= needed || needed < majority(voters.length)) return remove(leaver)
+  return canVote(leaver) ? remove(rest.find((voter) => !canVote(voter))!) : null
 }
 
 const answer = ({ hasCaughtUp, learners, voters }: Situation, peer: PeerId, stage: Join["stage"]): Step | null => {

@@ -31,6 +31,8 @@ export class Core {
   electionElapsed = 0
   /** The factor by which election timeouts are stretched. A tick adds its inverse to `electionElapsed`. */
   stretch = 1
+  /** On the leader, for how many unstretched election timeouts no quorum has responded. */
+  unheardTimeouts = 0
   heartbeatElapsed = 0
   /** The value of `electionElapsed` at which a follower starts an election. */
   electionTimeout = 0

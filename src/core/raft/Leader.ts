@@ -15,6 +15,7 @@ export const becomeLeader = (core: Core): void => {
   core.role = "leader"
   core.leader = core.self
   core.transferee = null
+  core.unheardTimeouts = 0
   core.votes.clear()
   core.resetTimers()
   core.progress.clear()
@@ -47,7 +48,7 @@ export const tick = (core: Core): void => {
   if (core.electionElapsed >= core.options.electionTicks) {
     core.electionElapsed = 0
     core.transferee = null
-    if (!isHeard(core)) return core.becomeFollower(core.term, null)
+    if (isCutOff(core)) return core.becomeFollower(core.term, null)
     if (isOut(core)) return core.becomeFollower(core.term, null)
   }
   for (const [, progress] of core.others()) {
@@ -72,6 +73,17 @@ const isHeard = (core: Core): boolean => {
   )
   for (const progress of core.progress.values()) progress.counted()
   return heard === "won"
+}
+
+/**
+ * On a slow network, a lost packet holds up a stream until it is resent, which can take longer than several round trips.
+ * The leader then waits for this many unstretched timeouts. Stepping down later never affects safety.
+ */
+const retransmitTimeouts = 6
+
+const isCutOff = (core: Core): boolean => {
+  core.unheardTimeouts = isHeard(core) ? 0 : core.unheardTimeouts + core.stretch
+  return core.unheardTimeouts >= (core.stretch === 1 ? 1 : retransmitTimeouts)
 }
 
 const sendHeartbeats = (core: Core): void => {

@@ -145,6 +145,20 @@ describe("a leader", () => {
     assert.strictEqual(leader.raft.propose(new Uint8Array(1))._tag, "refused")
   })
 
+  it("on a slow network outlasts a retransmission, but not a cut", () => {
+    const cluster = new Cluster(three)
+    const leader = cluster.elect(a)
+    const { electionTicks } = cluster.options
+    for (const id of [a, b, c]) cluster.node(id).raft.stretch = id === a ? 2 : 100
+    for (let stalls = 0; stalls < 5; stalls++) {
+      cluster.round(5 * electionTicks, () => true)
+      cluster.round(electionTicks)
+      assert.strictEqual(leader.raft.role, "leader")
+    }
+    cluster.round(8 * electionTicks, () => true)
+    assert.strictEqual(leader.raft.role, "follower")
+  })
+
   it("of an older term learns that it was replaced", () => {
     const cluster = new Cluster(three)
     cluster.elect(a)

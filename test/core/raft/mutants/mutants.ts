@@ -77,7 +77,7 @@ const elections = [
   ),
   mutant(
     "the leader's quorum check",
-    ["Leader.ts", "if (!isHeard(core)) return", "if (!isHeard(core) && core.term < 0) return"],
+    ["Leader.ts", "if (isCutOff(core)) return", "if (isCutOff(core) && core.term < 0) return"],
     Scripts.healthyCluster,
     "who reaches nobody does not lead"
   )

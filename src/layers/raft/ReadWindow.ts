@@ -10,6 +10,8 @@ export interface Waiting {
   readonly deadline: number
   /** Performs the read and resumes the caller. Null once cancelled. */
   look: (() => void) | null
+  /** The first request that was sent for this read. The answer to it, or to any later one, confirms the read. */
+  firstId?: number
   readonly fail: (error: Effect.Effect<never, RaftLogError>) => void
 }
 
@@ -58,23 +60,40 @@ export class ReadWindow {
     if (this.waiting.length === 0 || this.questions.size >= questionsMax) return
     const id = this.nextId++
     if (!ask(id)) return
+    for (const waiting of this.waiting) waiting.firstId ??= id
     this.questions.set(id, { reads: this.waiting, askedAt: this.tickNow })
     this.waiting = []
   }
 
   settled(read: Read): void {
     const question = this.questions.get(read.id)
-    if (question === undefined) return
+    if (question === undefined) return this.settledLate(read)
     this.questions.delete(read.id)
     if (read._tag === "ready") this.ready.push({ index: read.index, reads: question.reads })
     else this.waiting = [...question.reads, ...this.waiting]
   }
 
+  /** On a long path every answer may arrive after its request was repeated, so a late answer has to count. */
+  private settledLate(read: Read): void {
+    if (read._tag !== "ready" || read.id >= this.nextId) return
+    const isConfirmed = ({ firstId = Infinity }: Waiting): boolean => firstId <= read.id
+    const reads = [...this.asked(), ...this.waiting].filter(isConfirmed)
+    if (reads.length === 0) return
+    this.ready.push({ index: read.index, reads })
+    this.waiting = this.waiting.filter((one) => !isConfirmed(one))
+    for (const [id, question] of this.questions) {
+      this.questions.set(id, { ...question, reads: question.reads.filter((one) => !isConfirmed(one)) })
+    }
+  }
+
   /** Call when the requests in flight may never be answered. */
   askAgain(): void {
-    const asked = [...this.questions.values()].flatMap(({ reads }) => reads)
+    this.waiting = [...this.asked(), ...this.waiting]
     this.questions.clear()
-    this.waiting = [...asked, ...this.waiting]
+  }
+
+  private asked(): ReadonlyArray<Waiting> {
+    return [...this.questions.values()].flatMap(({ reads }) => reads)
   }
 
   /** Performs the reads that were waiting for entries up to `applied`. */

@@ -428,6 +428,26 @@ const findings: ReadonlyArray<Finding> = [
     quorum: false,
     election: "raft",
     internet: true
+  },
+  {
+    what: "a host of two members went on without the log of the other, after a third had left",
+    seed: 67035n,
+    seconds: 60,
+    knew: [...later],
+    mode: "liveness",
+    quorum: false,
+    election: "raft",
+    internet: true
+  },
+  {
+    what: "a leader's reads were always confirmed too late",
+    seed: 62042n,
+    seconds: 60,
+    knew: [...later],
+    mode: "liveness",
+    quorum: false,
+    election: "raft",
+    internet: true
   }
 ]
 

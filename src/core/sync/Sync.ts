@@ -246,16 +246,19 @@ const counts = ({ forgetful, mute, quorum }: State, peer: PeerId): boolean =>
   quorum === null ? !mute.has(peer) : quorum.members.includes(peer) || quorum.members.every((id) => forgetful.has(id))
 
 /**
- * With a quorum, whether enough members, including this node, have reported their heads to intersect every majority
- * that may have held an event. Members that lost their logs do not count, unless all members have answered and there is
- * nobody left to ask. Always true without a quorum.
+ * With a quorum, whether a majority of the members, including this node, has reported its heads. Members that lost
+ * their logs do not count, unless all members have answered and there is nobody left to ask. Always true without a
+ * quorum.
+ *
+ * Half of the members would intersect every majority of this reign, but not of the previous one, which may have had one
+ * member more or less. If A and B held an event of A, B and C, and A has since left, C must still hear from B.
  */
 const heardEnough = ({ answers, forgetful, quorum }: State): boolean => {
   if (quorum === null) return true
   const { members, self } = quorum
   const heard = members.filter((id) => id === self || answers.has(id))
   const remembering = heard.filter((id) => !forgetful.has(id))
-  return heard.length === members.length || remembering.length > members.length - majority(members.length)
+  return heard.length === members.length || remembering.length >= majority(members.length)
 }
 
 /** A sync that has a majority, but too few intact logs to rule out that a missing member holds a later event. */

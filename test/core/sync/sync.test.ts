@@ -240,6 +240,20 @@ describe("with a quorum, the sync completes", () => {
     assert.deepStrictEqual(host.answered(c, []), begin)
   })
 
+  it("not with exactly half of the members, since the previous reign may have had other members", () => {
+    for (const members of [[a, b], [a, b, c, d]]) {
+      const others = members.slice(1)
+      const host = new Host(others, [head(6, 1)], { members })
+      host.accepted()
+      const [answering, [holder, ...silent]] = [others.slice(0, others.length >> 1), others.slice(others.length >> 1)]
+      for (const peer of answering) host.answered(peer, [head(6, 1)])
+      for (const peer of [holder!, ...silent]) assert.deepStrictEqual(host.gone(peer, "down"), nothing)
+      assert.notStrictEqual(host.state.stage, "over")
+      host.answered(holder!, [head(6, 1)])
+      assert.strictEqual(host.state.stage, "over")
+    }
+  })
+
   it("without counting peers that lost their logs", () => {
     const host = new Host([b, c, d, e], [], { members })
     host.accepted()

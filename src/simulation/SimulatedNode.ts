@@ -143,11 +143,14 @@ export class SimulatedNode extends SimulatedProcess {
     return true
   }
 
-  /** In a committed room, every committed state is shown. */
+  /**
+   * In a committed room, every committed state is shown. A restarted node replays its log at once, so the states are
+   * followed only after the notices have a subscriber too.
+   */
   private follow({ follow, now }: Replica["Type"]) {
     let newest: RoomState | null = null
     this.room = { state: () => now(mainRoom), shown: () => newest }
-    return follow(mainRoom, ({ state }) => newest = state)
+    return Effect.forkScoped(Effect.delay(follow(mainRoom, ({ state }) => newest = state), 1))
   }
 
   private life() {

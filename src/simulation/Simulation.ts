@@ -188,7 +188,7 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
     const names = new Map<string, string>()
     const named = (id: string): string => names.get(id) ?? id
     const note = (who: string | null, words: string): void => trace.note(time.elapsedMs, who, words)
-    const world = { disturbances, fail, quorum, nowMs: () => time.elapsedMs }
+    const world = { cables: () => cables!, disturbances, fail, quorum, nowMs: () => time.elapsedMs }
     const { observer, undone } = observerOf(settings, world, oracles, {
       names,
       note,
@@ -260,7 +260,7 @@ interface Run {
 /** Passes what the processes do on to the oracles and the trace. */
 const observerOf = (
   settings: Settings,
-  world: Pick<World, "disturbances" | "fail" | "nowMs" | "quorum">,
+  world: Pick<World, "cables" | "disturbances" | "fail" | "nowMs" | "quorum">,
   oracles: Oracles,
   { injector, names, note, twins, verbose }: Run
 ) => {

@@ -33,7 +33,10 @@ export class ExactnessOracle {
   private readonly newest = new WeakMap<SimulatedPlayer, ShownView>()
   private readonly codec: ReturnType<typeof viewCodec>
 
-  constructor(private readonly game: AnyGame, private readonly world: Pick<World, "disturbances" | "fail" | "nowMs">) {
+  constructor(
+    private readonly game: AnyGame,
+    private readonly world: Pick<World, "cables" | "disturbances" | "fail" | "nowMs">
+  ) {
     this.codec = viewCodec(game)
   }
 
@@ -77,7 +80,8 @@ export class ExactnessOracle {
     const before = this.newest.get(player)
     if (before?.epoch !== epoch) return
     const ticks = view.clock - before.view.clock
-    if (ticks <= heartbeatMs * this.game.tickRate / 1_000 + conflatedTicks) return
+    const { lateMs } = this.world.cables()
+    if (ticks <= (heartbeatMs + lateMs) * this.game.tickRate / 1_000 + conflatedTicks) return
     if (Math.min(nowMs(), disturbances.calmMs(() => true)) > calmMs) {
       fail("exact", `${player.name} received no view for ${ticks} ticks, although there was no fault`)
     }

@@ -4,6 +4,7 @@
  */
 import type { Paths } from "../../../src/simulation/Paths.ts"
 import type { Mutant } from "../../mutation/Mutant.ts"
+import { clients } from "./clients.ts"
 import { elections } from "./elections.ts"
 import { network } from "./network.ts"
 import { replication } from "./replication.ts"
@@ -16,7 +17,9 @@ const lossy: Paths = { upMs: [17, 17, 17], jitterMs: 6, loss: 0.02 }
 const onPaths = (scenario: Scenario): Scenario => ({ paths: lossy, startsMs: [20, 20, 0], ...scenario })
 
 const again = (lacks: string, scenario: Scenario): Mutant<Scenario> => {
-  const { caughtBy, edits } = [...elections, ...network, ...replication].find((mutant) => mutant.lacks === lacks)!
+  const { caughtBy, edits } = [...clients, ...elections, ...network, ...replication].find((mutant) =>
+    mutant.lacks === lacks
+  )!
   return { lacks: `${lacks}, on long paths`, edits, caughtBy, scenario: onPaths(scenario) }
 }
 
@@ -39,6 +42,14 @@ export const paths: ReadonlyArray<Mutant<Scenario>> = [
   again("relaying links through other nodes", {
     durationMs: 8_000,
     faults: [at(1_500, { kind: "sparse", pairs: [[A, B], [B, C]], forMs: forever })]
+  }),
+  again("heartbeat views for clients that extrapolate", {
+    nodes: 1,
+    startsMs: [0],
+    players: 2,
+    transport: "udp",
+    durationMs: 15_000,
+    faults: []
   }),
   again("ending a room whose rules throw", {
     nodes: 2,

@@ -347,6 +347,17 @@ it("a host announces itself to every peer until that peer follows it", () => {
   same(node.beats(2, refOf(1, 1)), ["2: coordinator 1.3 (start)"])
 })
 
+it("a host announces itself to a restarted peer that connected while it was verifying its reign", () => {
+  for (const isAnswered of [true, false]) {
+    const node = hostOf(3, [1])
+    node.stalled()
+    same(node.up(2), [])
+    node.beats(2, refOf(1, 3))
+    const answer = { _tag: "reign-answer", nonce: node.state.nonce, reign: node.state.accepted } as const
+    same(isAnswered ? node.hears(1, answer) : node.timeout(), ["2: coordinator 1.3 (start)"])
+  }
+})
+
 it("a host retries a peer that refused it after a second, plus one round trip on a long path", () => {
   for (const allowanceMs of [0, 600]) {
     const node = hostOf(3, [1])

@@ -334,3 +334,11 @@ describe("a guest that loses its host before the match has arrived", () => {
     }
   }
 })
+
+it("a restarted guest returns to its host even if that host never announces itself", () => {
+  const node = new Script(3, { guest: true, acceptedBefore: reignOf(1, 2) })
+  same(node.timeout(), [])
+  node.up(2)
+  node.beats(2, refOf(1, 2))
+  same(node.timeout(), ["accepts 1.2", "2: accepted 1.2"])
+})

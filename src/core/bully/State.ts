@@ -100,6 +100,8 @@ export type Phase =
     readonly nonce: number
     readonly missing: ReadonlySet<PeerId>
     readonly offered: boolean
+    /** Peers that have connected or recovered meanwhile. They are told of the reign if it resumes. */
+    readonly returned?: ReadonlySet<PeerId>
   }
   /** A host that yielded to a heavier reign waits for the winner's claim. */
   | { readonly _tag: "yielding"; readonly to: ReignRef }

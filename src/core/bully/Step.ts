@@ -107,6 +107,8 @@ const onReturn = (draft: Draft, id: PeerId): void => {
       return draft.armPreemption()
     case "claiming":
       return draft.sendClaim(id)
+    case "verifying":
+      return draft.set({ phase: { ...phase, returned: new Set(phase.returned).add(id) } })
     case "electing":
     case "awaiting":
     case "waiting":
@@ -189,7 +191,8 @@ const onPhaseTimeout = (draft: Draft): void => {
     case "waiting":
       return draft.rejoin() ? undefined : draft.elect()
     case "listening":
-      return draft.elect()
+      // A guest without a match sends no ELECTION, to which its host would answer.
+      return draft.awaitsMatch && draft.rejoin() ? undefined : draft.elect()
     case "electing":
       return draft.claim(draft.state.lossCause)
     case "claiming":

@@ -39,4 +39,11 @@ export const verified = (draft: Draft, id: PeerId): void => {
 }
 
 /** No peer knows a newer reign. A reign that was offered to another node continues only under a new epoch. */
-export const settleVerification = (draft: Draft, offered: boolean): void => offered ? draft.takeBack() : draft.resume()
+export const settleVerification = (draft: Draft, offered: boolean): void => {
+  if (offered) return draft.takeBack()
+  const { phase } = draft.state
+  draft.resume()
+  // A restarted peer's heartbeats report this reign although it does not follow yet, so it would never be told.
+  const returned = phase._tag === "verifying" ? phase.returned : undefined
+  for (const id of livePeers(draft.state)) if (returned?.has(id) === true) draft.tell(id)
+}

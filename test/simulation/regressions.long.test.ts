@@ -448,6 +448,15 @@ const findings: ReadonlyArray<Finding> = [
     quorum: false,
     election: "raft",
     internet: true
+  },
+  {
+    what: "the oracle expected a node that had missed two ends and an epoch to know that its room had ended",
+    seed: 80305n,
+    seconds: 60,
+    knew: [...later],
+    mode: "liveness",
+    quorum: true,
+    internet: true
   }
 ]
 

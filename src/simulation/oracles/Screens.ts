@@ -2,7 +2,7 @@
 import { majority } from "../../core/raft/Quorum.ts"
 import * as Room from "../../core/Room.ts"
 import { equals, type ReignRef } from "../../protocol/Reign.ts"
-import type { Known } from "./Known.ts"
+import { type Known, stateOf } from "./Known.ts"
 import { headOf } from "./Logs.ts"
 import { Setbacks } from "./Setbacks.ts"
 import { isLossless, type World } from "./World.ts"
@@ -57,8 +57,21 @@ export class ScreenOracle {
     if (shown === null || !isLossless(this.world, known)) return
     // When two groups with committed logs merge, the other group may not know the room at all.
     if (!this.world.isCommitted && this.world.endedRooms.has(shown.seed)) {
-      this.world.fail("2", `${node.name} reported a loss although its room had ended`)
+      if (!this.hasMissedRooms(known, shown)) {
+        this.world.fail("2", `${node.name} reported a loss although its room had ended`)
+      }
     } else this.lose(known, null)
+  }
+
+  /**
+   * A room names only its predecessor, so a node that has missed a whole room and a new epoch cannot know that its own
+   * room ended.
+   */
+  private hasMissedRooms({ node }: Known, shown: Room.RoomState): boolean {
+    const state = stateOf(node)
+    const missed = state?.predecessor?.seed
+    return missed !== undefined && missed !== shown.seed && this.world.endedRooms.has(missed)
+      && !equals(state!.lineage[0]!.reign, shown.reign)
   }
 
   private lose(known: Known, saw: string | null): void {

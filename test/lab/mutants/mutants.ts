@@ -34,7 +34,7 @@ export const mutants: ReadonlyArray<Mutant<Probe>> = [
   probe(4, "adopting the newest log"),
   probe(5, "fencing", /older (epoch|reign)/),
   probe(6, "input deduplication", /exactly once/),
-  probe(7, "majorities", /The minority plays/, anyMajority),
+  probe(7, "majorities", /input \d+ of [DE].* was acknowledged but is not in/, anyMajority),
   probe(8, "majorities", /^probe:/, anyMajority),
   probe(8, "one vote per term", /voted twice/, [
     edit("core/raft/Election.ts", "core.vote === null || core.vote === from", "core.term > 0")

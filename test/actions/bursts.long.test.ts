@@ -1,3 +1,4 @@
+// @duration 25 s
 import { assert, it } from "vitest"
 import { play } from "./bursts.ts"
 

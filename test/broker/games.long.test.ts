@@ -1,3 +1,4 @@
+// @duration 95 s
 /** The combinations of game and broker that `games.test.ts` leaves out. */
 import { byRaft, gather, pong, through } from "./gamesPlayed.ts"
 

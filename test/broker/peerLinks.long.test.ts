@@ -1,3 +1,4 @@
+// @duration 45 s
 /** The link tests with hundreds of connections, through real brokers. */
 import { isLarge, links } from "./links.ts"
 

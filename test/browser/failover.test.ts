@@ -1,3 +1,4 @@
+// @longDuration 45 s
 /** Two pages on two real nodes, while the host's process is killed. */
 import type { BrowserContextOptions, Page } from "playwright-core"
 import { assert, describe, it } from "vitest"

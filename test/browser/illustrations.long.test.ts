@@ -1,3 +1,4 @@
+// @duration 70 s
 /** Makes the pictures in the docs. `npm run illustrations` writes them in place, and other runs write to `test-results`. */
 import { writeFileSync } from "node:fs"
 import type { Page } from "playwright-core"

@@ -1,3 +1,4 @@
+// @duration 90 s
 /** The lab in two browsers, offline and at all sizes; and the diagram of real nodes. Pictures are kept in `test-results/lab`. */
 import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"

@@ -1,3 +1,4 @@
+// @duration 10 s
 /** The choice of Pong's lag compensation in the lobby. */
 import { assert, describe, it } from "vitest"
 import { Lan } from "../process/nodes.ts"

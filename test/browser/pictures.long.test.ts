@@ -1,3 +1,4 @@
+// @duration 160 s
 /**
  * `npm run pictures`: screenshots of every page state, on desktops and phones, light and dark, in
  * `test-results/pictures`. It fails on clipped or overlapping text, and on serious accessibility violations.

@@ -1,3 +1,4 @@
+// @duration 100 s
 /** Raftian in the pages of real nodes, with three nodes and with its full number. */
 import { raftianOn } from "./raftianNodes.ts"
 

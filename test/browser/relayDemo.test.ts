@@ -1,3 +1,4 @@
+// @longDuration 20 s
 /** The relay demo in a real browser, with a real relay. */
 import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"

@@ -1,3 +1,4 @@
+// @duration 60 s
 /** The documentation site, built and then read in a browser. Its pictures are kept in `test-results/site`. */
 import { execFile } from "node:child_process"
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"

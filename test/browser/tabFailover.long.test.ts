@@ -1,3 +1,4 @@
+// @duration 240 s
 /** The hosting tab goes away in every way that a tab can. `TAB_TRIALS` sets the trials of each kind. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"

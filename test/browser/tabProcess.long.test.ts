@@ -1,3 +1,4 @@
+// @duration 170 s
 /** Two tabs and a Node process in one game. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"

@@ -1,3 +1,4 @@
+// @duration 200 s
 /** Every template as a user gets it, built into a static site by the installed package and played in three tabs. */
 import { strict as assert } from "node:assert"
 import { symlinkSync } from "node:fs"

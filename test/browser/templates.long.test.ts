@@ -1,3 +1,4 @@
+// @duration 200 s
 /**
  * The templates that bring their own app, as a user gets them: created outside the checkout, installed, built and played
  * in two browsers while nodes are killed. `npm run illustrations` also takes their pictures from here.

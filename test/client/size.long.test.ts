@@ -1,3 +1,4 @@
+// @duration 10 s
 import { fileURLToPath } from "node:url"
 import { gzipSync } from "node:zlib"
 import { build, type Rollup } from "vite"

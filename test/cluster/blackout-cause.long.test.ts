@@ -1,3 +1,4 @@
+// @duration 5 s
 /** What a replay says about the change of host after a restart. */
 import { Context, Effect, Logger, LogLevel } from "effect"
 import { assert, describe, it } from "vitest"

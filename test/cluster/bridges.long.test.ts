@@ -1,3 +1,4 @@
+// @duration 70 s
 /** Networks where some nodes reach others only through a relay. Everyone can play, whatever the order of the ids. */
 import { describe } from "vitest"
 import { sliceOf } from "../setup/slice.ts"

@@ -1,3 +1,4 @@
+// @duration 5 s
 /** By default, timers on Windows fire only at multiples of 15.625 ms. */
 import { Context, Effect } from "effect"
 import { assert, describe, it } from "vitest"

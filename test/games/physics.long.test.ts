@@ -1,3 +1,4 @@
+// @duration 8 s
 /** The Rapier recipe of docs/rules.md. */
 import { assert, beforeAll, it } from "vitest"
 import { Balls } from "../../docs/fragments/physics.ts"

@@ -1,3 +1,4 @@
+// @duration 20 s
 /** Whatever a guided step or its answer quotes as code must be on the screen at that step. */
 import { assert, test } from "vitest"
 import { cardsAt } from "../../src/lab/Cards.ts"

@@ -1,3 +1,4 @@
+// @duration 220 s
 /** Five real nodes on a LAN of network namespaces, with repeated host, cable and packet faults. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"

@@ -1,3 +1,4 @@
+// @duration 140 s
 /** What pages and terminals show when players cannot connect. The pictures are kept in `test-results/diagnosis`. */
 import { join } from "node:path"
 import type { Page } from "playwright-core"

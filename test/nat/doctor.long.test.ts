@@ -1,3 +1,4 @@
+// @duration 60 s
 /** `hostless doctor` against real coturn, behind each kind of NAT. */
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"

@@ -1,3 +1,4 @@
+// @duration 1260 s
 /**
  * Five players on long, lossy lines, with the default timeouts. It needs a machine that is not overloaded.
  * `NAT_MINUTES` sets how long they play, `NAT_ROUNDS` how often the host is closed and killed, and `NAT_TABS` how many

@@ -1,3 +1,4 @@
+// @duration 45 s
 /** Players move up and down the ladder of routes while they play. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"

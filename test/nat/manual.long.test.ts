@@ -1,3 +1,4 @@
+// @duration 65 s
 /** Follows docs/internet.md with the page's own configurations and commands, and measures the traffic of a relayed player. */
 import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"

@@ -1,3 +1,4 @@
+// @duration 40 s
 /** A player's network changes during a game. */
 import { describe, test } from "vitest"
 import { checkHistory, hostOf, longestGapMs, playing } from "../browser/ledger.ts"

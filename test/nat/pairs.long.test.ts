@@ -1,3 +1,4 @@
+// @duration 60 s
 /** Two players behind every pair of NATs. Each pair has a game of its own, so no third player can relay for it. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"

@@ -1,3 +1,4 @@
+// @duration 60 s
 /** Private clusters of real processes, on each transport. */
 import { Redacted } from "effect"
 import { readFileSync, writeFileSync } from "node:fs"

@@ -1,3 +1,4 @@
+// @duration 100 s
 /** Actions through real nodes, sockets and SIGKILL. */
 import { Effect } from "effect"
 import { transformSync } from "esbuild"

@@ -1,3 +1,4 @@
+// @duration 15 s
 /** For every kind of disk failure, the node exits with a message and the others keep playing. */
 import { describe, test } from "vitest"
 import { disks, mayMount } from "./broken.ts"

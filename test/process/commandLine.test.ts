@@ -1,3 +1,4 @@
+// @longDuration 60 s
 /** The command line as users see it: its output and exit codes. */
 import { strict as assert } from "node:assert"
 import { spawnSync } from "node:child_process"

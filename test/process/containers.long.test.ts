@@ -1,3 +1,4 @@
+// @duration 80 s
 /** Runs the commands of docs/containers.md verbatim with Podman, on two network namespaces. */
 import { strict as assert } from "node:assert"
 import { spawnSync } from "node:child_process"

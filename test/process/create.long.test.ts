@@ -1,3 +1,4 @@
+// @duration 50 s
 /** `npm create hostless`, from packed packages in an empty directory: each template is installed, tested and played in a browser. */
 import { strict as assert } from "node:assert"
 import { existsSync, readFileSync, writeFileSync } from "node:fs"

@@ -1,3 +1,4 @@
+// @duration 150 s
 /** Runs the output of `npm run package` on a bare Debian, without Node or git, as a non-root user. */
 import { strict as assert } from "node:assert"
 import { chmodSync, copyFileSync, existsSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs"

@@ -1,3 +1,4 @@
+// @longDuration 50 s
 /** The host's process is killed, paused or shut down, and the others keep playing. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"

@@ -1,3 +1,4 @@
+// @duration 90 s
 /** Every way to get hostless without a registry, tried as a new user would: in empty directories, outside the checkout. */
 import { strict as assert } from "node:assert"
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"

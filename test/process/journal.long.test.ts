@@ -1,3 +1,4 @@
+// @duration 40 s
 /** Journals and replays of real processes. */
 import { readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"

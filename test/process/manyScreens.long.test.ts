@@ -1,3 +1,4 @@
+// @duration 30 s
 /** A thousand local clients are unaffected by the quotas for remote addresses. */
 import assert from "node:assert/strict"
 import { onTestFinished, test } from "vitest"

@@ -1,3 +1,4 @@
+// @duration 70 s
 /** The commands that take the user's own game file. */
 import { strict as assert } from "node:assert"
 import { mkdirSync, writeFileSync } from "node:fs"

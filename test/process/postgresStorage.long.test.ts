@@ -1,3 +1,4 @@
+// @duration 60 s
 /** The PostgreSQL storage against real servers: fencing, faults, failover, TLS and PgBouncer. */
 import { Context, Effect, Exit, Layer, Logger, Scope } from "effect"
 import { spawnSync } from "node:child_process"

@@ -1,3 +1,4 @@
+// @duration 20 s
 /** A shortened run of the raft-frames study produces every figure and the chart. */
 import { strict as assert } from "node:assert"
 import { readFileSync } from "node:fs"

@@ -1,3 +1,4 @@
+// @duration 25 s
 /** A room whose name is not ASCII, from the command line to the disk and back. */
 import { strict as assert } from "node:assert"
 import { existsSync } from "node:fs"

@@ -1,3 +1,4 @@
+// @duration 110 s
 /** Runners and gateways as real processes, over their own Raft. */
 import { once } from "node:events"
 import { mkdirSync, symlinkSync } from "node:fs"

@@ -1,3 +1,4 @@
+// @duration 130 s
 /** Runners and gateways on a real PostgreSQL that is paused and restarted. */
 import { NodeContext } from "@effect/platform-node"
 import { Effect } from "effect"

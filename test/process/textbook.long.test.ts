@@ -1,3 +1,4 @@
+// @duration 15 s
 /** `--textbook` on real nodes. */
 import { assert, test } from "vitest"
 import { relaxed } from "./machine.ts"

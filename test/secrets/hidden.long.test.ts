@@ -1,3 +1,4 @@
+// @duration 15 s
 import { it } from "vitest"
 import { compareGames } from "./hidden.ts"
 

@@ -1,3 +1,4 @@
+// @duration 100 s
 /**
  * The settings and seeds with which the simulator found bugs. Each bug also has a test in the layer where it was fixed,
  * because a seed produces a different run as soon as the program changes.

@@ -1,3 +1,4 @@
+// @duration 15 s
 import { assert, it } from "vitest"
 import { play, type Scenario, scenarios } from "./play.ts"
 

@@ -6,6 +6,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs"
 import { dirname, join, posix, resolve } from "node:path"
 import { fileURLToPath } from "node:url"
 import { drawn } from "./draw-architecture.js"
+import { checkPublicNames, isIndex } from "./publicNames.js"
 import { codeFile, filesBelow, importsOf, lineAt, sourceOf } from "./sources.js"
 
 const help = `Usage: node bin/check-house.js [--root DIR]
@@ -24,7 +25,9 @@ Checks the architecture rules that neither the compiler nor the linter enforces:
   names       no directory or file named utils, common, helpers or misc
   length      no file in src or bench has more than 600 lines
   run-main    runMain only in src/programs
-  barrels     "export *" only in src/index.ts and src/*/index.ts
+  barrels     "export * as" only in src/index.ts and src/*/index.ts
+  public      every public name is listed: no wildcard in the exports of package.json, no plain "export *", and a
+              module that is published whole exports only what public-names.txt lists
   organs      src/layers starts fibers only through services/Organs, which supervises them
   sockets     only src/layers/sockets creates Node servers and sockets, because it catches exceptions in listeners
   marks       no TODO, FIXME or XXX in src or bench
@@ -267,7 +270,7 @@ const checkSource = (source) => {
         () => "runMain belongs in src/programs: export an Effect or a Layer from here"
       )
       : []),
-    ...(isCode && !/^src\/(?:[^/]+\/)?index\.ts$/.test(source.path)
+    ...(isCode && !isIndex(source.path)
       ? matches(
         source,
         source.code,
@@ -459,6 +462,7 @@ const check = (root) => {
         () => "a short timeout fails on a busy machine: use the project's (vitest.config.ts) or a longer one"
       ))
     ),
+    ...checkPublicNames(root, sources),
     ...checkDrawn(root),
     ...checkPaths(root),
     ...checkLock(root)

@@ -238,6 +238,36 @@ it("barrel files exist only at entry points", () => {
   ])
 })
 
+it("a name is public only if it is listed", () => {
+  const exports = {
+    "./core": "./dist/core/index.js",
+    "./services/Path": "./dist/services/Path.js",
+    "./services/*": "./dist/services/*.js"
+  }
+  expectTold({
+    "package.json": JSON.stringify({ exports }),
+    "public-names.txt": "# Names\nsrc/core/Whole.ts listed\nsrc/services/Path.ts Listed\nsrc/services/Path.ts gone\n",
+    "src/core/index.ts": [
+      "export * as Whole from \"./Whole.ts\"",
+      "export { named } from \"./Part.ts\"",
+      "export * from \"./Part.ts\"",
+      "export type * from \"./Part.ts\""
+    ].join("\n"),
+    "src/core/Part.ts": "export const named = 1\nexport const internal = 2\n",
+    "src/core/Whole.ts": "export const listed = 1\nexport function* added() {}\n// export const comment = 1\n",
+    "src/services/Path.ts": "export interface Listed {}\nexport {\n  type Listed as Renamed\n}\nexport default 1\n",
+    "src/services/Private.ts": "export const internal = 1\n"
+  }, [
+    "package.json:1 public",
+    "public-names.txt:4 public",
+    "src/core/Whole.ts:2 public",
+    "src/core/index.ts:3 public",
+    "src/core/index.ts:4 public",
+    "src/services/Path.ts:2 public",
+    "src/services/Path.ts:5 public"
+  ])
+})
+
 it("no marks of unfinished work", () => {
   const marks = ["TODO", "FIXME", "XXX"]
   expectTold({

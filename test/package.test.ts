@@ -1,7 +1,10 @@
 /** The packages' manifests. `process/package.long.test.ts` installs the packages. */
-import { readFileSync } from "node:fs"
+import { spawnSync } from "node:child_process"
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
+import { tmpdir } from "node:os"
+import { join } from "node:path"
 import { fileURLToPath } from "node:url"
-import { assert, describe, it } from "vitest"
+import { assert, describe, it, onTestFinished } from "vitest"
 import { version } from "../src/programs/Version.ts"
 
 const read = (path: string): string => readFileSync(fileURLToPath(new URL(`../${path}`, import.meta.url)), "utf8")
@@ -14,6 +17,21 @@ describe("the packages", () => {
     const wanted = layers.map(([, name, path]): [string, unknown] => [`./layers/${name}`, `./dist/layers/${path}.js`])
     const exported = Object.entries(library.exports).filter(([path]) => path.startsWith("./layers/"))
     assert.deepStrictEqual(exported.sort(), wanted.sort())
+  })
+
+  it("do not let a program import a new file of src/services", () => {
+    const project = mkdtempSync(join(tmpdir(), "hostless-exports-"))
+    onTestFinished(() => rmSync(project, { recursive: true }))
+    const installed = join(project, "node_modules", "hostless")
+    mkdirSync(join(installed, "dist", "services"), { recursive: true })
+    writeFileSync(join(installed, "package.json"), read("package.json"))
+    for (const name of ["Election", "Unlisted"]) writeFileSync(join(installed, "dist", "services", `${name}.js`), "")
+    const paths = ["services/Election", "services/Unlisted", "services/Unlisted.js", "dist/services/Unlisted.js"]
+    const program = `for (const path of ${JSON.stringify(paths)})
+      console.log(await import("hostless/" + path).then(() => "imported", (error) => error.code))`
+    const { stdout } = spawnSync(process.execPath, ["--input-type=module", "-e", program], { cwd: project })
+    const refused = "ERR_PACKAGE_PATH_NOT_EXPORTED"
+    assert.deepStrictEqual(String(stdout).trim().split("\n"), ["imported", refused, refused, refused])
   })
 
   it("declare Effect and optional integrations as peer dependencies", () => {

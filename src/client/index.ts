@@ -12,13 +12,27 @@
 export type { Explanation } from "../core/diagnosis/Explain.ts"
 export type { Point, Points } from "../core/smoothing/Smoothing.ts"
 export type { PeerRoute, RoutesStatus } from "../protocol/Routes.ts"
-export * from "./ClientError.ts"
-export * from "./connect.ts"
-export * from "./host.ts"
+export { ClientError, type ClientErrorReason } from "./ClientError.ts"
+export { connect, type ConnectOptions } from "./connect.ts"
+export { host, type HostOptions, type TabRoom } from "./host.ts"
 export type { Motion } from "./Play.ts"
-export type * from "./Room.ts"
+export type {
+  ActionOf,
+  ConnectionState,
+  Frame,
+  HostChange,
+  InputOf,
+  JoinOptions,
+  Match,
+  Player,
+  PrivateViewOf,
+  Room,
+  RoomListing,
+  RoomState,
+  ViewOf
+} from "./Room.ts"
 export type { TabStatus } from "./tab/NodeInTab.ts"
 export type { StorageLike } from "./TabStore.ts"
-export type * from "./Transport.ts"
+export type { Admission, Endpoint, Socket, SocketEvents, Transport } from "./Transport.ts"
 export type { WebSocketClass } from "./WebSocketEndpoint.ts"
 export type { WebOptions } from "./WebTransport.ts"

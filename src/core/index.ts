@@ -29,5 +29,11 @@ export { ReplayCursor } from "./replay/ReplayCursor.ts"
 export { type Flaw, verify as verifyReplay } from "./replay/Verify.ts"
 export * as Course from "./smoothing/Course.ts"
 export type { Sample } from "./smoothing/History.ts"
-export * from "./smoothing/RemoteObject.ts"
+export {
+  foreseenMsMax,
+  type Method,
+  methods,
+  RemoteObject,
+  type RemoteObjectSettings
+} from "./smoothing/RemoteObject.ts"
 export { FadingErrors, type Point, type Points, Smoothing, type SmoothingSettings } from "./smoothing/Smoothing.ts"

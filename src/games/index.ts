@@ -11,7 +11,18 @@
 export * as Maths from "../core/Maths.ts"
 export { reasonOf } from "../core/Rules.ts"
 export * as Wire from "../protocol/Wire.ts"
-export * from "./Game.ts"
+export {
+  type AnyGame,
+  type Bot,
+  define,
+  type Definition,
+  type Game,
+  type Outcome,
+  type Refusal,
+  refuse,
+  type SeatInput,
+  seatsMax
+} from "./Game.ts"
 export { Gather } from "./Gather.ts"
 export { gatherRules } from "./gather/Field.ts"
 export type {

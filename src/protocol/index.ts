@@ -18,7 +18,28 @@ export * as Event from "./Event.ts"
 export * as EventRelay from "./EventRelay.ts"
 export * as Frame from "./Frame.ts"
 export * as Handshake from "./Handshake.ts"
-export * from "./Ids.ts"
+export {
+  Clock,
+  Count,
+  countMax,
+  Epoch,
+  GroupId,
+  InputNumber,
+  mainRoom,
+  Name,
+  nameOf,
+  PeerId,
+  Profile,
+  readable,
+  RoomId,
+  RoomSecret,
+  roomText,
+  SeatId,
+  seatIdMax,
+  SeatToken,
+  Seq,
+  TokenHash
+} from "./Ids.ts"
 export * as Input from "./Input.ts"
 export * as Invitation from "./Invitation.ts"
 export * as KeyValue from "./KeyValue.ts"

@@ -11,4 +11,17 @@
  * }
  * ```
  */
-export * from "./hooks.ts"
+export {
+  type ActionResult,
+  type RoomResult,
+  useAction,
+  useConnection,
+  useFrame,
+  useMatch,
+  usePlayers,
+  usePrivateView,
+  useRoom,
+  useRooms,
+  useSeat,
+  useView
+} from "./hooks.ts"

@@ -10,61 +10,105 @@
  * ```
  */
 export { AddressLimits, type PerAddress } from "./AddressLimits.ts"
-export * from "./Application.ts"
-export * from "./BeatChannel.ts"
-export * from "./Broker.ts"
+export { Application, type ApplicationService } from "./Application.ts"
+export { BeatChannel, BeatError, type Beats, type BeatSeals } from "./BeatChannel.ts"
+export { Broker, BrokerError, type BrokerService, type SubjectTaker } from "./Broker.ts"
 export { Capacity, type NodeCapacity } from "./Capacity.ts"
-export * from "./ClientGateway.ts"
-export * from "./ClientPort.ts"
-export * from "./ClusterConfig.ts"
-export * from "./ClusterMembers.ts"
-export * from "./ClusterStorage.ts"
-export * from "./CurrentGame.ts"
-export * from "./DesyncReports.ts"
-export * from "./Discovery.ts"
-export * from "./Drain.ts"
-export * from "./Election.ts"
-export * from "./EventRelay.ts"
-export * from "./EventRelayClient.ts"
-export * from "./FailureDetector.ts"
-export * from "./GameClient.ts"
-export * from "./GameServer.ts"
-export * from "./Inspector.ts"
-export * from "./Invariants.ts"
-export * from "./JoinCommand.ts"
-export * from "./Journal.ts"
-export * from "./KeyValue.ts"
-export * from "./LayerConfig.ts"
-export * from "./Medium.ts"
-export * from "./Meeting.ts"
-export * from "./MessageQueues.ts"
-export * from "./Moderator.ts"
+export { ClientGateway, ClientGatewayError, type ThinClients } from "./ClientGateway.ts"
+export { ClientPort } from "./ClientPort.ts"
+export { ClusterConfig, type ClusterSettings, type Timeouts } from "./ClusterConfig.ts"
+export {
+  ClusterMembers,
+  MembersError,
+  type MembersService,
+  MembersStore,
+  type MembersStoreService
+} from "./ClusterMembers.ts"
+export { ClusterStorage, ClusterStorageError, type ClusterStorageService } from "./ClusterStorage.ts"
+export { CurrentGame } from "./CurrentGame.ts"
+export { DesyncReports, type DesyncReportsService } from "./DesyncReports.ts"
+export { Discovery, DiscoveryError, type DiscoveryService, type OtherGame, type Place, unbound } from "./Discovery.ts"
+export { Drain, type DrainService } from "./Drain.ts"
+export { type Cut, Election, type ElectionService, type HandOverWish, type Role, type Standing } from "./Election.ts"
+export { EventRelay, EventRelayError, type EventRelayStanding, type Relay } from "./EventRelay.ts"
+export {
+  type ConnectOptions,
+  EventRelayClient,
+  EventRelayConnectError,
+  type EventRelayConnecting,
+  type RelayConnection
+} from "./EventRelayClient.ts"
+export { type Detector, FailureDetector, type HealthChange, type PeerHealth } from "./FailureDetector.ts"
+export {
+  ActionError,
+  type Client,
+  type ClusterView,
+  endOf,
+  GameClient,
+  type HeldSeat,
+  ModerationError,
+  type Notice,
+  type RelayedBatch,
+  SeatError,
+  type ShownView
+} from "./GameClient.ts"
+export { GameServer, refusalsMax, type Server, type ServerCounters } from "./GameServer.ts"
+export { type BullyView, Inspector, type InspectorService } from "./Inspector.ts"
+export { Invariants, type InvariantsService } from "./Invariants.ts"
+export { JoinCommand } from "./JoinCommand.ts"
+export { Journal, JournalError, type JournalService, noJournal } from "./Journal.ts"
+export { KeyValue, KeyValueError, type KeyValueService } from "./KeyValue.ts"
+export { layerConfig, lenientProvider } from "./LayerConfig.ts"
+export { Medium, type MediumService } from "./Medium.ts"
+export { Meeting, type MeetingFrames, type MeetingListener, type MeetingService, type Neighbour } from "./Meeting.ts"
+export { type Envelope, MessageQueues, type Offered, type Outbox, type Queues } from "./MessageQueues.ts"
+export { Moderator } from "./Moderator.ts"
 export { NearbyPages } from "./NearbyPages.ts"
-export * from "./NodeIdentity.ts"
+export { type Identity, IdentityError, NodeIdentity, type PinnedKeys } from "./NodeIdentity.ts"
 export * as NodeLabels from "./NodeLabels.ts"
-export * from "./NodeStatus.ts"
+export { NodeStatus } from "./NodeStatus.ts"
 export { OrganError, Organs, type OrgansService } from "./Organs.ts"
-export * from "./PageServer.ts"
-export * from "./PeerLinks.ts"
-export * from "./ProgramTimes.ts"
-export * from "./RaftGroup.ts"
-export * from "./RaftGroupStorage.ts"
-export * from "./RaftLog.ts"
-export * from "./RaftStorage.ts"
-export * from "./Rejections.ts"
-export * from "./Replays.ts"
-export * from "./Replica.ts"
-export * from "./RoomOrdering.ts"
-export * from "./RoomPlacement.ts"
-export * from "./Screens.ts"
-export * from "./SecureRandom.ts"
-export * from "./ServerList.ts"
-export * from "./SharedPage.ts"
-export * from "./Stalls.ts"
-export * from "./StateMachine.ts"
-export * from "./TabPresence.ts"
-export * from "./Told.ts"
-export * from "./Tracing.ts"
-export * from "./VoterChanges.ts"
-export * from "./Watch.ts"
-export * from "./WebGateway.ts"
+export { GatewayError, type PageHandlers, PageServer, type PageSocket } from "./PageServer.ts"
+export {
+  type Admission,
+  carriersOf,
+  type DownReason,
+  type Gate,
+  type LinkChange,
+  type LinkCounters,
+  LinkError,
+  type Links,
+  type Peer,
+  PeerLinks,
+  type TurnedAway
+} from "./PeerLinks.ts"
+export { ProgramTimes, type Times } from "./ProgramTimes.ts"
+export { type GroupStanding, type Guard, type Note, RaftGroup, type RaftGroupService } from "./RaftGroup.ts"
+export { type KeptGroup, RaftGroupStorage, type RaftGroupStorageService } from "./RaftGroupStorage.ts"
+export { type Committed, type Leadership, type Members, RaftLog, RaftLogError, type RaftLogService } from "./RaftLog.ts"
+export { RaftStorage, RaftStorageError, type RaftStorageService, type StoredWrite } from "./RaftStorage.ts"
+export { Rejections } from "./Rejections.ts"
+export { Replays, type ReplaysService } from "./Replays.ts"
+export {
+  type ReignChange,
+  Replica,
+  type ReplicaCounters,
+  type ReplicaService,
+  type RoomState,
+  type Shown,
+  shownAs
+} from "./Replica.ts"
+export { RoomOrdering, type RoomOrderingService } from "./RoomOrdering.ts"
+export { Placement, PlacementError, RoomPlacement, type RoomPlacementService } from "./RoomPlacement.ts"
+export { type AttachedScreen, type ScreenEnd, Screens, type ScreenSocket, type ScreensService } from "./Screens.ts"
+export { SecureRandom } from "./SecureRandom.ts"
+export { ServerList, ServerListError, type Servers } from "./ServerList.ts"
+export { SharedPage } from "./SharedPage.ts"
+export { Stalls, type StallsService } from "./Stalls.ts"
+export { StateMachine, type StateMachineService } from "./StateMachine.ts"
+export { TabPresence } from "./TabPresence.ts"
+export { Told } from "./Told.ts"
+export { MessageTap, type Tap, Traces, type TracesService } from "./Tracing.ts"
+export { VoterChanges, type VoterChangesService } from "./VoterChanges.ts"
+export type { Watch } from "./Watch.ts"
+export { type Gateway, WebGateway } from "./WebGateway.ts"

@@ -9,7 +9,7 @@
  * brokerSuite("my broker", () => MyBroker.layer, { describe, test })
  * ```
  */
-export * from "./BrokerSuite.ts"
+export { brokerSuite, type Harness } from "./BrokerSuite.ts"
 export { type DiscoveryLayer, discoverySuite } from "./DiscoverySuite.ts"
 export { type Describe } from "./LinkMessages.ts"
 export { type NodeOptions, RawConnection, type Wiring } from "./LinkNodes.ts"

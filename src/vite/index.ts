@@ -8,4 +8,4 @@
  * ```
  */
 export type { DevNode } from "./DevCluster.ts"
-export * from "./plugin.ts"
+export { hostless, type HostlessApi, type HostlessOptions } from "./plugin.ts"

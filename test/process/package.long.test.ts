@@ -371,7 +371,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
     assert.ok(unpackedSize <= 20e6, `${unpackedSize}`)
     const names: ReadonlyArray<string> = files.map((file: { path: string }) => file.path)
     for (const needed of ["package.json", "README.md", "LICENSE"]) expect(names).toContain(needed)
-    for (const path of Object.values<string>(manifest.exports).filter((path) => !path.includes("*"))) {
+    for (const path of Object.values<string>(manifest.exports)) {
       expect(names).toContain(path.slice(2))
       expect(names).toContain(path.slice(2).replace(/\.js$/, ".d.ts"))
     }

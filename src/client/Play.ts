@@ -60,6 +60,8 @@ export class Play {
   private foreseen: ReadonlyArray<SharedView> = []
   private wish: { readonly input: unknown } | null = null
   private pushedAtMs = -Infinity
+  /** Whether the seat has gone away since it was granted. */
+  private hasGoneAway = false
 
   constructor(
     private tickRate: number,
@@ -137,12 +139,22 @@ export class Play {
       this.prediction = null
     }
     if (this.ledger === null && this.shown !== null) this.hear(this.shown, -Infinity)
-    this.resendInput()
+    // The seat may have been away while the client was disconnected. Views lag behind the grant, so they can still show
+    // that absence, although everything sent from now on is applied after it.
+    this.hasGoneAway = false
+    this.pushed = null
   }
 
-  /** Resends the current input. While the player was away, their seat was stopped or controlled by a bot. */
-  private resendInput(): void {
-    if (this.ledger !== null && this.wish !== null) this.ledger = InputLedger.push(this.ledger, this.wish.input)[0]
+  /**
+   * While a player is away, the seat is stopped or controlled by a bot. So when it returns, the held input is due again,
+   * unless it has yet to be applied.
+   */
+  private noteAbsence(wasAway: boolean | undefined, isAway: boolean | undefined): void {
+    if (wasAway === false && isAway === true) this.hasGoneAway = true
+    if (!this.hasGoneAway || isAway !== false || this.ledger === null) return
+    this.hasGoneAway = false
+    if (this.ledger.pending.length === 0) this.pushed = null
+    else this.ledger = InputLedger.sendAgain(this.ledger)
   }
 
   /** Gives up the seat and keeps watching. */
@@ -155,11 +167,13 @@ export class Play {
   viewed(shown: ReceivedView, seat: SeatId | null, nowMs: number): void {
     const { view } = shown
     if (this.shown !== null && view.clock < this.shown.view.clock) this.smoothing.restart()
-    const wasAway = seat !== null && this.shown?.view.seats[seat]?.away === true
+    const before = this.shown?.view
     this.shown = shown
     this.viewedAtMs = nowMs
-    if (seat !== null && seat === this.seat) this.hear(shown, nowMs)
-    if (wasAway && !view.seats[seat]!.away) this.resendInput()
+    if (seat !== null && seat === this.seat) {
+      this.hear(shown, nowMs)
+      this.noteAbsence(before?.seats[seat]?.away, view.seats[seat]?.away)
+    }
     if (this.isRecorded) return this.smoothing.restart()
     this.foreseen = this.codec === null ? [] : foresee(this.codec, view, this.foreseenTicks)
     const track = this.scene?.track

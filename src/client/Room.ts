@@ -142,7 +142,8 @@ export interface Room<G extends AnyGame = AnyGame> extends RoomState<G> {
   onError(listener: (error: ClientError) => void): () => void
 
   /**
-   * Sets the held input, such as a direction. At most about one per tick is sent. Ignored while spectating.
+   * Sets the held input, such as a direction. At most about one per tick is sent. Ignored while spectating. It is
+   * sent again after a reconnect or after the seat was away, so use `send` for anything that must not repeat.
    * @throws ClientError that names the field, if the input does not match the game's `Input`.
    */
   setInput(input: InputOf<G>): void

@@ -29,7 +29,8 @@ export interface Seen {
   readonly repeats: number
   /** How often this player's client has sent its held input again. */
   readonly restated: number
-  readonly loadedAtMs: number
+  /** How often the open page has seen its own seat go away since the previous view. */
+  readonly absences: number
   readonly epoch: number
   readonly hosts: boolean
   readonly seat: number
@@ -95,16 +96,15 @@ export const longestGapMs = ({ seen }: Viewer, sinceMs: number): number =>
   seen.reduce((most, { atMs }, at) => atMs > sinceMs && at > 0 ? Math.max(most, atMs - seen[at - 1]!.atMs) : most, 0)
 
 /**
- * A view acknowledges every input in it, so all views must belong to one history. `outages` counts the times that a
- * player's network has failed.
+ * A view acknowledges every input in it, so all views must belong to one history. A client sends its held input
+ * again only after its seat has gone away while it was playing.
  */
-export const checkHistory = (players: ReadonlyArray<Viewer>, outages = 0): void => {
+export const checkHistory = (players: ReadonlyArray<Viewer>): void => {
   const hashes = new Map<number, number>()
   for (const { seen, tab } of players) {
     assert.deepEqual(tab?.errors ?? [], [])
-    // Each page load or outage may end with the seat marked away.
-    const returns = outages + new Set(seen.map(({ loadedAtMs }) => loadedAtMs)).size
-    assert.ok((seen.at(-1)?.restated ?? 0) <= returns, "a held input was applied more often than its player returned")
+    const absences = seen.reduce((sum, one) => sum + one.absences, 0)
+    assert.ok((seen.at(-1)?.restated ?? 0) <= absences, "a held input was applied again although its seat was not away")
     for (const [at, { count, hash, repeats, seat, tick }] of seen.entries()) {
       const before = seen[at - 1] ?? seen[0]!
       assert.ok(tick >= before.tick, `the clock went back from ${before.tick} to ${tick}`)

@@ -25,7 +25,6 @@ describe.skipIf(missing !== null)(`a changed network (needs ${missing ?? "nothin
     const players = [await resident(), await resident(), await resident()]
     await gather(site, players)
 
-    let outages = 0
     for (const [change, apply] of Object.entries(changes)) {
       for (const role of ["follower", "host"]) {
         for (const player of players) await untilRoutes(player, "direct direct")
@@ -38,7 +37,7 @@ describe.skipIf(missing !== null)(`a changed network (needs ${missing ?? "nothin
         await playing(players)
         figure(`pause of a ${role} that ${change} (${kind}, ${name})`, longestGapMs(mover, sinceMs))
         watch.within("the pause", longestGapMs(mover, sinceMs), 5_000)
-        checkHistory(players, ++outages)
+        checkHistory(players)
       }
     }
   })

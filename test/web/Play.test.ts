@@ -166,6 +166,55 @@ describe("Play", () => {
     assert.isAbove(table.place[0], before + 30)
   })
 
+  it("does not repeat an input that was set while the seat was away", () => {
+    const table = new Table()
+    table.game.quit(table.room, table.seat, "away")
+    table.forwards = false
+    table.run(5)
+    table.want(1)
+    table.run(2)
+    table.game.seat(table.room, "me", table.seat.profile)
+    table.tick()
+    table.forwards = true
+    table.tick()
+    assert.strictEqual(table.seat.lastInput, 1)
+    table.run(30)
+    assert.strictEqual(table.seat.lastInput, 1)
+  })
+
+  it("does not repeat the first input of a page whose first view still shows its seat as away", () => {
+    const table = new Table()
+    table.game.quit(table.room, table.seat, "away")
+    table.play.enter()
+    table.view()
+    table.game.seat(table.room, "me", table.seat.profile)
+    table.play.seated(table.seat.seat)
+    table.want(1)
+    table.run(30)
+    assert.strictEqual(table.seat.lastInput, 1)
+  })
+
+  it("does not repeat an input that was set before the seat was granted", () => {
+    const table = new Table()
+    table.play.unseat()
+    table.want(1)
+    table.play.seated(table.seat.seat)
+    table.run(30)
+    assert.strictEqual(table.seat.lastInput, 1)
+  })
+
+  it("restores the held input once after a reconnect, although both the grant and a view report the return", () => {
+    const table = new Table()
+    table.want(1)
+    table.run(10)
+    table.game.quit(table.room, table.seat, "away")
+    table.run(5)
+    table.game.seat(table.room, "me", table.seat.profile)
+    table.play.seated(table.seat.seat)
+    table.run(30)
+    assert.strictEqual(table.seat.lastInput, 2)
+  })
+
   it("sends at most one input per tick", () => {
     const table = new Table()
     table.run(10)

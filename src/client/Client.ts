@@ -10,6 +10,7 @@ import * as Session from "../core/screen/State.ts"
 import { step } from "../core/screen/Step.ts"
 import { confirm, renewing, type TokenStore } from "../core/screen/TokenChain.ts"
 import { protocolVersion } from "../protocol/Discovery.ts"
+import { decodeBody, encodeBody } from "../protocol/Frame.ts"
 import type { RoomId } from "../protocol/Ids.ts"
 import { schemaProblem } from "../protocol/SchemaProblem.ts"
 import type { Cluster, Ping } from "../protocol/Session.ts"
@@ -33,6 +34,15 @@ const isView = guard(RoomView)
 export interface Schemas {
   readonly Input?: Schema.Schema.AnyNoContext | undefined
   readonly Action?: Schema.Schema.AnyNoContext | undefined
+}
+
+/** A copy of the input as the node will decode it. Unlike `structuredClone`, this accepts the proxies of Vue and Svelte. */
+const copyOf = (input: unknown): unknown => {
+  try {
+    return decodeBody(encodeBody(input, "msgpack"))
+  } catch (error) {
+    throw new ClientError("invalid", `The input is not plain data: ${(error as Error).message}`)
+  }
 }
 
 export interface ClientEvents extends Pick<ConnectionEvents, "link" | "seek"> {
@@ -125,7 +135,7 @@ export class Client {
     const problem = this.schemas.Input && schemaProblem(this.schemas.Input, input, true)
     if (problem) throw new ClientError("invalid", `The input does not match the game's Input schema: ${problem}`)
     // The input is kept until it is acknowledged, and the caller may reuse its object.
-    this.play.want(structuredClone(input), performance.now())
+    this.play.want(copyOf(input), performance.now())
   }
 
   /** Resolves once the action has been applied. */

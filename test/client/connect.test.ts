@@ -99,7 +99,8 @@ describe("a connected room", () => {
     await expect(settled(room.send({ note: 7 }))).rejects.toMatchObject({ reason: "refused", message: "7 is unlucky." })
     await expect(settled(room.send({ note: 0.5 }))).rejects.toMatchObject({ reason: "invalid" })
     assert.throws(() => room.setInput({ note: 0.5 }), /note: Expected/)
-    room.setInput({ note: 5 })
+    // Vue and Svelte wrap their state in proxies.
+    room.setInput(new Proxy({ note: 5 }, {}))
     await until(() => room.view["inputs"]?.[0] === 5)
     room.close()
     await expect(room.send({ note: 1 })).rejects.toMatchObject({ reason: "cancelled" })

@@ -7,11 +7,11 @@ const choose = ({ handSizes, suspect, top }, hand, random) => {
   if (suspect !== null && random() < doubt) return { _tag: "call" }
 
   const held = (suit) => hand.filter((card) => suitOf(card) === suit).length
-  const best = hand.toSorted((a, b) => held(suitOf(b)) - held(suitOf(a)))
+  const best = [...hand].sort((a, b) => held(suitOf(b)) - held(suitOf(a)))
   const card = best.find((one) => follows(one, top))
   if (card !== undefined) return { _tag: "play", card }
 
-  const [suit] = suits.toSorted((a, b) => held(b) - held(a))
+  const [suit] = [...suits].sort((a, b) => held(b) - held(a))
   const eight = hand.find(isEight)
   if (eight !== undefined) return { _tag: "claim", card: eight, suit }
   return hand.length > 1 && random() < 0.3 ? { _tag: "claim", card: best.at(-1), suit } : { _tag: "draw" }

@@ -126,7 +126,7 @@ const moves = {
 
 const outcome = (state) => {
   const standings = seatsOf(state).map((seat) => ({ seat, score: state.players[seat].points, gamesWon: 0 }))
-  const [best] = standings.toSorted((a, b) => b.score - a.score)
+  const [best] = [...standings].sort((a, b) => b.score - a.score)
   const over = standings.length < 2 || best.score >= state.pointsToWin
   return { standings, over, winner: over ? best?.seat ?? null : null }
 }

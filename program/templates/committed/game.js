@@ -27,7 +27,7 @@ const turnOf = ({ last, scores }) => {
 const move = (state, { input: { column }, seat }) => {
   if (state.over) return { ...state, ...empty }
   if (seat !== turnOf(state) || state.columns[column].length === rules.rows) return state
-  const columns = state.columns.with(column, [...state.columns[column], seat])
+  const columns = state.columns.map((discs, at) => at === column ? [...discs, seat] : discs)
   return wins(state.columns, seat, column)
     ? { columns, last: seat, over: true, winner: seat, scores: { ...state.scores, [seat]: state.scores[seat] + 1 } }
     : { ...state, columns, last: seat, over: columns.every(({ length }) => length === rules.rows) }

@@ -46,7 +46,7 @@ const moved = (player, everybody) => {
 
 const outcome = ({ players }) => {
   const standings = Object.entries(players).map(([seat, { score }]) => ({ seat: Number(seat), score, gamesWon: 0 }))
-  const [first, second] = standings.toSorted((a, b) => b.score - a.score)
+  const [first, second] = [...standings].sort((a, b) => b.score - a.score)
   const over = second === undefined || (first.score >= rules.pointsToWin && first.score > second.score)
   return { standings, over, winner: over ? first?.seat ?? null : null }
 }

@@ -62,7 +62,7 @@ export const list = Effect.fnUntraced(function*(
   const aside = join(directory, "aside")
   const names = (yield* namesIn(aside)).filter((name) => ownName.test(name))
   const logs = yield* Effect.allSuccesses(names.map((name) => inspect(aside, name)))
-  return logs.toSorted((a, b) => a.asideAtMs - b.asideAtMs)
+  return [...logs].sort((a, b) => a.asideAtMs - b.asideAtMs)
 })
 
 const expire = Effect.fnUntraced(function*(directory: string, keep: Keep) {

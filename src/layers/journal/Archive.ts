@@ -36,7 +36,7 @@ export const make = (
 ) => {
   /** Ordered by time of last write, oldest first. */
   const files = new Map<string, FileInfo>(
-    found.toSorted((a, b) => a.atMs - b.atMs).map((file) => [file.name, file])
+    [...found].sort((a, b) => a.atMs - b.atMs).map((file) => [file.name, file])
   )
   const open = new Map<string, OpenFile>()
 

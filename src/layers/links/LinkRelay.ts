@@ -78,7 +78,7 @@ export class LinkRelay {
     if (allowed && this.owner.sendDirectly(way[at + 1]!, this.witnessed(through, message))) return
     if (message._tag === "closed") return
     const detail = allowed ? "no route from the relay" : "relay rate limit exceeded"
-    const back = { way: way.toReversed(), dialled: !dialled, channel }
+    const back = { way: [...way].reverse(), dialled: !dialled, channel }
     this.owner.sendDirectly(through, { _tag: "closed", ...back, detail })
   }
 
@@ -110,7 +110,7 @@ export class LinkRelay {
 
   private deliver(message: RelayMessage): void {
     const { channel, dialled } = message
-    const way = message.way.toReversed()
+    const way = [...message.way].reverse()
     const known = this.connections.get(keyOf(way, !dialled, channel))
     if (known !== undefined && known.way[1] !== way[1]) return
     if (message._tag === "closed") {

@@ -1,12 +1,12 @@
 #!/usr/bin/env node
 /**
- * Builds the files that `hostless build` adds to a site: the shell, and the node's Worker. An installed package has no
- * bundler, so the Worker for users' games shares its chunks with the libraries that their rules may import.
+ * Builds the files that `hostless build` adds to a site: the shell, the node's Worker, and the libraries that a game's
+ * rules may import, since an installed package has no bundler. They share their chunks, so a player downloads Effect once.
  */
-import { build } from "esbuild"
-import { readFileSync, writeFileSync } from "node:fs"
-import { basename, join, resolve } from "node:path"
-import { directImports, licencesOf, packagesIn } from "./bundling.js"
+import { copyFileSync, writeFileSync } from "node:fs"
+import { join, resolve } from "node:path"
+import { build } from "rolldown"
+import { licencesOf, packagesOf } from "./bundling.js"
 
 const root = resolve(import.meta.dirname, "..")
 const [given, ...more] = process.argv.slice(2)
@@ -16,28 +16,28 @@ if (given?.startsWith("-") || more.length > 0) {
 }
 const outdir = given === undefined ? join(root, "dist/tab") : resolve(given)
 
-/** @param {string} folder @param {Record<string, string>} entryPoints */
-const bundle = async (folder, entryPoints) =>
-  (await build({
-    absWorkingDir: root,
-    entryPoints,
-    outdir: join(outdir, folder),
-    chunkNames: `${folder}-[hash]`,
-    format: "esm",
-    target: ["chrome108", "firefox115", "safari15.5"],
-    bundle: true,
-    splitting: true,
-    minify: true,
-    legalComments: "none",
-    logLevel: "error",
-    plugins: [directImports],
-    metafile: true
-  })).metafile
+/** @param {string} folder @param {Record<string, string>} input */
+const bundle = async (folder, input) => {
+  const { output } = await build({
+    cwd: root,
+    input: { shell: "src/web/shell/main.ts", ...input },
+    platform: "browser",
+    tsconfig: false,
+    transform: { target: ["chrome108", "firefox115", "safari15.5"] },
+    checks: { ineffectiveDynamicImport: false, pluginTimings: false },
+    output: {
+      dir: join(outdir, folder),
+      cleanDir: true,
+      chunkFileNames: ({ isDynamicEntry }) => `${isDynamicEntry ? "shell" : "shared"}-[hash].js`,
+      minify: true,
+      comments: false
+    }
+  })
+  return output.filter((file) => file.type === "chunk")
+}
 
-const metafiles = await Promise.all([
-  bundle("shell", { shell: "src/web/shell/main.ts" }),
-  bundle("built-in-tick", { "run-node": "src/worker/builtInTick.ts" }),
-  bundle("built-in-committed", { "run-node": "src/worker/builtInCommitted.ts" }),
+const [builtIn, own] = await Promise.all([
+  bundle("built-in", { "run-tick": "src/worker/builtInTick.ts", "run-committed": "src/worker/builtInCommitted.ts" }),
   bundle("own", {
     "run-node": "src/worker/index.ts",
     "rules-effect": "src/web/app/rules/effect.ts",
@@ -45,14 +45,14 @@ const metafiles = await Promise.all([
     "rules-games": "src/games/index.ts"
   })
 ])
-writeFileSync(join(outdir, "shell/shell.css"), readFileSync(join(root, "src/web/shell/shell.css")))
+copyFileSync(join(root, "src/web/shell/shell.css"), join(outdir, "shell.css"))
 writeFileSync(
-  join(outdir, "shell/licences.md"),
-  licencesOf(root, "Third-party licences in this folder", metafiles.flatMap(packagesIn))
+  join(outdir, "licences.md"),
+  licencesOf(root, "Third-party licences in this folder", packagesOf(root, [...builtIn, ...own]))
 )
 // `hostless build` checks the imports of a game's rules against these.
-const exported = Object.entries(metafiles[3].outputs).filter(([path]) => basename(path).startsWith("rules-"))
+const libraries = own.filter(({ fileName }) => fileName.startsWith("rules-"))
 writeFileSync(
   join(outdir, "exports.json"),
-  JSON.stringify(Object.fromEntries(exported.map(([path, { exports }]) => [basename(path), exports])))
+  JSON.stringify(Object.fromEntries(libraries.map(({ exports, fileName }) => [fileName, exports])))
 )

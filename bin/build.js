@@ -1,7 +1,6 @@
 #!/usr/bin/env node
 /**
- * Builds dist: the library with tsc, the programs and the browser client with Vite, the lab with build-lab.js, and
- * the node's Worker with build-tab.js.
+ * Builds dist: the browser client with Vite, and the other parts with the `build-*.js` scripts next to this one.
  *
  * Everything is written to a directory next to dist, which replaces dist at the end. A failed build therefore leaves
  * the old dist intact, outputs without a source disappear, and concurrent builds do not mix.
@@ -14,7 +13,7 @@ import { fileURLToPath } from "node:url"
 
 const help = `Usage: node bin/build.js [--if-needed] [--to-play | --studies]
 
-Builds dist/ from src/: the library with tsc, the programs and the browser client (dist/web/) with vite, and the lab.
+Builds dist/ from src/: the library, the program, the browser client, the Worker for tabs and the lab.
 
   --if-needed  skip the build if no source has changed since the last one
   --to-play    build only what the built-in games need: not the library or the program for your own games
@@ -39,13 +38,12 @@ const page = join(root, "src", "web", "app", "index.html")
 
 /** @param {string} next */
 const toPlay = (next) => [
-  bundle("program", "vite.program.config.ts", join(next, "program")),
-  bundle("play command", "vite.program.config.ts", join(next, "program"), "--mode", "play"),
+  script("program", "build-program.js", join(next, "program"), "program"),
   ...(existsSync(page)
     ? [
       bundle("browser client", "vite.config.ts", join(next, "web"), "--emptyOutDir", "false"),
-      step("lab", join(root, "bin", "build-lab.js"), [join(next, "lab")]),
-      step("Worker", join(root, "bin", "build-tab.js"), [join(next, "tab")])
+      script("lab", "build-lab.js", join(next, "lab")),
+      script("Worker", "build-tab.js", join(next, "tab"))
     ]
     : [])
 ]
@@ -63,12 +61,13 @@ const dist = {
     "tsconfig.json",
     "tsconfig.build.json",
     "vite.config.ts",
-    "vite.program.config.ts"
+    "bin"
   ],
   steps: async (next) => {
     await together([
-      step("library", scriptOf("typescript", "tsc"), ["-p", "tsconfig.build.json", "--outDir", next]),
-      bundle("program for own games", "vite.program.config.ts", join(next, "program"), "--mode", "own"),
+      script("declarations", "build-declarations.js", next),
+      script("library", "build-library.js", next),
+      script("program for own games", "build-program.js", join(next, "program"), "own"),
       ...toPlay(next)
     ])
   }
@@ -87,8 +86,8 @@ const studies = {
   what: "the studies",
   directory: join(root, ".cache", "bench"),
   stamp: stamps.all,
-  inputs: ["src", "bench", "package.json", "vite.program.config.ts"],
-  steps: (next) => bundle("studies", "bench/vite.config.ts", next)
+  inputs: ["src", "bench", "package.json", "bin"],
+  steps: (next) => script("studies", "build-program.js", next, "studies")
 }
 
 /**
@@ -176,6 +175,9 @@ const together = async (steps) => {
 const bundle = (what, config, outDir, ...more) =>
   step(what, scriptOf("vite", "vite"), ["build", "--config", config, "--outDir", outDir, "--logLevel", "warn", ...more])
 
+/** Runs a build script in this directory. @param {string} what @param {string} name @param {ReadonlyArray<string>} args */
+const script = (what, name, ...args) => step(what, join(root, "bin", name), args)
+
 /**
  * Moves a finished build into place. Retries, because a concurrent build may be doing the same.
  * @param {string} next
@@ -209,6 +211,8 @@ const build = async ({ directory, stamp, steps, what }) => {
       `building needs Node 20.19 or 22.12 or newer, and this is ${process.versions.node}. Install one from https://nodejs.org.`
     )
   }
+  // A fresh clone gets advice instead of an import error from each script.
+  scriptOf("rolldown", "rolldown")
   const began = new Date()
   console.log(`hostless: building ${what}. This takes about half a minute, and happens only after changes.`)
   const next = `${directory}.next-${process.pid}`

@@ -1,6 +1,6 @@
-/** Shared by the scripts that bundle for browsers with esbuild. */
+/** Shared by the scripts that bundle. */
 import { readdirSync, readFileSync } from "node:fs"
-import { join } from "node:path"
+import { join, relative, sep } from "node:path"
 
 /**
  * Imports Effect's modules directly: through its index, esbuild cannot tree-shake them.
@@ -25,11 +25,22 @@ export const directImports = {
   }
 }
 
+/** @param {string} path a module's path, relative to the project */
+const packageOf = (path) =>
+  /.*node_modules\/(?:@[^/]+\/)?[^/]+/
+    .exec(path.endsWith("core/noise/Library.ts") ? "node_modules/noise-handshake" : path) ?? []
+
 /** The directories of the packages in a bundle. @param {import("esbuild").Metafile} metafile */
 export const packagesIn = ({ outputs }) =>
-  Object.values(outputs).flatMap(({ inputs }) => Object.keys(inputs))
-    .map((input) => input.endsWith("core/noise/Library.ts") ? "node_modules/noise-handshake" : input)
-    .flatMap((input) => /.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(input) ?? [])
+  Object.values(outputs).flatMap(({ inputs }) => Object.keys(inputs)).flatMap(packageOf)
+
+/**
+ * The directories of the packages in a bundle.
+ * @param {string} root @param {ReadonlyArray<import("rolldown").OutputChunk | import("rolldown").OutputAsset>} output
+ */
+export const packagesOf = (root, output) =>
+  output.flatMap((file) => file.type === "chunk" ? file.moduleIds : [])
+    .flatMap((id) => packageOf(relative(root, id).replaceAll(sep, "/")))
 
 /** The packages' licences as Markdown. @param {string} root @param {string} title @param {Iterable<string>} packages */
 export const licencesOf = (root, title, packages) =>

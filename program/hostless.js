@@ -2,6 +2,8 @@
 /** The `hostless` command: loads the built program. */
 import "./oldNode.js"
 import { existsSync } from "node:fs"
+// The default export, because on an old Node a missing named export fails before the version check can run.
+import module from "node:module"
 import { dirname, join } from "node:path"
 import { fileURLToPath, pathToFileURL } from "node:url"
 import { runCached } from "./codeCache.js"
@@ -13,13 +15,12 @@ import "./v8.js"
 const at = (path) => fileURLToPath(new URL(path, import.meta.url))
 
 const args = process.argv.slice(2)
-/** `play` has a bundle of its own that starts faster. It has no source map, and knows no other command. */
-const isPlainPlay = args[0] === "play" && !process.sourceMapsEnabled
-  && !args.some((arg) => /^--(?:completions|wizard)/.test(arg))
+/** `play` starts faster from cached code, which has no source map. */
+const isCached = args[0] === "play" && !process.sourceMapsEnabled
 
 /** @param {string | null} own the file of the user's own game, if the command line names one */
 const runProgram = async (own) => {
-  const entry = `dist/program/${own === null ? "main" : "own"}.js`
+  const entry = `dist/program/${own === null ? "main.cjs" : "own.js"}`
   // `hostless-cli` has dist/ next to this file; a checkout and the `hostless` package have it one level up.
   const main = existsSync(at(entry)) ? at(entry) : at(`../${entry}`)
   const build = at("../bin/build.js")
@@ -37,12 +38,13 @@ const runProgram = async (own) => {
     : own === null
     ? null
     : takeLibraryOf(own, main)
-  const play = join(dirname(main), "play.cjs")
   if (problem !== null) {
     console.error(problem)
     process.exitCode = 1
-  } else if (own === null && isPlainPlay && existsSync(play)) {
-    runCached(play, join(main, `../../../.cache/play-${process.version}-${process.arch}.bin`))
+  } else if (own === null) {
+    const cacheFile = join(main, `../../../.cache/play-${process.version}-${process.arch}.bin`)
+    if (isCached) runCached(join(dirname(main), "play.cjs"), cacheFile)
+    module.createRequire(main)(main)
   } else {
     await import(pathToFileURL(main).href)
   }

@@ -17,9 +17,9 @@ export const ofChangelog = (changelog, version) => [
 const page =
   /^dist\/web\/(?:(?:relay\/)?index\.html|assets\/[\w.-]+-[\w-]{8}\.(?:js|css)|icon\.(?:png|svg)|manifest\.webmanifest|licences\.md)$/
 const lab = /^dist\/lab\/(?:index\.html|\w+-\w{8}\.(?:js|css)|offline\.js|icon\.svg|licences\.md)$/
-const tab = /^dist\/tab\/(?:exports\.json|(?:shell|own|built-in-(?:tick|committed))\/[\w-]+\.(?:js|css|md))$/
+const tab = /^dist\/tab\/(?:exports\.json|licences\.md|shell\.css|(?:own|built-in)\/[\w-]+\.js)$/
 const program =
-  /^dist\/program\/(?:(?:main|own|ownSimulation|simulation|storageThreadMain|\w+-[\w-]{8})\.js|(?:play|\w+-[\w-]{8})\.cjs|licences\.md)$/
+  /^dist\/program\/(?:(?:own|ownSimulation|storageThreadMain)\.js|(?:main|play|simulation)\.cjs|[\w-]+-[\w-]{8}\.c?js|licences\.md)$/
 
 /**
  * A file belongs in a package if git tracks it or its source, or if it is part of a bundle.

@@ -1,6 +1,6 @@
 /** The Worker for the built-in game with the committed ordering. */
 import { Raftian } from "../games/Raftian.ts"
 import * as TabEngines from "../layers/tab/TabEngines.ts"
-import { runWith } from "./runNode.ts"
+import { runWith } from "./runWith.ts"
 
 export const runBuiltIn = (): void => runWith(TabEngines.committed, Raftian)

@@ -368,7 +368,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
       succeed(root, "npm", ["pack", "--ignore-scripts", "--dry-run", "--json"])
     )
     figure("the library's package, unpacked", unpackedSize / 1e6, "MB")
-    assert.ok(unpackedSize <= 20e6, `${unpackedSize}`)
+    assert.ok(unpackedSize <= 13e6, `${unpackedSize}`)
     const names: ReadonlyArray<string> = files.map((file: { path: string }) => file.path)
     for (const needed of ["package.json", "README.md", "LICENSE"]) expect(names).toContain(needed)
     for (const path of Object.values<string>(manifest.exports)) {
@@ -376,7 +376,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
       expect(names).toContain(path.slice(2).replace(/\.js$/, ".d.ts"))
     }
     const strangers = names.filter((name) =>
-      !/^(?:package\.json|README\.md|LICENSE|NOTICE\.md|dist\/.*\.d\.ts|dist\/.*\.js|dist\/(?:web|lab)\/.*|dist\/program\/licences\.md|bin\/(?:hostless|prepare)\.js|program\/.*)$/
+      !/^(?:package\.json|README\.md|LICENSE|NOTICE\.md|dist\/.*\.d\.ts|dist\/.*\.js|dist\/(?:web|lab)\/.*|dist\/program\/(?:.*\.cjs|licences\.md)|dist\/tab\/.*|bin\/(?:hostless|prepare)\.js|program\/.*)$/
         .test(name)
     )
     assert.deepEqual(strangers, [])

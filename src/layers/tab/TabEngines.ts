@@ -17,7 +17,7 @@ export type TabEngine = (
   store: Store
 ) => Layer.Layer<Services, RaftStorageError, Layer.Layer.Context<typeof EngineBully.layer>>
 
-export const tick: TabEngine = () => EngineBully.layer
+const tick: TabEngine = () => EngineBully.layer
 
 export const committed: TabEngine = (game, store) =>
   Layer.provide(EngineCommitted.layer(EngineCommitted.forPlayers), StoredGroup.layer(store, game))

@@ -13,7 +13,7 @@ export interface Worker {
 }
 
 /** The worker script is built next to the main program. */
-const built = fileURLToPath(new URL("./simulation.js", import.meta.url))
+const built = fileURLToPath(new URL("./simulation.cjs", import.meta.url))
 /** The worker for a user's game, which is built without Effect and the library. */
 const builtForOwnGame = fileURLToPath(new URL("./ownSimulation.js", import.meta.url))
 /**

@@ -6,6 +6,7 @@ import { Effect } from "effect"
 import { Console } from "node:console"
 import { closeSync, openSync, writeSync } from "node:fs"
 import { createInterface } from "node:readline"
+import type { AnyGame } from "../../games/Game.ts"
 import { games } from "../../games/index.ts"
 import { describe } from "../../simulation/faults/Fault.ts"
 import * as Shrinker from "../../simulation/Shrinker.ts"
@@ -17,7 +18,6 @@ import type { Answer, Explained, Ran, Setup, Task } from "./Protocol.ts"
 const setup: Setup = JSON.parse(process.argv[2]!)
 // Standard output carries the results, so whatever a game logs goes to standard error.
 globalThis.console = new Console(process.stderr)
-const game = setup.file === undefined ? games[setup.game]! : await Effect.runPromise(OwnGame.load(setup.file))
 /** How many messages the diagram shows. */
 const linesMax = 60
 const keptEntries = 20_000
@@ -33,8 +33,6 @@ const send = (answer: Answer): void => {
     throw error
   }
 }
-
-const settingsOf = (seed: string): Simulation.Settings => ({ ...setup, seed: BigInt(seed), game })
 
 /** Returns a buffered line writer, or none if `path` is null. */
 const writer = (path: string | null) => {
@@ -57,10 +55,10 @@ const writer = (path: string | null) => {
   }
 }
 
-const run = (seed: string, trace: string | null): Ran => {
+const run = (seed: string, settings: Simulation.Settings, trace: string | null): Ran => {
   const { close, write } = writer(trace)
   try {
-    const { fingerprint, fired, simulatedMs, violation } = Simulation.run(settingsOf(seed), { kept: 0, write })
+    const { fingerprint, fired, simulatedMs, violation } = Simulation.run(settings, { kept: 0, write })
     const finding = violation === null
       ? null
       : { promise: violation.promise, detail: violation.detail, atMs: violation.atMs }
@@ -70,8 +68,7 @@ const run = (seed: string, trace: string | null): Ran => {
   }
 }
 
-const explain = (seed: string): Explained => {
-  const settings = settingsOf(seed)
+const explain = (seed: string, settings: Simulation.Settings): Explained => {
   const first = Simulation.run(settings)
   if (first.violation === null) throw new Error(`the violation of seed ${seed} did not reproduce`)
   const atMs = first.violation.atMs
@@ -91,15 +88,21 @@ const explain = (seed: string): Explained => {
   }
 }
 
-createInterface({ input: process.stdin }).on("line", (line) => {
-  const task: Task = JSON.parse(line)
-  try {
-    send(task._tag === "run" ? run(task.seed, task.trace) : explain(task.seed))
-  } catch (error) {
-    send({
-      _tag: "broken",
-      seed: task.seed,
-      detail: error instanceof Error ? error.stack ?? error.message : String(error)
-    })
-  }
-})
+const serve = (game: AnyGame): void => {
+  createInterface({ input: process.stdin }).on("line", (line) => {
+    const task: Task = JSON.parse(line)
+    try {
+      const settings: Simulation.Settings = { ...setup, seed: BigInt(task.seed), game }
+      send(task._tag === "run" ? run(task.seed, settings, task.trace) : explain(task.seed, settings))
+    } catch (error) {
+      send({
+        _tag: "broken",
+        seed: task.seed,
+        detail: error instanceof Error ? error.stack ?? error.message : String(error)
+      })
+    }
+  })
+}
+
+void Effect.runPromise(setup.file === undefined ? Effect.succeed(games[setup.game]!) : OwnGame.load(setup.file))
+  .then(serve)

@@ -17,8 +17,14 @@ export interface NodeFolder {
 
 export const isNodeFolder = (name: string): boolean => /^hostless-[0-9a-f]{12}$/.test(name)
 
-const filesIn = (directory: string): ReadonlyArray<readonly [string, string]> =>
-  readdirSync(directory).sort().map((name) => [name, readFileSync(join(directory, name), "utf8")])
+type Files = ReadonlyArray<readonly [name: string, text: string]>
+
+const read = (directory: string, names: ReadonlyArray<string> = readdirSync(directory).sort()): Files =>
+  names.map((name) => [name, readFileSync(join(directory, name), "utf8")])
+
+/** Leaves out the engine of the other ordering. */
+const builtInFiles = ({ ordering }: AnyGame, directory: string): Files =>
+  read(directory).filter(([name]) => !name.startsWith("run-") || name === `run-${ordering}.js`)
 
 /** Fails now on an import that would fail in the players' browsers. */
 const checkImports = async ({ sources }: RulesFiles.Modules, prebuilt: string): Promise<void> => {
@@ -62,15 +68,15 @@ const isGame = (value) => value?.name === ${JSON.stringify(name)} && typeof valu
 runNode(import("./${rules}").then((all) => define([all.default, ...Object.values(all)].find(isGame))))
 `
 
-const builtInEntry = ({ name }: AnyGame): string =>
-  `import { runBuiltIn } from "./run-node.js"\n\nrunBuiltIn(${JSON.stringify(name)})\n`
+const builtInEntry = ({ name, ordering }: AnyGame): string =>
+  `import { runBuiltIn } from "./run-${ordering}.js"\n\nrunBuiltIn(${JSON.stringify(name)})\n`
 
 /** `file` is the absolute path of the user's own game. `prebuilt` is the output of bin/build-tab.js. */
 export const make = async (game: AnyGame, file: string | undefined, prebuilt: string): Promise<NodeFolder> => {
   const rules = file === undefined ? null : await rulesOf(file, prebuilt)
   const files = new Map([
-    ...filesIn(join(prebuilt, "shell")),
-    ...filesIn(join(prebuilt, rules === null ? `built-in-${game.ordering}` : "own")),
+    ...read(prebuilt, ["licences.md", "shell.css"]),
+    ...rules === null ? builtInFiles(game, join(prebuilt, "built-in")) : read(join(prebuilt, "own")),
     ...rules?.sources ?? [],
     ["node.js", rules === null ? builtInEntry(game) : ownEntry(game, rules.entry)]
   ])

@@ -1,0 +1,144 @@
+#!/usr/bin/env node
+/**
+ * Bundles the `hostless` command into a few chunks. They load in a third of the time of its hundreds of modules, and a
+ * smaller process exits sooner when killed, which shortens failover. Functions and classes keep their names, and `node
+ * --enable-source-maps` shows where an error came from.
+ */
+import { readFileSync, writeFileSync } from "node:fs"
+import { dirname, join, resolve, sep } from "node:path"
+import { build } from "rolldown"
+import { licencesOf, packagesOf } from "./bundling.js"
+
+const help = `Usage: node bin/build-program.js DIRECTORY [program] [own] [studies]
+
+  program  the command, with the built-in games
+  own      the command for users' games, which bring their own Effect and library
+  studies  the studies in bench/`
+
+const root = resolve(import.meta.dirname, "..")
+const source = join(root, "src")
+const addon = "node-datachannel"
+/** SQLite loads its WebAssembly from next to its own file. Only Raft's storage thread imports it. */
+const externals = ["@parcel/watcher", addon, "node-sqlite3-wasm", "pg-native"]
+
+/**
+ * @param {string} dir
+ * @param {import("rolldown").InputOptions} input
+ * @param {import("rolldown").OutputOptions} [output]
+ */
+const bundle = (dir, input, output = {}) =>
+  build({
+    cwd: root,
+    platform: "node",
+    tsconfig: false,
+    external: externals,
+    // No external module is imported for its side effects alone.
+    treeshake: { moduleSideEffects: (_, isExternal) => isExternal ? false : undefined },
+    checks: { ineffectiveDynamicImport: false, pluginTimings: false },
+    transform: {
+      target: "node20",
+      // A bundle cannot find the optional native add-ons of `ws` and `msgpackr`, which have JavaScript fallbacks.
+      define: {
+        "process.env.WS_NO_BUFFER_UTIL": "\"1\"",
+        "process.env.WS_NO_UTF_8_VALIDATE": "\"1\"",
+        "process.env.MSGPACKR_NATIVE_ACCELERATION_DISABLED": "\"true\""
+      }
+    },
+    ...input,
+    output: {
+      dir,
+      sourcemap: true,
+      sourcemapExcludeSources: true,
+      comments: false,
+      minifyInternalExports: true,
+      minify: {
+        compress: { keepNames: { function: true, class: true } },
+        mangle: { toplevel: true, keepNames: true },
+        // A single non-ASCII character makes V8 store the whole file with two bytes per character.
+        codegen: { asciiOnly: true }
+      },
+      ...output
+    }
+  })
+
+/**
+ * Code from the cache cannot use `import()`, so the optional add-on is required by a chunk of its own.
+ * @type {import("rolldown").Plugin}
+ */
+const addonChunk = {
+  name: "addon-chunk",
+  resolveId: {
+    filter: { id: /^node-datachannel$/ },
+    handler: (id, _, { kind }) => kind === "dynamic-import" ? "\0addon" : { id, external: true }
+  },
+  load: { filter: { id: /addon$/ }, handler: (id) => id === "\0addon" ? `module.exports = require("${addon}")` : null }
+}
+
+/** Node 20 caches compiled code only for scripts, so the command is CommonJS. @param {string} dir */
+const program = async (dir) => {
+  const { output } = await bundle(
+    dir,
+    {
+      input: { main: "src/programs/main.ts", simulation: "src/programs/simulate/worker.ts" },
+      external: externals.filter((name) => name !== addon),
+      plugins: [addonChunk]
+    },
+    {
+      format: "cjs",
+      strict: true,
+      entryFileNames: "[name].cjs",
+      chunkFileNames: ({ name }) => name === "play" ? "play.cjs" : "[name]-[hash].cjs",
+      // `play` and all that it imports are one chunk, which `program/codeCache.js` caches and other commands share.
+      codeSplitting: { groups: [{ name: "play", test: /src[\\/]programs[\\/](?:Play|CommandLine)\.ts$/ }] }
+    }
+  )
+  await bundle(dir, { input: "src/layers/raft/storageThreadMain.ts" })
+  const licences = licencesOf(root, "Third-party licences in the program", packagesOf(root, output))
+  writeFileSync(join(dir, "licences.md"), `${licences}\n\n#${readFileSync(join(root, "NOTICE.md"), "utf8")}`)
+}
+
+/**
+ * Leaves Effect and the library out of the bundle. `program/resolve.js` resolves them at run time.
+ * @type {import("rolldown").Plugin}
+ */
+const withoutLibrary = {
+  name: "without-library",
+  resolveId: (id, importer) => {
+    if (/^(?:effect|@effect\/platform(?:-node)?)(?:\/|$)/.test(id)) return { id, external: true }
+    if (importer === undefined || !id.startsWith(".")) return null
+    const path = resolve(dirname(importer), id)
+    const [, file] = path.startsWith(source) &&
+        /^\/((?:core|games|layers|protocol|services|simulation|webrtc)\/.*)\.ts$/
+          .exec(path.slice(source.length).replaceAll(sep, "/"))
+      || []
+    return file === undefined ? null : { id: `hostless/dist/${file}.js`, external: true }
+  }
+}
+
+/** @param {string} dir */
+const own = (dir) =>
+  bundle(dir, {
+    input: { own: "src/programs/own.ts", ownSimulation: "src/programs/simulate/worker.ts" },
+    plugins: [withoutLibrary]
+  })
+
+/** @param {string} dir */
+const studies = (dir) =>
+  bundle(dir, {
+    input: {
+      main: "bench/main.ts",
+      flooder: "bench/flood/flooder.ts",
+      frames: "bench/frames/node.ts",
+      raftNode: "bench/raft/node.ts",
+      storageThreadMain: "src/layers/raft/storageThreadMain.ts"
+    }
+  })
+
+/** @type {Readonly<Record<string, (dir: string) => Promise<unknown>>>} */
+const parts = { program, own, studies }
+const [directory = "", ...names] = process.argv.slice(2)
+if (names.length === 0 || !names.every((name) => Object.hasOwn(parts, name))) {
+  console.log(help)
+  process.exit(["--help", "-h"].includes(directory) ? 0 : 2)
+}
+await Promise.all(names.map((name) => parts[name](resolve(directory))))

@@ -1,11 +1,11 @@
 /**
  * A Vitest reporter. It prints how long each test folder took, and writes the run's counts to test-results/counts (or
- * COUNTS) as shell assignments, with the names of skipped tests next to them.
+ * COUNTS) as shell assignments, with the names of skipped tests and each file's duration next to them.
  *
  * A test that passes only on a retry counts as a failure.
  */
 import { mkdirSync, writeFileSync } from "node:fs"
-import { dirname, relative, sep } from "node:path"
+import { basename, dirname, join, relative, sep } from "node:path"
 
 /** @typedef {import("vitest/node").TestModule} TestModule */
 
@@ -72,6 +72,9 @@ export default class Counts {
         inState("failed").length + broken.length + again.length
       }\nskipped=${skipped.length}\n`
     )
+    const slowestFirst = modules.toSorted((a, b) => secondsOf(b) - secondsOf(a))
+    const durations = slowestFirst.map((module) => `${column(secondsOf(module))} ${relative(".", module.moduleId)}\n`)
+    writeFileSync(join(dirname(file), `seconds.${basename(file)}`), durations.join(""))
     console.log(`\n${timesOf(modules)}`)
     console.log(`${"all, side by side".padEnd(29)}${column((performance.now() - this.began) / 1000)}\n`)
     for (const test of again) console.error(`passed only on a retry, which counts as a failure: ${nameOf(test)}`)

@@ -1,63 +1,43 @@
 #!/usr/bin/env node
 /**
- * Runs a subset of the long tests for a commit. Files are ordered by the commit's hash, and taken until they add up to
- * the budget. Tests with many cases run only a slice of them (test/setup/slice.ts).
+ * Runs a commit's share of the long tests, chosen by the files that differ from LONG_BASE (default: its parent). Tests
+ * with many cases run only a slice of them (test/setup/slice.ts). `--list` only prints the choice.
  */
 import { execFileSync, spawnSync } from "node:child_process"
-import { createHash } from "node:crypto"
-import { join, resolve } from "node:path"
+import { existsSync, readFileSync } from "node:fs"
+import { join } from "node:path"
 import { longSecondsOf } from "./durations.js"
 import { longFiles } from "./longFiles.js"
+import { root, vitest } from "./longRun.js"
+import { drawFor, select } from "./longSelection.js"
 
-const budgetSeconds = 100
-/** A file over the budget may still run alone, up to this duration. */
-const aloneSecondsMax = 160
+/** The regular tests that try more cases in the long run count as one entry, of which CI runs one of several parts. */
+const often = { name: "often", parts: 6, seconds: 60 }
 
-/** The number of slices into which tests with many cases are split. */
-const oftenParts = 6
+const options = /** @type {const} */ ({ cwd: root, encoding: "utf8" })
+const commit = execFileSync("git", ["rev-parse", "HEAD"], options).trim()
+const base = process.env["LONG_BASE"] ?? "HEAD^"
+const diff = spawnSync("git", ["diff", "--name-only", base, "HEAD", "--"], options)
+if (diff.status !== 0) console.log(`${base} is not in this clone, so all long tests are chosen at random.`)
 
-const root = resolve(import.meta.dirname, "..")
-const commit = execFileSync("git", ["rev-parse", "HEAD"], { cwd: root, encoding: "utf8" }).trim()
-
-const files = longFiles(root)
-/** @type {Readonly<Record<string, number>>} */
-const seconds = { ...Object.fromEntries(files.map((file) => [file, longSecondsOf(root, file)])), often: 60 }
-
-/** @param {string} name */
-const rank = (name) => createHash("sha256").update(`${commit} ${name}`).digest("hex")
-const chosen = []
-let left = budgetSeconds
-for (const name of [...files, "often"].sort((a, b) => rank(a) < rank(b) ? -1 : 1)) {
-  if ((seconds[name] ?? 0) > (chosen.length === 0 ? aloneSecondsMax : left)) continue
-  left -= seconds[name] ?? 0
-  chosen.push(name)
-}
-const slice = String(parseInt(rank("slice").slice(0, 6), 16))
-console.log(`LONG_SLICE=${slice}, of ${files.length + 1}: ${chosen.join(", ")}`)
+const seconds = new Map(longFiles(root).map((file) => [file, longSecondsOf(root, file)])).set(often.name, often.seconds)
+const chosen = select({
+  commit,
+  changed: diff.stdout.split("\n").filter((path) => path !== ""),
+  seconds,
+  read: (path) => existsSync(join(root, path)) ? readFileSync(join(root, path), "utf8") : ""
+})
+const slice = drawFor(commit, "slice")
+console.log(`LONG_SLICE=${slice}, of ${seconds.size}: ${chosen.join(", ")}`)
 
 /** @param {string} project @param {ReadonlyArray<string>} args */
-const vitest = (project, ...args) =>
-  spawnSync(
-    process.execPath,
-    [
-      join(root, "node_modules/vitest/vitest.mjs"),
-      "run",
-      "--config",
-      "vitest.long.config.ts",
-      "--project",
-      project,
-      ...args
-    ],
-    {
-      cwd: root,
-      stdio: "inherit",
-      env: { ...process.env, LONG_SLICE: slice, COUNTS: `test-results/counts.${project}` }
-    }
-  ).status ?? 1
+const run = (project, ...args) =>
+  vitest(["--project", project, ...args], { LONG_SLICE: String(slice), COUNTS: `test-results/counts.${project}` }) ?? 1
 
-const named = chosen.filter((name) => name !== "often")
-const codes = [
-  named.length === 0 ? 0 : vitest("long", ...named),
-  chosen.includes("often") ? vitest("often", `--shard=${1 + Number(slice) % oftenParts}/${oftenParts}`) : 0
-]
-process.exitCode = Math.max(...codes)
+if (!process.argv.includes("--list")) {
+  const named = chosen.filter((name) => name !== often.name)
+  process.exitCode = Math.max(
+    named.length === 0 ? 0 : run("long", ...named),
+    chosen.includes(often.name) ? run("often", `--shard=${1 + slice % often.parts}/${often.parts}`) : 0
+  )
+}

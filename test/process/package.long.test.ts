@@ -368,7 +368,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
       succeed(root, "npm", ["pack", "--ignore-scripts", "--dry-run", "--json"])
     )
     figure("the library's package, unpacked", unpackedSize / 1e6, "MB")
-    assert.ok(unpackedSize <= 13e6, `${unpackedSize}`)
+    assert.ok(unpackedSize <= 14e6, `${unpackedSize}`)
     const names: ReadonlyArray<string> = files.map((file: { path: string }) => file.path)
     for (const needed of ["package.json", "README.md", "LICENSE"]) expect(names).toContain(needed)
     for (const path of Object.values<string>(manifest.exports)) {

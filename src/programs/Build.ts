@@ -2,7 +2,7 @@
 import { Args, Command, HelpDoc, Options } from "@effect/cli"
 import { Console, Effect, Option } from "effect"
 import { hasSecrets } from "../protocol/View.ts"
-import { isIceUrl, relayUrl } from "../webrtc/ServerUrls.ts"
+import { checkIce, sentenceOf } from "../webrtc/IceCheck.ts"
 import * as ExitCode from "./ExitCode.ts"
 import * as IceOptions from "./IceOptions.ts"
 import * as NodeOptions from "./NodeOptions.ts"
@@ -13,32 +13,19 @@ import * as Site from "./site/Site.ts"
 
 const usualFile = "./game.js"
 
-const urls = (option: string, what: string, isValid: (text: string) => boolean, description: string) =>
-  OptionChecks.understood(
-    Options.repeated(Options.withPseudoName(Options.text(option), "URL")).pipe(Options.withDescription(description)),
-    (all) => all.every(isValid) ? [...new Set(all)] : null,
-    (all) => `--${option} takes ${what}, not ${JSON.stringify(all.find((one) => !isValid(one)))}.`
-  )
-
-const isRelay = (text: string): boolean => relayUrl(text, IceOptions.baseFor(text)) !== null
-
 const options = {
   out: Options.text("out").pipe(
     Options.withPseudoName("DIR"),
     Options.withDescription("the directory to write (default: dist-web)"),
     Options.withDefault("dist-web")
   ),
-  relay: urls(
-    "relay",
-    "a URL such as wss://relay.example or ./meet",
-    isRelay,
-    "a Nostr relay, such as \"hostless meet\", through which players find each other; repeatable (default: none)"
+  relay: IceOptions.relay(
+    "a Nostr relay, such as \"hostless meet\", through which players find each other (default: none)",
+    true
   ),
-  stun: urls(
+  stun: IceOptions.ice(
     "stun",
-    "a URL such as stun:stun.example:3478",
-    (text) => isIceUrl(text) && /^stun/i.test(text),
-    "a STUN server, with which players on different networks connect directly; repeatable (default: none)"
+    "a STUN server, with which players on different networks connect directly (default: none)"
   ),
   ...IceOptions.turn,
   scene: OptionChecks.optional(
@@ -90,13 +77,17 @@ const build = (given: Given) =>
     }
     yield* NodeProgram.checkScene(scene)
     yield* NodeProgram.checkApp(app)
-    const servers = { relays, iceServers: [], ...yield* IceOptions.serversOf(given) }
+    const flags = yield* IceOptions.serversOf(given)
+    const { iceServers, problems } = checkIce(flags.iceServers ?? [])
+    const servers = { relays, ...flags, iceServers }
     const sources = { file, scene: Option.getOrUndefined(scene), app: Option.getOrUndefined(app) }
     const notes = yield* Effect.tryPromise({
       try: () => Site.write({ ...sources, game, out, servers }),
       catch: (error) => new NodeProgram.StartError({ detail: (error as Error).message })
     })
-    for (const warning of [...notes, ...warningsOf(given)]) yield* Console.error(`hostless: ${warning}`)
+    for (const warning of [...notes, ...problems.map(sentenceOf), ...warningsOf(given)]) {
+      yield* Console.error(`hostless: ${warning}`)
+    }
     const quoted = /^[\w./-]+$/.test(out) ? out : JSON.stringify(out)
     yield* Console.log(
       `Built ${game.name} in ${out}. Upload that directory to any web server, or try it here:\n\n  hostless meet ${quoted}`

@@ -3,7 +3,8 @@ import { Args, Command, Options } from "@effect/cli"
 import { Effect, Option } from "effect"
 import { type Check, type Checkup, judge } from "../core/diagnosis/Checkup.ts"
 import { readable } from "../protocol/Ids.ts"
-import { relayUrl } from "../webrtc/ServerUrls.ts"
+import { checkIce } from "../webrtc/IceCheck.ts"
+import { checkRelays, invalidRelay, redacted } from "../webrtc/ServerUrls.ts"
 import * as MeetingCheck from "./doctor/MeetingCheck.ts"
 import * as NetworkCheck from "./doctor/NetworkCheck.ts"
 import * as Target from "./doctor/Target.ts"
@@ -19,10 +20,7 @@ const options = {
     Args.withDescription("a game's link, the address of its page, or a built folder or its hostless.json"),
     Args.optional
   ),
-  relay: IceOptions.urls(
-    "relay",
-    "wss://relay.example",
-    (text) => relayUrl(text) !== null,
+  relay: IceOptions.relay(
     "a meeting server, in place of the site's"
   ),
   ...IceOptions.all,
@@ -32,7 +30,9 @@ const options = {
 }
 
 const titles: Readonly<Record<Check["step"], string>> = {
+  settings: "Settings",
   meeting: "Meeting server",
+  limits: "Limits",
   frames: "Meeting relay",
   room: "Room",
   credentials: "Credentials",
@@ -58,12 +58,22 @@ const format = ({ canPlay, checks, summary }: Checkup, ink: Ink.Ink): string => 
 const doctor = Effect.fnUntraced(function*(given: Command.Command.ParseConfig<typeof options>) {
   const address = yield* OwnAddress.find(Option.getOrUndefined(given.ip))
   const { invitation, origin, servers } = yield* Target.of(given)
+  const { invalid, urls } = checkRelays(servers.relays)
   const [meeting, network] = yield* Effect.all(
-    [MeetingCheck.run(servers.relays, invitation), NetworkCheck.run(servers, address, origin)],
+    [MeetingCheck.run(urls, invitation), NetworkCheck.run(servers, address, origin)],
     { concurrency: 2 }
   )
+  const problems = [
+    ...invalid.map((text) => ({ url: redacted(text), detail: `ignored (${invalidRelay})` })),
+    ...(typeof network === "string" ? checkIce(servers.iceServers ?? []) : network).problems
+  ]
   // The query of a credentials URL often holds a key, and people post this output when they ask for help.
-  const checkup = judge({ ...meeting, network, credentialsUrl: servers.turnCredentials?.split("?")[0] ?? null })
+  const checkup = judge({
+    ...meeting,
+    network,
+    problems,
+    credentialsUrl: servers.turnCredentials?.split("?")[0] ?? null
+  })
   const text = given.json ? JSON.stringify(checkup, null, 2) : format(checkup, Ink.ofOutput())
   // node-datachannel keeps the process alive until its closed connections are garbage-collected.
   process.stdout.write(`${text}\n`, () => process.exit(checkup.canPlay ? 0 : 1))

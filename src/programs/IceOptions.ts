@@ -1,30 +1,46 @@
-/** The flags that name STUN and TURN servers. */
+/** The flags that name relays, and STUN and TURN servers. */
 import { type Command, Options } from "@effect/cli"
 import { Effect, Option } from "effect"
 import type { Servers } from "../webrtc/Driver.ts"
-import { credentialsUrl, isIceUrl } from "../webrtc/ServerUrls.ts"
+import { iceUrl, splitIce } from "../webrtc/IceCheck.ts"
+import { credentialsUrl, relayUrl, splitRelays } from "../webrtc/ServerUrls.ts"
 import { StartError } from "./NodeProgram.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 
-/** An error never quotes the value, which may hold a password. */
-export const urls = (option: string, example: string, isValid: (text: string) => boolean, description: string) =>
-  OptionChecks.understood(
-    Options.repeated(Options.text(option)),
-    (all) => all.every(isValid) ? [...new Set(all)] : null,
-    () => `--${option} takes a URL such as ${example}, without a password.`
-  ).pipe(Options.withPseudoName("URL"), Options.withDescription(`${description}; repeatable`))
+/** Each value may be a list. An error never quotes it, because it may hold a password. */
+const urls =
+  (split: (text: string) => ReadonlyArray<string>) =>
+  (option: string, example: string, isValid: (text: string) => boolean, description: string) =>
+    OptionChecks.understood(
+      Options.map(Options.repeated(Options.text(option)), (all) => all.flatMap(split)),
+      (all) => all.every(isValid) ? [...new Set(all)] : null,
+      () => `--${option} takes a URL such as ${example}, without a password.`
+    ).pipe(Options.withPseudoName("URL"), Options.withDescription(`${description}; repeatable`))
 
 /** A relative URL must look like one, so that a host name without its scheme is not mistaken for a path. */
 export const baseFor = (text: string): string | undefined => /^\.{0,2}\//.test(text) ? "https://site/" : undefined
 
+/** `--relay`. Only a page has a base for relative URLs. */
+export const relay = (description: string, isForPage: boolean = false) =>
+  urls(splitRelays)(
+    "relay",
+    isForPage ? "wss://relay.example or ./meet" : "wss://relay.example",
+    (text) => relayUrl(text, isForPage ? baseFor(text) : undefined) !== null,
+    description
+  )
+
+/** `--stun` or `--turn`. A URL that needs repair is passed on as it is, so that `checkIce` names it. */
+export const ice = (option: "stun" | "turn", description: string, scheme: string = option) =>
+  urls(splitIce)(
+    option,
+    `${option}:${option}.example:3478`,
+    (text) => iceUrl(text)?.startsWith(scheme) === true,
+    description
+  )
+
 /** All flags except `--stun`, whose wording depends on the command. */
 export const turn = {
-  turn: urls(
-    "turn",
-    "turn:turn.example:3478",
-    (text) => isIceUrl(text) && /^turn/i.test(text),
-    "a TURN server, for players who cannot connect directly; needs --turn-user and --turn-password"
-  ),
+  turn: ice("turn", "a TURN server, for players who cannot connect directly; needs --turn-user and --turn-password"),
   turnUser: OptionChecks.optional(Options.text("turn-user"), "NAME", "the user name for --turn"),
   turnPassword: OptionChecks.optional(Options.text("turn-password"), "TEXT", "the password for --turn"),
   turnCredentials: OptionChecks.optional(
@@ -42,12 +58,7 @@ export const turn = {
 }
 
 export const all = {
-  stun: urls(
-    "stun",
-    "stun:stun.example:3478",
-    isIceUrl,
-    "a STUN server for WebRTC (default: those of the link's page)"
-  ),
+  stun: ice("stun", "a STUN server for WebRTC (default: those of the link's page)", ""),
   ...turn
 }
 

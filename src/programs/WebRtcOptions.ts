@@ -7,17 +7,14 @@ import { games } from "../games/index.ts"
 import type * as LanNode from "../layers/node/LanNode.ts"
 import { ClusterConfig, type Timeouts } from "../services/ClusterConfig.ts"
 import type { Servers } from "../webrtc/Driver.ts"
-import { credentialsUrl, relayUrl } from "../webrtc/ServerUrls.ts"
+import { credentialsUrl, relayUrl, splitRelays } from "../webrtc/ServerUrls.ts"
 import * as IceOptions from "./IceOptions.ts"
 import type { Joining } from "./Invitations.ts"
 import { StartError } from "./NodeProgram.ts"
 import type { Chosen } from "./OwnGame.ts"
 
 export const all = {
-  relay: IceOptions.urls(
-    "relay",
-    "wss://relay.example",
-    (text) => relayUrl(text) !== null,
+  relay: IceOptions.relay(
     "also links over WebRTC, to the tabs and nodes that meet at this relay (default: the relays of the link's page)"
   ),
   ...IceOptions.all
@@ -38,7 +35,7 @@ const fetchTimeoutMs = 10_000
 /** Makes the site's URLs absolute. */
 export const resolved = <A extends Servers>(site: A, folder: string): A => ({
   ...site,
-  relays: site.relays.map((text) => relayUrl(text, folder) ?? text),
+  relays: site.relays.flatMap(splitRelays).map((text) => relayUrl(text, folder) ?? text),
   turnCredentials: site.turnCredentials && (credentialsUrl(site.turnCredentials, folder) ?? site.turnCredentials)
 })
 

@@ -49,6 +49,8 @@ export const RelayRoute = Schema.Struct({
   url: Schema.String,
   state: Schema.Literal("connecting", "connected", "failed"),
   detail: Schema.NullOr(Schema.String),
+  /** Set if `detail` is a refusal: `rate-limited`, `full`, `blocked`, `clock` or `other`. It is `invalid` if the URL is. */
+  refusal: Schema.optionalWith(Schema.String, { exact: true }),
   /** Null unless the relay is `hostless meet`. Other relays are never sent frames. */
   frames: Schema.NullOr(FrameQuota)
 })
@@ -57,7 +59,7 @@ export type RelayRoute = typeof RelayRoute.Type
 /** A problem with a STUN or TURN server. */
 export const IceError = Schema.Struct({
   url: Schema.String,
-  /** A STUN error code such as 401, 701 if the server is unreachable, or 0 if this platform cannot use the URL. */
+  /** A STUN error code such as 401, 701 if the server is unreachable, or 0 if the entry is invalid as written. */
   code: Schema.Int,
   detail: Schema.String
 })

@@ -9,7 +9,8 @@ import type { FrameQuota } from "../protocol/Routes.ts"
 import type { IceStatus, RelayStatus } from "../webrtc/Driver.ts"
 
 export interface MeetingListener {
-  readonly message?: (from: string, body: MeetingBody) => void
+  /** `isBroadcast` is true if the message was sent to all. */
+  readonly message?: (from: string, body: MeetingBody, isBroadcast?: boolean) => void
   /** A relay's status has changed. `isBack` is true if it has just connected, and so has missed earlier messages. */
   readonly relay?: (status: RelayStatus, isBack: boolean) => void
   /** A frame has arrived through the relay at `url`. Anybody can have sent it. */
@@ -38,9 +39,9 @@ export interface MeetingService {
   readonly endpoint: string
   /**
    * Sends a message to one endpoint, or to all if `to` is null. It goes through the mesh and every meeting server, or
-   * through the mesh alone.
+   * through the mesh alone. With `relay`, no other meeting server than the one with that URL gets it.
    */
-  readonly send: (to: string | null, body: MeetingBody, route?: "everywhere" | "mesh") => void
+  readonly send: (to: string | null, body: MeetingBody, route?: "everywhere" | "mesh", relay?: string) => void
   /** Adds a listener for the rest of the service's life. */
   readonly listen: (listener: MeetingListener) => void
   readonly addNeighbour: (endpoint: string, send: (bytes: Uint8Array) => void) => Neighbour

@@ -7,6 +7,7 @@ import {
   type RtcEvent,
   type RtcRole
 } from "./Driver.ts"
+import { separately } from "./Probe.ts"
 
 const detailOf = (error: unknown): string => error instanceof Error ? error.message : String(error)
 
@@ -24,11 +25,10 @@ const isRelayed = async (connection: RTCPeerConnection): Promise<boolean> => {
 }
 
 const connect = (
-  configuration: RTCConfiguration,
+  connection: RTCPeerConnection,
   role: RtcRole,
   emit: (event: RtcEvent) => void
 ): (command: RtcCommand) => void => {
-  const connection = new RTCPeerConnection(configuration)
   const fail = (error: unknown): void => emit({ _tag: "closed", detail: detailOf(error) })
   // Both sides create both channels, which saves a round trip.
   const channels = {
@@ -92,11 +92,38 @@ const connect = (
   }
 }
 
+/** Why this browser cannot make a connection with these servers, or null. */
+const objectionTo = (iceServers: Array<RTCIceServer>): string | null => {
+  try {
+    new RTCPeerConnection({ iceServers }).close()
+    return null
+  } catch (error) {
+    return detailOf(error)
+  }
+}
+
+/** Browsers have rules of their own beyond `checkIce`, so the entries that this one rejects are left out too. */
+const create = (configuration: RTCConfiguration, emit: (event: RtcEvent) => void): RTCPeerConnection => {
+  try {
+    return new RTCPeerConnection(configuration)
+  } catch (error) {
+    if (objectionTo([]) !== null) throw error
+    const iceServers = separately(configuration.iceServers ?? []).filter((server) => {
+      const objection = objectionTo([server as RTCIceServer])
+      if (objection === null) return true
+      const detail = `ignored, because this browser rejects it: ${objection}`
+      queueMicrotask(() => emit({ _tag: "error", url: server.urls, code: 0, detail }))
+      return false
+    })
+    return new RTCPeerConnection({ ...configuration, iceServers: iceServers as Array<RTCIceServer> })
+  }
+}
+
 export const driver = (configuration: RTCConfiguration): RtcDriver => (role, emit) => {
   try {
-    return connect(configuration, role, emit)
+    return connect(create(configuration, emit), role, emit)
   } catch (error) {
-    // WebRTC is disabled, the page has too many connections, or an ICE server's URL is invalid.
+    // WebRTC is disabled, or the page has too many connections.
     queueMicrotask(() => emit({ _tag: "closed", detail: detailOf(error) }))
     return () => {}
   }

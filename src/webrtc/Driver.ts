@@ -95,12 +95,23 @@ export const Kind = {
 /** A hint is dropped if its channel has this many bytes waiting, since it would arrive stale. */
 export const hintBacklogBytesMax = 16 * 1024
 
+/** Why a relay refuses this client. `clock` means that the device's date is wrong. */
+export type RefusalKind = "rate-limited" | "full" | "blocked" | "clock" | "other"
+
 export interface RelayStatus {
   readonly url: string
   /** A relay that has `failed` is retried. */
   readonly state: "connecting" | "connected" | "failed"
   /** Why the relay failed, or why it refused the last message. */
   readonly detail: string | null
+  /** Set if `detail` is a refusal, or `invalid` if the relay's URL is. */
+  readonly refusal?: RefusalKind | "invalid"
+}
+
+/** An entry of the STUN and TURN servers that was repaired or dropped. `detail` completes "The server is". */
+export interface IceProblem {
+  readonly url: string
+  readonly detail: string
 }
 
 /** The STUN and TURN servers in use. */
@@ -109,6 +120,7 @@ export interface IceStatus {
   /** Null unless credentials are fetched from a URL. */
   readonly credentials: { readonly state: "fetching" | "ready" | "failed"; readonly detail: string | null } | null
   readonly isRelayOnly: boolean
+  readonly problems?: ReadonlyArray<IceProblem>
 }
 
 /** `hostless meet` answers a subscription with this id with its first binary message. Other relays see nothing odd. */
@@ -121,8 +133,22 @@ interface Frame {
   readonly bytes: Uint8Array
 }
 
+/** In the order in which messages are sent to a relay that limits their rate. */
+export type Purpose = "signal" | "reply" | "announcement"
+
+export interface Publish {
+  readonly _tag: "publish"
+  readonly bytes: Uint8Array
+  /** @default "signal" */
+  readonly purpose?: Purpose
+  /** The message replaces an earlier one with this key that is still waiting. */
+  readonly key?: string
+  /** The one relay that needs the message. By default, all get it. */
+  readonly url?: string | undefined
+}
+
 export type MeetingCommand =
-  | { readonly _tag: "publish"; readonly bytes: Uint8Array }
+  | Publish
   | Frame
   | Will & { readonly url: string }
   /** The network may have changed: replace the connections to relays that no longer answer. */
@@ -133,6 +159,8 @@ export type MeetingEvent =
   | { readonly _tag: "ice"; readonly status: IceStatus }
   | { readonly _tag: "message"; readonly bytes: Uint8Array }
   | { readonly _tag: "relay"; readonly status: RelayStatus }
+  /** A relay's message for people. It is short and printable. */
+  | { readonly _tag: "notice"; readonly url: string; readonly text: string }
 
 /**
  * Joins a topic, and returns the function that publishes to its other members. Messages are already encrypted, and may

@@ -1,6 +1,7 @@
 /** Gives each new peer connection the current STUN and TURN servers, and keeps fetched credentials fresh. */
 import type { Drivers } from "./Bridge.ts"
 import { deferred, type IceServer, type IceStatus, type MeetingDriver, type RtcDriver, type Servers } from "./Driver.ts"
+import { checkIce } from "./IceCheck.ts"
 import * as RelayOnly from "./RelayOnly.ts"
 import { credentialsUrl } from "./ServerUrls.ts"
 import { fetchIceServers } from "./TurnCredentials.ts"
@@ -21,7 +22,8 @@ export const make = (
   base: string | undefined,
   driverFor: (iceServers: ReadonlyArray<IceServer>) => RtcDriver
 ): Drivers => {
-  let servers = iceServers
+  const named = checkIce(iceServers)
+  let { iceServers: servers, problems } = named
   let expiresAt = -Infinity
   /** Fetches credentials unless a request is running already. Null while there is nothing to fetch. */
   let refresh: (() => Promise<void>) | null = null
@@ -34,7 +36,7 @@ export const make = (
     let delayMs = retryMs.least
     const report = (): void => {
       const iceUrls = servers.flatMap(({ urls }) => urls)
-      emit({ _tag: "ice", status: { iceUrls, credentials, isRelayOnly: relayOnly } })
+      emit({ _tag: "ice", status: { iceUrls, credentials, isRelayOnly: relayOnly, problems } })
     }
     const request = async (text: string): Promise<void> => {
       let nextMs = delayMs
@@ -42,7 +44,8 @@ export const make = (
         const url = credentialsUrl(text, base)
         if (url === null) throw new Error("the URL must start with https:// or http://, and have no password")
         const fetched = await fetchIceServers(url, joined.signal)
-        servers = [...iceServers, ...fetched.iceServers]
+        servers = [...named.iceServers, ...fetched.iceServers]
+        problems = [...named.problems, ...fetched.problems]
         expiresAt = Date.now() + fetched.ttlMs
         credentials = { state: "ready", detail: null }
         nextMs = Math.max(delayMs = retryMs.least, Math.min(fetched.ttlMs / 2, renewMsMax))

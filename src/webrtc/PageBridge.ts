@@ -5,9 +5,10 @@
 import * as Bridge from "./Bridge.ts"
 import * as BrowserRtc from "./BrowserRtc.ts"
 import { allOf, Kind, type MeetingDriver, type RtcDriver, type Servers, type Will } from "./Driver.ts"
+import { dateAt } from "./Http.ts"
 import * as IceServers from "./IceServers.ts"
 import * as Nostr from "./Nostr.ts"
-import { relayUrl } from "./ServerUrls.ts"
+import { checkRelays } from "./ServerUrls.ts"
 
 /** How long connections stay open after a goodbye, so that it can leave. */
 const lingerMs = 500
@@ -22,12 +23,6 @@ const otherTabs: MeetingDriver = (topic, emit) => {
     if (command._tag === "close") channel.close()
     else if (command._tag === "publish") channel.postMessage(command.bytes)
   }
-}
-
-const invalidRelay = (url: string): MeetingDriver => (_topic, emit) => {
-  const detail = "invalid URL; it must start with wss:// or ws://"
-  queueMicrotask(() => emit({ _tag: "relay", status: { url, state: "failed", detail } }))
-  return () => {}
 }
 
 /** The messages that one use of a driver sends when the page closes. */
@@ -70,12 +65,10 @@ export const serve = (port: MessagePort, servers: Servers): { readonly close: ()
       else control(command)
     }
   }
-  const join = allOf([
-    otherTabs,
-    ice.meeting,
-    Nostr.driver(relays.flatMap((text) => relayUrl(text, location.href) ?? []), WebSocket),
-    ...relays.filter((text) => relayUrl(text, location.href) === null).map(invalidRelay)
-  ])
+  const { invalid, urls } = checkRelays(relays, location.href)
+  // A page cannot read the date of another origin, so its own server stands in for the relay.
+  const askDate: Nostr.Options["askDate"] = (_url, answer) => void dateAt(location.href).then(answer)
+  const join = allOf([otherTabs, ice.meeting, Nostr.driver(urls, WebSocket, { askDate, invalid })])
   const meeting: MeetingDriver = (topic, emit) => {
     const control = join(topic, emit)
     const wills = new Wills()

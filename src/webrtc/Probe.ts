@@ -1,6 +1,7 @@
 /** Asks each named STUN and TURN server separately, to find out what this network allows. */
 import type { Candidate } from "./Candidate.ts"
 import type { IceServer, Servers } from "./Driver.ts"
+import { type Checked, checkIce } from "./IceCheck.ts"
 import { fetchIceServers } from "./TurnCredentials.ts"
 
 /** How long a server has to answer. It allows for two lost packets. */
@@ -52,7 +53,8 @@ export const stunUrlOf = (url: string): string | null =>
 const ofType = ({ candidates }: Pick<Gathered, "candidates">, wanted: string): Gathered["candidates"] =>
   candidates.filter(({ type }) => type === wanted)
 
-const separately = (iceServers: ReadonlyArray<IceServer>): ReadonlyArray<OneServer> =>
+/** One entry for each URL. */
+export const separately = (iceServers: ReadonlyArray<IceServer>): ReadonlyArray<OneServer> =>
   iceServers.flatMap((server) => [server.urls].flat().map((urls) => ({ ...server, urls })))
 
 /** The TURN servers that a probe asks, in the order of its results. */
@@ -92,17 +94,22 @@ export const probe = async (gatherer: Gatherer, iceServers: ReadonlyArray<IceSer
   }
 }
 
-/** The named servers and those from the credentials URL, which may be relative to `base`. */
+/** The usable ones of the named servers and of those from the credentials URL, which may be relative to `base`. */
 export const iceServersOf = async (
   { iceServers = [], turnCredentials }: Servers,
   base?: string
-): Promise<{ readonly iceServers: ReadonlyArray<IceServer>; readonly credentialsFailure: string | null }> => {
-  if (turnCredentials === undefined) return { iceServers, credentialsFailure: null }
+): Promise<Checked & { readonly credentialsFailure: string | null }> => {
+  const named = { ...checkIce(iceServers), credentialsFailure: null }
+  if (turnCredentials === undefined) return named
   try {
     const fetched = await fetchIceServers(new URL(turnCredentials, base).href, AbortSignal.timeout(answerMs))
-    return { iceServers: [...iceServers, ...fetched.iceServers], credentialsFailure: null }
+    return {
+      ...named,
+      iceServers: [...named.iceServers, ...fetched.iceServers],
+      problems: [...named.problems, ...fetched.problems]
+    }
   } catch (error) {
-    return { iceServers, credentialsFailure: (error as Error).message }
+    return { ...named, credentialsFailure: (error as Error).message }
   }
 }
 

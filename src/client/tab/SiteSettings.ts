@@ -1,4 +1,5 @@
 /** Reads `hostless.json`, in which a site names its relays, and its STUN and TURN servers. */
+import { readJson } from "../../webrtc/Http.ts"
 import { ClientError } from "../ClientError.ts"
 import type { SiteSettings } from "./NodeInTab.ts"
 
@@ -37,7 +38,7 @@ export const readSite = async (folder: string, signal: AbortSignal | null = null
   try {
     const response = await fetch(url, { cache: "no-cache", signal })
     if (!response.ok) throw new Error(`The server answered ${response.status}.`)
-    return parseSite(await response.json())
+    return parseSite(await readJson(response).catch(({ message }) => Promise.reject(new Error(`It ${message}.`))))
   } catch (error) {
     throw new ClientError("invalid", `Cannot read ${url.href}. ${(error as Error).message}`)
   }

@@ -1,6 +1,6 @@
 /** Judges what `hostless doctor` has measured: one check per step, and whether this machine can play. */
 import type { FrameQuota } from "../../protocol/Routes.ts"
-import type { Cause } from "./Diagnose.ts"
+import { type Cause, meetingCause } from "./Diagnose.ts"
 import { natOf, type Probed } from "./Network.ts"
 
 export interface MeetingResult {
@@ -8,6 +8,12 @@ export interface MeetingResult {
   /** `refused`: it accepts connections, but did not deliver a message. */
   readonly outcome: "delivered" | "refused" | "unreachable"
   readonly detail: string | null
+  /** The kind of refusal, as in `RelayRoute`. */
+  readonly refusal?: string | undefined
+  /** The published limits that a room would exceed. */
+  readonly exceeded?: ReadonlyArray<string>
+  /** The server's last notice. */
+  readonly notice?: string | undefined
   /** The time that a message took to the server and back. */
   readonly rttMs: number | null
   /** Null unless the server is `hostless meet`. */
@@ -27,12 +33,14 @@ export interface Measured {
   /** Null without an invitation. */
   readonly isAnybodyThere: boolean | null
   readonly credentialsUrl: string | null
+  /** The entries of the settings that are invalid as written. */
+  readonly problems?: ReadonlyArray<{ readonly url: string; readonly detail: string }>
   /** A string says why WebRTC is not available. */
   readonly network: NetworkResult | string
 }
 
 export interface Check {
-  readonly step: "meeting" | "frames" | "room" | "credentials" | "stun" | "udp" | "nat" | "turn"
+  readonly step: "settings" | "meeting" | "limits" | "frames" | "room" | "credentials" | "stun" | "udp" | "nat" | "turn"
   readonly outcome: "ok" | "warning" | "failed" | "skipped"
   readonly code: Cause | null
   readonly url: string | null
@@ -72,16 +80,32 @@ const ofFrames = ({ frameMs, quota, url }: MeetingResult): Check => {
     : check("frames", "ok", `It carries game traffic, with ${left} left.`, { url, rttMs: frameMs })
 }
 
+const meetingAdvice: Partial<Record<Cause, string>> = {
+  "meeting-unreachable": "Check the URL, and that any proxy passes WebSockets.",
+  "meeting-rate-limited": "Try again later, or use another server.",
+  "meeting-full": "Try again later, or raise the server's limits.",
+  "wrong-clock": "Correct this machine's date and time."
+}
+
 const ofMeeting = (result: MeetingResult): ReadonlyArray<Check> => {
-  const { detail, outcome, rttMs, url } = result
+  const { detail, exceeded = [], notice, outcome, refusal, rttMs, url } = result
+  const limits = exceeded.length === 0
+    ? []
+    : [check("limits", "warning", `A room may exceed its limits: ${exceeded.join("; ")}.`, { url })]
+  const noticed = notice === undefined || notice === detail ? "" : ` Its notice: "${notice}".`
   if (outcome === "delivered") {
-    return [check("meeting", "ok", "It delivers messages.", { url, rttMs }), ofFrames(result)]
+    return [check("meeting", "ok", `It delivers messages.${noticed}`, { url, rttMs }), ...limits, ofFrames(result)]
   }
-  const why = detail === null ? "" : ` (${detail})`
-  const [code, text]: [Cause, string] = outcome === "refused"
-    ? ["meeting-refused", `It does not deliver messages${why}. Use another server.`]
-    : ["meeting-unreachable", `It cannot be reached${why}. Check the URL, and that any proxy passes WebSockets.`]
-  return [check("meeting", "failed", text, { url, code })]
+  const code = meetingCause([{
+    state: outcome === "refused" ? "connected" : "failed",
+    detail,
+    ...refusal && { refusal }
+  }])
+  const what = code === "meeting-unreachable" ? "It cannot be reached" : "It does not deliver messages"
+  const text = `${what}${detail === null ? "" : ` (${detail})`}.${noticed} ${
+    meetingAdvice[code] ?? "Use another server."
+  }`
+  return [check("meeting", "failed", text, { url, code }), ...limits]
 }
 
 const ofRoom = (isAnybodyThere: boolean | null, hasMeeting: boolean): Check =>
@@ -172,8 +196,9 @@ const verdictOf = (checks: ReadonlyArray<Check>, { network }: Measured): readonl
 }
 
 export const judge = (measured: Measured): Checkup => {
-  const { isAnybodyThere, meetings, network } = measured
+  const { isAnybodyThere, meetings, network, problems = [] } = measured
   const checks = [
+    ...problems.map(({ detail, url }) => check("settings", "warning", `It is ${detail}.`, { url })),
     ...meetings.flatMap(ofMeeting),
     ofRoom(isAnybodyThere, meetings.some(({ outcome }) => outcome === "delivered")),
     ...ofNetwork(measured)

@@ -6,6 +6,10 @@ import type { NetworkReport } from "../../protocol/NetworkReport.ts"
 export type Cause =
   | "meeting-unreachable"
   | "meeting-refused"
+  | "meeting-rate-limited"
+  | "meeting-full"
+  | "meeting-misnamed"
+  | "wrong-clock"
   | "nobody"
   | "no-answer"
   | "no-stun"
@@ -39,6 +43,8 @@ export interface Stranded {
   readonly waitedMs: number
   /** The time since its last message. */
   readonly silentMs: number
+  /** How much longer than usual it may be silent, since stranded nodes announce themselves ever more rarely. */
+  readonly slackMs?: number
   /** Whether it has taken part in negotiating a connection. */
   readonly hasAnswered: boolean
   /** Whether either side has offered an address on a TURN server. */
@@ -49,7 +55,7 @@ export interface Stranded {
 export interface Evidence {
   /** `detail` on a connected server is its reason for refusing the last message. */
   readonly meetingServers: ReadonlyArray<
-    { readonly state: "connecting" | "connected" | "failed"; readonly detail: string | null }
+    { readonly state: "connecting" | "connected" | "failed"; readonly detail: string | null; readonly refusal?: string }
   >
   /** How long no meeting server has accepted messages; 0 while one does. */
   readonly cutOffMs: number
@@ -69,8 +75,8 @@ export const unreportedMs = 7_000
 const goneMs = 10_000
 
 /** A peer that was not heard after its route failed has probably crashed, which is no fault of the network. */
-const isDue = ({ network, silentMs, waitedMs }: Stranded): boolean =>
-  waitedMs >= (network === null ? unreportedMs : patienceMs) && silentMs < Math.min(waitedMs - 1_000, goneMs)
+const isDue = ({ network, silentMs, slackMs = 0, waitedMs }: Stranded): boolean =>
+  waitedMs >= (network === null ? unreportedMs : patienceMs) && silentMs < Math.min(waitedMs - 1_000, goneMs + slackMs)
 
 const withoutStun = (here: NetworkReport, there: NetworkReport | null): Cause | null => {
   if (here.stun === "silent") return there?.stun === "answered" ? "udp-blocked-here" : "stun-unreachable"
@@ -127,6 +133,21 @@ const ofPair = (
   return { code, causes: [first, ...fallbacks], peer: name }
 }
 
+/** The cause for each kind of refusal, with the one that is easiest to fix first. */
+const refusals: ReadonlyArray<readonly [refusal: string, cause: Cause]> = [
+  ["clock", "wrong-clock"],
+  ["full", "meeting-full"],
+  ["rate-limited", "meeting-rate-limited"],
+  ["blocked", "meeting-refused"],
+  ["other", "meeting-refused"],
+  ["invalid", "meeting-misnamed"]
+]
+
+/** Why none of these meeting servers works. */
+export const meetingCause = (servers: Evidence["meetingServers"]): Cause =>
+  refusals.find(([kind]) => servers.some(({ refusal }) => refusal === kind))?.[1]
+    ?? (servers.some(({ state }) => state === "connected") ? "meeting-refused" : "meeting-unreachable")
+
 /** The problems that have lasted long enough to report. Empty while all is well, or too early to tell. */
 export const diagnose = (evidence: Evidence): ReadonlyArray<Finding> => {
   const { aloneMs, cutOffMs, isQuotaUsedUp, meetingServers, network, stranded } = evidence
@@ -134,10 +155,9 @@ export const diagnose = (evidence: Evidence): ReadonlyArray<Finding> => {
     ? []
     : stranded.filter(isDue).map((peer) => ofPair(network, peer, isQuotaUsedUp))
   if (meetingServers.length > 0 && cutOffMs >= patienceMs) {
-    const isRefused = meetingServers.some(({ state }) => state === "connected")
     // Without a meeting server, a peer's silence has a known cause.
     return [
-      only(isRefused ? "meeting-refused" : "meeting-unreachable"),
+      only(meetingCause(meetingServers)),
       ...pairs.filter(({ code }) => code !== "no-answer")
     ]
   }

@@ -25,6 +25,22 @@ export const english: Wording = {
       "The meeting server refuses this game's messages, so new players cannot find the game.",
       "Try again later. The game's developer can name another meeting server."
     ],
+    "meeting-rate-limited": [
+      "The meeting server limits how many messages it takes from you, so new players may not find the game.",
+      "Wait a few minutes; the game keeps trying. Its developer can name another meeting server."
+    ],
+    "meeting-full": [
+      "The meeting server has no free place for this room or for your network.",
+      "Close other tabs of the game, or wait until somebody leaves. The server's operator can raise its limits."
+    ],
+    "meeting-misnamed": [
+      "The game's settings give an invalid address for the meeting server.",
+      "The game's developer needs to correct it, and can check it with “hostless doctor”."
+    ],
+    "wrong-clock": [
+      "This device's clock is wrong, so the meeting server refuses its messages.",
+      "Set the date and time automatically in the device's settings, then reload the game."
+    ],
     nobody: [
       "Nobody else has this game open.",
       "Ask the person who invited you to open the link, and check that it is their latest one."

@@ -19,6 +19,22 @@ export const german: Wording = {
       "Der Vermittlungsserver lehnt die Nachrichten dieses Spiels ab. Neue Spieler können es deshalb nicht finden.",
       "Versuch es später noch einmal. Der Entwickler des Spiels kann einen anderen Vermittlungsserver angeben."
     ],
+    "meeting-rate-limited": [
+      "Der Vermittlungsserver begrenzt deine Nachrichten. Neue Spieler finden das Spiel deshalb vielleicht nicht.",
+      "Warte ein paar Minuten; das Spiel versucht es weiter. Der Entwickler kann einen anderen Vermittlungsserver angeben."
+    ],
+    "meeting-full": [
+      "Der Vermittlungsserver hat keinen freien Platz für diesen Raum oder für dein Netzwerk.",
+      "Schließe andere Tabs des Spiels oder warte, bis jemand geht. Der Betreiber des Servers kann die Limits erhöhen."
+    ],
+    "meeting-misnamed": [
+      "In den Einstellungen des Spiels steht eine ungültige Adresse für den Vermittlungsserver.",
+      "Der Entwickler des Spiels muss sie korrigieren und kann sie mit „hostless doctor“ prüfen."
+    ],
+    "wrong-clock": [
+      "Die Uhr dieses Geräts geht falsch. Der Vermittlungsserver lehnt deshalb seine Nachrichten ab.",
+      "Lass Datum und Uhrzeit in den Einstellungen des Geräts automatisch stellen und lade das Spiel neu."
+    ],
     nobody: [
       "Niemand sonst hat dieses Spiel geöffnet.",
       "Bitte die Person, die dich eingeladen hat, den Link zu öffnen, und prüfe, ob es ihr neuester ist."

@@ -19,6 +19,22 @@ export const spanish: Wording = {
       "El servidor de encuentro rechaza los mensajes de esta partida, así que los nuevos jugadores no pueden encontrarla.",
       "Inténtalo más tarde. El desarrollador del juego puede indicar otro servidor de encuentro."
     ],
+    "meeting-rate-limited": [
+      "El servidor de encuentro limita tus mensajes, así que puede que los nuevos jugadores no encuentren la partida.",
+      "Espera unos minutos; el juego sigue intentándolo. Su desarrollador puede indicar otro servidor de encuentro."
+    ],
+    "meeting-full": [
+      "El servidor de encuentro no tiene plazas libres para esta sala o para tu red.",
+      "Cierra otras pestañas del juego o espera a que alguien salga. El operador del servidor puede aumentar los límites."
+    ],
+    "meeting-misnamed": [
+      "La configuración del juego contiene una dirección no válida para el servidor de encuentro.",
+      "El desarrollador del juego debe corregirla, y puede comprobarla con «hostless doctor»."
+    ],
+    "wrong-clock": [
+      "El reloj de este dispositivo no está en hora, así que el servidor de encuentro rechaza sus mensajes.",
+      "Activa la fecha y hora automáticas en los ajustes del dispositivo y recarga el juego."
+    ],
     nobody: [
       "Nadie más tiene abierta esta partida.",
       "Pide a quien te invitó que abra el enlace y comprueba que sea el más reciente."

@@ -15,17 +15,19 @@ import { Meeting } from "../../services/Meeting.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { errand, organ, runner } from "../../services/Organs.ts"
 import * as Endpoints from "./Endpoints.ts"
+import { presenceAt } from "./Presence.ts"
 
 const checkEveryMs = 250
 /** Most connections open sooner, and need no probe. */
 const probeAfterMs = 1_500
 /** The network or its servers may have changed since the last probe. */
 const probeEveryMs = 20_000
-/** A report is repeated, because meeting messages can be lost. */
+/** A report is repeated, because meeting messages can be lost. Like announcements, it becomes rarer with time. */
 const sendEveryMs = 3_500
 const reportKeptMs = 3 * sendEveryMs
 
 interface Heard {
+  endpoint: string
   atMs: number
   report: { readonly network: NetworkReport; readonly atMs: number } | null
 }
@@ -49,7 +51,7 @@ export const make = Effect.fnUntraced(function*(
   const run = yield* runner("network probe")
   const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
   const startedAtMs = nowMs()
-  const heard = new Endpoints.Table<Heard>(() => ({ atMs: -Infinity, report: null }))
+  const heard = new Endpoints.Table<Heard>(() => ({ endpoint: "", atMs: -Infinity, report: null }))
   /** The stranded peers that have answered an offer. Each new attempt begins without an answer. */
   let answered: ReadonlySet<PeerId> = new Set()
   let probing: Fiber.RuntimeFiber<unknown> | null = null
@@ -67,7 +69,13 @@ export const make = Effect.fnUntraced(function*(
     "diagnosis listener",
     Stream.runForEach(
       announcements,
-      ({ kind, peerId }) => Effect.sync(() => heard.get(peerId).atMs = kind === "bye" ? -Infinity : nowMs())
+      (one) =>
+        Effect.sync(() =>
+          Object.assign(heard.get(one.peerId), {
+            endpoint: Endpoints.of(one),
+            atMs: one.kind === "bye" ? -Infinity : nowMs()
+          })
+        )
     )
   )
 
@@ -77,13 +85,15 @@ export const make = Effect.fnUntraced(function*(
       without.filter((one) => one.remote !== null || answered.has(one.peerId)).map((one) => one.peerId)
     )
     return without.map(({ local, name, peerId, remote, waitedMs }) => {
-      const { atMs, report } = heard.get(peerId)
-      const isFresh = report !== null && nowMs() - report.atMs < reportKeptMs
+      const { atMs, endpoint, report } = heard.get(peerId)
+      const slackMs = presenceAt(meeting).slackMs(endpoint)
+      const isFresh = report !== null && nowMs() - report.atMs < reportKeptMs + 3 * slackMs
       const hasAnswered = answered.has(peerId)
       return {
         name,
         waitedMs,
         silentMs: nowMs() - atMs,
+        slackMs,
         hasAnswered,
         isTurnTried: [...local, ...remote ?? []].includes("relay"),
         network: isFresh ? report.network : null
@@ -93,8 +103,8 @@ export const make = Effect.fnUntraced(function*(
 
   const probeRepeatedly = Effect.repeat(
     Effect.map(probe, (report) => {
+      if (JSON.stringify(report) !== JSON.stringify(network)) sentAtMs = -Infinity
       network = report
-      sentAtMs = -Infinity
     }),
     Schedule.spaced(probeEveryMs)
   )
@@ -104,7 +114,8 @@ export const make = Effect.fnUntraced(function*(
       probing?.unsafeInterruptAsFork(probing.id())
       probing = network = null
     } else probing ??= run(probeRepeatedly)
-    if (network === null || nowMs() - sentAtMs < sendEveryMs) return
+    const pauseMs = sendEveryMs + Math.min(...stranded.map(({ slackMs = 0 }) => slackMs))
+    if (network === null || nowMs() - sentAtMs < pauseMs) return
     sentAtMs = nowMs()
     meeting.send(null, { _tag: "network", peerId: self, report: network })
   }

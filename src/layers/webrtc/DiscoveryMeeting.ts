@@ -1,15 +1,15 @@
-/** Discovery through the `Meeting`. Public relays limit their rate, so they get fewer announcements than the mesh. */
+/** Discovery through the `Meeting`. The mesh gets every announcement, and meeting servers only a few (`Announcing`). */
 import { hmac } from "@noble/hashes/hmac.js"
 import { sha256 } from "@noble/hashes/sha2.js"
 import { Effect, Layer } from "effect"
+import { Announcing } from "../../core/routes/Announcing.ts"
 import { Discovery, type DiscoveryService } from "../../services/Discovery.ts"
 import { Meeting } from "../../services/Meeting.ts"
 import { SecureRandom } from "../../services/SecureRandom.ts"
 import * as DiscoveryCore from "../discovery/DiscoveryCore.ts"
 import * as Endpoints from "./Endpoints.ts"
+import { isRollCall, presenceAt } from "./Presence.ts"
 
-/** The minimum interval between announcements to meeting servers. Peers forget a node after 10 s. */
-const publishEveryMs = 3_500
 /** The minimum interval between answers to one node. */
 const answerEveryMs = 10_000
 
@@ -19,37 +19,41 @@ export const make = Effect.gen(function*() {
   const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
   const answers = new Endpoints.Table(() => ({ atMs: -Infinity }))
   const macKey = (yield* SecureRandom)(32)
+  const announcing = new Announcing(nowMs())
+  const presence = presenceAt(meeting)
+  presence.slackMs = (endpoint) => announcing.slackMs(endpoint, nowMs())
   let { address } = Endpoints.placeOf(meeting.endpoint)
   let announcement: DiscoveryCore.DatagramBuilder | null = null
-  let publishedAtMs = -Infinity
+  let isLeaving = false
 
-  const broadcast = (): void => {
-    if (announcement === null) return
-    const isDue = nowMs() - publishedAtMs >= publishEveryMs
-    if (isDue) publishedAtMs = nowMs()
-    meeting.send(null, { _tag: "discovery", datagram: announcement(address) }, isDue ? "everywhere" : "mesh")
+  const reply = (say: DiscoveryCore.DatagramBuilder, to: string): void => {
+    const answer = answers.get(to)
+    if (meeting.isNeighbour(to) || nowMs() - answer.atMs < answerEveryMs) return
+    if (presence.roster().get(to) === "linked") return
+    answer.atMs = nowMs()
+    meeting.send(to, { _tag: "discovery", datagram: say(address) })
   }
   const core = yield* DiscoveryCore.make<string>({
     address: () => address,
     broadcast: (say) => {
       announcement = say
-      broadcast()
+      const isDue = isLeaving || announcing.isDue(presence.roster(), nowMs())
+      meeting.send(null, { _tag: "discovery", datagram: say(address) }, isDue ? "everywhere" : "mesh")
     },
-    reply: (say, to) => {
-      const answer = answers.get(to)
-      if (meeting.isNeighbour(to) || nowMs() - answer.atMs < answerEveryMs) return
-      answer.atMs = nowMs()
-      meeting.send(to, { _tag: "discovery", datagram: say(address) })
-    },
+    reply,
     nameOf: (from) => from,
     mac: (bytes) => hmac(sha256, macKey, bytes)
   })
   meeting.listen({
-    message: (from, body) => body._tag === "discovery" ? core.receive(body.datagram, from, null) : undefined,
-    relay: (_status, isBack) => {
-      if (!isBack) return
-      publishedAtMs = -Infinity
-      broadcast()
+    message: (from, body, isBroadcast) => {
+      if (body._tag !== "discovery") return
+      if (!isRollCall(body)) core.receive(body.datagram, from, null)
+      // The core does not answer a node of another game or version, which needs an answer to report the mismatch.
+      if (isBroadcast && announcement !== null && answers.get(from).atMs === -Infinity) reply(announcement, from)
+    },
+    relay: ({ url }, isBack) => {
+      if (!isBack || announcement === null) return
+      meeting.send(null, { _tag: "discovery", datagram: announcement(address) }, "everywhere", url)
     }
   })
 
@@ -58,9 +62,10 @@ export const make = Effect.gen(function*() {
     announce: (place) =>
       Effect.gen(function*() {
         address = place.address
+        isLeaving = false
         yield* core.service.announce(place)
         // Finalizers run in reverse order, so the goodbye is published.
-        yield* Effect.addFinalizer(() => Effect.sync(() => publishedAtMs = -Infinity))
+        yield* Effect.addFinalizer(() => Effect.sync(() => isLeaving = true))
       })
   }
   return service

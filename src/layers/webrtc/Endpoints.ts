@@ -19,10 +19,10 @@ const entriesMax = 1_024
 export class Table<Entry> {
   private readonly entries = new Map<string, Entry>()
 
-  constructor(private readonly fresh: () => Entry) {}
+  constructor(private readonly fresh: (endpoint: string) => Entry) {}
 
   get(endpoint: string): Entry {
-    const entry = this.entries.get(endpoint) ?? this.fresh()
+    const entry = this.entries.get(endpoint) ?? this.fresh(endpoint)
     this.entries.delete(endpoint)
     this.entries.set(endpoint, entry)
     if (this.entries.size > entriesMax) this.entries.delete(this.entries.keys().next().value!)

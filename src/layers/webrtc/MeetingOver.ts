@@ -3,7 +3,7 @@ import { Effect, Encoding, Layer } from "effect"
 import { ReplayWindow } from "../../core/ReplayWindow.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import { keysOf } from "../../protocol/Invitation.ts"
-import { MeshEnvelope } from "../../protocol/Meeting.ts"
+import { type MeetingBody, MeshEnvelope } from "../../protocol/Meeting.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { membersMax } from "../../protocol/Reign.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
@@ -11,12 +11,19 @@ import { Meeting, type MeetingListener, type MeetingService } from "../../servic
 import { runner } from "../../services/Organs.ts"
 import { LinkError } from "../../services/PeerLinks.ts"
 import { SecureRandom } from "../../services/SecureRandom.ts"
-import type { IceStatus, MeetingDriver, MeetingEvent, RelayStatus } from "../../webrtc/Driver.ts"
+import type { IceStatus, MeetingDriver, MeetingEvent, Publish, RelayStatus } from "../../webrtc/Driver.ts"
 import * as Endpoints from "./Endpoints.ts"
 import { MeetFrames } from "./MeetFrames.ts"
 import * as MeetingCipher from "./MeetingCipher.ts"
+import { MeetingWarnings } from "./MeetingWarnings.ts"
 
 const readEnvelope = bodyReader(MeshEnvelope)
+
+/** Each message repeats all that the earlier ones of its kind said to the same addressee. */
+const handlingOf = (to: string | null, body: MeetingBody): Pick<Publish, "purpose" | "key"> =>
+  body._tag === "signal"
+    ? { purpose: "signal", key: `${body.role} ${to}` }
+    : { purpose: body._tag === "discovery" && to === null ? "announcement" : "reply", key: `${body._tag} ${to}` }
 
 export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
   const { invitation } = yield* ClusterConfig
@@ -36,9 +43,9 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
   const listeners = new Set<MeetingListener>()
   const neighbours = new Set<{ readonly endpoint: string; readonly send: (bytes: Uint8Array) => void }>()
   const relays = new Map<string, RelayStatus>()
-  const refusing = new Set<string>()
   const clock = yield* Effect.clock
   const warn = (message: string): void => void run(Effect.logWarning(message))
+  const warnings = new MeetingWarnings(warn, () => Number(clock.unsafeCurrentTimeNanos()) / 1e6)
   const frames: MeetFrames = new MeetFrames({
     endpoint,
     token: Encoding.encodeHex(randomBytes(16)),
@@ -71,20 +78,15 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
     const { delivered, forwarded } = senders.get(from)
     if (covered !== null && to !== endpoint && forwarded.accept(message.number)) spread(sealed, to, covered)
     if ((to !== null && to !== endpoint) || !delivered.accept(message.number)) return
-    for (const listener of listeners) listener.message?.(from, body)
+    for (const listener of listeners) listener.message?.(from, body, to === null)
   }
 
   const onRelay = (status: RelayStatus): void => {
-    const { detail, state, url } = status
+    const { state, url } = status
     const before = relays.get(url)
     relays.set(url, status)
     if (state !== "connected") frames.disconnected(url)
-    if (state === "failed" && before?.state !== "failed") {
-      warn(`Cannot reach the relay ${url}: ${detail}. Retrying. Players with another route are not affected.`)
-    } else if (state === "connected" && detail !== null && !refusing.has(url)) {
-      refusing.add(url)
-      warn(`The relay ${url} refused a message: ${detail}. If nobody can join, use another relay.`)
-    }
+    warnings.relay(status, before)
     for (const listener of listeners) listener.relay?.(status, state === "connected" && before?.state !== "connected")
   }
 
@@ -96,13 +98,11 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
         return frames.receive(event.url, event.bytes)
       case "relay":
         return onRelay(event.status)
-      case "ice": {
-        const { credentials } = event.status
-        if (credentials?.state === "failed" && ice?.credentials?.state !== "failed") {
-          warn(`Cannot fetch TURN credentials: ${credentials.detail}. Retrying.`)
-        }
+      case "notice":
+        return warnings.notice(event.url, event.text)
+      case "ice":
+        warnings.ice(event.status, ice)
         ice = event.status
-      }
     }
   }
 
@@ -113,10 +113,10 @@ export const make = Effect.fnUntraced(function*(driver: MeetingDriver) {
 
   const service: MeetingService = {
     endpoint,
-    send: (to, body, route = "everywhere") => {
+    send: (to, body, route = "everywhere", url) => {
       const sealed = cipher.seal({ from: endpoint, to, number: ++number, body })
       spread(sealed, to, [])
-      if (route === "everywhere") control({ _tag: "publish", bytes: sealed })
+      if (route === "everywhere") control({ _tag: "publish", bytes: sealed, url, ...handlingOf(to, body) })
     },
     listen: (listener) => void listeners.add(listener),
     addNeighbour: (endpoint, send) => {

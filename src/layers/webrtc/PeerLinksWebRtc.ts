@@ -13,6 +13,7 @@ import type { LinkEnd, Wire } from "../links/Link.ts"
 import * as PeerLinksOver from "../links/PeerLinksOver.ts"
 import * as Diagnosing from "./Diagnosing.ts"
 import * as Endpoints from "./Endpoints.ts"
+import { presenceAt } from "./Presence.ts"
 import { RouteTable } from "./RouteTable.ts"
 import { negotiateMs } from "./RtcConnection.ts"
 import * as RtcEndpoint from "./RtcEndpoint.ts"
@@ -90,6 +91,7 @@ export const transport = Effect.fnUntraced(function*({ driver, onProgress, probe
         endpoint,
         () => links().map(({ peer, wire }) => ({ peer, session: sessions.get(wire) }))
       )
+      presenceAt(endpoint.meeting).roster = () => routes.roster()
       yield* errand("route table", Stream.runForEach(announcements, (one) => Effect.sync(() => routes.hear(one))))
       const reports = Effect.forever(Effect.zipRight(Effect.sync(() => report(true)), Effect.sleep(reportEveryMs)))
       if (onProgress !== undefined) yield* errand("route reports", reports)

@@ -1,4 +1,5 @@
 /** Builds a node's `RoutesStatus` from its links, its sessions and the announcements at the meeting. */
+import type { Roster, Standing } from "../../core/routes/Announcing.ts"
 import type { Announcement } from "../../protocol/Discovery.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { membersMax } from "../../protocol/Reign.ts"
@@ -30,15 +31,26 @@ export class RouteTable {
 
   status(): RoutesStatus {
     const { iceErrors, meeting } = this.endpoint
-    const { credentials = null, iceUrls = [], isRelayOnly = false } = meeting.ice?.() ?? {}
+    const { credentials = null, iceUrls = [], isRelayOnly = false, problems = [] } = meeting.ice?.() ?? {}
     return {
       relays: meeting.relays().map((relay) => ({ ...relay, frames: meeting.frames?.quota(relay.url) ?? null })),
       iceUrls,
-      iceErrors: Array.from(iceErrors.values()),
+      iceErrors: [...problems.map((problem) => ({ ...problem, code: 0 })), ...iceErrors.values()],
       credentials,
       isRelayOnly,
       peers: this.peers()
     }
+  }
+
+  roster(): Roster {
+    const { isHeard, remotes } = this.endpoint
+    const routed = new Set(this.links().filter(({ session }) => session?.path !== null).map(({ peer }) => peer.peerId))
+    const roster = new Map<string, Standing>()
+    for (const [peerId, { endpoint }] of this.announced) {
+      const remote = remotes.get(endpoint)
+      if (!remote.hasLeft) roster.set(endpoint, routed.has(peerId) ? "linked" : isHeard(remote) ? "stranded" : "silent")
+    }
+    return roster
   }
 
   private peers(): ReadonlyArray<PeerRoute> {

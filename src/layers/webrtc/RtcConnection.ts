@@ -7,7 +7,10 @@ import type { RtcCommand, RtcDriver, RtcEvent, RtcRole } from "../../webrtc/Driv
 export const negotiateMs = 10_000
 /** Candidates that are found within this time share one signal, because relays limit the rate of messages. */
 const gatherMs = 15
-/** The offer is repeated at this interval until the connection opens. Each repetition is answered. */
+/**
+ * The offer is repeated at this interval until the connection opens, and each repetition is answered. After the first
+ * answer only late candidates can be missing, so the interval doubles.
+ */
 const repeatMs = 1_000
 
 export type Description = Pick<Signal, "sdp" | "candidates">
@@ -40,6 +43,7 @@ export class RtcConnection {
   private failure: string | null = null
   private isClosed = false
   private isSignalDue = false
+  private repeatAfterMs = repeatMs
   private cancelSignal = (): void => {}
   private readonly cancelDeadline: () => void
 
@@ -132,6 +136,11 @@ export class RtcConnection {
     this.isSignalDue = false
     if (this.local.sdp === "" && this.failure === null) return
     this.owner.signal(this, this.local)
-    if (this.role === "offer") this.cancelSignal = this.owner.after(repeatMs, () => this.signal())
+    if (this.role === "offer") this.cancelSignal = this.owner.after(this.repeatAfterMs, () => this.repeat())
+  }
+
+  private repeat(): void {
+    if (this.remoteCandidates !== null) this.repeatAfterMs *= 2
+    this.signal()
   }
 }

@@ -18,6 +18,7 @@ import { SecureRandom } from "../../services/SecureRandom.ts"
 import type { Progress, RtcDriver, RtcRole } from "../../webrtc/Driver.ts"
 import { Detours } from "./Detours.ts"
 import * as Endpoints from "./Endpoints.ts"
+import { isRollCall, presenceAt } from "./Presence.ts"
 import { negotiateMs } from "./RtcConnection.ts"
 import type { Findings } from "./RtcConnections.ts"
 import { RtcSession, type SessionOwner } from "./RtcSession.ts"
@@ -38,6 +39,7 @@ const checkEveryMs = 1_000
 const iceErrorsMax = 32
 
 export interface Remote extends Findings {
+  readonly endpoint: string
   heardAtMs: number
   /** The number of its newest session. Repetitions of older offers must not open new ones. */
   offered: number
@@ -64,7 +66,8 @@ export class RtcEndpoint implements SessionOwner {
   readonly iceErrors = new Map<string, IceError>()
   readonly keyPair: KeyPair
   readonly detours: Detours
-  readonly remotes = new Endpoints.Table<Remote>(() => ({
+  readonly remotes = new Endpoints.Table<Remote>((endpoint) => ({
+    endpoint,
     heardAtMs: -Infinity,
     offered: 0,
     hasLeft: false,
@@ -107,7 +110,8 @@ export class RtcEndpoint implements SessionOwner {
     })
   }
 
-  readonly isHeard = ({ hasLeft, heardAtMs }: Remote): boolean => !hasLeft && this.nowMs() - heardAtMs < heardMs
+  readonly isHeard = ({ endpoint, hasLeft, heardAtMs }: Remote): boolean =>
+    !hasLeft && this.nowMs() - heardAtMs < heardMs + presenceAt(this.meeting).slackMs(endpoint)
 
   progress(): Progress {
     const heard = this.remotes.values().filter(this.isHeard)
@@ -138,6 +142,7 @@ export class RtcEndpoint implements SessionOwner {
   }
 
   onMessage(from: string, body: MeetingBody): void {
+    if (isRollCall(body)) return
     const remote = Object.assign(this.remotes.get(from), { heardAtMs: this.nowMs(), hasLeft: false })
     if (body._tag === "signal") this.onSignal(from, remote, body)
     // A peer announces itself as soon as it is back at a relay.

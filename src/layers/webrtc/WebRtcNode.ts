@@ -5,44 +5,45 @@ import { Discovery } from "../../services/Discovery.ts"
 import { Meeting } from "../../services/Meeting.ts"
 import { LinkError, PeerLinks } from "../../services/PeerLinks.ts"
 import { SharedPage } from "../../services/SharedPage.ts"
-import { allOf, type MeetingDriver, type Servers } from "../../webrtc/Driver.ts"
+import { allOf, type Servers } from "../../webrtc/Driver.ts"
+import { dateAt } from "../../webrtc/Http.ts"
 import * as IceServers from "../../webrtc/IceServers.ts"
+import type { Options } from "../../webrtc/Nostr.ts"
+import { messageBytesMax } from "../../webrtc/nostr/Messages.ts"
 import { probeServers } from "../../webrtc/Probe.ts"
 import * as RelayOnly from "../../webrtc/RelayOnly.ts"
-import { credentialsUrl, isIceUrl, relayUrl } from "../../webrtc/ServerUrls.ts"
+import { checkRelays, credentialsUrl, redacted } from "../../webrtc/ServerUrls.ts"
 import type { LinkNeeds } from "../links/LinkPlace.ts"
 import * as Transport from "../links/Transport.ts"
 import * as Networks from "../sockets/Networks.ts"
 import * as DiscoveryMeeting from "./DiscoveryMeeting.ts"
+import * as DriverClock from "./DriverClock.ts"
 import * as MeetingOver from "./MeetingOver.ts"
 import * as NodeProbe from "./NodeProbe.ts"
 import * as NodeRtc from "./NodeRtc.ts"
 import * as PeerLinksWebRtc from "./PeerLinksWebRtc.ts"
 
-/** The maximum size of a message from a relay. */
-const relayMessageBytesMax = 128 * 1024
+const askDate: Options["askDate"] = (url, answer) => void dateAt(url.replace(/^ws/, "http")).then(answer)
 
 /** A meeting driver for Nostr relays. The libraries are loaded on first use. */
-export const nostr = (relays: ReadonlyArray<string>): Effect.Effect<MeetingDriver> =>
-  Effect.promise(async () => {
-    const [Nostr, { WebSocket }] = await Promise.all([import("../../webrtc/Nostr.ts"), import("ws")])
-    class RelaySocket extends WebSocket {
-      constructor(url: string) {
-        super(url, { maxPayload: relayMessageBytesMax })
-        // The Nostr library removes its own listener, and an unhandled error would end the process.
-        this.on("error", () => {})
-      }
+export const nostr = Effect.fnUntraced(function*(urls: ReadonlyArray<string>, invalid: ReadonlyArray<string> = []) {
+  const [Nostr, { WebSocket }] = yield* Effect.promise(() =>
+    Promise.all([import("../../webrtc/Nostr.ts"), import("ws")])
+  )
+  class RelaySocket extends WebSocket {
+    constructor(url: string) {
+      super(url, { maxPayload: messageBytesMax })
     }
-    return Nostr.driver(relays, RelaySocket as unknown as typeof globalThis.WebSocket)
-  })
-
-/** Why one of the URLs is invalid, or null. */
-export const problemOf = ({ iceServers = [], relays, turnCredentials }: Servers): string | null => {
-  if (relays.some((text) => relayUrl(text) === null)) {
-    return "A relay's URL is invalid. Write wss://HOST or ws://HOST:PORT, without a password."
   }
-  if (!iceServers.flatMap(({ urls }) => urls).every(isIceUrl)) {
-    return "An ICE server's URL is invalid. Write stun:HOST:PORT or turn:HOST:PORT."
+  const options = { clock: yield* DriverClock.make, askDate, invalid }
+  return Nostr.driver(urls, RelaySocket as unknown as typeof globalThis.WebSocket, options)
+})
+
+/** Why the servers cannot be used at all, or null. An invalid entry beside valid ones is only reported. */
+export const problemOf = ({ relays, turnCredentials }: Servers): string | null => {
+  const { invalid: [invalid], urls } = checkRelays(relays)
+  if (invalid !== undefined && urls.length === 0) {
+    return `The relay's URL ${redacted(invalid)} is invalid. Write wss://HOST or ws://HOST:PORT, without a password.`
   }
   return turnCredentials !== undefined && credentialsUrl(turnCredentials) === null
     ? "The URL for TURN credentials is invalid. Write https://HOST/PATH, without a password."
@@ -56,7 +57,8 @@ const network = Effect.fnUntraced(function*(servers: Servers, address: string) {
   if (detail !== null) return yield* new LinkError({ reason: "network", detail })
   const ice = IceServers.make(servers, undefined, yield* NodeRtc.drivers(address))
   const driver = servers.relayOnly === true ? RelayOnly.confined(ice.rtc) : ice.rtc
-  const relays = yield* nostr(servers.relays.map((text) => relayUrl(text)!))
+  const { invalid, urls } = checkRelays(servers.relays)
+  const relays = yield* nostr(urls, invalid)
   const meeting = yield* MeetingOver.make(allOf([ice.meeting, relays]))
   yield* Networks.watch(address, () => meeting.check?.())
   const gatherer = yield* NodeProbe.gatherer(address)

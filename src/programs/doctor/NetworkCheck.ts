@@ -4,6 +4,7 @@ import type { NetworkResult } from "../../core/diagnosis/Checkup.ts"
 import * as NodeProbe from "../../layers/webrtc/NodeProbe.ts"
 import * as NodeRtc from "../../layers/webrtc/NodeRtc.ts"
 import type { IceServer, RtcCommand, RtcDriver, RtcEvent, Servers } from "../../webrtc/Driver.ts"
+import type { Checked } from "../../webrtc/IceCheck.ts"
 import { answerMs, iceServersOf, probe, turnServersOf } from "../../webrtc/Probe.ts"
 import * as RelayOnly from "../../webrtc/RelayOnly.ts"
 
@@ -43,10 +44,14 @@ const corsProblemOf = async (url: string | undefined, origin: string | null): Pr
 }
 
 /** `origin` is that of the game's page, if it is known. The result is a string if WebRTC is not available. */
-export const run = (servers: Servers, address: string, origin: string | null): Effect.Effect<NetworkResult | string> =>
+export const run = (
+  servers: Servers,
+  address: string,
+  origin: string | null
+): Effect.Effect<NetworkResult & Pick<Checked, "problems"> | string> =>
   Effect.gen(function*() {
     const [gatherer, driverFor] = [yield* NodeProbe.gatherer(address), yield* NodeRtc.drivers(address)]
-    const [{ credentialsFailure, iceServers }, corsProblem] = yield* Effect.promise(() =>
+    const [{ credentialsFailure, iceServers, problems }, corsProblem] = yield* Effect.promise(() =>
       Promise.all([iceServersOf(servers), corsProblemOf(servers.turnCredentials, origin)])
     )
     const relay = (server: IceServer): Effect.Effect<number | null> => throughTurn(driverFor([server]))
@@ -55,6 +60,7 @@ export const run = (servers: Servers, address: string, origin: string | null): E
     const [probed, rtts] = yield* Effect.all([probing, relaying], { concurrency: 2 })
     return {
       ...probed,
+      problems,
       turn: probed.turn.map((one, at) => ({ ...one, rttMs: rtts[at]! })),
       credentialsFailure: credentialsFailure ?? corsProblem,
       isRelayOnly: servers.relayOnly === true

@@ -7,6 +7,7 @@ import { decodeText } from "../../core/text/Typed.ts"
 import { problemOf } from "../../layers/webrtc/WebRtcNode.ts"
 import type { Invitation } from "../../protocol/Invitation.ts"
 import type { Servers } from "../../webrtc/Driver.ts"
+import { jsonBytesMax } from "../../webrtc/Http.ts"
 import * as IceOptions from "../IceOptions.ts"
 import * as InputFile from "../InputFile.ts"
 import * as Invitations from "../Invitations.ts"
@@ -46,6 +47,9 @@ const fromDisk = Effect.fnUntraced(function*(path: string) {
   if (Option.isNone(found)) return yield* fail("The site is neither a file nor an address that starts with https://.")
   const file = found.value.isDirectory() ? joinPath(path, "hostless.json") : path
   const bytes = yield* Effect.mapError(InputFile.read(file, { kind: "a site's settings", megabytesMax: 1 }), fail)
+  if (bytes.length > jsonBytesMax) {
+    return yield* fail(`Cannot read ${file}. It is larger than ${jsonBytesMax / 1024} KB.`)
+  }
   return yield* Effect.try({
     try: (): Servers => parseSite(JSON.parse(decodeText(bytes))),
     catch: (error) =>

@@ -90,13 +90,13 @@ scenarios.set(
 )
 
 scenarios.set(
-  "a meeting server gets one message in four seconds from each linked node",
+  "a meeting server gets nothing from a linked room for a while",
   Effect.fnUntraced(function*(network) {
     yield* Effect.forEach([1, 2, 3, 4], (n) => node(network, n))
     yield* Effect.sleep(1_000)
     const before = network.published.length
     yield* Effect.sleep(35_000)
-    assert.ok(network.published.length - before <= 4 * 10)
+    assert.strictEqual(network.published.length, before)
   })
 )
 

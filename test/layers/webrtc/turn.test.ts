@@ -25,7 +25,7 @@ it.each([
   [{ ice_servers: [{ ...server, urls: undefined, url: "turn:a.example" }], ttl: "30" }, 30],
   [{ username: "u", password: "p", ttl: 90, uris: server.urls }, 90]
 ])("reads credentials from %j", (answer, seconds) => {
-  assert.deepEqual(parse(answer, 0), { iceServers: [server], ttlMs: 1_000 * seconds })
+  assert.deepInclude(parse(answer, 0), { iceServers: [server], ttlMs: 1_000 * seconds })
 })
 
 it("takes the expiry from the user name, and refuses an answer without a TURN server", () => {
@@ -41,7 +41,7 @@ it("waits for credentials, retries a failure, and renews them before they expire
   vi.stubGlobal("fetch", async (url: string) =>
     asked.push(url) === 2
       ? { ok: false, status: 503 }
-      : { ok: true, json: async () => ({ iceServers: [{ ...server, username: `u${asked.length}` }], ttl: 60 }) })
+      : Response.json({ iceServers: [{ ...server, username: `u${asked.length}` }], ttl: 60 }))
   const used: Array<ReadonlyArray<IceServer>> = []
   const events: Array<MeetingEvent> = []
   const ice = IceServers.make(

@@ -1,0 +1,23 @@
+/** Runs a driver on Effect's `Clock` and `Random`, so that virtual time covers it. Timers end with the scope. */
+import { Effect, FiberId, type Scope } from "effect"
+import { runner } from "../../services/Organs.ts"
+import type { Clock } from "../../webrtc/Clock.ts"
+
+export const make: Effect.Effect<Clock, never, Scope.Scope> = Effect.gen(function*() {
+  const clock = yield* Effect.clock
+  const random = yield* Effect.random
+  const fork = yield* runner("relay timer")
+  return {
+    nowMs: () => Number(clock.unsafeCurrentTimeNanos()) / 1e6,
+    dateMs: () => clock.unsafeCurrentTimeMillis(),
+    random: () => Effect.runSync(random.next),
+    after: (delayMs, run) => {
+      let isCancelled = false
+      const timer = fork(Effect.interruptible(Effect.delay(Effect.sync(() => isCancelled || run()), delayMs)))
+      return () => {
+        isCancelled = true
+        timer.unsafeInterruptAsFork(FiberId.none)
+      }
+    }
+  }
+})

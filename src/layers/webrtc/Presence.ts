@@ -1,0 +1,24 @@
+/** What a node's discovery and its links tell each other about who is at a meeting. They are built separately. */
+import type { Roster } from "../../core/routes/Announcing.ts"
+import type { MeetingBody } from "../../protocol/Meeting.ts"
+import type { MeetingService } from "../../services/Meeting.ts"
+
+interface Presence {
+  /** Set by the links. */
+  roster: () => Roster
+  /** Set by discovery: how much longer than usual a node may be silent and still be there. */
+  slackMs: (endpoint: string) => number
+}
+
+const presences = new WeakMap<MeetingService, Presence>()
+
+export const presenceAt = (meeting: MeetingService): Presence => {
+  const presence = presences.get(meeting) ?? { roster: () => new Map(), slackMs: () => 0 }
+  presences.set(meeting, presence)
+  return presence
+}
+
+/** Asks every node to announce itself to the sender, which is not a node. */
+export const rollCall: MeetingBody = { _tag: "discovery", datagram: new Uint8Array(0) }
+
+export const isRollCall = (body: MeetingBody): boolean => body._tag === "discovery" && body.datagram.length === 0

@@ -1,0 +1,38 @@
+/** Small HTTP requests to servers that are not trusted to behave. */
+
+/** The maximum size of a site's settings, of TURN credentials, and of a relay's information document. */
+export const jsonBytesMax = 64 * 1024
+
+const dateTimeoutMs = 2_000
+
+/** Rejects with an error whose message is a predicate, such as "is not JSON". It never quotes the body. */
+export const readJson = async ({ body }: Response): Promise<unknown> => {
+  if (body === null) throw new Error("is empty")
+  const reader = body.getReader()
+  const decoder = new TextDecoder()
+  let [text, bytes] = ["", 0]
+  for (;;) {
+    const { done, value } = await reader.read().catch(() => {
+      throw new Error("did not arrive completely")
+    })
+    if (done) break
+    if ((bytes += value.length) > jsonBytesMax) {
+      void reader.cancel().catch(() => {})
+      throw new Error(`is larger than ${jsonBytesMax / 1024} KB`)
+    }
+    text += decoder.decode(value, { stream: true })
+  }
+  try {
+    return JSON.parse(text + decoder.decode())
+  } catch {
+    throw new Error("is not JSON")
+  }
+}
+
+/** The time by a web server's `Date` header, or null. A page can read that header only from its own origin. */
+export const dateAt = async (url: string): Promise<number | null> => {
+  const signal = AbortSignal.timeout(dateTimeoutMs)
+  const response = await fetch(url, { method: "HEAD", cache: "no-store", redirect: "manual", signal }).catch(() => null)
+  const dateMs = Date.parse(response?.headers.get("date") ?? "")
+  return Number.isNaN(dateMs) ? null : dateMs
+}

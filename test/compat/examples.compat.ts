@@ -17,6 +17,8 @@ const compilerOptions = {
   exactOptionalPropertyTypes: true,
   skipLibCheck: true,
   rewriteRelativeImportExtensions: true,
+  jsx: "react-jsx",
+  removeComments: true,
   types: ["node"]
 }
 writeFileSync(join(project, "tsconfig.json"), JSON.stringify({ compilerOptions, include: releases() }))
@@ -47,11 +49,11 @@ const checks: Readonly<Record<string, (start: Start) => Promise<unknown>>> = {
   },
   "examples/counter.ts": (start) =>
     printed(start(["1"], { PLACES: `${new Lan().nextAddress()}:7101` }), /node 1 counts 1\nnode 1 counts 2\n/),
-  "examples/parts.ts": (start) => printed(start(), /^host: reign 1/m),
+  "examples/parts.ts": (start) => printed(start(), /^host: (?:reign|epoch) 1/m),
   "examples/own-parts.ts": async (start) => {
     const env = { SOCKETS: temporaryDirectory() }
-    await printed(start(["Ada"], env), /^host: reign/m)
-    await printed(start(["Bo"], env), /^(?:peer: reign|host: reign [2-9])/m)
+    await printed(start(["Ada"], env), /^host: (?:reign|epoch)/m)
+    await printed(start(["Bo"], env), /^(?:peer: (?:reign|epoch)|host: (?:reign|epoch) [2-9])/m)
   },
   "blocks/own-transport.ts": (start) => bothRoles(start()),
   "blocks/own-discovery.ts": (start) => bothRoles(start()),
@@ -62,15 +64,15 @@ const checks: Readonly<Record<string, (start: Start) => Promise<unknown>>> = {
   }
 }
 
-/** An example that is the same in several releases runs once. */
+/** An example that differs only by its comments in several releases runs once. */
 const seen = new Set<string>()
 
 describe.each(releases())("the examples of %s", async (release) => {
   for (const file of filesIn(frozen(release, "docs"))) {
-    const text = readFileSync(frozen(release, "docs", file), "utf8")
+    const script = join(project, release, file.replace(/\.tsx?$/, ".js"))
+    const text = readFileSync(script, "utf8")
     if (seen.has(text)) continue
     seen.add(text)
-    const script = join(project, release, file.replace(/\.ts$/, ".js"))
     // Importing a test file adds its tests to this suite.
     if (file.endsWith(".test.ts")) await import(script)
     const check = checks[file]

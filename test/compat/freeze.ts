@@ -1,15 +1,21 @@
 /** Freezes the built checkout that RELEASE names into `releases/`, by running it. See README.md. */
+import { unzipSync } from "fflate"
 import { strict as assert } from "node:assert"
 import { execFileSync } from "node:child_process"
-import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs"
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
+import { homedir, hostname, tmpdir } from "node:os"
 import { join, resolve } from "node:path"
-import { gzipSync } from "node:zlib"
+import { gunzipSync, gzipSync } from "node:zlib"
 import { test } from "vitest"
-import { agreed, Lan, temporaryDirectory, untilAll } from "../process/nodes.ts"
+import { complete, succeed } from "../process/commands.ts"
+import { agreed, Lan, sleep, temporaryDirectory, untilAll } from "../process/nodes.ts"
 import { postgres } from "../process/postgres.ts"
-import { open, scenarios, start, unzip, zip } from "./golden.ts"
+import { open, programsFor, scenarios, start, unzip, zip } from "./golden.ts"
+import { groups } from "./groups.ts"
+import { filesIn, install } from "./project.ts"
 import { analyse, commandOf, frozen } from "./releases.ts"
 import { surfaceOf } from "./surface.ts"
+import { orderings, tabApp } from "./tabs.ts"
 
 const root = resolve(process.env["RELEASE"]!)
 const name = process.env["RELEASE_NAME"] ?? JSON.parse(readFileSync(join(root, "package.json"), "utf8")).version
@@ -21,8 +27,14 @@ const hostless = (...args: ReadonlyArray<string>): string =>
   execFileSync(executable, [program!, ...args], { encoding: "utf8", maxBuffer: 2 ** 26 })
 const json = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`
 
-/** The first release stored only committed games. */
-const hasJournal = hostless("--help").includes("hostless replay")
+/** Frozen files are published, so they must not describe the machine that wrote them. */
+const assertAnonymous = (what: string, contents: Uint8Array): void => {
+  for (const text of [root, `${tmpdir()}/`, `${homedir()}/`, hostname()]) {
+    assert.ok(!Buffer.from(contents).includes(text), `${what} contains ${text}.`)
+  }
+}
+
+test("commit", () => writeFileSync(frozen(name, "commit.txt"), succeed(root, "git", ["rev-parse", "HEAD"])))
 
 test("declarations", async () => {
   writeFileSync(frozen(name, "api.d.ts.gz"), gzipSync((await analyse(root, [])).declarations, { level: 9 }))
@@ -37,7 +49,16 @@ test("examples", () => {
   }
 })
 
-test.runIf(hasJournal)("data: trace", async () => {
+test.each(["arena", "cards", "committed", "match", "tick"])("template: %s", async (template) => {
+  const project = join(install(root, temporaryDirectory()), `my-${template}`)
+  hostless("new", project, "--template", template)
+  rmSync(join(project, "vendor"), { recursive: true })
+  // A template's first test run records the replay that later runs verify.
+  await complete(project, executable, "--test")
+  cpSync(project, frozen(name, "templates", template), { recursive: true })
+})
+
+test("data: trace", async () => {
   const lan = new Lan()
   const nodes = await Promise.all(["Ada", "Bo"].map((who) => lan.start({ name: who, launcher: commandOf(root) })))
   await untilAll("a host", nodes, agreed)
@@ -45,7 +66,7 @@ test.runIf(hasJournal)("data: trace", async () => {
 })
 
 for (const [title, scenario] of Object.entries(scenarios)) {
-  test.runIf(hasJournal || title === "committed-log")(`data: ${title}`, async () => {
+  test(`data: ${title}`, async () => {
     const database = scenario.isPostgres ? await postgres() : null
     const storage = database?.url ?? temporaryDirectory()
     const running = await start(root, scenario, storage, scenario.entries === undefined ? 2 : 4)
@@ -81,3 +102,38 @@ for (const [title, scenario] of Object.entries(scenarios)) {
     writeFileSync(join(data, `${title}.json`), json(expected))
   })
 }
+
+for (const [title, group] of Object.entries(groups)) {
+  test(`group: ${title}`, async () => {
+    const directory = temporaryDirectory()
+    const played = await group.record(root, directory)
+    const archive = frozen(name, "groups", `${title}.zip`)
+    mkdirSync(frozen(name, "groups"), { recursive: true })
+    writeFileSync(archive, zip(directory))
+    assert.deepEqual(await group.open(root, unzip(archive)), played)
+    writeFileSync(frozen(name, "groups", `${title}.json`), json(played))
+
+    if (title !== "quorum") return
+    const [replay, game] = [join(data, "actions.hostless-replay"), ["--game", join(programsFor(root), "tally.js")]]
+    hostless("replay", "export", "--data-dir", join(directory, "Ada"), "--out", replay, "--force", ...game)
+    writeFileSync(join(data, "actions.json"), json(JSON.parse(hostless("replay", "verify", replay, "--json", ...game))))
+  })
+}
+
+test.each(orderings)("tab: %s", async (ordering) => {
+  const save = await (await tabApp(root)).play(ordering)
+  // The journal writes a checkpoint every 10 s.
+  await sleep(12_000)
+  const saved = await save()
+  assert.deepEqual((await (await tabApp(root)).open(saved)).found, saved.expected)
+  mkdirSync(frozen(name, "tabs"), { recursive: true })
+  writeFileSync(frozen(name, "tabs", `${ordering}.json`), json(saved))
+})
+
+test("nothing describes this machine", () => {
+  for (const path of filesIn(frozen(name))) {
+    const bytes = readFileSync(frozen(name, path))
+    const parts = path.endsWith(".zip") ? unzipSync(bytes) : { "": path.endsWith(".gz") ? gunzipSync(bytes) : bytes }
+    for (const [part, contents] of Object.entries(parts)) assertAnonymous(`${path} ${part}`, contents)
+  }
+})

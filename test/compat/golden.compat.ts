@@ -1,14 +1,15 @@
 /** Data that the releases really stored opens in the built package, and data from a newer release is refused. */
 import { strict as assert } from "node:assert"
 import { existsSync, readdirSync, readFileSync } from "node:fs"
+import { join } from "node:path"
 import { gunzipSync } from "node:zlib"
 import pg from "pg"
 import { describe, test } from "vitest"
 import { readTrace } from "../../src/protocol/Trace.ts"
 import { run } from "../process/nodes.ts"
 import { hasPostgres, postgres } from "../process/postgres.ts"
-import { open, scenarios, unzip } from "./golden.ts"
-import { frozen, head, releases } from "./releases.ts"
+import { open, programsFor, scenarios, unzip } from "./golden.ts"
+import { frozen, frozenJson, head, releases } from "./releases.ts"
 
 const query = async (url: string, sql: string): Promise<ReadonlyArray<unknown>> => {
   const client = new pg.Client(url)
@@ -49,7 +50,7 @@ const refusesNewer = async (url: string): Promise<void> => {
 
 describe.each(releases())("data stored by %s", (release) => {
   const data = (name: string): string => frozen(release, "data", name)
-  const json = (name: string): unknown => JSON.parse(readFileSync(data(name), "utf8"))
+  const json = (name: string): unknown => frozenJson(release, "data", name)
 
   for (const file of readdirSync(data("")).filter((name) => /\.(?:zip|sql)$/.test(name))) {
     const title = file.replace(/\.\w+$/, "")
@@ -70,11 +71,18 @@ describe.each(releases())("data stored by %s", (release) => {
   // The first release had neither replays nor traces.
   if (!existsSync(data("replay.json"))) return
 
-  test("its replay verifies with the same result", async () => {
-    const { code, stderr, stdout } = await run(["replay", "verify", data("gather.hostless-replay"), "--json"])
+  const verifies = async (expected: string, ...args: ReadonlyArray<string>): Promise<void> => {
+    const { code, stderr, stdout } = await run(["replay", "verify", ...args, "--json"])
     assert.equal(code, 0, stderr)
-    const [found, expected] = [JSON.parse(stdout), json("replay.json") as object]
-    assert.deepEqual(found, { ...found, ...expected })
+    const found = JSON.parse(stdout)
+    assert.deepEqual(found, { ...found, ...json(expected) as object })
+  }
+
+  test("its replay verifies with the same result", () => verifies("replay.json", data("gather.hostless-replay")))
+
+  test.runIf(existsSync(data("actions.json")))("its replay with actions verifies with the same result", async () => {
+    const game = join(programsFor(head), "tally.js")
+    await verifies("actions.json", data("actions.hostless-replay"), "--game", game)
   })
 
   test("its trace opens with every entry", () => {

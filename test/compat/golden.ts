@@ -26,7 +26,14 @@ export const scenarios: Readonly<Record<string, Scenario>> = {
   "runner-postgres": { game: "gather", runnerAt: "127.3.9.3", isPostgres: true }
 }
 
-const linkPort = "23939"
+export const linkPort = "23939"
+
+/** A project that contains `programs/`, with the checkout at `root` installed. */
+export const programsFor = (root: string): string => {
+  const project = install(root, temporaryDirectory())
+  cpSync(new URL("programs", import.meta.url), project, { recursive: true })
+  return project
+}
 
 /** The processes of a scenario. */
 export interface Running {
@@ -43,8 +50,7 @@ export const start = async (root: string, scenario: Scenario, storage: string, b
   const { args = [], game, isPostgres, runnerAt } = scenario
   const lan = new Lan()
   const address = runnerAt ?? lan.nextAddress()
-  const project = install(root, temporaryDirectory())
-  cpSync(new URL("programs", import.meta.url), project, { recursive: true })
+  const project = programsFor(root)
   const env = { GOLDEN_GAME: game }
   const play = (role: string, ...rest: ReadonlyArray<string>): Run =>
     new Run([role, address, `${bots}`, ...rest], env, [node, join(project, "play.js")])

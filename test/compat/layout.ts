@@ -37,7 +37,7 @@ export const schemaFields = (ast: SchemaAST.AST, path: string): ReadonlyArray<st
   }
 }
 
-const jsonFields = (value: unknown, path: string): ReadonlyArray<string> =>
+export const jsonFields = (value: unknown, path: string): ReadonlyArray<string> =>
   Array.isArray(value)
     ? value.flatMap((item) => jsonFields(item, `${path}[]`))
     : typeof value === "object" && value !== null

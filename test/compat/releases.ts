@@ -1,5 +1,5 @@
 /** Locates the frozen releases and runs the programs that are compared with them. */
-import { readdirSync, readFileSync } from "node:fs"
+import { existsSync, readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { complete } from "../process/commands.ts"
@@ -13,7 +13,16 @@ export const head = fileURLToPath(new URL("../../", import.meta.url))
 /** A path within the frozen files of a release. */
 export const frozen = (...path: ReadonlyArray<string>): string => join(head, "test", "compat", "releases", ...path)
 
-export const releases = (): ReadonlyArray<string> => readdirSync(frozen()).filter((name) => !name.startsWith("."))
+/** The versions of the frozen releases, oldest first. */
+export const releases = (): ReadonlyArray<string> =>
+  readdirSync(frozen()).filter((name) => !name.startsWith("."))
+    .sort((a, b) => a.localeCompare(b, "en", { numeric: true }))
+
+/** The names of the files in a folder of a release. Early releases lack some folders. */
+export const frozenIn = (...path: ReadonlyArray<string>): ReadonlyArray<string> =>
+  existsSync(frozen(...path)) ? readdirSync(frozen(...path)) : []
+
+export const frozenJson = <A>(...path: ReadonlyArray<string>): A => JSON.parse(readFileSync(frozen(...path), "utf8"))
 
 /** The `hostless` command of the built checkout at `root`. */
 export const commandOf = (root: string): Launcher => [node, join(root, "bin", "hostless.js")]

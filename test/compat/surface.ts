@@ -97,8 +97,10 @@ const observed = async (root: string, title: string, scenario: Scenario): Promis
 const storedSchemas = {
   Committed: ["Command", "CommittedSnapshot"],
   Journal: ["PlainRecord"],
+  Members: ["StoredMembers"],
   Registry: ["Registry", "StorageRequest"],
-  Trace: ["Trace"]
+  Trace: ["Trace"],
+  Voters: ["Origin", "Roster"]
 }
 
 const fields = async (root: string, module: string, name: string): Promise<ReadonlyArray<string>> => {

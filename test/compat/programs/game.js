@@ -1,8 +1,9 @@
 /**
- * The built-in game that GOLDEN_GAME names, with unchanged rules and stored data. Only its standings differ, so that
+ * The game that GOLDEN_GAME names. A built-in one has unchanged rules and stored data. Only its standings differ, so that
  * they do not depend on when they are read: they include players who are away, as all are after a restart.
  */
 import { Gather, Raftian } from "hostless/games"
+import tally from "./tally.js"
 
 /** @typedef {import("hostless/games").AnyGame} AnyGame */
 
@@ -49,4 +50,7 @@ const raftian = {
   }
 }
 
-export default process.env["GOLDEN_GAME"] === "raftian" ? raftian : gather
+/** @type {Record<string, AnyGame>} */
+const games = { gather, raftian, tally }
+
+export default /** @type {AnyGame} */ (games[process.env["GOLDEN_GAME"] ?? "gather"])

@@ -1,5 +1,5 @@
 /**
- * Keeps the main room in use: `play.js node ADDRESS BOTS DIRECTORY DISCOVERY_PORT`, or `play.js gateway ADDRESS BOTS
+ * Keeps the rooms in GOLDEN_ROOMS, or the main room, in use: `play.js node ADDRESS BOTS DIRECTORY DISCOVERY_PORT`, or `play.js gateway ADDRESS BOTS
  * RUNNER`. It is copied into a project, so that it runs on whichever version of hostless is installed there.
  */
 import { Console, Effect, Stream } from "effect"
@@ -10,14 +10,16 @@ import game from "./game.js"
 
 const [role, address = "", bots, storage = "", discoveryPort] = process.argv.slice(2)
 const options = { game, address, cluster: "golden", httpPort: 0 }
-const room = RoomId.make("main")
+const rooms = (process.env["GOLDEN_ROOMS"] ?? "main").split(",").map((room) => RoomId.make(room))
 
 const program = Effect.all([
   Effect.flatMap(WebGateway, ({ page }) => Console.log(page)),
-  Effect.flatMap(GameClient, (client) => Stream.runDrain(client.watch(room))),
-  ...["Ada", "Bo", "Cleo", "Dan"].slice(0, Number(bots)).map((name) =>
-    Layers.BotsPlaying.play({ room, profile: { name, color: "#3f9bdc" } })
-  )
+  ...rooms.flatMap((room) => [
+    Effect.flatMap(GameClient, (client) => Stream.runDrain(client.watch(room))),
+    ...["Ada", "Bo", "Cleo", "Dan"].slice(0, Number(bots)).map((name) =>
+      Layers.BotsPlaying.play({ room, profile: { name, color: "#3f9bdc" } })
+    )
+  ])
 ], { concurrency: "unbounded" })
 
 await (role === "node"

@@ -1,0 +1,48 @@
+/** The program of the previous release, for long tests that run it beside the working copy. */
+import { spawnSync } from "node:child_process"
+import { existsSync, mkdirSync, readFileSync, renameSync, rmSync } from "node:fs"
+import { join, resolve } from "node:path"
+import { complete } from "../process/commands.ts"
+import { type Launcher, node } from "../process/nodes.ts"
+import { commandOf, frozen, head, releases } from "./releases.ts"
+
+/** The version of the latest frozen release. */
+export const previousVersion: string = releases().at(-1)!
+
+const commit = readFileSync(frozen(previousVersion, "commit.txt"), "utf8").trim()
+const cached = join(head, ".cache", "releases", commit)
+const given = process.env["PREVIOUS_RELEASE"] || null
+
+const isInHistory = (): boolean => spawnSync("git", ["cat-file", "-e", commit], { cwd: head }).status === 0
+
+/** The reason to skip a test that needs the previous release, or null if it is available. */
+export const whyNoPrevious = (): string | null =>
+  given !== null || existsSync(cached) || isInHistory()
+    ? null
+    : `this clone's history lacks ${previousVersion}. Run "git fetch --unshallow", or set PREVIOUS_RELEASE to a built checkout`
+
+const build = async (): Promise<void> => {
+  // An interrupted build must not be taken for a finished one.
+  const draft = `${cached}.${process.pid}`
+  mkdirSync(draft, { recursive: true })
+  try {
+    await complete(head, "git", "archive", "--output", join(draft, "source.tar"), commit)
+    await complete(draft, "tar", "-xf", "source.tar")
+    await complete(draft, "npm", "ci", "--no-audit", "--no-fund", "--prefer-offline")
+    await complete(draft, node, "bin/build.js", "--to-play")
+    if (!existsSync(cached)) renameSync(draft, cached)
+  } finally {
+    rmSync(draft, { recursive: true, force: true })
+  }
+}
+
+/**
+ * The `hostless` command of the previous release, for the built-in games. It comes from the checkout that
+ * PREVIOUS_RELEASE names, or is built once from the git history into `.cache/releases`, which takes about a minute.
+ */
+export const previousCommand = async (): Promise<Launcher> => {
+  if (given === null && !existsSync(cached)) await build()
+  const root = resolve(given ?? cached)
+  if (!existsSync(join(root, "dist", "program"))) throw new Error(`${root} is not a built checkout of hostless.`)
+  return commandOf(root)
+}

@@ -1,0 +1,4 @@
+import { runNode } from "hostless/worker"
+import { tally } from "../tally.js"
+
+runNode(tally(self.name === "committed" ? "committed" : "tick"))

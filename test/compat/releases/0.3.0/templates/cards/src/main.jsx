@@ -1,0 +1,45 @@
+/** Connects the page to the game. The client reconnects, changes node and resumes the seat by itself. */
+import { useConnection, useMatch, useRoom } from "hostless/react"
+import { StrictMode, useState } from "react"
+import { createRoot } from "react-dom/client"
+import game from "../game.js"
+import { Chat } from "./Chat.jsx"
+import { Lobby, Welcome } from "./Lobby.jsx"
+import { Table } from "./Table.jsx"
+
+const Status = ({ room }) => {
+  const { error, host, status } = useConnection(room)
+  const texts = { connected: `Host: ${host}`, waiting: "Waiting for a host…", reconnecting: "Reconnecting…" }
+  return <p id="status" role="status" data-state={status}>{error?.message ?? texts[status] ?? "Disconnected"}</p>
+}
+
+const Room = ({ room }) => {
+  const { stage } = useMatch(room)
+  return (
+    <>
+      <header>
+        <h1>Sly Eights</h1>
+        <Status room={room} />
+      </header>
+      <main>{stage === "playing" ? <Table room={room} /> : <Lobby room={room} />}</main>
+      <Chat room={room} />
+    </>
+  )
+}
+
+/** A player who arrives during a match, or at a full table, watches until there is a seat. */
+const Connect = ({ name }) => {
+  const { error, room } = useRoom({ game, name, spectate: "if-full" })
+  return room === null ? <p className="sheet" role="status">{error?.message ?? "Connecting…"}</p> : <Room room={room} />
+}
+
+const App = () => {
+  const [name, setName] = useState(sessionStorage.getItem("name"))
+  const enter = (given) => {
+    sessionStorage.setItem("name", given)
+    setName(given)
+  }
+  return name === null ? <Welcome onEnter={enter} /> : <Connect name={name} />
+}
+
+createRoot(document.querySelector("#app")).render(<StrictMode><App /></StrictMode>)

@@ -5,6 +5,7 @@
 import { CliConfig, CommandDescriptor, type HelpDoc, type Span } from "@effect/cli"
 import { meant } from "./Guess.ts"
 import type { Ink } from "./Ink.ts"
+import { optionGroupsOf } from "./OptionGroups.ts"
 
 export type Descriptor = CommandDescriptor.Command<unknown>
 
@@ -150,6 +151,18 @@ const globalOptions: ReadonlyArray<Entry> = [
 /** Headings of the help and the commands under each, in order. Commands in no group come last. */
 export type Groups = Readonly<Record<string, ReadonlyArray<string>>>
 
+/** Sorts a command's options under their headings. Options in no group come last. */
+const underHeadings = (
+  command: string,
+  options: ReadonlyArray<Entry>
+): ReadonlyArray<readonly [string, ReadonlyArray<Entry>]> => {
+  const groups = optionGroupsOf(command).map(([title, names]) =>
+    [title, names.flatMap((option) => options.filter(({ name }) => name.split(/,? /).includes(option)))] as const
+  )
+  const others = options.filter((option) => !groups.some(([, entries]) => entries.includes(option)))
+  return [...groups, [groups.length === 0 ? "Options" : "Other options", others]]
+}
+
 /** The help text that the arguments ask for, or null if the command should run. */
 export const asked = (
   root: Descriptor,
@@ -191,7 +204,7 @@ export const asked = (
       section(title, names.map((sub) => below.get(sub)!))
     ),
     ...section("Arguments", positional),
-    ...section("Options", named),
+    ...underHeadings(name.slice(program.length + 1), named).flatMap(([title, entries]) => section(title, entries)),
     ...section("Global options", globalOptions)
   ].join("\n")
 }

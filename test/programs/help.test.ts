@@ -1,8 +1,10 @@
 /** Errors for invalid command lines, before anything runs. */
+import { Command } from "@effect/cli"
 import { assert, describe, it } from "vitest"
 import { startOptions } from "../../bin/startOptions.js"
 import * as Bench from "../../src/programs/Bench.ts"
 import * as Help from "../../src/programs/Help.ts"
+import * as Ink from "../../src/programs/Ink.ts"
 import { command as play } from "../../src/programs/Play.ts"
 
 const bench = await Bench.load(["bench"])
@@ -31,6 +33,28 @@ describe("a command line", () => {
       ]
     ) {
       assert.isNull(said(line), line)
+    }
+  })
+})
+
+describe("the help of play", () => {
+  const { descriptor } = Command.withSubcommands(Command.make("hostless"), [play])
+  const help = Help.asked(descriptor, "hostless", ["play", "--help"], Ink.plain, 100)!
+  const sections = help.split("\n\n").slice(3).map((text) => ({
+    title: text.split("\n")[0],
+    options: text.match(/(?<=^ {2})--[\w-]+/gm) ?? []
+  }))
+
+  it("lists every option once", () => {
+    const all = [...Help.optionsOf(play.descriptor).keys()].filter((option) => option.startsWith("--"))
+    assert.sameMembers(sections.flatMap(({ options }) => options), all)
+  })
+
+  it("groups the options by subject, starting with those that a player needs", () => {
+    assert.includeMembers(sections[0]!.options, ["--name", "--bots", "--share"])
+    for (const { options, title } of sections) {
+      assert.notStrictEqual(title, "Other options", `add ${options} to src/programs/OptionGroups.ts`)
+      assert.isAtMost(options.length, 12, title)
     }
   })
 })

@@ -10,7 +10,7 @@ const guide = (...names) => names.map((name) => `guide/${name}.md`)
 /** Each group lists path prefixes, in reading order. */
 const sidebars = {
   "/tutorial/": { "Tutorial": ["tutorial/index.md", "tutorial/"] },
-  "/api/": { "API": ["api/index.md", "api/"] },
+  "/api/": { "API": ["api/index.md"], "Advanced": ["api/"] },
   "/": {
     "Start": guide("overview", "getting-started", "play-in-tabs", "internet", "lab", "guarantees", "performance"),
     "Build": guide(

@@ -5,6 +5,7 @@ import ts from "typescript"
 import { filesBelow } from "../../bin/sources.js"
 import { root } from "../documents.js"
 import { described, proseOf } from "./declaration.js"
+import { essentials } from "./essentials.js"
 
 const dist = join(root, "dist")
 
@@ -24,6 +25,12 @@ const exportsOf = (checker, file) => {
   }).sort((a, b) => a.nodes[0].pos - b.nodes[0].pos)
 }
 
+/** A name's own section, or one for each member if it is a namespace. @param {ts.TypeChecker} checker @param {ReturnType<typeof exportsOf>[number]} exported */
+const entriesOf = (checker, { name, nodes }) =>
+  ts.isSourceFile(nodes[0])
+    ? exportsOf(checker, nodes[0]).map((each) => `### ${name}.${each.name}\n\n${described(each.nodes)}`)
+    : [`### ${name}\n\n${described(nodes)}`]
+
 /** A section for each module that an entry point exports, whole or in part. @param {ts.TypeChecker} checker @param {ts.SourceFile} entry */
 const sectionsOf = (checker, entry) => {
   /** @type {Map<ts.SourceFile, Array<string>>} */
@@ -36,12 +43,26 @@ const sectionsOf = (checker, entry) => {
       : basename(file.fileName, ".d.ts")
     sections.set(file, [
       ...sections.get(file) ?? [`## ${title}`, file === entry ? "" : headOf(file)],
-      ...isWhole
-        ? exportsOf(checker, file).map((each) => `### ${name}.${each.name}\n\n${described(each.nodes)}`)
-        : [`### ${name}\n\n${described(nodes)}`]
+      ...entriesOf(checker, { name, nodes })
     ])
   }
   return [...sections.values()].map((parts) => parts.join("\n\n")).sort((a, b) => a.localeCompare(b, "en"))
+}
+
+/** The table of essential names, and their sections. @param {ts.TypeChecker} checker @param {ReadonlyArray<{ name: string, entry: ts.SourceFile }>} pages */
+const essentialsOf = (checker, pages) => {
+  const table = essentials.map(([entry, name, purpose]) =>
+    `| [\`${name}\`](#${name.toLowerCase()}) | \`hostless/${entry}\` | ${purpose} |`
+  )
+  const sections = essentials.flatMap(([from, name]) => {
+    const page = pages.find((one) => one.name === from)
+    const exported = page && exportsOf(checker, page.entry).find((one) => one.name === name)
+    if (exported === undefined) throw new Error(`hostless/${from} does not export ${name}: see site/api/essentials.js.`)
+    const [node] = exported.nodes
+    const entries = entriesOf(checker, exported)
+    return ts.isSourceFile(node) ? [`### ${name}`, headOf(node), ...entries.map((text) => `#${text}`)] : entries
+  })
+  return [["| Name | Import from | Use it to |", "| --- | --- | --- |", ...table].join("\n"), ...sections]
 }
 
 /** @returns {Array<{ name: string, markdown: string }>} */
@@ -57,13 +78,19 @@ export const apiPages = () => {
     const head = headOf(entry)
     return {
       name,
+      entry,
       head,
       markdown: [`# hostless/${name}`, head, ...sectionsOf(program.getTypeChecker(), entry)].join("\n\n")
     }
   })
   const index = [
     "# API reference",
-    "Made from the docstrings. A long type is cut at `…`; your editor shows all of it.",
+    "Most games need only the names below. Everything else is under [Advanced](#advanced). A long type is cut at `…`; " +
+    "your editor shows all of it.",
+    "## Essentials",
+    ...essentialsOf(program.getTypeChecker(), pages),
+    "## Advanced",
+    "These pages list every export. You need them to embed a node, replace one of its parts or write a transport.",
     ...pages.map(({ head, name }) => `- [\`hostless/${name}\`](${name}.md)  \n  ${head.split("\n\n")[0]}`),
     "`hostless` itself exports four of these as `Games`, `Layers`, `Protocol` and `Services`. A layer or a service can also be " +
     "imported alone, as `hostless/layers/LanNode` or `hostless/services/Election`."

@@ -62,6 +62,15 @@ describe.skipIf(findChromium() === null)("the site", () => {
     }
   })
 
+  it("starts the API reference with a dozen names, and files the rest under Advanced", async () => {
+    const page = await open("api/index.html")
+    const names = await page.locator("main table").first().locator("tbody a").allTextContents()
+    assert.lengthOf(names, 12)
+    assert.includeMembers(names, ["define", "host", "connect", "useRoom"])
+    const advanced = page.locator(".VPSidebar section", { hasText: "Advanced" })
+    assert.includeMembers(await advanced.locator("a").allTextContents(), ["hostless/core", "hostless/layers"])
+  })
+
   it("has every document in a sidebar", () => {
     const sidebars = ["guide/overview.html", "tutorial/index.html"]
       .map((page) => /<aside class="VPSidebar[^]*?<\/aside>/.exec(readFileSync(join(built, page), "utf8"))).join()

@@ -31,6 +31,7 @@ const bumped = (from, to) => {
   const heading = `## [Unreleased]\n\n## [${to}] - ${new Date().toISOString().slice(0, 10)}`
   return new Map(manifests.map((path) => [path, read(path).replace(own, (_, before) => before + to)]))
     .set("src/programs/Version.ts", read("src/programs/Version.ts").replace(from, to))
+    .set("docs/formats.md", read("docs/formats.md").replace(`describes hostless ${from}`, `describes hostless ${to}`))
     .set("CHANGELOG.md", read("CHANGELOG.md").replace("## [Unreleased]", heading))
 }
 

@@ -107,7 +107,7 @@ export const ShardingStatus = Schema.Struct({
    * Whether this node is ready for players. A runner is ready once it has its share of the shards, each with a standby.
    */
   isReady: Schema.Boolean,
-  /** Why this node is not ready. Missing if it is, and in the status of older releases. */
+  /** Why this node is not ready. Missing if it is, and in the status of releases before 0.3.0. */
   notReady: Schema.optionalWith(Schema.String, { exact: true }),
   /** Whether this runner has finished draining and can stop without affecting players. */
   isDrained: Schema.Boolean,
@@ -148,7 +148,7 @@ export const Status = Schema.Struct({
   unanswered: Schema.Array(Unanswered),
   /** Why this node cannot connect over the internet. Missing if there is no such problem. */
   diagnoses: Schema.optionalWith(Schema.Array(Diagnosis), { exact: true }),
-  /** Nodes heard in the last 10 s that speak another protocol version. Missing in the status of older releases. */
+  /** Nodes heard in the last 10 s that speak another protocol version. Missing in the status of releases before 0.3.0. */
   otherProtocols: Schema.optionalWith(Schema.Array(OtherProtocol), { exact: true }),
   /** The names of overloaded nodes, which send heartbeats at under half the normal rate. */
   tooSlow: Schema.Array(Name),

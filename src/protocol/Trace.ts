@@ -76,7 +76,7 @@ export const NodeRecord = Schema.Struct({
   messages: bytesUpTo(bodyBytesMax),
   /** The contents of some messages, by their index in `messages`. */
   details: Schema.Array(Schema.Tuple(Count, Text)),
-  /** The captions of some of those messages. Earlier releases send none. */
+  /** The captions of some of those messages. 0.2.0 sends none. */
   captions: maybe(Schema.Array(Schema.Tuple(Count, Text))),
   notes: Schema.Array(Note)
 })

@@ -25,7 +25,7 @@ const Kept = Schema.Struct({
   peerId: PeerId,
   incarnation: Count,
   reign: Schema.NullOr(Reign),
-  /** The X25519 secret key. Earlier releases stored none. */
+  /** The X25519 secret key. Releases before 0.3.0 stored none. */
   secretKey: Schema.optional(Key),
   pinned: Schema.optional(Schema.Struct({ topic: Schema.String, keys: Schema.Array(Schema.Tuple(PeerId, Key)) }))
 })

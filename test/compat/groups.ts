@@ -19,6 +19,12 @@ const names = ["Ada", "Bo", "Cleo"]
 const env = { ...relaxed(), GOLDEN_GAME: "tally" }
 const patience = { timeoutMs: 120_000 }
 
+/** Waits for a node's first line as long as for any other golden process, and so outlasts a busy machine. */
+const up = async (starting: RealNode): Promise<RealNode> => {
+  await printed(starting, /\n/)
+  return starting.up()
+}
+
 const killAll = (runs: ReadonlyArray<Run>) => Promise.all(runs.map((run) => run.kill()))
 
 const playersOf = (all: ReadonlyArray<Status>) => all.flatMap(({ players }) => players)
@@ -60,7 +66,7 @@ const mesh = (root: string, directory: string) => {
 const quorum: Group = {
   record: async (root, directory) => {
     const launch = mesh(root, directory)
-    const nodes = await Promise.all(names.map((name) => launch(name, 1, "--quorum").up()))
+    const nodes = await Promise.all(names.map((name) => up(launch(name, 1, "--quorum"))))
     await untilAll("three members", nodes, ({ election }) => election.voters.length === 3, patience)
     // A match enters the archive, and so can be exported, after 10 s.
     const statuses = await played(nodes, 9, 12_000)
@@ -69,7 +75,7 @@ const quorum: Group = {
   },
   open: async (root, directory) => {
     const launch = mesh(root, directory)
-    const nodes = await Promise.all(names.map((name) => launch(name, 0, "--quorum").up()))
+    const nodes = await Promise.all(names.map((name) => up(launch(name, 0, "--quorum"))))
     const statuses = await resumed(nodes)
     await killAll(nodes)
     return statuses.map(essentials)
@@ -96,9 +102,9 @@ const rosterOf = async (root: string, founder: RealNode) => {
 const privateRoster: Group = {
   record: async (root, directory) => {
     const launch = mesh(root, directory)
-    const ada = await launch("Ada", 1, "--private").up()
+    const ada = await up(launch("Ada", 1, "--private"))
     const guest = ["--join", await invitationOf(ada), "--no-preempt"]
-    const [bo, cleo] = await Promise.all([launch("Bo", 1, ...guest).up(), launch("Cleo", 0, ...guest).up()])
+    const [bo, cleo] = await Promise.all([up(launch("Bo", 1, ...guest)), up(launch("Cleo", 0, ...guest))])
     await untilAll("three nodes", [ada, bo, cleo], agreed, patience)
     await members(root, ada, "remove", "Cleo")
     await cleo.end()
@@ -110,7 +116,7 @@ const privateRoster: Group = {
   open: async (root, directory) => {
     const launch = mesh(root, directory)
     // Without --join, the guests must find the invitation in their directories.
-    const [ada, bo] = await Promise.all([launch("Ada", 0, "--private").up(), launch("Bo", 0).up()])
+    const [ada, bo] = await Promise.all([up(launch("Ada", 0, "--private")), up(launch("Bo", 0))])
     const nodes = (await resumed([ada, bo])).map(essentials)
     const cleo = launch("Cleo", 0)
     const [roster, { code }] = await Promise.all([rosterOf(root, ada), cleo.end(patience.timeoutMs)])
@@ -132,7 +138,7 @@ const cluster = async (root: string, directory: string, bots: number) => {
   const runners = await Promise.all(names.map((name, at) => {
     const place = ["--ip", addresses[at]!, "--link-port", linkPort, "--http-port", "0"]
     const own = ["--name", name, "--data-dir", join(directory, name)]
-    return new RealNode(name, addresses[at]!, ["runner", ...shared, ...place, ...own], env, commandOf(root)).up()
+    return up(new RealNode(name, addresses[at]!, ["runner", ...shared, ...place, ...own], env, commandOf(root)))
   }))
   await untilAll("three voters", runners, ({ sharding }) => sharding!.voters?.survives === 1, patience)
   const gateway = new Run(

@@ -1,0 +1,42 @@
+/** The other checks run on whichever frozen files they find, so a file that is missing would go unnoticed. */
+import { expect, test } from "vitest"
+import { filesIn } from "./project.ts"
+import { frozen, releases } from "./releases.ts"
+
+const withExpectation = (...paths: ReadonlyArray<string>): ReadonlyArray<string> =>
+  paths.flatMap((path) => [path, path.replace(/\.\w+$/, ".json")])
+
+/** The files that each release introduced. Every later release must have them too. */
+const introduced: Readonly<Record<string, ReadonlyArray<string>>> = {
+  "0.1.0": ["commit.txt", "api.d.ts.gz", "surface.txt", ...withExpectation("data/committed-log.zip")],
+  "0.2.0": [
+    "docs/examples/own-game.ts",
+    "data/cluster.hostless-trace.gz",
+    "data/gather.hostless-replay",
+    "data/replay.json",
+    ...withExpectation(
+      "data/journal-bully.zip",
+      "data/journal-raft.zip",
+      "data/runner-committed.zip",
+      "data/runner-postgres.sql",
+      "data/runner-raft.zip"
+    )
+  ],
+  "0.3.0": [
+    "tabs/committed.json",
+    "tabs/tick.json",
+    ...["arena", "cards", "committed", "match", "tick"].flatMap((template) =>
+      ["game.js", "game.test.js"].map((file) => `templates/${template}/${file}`)
+    ),
+    ...["committed", "match", "tick"].map((template) => `templates/${template}/version-1.hostless-replay`),
+    ...withExpectation("data/actions.hostless-replay", "groups/quorum.zip")
+  ]
+}
+
+const versions = [...new Set([...Object.keys(introduced), ...releases()])]
+
+test.each(versions)("no frozen file of %s is missing", (release) => {
+  const present = filesIn(frozen(release))
+  const required = versions.slice(0, versions.indexOf(release) + 1).flatMap((version) => introduced[version] ?? [])
+  expect(required.filter((path) => !present.includes(path))).toEqual([])
+})

@@ -68,7 +68,7 @@ export const restore = (page: Page, storage: BrowserStorage): Promise<void> =>
   }, JSON.stringify(storage))
 
 /** Replaces the ids and numbers in a key, which differ from run to run. */
-const patternOf = (key: string): string => key.replace(/[0-9a-f]{16,}|\d+/g, "N")
+const patternOf = (key: string): string => key.replace(/[0-9a-f]{8,}|\d+/g, "N")
 
 const parsed = (text: string): unknown => /^[[{]/.test(text) ? JSON.parse(text) : text
 

@@ -7,7 +7,7 @@ import { complete } from "../process/commands.ts"
 import { relaxed } from "../process/machine.ts"
 import { agreed, Lan, node, RealNode, Run, untilAll } from "../process/nodes.ts"
 import { essentials, linkPort, programsFor } from "./golden.ts"
-import { commandOf, printed } from "./releases.ts"
+import { commandOf, printed, up } from "./releases.ts"
 
 /** Both functions run the checkout at `root`, and return what must survive. */
 export interface Group {
@@ -18,12 +18,6 @@ export interface Group {
 const names = ["Ada", "Bo", "Cleo"]
 const env = { ...relaxed(), GOLDEN_GAME: "tally" }
 const patience = { timeoutMs: 120_000 }
-
-/** Waits for a node's first line as long as for any other golden process, and so outlasts a busy machine. */
-const up = async (starting: RealNode): Promise<RealNode> => {
-  await printed(starting, /\n/)
-  return starting.up()
-}
 
 const killAll = (runs: ReadonlyArray<Run>) => Promise.all(runs.map((run) => run.kill()))
 

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { complete } from "../process/commands.ts"
-import { eventually, type Launcher, node, type Run, temporaryDirectory } from "../process/nodes.ts"
+import { eventually, type Launcher, node, type RealNode, type Run, temporaryDirectory } from "../process/nodes.ts"
 import type { Analysis } from "./api.ts"
 import { install } from "./project.ts"
 
@@ -60,3 +60,9 @@ export const whileRunning = <A>(run: Run, what: string, find: () => Promise<A | 
 /** Waits until the process has printed a match. */
 export const printed = (run: Run, pattern: RegExp): Promise<RegExpExecArray> =>
   whileRunning(run, `output that matches ${pattern}`, async () => pattern.exec(run.stdout))
+
+/** Waits for a node's first line as patiently as `printed` does. */
+export const up = async (starting: RealNode): Promise<RealNode> => {
+  await printed(starting, /\n/)
+  return starting.up()
+}

@@ -9,17 +9,20 @@ import { eventually, Lan, type Launcher, RealNode, temporaryDirectory, untilAll 
 import { hasPostgres, postgres } from "../process/postgres.ts"
 import { sliceOf } from "../setup/slice.ts"
 import { previousCommand, previousVersion, whyNoPrevious } from "./previous.ts"
-import { commandOf, head } from "./releases.ts"
+import { commandOf, head, up } from "./releases.ts"
 
 const [linkPort, httpPort] = ["23943", "23944"]
 const patience = { timeoutMs: 120_000 }
+/** The players' key must survive the gateway's restart. */
+const key = "0123456789abcdef0123456789abcdef"
+const env = { ...relaxed(), GAME_KEY: key }
 const roomNames = ["north", "south", "east", "west"]
 
 /** Seats two players in each room. They reconnect by themselves when their gateway restarts. */
 const seatPlayers = (url: string) =>
   Promise.all(roomNames.flatMap((room) =>
     ["Ada", "Bo"].map(async (name) => {
-      const options = { game: Gather, url, room, name, timeoutMs: patience.timeoutMs }
+      const options = { game: Gather, url, key, room, name, timeoutMs: patience.timeoutMs }
       const client = await connect({ ...options, WebSocket: WebSocket as never })
       onTestFinished(client.close)
       const errors: Array<string> = []
@@ -41,7 +44,7 @@ test.for(sliceOf(["Raft", "PostgreSQL"], 2))(
 
     /** Returns a function that starts the same process with either version. */
     const machine = (address: string, ...args: ReadonlyArray<string>) => (launcher: Launcher) =>
-      new RealNode(address, address, [...args, "--ip", address, "--http-port", httpPort], relaxed(), launcher).up()
+      up(new RealNode(address, address, [...args, "--ip", address, "--http-port", httpPort], env, launcher))
     const machines = [
       machine(lan.nextAddress(), "gateway", ...places.flatMap((place) => ["--peer", place])),
       ...addresses.map((address) => {

@@ -1,77 +1,10 @@
 /** Fuzzes the UDP endpoint: unknown senders, dialers with cookies, and their later traffic. */
 import { strict as assert } from "node:assert"
-import { createHash } from "node:crypto"
-import { crc32c } from "../../src/core/udp/Crc32c.ts"
-import type { Datagrams, DatagramSocket, SocketEvents } from "../../src/layers/udp/Datagrams.ts"
-import { UdpEndpoint } from "../../src/layers/udp/UdpEndpoint.ts"
+import type { UdpEndpoint } from "../../src/layers/udp/UdpEndpoint.ts"
 import type { Place } from "../../src/services/Discovery.ts"
+import { Machine, port, sumBytes, withSum } from "./Machine.ts"
 import { bodiesOf, streamOf } from "./Mutation.ts"
 import type { Target } from "./Target.ts"
-
-const sumBytes = 4
-const port = 50_020
-
-/** Fake sockets and timers. `sent` is called for each outgoing datagram. */
-class Machine {
-  nowMs = 0
-  private readonly timers: Array<{ readonly atMs: number; readonly run: () => void }> = []
-  private readonly soon: Array<() => void> = []
-  private words = 1
-  private events: SocketEvents | null = null
-  readonly endpoint: UdpEndpoint
-
-  constructor(private readonly address: string, private readonly sent: (datagram: Uint8Array, to: Place) => void) {
-    const datagrams: Datagrams = {
-      bind: ({ port }, events, done) => {
-        this.events = events
-        done(this.socket(port))
-      },
-      nowMs: () => this.nowMs,
-      after: (ms, run) => void this.timers.push({ atMs: this.nowMs + ms, run }),
-      soon: (run) => void this.soon.push(run),
-      uint32: () => this.words = Math.imul(this.words ^ 0x5bd1e995, 0x01000193) >>> 0,
-      mac: (bytes) => createHash("sha256").update(bytes).digest()
-    }
-    this.endpoint = new UdpEndpoint(datagrams, { address, connected: false }, this.socket(port))
-  }
-
-  private socket(port: number): DatagramSocket {
-    let peer: Place | null = null
-    return {
-      place: { address: this.address, port },
-      send: (datagram, to) => this.sent(Uint8Array.from(datagram), (to ?? peer)!),
-      connect: (to, done) => {
-        peer = to
-        this.soon.push(() => done(null))
-      },
-      close: () => {}
-    }
-  }
-
-  /** Delivers to the listening socket, or to the most recently bound one. */
-  receive(datagram: Uint8Array, from: Place, isDialer = false): void {
-    if (isDialer) this.events?.receive(datagram, from)
-    else this.endpoint.receive(datagram, from)
-    this.settle()
-  }
-
-  pass(ms: number): void {
-    this.nowMs += ms
-    for (let turns = 0; turns < 100; turns++) {
-      const due = this.timers.findIndex(({ atMs }) => atMs <= this.nowMs)
-      if (due === -1) return
-      this.timers.splice(due, 1)[0]!.run()
-      this.settle()
-    }
-  }
-
-  settle(): void {
-    for (let turns = 0; this.soon.length > 0; turns++) {
-      assert.ok(turns < 1_000, "there is always more to do")
-      this.soon.shift()!()
-    }
-  }
-}
 
 const dialers = [1, 2, 3, 4].map((n): Place => ({ address: `10.0.0.${1 + n}`, port: 4_000 + n }))
 const handler = { receive: () => {}, message: () => {}, drained: () => {}, ended: () => {} }
@@ -140,9 +73,7 @@ export const endpoint: Target = {
       if (body.length === 0) continue
       const first = body[0]!
       machine.pass(first >> 2)
-      const datagram = Buffer.alloc(body.length - 1 + sumBytes)
-      datagram.set(body.subarray(1))
-      datagram.writeUInt32BE(crc32c(datagram, datagram.length - sumBytes), datagram.length - sumBytes)
+      const datagram = withSum(body.subarray(1))
       const isStrange = endpoint.rejectedCount
       answered = 0
       machine.receive(datagram, dialers[first & 3]!)

@@ -63,6 +63,7 @@ import { page } from "./page.ts"
 import { committed, followed } from "./rooms.ts"
 import { sealed } from "./sealed.ts"
 import { sealedDatagrams } from "./sealedDatagrams.ts"
+import { sealedEndpoint } from "./sealedEndpoint.ts"
 import type { Target } from "./Target.ts"
 import { codec, viewStream } from "./views.ts"
 import { dataChannels, meetingServer } from "./webrtc.ts"
@@ -464,6 +465,7 @@ export const targets: ReadonlyArray<Target> = [
   sealedDatagrams("acceptor"),
   sealedDatagrams("dialer"),
   endpoint,
+  sealedEndpoint,
   page,
   discovery,
   beats,

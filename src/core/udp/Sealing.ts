@@ -21,6 +21,8 @@ import { type ConnectionId, encode, headerBytes } from "./Packet.ts"
 const kinds = { first: 0x11, second: 0x12, third: 0x13, sealed: 0x14 } as const
 /** How far a datagram may be overtaken and still be accepted. */
 const replayWindow = 1_024
+/** How many damaged messages a handshake survives. Each costs key agreements, so the number is limited. */
+export const damagedMax = 8
 const protocol = new TextEncoder().encode("hostless client 1")
 
 export interface SealingKeys {
@@ -35,6 +37,10 @@ export interface SealingKeys {
 export class Sealing {
   private readonly header: Uint8Array
   private handshake: NoiseHandshake | null = null
+  /** This end's ephemeral secret and the dialler's first message, from which the handshake can be restored. */
+  private ephemeral: Uint8Array | null = null
+  private opening: Uint8Array | null = null
+  private damaged = 0
   /** This end's latest handshake datagram, until the other end has shown that it arrived. */
   private unanswered: Uint8Array | null = null
   private cipher: DatagramCipher | null = null
@@ -82,14 +88,30 @@ export class Sealing {
       ? datagram[1] === kinds.second && this.second(body)
       : datagram[1] === kinds.first
       ? this.first(body)
-      : datagram[1] === kinds.third && this.handshake?.read(body) != null && this.finish()
+      : datagram[1] === kinds.third && this.read(body) && this.finish()
     return isGood ? "handshake" : null
   }
 
   /** The prologue has the connection's id, so a recorded handshake is useless on any other connection. */
   private begin(): NoiseHandshake {
     const prologue = joined([protocol, this.header.subarray(2)])
-    return new NoiseHandshake({ ...this.keys, isInitiator: this.isDialer, prologue })
+    const randomBytes = (length: number): Uint8Array =>
+      Uint8Array.from(this.ephemeral ??= Uint8Array.from(this.keys.randomBytes(length)))
+    return new NoiseHandshake({ ...this.keys, isInitiator: this.isDialer, prologue, randomBytes })
+  }
+
+  /**
+   * A message that is not authentic ends a Noise handshake, but anybody on the path can damage a datagram. So the earlier
+   * steps are run again with the same inputs, which restores the state and sends nothing.
+   */
+  private read(message: Uint8Array): boolean {
+    if (this.handshake === null) return false
+    if (this.handshake.read(message) !== null) return true
+    if (++this.damaged > damagedMax) return false
+    this.handshake = this.begin()
+    if (this.opening !== null) this.handshake.read(this.opening)
+    this.handshake.write()
+    return false
   }
 
   private first(message: Uint8Array): boolean {
@@ -97,6 +119,7 @@ export class Sealing {
       const handshake = this.begin()
       if (handshake.read(message) === null) return false
       this.handshake = handshake
+      this.opening = Uint8Array.from(message)
       this.unanswered = this.framed(kinds.second, handshake.write())
     }
     if (this.unanswered !== null) this.transmit(this.unanswered)
@@ -104,8 +127,7 @@ export class Sealing {
   }
 
   private second(message: Uint8Array): boolean {
-    const handshake = this.handshake!
-    const third = handshake.read(message) === null ? null : handshake.write()
+    const third = this.read(message) ? this.handshake!.write() : null
     if (third === null || !this.finish()) return false
     this.unanswered = this.framed(kinds.third, third)
     if (this.held !== null) this.send(this.held)
@@ -116,6 +138,7 @@ export class Sealing {
     const { session } = this.handshake!
     if (session === null || !this.keys.trusts(session.remoteKey)) return false
     this.cipher = new DatagramCipher(session, "client", replayWindow)
+    this.ephemeral?.fill(0)
     return true
   }
 

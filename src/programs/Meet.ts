@@ -53,6 +53,12 @@ const options = {
     "the megabytes per room and hour that are carried for players with no other route; 0 carries none"
   ),
   totalQuota: megabytes("total-quota", 1, defaults.totalMegabytes, "the megabytes per hour for all rooms together"),
+  signalQuota: megabytes(
+    "signal-quota",
+    1,
+    defaults.signalMegabytes,
+    "the megabytes of signalling that are sent per hour; one address may cause a quarter"
+  ),
   trustProxy: NodeOptions.all.trustProxy,
   proxyIp: NodeOptions.all.proxyIp
 }
@@ -79,6 +85,7 @@ const meet = Effect.fnUntraced(function*(given: Command.Command.ParseConfig<type
     perSecondMax: given.rate,
     roomMegabytes: given.roomQuota,
     totalMegabytes: given.totalQuota,
+    signalMegabytes: given.signalQuota,
     proxies: given.trustProxy || given.proxyIp.length > 0 ? given.proxyIp : undefined
   })
   const scheme = directory === undefined ? "ws" : "http"

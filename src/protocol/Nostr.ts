@@ -4,8 +4,10 @@ import { Schema } from "effect"
 /** The maximum size of a message to the relay. It fits the largest meeting message. */
 export const messageBytesMax = 24 * 1024
 
+export const subscriptionIdMax = 64
+
 const hex = (digits: number) => Schema.String.pipe(Schema.pattern(new RegExp(`^[0-9a-f]{${digits}}$`)))
-const SubscriptionId = Schema.String.pipe(Schema.minLength(1), Schema.maxLength(64))
+const SubscriptionId = Schema.String.pipe(Schema.minLength(1), Schema.maxLength(subscriptionIdMax))
 
 export const NostrEvent = Schema.Struct({
   id: hex(64),

@@ -1,6 +1,12 @@
 /** The pure rules of routes: resending, the choice of a path, and the quota of frames. */
 import { assert, describe, it } from "vitest"
-import { FrameRelay, framesPerSecond, overheadBytes, roomsPerAddress } from "../../src/core/routes/FrameRelay.ts"
+import {
+  addressFramesPerSecond,
+  FrameRelay,
+  framesPerSecond,
+  overheadBytes,
+  roomsPerAddress
+} from "../../src/core/routes/FrameRelay.ts"
 import { hourMs } from "../../src/core/routes/HourlyQuota.ts"
 import { Ladder, Path } from "../../src/core/routes/Ladder.ts"
 import { Sequence } from "../../src/core/routes/Sequence.ts"
@@ -166,6 +172,39 @@ describe("frames at the meeting server", () => {
       assert.equal(clients.filter((one) => one.frames() > 0).length, most)
     }
   )
+
+  it("cannot use up the total from a few addresses", () => {
+    const relay = relayOf(10_000, 160_000)
+    for (let n = 0; n < 40; n++) {
+      const client = join(relay, `room ${n}`, "a", { address: `rude ${n % 6}` })
+      for (let count = 0; count < 100; count++) client.send("a")
+    }
+    const [a, b] = [join(relay, "x", "a"), join(relay, "x", "b")]
+    a.send("b")
+    assert.deepEqual([b.frames(), join(relay, "y", "a", { address: "rude 0" }).states()], [1, ["used-up"]])
+  })
+
+  it("cannot use up a shared room's quota from one address, by sending or by claiming endpoints", () => {
+    const relay = relayOf(10_000)
+    const [a, b] = [join(relay, "x", "a"), join(relay, "x", "b")]
+    const rude = Array.from({ length: 50 }, (_, n) => join(relay, "x", "b", { address: "rude", token: `${n}` }))
+    for (let count = 0; count < 10; count++) a.send("b")
+    for (let count = 0; count < 200; count++) rude[0]!.send("a")
+    for (let count = 0; count < 10; count++) a.send("b")
+    assert.equal(b.frames(), 20)
+  })
+
+  it("are limited in rate for an address, and end with the subscription", () => {
+    const relay = relayOf(1e9)
+    const b = join(relay, "x", "b")
+    const clients = Array.from({ length: 12 }, (_, n) => join(relay, "x", `${n}`, { address: "rude" }))
+    for (const client of clients) for (let count = 0; count < framesPerSecond; count++) client.send("b")
+    assert.equal(b.frames(), 2 * addressFramesPerSecond - clients.length)
+    b.session.close()
+    b.session.receive(() => ["join", "b", "b"], 0)
+    join(relay, "x", "a").send("b")
+    assert.equal(b.frames(), 2 * addressFramesPerSecond - clients.length)
+  })
 
   it("are not carried without a quota", () => {
     const a = join(relayOf(0), "x", "a")

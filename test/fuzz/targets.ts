@@ -57,6 +57,7 @@ import { layOut, withoutSyncs } from "../layers/raft/recordedDisk.ts"
 import { someHistory } from "../layers/raft/storageModel.ts"
 import { endpoint } from "./endpoint.ts"
 import { listenForFaults } from "./faults.ts"
+import { meetingPort, meetingServer } from "./meet.ts"
 import { streamsOf, valuesOf } from "./messages.ts"
 import { bodiesOf, streamOf } from "./Mutation.ts"
 import { page } from "./page.ts"
@@ -66,7 +67,7 @@ import { sealedDatagrams } from "./sealedDatagrams.ts"
 import { sealedEndpoint } from "./sealedEndpoint.ts"
 import type { Target } from "./Target.ts"
 import { codec, viewStream } from "./views.ts"
-import { dataChannels, meetingServer } from "./webrtc.ts"
+import { dataChannels } from "./webrtc.ts"
 
 /** A frame's decoded data, or null. */
 const dataOf = (body: Uint8Array): unknown => {
@@ -472,6 +473,7 @@ export const targets: ReadonlyArray<Target> = [
   sessions,
   eventRelay,
   meetingServer,
+  meetingPort,
   dataChannels,
   election,
   raft,

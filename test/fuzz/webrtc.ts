@@ -1,48 +1,16 @@
-/** Fuzz targets for what relays, their clients and WebRTC peers send. */
+/** Fuzz targets for what relays and WebRTC peers send. */
 import { strict as assert } from "node:assert"
-import { MeetRelay } from "../../src/core/MeetRelay.ts"
 import * as Envelope from "../../src/core/noise/Envelope.ts"
-import { FrameRelay } from "../../src/core/routes/FrameRelay.ts"
 import { Carrier, Multipath } from "../../src/core/routes/Multipath.ts"
 import * as Packets from "../../src/core/routes/Packets.ts"
 import * as MeetingCipher from "../../src/layers/webrtc/MeetingCipher.ts"
 import { messageBytesMax, RtcStream, windowBytes } from "../../src/layers/webrtc/RtcStream.ts"
-import { encodeBody, encodeFrame, frameOf } from "../../src/protocol/Frame.ts"
-import { readFromServer, readToServer } from "../../src/protocol/MeetFrames.ts"
+import { encodeFrame, frameOf } from "../../src/protocol/Frame.ts"
 import { MeshEnvelope } from "../../src/protocol/Meeting.ts"
-import * as Nostr from "../../src/protocol/Nostr.ts"
-import { bodyReader, jsonReader } from "../../src/protocol/Reading.ts"
+import { bodyReader } from "../../src/protocol/Reading.ts"
 import { Kind } from "../../src/webrtc/Driver.ts"
 import { bodiesOf, streamOf } from "./Mutation.ts"
 import type { Target } from "./Target.ts"
-
-const readClient = jsonReader(Nostr.ClientMessage, Nostr.messageBytesMax)
-
-export const meetingServer: Target = {
-  name: "meeting server",
-  seeds: () => {
-    const [id, sig] = ["0".repeat(64), "0".repeat(128)]
-    const event = { id, pubkey: id, sig, created_at: 1, kind: 20_001, tags: [["x", "a"]], content: "" }
-    const messages = [["REQ", "s", { kinds: [20_001], "#x": ["a"] }], ["EVENT", event], ["CLOSE", "s"]]
-    const frames = [["join", "240.0.0.1:1", "0".repeat(32)], ["send", "240.0.0.1:1", new Uint8Array(48)]]
-    return [
-      Buffer.concat(messages.map((message) => encodeFrame(message, "json"))),
-      Buffer.concat(frames.map((message) => encodeFrame(message, "msgpack")))
-    ]
-  },
-  run: (input) => {
-    const frames = new FrameRelay({ roomBytes: 100, totalBytes: 1_000 }).open({
-      address: "peer",
-      send: (message) => assert.notEqual(readFromServer(encodeBody(message, "msgpack")), null),
-      disconnect: () => {}
-    }, 0)
-    frames.welcome("a", 0)
-    for (const body of bodiesOf(input)) frames.receive(() => readToServer(body), 0)
-    const session = new MeetRelay(20).open({ send: (text) => assert.ok(Array.isArray(JSON.parse(text))) }, "peer", 0)
-    for (const body of bodiesOf(input)) session.receive(body.length, () => readClient(body.subarray(1)), 0)
-    session.close()
-  }
-}
 
 const zeros = (length: number): Uint8Array => new Uint8Array(length)
 const cipher = MeetingCipher.make(zeros(32), zeros)

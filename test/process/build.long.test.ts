@@ -1,7 +1,7 @@
 // @duration 25 s
 /** `hostless build` on the command line. `test/browser/tab*.test.ts` play what it writes. */
 import { strict as assert } from "node:assert"
-import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
+import { existsSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { gzipSync } from "node:zlib"
 import { test } from "vitest"
@@ -88,4 +88,15 @@ test("leaves a directory with other files alone", async () => {
   const { code, stderr } = await run(["build", "gather", "--out", out])
   assert.match(stderr, /is not empty, and holds no earlier build/)
   assert.deepEqual([code, readdirSync(out), read(out, "index.html")], [1, ["index.html"], "mine"])
+})
+
+test("leaves out an app's hidden files and the links that lead out of it, and names them", async () => {
+  const [app, out] = [temporaryDirectory(), temporaryDirectory()]
+  for (const name of ["index.html", ".env"]) writeFileSync(join(app, name), "text")
+  writeFileSync(join(out, ".env"), "from an earlier build")
+  symlinkSync(join(root, "package.json"), join(app, "outside.json"))
+  const { code, stderr } = await run(["build", "gather", "--app", app, "--out", out])
+  assert.equal(code, 0, stderr)
+  assert.match(stderr, /Hidden files were left out: \.env\..*left out: outside\.json.*already holds \.env/s)
+  assert.deepEqual([read(out, ".env"), existsSync(join(out, "outside.json"))], ["from an earlier build", false])
 })

@@ -36,3 +36,7 @@ export const sourceOf = (address: string): Source => {
 
 /** Like `sourceOf`, but never local. Use it behind a proxy, where every request appears to come from this machine. */
 export const strangerOf = (address: string): Source => ({ ...sourceOf(address), isHere: false })
+
+/** Widens an IPv6 source to its /48. Providers give one household a /56 or a /48, and so up to 65,536 networks. */
+export const siteOf = (source: Source): Source =>
+  source.name.endsWith("/64") ? { ...source, name: `${source.name.split(":", 3).join(":")}::/48` } : source

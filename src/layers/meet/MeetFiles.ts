@@ -1,9 +1,11 @@
-/** The HTTP side of the meeting server: the game's static folder. */
+/** The HTTP side of the meeting server: the game's static folder, and the relay's description. */
 import { HttpServerRequest, HttpServerResponse } from "@effect/platform"
 import { Effect, Predicate } from "effect"
 import { readFile } from "node:fs/promises"
-import { join, sep } from "node:path"
+import { filtersMax, topicsMax } from "../../core/MeetRelay.ts"
+import { messageBytesMax, subscriptionIdMax } from "../../protocol/Nostr.ts"
 import * as PageFiles from "../screens/PageFiles.ts"
+import * as PublicFiles from "../screens/PublicFiles.ts"
 import { urlOf } from "../screens/RequestChecks.ts"
 
 /** Relative, so that it also holds behind a proxy that adds HTTPS or a path. */
@@ -11,9 +13,40 @@ const ownRelay = "./meet"
 
 const relayOnly = HttpServerResponse.text("This is a hostless meeting server. Give its address to --relay.\n")
 
+const informationType = "application/nostr+json"
+
+/** The relay information document of NIP-11. */
+const information = HttpServerResponse.unsafeJson({
+  name: "hostless meet",
+  description: "Forwards ephemeral events to the subscribers of their x tag, and stores nothing.",
+  software: "hostless",
+  supported_nips: [1, 11],
+  limitation: {
+    max_message_length: messageBytesMax,
+    max_subscriptions: topicsMax,
+    max_filters: filtersMax,
+    max_subid_length: subscriptionIdMax,
+    auth_required: false,
+    payment_required: false
+  }
+}, {
+  contentType: informationType,
+  headers: {
+    "cache-control": "no-store",
+    "access-control-allow-origin": "*",
+    "access-control-allow-headers": "*",
+    "access-control-allow-methods": "GET"
+  }
+})
+
+/** A larger `hostless.json` is served as it is. */
+const settingsBytesMax = 64 * 1024
+
 /** The folder's `hostless.json`, with this server among its relays. Null if it is missing or invalid. */
 const siteOf = async (directory: string): Promise<object | null> => {
-  const site: unknown = await readFile(join(directory, "hostless.json"), "utf8").then(JSON.parse).catch(() => null)
+  const file = await PublicFiles.find(directory, "hostless.json")
+  if (file === null || file.size > settingsBytesMax) return null
+  const site: unknown = await readFile(file.path, "utf8").then(JSON.parse).catch(() => null)
   if (!Predicate.isRecord(site)) return null
   const relays: ReadonlyArray<unknown> = Array.isArray(site["relays"]) ? site["relays"] : []
   return { ...site, relays: Array.from(new Set([ownRelay, ...relays])) }
@@ -30,11 +63,11 @@ const decoded = (path: string): string | null => {
 export const answer = (
   directory: string | undefined
 ): Effect.Effect<HttpServerResponse.HttpServerResponse, never, HttpServerRequest.HttpServerRequest> => {
-  if (directory === undefined) return Effect.succeed(relayOnly)
-  const assets = join(directory, "assets", sep)
-  const files = PageFiles.make(directory, null, (file) => file.startsWith(assets) && PageFiles.isHashed(file))
+  const files = PageFiles.make(directory ?? null, null, PageFiles.isImmutableInApp)
   return Effect.gen(function*() {
     const { headers, url } = yield* HttpServerRequest.HttpServerRequest
+    if (headers["accept"]?.includes(informationType)) return information
+    if (directory === undefined) return relayOnly
     const path = decoded(urlOf({ url }).pathname.replace(/\/$/, "/index.html").slice(1))
     if (path === null) return PageFiles.notFound
     const site = path === "hostless.json" ? yield* Effect.promise(() => siteOf(directory)) : null

@@ -1,8 +1,8 @@
 /**
- * Limits the plain HTTP connections to the page's port, per address and in total. At the limit, a new connection evicts
+ * Limits the plain HTTP connections to a port, per address and in total. At the limit, a new connection evicts
  * the oldest, so holding connections open cannot lock others out.
  */
-import type { Server } from "node:http"
+import type { IncomingMessage, Server } from "node:http"
 import type { Socket } from "node:net"
 import type { Source } from "../../core/admission/Source.ts"
 import { WaitingRoom } from "../../core/admission/WaitingRoom.ts"
@@ -26,45 +26,50 @@ const requestsMax = 1
 
 /**
  * Applies the limits to a server. `idle` is the maximum number of idle connections per address. `evicted` is called for
- * each eviction.
+ * each eviction. `visitorOf` attributes a request, so that visitors behind a proxy cannot evict each other's downloads.
  */
 export const bound = (
   server: Server,
   idle: number,
   sourceOf: (remote: string) => Source,
+  visitorOf: (request: IncomingMessage) => Source,
   evicted: (source: Source) => void
 ): void => {
   const silent = new WaitingRoom<Socket>({ each: idle, ...most })
   const asking = new WaitingRoom<Socket>({ each: idle * askingPerIdle, ...most })
-  const sources = new WeakMap<Socket, Source>()
-  const go = (from: WaitingRoom<Socket> | null, to: WaitingRoom<Socket> | null, socket: Socket): void => {
-    const source = sources.get(socket)
-    if (source === undefined || (from !== null && !from.leave(socket, source)) || socket.destroyed) return
-    const other = to?.enter(socket, source) ?? null
+  const places = new WeakMap<Socket, { readonly room: WaitingRoom<Socket>; readonly source: Source }>()
+  const leave = (socket: Socket): void => {
+    const place = places.get(socket)
+    place?.room.leave(socket, place.source)
+    places.delete(socket)
+  }
+  const enter = (socket: Socket, room: WaitingRoom<Socket>, source: Source): void => {
+    leave(socket)
+    if (socket.destroyed) return
+    places.set(socket, { room, source })
+    const other = room.enter(socket, source)
     if (other === null) return
-    evicted(source)
+    evicted(places.get(other)!.source)
     other.destroy()
   }
+  const rest = (socket: Socket): void => enter(socket, silent, sourceOf(socket.remoteAddress ?? ""))
   server.prependListener("connection", (socket: Socket) => {
-    sources.set(socket, sourceOf(socket.remoteAddress ?? ""))
-    go(null, silent, socket)
-    socket.once("close", () => {
-      go(silent, null, socket)
-      go(asking, null, socket)
-    })
+    rest(socket)
+    socket.once("close", () => leave(socket))
   })
   const waiting = new WeakMap<Socket, number>()
-  server.prependListener("request", ({ socket }, response) => {
+  server.prependListener("request", (request, response) => {
+    const { socket } = request
     const before = waiting.get(socket) ?? 0
     // Node still parses the remaining pipelined requests, but they are ignored.
     if (before >= requestsMax) return void socket.destroy()
     waiting.set(socket, before + 1)
-    go(silent, asking, socket)
+    enter(socket, asking, visitorOf(request))
     response.once("close", () => {
       waiting.set(socket, waiting.get(socket)! - 1)
-      go(asking, silent, socket)
+      if (places.has(socket)) rest(socket)
     })
   })
   // After an upgrade, the connection is either counted as a client or refused.
-  server.prependListener("upgrade", ({ socket }) => go(silent, null, socket))
+  server.prependListener("upgrade", ({ socket }) => leave(socket))
 }

@@ -5,13 +5,11 @@
 import { HttpServerResponse } from "@effect/platform"
 import { Effect } from "effect"
 import { existsSync } from "node:fs"
-import { readFile, realpath, stat } from "node:fs/promises"
-import { basename, extname, join, normalize, parse, relative, sep } from "node:path"
+import { realpath } from "node:fs/promises"
+import { basename, extname, join, parse, posix, sep } from "node:path"
 import { fileURLToPath } from "node:url"
-import { promisify } from "node:util"
-import { gzip } from "node:zlib"
-
-const compress = promisify(gzip)
+import * as FileContents from "./FileContents.ts"
+import * as PublicFiles from "./PublicFiles.ts"
 
 const types: { readonly [extension: string]: string } = {
   ".html": "text/html; charset=utf-8",
@@ -69,43 +67,24 @@ const compressible = new Set([".html", ".js", ".mjs", ".css", ".svg", ".json", "
 /** Vite puts a content hash in the names of immutable files. */
 export const isHashed = (path: string): boolean => /-[\w-]{8}\.\w+$/.test(path)
 
-/** Resolves a path inside a directory. Returns null if it escapes the directory or names a hidden file. */
-export const within = (directory: string, path: string): string | null => {
-  const wanted = normalize(path)
-  if (wanted.includes("\0") || wanted.split(sep).some((part) => part.startsWith("."))) return null
-  return join(directory, wanted)
+/** Whether a file of a built app or site never changes. Elsewhere, a name such as hero-portrait.png only looks hashed. */
+export const isImmutableInApp = (path: string): boolean =>
+  /^hostless-[0-9a-f]{12}\//.test(path) || (path.startsWith("assets/") && isHashed(path))
+
+/** Finds the scene module or a file in its asset directory. */
+const ofScene = async (scene: string, path: string): Promise<PublicFiles.File | null> => {
+  const own = await realpath(scene).catch(() => null)
+  if (own === null) return null
+  const { dir, name } = parse(own)
+  const file = await PublicFiles.find(dir, path)
+  if (file === null || file.path === own) return file
+  return file.path.startsWith(join(dir, name, sep)) && sceneExtensions.has(extname(file.path)) ? file : null
 }
 
-/**
- * Resolves a path to the scene module or to a file in its asset directory, and otherwise returns null. It checks real
- * paths, so symbolic links cannot lead anywhere else.
- */
-const ofScene = async (scene: string, path: string): Promise<string | null> => {
-  try {
-    const own = await realpath(scene)
-    const { dir, name } = parse(own)
-    const wanted = within(dir, path)
-    if (wanted === null) return null
-    const file = await realpath(wanted)
-    if (file === own) return file
-    const assets = join(dir, name)
-    const allowed = file.startsWith(assets + sep) && within(assets, relative(assets, file)) !== null
-    // Regular files only: reading a named pipe would block.
-    return allowed && sceneExtensions.has(extname(file)) && (await stat(file)).isFile() ? file : null
-  } catch {
-    return null
-  }
-}
-
-/** A file is held in memory while it is served. */
+/** The limit on the size of a scene module. */
 export const megabytesMax = 256
 
 export const notFound = HttpServerResponse.text("Not found.\n", { status: 404 })
-
-interface Kept {
-  readonly plain: Uint8Array
-  readonly packed: Uint8Array
-}
 
 export interface PageFiles {
   /** A file of the browser client. */
@@ -129,48 +108,28 @@ export const built = (page: string): string | null =>
   places.map((place) => fileURLToPath(new URL(place, import.meta.url)))
     .find((directory) => existsSync(`${directory}${page}`)) ?? null
 
-/** Files with hashed names are cached in memory. All others are read on every request. */
+/** `isImmutable` is given the requested path. Browsers ask for all other files again on every use. */
 export const make = (webRoot: string | null, scene: string | null, isImmutable = isHashed): PageFiles => {
-  const kept = new Map<string, Kept>()
+  const compressed = FileContents.compressor()
 
-  const read = async (file: string): Promise<Kept | "too large" | null> => {
-    const known = kept.get(file)
-    if (known !== undefined) return known
-    const { size = 0 } = await stat(file).catch(() => null) ?? {}
-    if (size > megabytesMax * 2 ** 20) return "too large"
-    const plain = await readFile(file).catch(() => null)
-    if (plain === null) return null
-    const packed = compressible.has(extname(file)) ? await compress(plain) : plain
-    const content = { plain, packed }
-    if (isImmutable(file)) kept.set(file, content)
-    return content
-  }
-
-  const respond = (wanted: string | null | Promise<string | null>, gzip: boolean) =>
+  const respond = (path: string, find: () => Promise<PublicFiles.File | null>, gzip: boolean) =>
     Effect.promise(async () => {
-      const file = await wanted
-      const type = file === null ? undefined : types[extname(file)]
-      if (file === null || type === undefined) return notFound
-      const content = await read(file)
-      if (content === null) return notFound
-      if (content === "too large") {
-        return HttpServerResponse.text(`This file is larger than ${megabytesMax} MB, the limit for a page's files.\n`, {
-          status: 500
-        })
+      const contentType = types[extname(path)]
+      const file = contentType === undefined ? null : await find()
+      if (file === null) return notFound
+      const headers = {
+        "cache-control": isImmutable(posix.join(".", path)) ? "public, max-age=31536000, immutable" : "no-cache",
+        vary: "accept-encoding"
       }
-      const pack = gzip && compressible.has(extname(file))
-      return HttpServerResponse.uint8Array(pack ? content.packed : content.plain, {
-        contentType: type,
-        headers: {
-          "cache-control": isImmutable(file) ? "public, max-age=31536000, immutable" : "no-cache",
-          vary: "accept-encoding",
-          ...(pack && { "content-encoding": "gzip" })
-        }
-      })
+      const packed = gzip && compressible.has(extname(path)) ? await compressed(file) : null
+      return packed === null
+        ? HttpServerResponse.raw(FileContents.stream(file), { contentType, contentLength: file.size, headers })
+        : HttpServerResponse.uint8Array(packed, { contentType, headers: { ...headers, "content-encoding": "gzip" } })
     })
 
   return {
-    client: (path, gzip) => webRoot === null ? Effect.succeed(missingClient) : respond(within(webRoot, path), gzip),
+    client: (path, gzip) =>
+      webRoot === null ? Effect.succeed(missingClient) : respond(path, () => PublicFiles.find(webRoot, path), gzip),
     scene: Effect.promise(async () => {
       const file = scene === null ? null : await realpath(scene).catch(() => null)
       if (file === null) return notFound
@@ -182,6 +141,6 @@ export const make = (webRoot: string | null, scene: string | null, isImmutable =
     besideScene: (path) =>
       scene === null || !sceneExtensions.has(extname(path))
         ? Effect.succeed(notFound)
-        : respond(ofScene(scene, path), false)
+        : respond(path, () => ofScene(scene, path), false)
   }
 }

@@ -1,23 +1,18 @@
 /** The HTTP server for the page. It listens on loopback, or on the network if the page is shared. */
 import { Effect, Layer, Scope } from "effect"
 import { randomBytes } from "node:crypto"
-import type { Server, ServerResponse } from "node:http"
 import type { Server as Listener } from "node:net"
-import { AddressRateLimiter } from "../../core/admission/AddressRateLimiter.ts"
-import { sourceOf } from "../../core/admission/Source.ts"
 import { originOf } from "../../core/eventrelay/Origins.ts"
 import * as Invitation from "../../protocol/Invitation.ts"
 import { AddressLimits } from "../../services/AddressLimits.ts"
 import { GatewayError, type PageHandlers, PageServer } from "../../services/PageServer.ts"
 import { SharedPage } from "../../services/SharedPage.ts"
 import { listen } from "../links/LinkPlace.ts"
-import * as Gate from "../sockets/Gate.ts"
-import * as Guarded from "../sockets/Guarded.ts"
 import * as Networks from "../sockets/Networks.ts"
 import * as Turns from "../sockets/Turns.ts"
 import * as Warnings from "../sockets/Warnings.ts"
-import * as ConnectionLimits from "./ConnectionLimits.ts"
 import * as GatewayMetrics from "./GatewayMetrics.ts"
+import * as LimitedServer from "./LimitedServer.ts"
 import { keysOf } from "./PageAccess.ts"
 import * as PageFiles from "./PageFiles.ts"
 import { PageStore } from "./PageStore.ts"
@@ -34,9 +29,7 @@ import {
   otherOrigins,
   outsideOf,
   refusalOf,
-  refuseUpgrade,
-  visitor,
-  visitorBehind
+  refuseUpgrade
 } from "./RequestChecks.ts"
 import * as Tickets from "./Tickets.ts"
 
@@ -98,13 +91,6 @@ const portsTried = 200
 
 const tooMany = "Too many connections to the page; closing the oldest. Players who share "
   + "an address need a higher limit: --per-address idle=N."
-
-/** Connections accepted per second, per address and in total, and how many may queue to be accepted. */
-const arrivals = { each: 250, all: 1_000, burst: 4, outside: 2_048 }
-/** Requests have the same rate limits as connections. */
-const requests = arrivals
-/** The socket options that Node's HTTP server uses when it listens itself. */
-const asHttp = { allowHalfOpen: true, noDelay: true } as const
 
 const isTaken = (error: NodeJS.ErrnoException): boolean => error.code === "EADDRINUSE" || error.code === "EACCES"
 
@@ -194,28 +180,6 @@ const operatorTokenOf = (
   return problem === null ? Effect.succeed(operatorToken) : because("address", `The operator token ${problem}`)
 }
 
-const refuse = (response: ServerResponse, status: number, reason: string): void => {
-  response.writeHead(status, {
-    "content-type": "text/plain; charset=utf-8",
-    "cache-control": "no-store",
-    ...(status >= 429 && { "retry-after": "1" }),
-    ...(status === 429 && { connection: "close" })
-  })
-  response.end(`${reason}\n`)
-}
-
-/** Accepts connections at a limited rate on behalf of `server`. */
-const gateOf = (server: Server, warn: Effect.Effect.Success<typeof Warnings.make>): Listener =>
-  Gate.server(
-    asHttp,
-    arrivals,
-    (socket) => {
-      server.emit("connection", socket)
-      Turns.keep(socket)
-    },
-    (address) => warn(Warnings.flooded("connections", "the page"), { address })
-  )
-
 const make = (options: PageServerOptions) =>
   Effect.gen(function*() {
     let isShared = options.share ?? false
@@ -231,22 +195,22 @@ const make = (options: PageServerOptions) =>
     let handlers: PageHandlers | null = null
     let refused = 0
 
-    const proxies = options.proxies === undefined ? null : new Set(options.proxies.map(Networks.plain))
-    const visitorOf = proxies === null ? visitor : visitorBehind(proxies)
-    const asked = new AddressRateLimiter(requests, randomBytes(4).readUInt32BE(), performance.now())
-    const server = Guarded.httpServer((request, response) => {
-      // `ConnectionLimits` closed this connection for pipelining requests.
-      if (request.socket.destroyed) return
-      if (!asked.passes(visitorOf(request.socket.remoteAddress ?? "", request.headers).name, performance.now())) {
-        return refuse(response, 429, "Too many requests from your address.")
-      }
+    const [{ idle }, warn] = [yield* AddressLimits, yield* Warnings.make]
+    const { makeGate, server, visitorOf } = LimitedServer.make((request, response) => {
       // Monitoring may use any host name: a page that rebinds DNS does not know the token.
       if (!isOwnHost(request, allowed) && !hasOperatorToken(request.headers, operatorToken)) {
-        return refuse(response, 403, notServed)
+        return LimitedServer.refuse(response, 403, notServed)
       }
-      if (handlers === null) return refuse(response, 503, "The node is starting.")
+      if (handlers === null) return LimitedServer.refuse(response, 503, "The node is starting.")
       request.url = inside(request.url ?? "/", outside)
       handlers.request(request, response)
+    }, {
+      name: "the page",
+      idle,
+      proxies: options.proxies,
+      admitted: Turns.keep,
+      tooMany,
+      warn
     })
     server.on("upgrade", (request, socket, head) => {
       request.url = inside(request.url ?? "/", outside)
@@ -259,17 +223,6 @@ const make = (options: PageServerOptions) =>
       }
       handlers.upgrade(request, socket, head)
     })
-    const [{ idle }, warn] = [yield* AddressLimits, yield* Warnings.make]
-    // A proxy's connection cannot be attributed to a client before a request arrives, so it counts as local.
-    const callerOf = (remote: string) => ({
-      ...sourceOf(remote),
-      ...(proxies?.has(Networks.plain(remote)) === true && { isHere: true })
-    })
-    ConnectionLimits.bound(server, idle, callerOf, ({ name }) => warn(tooMany, { address: name }))
-
-    // Node only enforces request timeouts after "listening", and this server never listens itself.
-    server.emit("listening")
-    const makeGate = () => gateOf(server, warn)
     const gate = makeGate()
     yield* closedWithScope(server, gate)
     const port = yield* bindPage(gate, host)
@@ -308,7 +261,7 @@ const make = (options: PageServerOptions) =>
       share,
       ...keys,
       operatorToken,
-      isProxied: outside !== null || proxies !== null,
+      isProxied: outside !== null || options.proxies !== undefined,
       visitor: visitorOf,
       ...Tickets.make(),
       scene: options.scene ?? null,

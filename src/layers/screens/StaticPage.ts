@@ -4,7 +4,8 @@ import { NodeHttpServer } from "@effect/platform-node"
 import { Effect, type Scope } from "effect"
 import { GatewayError } from "../../services/PageServer.ts"
 import { listen } from "../links/LinkPlace.ts"
-import * as Guarded from "../sockets/Guarded.ts"
+import * as Warnings from "../sockets/Warnings.ts"
+import * as LimitedServer from "./LimitedServer.ts"
 import * as PageFiles from "./PageFiles.ts"
 import { closedWithScope, urlOf } from "./RequestChecks.ts"
 
@@ -26,10 +27,11 @@ export const serve = (
       return files.client(path.endsWith("/") ? index : path.slice(1), isPacked)
     })
     const handler = yield* NodeHttpServer.makeHandler(answer)
-    const server = Guarded.httpServer(handler)
-    yield* closedWithScope(server)
+    const { makeGate, server } = LimitedServer.make(handler, { name: "the page", warn: yield* Warnings.make })
+    const gate = makeGate()
+    yield* closedWithScope(server, gate)
     const bound = yield* Effect.mapError(
-      listen(server, host, port),
+      listen(gate, host, port),
       ({ message }) =>
         new GatewayError({ reason: "port", detail: `Cannot serve the page on ${host}:${port}: ${message}.` })
     )

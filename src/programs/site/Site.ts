@@ -6,6 +6,7 @@ import { basename, dirname, extname, join, parse, resolve, sep } from "node:path
 import type { AnyGame } from "../../games/Game.ts"
 import { withHeadTags } from "../../layers/screens/AppFiles.ts"
 import * as PageFiles from "../../layers/screens/PageFiles.ts"
+import * as PublicFiles from "../../layers/screens/PublicFiles.ts"
 import { shapesViews } from "../../layers/screens/RulesFiles.ts"
 import type { Servers } from "../../webrtc/Driver.ts"
 import * as NodeFolder from "./NodeFolder.ts"
@@ -76,19 +77,47 @@ const copyPage = (game: AnyGame, scene: string | undefined, node: NodeFolder.Nod
   Fs.writeFileSync(join(site, "game.json"), JSON.stringify(about))
 }
 
-/** Writes the app or the built-in page. */
+/** Copies what a node would serve of an app. Returns warnings. */
+const copyApp = (app: string, site: string, out: string): ReadonlyArray<string> => {
+  const { hidden, links } = PublicFiles.copy(app, site)
+  if (links.includes("index.html")) {
+    throw new Error(`index.html is a symbolic link that leads out of ${app}. Replace it with a copy.`)
+  }
+  const listed = (paths: ReadonlyArray<string>): string =>
+    `${paths.slice(0, 10).join(", ")}${paths.length > 10 ? ` and ${paths.length - 10} more` : ""}`
+  // Directories are replaced, but hidden files at the top are kept.
+  const stale = hidden.filter((path) => !path.includes(sep) && Fs.existsSync(join(out, path)))
+  return [
+    ...hidden.length === 0 ? [] : [`Hidden files were left out: ${listed(hidden)}.`],
+    ...links.length === 0 ? [] : [
+      `Symbolic links that lead to no public file of the app were left out: ${listed(links)}. Replace them with copies.`
+    ],
+    ...stale.length === 0 ? [] : [`${out} already holds ${listed(stale)}. Delete whatever must not be uploaded.`]
+  ]
+}
+
+/** Writes the app or the built-in page. Returns warnings. */
 const writePage = async (
-  { app, file, game, scene }: Plan,
+  { app, file, game, out, scene }: Plan,
   node: NodeFolder.NodeFolder,
   site: string
-): Promise<void> => {
-  if (app !== undefined) return Fs.cpSync(app, site, { recursive: true, dereference: true })
-  if (file === undefined || scene !== undefined) return copyPage(game, scene, node, site)
-  const project = dirname(file)
-  if (!ProjectVite.isApp(project)) return copyPage(game, [join(project, "scene.js")].find(Fs.existsSync), node, site)
+): Promise<ReadonlyArray<string>> => {
+  if (app !== undefined) return copyApp(app, site, out)
+  const project = file === undefined || scene !== undefined ? null : dirname(file)
+  if (file === undefined || project === null || !ProjectVite.isApp(project)) {
+    copyPage(game, project === null ? scene : [join(project, "scene.js")].find(Fs.existsSync), node, site)
+    return []
+  }
   const vite = await ProjectVite.load(file)
   if (vite === null) throw new Error(`Vite is not installed in ${project}. Run "npm install" there.`)
-  await ProjectVite.buildApp(vite, project, site)
+  // Vite copies all of public/, hidden files included.
+  const built = Fs.mkdtempSync(join(tmpdir(), "hostless-app-"))
+  try {
+    await ProjectVite.buildApp(vite, project, built)
+    return copyApp(built, site, out)
+  } finally {
+    Fs.rmSync(built, { recursive: true, force: true })
+  }
 }
 
 /** Marks every page as part of the site. Returns warnings. */
@@ -113,8 +142,7 @@ export const write = async (given: Plan): Promise<ReadonlyArray<string>> => {
   const node = await NodeFolder.make(game, plan.file, builtFolder("tab", "exports.json"))
   const site = Fs.mkdtempSync(join(tmpdir(), "hostless-site-"))
   try {
-    await writePage(plan, node, site)
-    const warnings = markPages(site, node.name)
+    const warnings = [...await writePage(plan, node, site), ...markPages(site, node.name)]
     Fs.mkdirSync(join(site, node.name))
     for (const [name, text] of node.files) Fs.writeFileSync(join(site, node.name, name), text)
     Fs.writeFileSync(join(site, settingsName), `${JSON.stringify({ game: game.name, ...servers }, null, 2)}\n`)
@@ -122,7 +150,7 @@ export const write = async (given: Plan): Promise<ReadonlyArray<string>> => {
     Fs.mkdirSync(out, { recursive: true })
     const names = Fs.readdirSync(site)
     for (const name of [...names, ...Fs.readdirSync(out).filter(NodeFolder.isNodeFolder)]) {
-      if (!name.startsWith(".")) Fs.rmSync(join(out, name), { recursive: true, force: true })
+      Fs.rmSync(join(out, name), { recursive: true, force: true })
     }
     for (const name of names) Fs.cpSync(join(site, name), join(out, name), { recursive: true })
     return warnings

@@ -1,12 +1,13 @@
 /** The meeting server and the Nostr driver, over real sockets on loopback. */
 import { assert, it } from "@effect/vitest"
-import { Effect, Exit, Queue, Scope } from "effect"
+import { Effect, Exit, Logger, LogLevel, Queue, Scope } from "effect"
 import { once } from "node:events"
 import { mkdtempSync, writeFileSync } from "node:fs"
 import { type AddressInfo, connect, createServer, type Socket } from "node:net"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { WebSocket, WebSocketServer } from "ws"
+import { refusals } from "../../../src/core/MeetRelay.ts"
 import * as MeetServer from "../../../src/layers/meet/MeetServer.ts"
 import * as WebRtcNode from "../../../src/layers/webrtc/WebRtcNode.ts"
 import { encodeBody } from "../../../src/protocol/Frame.ts"
@@ -103,15 +104,37 @@ it.scopedLive("sends no frame to another project's relay", () =>
     assert.strictEqual(yield* Queue.take(kinds), "EVENT")
   }))
 
-it.scopedLive("closes a connection that sends too much, and refuses too many", () =>
-  Effect.flatMap(MeetServer.serve({ address, port: 0, connectionsMax: 1 }), (port) =>
+it.scopedLive("closes a connection that sends too much, and tells a player that it is full", () =>
+  Effect.gen(function*() {
+    const url = `ws://${address}:${yield* MeetServer.serve({ address, port: 0, connectionsMax: 1 })}`
+    const socket = new WebSocket(url)
+    yield* Effect.promise(() => once(socket, "open"))
+    const { state } = yield* member([url])
+    assert.include(JSON.stringify(yield* state("failed")), "the server is full")
+    socket.send("x".repeat(messageBytesMax + 1))
+    assert.strictEqual((yield* Effect.promise(() => once(socket, "close")))[0], 1009)
+    yield* state("connected")
+  }).pipe(Logger.withMinimumLogLevel(LogLevel.Error)))
+
+it.scopedLive("counts an IPv6 /48 as one address", () =>
+  Effect.gen(function*() {
+    const port = yield* MeetServer.serve({ address, port: 0, perAddressMax: 1, proxies: [] })
+    const answers = yield* Effect.forEach(["2001:db8:0:1::1", "2001:db8:0:ff00::1", "2001:db8:1::1"], (visitor) =>
+      Effect.promise(async () => {
+        const socket = new WebSocket(`ws://${address}:${port}`, { headers: { "x-forwarded-for": visitor } })
+        await once(socket, "open")
+        socket.send(JSON.stringify(["REQ", "s", { "#x": ["a"] }]))
+        return JSON.parse((await once(socket, "message"))[0])
+      }))
+    assert.deepStrictEqual(answers, [["EOSE", "s"], ["CLOSED", "s", refusals.addressFull], ["EOSE", "s"]])
+  }).pipe(Logger.withMinimumLogLevel(LogLevel.Error)))
+
+it.scopedLive("publishes its limits to pages of any origin", () =>
+  Effect.flatMap(MeetServer.serve({ address, port: 0 }), (port) =>
     Effect.promise(async () => {
-      const socket = new WebSocket(`ws://${address}:${port}`)
-      await once(socket, "open")
-      const [refusal] = await once(new WebSocket(`ws://${address}:${port}`), "error")
-      assert.include(refusal.message, "429")
-      socket.send("x".repeat(messageBytesMax + 1))
-      assert.strictEqual((await once(socket, "close"))[0], 1009)
+      const response = await fetch(`http://${address}:${port}/meet`, { headers: { accept: "application/nostr+json" } })
+      assert.strictEqual(response.headers.get("access-control-allow-origin"), "*")
+      assert.nestedPropertyVal(await response.json(), "limitation.max_message_length", messageBytesMax)
     })))
 
 it.scopedLive("serves a folder, and adds itself to its relays", () =>

@@ -1,0 +1,93 @@
+/** An HTTP server for strangers. It limits the rate and number of their connections and requests. */
+import { randomBytes } from "node:crypto"
+import type { IncomingHttpHeaders, IncomingMessage, RequestListener, Server, ServerResponse } from "node:http"
+import type { Server as Listener, Socket } from "node:net"
+import { AddressRateLimiter, type AddressRates } from "../../core/admission/AddressRateLimiter.ts"
+import { type Source, sourceOf } from "../../core/admission/Source.ts"
+import { usual } from "../../services/AddressLimits.ts"
+import * as Gate from "../sockets/Gate.ts"
+import * as Guarded from "../sockets/Guarded.ts"
+import * as Networks from "../sockets/Networks.ts"
+import * as Warnings from "../sockets/Warnings.ts"
+import * as ConnectionLimits from "./ConnectionLimits.ts"
+import { visitor, visitorBehind } from "./RequestChecks.ts"
+
+export interface Options {
+  /** Names the server in warnings, such as "the page". */
+  readonly name: string
+  /** The maximum number of idle connections per address. */
+  readonly idle?: number
+  readonly arrivals?: Gate.GateRates
+  readonly requests?: AddressRates
+  /** The addresses of trusted proxies. If it is given, proxies on this machine are trusted too. */
+  readonly proxies?: ReadonlyArray<string> | undefined
+  /** Maps sources that share their limits to one. */
+  readonly widen?: (source: Source) => Source
+  readonly admitted?: (socket: Socket) => void
+  /** The warning when a connection is closed to make room. */
+  readonly tooMany?: string
+  readonly warn: (text: string, notes: Readonly<Record<string, unknown>>) => void
+}
+
+export interface LimitedServer {
+  /** It never listens itself. */
+  readonly server: Server
+  /** Creates a listener that passes connections to `server`. */
+  readonly makeGate: () => Listener
+  readonly visitorOf: (remote: string, headers: IncomingHttpHeaders) => Source
+  /** Counts a request against the rate limit. This is done already for requests other than upgrades. */
+  readonly isAllowed: (request: IncomingMessage) => boolean
+}
+
+export const tooManyRequests = "Too many requests from your address."
+
+/** Connections and requests per second, per address and in total, and how many connections may queue to be accepted. */
+const rates = { each: 250, all: 1_000, burst: 4, outside: 2_048 }
+/** The socket options that Node's HTTP server uses when it listens itself. */
+const asHttp = { allowHalfOpen: true, noDelay: true } as const
+
+export const refuse = (response: ServerResponse, status: number, reason: string): void => {
+  response.writeHead(status, {
+    "content-type": "text/plain; charset=utf-8",
+    "cache-control": "no-store",
+    ...(status >= 429 && { "retry-after": "1" }),
+    ...(status === 429 && { connection: "close" })
+  })
+  response.end(`${reason}\n`)
+}
+
+export const make = (answer: RequestListener, options: Options): LimitedServer => {
+  const { admitted, arrivals = rates, idle = usual.idle, name, requests = rates, warn } = options
+  const { tooMany = `Too many connections to ${name}; closing the oldest.`, widen = (source) => source } = options
+  const proxies = options.proxies === undefined ? null : new Set(options.proxies.map(Networks.plain))
+  const identify = proxies === null ? visitor : visitorBehind(proxies)
+  const visitorOf: LimitedServer["visitorOf"] = (remote, headers) => widen(identify(remote, headers))
+  const senderOf = ({ headers, socket }: IncomingMessage): Source => visitorOf(socket.remoteAddress ?? "", headers)
+  const asked = new AddressRateLimiter(requests, randomBytes(4).readUInt32BE(), performance.now())
+  const isAllowed = (request: IncomingMessage): boolean => asked.passes(senderOf(request).name, performance.now())
+  const server = Guarded.httpServer((request, response) => {
+    // `ConnectionLimits` closed this connection for pipelining requests.
+    if (request.socket.destroyed) return
+    if (isAllowed(request)) answer(request, response)
+    else refuse(response, 429, tooManyRequests)
+  })
+  // A proxy's connection cannot be attributed to a client before a request arrives, so it counts as local.
+  const callerOf = (remote: string): Source => ({
+    ...widen(sourceOf(remote)),
+    ...(proxies?.has(Networks.plain(remote)) === true && { isHere: true })
+  })
+  ConnectionLimits.bound(server, idle, callerOf, senderOf, (source) => warn(tooMany, { address: source.name }))
+  // Node only enforces request timeouts after "listening".
+  server.emit("listening")
+  const makeGate = (): Listener =>
+    Gate.server(
+      asHttp,
+      arrivals,
+      (socket) => {
+        server.emit("connection", socket)
+        admitted?.(socket)
+      },
+      (address) => warn(Warnings.flooded("connections", name), { address })
+    )
+  return { server, makeGate, visitorOf, isAllowed }
+}

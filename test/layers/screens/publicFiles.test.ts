@@ -1,0 +1,143 @@
+/** What every file server and `hostless build` publish of a directory, and how the servers send it. */
+import { assert, describe, it } from "@effect/vitest"
+import { Effect, type Scope } from "effect"
+import { randomBytes } from "node:crypto"
+import { once } from "node:events"
+import * as Fs from "node:fs"
+import { Agent, get } from "node:http"
+import { connect } from "node:net"
+import { tmpdir } from "node:os"
+import { dirname, join } from "node:path"
+import { buffer } from "node:stream/consumers"
+import * as MeetServer from "../../../src/layers/meet/MeetServer.ts"
+import * as PublicFiles from "../../../src/layers/screens/PublicFiles.ts"
+import * as StaticPage from "../../../src/layers/screens/StaticPage.ts"
+import { house } from "./gatewayHouse.ts"
+
+const address = "127.0.0.1"
+const hashed = ["assets/a-12345678.js", "hostless-0123456789ab/node.js"]
+const own = ["index.html", "deep/a.js", "hero-portrait.png", ...hashed]
+const hidden = [".env.txt", "deep/.git/a.txt"]
+const links = {
+  "same.js": "deep/a.js",
+  "alias": "deep",
+  "out.txt": "../site2/a.txt",
+  "out.html": "../site2/index.html",
+  "hostless.json": "../site2/a.json",
+  "away": "../site2",
+  "shown.txt": ".env.txt",
+  "dangling.txt": "missing",
+  "loop": "."
+}
+
+/** Returns a symbolic link to the directory, as a deployment would. Each file holds its own path. */
+const site = (): string => {
+  const root = Fs.mkdtempSync(join(tmpdir(), "hostless-site-"))
+  for (const path of [...own, ...hidden, "../site2/a.txt", "../site2/index.html"]) {
+    Fs.mkdirSync(dirname(join(root, "site", path)), { recursive: true })
+    Fs.writeFileSync(join(root, "site", path), path)
+  }
+  Fs.writeFileSync(join(root, "site2/a.json"), "{}")
+  for (const [path, target] of Object.entries(links)) Fs.symlinkSync(target, join(root, "site", path))
+  Fs.symlinkSync("site", join(root, "current"))
+  return join(root, "current")
+}
+
+const servers: Record<string, (directory: string) => Effect.Effect<number, unknown, Scope.Scope>> = {
+  "hostless meet": (directory) => MeetServer.serve({ address, port: 0, directory }),
+  "a node with an app": (app) => Effect.map(house({}, { app }), ({ port }) => port),
+  "a node's own page": (webRoot) => Effect.map(house({}, { webRoot }), ({ port }) => port),
+  "a static page": (directory) =>
+    Effect.map(StaticPage.serve(directory, "index.html", address, 0), (url) => Number(new URL(url).port))
+}
+
+describe.each(Object.entries(servers))("%s", (name, serve) => {
+  const serving = (test: (url: URL, directory: string) => Promise<void>) => () =>
+    Effect.gen(function*() {
+      const directory = site()
+      const port = yield* serve(directory)
+      yield* Effect.promise(() => test(new URL(`http://${address}:${port}/`), directory))
+    })
+  const text = async (path: string, url: URL): Promise<string | number> => {
+    const response = await fetch(new URL(path, url))
+    return response.ok ? response.text() : response.status
+  }
+
+  it.scopedLive(
+    "follows only the links that stay among the public files",
+    serving(async (url) => {
+      for (const path of ["same.js", "alias/a.js"]) assert.strictEqual(await text(path, url), "deep/a.js")
+      const outside = [
+        "out.txt",
+        "out.html",
+        "hostless.json",
+        "away/a.txt",
+        "away/index.html",
+        "shown.txt",
+        "dangling.txt"
+      ]
+      for (const path of [...outside, ...hidden]) assert.strictEqual(await text(path, url), 404, path)
+      assert.notInclude(String(await text("away/", url)), "site2")
+    })
+  )
+
+  it.scopedLive(
+    "sends a changed file, and large ones whole over one connection",
+    serving(async (url, directory) => {
+      for (const content of ["first", "second", ""]) {
+        Fs.writeFileSync(join(directory, "b.js"), content)
+        assert.strictEqual(await text("b.js", url), content)
+      }
+      const [bytes, agent] = [randomBytes(300_000), new Agent({ keepAlive: true, maxSockets: 1 })]
+      Fs.writeFileSync(join(directory, "large.bin"), bytes)
+      await Promise.all(Array.from({ length: 10 }, async () => {
+        const [response] = await once(get(new URL("large.bin", url), { agent }), "response")
+        assert.isTrue(bytes.equals(await buffer(response)))
+      }))
+      agent.destroy()
+    })
+  )
+
+  it.scopedLive(
+    "closes a connection that pipelines requests",
+    serving(async (url) => {
+      const socket = connect(Number(url.port), address).on("error", () => {})
+      let answer = ""
+      socket.on("data", (data) => answer += data)
+      socket.write(`GET /deep/a.js HTTP/1.1\r\nHost: ${url.host}\r\n\r\n`.repeat(3))
+      await new Promise((resolve) => socket.once("close", resolve))
+      assert.isAtMost(answer.split("HTTP/1.1").length, 2)
+    })
+  )
+
+  if (name.includes("page")) return
+  it.scopedLive(
+    "lets browsers keep the files with a hash in their path",
+    serving(async (url) => {
+      for (const path of own) {
+        const { headers } = await fetch(new URL(path, url), { method: "HEAD" })
+        assert.strictEqual(headers.get("cache-control")!.includes("immutable"), hashed.includes(path), path)
+      }
+    })
+  )
+})
+
+it.scopedLive("a node marks an app's page of any size without changing its text", () =>
+  Effect.gen(function*() {
+    const [app, body] = [site(), "€".repeat(50_000)]
+    Fs.writeFileSync(join(app, "index.html"), `<head></head>${body}`)
+    const { port } = yield* house({}, { app })
+    const html = yield* Effect.promise(async () => (await fetch(`http://${address}:${port}/`)).text())
+    assert.strictEqual(html, `<head><meta name="hostless-node" content="./"></head>${body}`)
+  }))
+
+it("a copy holds the public files, and no link", () => {
+  const to = Fs.mkdtempSync(join(tmpdir(), "hostless-copy-"))
+  assert.deepStrictEqual(PublicFiles.copy(site(), to), {
+    hidden: [".env.txt", "alias/.git", "deep/.git"],
+    links: ["away", "dangling.txt", "hostless.json", "loop", "out.html", "out.txt", "shown.txt"]
+  })
+  const files = Fs.readdirSync(to, { recursive: true, encoding: "utf8" })
+    .filter((path) => Fs.lstatSync(join(to, path)).isFile())
+  assert.sameMembers(files, [...own, "same.js", "alias/a.js"])
+})

@@ -21,7 +21,7 @@ export const addressFactor = 8
 /** A message counts once against the rate for each started unit of this size. */
 const unitBytes = 4_096
 /** The bytes that the events of one address may make the server send. An event counts once for each subscriber. */
-export const fanOut = { bytesPerSecond: 2e6, burstBytes: 24e6 } as const
+export const fanOut = { bytesPerSecond: 3e6, burstBytes: 17e6 } as const
 /** The default hourly quota on those bytes for all addresses together. One address may use a quarter. */
 export const signalBytesUsual = 16_384e6
 

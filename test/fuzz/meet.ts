@@ -41,7 +41,7 @@ const talking = [
 ]
 
 const limits = { perSecondMax: 2, roomBytes: 1_000, totalBytes: 4_000, signalBytes: 16_000 }
-const replies = ["EVENT", "OK", "EOSE", "CLOSED", "NOTICE"]
+const replies = new Set(["EVENT", "OK", "EOSE", "CLOSED", "NOTICE"])
 const prefixed = /^(?:rate-limited|blocked|unsupported|invalid|duplicate): /
 
 /** A body of one byte switches to another client, of three at two addresses, and lets time pass. */
@@ -53,7 +53,7 @@ const runSessions = (input: Uint8Array): void => {
     const send = (message: string | Uint8Array): void => {
       assert.ok(!one.isClosed, "a message follows the close")
       const [type, ...rest] = typeof message === "string" ? JSON.parse(message) : readFromServer(message)!
-      if (typeof message === "string") assert.ok(replies.includes(type))
+      if (typeof message === "string") assert.ok(replies.has(type))
       if (type === "CLOSED" || type === "NOTICE" || rest[1] === false) assert.match(rest.at(-1), prefixed)
       one.got.push(type)
     }

@@ -1,4 +1,4 @@
-// @duration 70 s
+// @duration 45 s
 /** A room at relays with the default limits of strfry, nostream and nostr-rs-relay, in virtual time. */
 import { Effect, Logger, LogLevel } from "effect"
 import { assert, it } from "vitest"
@@ -9,7 +9,7 @@ import { mockRelay, nostream, nostrRsRelay, strfry } from "./mockRelay.ts"
 import { inMemory, node } from "./network.ts"
 
 /** Each virtual minute takes more than a second. `RELAY_MINUTES=120` plays for two hours. */
-const minutes = Number(process.env["RELAY_MINUTES"] ?? 30)
+const minutes = Number(process.env["RELAY_MINUTES"] ?? 15)
 
 const room = Effect.gen(function*() {
   const { created, rtc } = yield* inMemory
@@ -20,11 +20,11 @@ const room = Effect.gen(function*() {
     (n) => Effect.zipLeft(node({ rtc, meeting: allOf(drivers) }, n), Effect.sleep(2_000))
   )
   const connections = created()
-  for (let period = 0; period < minutes / 30; period++) {
+  for (let period = 0; period < minutes / 15; period++) {
     const before = relays.map(({ events }) => events.length)
-    yield* Effect.sleep("30 minutes")
+    yield* Effect.sleep("15 minutes")
     const sent = relays.map(({ events }, at) => events.length - before[at]!)
-    assert.isAtMost(Math.max(...sent), 60, "events in half an hour")
+    assert.isAtMost(Math.max(...sent), 30, "events in a quarter of an hour")
     for (const { linked } of players) assert.equal(yield* linked, 7)
   }
   assert.equal(created(), connections, "no link was lost")

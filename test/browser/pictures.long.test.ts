@@ -1,4 +1,4 @@
-// @duration 160 s
+// @duration 100 s
 /**
  * `npm run pictures`: screenshots of every page state, on desktops and phones, light and dark, in
  * `test-results/pictures`. It fails on clipped or overlapping text, and on serious accessibility violations.
@@ -301,7 +301,7 @@ describe.skipIf(findChromium() === null)("pictures", () => {
   }
 
   for (
-    const [state, { context: own, later = {}, plays = false, reach, ...options }] of sliceOf(Object.entries(states), 6)
+    const [state, { context: own, later = {}, plays = false, reach, ...options }] of sliceOf(Object.entries(states), 10)
   ) {
     it.each(Object.entries(machines))(`${state}, on a %s`, async (machine, context) => {
       const fixture = await start({ game: Gather, ...options })

@@ -1,14 +1,15 @@
-// @duration 170 s
+// @duration 110 s
 /** Two tabs and a Node process in one game. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import { eventually, Lan, sleep, temporaryDirectory } from "../process/nodes.ts"
+import { shortened, sliceOf } from "../setup/slice.ts"
 import { findChromium } from "./chromium.ts"
 import { buildLedger, checkHistory, hostOf, latest, ledgerFile, type Player, playing, startPlayers } from "./ledger.ts"
 import { serveStatic, startRelay } from "./tabs.ts"
 
 /** Longer than a LAN node keeps a seat, and than any link lingers. */
-const awayMs = process.env["LONG_SLICE"] === undefined ? 60_000 : 15_000
+const awayMs = shortened(15_000, 60_000)
 
 describe.skipIf(findChromium() === null)("tabs and a Node process (skipped without Chromium)", () => {
   test("each can host and die, and the process keeps the game while all tabs are closed", async () => {
@@ -38,29 +39,36 @@ describe.skipIf(findChromium() === null)("tabs and a Node process (skipped witho
     await playing(tabs)
     assert.equal(await hostOf(tabs), ada)
 
-    // The process is preferred to the other tab.
-    await close(ada)
-    await open(link, {}, ada)
-    await playing(tabs)
+    const takeTurns = async (): Promise<void> => {
+      // The process is preferred to the other tab.
+      await close(ada)
+      await open(link, {}, ada)
+      await playing(tabs)
 
-    await process.kill()
-    await playing(tabs)
-    const host = await hostOf(tabs)
-    process = await lan.start(options)
-    await untilRole("peer")
-    await playing(tabs)
-    assert.equal(await hostOf(tabs), host)
+      await process.kill()
+      await playing(tabs)
+      const host = await hostOf(tabs)
+      process = await lan.start(options)
+      await untilRole("peer")
+      await playing(tabs)
+      assert.equal(await hostOf(tabs), host)
+    }
 
-    await close(host)
-    // Both players share one browser, which gives a new tab the seat of the tab that closed last.
-    const last = tabs.find((one) => one !== host)!
-    await playing([last])
-    await last.tab.page.close()
-    const { tick } = latest(last)
-    await sleep(awayMs)
-    await open(link, {}, last)
-    await playing([last])
-    assert.ok(!latest(last).hosts && latest(last).tick > tick + 60, "the process has not kept the game running")
+    const closeAll = async (): Promise<void> => {
+      const host = await hostOf(tabs)
+      await close(host)
+      // Both players share one browser, which gives a new tab the seat of the tab that closed last.
+      const last = tabs.find((one) => one !== host)!
+      await playing([last])
+      await last.tab.page.close()
+      const { tick } = latest(last)
+      await sleep(awayMs)
+      await open(link, {}, last)
+      await playing([last])
+      assert.ok(!latest(last).hosts && latest(last).tick > tick + 60, "the process has not kept the game running")
+    }
+
+    for (const phase of sliceOf([takeTurns, closeAll], 2)) await phase()
     checkHistory(tabs)
   })
 })

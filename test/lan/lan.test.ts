@@ -1,6 +1,6 @@
 /**
  * Five real nodes on a LAN of network namespaces, with one killed host and one cut cable. Only guarantees that hold at
- * any speed are asserted; times are just reported. `lan.long.test.ts` has the rest.
+ * any speed are asserted; times are just reported. The long tests here have the rest.
  */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"

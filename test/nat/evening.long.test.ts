@@ -1,19 +1,23 @@
-// @duration 1260 s
+// @duration 100 s
 /**
  * Five players on long, lossy lines, with the default timeouts. It needs a machine that is not overloaded.
  * `NAT_MINUTES` sets how long they play, `NAT_ROUNDS` how often the host is closed and killed, and `NAT_TABS` how many
- * of them are tabs, up to four. Tabs need more than two cores.
+ * of them are tabs, up to four. Tabs need more than two cores. The stated duration is that of a commit's short
+ * version. The full one takes 21 minutes.
  */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import { checkHistory, hostOf, latest, longestGapMs, playing, until } from "../browser/ledger.ts"
 import { figure, sleep } from "../process/nodes.ts"
+import { shortened } from "../setup/slice.ts"
 import { gather, missing, publish } from "./game.ts"
 import { type Nat, startInternet } from "./internet.ts"
 import { type Resident, residentOf, routesOf } from "./players.ts"
 
 const setting = (name: string, usual: number): number => Number(process.env[name] ?? usual)
-const [minutes, rounds, tabs] = [setting("NAT_MINUTES", 15), setting("NAT_ROUNDS", 10), setting("NAT_TABS", 0)]
+const minutes = setting("NAT_MINUTES", shortened(0.5, 15))
+const rounds = setting("NAT_ROUNDS", shortened(1, 10))
+const tabs = setting("NAT_TABS", 0)
 
 /**
  * A packet between two players passes both their lines. That makes round trips of 40 to 200 ms, and in each direction

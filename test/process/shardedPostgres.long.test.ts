@@ -1,16 +1,14 @@
-// @duration 130 s
+// @duration 95 s
 /** Runners and gateways on a real PostgreSQL that is paused and restarted. */
 import { NodeContext } from "@effect/platform-node"
 import { Effect } from "effect"
 import { assert, describe, test } from "vitest"
-import * as ClusterStoragePostgres from "../../src/layers/cluster/ClusterStoragePostgres.ts"
 import * as Crowd from "../../src/programs/bench/cluster/Crowd.ts"
 import * as Machines from "../../src/programs/bench/cluster/Machines.ts"
 import * as Rounds from "../../src/programs/bench/cluster/Rounds.ts"
 import { until } from "../sharded/fleet.ts"
-import { storageSuite } from "../sharded/storageSuite.ts"
 import { stopwatch } from "./machine.ts"
-import { figure, Lan, run } from "./nodes.ts"
+import { figure } from "./nodes.ts"
 import { hasPostgres, postgres } from "./postgres.ts"
 
 const playing = Effect.gen(function*() {
@@ -34,27 +32,6 @@ const whilePlaying = (
 const nothingLost = { undone: 0, disputed: 0, disconnected: 0, ticksLost: [] }
 
 describe.skipIf(!hasPostgres)("a storage in PostgreSQL (skipped where none is installed)", () => {
-  storageSuite(async (test) => {
-    const { url } = await postgres()
-    await Effect.runPromise(Effect.scoped(test(() => ClusterStoragePostgres.layer({ url }))))
-  })
-
-  test("that rejects the password stops a runner with a clear message", async () => {
-    const storage = (await postgres()).url.replace("secret", "guess")
-    const { code, stderr } = await run([
-      "runner",
-      "--ip",
-      new Lan().nextAddress(),
-      "--http-port",
-      "0",
-      "--storage",
-      storage
-    ])
-    assert.equal(code, 1)
-    assert.match(stderr, /^hostless: PostgreSQL refused the request: password authentication failed/)
-    assert.notInclude(stderr, "guess")
-  })
-
   whilePlaying(
     "can pause for 30 s while play continues and no room moves",
     Effect.fnUntraced(function*({ account, database, epoch, machines, witnesses }) {

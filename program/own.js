@@ -33,7 +33,9 @@ export const gameFile = (args) => {
     ""
   // The same clean-up as in src/programs/Arguments.ts, which is not loaded yet.
   const path = name.replace(/^(["'])(.*)\1$/, "$2").replace(/^~(?=[/\\])/, () => existsSync("~") ? "~" : homedir())
-  return !path.startsWith("-") && /[./\\]/.test(path) ? resolve(path) : null
+  // A misplaced link or invitation is left to the program, whose errors hide secrets.
+  const isLink = /:\/\/|[#@=]|[hp]1-\w{24}/i.test(path) && !existsSync(path) && !/\.[cm]?[jt]sx?$/.test(path)
+  return !path.startsWith("-") && /[./\\]/.test(path) && !isLink ? resolve(path) : null
 }
 
 /**

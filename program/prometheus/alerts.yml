@@ -9,8 +9,20 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Prometheus cannot scrape {{ $labels.instance }}."
+      - alert: HostlessAllDown
+        expr: max by (job) (up{job="hostless"}) == 0 or absent(up{job="hostless"})
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "Prometheus cannot scrape any runner or gateway."
+      # A dead gateway reports nothing. It still counts for an hour, and for up to 15 days while it is a target.
       - alert: HostlessNoGatewayReady
-        expr: max by (cluster) (hostless_ready{role="gateway"}) == 0
+        expr: |
+          count by (cluster) (
+            last_over_time(hostless_ready{role="gateway"}[1h])
+            or (last_over_time(hostless_ready{role="gateway"}[15d]) and on (job, instance) up == 0)
+          )
+          unless on (cluster) hostless_ready{role="gateway"} == 1
         for: 15s
         labels: { severity: critical }
         annotations:

@@ -3,6 +3,7 @@
  * connection and to timers, and handles inputs, actions, readiness and pings.
  */
 import type { Schema } from "effect"
+import { check, stripped } from "../core/ClientValues.ts"
 import * as Acts from "../core/screen/Acts.ts"
 import type { NodeLink } from "../core/screen/NodeLink.ts"
 import { pingEveryMs, Pings } from "../core/screen/Pings.ts"
@@ -10,9 +11,7 @@ import * as Session from "../core/screen/State.ts"
 import { step } from "../core/screen/Step.ts"
 import { confirm, renewing, type TokenStore } from "../core/screen/TokenChain.ts"
 import { protocolVersion } from "../protocol/Discovery.ts"
-import { decodeBody, encodeBody } from "../protocol/Frame.ts"
 import type { RoomId } from "../protocol/Ids.ts"
-import { schemaProblem } from "../protocol/SchemaProblem.ts"
 import type { Cluster, Ping } from "../protocol/Session.ts"
 import { guard } from "../protocol/Validation.ts"
 import { RoomView } from "../protocol/View.ts"
@@ -36,15 +35,6 @@ export interface Schemas {
   readonly Action?: Schema.Schema.AnyNoContext | undefined
 }
 
-/** A copy of the input as the node will decode it. Unlike `structuredClone`, this accepts the proxies of Vue and Svelte. */
-const copyOf = (input: unknown): unknown => {
-  try {
-    return decodeBody(encodeBody(input, "msgpack"))
-  } catch (error) {
-    throw new ClientError("invalid", `The input is not plain data: ${(error as Error).message}`)
-  }
-}
-
 export interface ClientEvents extends Pick<ConnectionEvents, "link" | "seek"> {
   /** Called after the client itself has handled the output. */
   readonly output: (output: Exclude<Session.Output, { readonly _tag: "send" | "action-settled" }>) => void
@@ -62,6 +52,8 @@ export class Client {
   pingMs: number | null = null
 
   private schemas: Schemas = {}
+  /** A scene without schemas may send fields that the game does not name. The rules tell which ones to drop. */
+  private rules: Schemas = {}
   private acts = Acts.initial
   private pings: ReadonlyArray<number> = []
   private readonly pinging = new Pings()
@@ -112,6 +104,7 @@ export class Client {
 
   /** Reads views by the game's rules, for a scene that does not include them. */
   useRules(rules: Played["game"]): void {
+    this.rules = rules as Schemas
     this.put({ _tag: "reads", codec: this.play.useRules(rules) })
   }
 
@@ -130,12 +123,13 @@ export class Client {
     this.put({ _tag: "leave" })
   }
 
-  /** @throws ClientError if the input does not match the game's schema. */
+  /** @throws ClientError if the input does not match the game's schema or exceeds a limit. */
   setInput(input: unknown): void {
-    const problem = this.schemas.Input && schemaProblem(this.schemas.Input, input, true)
-    if (problem) throw new ClientError("invalid", `The input does not match the game's Input schema: ${problem}`)
-    // The input is kept until it is acknowledged, and the caller may reuse its object.
-    this.play.want(copyOf(input), performance.now())
+    const { Input } = this.schemas
+    const known = Input === undefined && this.rules.Input !== undefined ? stripped(this.rules.Input, input) : input
+    const checked = check("input", known, Input)
+    if (typeof checked === "string") throw new ClientError("invalid", checked)
+    this.play.want(checked.value, performance.now())
   }
 
   /** Resolves once the action has been applied. */

@@ -1,7 +1,6 @@
 /** Applies batches of actions to a room, and keeps the receipts that make them exactly-once (see `protocol/Action`). */
 import type { Schema } from "effect"
 import {
-  actionBytesMax,
   type Actor,
   type Batch,
   reasonLengthMax,
@@ -11,10 +10,9 @@ import {
   type Result
 } from "../protocol/Action.ts"
 import type { EventOf, RoomSnapshot as RoomState } from "../protocol/Event.ts"
-import { decodeBody, encodeBody } from "../protocol/Frame.ts"
+import { encodeBody } from "../protocol/Frame.ts"
 import type { Seq, TokenHash } from "../protocol/Ids.ts"
-import { schemaProblem } from "../protocol/SchemaProblem.ts"
-import { exactGuard } from "../protocol/Validation.ts"
+import { check, fitsExactly } from "./ClientValues.ts"
 import * as Match from "./Match.ts"
 import { type AnyRules, reasonOf, refuse } from "./Rules.ts"
 
@@ -57,35 +55,21 @@ export const refusalOf = (rules: AnyRules, isSpectator: boolean): string | null 
 export const refusing = ({ actions, number, since }: Batch, reason: string): Result => ({
   number,
   seq: since,
-  refusals: actions.map((_, index) => [index, reason])
+  refusals: actions.map((_, index) => [index, reason.slice(0, reasonLengthMax)])
 })
 
-/** A copy of the action as other machines will decode it, with its size, or what is wrong with it. */
+/** A copy of the action in normal form, with its size, or what is wrong with it. */
 export const sendable = (
   action: unknown,
   schema: Schema.Schema.AnyNoContext | undefined
 ): { readonly action: unknown; readonly bytes: number } | string => {
-  const mismatch = (value: unknown): string | null => {
-    const problem = schema === undefined ? null : schemaProblem(schema, value, true)
-    return problem && `The action does not match the game's Action schema: ${problem}`
-  }
-  try {
-    const bytes = encodeBody(action, "msgpack").length
-    if (bytes > actionBytesMax) return `The action has ${bytes} bytes, but the limit is ${actionBytesMax}.`
-    // Nested more deeply than in any message that will carry it, so that their limit on depth applies here.
-    const nested = decodeBody(encodeBody([[[[[[[[action]]]]]]]], "msgpack")) as [[[[[[[[unknown]]]]]]]]
-    const copy = nested[0][0][0][0][0][0][0][0]
-    return mismatch(action) ?? mismatch(copy) ?? { action: copy, bytes }
-  } catch (thrown) {
-    return mismatch(action) ??
-      `The action is not plain data: ${thrown instanceof Error ? thrown.message : String(thrown)}`
-  }
+  const checked = check("action", action, schema)
+  return typeof checked === "string"
+    ? checked
+    : { action: checked.value, bytes: encodeBody(checked.value, "msgpack").length }
 }
 
-const guards = new WeakMap<Schema.Schema.AnyNoContext, (action: unknown) => boolean>()
-
-const isAction = ({ Action }: AnyRules, action: unknown): boolean =>
-  Action !== undefined && (guards.get(Action) ?? guards.set(Action, exactGuard(Action)).get(Action)!)(action)
+const isAction = ({ Action }: AnyRules, action: unknown): boolean => Action !== undefined && fitsExactly(Action, action)
 
 /** The game's next state or a `Refusal`. The reasons become part of the room's state, so their text must not change. */
 const attempt = (

@@ -4,6 +4,10 @@
 import { type AppliedInput, inputsPerTickMax } from "../protocol/Event.ts"
 import type { InputNumber, SeatId } from "../protocol/Ids.ts"
 import { inputsPerMessageMax, type NumberedInput } from "../protocol/Input.ts"
+import { eventsWeightMax, weightOf } from "./codec/Weight.ts"
+
+/** A seat gets no further input into a tick once its inputs there have this weight. */
+const seatWeightMax = 4_096
 
 export class InputBuffer {
   private readonly waiting = new Map<SeatId, Array<NumberedInput>>()
@@ -29,18 +33,28 @@ export class InputBuffer {
 
   /**
    * Takes the inputs for the next tick, sorted by seat and then by number. Each seat gets at most `perSeat`, or fewer
-   * if the total would exceed a tick's limit.
+   * if they are large or the total would exceed a tick's limit. Only a single input may weigh more than `weightMax`
+   * (see `weightOf`). The seats that do not fit wait, and come first next time.
    */
-  take(perSeat: number): ReadonlyArray<AppliedInput> {
+  take(perSeat: number, weightMax = eventsWeightMax / 4): ReadonlyArray<AppliedInput> {
     if (this.waiting.size === 0) return []
     const each = Math.min(perSeat, Math.max(1, Math.floor(inputsPerTickMax / this.waiting.size)))
     const taken: Array<AppliedInput> = []
-    for (const seat of [...this.waiting.keys()].sort((a, b) => a - b)) {
-      const queue = this.waiting.get(seat)!
-      for (const [number, input] of queue.splice(0, each)) taken.push([seat, number, input])
-      if (queue.length === 0) this.waiting.delete(seat)
+    let weight = 0
+    const fits = ([next]: ReadonlyArray<NumberedInput>): boolean =>
+      next !== undefined && (weight === 0 || weight + weightOf(next[1]) <= weightMax)
+    for (const [seat, queue] of Array.from(this.waiting)) {
+      if (queue.length > 0 && !fits(queue)) break
+      const full = weight + seatWeightMax
+      for (let count = 0; count < each && weight < full && fits(queue); count++) {
+        const [number, input] = queue.shift()!
+        weight += weightOf(input)
+        taken.push([seat, number, input])
+      }
+      this.waiting.delete(seat)
+      if (queue.length > 0) this.waiting.set(seat, queue)
     }
-    return taken
+    return taken.sort(([a], [b]) => a - b)
   }
 
   /** Removes and returns all queued inputs by seat, to hand them to a successor. */

@@ -101,8 +101,14 @@ export const rebase = (ledger: Ledger, to: Acknowledged): Ledger => {
   return newest === null ? fresh : numbered(fresh, newest.input)[0]
 }
 
-/** Identifies an input by its encoding, which is the same on the client and on its node. */
-export const fingerprintOf = (input: unknown): number => hash(encodeBody(input, "msgpack"))
+/** Identifies an input by its encoding, which is the same on the client and on its node. 0 if it has none. */
+export const fingerprintOf = (input: unknown): number => {
+  try {
+    return hash(encodeBody(input, "msgpack"))
+  } catch {
+    return 0
+  }
+}
 
 /**
  * Drops an input that the node refused and renumbers the later ones, none of which the node has accepted. Returns the

@@ -8,6 +8,7 @@ import { failed } from "./ExitCode.ts"
 import * as Help from "./Help.ts"
 import * as Ink from "./Ink.ts"
 import * as Logging from "./Logging.ts"
+import * as Redaction from "./Redaction.ts"
 import * as Signals from "./Signals.ts"
 import { version } from "./Version.ts"
 
@@ -65,6 +66,7 @@ export const run = <Name extends string, E, A>(
     Effect.tapErrorCause(explain),
     Effect.provide(NodeContext.layer),
     Effect.provide(logging ?? Layer.empty),
+    Redaction.onStandardError(Redaction.hiding(process.argv.slice(2), process.env)),
     Effect.withConfigProvider(lenientProvider(ConfigProvider.fromEnv())),
     NodeRuntime.runMain({ disableErrorReporting: true, disablePrettyLogger: true })
   )

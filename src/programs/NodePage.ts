@@ -85,7 +85,11 @@ const ask = <A>(
   read: (response: Response, url: URL) => Effect.Effect<A, NodePageError, Scope.Scope>
 ): Effect.Effect<A, NodePageError> =>
   Effect.gen(function*() {
-    const { key, url } = yield* urlOf(given ?? (yield* RunningNodes.all)[0] ?? usualUrl, path)
+    const running = yield* RunningNodes.all
+    const { key: typedKey, url } = yield* urlOf(given ?? running[0] ?? usualUrl, path)
+    // A node that may be behind a proxy needs its key even here. This user's own nodes have left theirs.
+    const own = running.find((page) => page.startsWith(`${url.origin}/`))
+    const key = typedKey ?? (own === undefined ? null : (yield* urlOf(own, path)).key)
     const token = yield* OperatorToken.Sent
     const client = (yield* HttpClient.HttpClient).pipe(
       HttpClient.mapRequest(key === null ? identity : HttpClientRequest.setHeader(keyHeader, key)),

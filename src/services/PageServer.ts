@@ -47,7 +47,7 @@ export interface PageSocket {
   readonly ownKey: string
   /** If set, the status, the metrics and administrative actions require this token or `ownKey`. */
   readonly operatorToken?: string | undefined
-  /** Whether remote requests arrive through a proxy and therefore appear to be local. */
+  /** Whether remote requests may arrive through a proxy and therefore appear to be local. */
   readonly isProxied: boolean
   /**
    * Stores the state of a page that is about to move here. Returns a single-use ticket, which the page passes as

@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs"
 import { resolve } from "node:path"
 import { normalizePath, type Plugin, type ResolvedConfig, type ViteDevServer } from "vite"
+import { isAtThisMachine } from "../layers/screens/RequestChecks.ts"
 import type { DevNode } from "./DevCluster.ts"
 import { DevSession } from "./DevSession.ts"
 import { compileRules } from "./Rules.ts"
@@ -105,7 +106,7 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
       })
       server.middlewares.use(listPath, (request, response) => {
         // The list contains keys, and only this machine can reach the nodes.
-        const isLocal = /^(?:::1$|(?:::ffff:)?127\.)/.test(request.socket.remoteAddress ?? "")
+        const isLocal = isAtThisMachine(request.socket.remoteAddress ?? "", request.headers)
         void Promise.resolve(isLocal ? session?.nodes() : []).then((all = []) => {
           response.writeHead(200, { "content-type": "application/json", "cache-control": "no-store" })
           response.end(JSON.stringify(all.map(({ url }) => url)))

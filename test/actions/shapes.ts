@@ -29,6 +29,8 @@ export interface Machine {
   readonly status: NodeStatus["Type"]["status"]
   readonly kill: Effect.Effect<void>
   isAlive: boolean
+  /** The disk of a server's journal. */
+  journal?: JournalMemory.MemoryDisk | undefined
 }
 
 export const clientOf = ({ services }: Machine): GameClient["Type"] => Context.unsafeGet(services, GameClient)
@@ -138,7 +140,7 @@ const nodes = Effect.fnUntraced(function*(game: AnyGame, areServers: boolean) {
     return start(
       peerId,
       areServers ? VirtualNode.serverLayerOf(lan, options) : serving(VirtualNode.layerOf(lan, options))
-    )
+    ).pipe(Effect.tap((machine) => void (machine.journal = journals.get(peerId))))
   }
   const host = eventually(
     "all nodes follow one host",

@@ -67,7 +67,11 @@ export class Tab {
   }
 
   send(message: ScreenMessage): void {
-    this.connection?.outbox.push(encodeBody(message, "msgpack"))
+    this.sendBody(encodeBody(message, "msgpack"))
+  }
+
+  sendBody(body: Uint8Array): void {
+    this.connection?.outbox.push(body)
   }
 
   /** Sends one action without checking it first, and waits for its result. */

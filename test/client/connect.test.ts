@@ -99,6 +99,7 @@ describe("a connected room", () => {
     await expect(settled(room.send({ note: 7 }))).rejects.toMatchObject({ reason: "refused", message: "7 is unlucky." })
     await expect(settled(room.send({ note: 0.5 }))).rejects.toMatchObject({ reason: "invalid" })
     assert.throws(() => room.setInput({ note: 0.5 }), /note: Expected/)
+    assert.throws(() => room.setInput({ note: 5, score: 1 } as never), /score: is unexpected/)
     // Vue and Svelte wrap their state in proxies.
     room.setInput(new Proxy({ note: 5 }, {}))
     await until(() => room.view["inputs"]?.[0] === 5)

@@ -148,8 +148,14 @@ describe("a peer that sends arbitrary well-formed messages", () => {
 
   inTime("would be caught if a message crashed a component", () =>
     Effect.gen(function*() {
+      // A filter that throws only makes the input invalid, so the fault is planted in the reporting of that error.
+      const unreportable = {
+        toString: () => {
+          throw new Error("planted")
+        }
+      }
       const isRight = ({ add }: { readonly add: number }): boolean => {
-        if (add < 0) throw new Error("planted")
+        if (add < 0) throw unreportable
         return true
       }
       const game = { ...tally, Input: tally.Input.pipe(Schema.filter(isRight)) }

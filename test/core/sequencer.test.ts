@@ -120,7 +120,7 @@ describe("the action queue", () => {
   it.each([
     ["x".repeat(2_000), undefined, /the limit is 1024/],
     [{ at: new Date(0) }, undefined, /not plain data/],
-    [{ card: undefined }, Schema.Struct({ card: Schema.optional(Schema.Int) }), /card: Expected/],
+    [{ cards: [undefined] }, undefined, /not plain data: cards.0 is undefined/],
     [{ card: 1, cheat: 1 }, Schema.Struct({ card: Schema.Int }), /cheat: is unexpected/]
   ])("reports an action that cannot be sent (%#)", (action, schema, detail) => {
     const [queue, [settled]] = push(ActionQueue.empty, 1, action, schema)

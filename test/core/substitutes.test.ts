@@ -1,4 +1,5 @@
 /** Bots play for absent players. */
+import { Schema } from "effect"
 import { afterEach, assert, it } from "vitest"
 import type { RoomState } from "../../src/core/Room.ts"
 import { Substitutes } from "../../src/core/sequencer/Substitutes.ts"
@@ -12,6 +13,7 @@ afterEach(() => {
 /** A bot whose input is a random number. */
 const game = {
   ...raceOf({ goal: 10, absence: "bot" }),
+  Input: Schema.Number,
   bot: {
     start: null,
     think: (_view: unknown, _seat: unknown, memory: null, random: () => number) => ({ input: random(), memory })
@@ -28,7 +30,7 @@ const stateOf = (seed: number, clock: number): RoomState =>
   }) as unknown as RoomState
 
 const played = (seed: number, clock = 100) => {
-  const substitutes = new Substitutes(game as never, () => true)
+  const substitutes = new Substitutes(game as never)
   return [0, 1, 2].map((tick) =>
     substitutes.tick(stateOf(seed, clock + tick), []).flatMap((draft) => draft._tag === "tick" ? draft.inputs : []).map(
       ([, , input]) => input

@@ -91,7 +91,7 @@ describe("a game with secrets", () => {
     const state = statesOf(ofMatches).at(-1)!
     const seen: Array<unknown> = []
     const think = (...given: Array<unknown>) => ({ input: null, memory: seen.push(given[4]) })
-    new Substitutes({ ...ofMatches, bot: { start: null, think } }, () => true)
+    new Substitutes({ ...ofMatches, bot: { start: null, think } })
       .tick({ ...state, match: { ...state.match!, substituted: [first] } }, [])
     assert.deepStrictEqual(seen, [(state.game as State).hands[1]])
   })

@@ -4,13 +4,14 @@
  */
 import type { Schema } from "effect"
 import { type AppliedInput, Event, type EventOf, inputsPerTickMax } from "../../protocol/Event.ts"
+import { decodeBody } from "../../protocol/Frame.ts"
 import { InputNumber, SeatId, type Seq } from "../../protocol/Ids.ts"
 import { exactGuardOf, guardOf } from "../../protocol/PlainForm.ts"
 import { eventsPerFrameMax } from "../../protocol/Replication.ts"
 import { hash } from "../StateHash.ts"
 import { type BitReader, type BitWriter, Unreadable } from "./Bits.ts"
 import { type Codec, compile } from "./Codec.ts"
-import { readBody, writeBody } from "./Foreign.ts"
+import { readBytes, writeBody } from "./Foreign.ts"
 import { readCount, writeCount } from "./Numbers.ts"
 
 export interface EventsCodec {
@@ -18,8 +19,11 @@ export interface EventsCodec {
   readonly hash: number
   /** Appends 1 to `eventsPerFrameMax` consecutively numbered events. */
   readonly write: (out: BitWriter, events: ReadonlyArray<Event>) => void
-  /** Reads the events, given the first one's number. Call it inside `readAll`. */
-  readonly read: (from: BitReader, first: Seq) => ReadonlyArray<Event>
+  /**
+   * Reads the events, given the first one's number. Call it inside `readAll`. With `invalid`, an event that can be
+   * skipped but not accepted is reported there and reading continues; the returned events must then be discarded.
+   */
+  readonly read: (from: BitReader, first: Seq, invalid?: (reason: string) => void) => ReadonlyArray<Event>
 }
 
 /** Increase it whenever the encoding changes. */
@@ -30,9 +34,28 @@ const numbers = compile(InputNumber)
 const isEvent = guardOf(Event.ast)
 
 type Applied = EventOf<"tick">["inputs"]
-type Inputs = Pick<Codec<unknown>, "hash" | "read" | "write">
+type Invalid = (reason: string) => void
+interface Inputs extends Pick<Codec<unknown>, "hash" | "write"> {
+  readonly read: (from: BitReader, invalid: Invalid) => unknown
+}
 /** The expected number of each seat's next input. */
 type Turns = Map<SeatId, InputNumber>
+
+const refuse: Invalid = (reason) => {
+  throw new Unreadable(reason)
+}
+
+/** Reads a MessagePack value. Its length is known, so the reader can continue after an invalid one. */
+const readBody = (from: BitReader, fits: (value: unknown) => boolean, invalid: Invalid, reason: string): unknown => {
+  const bytes = readBytes(from)
+  try {
+    const value = decodeBody(bytes)
+    if (fits(value)) return value
+  } catch (thrown) {
+    return invalid(String(thrown))
+  }
+  return invalid(reason)
+}
 
 /**
  * A lossless input codec, because all nodes must apply exactly the input that the host applied. An input that the
@@ -50,12 +73,8 @@ const exactly = (schema: Schema.Schema<unknown>): Inputs => {
       else writeBody(out, input)
       return true
     },
-    read: (from) => {
-      if (from.bits(1) === 0) return codec.read(from)
-      const input = readBody(from)
-      if (!fits(input)) throw new Unreadable("input does not match the game's schema")
-      return input
-    }
+    read: (from, invalid) =>
+      from.bits(1) === 0 ? codec.read(from) : readBody(from, fits, invalid, "input does not match the game's schema")
   }
 }
 
@@ -68,13 +87,13 @@ const writeInputs = (out: BitWriter, applied: Applied, inputs: Inputs, turns: Tu
     out.bits(at + 1 < applied.length ? 1 : 0, 1)
   })
 
-const readInputs = (from: BitReader, inputs: Inputs, turns: Turns): Applied => {
+const readInputs = (from: BitReader, inputs: Inputs, turns: Turns, invalid: Invalid): Applied => {
   const applied: Array<AppliedInput> = []
   do {
     if (applied.length === inputsPerTickMax) throw new Unreadable("too many inputs in one tick")
     const seat = seats.read(from, applied.at(-1)?.[0])
     const number = numbers.read(from, turns.get(seat))
-    applied.push([seat, number, inputs.read(from)])
+    applied.push([seat, number, inputs.read(from, invalid)])
     turns.set(seat, number + 1 as InputNumber)
   } while (from.bits(1) === 1)
   return applied
@@ -84,13 +103,11 @@ const readInputs = (from: BitReader, inputs: Inputs, turns: Turns): Applied => {
  * Reads an event other than a tick. These are rare and use MessagePack, so old replays stay readable when events gain
  * fields.
  */
-const readOther = (from: BitReader, seq: Seq): Event => {
-  const event = readBody(from) as Event
+const readOther = (from: BitReader, seq: Seq, invalid: Invalid): Event => {
   // Reject ticks here, because their inputs would bypass validation.
-  if (!isEvent(event) || event.seq !== seq || event._tag === "tick") {
-    throw new Unreadable("invalid or out-of-order event")
-  }
-  return event
+  const fits = (event: unknown): boolean =>
+    isEvent(event) && (event as Event).seq === seq && (event as Event)._tag !== "tick"
+  return readBody(from, fits, invalid, "invalid or out-of-order event") as Event
 }
 
 /** Whether the event is a tick without inputs. */
@@ -117,7 +134,7 @@ export const compileEvents = <Input>(schema: Schema.Schema<Input>): EventsCodec 
         else writeBody(out, event)
       }
     },
-    read: (from, first) => {
+    read: (from, first, invalid = refuse) => {
       const events: Array<Event> = []
       const length = 1 + readCount(from, eventsPerFrameMax - 1)
       let turns: Turns | undefined
@@ -127,8 +144,8 @@ export const compileEvents = <Input>(schema: Schema.Schema<Input>): EventsCodec 
         }
         if (events.length === length) break
         const seq = first + events.length as Seq
-        if (from.bits(1) === 1) events.push(readOther(from, seq))
-        else events.push({ _tag: "tick", inputs: readInputs(from, inputs, turns ??= new Map()), seq })
+        if (from.bits(1) === 1) events.push(readOther(from, seq, invalid))
+        else events.push({ _tag: "tick", inputs: readInputs(from, inputs, turns ??= new Map(), invalid), seq })
       }
       return events
     }

@@ -17,12 +17,13 @@ export const writeBody = (out: BitWriter, value: unknown): void => {
   for (const byte of body) out.bits(byte, 8)
 }
 
-export const readBody = (from: BitReader): unknown => {
+/** Reads what `writeBody` wrote, without decoding it. */
+export const readBytes = (from: BitReader): Uint8Array => {
   const length = readWhole(from, 0)
   if (length < 0 || length * 8 > from.left) throw new Unreadable("declared length exceeds the message")
   const body = new Uint8Array(length)
   for (let at = 0; at < length; at++) body[at] = from.bits(8)
-  return decodeBody(body)
+  return body
 }
 
 export const foreign = (ast: SchemaAST.AST): Part => {
@@ -40,7 +41,7 @@ export const foreign = (ast: SchemaAST.AST): Part => {
       return true
     },
     read: (from, base) => {
-      const body = readBody(from)
+      const body = decodeBody(readBytes(from))
       if (base === undefined) return back(body)
       if (!Delta.isPatch(body)) throw new Unreadable("invalid patch")
       return back(Delta.apply(of(base), body))

@@ -27,8 +27,8 @@ export interface LogsCodec {
   readonly pack: (replicated: Replicated) => Uint8Array
   readonly unpack: (bits: Uint8Array) => Replicated | Unreadable
   readonly writeRun: (out: BitWriter, run: Run) => void
-  /** Call it inside `readAll`. */
-  readonly readRun: (from: BitReader) => Run
+  /** Call it inside `readAll`. For `invalid`, see `EventsCodec.read`. */
+  readonly readRun: (from: BitReader, invalid?: (reason: string) => void) => Run
 }
 
 /** The maximum number of events per message, so that a few bits of run length cannot make the reader apply millions. */
@@ -47,9 +47,9 @@ const runsBy = (codec: EventsCodec): Pick<LogsCodec, "readRun" | "writeRun"> => 
     writeCount(out, events[0]!.seq)
     codec.write(out, events)
   },
-  readRun: (from) => ({
+  readRun: (from, invalid) => ({
     room: rooms.read(from, mainRoom),
-    events: codec.read(from, readCount(from, countMax - eventsPerFrameMax) as Seq)
+    events: codec.read(from, readCount(from, countMax - eventsPerFrameMax) as Seq, invalid)
   })
 })
 

@@ -3,14 +3,16 @@
  * against the game's schema.
  */
 import { deflateSync, inflateSync } from "fflate"
+import { unpack } from "msgpackr/unpack"
 import type { RoomSnapshot } from "../../protocol/Event.ts"
 import { bodyBytesMax, encodeBody } from "../../protocol/Frame.ts"
+import { RoomId } from "../../protocol/Ids.ts"
 import { formatVersion, type Header, PlainRecord } from "../../protocol/Journal.ts"
 import { guardOf } from "../../protocol/PlainForm.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
 import { type BitReader, BitWriter, readAll, Unreadable } from "../codec/Bits.ts"
 import { logsCodec, type Run } from "../codec/Logs.ts"
-import { type Ending, type Frame, readFrames } from "./Frames.ts"
+import { type Ending, type Frame, frameBytesMax, readFrames } from "./Frames.ts"
 import type { RecordedGame } from "./Recorded.ts"
 import * as Segment from "./Segment.ts"
 
@@ -18,6 +20,8 @@ export type Record =
   | PlainRecord
   | { readonly _tag: "runs"; readonly runs: ReadonlyArray<Run> }
   | { readonly _tag: "segment"; readonly segment: Segment.Segment }
+  /** In a write-ahead log: a room's snapshot or events that cannot be used. `isMisfit`: the game's schema rejects its state. */
+  | { readonly _tag: "unreadable"; readonly room: RoomId; readonly isMisfit?: true }
 
 const kinds = { plain: 1, deflated: 2, runs: 3, segment: 4 }
 const out = new BitWriter()
@@ -32,6 +36,10 @@ export const headerOf = ({ Input, name, version }: RecordedGame): Header => ({
 
 export const frameOf = (game: RecordedGame, record: Record): Frame => {
   out.clear()
+  // A snapshot with nothing but the room's name, which every release reads as damage.
+  if (record._tag === "unreadable") {
+    return { kind: kinds.plain, body: encodeBody({ _tag: "snapshot", state: { room: record.room } }, "msgpack") }
+  }
   if (record._tag === "segment") Segment.write(out, record.segment)
   else if (record._tag === "runs") {
     const { writeRun } = logsCodec(game.Input)
@@ -41,6 +49,27 @@ export const frameOf = (game: RecordedGame, record: Record): Frame => {
     })
   } else return { kind: kinds.plain, body: encodeBody(record, "msgpack") }
   return { kind: kinds[record._tag], body: out.taken() }
+}
+
+/** Like `frameOf`, but returns null for a record that no frame can hold, such as a state that is too large. */
+export const storableFrameOf = (game: RecordedGame, record: Record): Frame | null => {
+  try {
+    const frame = frameOf(game, record)
+    return frame.body.length <= frameBytesMax ? frame : null
+  } catch {
+    return null
+  }
+}
+
+/** A record's frames in a write-ahead log. A room that cannot be stored is marked as such, so that the others still are. */
+export const framesInLog = (game: RecordedGame, record: Record): ReadonlyArray<Frame> => {
+  const frame = storableFrameOf(game, record)
+  if (frame !== null) return [frame]
+  if (record._tag === "snapshot") return [frameOf(game, { _tag: "unreadable", room: record.state.room })]
+  if (record._tag !== "runs") return [frameOf(game, record)]
+  return record.runs.map((run) =>
+    storableFrameOf(game, { _tag: "runs", runs: [run] }) ?? frameOf(game, { _tag: "unreadable", room: run.room })
+  )
 }
 
 /** The highest compression ratio accepted, so that a small file cannot exhaust memory. */
@@ -72,11 +101,23 @@ export const segmentsIn = (records: ReadonlyArray<Record>): ReadonlyArray<Segmen
 
 const readPlain = bodyReader(PlainRecord)
 
-const readRuns = (game: RecordedGame, from: BitReader): ReadonlyArray<Run> => {
+/** Whether a snapshot of this state could be read again. */
+export const readsBack = (game: RecordedGame, state: RoomSnapshot): boolean => {
+  const frame = storableFrameOf(game, { _tag: "snapshot", state })
+  return frame !== null && readPlain(frame.body) !== null
+}
+
+/** A run with an invalid event becomes an `unreadable` record. The runs of other rooms are not affected. */
+const readRuns = (game: RecordedGame, from: BitReader): ReadonlyArray<Record> => {
   const runs: Array<Run> = []
-  do runs.push(logsCodec(game.Input).readRun(from))
-  while (from.bits(1) === 1)
-  return runs
+  const unreadable: Array<Record> = []
+  do {
+    let isValid = true
+    const run = logsCodec(game.Input).readRun(from, () => isValid = false)
+    if (isValid) runs.push(run)
+    else unreadable.push({ _tag: "unreadable", room: run.room })
+  } while (from.bits(1) === 1)
+  return [{ _tag: "runs", runs }, ...unreadable]
 }
 
 const inflated = (body: Uint8Array): PlainRecord | null => {
@@ -87,16 +128,41 @@ const inflated = (body: Uint8Array): PlainRecord | null => {
   }
 }
 
-const recordOf = (game: RecordedGame, { body, kind }: Frame, isLog: boolean): Record | null => {
-  if (kind === kinds.plain) return readPlain(body)
-  if (kind === kinds.deflated) return inflated(body)
-  if (kind !== (isLog ? kinds.runs : kinds.segment)) return null
-  const record = readAll(
-    body,
-    (from): Record =>
-      isLog ? { _tag: "runs", runs: readRuns(game, from) } : { _tag: "segment", segment: Segment.read(from) }
-  )
-  return record instanceof Unreadable ? null : record
+const plainOf = ({ body, kind }: Frame): PlainRecord | null =>
+  kind === kinds.plain ? readPlain(body) : kind === kinds.deflated ? inflated(body) : null
+
+const isRoomId = guardOf(RoomId.ast)
+
+/** The room of a snapshot that is otherwise unreadable. */
+const roomIn = (body: Uint8Array): RoomId | undefined => {
+  try {
+    const { room } = (unpack(body.subarray(1)) as { state: { room: unknown } }).state
+    return isRoomId(room) ? room as RoomId : undefined
+  } catch {
+    return undefined
+  }
+}
+
+/** The record of a write-ahead log, with any room that is unreadable by itself marked as such. */
+const ofLog = (game: RecordedGame, { body, kind }: Frame): ReadonlyArray<Record> | null => {
+  if (kind === kinds.runs) {
+    const records = readAll(body, (from) => readRuns(game, from))
+    return records instanceof Unreadable ? null : records
+  }
+  const record = plainOf({ body, kind })
+  if (record !== null) return [record]
+  // The checksum is intact, so this is what was written, such as a state that is nested too deeply.
+  const room = kind === kinds.plain ? roomIn(body) : undefined
+  return room === undefined ? null : [{ _tag: "unreadable", room }]
+}
+
+const ofSegments = (frame: Frame): ReadonlyArray<Record> | null => {
+  if (frame.kind !== kinds.segment) {
+    const record = plainOf(frame)
+    return record && [record]
+  }
+  const segment = readAll(frame.body, Segment.read)
+  return segment instanceof Unreadable ? null : [{ _tag: "segment", segment }]
 }
 
 const headerBytesMax = 512
@@ -130,8 +196,8 @@ export const snapshotsIn = (bytes: Uint8Array): ReadonlyArray<RoomSnapshot> =>
   })
 
 /**
- * Reads records up to the first invalid one. `of` is the kind of file: a write-ahead log, or one with segments. Never
- * throws.
+ * Reads records up to the first invalid one. `of` is the kind of file: a write-ahead log, or one with segments. A log
+ * is read on past records that spoil only one room. Never throws.
  */
 export const read = (
   game: RecordedGame,
@@ -142,11 +208,13 @@ export const read = (
   const isState = guardOf(game.State.ast)
   const records: Array<Record> = []
   for (const frame of frames) {
-    const record = recordOf(game, frame, of === "log")
-    if (record === null || (record._tag === "snapshot" && !isState(record.state.game))) {
-      return { records, ending: "damaged" }
+    const found = of === "log" ? ofLog(game, frame) : ofSegments(frame)
+    if (found === null) return { records, ending: "damaged" }
+    for (const record of found) {
+      if (record._tag !== "snapshot" || isState(record.state.game)) records.push(record)
+      else if (of === "log") records.push({ _tag: "unreadable", room: record.state.room, isMisfit: true })
+      else return { records, ending: "damaged" }
     }
-    records.push(record)
   }
   return { records, ending }
 }

@@ -3,6 +3,7 @@ import type { Event } from "../../protocol/Event.ts"
 import type { Seq } from "../../protocol/Ids.ts"
 import { eventsPerFrameMax } from "../../protocol/Replication.ts"
 import { isIdle } from "../codec/Events.ts"
+import { eventsWeightMax, weightOfEvent } from "../codec/Weight.ts"
 import type { RoomState } from "../Room.ts"
 import { hashEvery, hashOf } from "./Recorded.ts"
 
@@ -12,6 +13,8 @@ export class Stretch {
   readonly hashes: Array<number> = []
   /** Whether the history that ends with this stretch was replaced by another one. */
   isUndone = false
+  /** An upper bound on the size of the events in bytes. */
+  weight = 0
   /**
    * Idle ticks are left out. They are the majority, and with hundreds of rooms would keep the garbage collector busy.
    */
@@ -41,23 +44,27 @@ export class Stretch {
     return events
   }
 
-  /** Whether `events` more events fit. */
-  takes(events: number): boolean {
-    return this.length + events <= eventsPerFrameMax
+  /** Whether `events` more events of this weight fit. */
+  takes(events: number, weight = 0): boolean {
+    return this.length + events <= eventsPerFrameMax && this.weight + weight <= eventsWeightMax
   }
 
   push(event: Event, state: RoomState): void {
-    if (!isIdle(event)) this.busy.push(event)
     if (event.seq % hashEvery === 0) this.hashes.push(hashOf(state))
+    if (!isIdle(event)) {
+      this.busy.push(event)
+      this.weight += weightOfEvent(event)
+    }
     this.to = state
   }
 
   /** Appends the next stretch if it continues this one and fits. */
   absorbs(next: Stretch): boolean {
-    if (next.isNew || !this.takes(next.length)) return false
+    if (next.isNew || !this.takes(next.length, next.weight)) return false
     for (const event of next.busy) this.busy.push(event)
     for (const hash of next.hashes) this.hashes.push(hash)
     this.to = next.to
+    this.weight += next.weight
     this.isUndone = next.isUndone
     return true
   }

@@ -6,6 +6,7 @@
 import { type Event, type Head, roomsMax } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { Run } from "../codec/Logs.ts"
+import { eventsWeightMax } from "../codec/Weight.ts"
 import type { RoomState } from "../Room.ts"
 import { headOf } from "../RoomStore.ts"
 import { isWornOut } from "../Wear.ts"
@@ -92,6 +93,7 @@ export class WriteAhead {
   take(): ReadonlyArray<Record> {
     const records: Array<Record> = []
     let runs: Array<Run> | null = null
+    let weight = 0
     for (const [room, changes] of this.waiting) {
       for (const change of changes) {
         const isStretch = change instanceof Stretch
@@ -100,7 +102,11 @@ export class WriteAhead {
           runs = null
         }
         if (isStretch && change.length > 0) {
-          if (runs === null) records.push({ _tag: "runs", runs: runs = [] })
+          weight += change.weight
+          if (runs === null || weight > eventsWeightMax) {
+            records.push({ _tag: "runs", runs: runs = [] })
+            weight = change.weight
+          }
           runs.push({ room, events: change.events })
         }
         if (isStretch) this.advance(change)
@@ -139,29 +145,42 @@ export class WriteAhead {
   }
 
   /**
-   * Applies a file's records as if they had just been written. Returns false at the first event that does not follow.
-   * `only` limits it to one room.
+   * Applies a file's records as if they had just been written, and returns the rooms that it had to cut short. A room
+   * stops at an unreadable record or at an event that does not follow, until its next snapshot. `only` limits it to one
+   * room.
    */
-  replay(game: RecordedGame, records: ReadonlyArray<Record>, only?: RoomId): boolean {
+  replay(game: RecordedGame, records: ReadonlyArray<Record>, only?: RoomId): ReadonlySet<RoomId> {
+    const cut = new Set<RoomId>()
+    const stop = (room: RoomId): void => {
+      cut.add(room)
+      this.newest.delete(room)
+    }
     for (const record of records) {
       if (record._tag === "snapshot") this.append(record.state, null)
       if (record._tag === "end") this.conclude(record.head)
-      const follows = record._tag !== "runs"
-        || record.runs.every((run) => run.room !== (only ?? run.room) || this.fold(game, run))
+      if (record._tag === "unreadable") stop(record.room)
+      for (const run of record._tag === "runs" ? record.runs : []) {
+        if (run.room === (only ?? run.room) && !this.fold(game, run)) stop(run.room)
+      }
       this.take()
       this.kept()
-      if (!follows) return false
     }
-    return true
+    for (const [room, state] of this.rooms) this.newest.set(room, state)
+    return cut
   }
 
   private fold(game: RecordedGame, { events, room }: Run): boolean {
-    return events.every((event) => {
-      const state = this.newest.get(room)
-      if (state === undefined || event.seq !== state.seq + 1) return false
-      this.append(after(game, state, event), event)
-      return true
-    })
+    try {
+      return events.every((event) => {
+        const state = this.newest.get(room)
+        if (state === undefined || event.seq !== state.seq + 1) return false
+        this.append(after(game, state, event), event)
+        return true
+      })
+    } catch {
+      // The state cannot be hashed, for example because it is nested too deeply.
+      return false
+    }
   }
 
   private changesOf(room: RoomId): Array<Stretch | Head> {

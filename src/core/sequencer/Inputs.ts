@@ -1,24 +1,35 @@
 /** Decides which inputs enter a room's log. */
+import type { Schema } from "effect"
 import type { AppliedInput } from "../../protocol/Event.ts"
 import type { PeerId, SeatId } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
 import type { RoomState } from "../Room.ts"
+import * as Boundary from "./Boundary.ts"
 
 export interface InputCounters {
   inputsDuplicate: number
   inputsInvalid: number
 }
 
-/** The inputs before the first invalid one, which is counted. The later ones wait until the client renumbers them. */
+/**
+ * Copies in normal form of the inputs before the first invalid one, which is counted. The later ones wait until the
+ * client renumbers them.
+ */
 export const valid = (
   inputs: ReadonlyArray<NumberedInput>,
-  isInput: (input: unknown) => boolean,
+  Input: Schema.Schema.AnyNoContext,
   counters: InputCounters
 ): ReadonlyArray<NumberedInput> => {
-  const invalidAt = inputs.findIndex(([, input]) => !isInput(input))
-  if (invalidAt < 0) return inputs
-  counters.inputsInvalid++
-  return inputs.slice(0, invalidAt)
+  const copies: Array<NumberedInput> = []
+  for (const [number, input] of inputs) {
+    const checked = Boundary.input(Input, input)
+    if (typeof checked === "string") {
+      counters.inputsInvalid++
+      break
+    }
+    copies.push([number, checked.value])
+  }
+  return copies
 }
 
 /**

@@ -3,20 +3,18 @@
  * servers, or a runner. Synchronous, with no clock or I/O. Its driver checks epochs, then numbers, applies and
  * replicates the events. A committed log has no such machine, so `CommittedRooms` calls the same functions directly.
  */
-import type { Schema } from "effect"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { SeatInputs } from "../../protocol/Input.ts"
 import { guard } from "../../protocol/Validation.ts"
 import { InputBuffer } from "../InputBuffer.ts"
 import * as Room from "../Room.ts"
 import { Absences, type AbsenceTimes, type AttendedRules } from "./Absences.ts"
+import * as Boundary from "./Boundary.ts"
 import * as Inputs from "./Inputs.ts"
 import { decide, type Decision, type Request } from "./Requests.ts"
 import { type PlayedByBots, Substitutes } from "./Substitutes.ts"
 
-export interface SequencedGame extends Omit<AttendedRules, "bot">, Omit<PlayedByBots, keyof Room.AnyRules> {
-  readonly Input: Schema.Schema.AnyNoContext
-}
+export interface SequencedGame extends Omit<AttendedRules, "bot">, Omit<PlayedByBots, keyof Room.AnyRules> {}
 
 export interface SequencerSettings extends AbsenceTimes {
   /** The most inputs of one seat in one tick. */
@@ -41,7 +39,7 @@ export class Sequencer {
   ) {
     this.absences = new Absences(game, settings)
     this.isInput = guards.get(game) ?? guards.set(game, guard(game.Input)).get(game)!
-    this.substitutes = new Substitutes(game, this.isInput)
+    this.substitutes = new Substitutes(game)
   }
 
   /**
@@ -59,12 +57,13 @@ export class Sequencer {
     let buffer = this.buffers.get(state.room)
     if (buffer === undefined) this.buffers.set(state.room, buffer = new InputBuffer())
     const { counters } = this
-    counters.inputsDuplicate += buffer.offer(seat, record.lastInput, Inputs.valid(inputs, this.isInput, counters))
+    counters.inputsDuplicate += buffer.offer(seat, record.lastInput, Inputs.valid(inputs, this.game.Input, counters))
   }
 
   /** Decides on a request. The driver must append the events immediately. */
   request(state: Room.RoomState, from: PeerId, request: Request): Decision {
-    const decision = decide(this.game, state, from, request)
+    const normal = Boundary.request(request)
+    const decision = normal === null ? [] : decide(this.game, state, from, normal)
     for (const draft of typeof decision === "string" ? [] : decision) {
       if (draft._tag === "back") this.absences.heardFrom(from)
       // The seat's next client numbers its own inputs from the last applied one.

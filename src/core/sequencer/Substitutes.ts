@@ -2,14 +2,17 @@
  * Bots that play for absent players at the host. The game's bot thinks once per tick, and its move becomes an input of
  * the seat that does not count as the player's.
  */
+import type { Schema } from "effect"
 import { type AppliedInput, bySubstitute } from "../../protocol/Event.ts"
 import type { RoomId, SeatId } from "../../protocol/Ids.ts"
 import { sendable } from "../Actions.ts"
 import { source } from "../Random.ts"
 import type * as Room from "../Room.ts"
 import { privateView } from "../Secrets.ts"
+import * as Boundary from "./Boundary.ts"
 
 export interface PlayedByBots extends Pick<Room.AnyRules, "Action" | "PrivateView" | "privateView" | "view"> {
+  readonly Input: Schema.Schema.AnyNoContext
   readonly bot?: {
     readonly start: unknown
     // oxlint-disable-next-line typescript/no-explicit-any -- each game has its own view and memory types
@@ -32,7 +35,7 @@ export class Substitutes {
   private readonly rooms = new Map<RoomId, Bots>()
 
   /** A bot's invalid inputs and actions are dropped, because other nodes would refuse the events. */
-  constructor(private readonly game: PlayedByBots, private readonly accepts: (input: unknown) => boolean) {}
+  constructor(private readonly game: PlayedByBots) {}
 
   /** The bots' actions, followed by the tick with the players' and the bots' inputs. */
   tick(state: Room.RoomState, given: ReadonlyArray<AppliedInput>): ReadonlyArray<Room.Draft> {
@@ -51,7 +54,8 @@ export class Substitutes {
       const own = this.game.privateView && privateView(this.game, state, seat)
       const thought = bot.think(view, seat, memory, chance, own)
       memories.set(seat, thought.memory)
-      if (thought.input !== null && this.accepts(thought.input)) wanted.push([seat, bySubstitute, thought.input])
+      const input = thought.input === null ? null : Boundary.input(this.game.Input, thought.input)
+      if (input !== null && typeof input !== "string") wanted.push([seat, bySubstitute, input.value])
       if (thought.action === undefined || this.game.Action === undefined) continue
       const checked = sendable(thought.action, this.game.Action)
       if (typeof checked !== "string") drafts.push({ _tag: "actions", by: seat, actions: [checked.action] })

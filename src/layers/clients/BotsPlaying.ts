@@ -3,6 +3,7 @@
  * correctly.
  */
 import { Clock, Effect, Mailbox, Option, Random, Schema, Stream } from "effect"
+import { check, stripped } from "../../core/ClientValues.ts"
 import * as InputLedger from "../../core/InputLedger.ts"
 import * as Match from "../../core/Match.ts"
 import { source } from "../../core/Random.ts"
@@ -11,10 +12,8 @@ import type { Player } from "../../core/screen/State.ts"
 import type { TokenStore } from "../../core/screen/TokenChain.ts"
 import type { Profile, RoomId, SeatId, SeatToken } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
-import { schemaProblem } from "../../protocol/SchemaProblem.ts"
 import type { Renewal } from "../../protocol/SeatTokens.ts"
 import type { BotLevel } from "../../protocol/Session.ts"
-import { guard } from "../../protocol/Validation.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient, type HeldSeat, type SeatError, type ShownView } from "../../services/GameClient.ts"
 import { every, repeatedly } from "../../services/Organs.ts"
@@ -159,7 +158,6 @@ export const play = (
     let [thoughtAtMs, thoughtAtClock] = [-Infinity, -1]
     const { lateMs, slower, thinkEveryMs } = handicaps[options.level ?? "hard"]
     let actedAtMs = -Infinity
-    const isInput = guard(Input)
     const failure = (thrown: unknown) =>
       new BotFailedError({ detail: `The bot of ${name} failed: ${String(thrown)}`, thrown })
     const turn = yield* turnOf(held, failure)
@@ -222,12 +220,11 @@ export const play = (
         memory = thought.memory
         if (thought.action !== undefined) turn.act(thought.action)
         if (thought.input !== null) {
-          if (!isInput(thought.input)) {
-            return failure(`The input does not match the game's Input schema: ${schemaProblem(Input, thought.input)}`)
-          }
-          const [pushed, number] = InputLedger.push(ledger, thought.input)
+          const checked = check("input", stripped(Input, thought.input), Input)
+          if (typeof checked === "string") return failure(checked)
+          const [pushed, number] = InputLedger.push(ledger, checked.value)
           ledger = pushed
-          if (number !== null) options.record?.({ _tag: "input", seat, number, input: thought.input })
+          if (number !== null) options.record?.({ _tag: "input", seat, number, input: checked.value })
         }
       }
       const due = InputLedger.due(ledger, now)

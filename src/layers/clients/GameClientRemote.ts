@@ -3,6 +3,7 @@
  * fails, to another with the same seat token. It learns from the servers which game they run.
  */
 import { Context, Deferred, Effect, Layer, Random, type Scope, Stream } from "effect"
+import { stripped } from "../../core/ClientValues.ts"
 import * as PlayerKeys from "../../core/noise/PlayerKeys.ts"
 import * as Session from "../../core/screen/State.ts"
 import { step } from "../../core/screen/Step.ts"
@@ -225,7 +226,7 @@ const serve = Effect.fnUntraced(function*(
 })
 
 /** Implements `GameClient.take` on the session. */
-const take = (screen: RemoteScreen): Client["take"] =>
+const take = (screen: RemoteScreen, { Input }: AnyGame): Client["take"] =>
   Effect.fnUntraced(function*(room, player) {
     if (screen.holder !== null) return yield* Effect.dieMessage("a remote client holds one seat at a time")
     const holder: Holder = {
@@ -263,8 +264,10 @@ const take = (screen: RemoteScreen): Client["take"] =>
       within: ({ view }) => screen.holder === holder ? Session.seatIn(screen.session, view) : null,
       privateView: ({ own, view }) =>
         screen.holder === holder && own?.seat === Session.seatIn(screen.session, view) ? own.privateView : null,
-      input: ([first, ...rest]) =>
+      input: (inputs) =>
         unlessGone(() => {
+          // A node drops the unknown fields of its own programs' inputs, but refuses those of a remote client.
+          const [first, ...rest] = inputs.map(([number, input]) => [number, stripped(Input, input)] as const)
           const { shown } = screen.session.views
           if (first !== undefined && shown !== null) {
             screen.say({ _tag: "inputs", epoch: shown.epoch, inputs: [first, ...rest] })
@@ -288,7 +291,7 @@ const take = (screen: RemoteScreen): Client["take"] =>
     }
   })
 
-const clientOf = (screen: RemoteScreen): Client => {
+const clientOf = (screen: RemoteScreen, game: AnyGame): Client => {
   const disputes = { count: 0 }
   const clusters = screen.clusters.stream(() => [screen.cluster])
   /** Enters a room and returns its latest view, if there is one yet. */
@@ -302,7 +305,7 @@ const clientOf = (screen: RemoteScreen): Client => {
     watch: (room) => Stream.filter(screen.views.stream(() => enter(room)), ({ view }) => view.room === room),
     follow: (room, listener) =>
       screen.views.listen(() => enter(room), (shown) => shown.view.room === room && listener(shown)),
-    take: take(screen),
+    take: take(screen, game),
     spectatorAction: (room, name, action) =>
       Effect.suspend(() => {
         enter(room)
@@ -353,7 +356,7 @@ const make = Effect.fnUntraced(function*(
   yield* organ("server connection", serve(endpoint, screen))
   const game = yield* Deferred.await(playing)
   screen.put({ _tag: "reads", codec: viewCodec(game) })
-  return { client: clientOf(screen), game }
+  return { client: clientOf(screen, game), game }
 })
 
 /** Like `layer`, on any datagram network, such as a virtual one. `endpoint` is only used to dial. */

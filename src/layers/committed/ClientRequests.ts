@@ -1,5 +1,7 @@
 /** Turns the requests of this node's clients into operations for the log of a committed game. Synchronous. */
+import type { Schema } from "effect"
 import * as Actions from "../../core/Actions.ts"
+import * as Boundary from "../../core/sequencer/Boundary.ts"
 import * as Inputs from "../../core/sequencer/Inputs.ts"
 import { seatOf } from "../../core/sequencer/Requests.ts"
 import type { Outcome } from "../../protocol/Committed.ts"
@@ -21,13 +23,14 @@ export class ClientRequests {
     private readonly self: PeerId,
     private readonly rooms: RoomsService,
     private readonly queue: ProposalQueue,
-    /** Validates an input against the game's schema. */
-    private readonly isInput: (input: unknown) => boolean,
+    private readonly Input: Schema.Schema.AnyNoContext,
     private readonly refused: (refusal: SeatRefused) => void
   ) {}
 
   /** `opening` is used if the message opens a room. */
-  take(message: InputMessage, opening: Opening): void {
+  take(given: InputMessage, opening: Opening): void {
+    const message = Boundary.request(given)
+    if (message === null) return
     switch (message._tag) {
       case "inputs":
         return this.inputs(message)
@@ -70,7 +73,7 @@ export class ClientRequests {
       state,
       seat,
       record.lastInput,
-      Inputs.valid(inputs, this.isInput, counters)
+      Inputs.valid(inputs, this.Input, counters)
     )
   }
 

@@ -6,7 +6,6 @@ import { Clock, Duration, Effect, Either, Layer, PubSub, Stream } from "effect"
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { InputMessage, SeatRefused } from "../../protocol/Input.ts"
 import { ref, type ReignRef } from "../../protocol/Reign.ts"
-import { guard } from "../../protocol/Validation.ts"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { Election } from "../../services/Election.ts"
@@ -56,7 +55,7 @@ export const layer = Layer.scoped(
       self,
       rooms,
       queue,
-      guard(game.Input),
+      game.Input,
       (refusal) => void refusals.unsafeOffer(refusal)
     )
     /** Open while there may be something to propose. */

@@ -81,7 +81,7 @@ export class ProposalQueue {
     const all: Array<Waiting> = [...this.waiting.values()]
     this.waiting.clear()
     for (const [room, buffer] of this.buffers) {
-      const inputs = buffer.take(this.inputsPerSeat)
+      const inputs = buffer.take(this.inputsPerSeat, commandBytesMax / 2)
       if (inputs.length > 0) all.push({ wish: { _tag: "inputs", room, inputs }, settled: undefined })
       // A buffer is kept until it is empty; the rest goes into the next command.
       else this.buffers.delete(room)
@@ -104,7 +104,7 @@ export class ProposalQueue {
       bytes = this.encode(some)
     }
     for (const { settled, wish } of all.slice(some.length)) if (wish._tag !== "inputs") this.add(wish, settled)
-    // Cannot happen: a single client message is smaller than this.
+    // Cannot happen: a batch of actions and a room's inputs are both smaller than this.
     if (bytes.length > commandBytesMax) return null
     for (const { wish } of some) if (wish._tag === "inputs") this.note(wish.room, wish.inputs)
     return { bytes, waiting: some }

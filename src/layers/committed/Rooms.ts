@@ -6,7 +6,7 @@ import { Context, Effect, Layer } from "effect"
 import { CommittedRooms, type Observer } from "../../core/CommittedRooms.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { contentCheck } from "../../games/StateProblems.ts"
-import { Command, CommittedSnapshot, type Outcome, Outcomes } from "../../protocol/Committed.ts"
+import { Command, type Outcome, Outcomes } from "../../protocol/Committed.ts"
 import { encodeBody } from "../../protocol/Frame.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
@@ -15,11 +15,11 @@ import { formats, refusingNewer } from "../../protocol/StoredFormat.ts"
 import { guard } from "../../protocol/Validation.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import type { StateMachineService } from "../../services/StateMachine.ts"
+import { encodeSnapshot, readSnapshot } from "./Snapshots.ts"
 
 const format = formats.committed
 const readCommand = refusingNewer(bodyReader(Command), "An entry of the Raft log", format)
 const readOutcomes = bodyReader(Outcomes)
-const readSnapshot = refusingNewer(bodyReader(CommittedSnapshot), "A snapshot of the Raft log", format)
 
 export const encodeCommand = (command: Command): Uint8Array => encodeBody({ format, ...command }, "msgpack")
 /** Returns an empty list if the command was invalid. */
@@ -71,12 +71,13 @@ export const layer = Layer.effect(
           const command = readCommand(bytes)
           return encodeBody(command === null ? [] : rooms.apply(command), "msgpack")
         },
-        snapshot: () => encodeBody(rooms.snapshot(), "msgpack"),
+        snapshot: () => encodeSnapshot(rooms.snapshot()),
         restore: (bytes) => {
           // The snapshot before the first command is empty.
           if (bytes.length === 0) return
           const snapshot = readSnapshot(bytes)
-          if (snapshot === null || !snapshot.rooms.every((room) => isState(room.game))) {
+          // If only some rooms are invalid, the rules made them so, and applying the log would give the same states.
+          if (snapshot === null || (snapshot.rooms.length > 0 && !snapshot.rooms.some((room) => isState(room.game)))) {
             const problem = snapshot?.rooms.map((room) => contentCheck(game)(room.game)).find(Boolean)
             const because = problem == null ? "" : `, because ${problem}`
             throw new Error(`The Raft snapshot does not contain valid rooms of ${game.name}${because}.`)

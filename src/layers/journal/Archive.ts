@@ -1,8 +1,8 @@
 /**
  * The archive: events that leave the write-ahead log go into per-room files, for replays, until retention removes them.
  */
-import { Clock, Effect } from "effect"
-import { FrameWriter } from "../../core/journal/Frames.ts"
+import { Clock, Effect, Option } from "effect"
+import { type Frame, FrameWriter } from "../../core/journal/Frames.ts"
 import type { RecordedGame } from "../../core/journal/Recorded.ts"
 import * as Records from "../../core/journal/Records.ts"
 import * as Segment from "../../core/journal/Segment.ts"
@@ -21,6 +21,15 @@ interface OpenFile {
   readonly writer: FrameWriter
   /** The seq of the file's last event. */
   readonly last: number
+}
+
+/** Null if the stretch cannot be encoded, which must not stop the other rooms from being archived. */
+const framesOf = (game: RecordedGame, stretch: Stretch, standsAlone: boolean): ReadonlyArray<Frame> | null => {
+  if (stretch.length === 0) return []
+  const segment = Option.liftThrowable(Segment.of)(game, stretch, standsAlone)
+  if (Option.isNone(segment)) return null
+  const frames = Records.ofSegment(segment.value).map((record) => Records.storableFrameOf(game, record))
+  return frames.every((frame) => frame !== null) ? frames : null
 }
 
 /**
@@ -56,13 +65,17 @@ export const make = (
       file = { name: archiveName(nextNumber(), id), writer: new FrameWriter(), last: -1 }
     }
     const { name, writer } = file
-    const records = [
-      ...(writer.size === 0 ? [Records.headerOf(game)] : []),
-      ...(stretch.length === 0 ? [] : Records.ofSegment(Segment.of(game, stretch, file.last !== stretch.from.seq)))
-    ]
+    const frames = framesOf(game, stretch, file.last !== stretch.from.seq)
+    if (frames === null) {
+      open.delete(id)
+      return yield* Effect.logWarning(
+        `Room "${stretch.to.room}" cannot be stored: its state is too large or not plain data.`
+      )
+    }
+    const header = writer.size === 0 ? [Records.frameOf(game, Records.headerOf(game))] : []
     // An interrupted write may or may not reach the disk, so the file is only reused after success.
     open.delete(id)
-    yield* appendSynced(disk, name, writer.write(records.map((record) => Records.frameOf(game, record))))
+    yield* appendSynced(disk, name, writer.write([...header, ...frames]))
     open.set(id, { ...file, last: stretch.to.seq })
     yield* track(name, writer.size)
   })

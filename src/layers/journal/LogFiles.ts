@@ -32,7 +32,7 @@ export const make = (
   let unarchived: ReadonlyArray<Stretch> = []
   let writer = new FrameWriter()
   const bytesOf = (records: ReadonlyArray<Records.Record>) =>
-    writer.write(records.map((record) => Records.frameOf(game, record)))
+    writer.write(records.flatMap((record) => Records.framesInLog(game, record)))
 
   /** Carries out what is left of the plan. */
   const prepare = Effect.gen(function*() {

@@ -7,7 +7,6 @@ import { WriteAhead } from "../../core/journal/WriteAhead.ts"
 import type { RoomSnapshot } from "../../protocol/Event.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import { formatVersion, type Recording } from "../../protocol/Journal.ts"
-import { guardOf } from "../../protocol/PlainForm.ts"
 import { JournalError } from "../../services/Journal.ts"
 import { type Disk, idOf, matchOf, type Numbered, numbered, roomOf } from "./Disk.ts"
 
@@ -15,6 +14,8 @@ export interface File extends Numbered {
   readonly content: Uint8Array
   /** Why this game cannot use the file, as the end of a sentence. It has no records then. */
   readonly misfit: string | null
+  /** The rooms whose states this game rejects, in a log whose other rooms it can continue. */
+  readonly misfits: ReadonlyArray<RoomId>
   readonly isOtherFormat: boolean
   readonly records: ReadonlyArray<Records.Record>
   /** Whether bytes changed after they were written. A torn end is no damage: every power cut leaves one. */
@@ -28,16 +29,17 @@ export const readFile = Effect.fnUntraced(function*(disk: Disk, game: RecordedGa
   const header = Records.headerIn(content)
   const snapshots = () => Records.snapshotsIn(content)
   const base = { ...file, content, snapshots, isOtherFormat: header !== null && header.format !== formatVersion }
-  const unfit = (misfit: string): File => ({ ...base, misfit, records: [], isDamaged: false })
+  const unfit = (misfit: string): File => ({ ...base, misfit, misfits: [], records: [], isDamaged: false })
   const misfit = header && Records.misfitOf(game, header)
   if (misfit !== null) return unfit(misfit)
   const { ending, records } = Records.read(game, content, file.kind === "room" ? "segments" : "log")
-  const isDamaged = ending === "damaged"
-  const isState = guardOf(game.State.ast)
-  if (isDamaged && file.kind !== "room" && !snapshots().every((state) => isState(state.game))) {
+  const misfits = new Set(records.flatMap((one) => one._tag === "unreadable" && one.isMisfit ? [one.room] : []))
+  const hasOthers = records.some((one) => one._tag === "snapshot" && !misfits.has(one.state.room))
+  // A log that was set aside returns only when all its rooms fit.
+  if (misfits.size > 0 && !(hasOthers && file.kind === "log")) {
     return unfit(`holds a state that does not match the State schema of this ${game.name}`)
   }
-  return { ...base, misfit: null, records, isDamaged } satisfies File
+  return { ...base, misfit: null, misfits: [...misfits], records, isDamaged: ending === "damaged" } satisfies File
 })
 
 export const checkFormat = (disk: Disk, { isOtherFormat, misfit, name }: File): Effect.Effect<void, JournalError> =>
@@ -48,20 +50,35 @@ export const checkFormat = (disk: Disk, { isOtherFormat, misfit, name }: File): 
     })
     : Effect.void
 
-/** Replays a write-ahead log. It has two files if the node stopped during a checkpoint. `only` limits it to one room. */
+/**
+ * Replays a write-ahead log. It has two files if the node stopped during a checkpoint. `only` limits it to one room.
+ * `damaged` lists the files that could not be used in full, each with the rooms that were cut short.
+ */
 export const replay = (game: RecordedGame, files: ReadonlyArray<File>, only?: RoomId) => {
   const log = new WriteAhead()
-  const damaged = new Set(files.filter(({ isDamaged }) => isDamaged))
+  const damaged = new Map(files.filter(({ isDamaged }) => isDamaged).map((file) => [file, [] as Array<RoomId>]))
   let hasCheckpoint = false
   for (const file of files) {
     const isComplete = file.records.some(({ _tag }) => _tag === "checkpoint")
     // A partial checkpoint may hold the end of an earlier room but not the snapshot of its successor of the same name.
     if (hasCheckpoint && !isComplete) continue
     hasCheckpoint = isComplete
-    if (!log.replay(game, file.records, only)) damaged.add(file)
+    const cut = [...log.replay(game, file.records, only), ...only === undefined ? rewind(game, log, file) : []]
+      .filter((room) => !file.misfits.includes(room))
+    if (cut.length > 0) damaged.set(file, [...new Set(cut)])
   }
   return { log, damaged, hasCheckpoint }
 }
+
+/**
+ * Earlier releases logged inputs that lead to a state which can be neither stored nor sent. Such a room returns to its
+ * last snapshot. Returns these rooms.
+ */
+const rewind = (game: RecordedGame, log: WriteAhead, { records }: File): ReadonlyArray<RoomId> =>
+  log.held.rooms.filter((state) => !Records.readsBack(game, state)).map(({ room }) => {
+    log.replay(game, records.filter((one) => one._tag === "snapshot" && one.state.room === room).slice(-1))
+    return room
+  })
 
 const isMoved = ({ kind }: Numbered): boolean => kind !== "log" && kind !== "room"
 

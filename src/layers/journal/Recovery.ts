@@ -49,6 +49,19 @@ const otherRules = (why: string | null): Unusable | null =>
 
 const lengthOf = ({ held }: WriteAhead): number => held.rooms.reduce((longest, { seq }) => Math.max(longest, seq), 0)
 
+/** Adds the other log's rooms that this one lacks or has a shorter match of, unless it has seen them end. */
+const addLonger = (game: RecordedGame, log: WriteAhead, other: WriteAhead): void => {
+  const ended = new Set(log.held.ends.map(({ room }) => room))
+  const longer = other.held.rooms.filter(({ room, seq }) =>
+    seq > (log.newestOf(room)?.seq ?? (ended.has(room) ? seq : 0))
+  )
+  log.replay(game, longer.map((state) => ({ _tag: "snapshot", state })))
+}
+
+const named = (rooms: ReadonlyArray<string>): string =>
+  `${rooms.length === 1 ? "room" : "rooms"} ${rooms.slice(0, 8).map((room) => `"${room}"`).join(", ")}`
+  + (rooms.length > 8 ? ` and ${rooms.length - 8} more` : "")
+
 const matchesIn = ({ snapshots }: Reading.File): string =>
   [...new Set(snapshots().map(idOf))].slice(0, 8).join(", ") || "none readable"
 
@@ -68,13 +81,13 @@ export const recover = Effect.fnUntraced(
     const writes: Array<Plan["writes"][number]> = []
     /** Unusable logs that hold no room. */
     const empty: Array<Reading.File> = []
-    const move = (file: Reading.File, kind: Moved, { remedy, why }: Unusable) => {
-      if (kind !== "damaged" && file.snapshots().length === 0 && readFrames(file.content).ending !== "damaged") {
+    const move = (file: Reading.File, kind: Moved, { remedy, why }: Unusable, isInUse = false) => {
+      if (!isInUse && file.snapshots().length === 0 && readFrames(file.content).ending !== "damaged") {
         return Effect.sync(() => void empty.push(file))
       }
       const name = movedName(file.number, kind, storedTag)
-      // The readable part of a damaged file is in use until the first checkpoint has replaced it.
-      writes.push({ name, bytes: file.content, ...(kind !== "damaged" && { from: file.name }) })
+      // A file that is partly in use stays until the first checkpoint has replaced it.
+      writes.push({ name, bytes: file.content, ...(!isInUse && { from: file.name }) })
       return Effect.annotateLogs(
         Effect.logWarning(`${file.name} in ${disk.place} ${why}. It is kept there as ${name}. ${remedy}`),
         { matches: matchesIn(file) }
@@ -97,6 +110,11 @@ export const recover = Effect.fnUntraced(
     const [used, unused] = isBack ? [waiting, current] : [current, waiting]
     const { damaged, hasCheckpoint, log } = isBack ? earlier : latest
     if (isBack) yield* Effect.logInfo("continuing a match that was set aside", { files: used.map(({ name }) => name) })
+    addLonger(game, log, (isBack ? latest : earlier).log)
+    for (const file of used.filter(({ misfits }) => misfits.length > 0)) {
+      const why = `holds ${named(file.misfits)}, whose state does not match the State schema of this ${game.name}`
+      yield* move(file, "aside", { why, remedy: `The other rooms continue. ${otherRules(why)!.remedy}` }, true)
+    }
     for (const file of unused) {
       yield* move(file, "replaced", { why: "is not continued, because a longer match is stored", remedy: exportIt })
     }
@@ -105,8 +123,11 @@ export const recover = Effect.fnUntraced(
     const isMarked = all.some(({ name }) => name === wholeName)
     const flawed = used.filter((file) => damaged.has(file) || (!hasCheckpoint && (isMarked || file.bytes > 0)))
     for (const file of flawed) {
-      const why = `is damaged after its first ${file.records.length} records`
-      yield* move(file, "damaged", { why, remedy: `Other nodes fill in the rest if they can. ${exportIt}` })
+      const rooms = file.isDamaged ? [] : damaged.get(file) ?? []
+      const why = rooms.length === 0
+        ? `is damaged after its first ${file.records.length} records`
+        : `is damaged in ${named(rooms)}, but not in any other room`
+      yield* move(file, "damaged", { why, remedy: `Other nodes fill in the rest if they can. ${exportIt}` }, true)
     }
     if (isMarked && used.length + empty.length + writes.length === 0) {
       yield* Effect.logWarning(`The write-ahead log (*.log) is missing from ${disk.place}, so no match is continued.`)

@@ -1,5 +1,6 @@
 /** Batches the events of many rooms into one message per peer. */
 import type { LogsCodec } from "../../core/codec/Logs.ts"
+import { eventsWeightMax, weightOfEvents } from "../../core/codec/Weight.ts"
 import * as Room from "../../core/Room.ts"
 import type { Event } from "../../protocol/Event.ts"
 import type { Epoch } from "../../protocol/Ids.ts"
@@ -18,7 +19,7 @@ interface Bundle {
 }
 
 export class Bundles<To> {
-  private readonly waiting = new Map<To, Bundle>()
+  private readonly waiting = new Map<To, Bundle & { weight: number }>()
 
   constructor(
     private readonly codec: LogsCodec,
@@ -29,11 +30,13 @@ export class Bundles<To> {
   add(to: To, epoch: Epoch, events: ReadonlyArray<Event>, state: Room.RoomState, step = 0): void {
     const { room, seq } = state
     let bundle = this.waiting.get(to)
-    if (bundle === undefined) this.waiting.set(to, bundle = { logs: [], epochs: [], steps: [] })
+    if (bundle === undefined) this.waiting.set(to, bundle = { logs: [], epochs: [], steps: [], weight: 0 })
     const digest = seq % this.digestEvery === 0 ? { seq, hash: Room.hash(state) } : null
     bundle.epochs.push(epoch)
     bundle.steps.push(step)
-    if (bundle.logs.push({ room, events, after: null, shown: seq, digest }) === logsMax) this.flush()
+    bundle.logs.push({ room, events, after: null, shown: seq, digest })
+    bundle.weight += weightOfEvents(events)
+    if (bundle.logs.length === logsMax || bundle.weight > eventsWeightMax) this.flush()
   }
 
   flush(): void {

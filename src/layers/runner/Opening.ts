@@ -3,6 +3,7 @@ import * as Entity from "@effect/cluster/Entity"
 import { Effect, Schema } from "effect"
 import * as Room from "../../core/Room.ts"
 import { headOf } from "../../core/RoomStore.ts"
+import * as Boundary from "../../core/sequencer/Boundary.ts"
 import { opening, type Seeds } from "../../core/sequencer/Opening.ts"
 import type { OwnedShard } from "../../core/standby/OwnedShard.ts"
 import { isRetiring, memberOf } from "../../core/standby/Registry.ts"
@@ -50,9 +51,9 @@ export const layer = (
     })
 
     const begin = (shard: OwnedShard, seeds: Seeds, given: RoomOptions | null, before: Room.RoomState | null) => {
-      const options = game.match && (given ?? game.match.defaults)
+      const options = game.match && Boundary.options(game, given ?? game.match.defaults)
       if (isRetiring(known.now, group)) return refuse("version")
-      if (game.match !== undefined && !Schema.is(game.match.Options)(options)) return refuse("no-room")
+      if (options === null) return refuse("no-room")
       const event = Room.numbered(
         opening(room, seeds, options, null, before === null ? undefined : headOf(before)),
         before

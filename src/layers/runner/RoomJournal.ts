@@ -2,6 +2,7 @@
 import { Schema } from "effect"
 import { Unreadable } from "../../core/codec/Bits.ts"
 import { logsCodec } from "../../core/codec/Logs.ts"
+import { eventsWeightMax, weightOfEvent } from "../../core/codec/Weight.ts"
 import { after } from "../../core/journal/Recorded.ts"
 import type { RoomState } from "../../core/Room.ts"
 import type { AnyGame } from "../../games/Game.ts"
@@ -37,12 +38,15 @@ export class RoomJournal {
   kept = 0
   /** Null if the next row must be a snapshot. */
   private unwritten: Array<Event> | null = null
+  private weight = 0
 
   constructor(private readonly game: AnyGame, private readonly shard: number, private readonly epoch: Epoch) {}
 
   push(event: Event): void {
     // Offset by shard, so that rooms opened together do not all snapshot at once.
-    if ((event.seq + 10 * this.shard) % snapshotEvery === 0) this.unwritten = null
+    const isDue = (event.seq + 10 * this.shard) % snapshotEvery === 0
+    this.weight += weightOfEvent(event)
+    if (isDue || this.weight > eventsWeightMax) this.unwritten = null
     this.unwritten?.push(event)
   }
 
@@ -51,6 +55,7 @@ export class RoomJournal {
     const { epoch, game, shard, unwritten: events } = this
     const { room, seq } = state
     this.unwritten = []
+    this.weight = 0
     const bytes = events === null
       ? encodeBody(state, "msgpack")
       : logsCodec(game.Input).pack({ epoch, logs: [{ room, events, after: null, shown: seq, digest: null }] })

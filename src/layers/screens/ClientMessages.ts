@@ -1,15 +1,14 @@
 /** Handles messages from clients: applies the rate limit, validates each message and dispatches it. */
-import { Effect, Schema } from "effect"
+import { Effect, type Schema } from "effect"
 import { fingerprintOf } from "../../core/InputLedger.ts"
+import * as Boundary from "../../core/sequencer/Boundary.ts"
 import { protocolVersion } from "../../protocol/Discovery.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { NumberedInput } from "../../protocol/Input.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { bodyReader } from "../../protocol/Reading.ts"
-import { schemaProblem } from "../../protocol/SchemaProblem.ts"
 import { type BotLevel, type Ping, ScreenMessage } from "../../protocol/Session.ts"
 import { isShowing } from "../../protocol/Showing.ts"
-import { guard } from "../../protocol/Validation.ts"
 import { CurrentGame } from "../../services/CurrentGame.ts"
 import { GameClient } from "../../services/GameClient.ts"
 import { runner } from "../../services/Organs.ts"
@@ -49,9 +48,18 @@ const decode = bodyReader(ScreenMessage)
 const areConsecutive = (inputs: ReadonlyArray<NumberedInput>): boolean =>
   inputs.every(([number], index) => number === inputs[0]![0] + index && number > 0)
 
-const refusalOf = (Input: Schema.Schema.AnyNoContext, [number, input]: NumberedInput): Uint8Array => {
-  const detail = `The input does not match the game's Input schema: ${schemaProblem(Input, input)}`
-  return encode({ _tag: "input-refused", number, fingerprint: fingerprintOf(input), detail })
+/** The inputs before the first invalid one, in normal form, and the message that refuses that one. */
+const sifted = (Input: Schema.Schema.AnyNoContext, inputs: ReadonlyArray<NumberedInput>) => {
+  const valid: Array<NumberedInput> = []
+  for (const [number, input] of inputs) {
+    const checked = Boundary.unchangedInput(Input, input)
+    if (typeof checked === "string") {
+      const refusal = encode({ _tag: "input-refused", number, fingerprint: fingerprintOf(input), detail: checked })
+      return { valid, refusal }
+    }
+    valid.push([number, checked.value])
+  }
+  return { valid, refusal: null }
 }
 
 const answerPing = (screen: Screen, { answer, at, holds }: typeof Ping.Type): void => {
@@ -73,7 +81,6 @@ export const make = Effect.fnUntraced(function*(
   const run = yield* runner("client messages")
   const companions = yield* Companions.make
   const submit = yield* queued("client inputs", inputsWaitingMax)
-  const isInput = guard(game.Input)
 
   const reject = (screen: Screen): void => {
     rejections.add()
@@ -91,14 +98,13 @@ export const make = Effect.fnUntraced(function*(
     // the new epoch.
     if (feed !== null && feed.newest !== null && epoch < feed.newest.epoch) return
     if (!areConsecutive(inputs)) return reject(screen)
-    const invalidAt = inputs.findIndex(([, input]) => !isInput(input))
+    const { refusal, valid } = sifted(game.Input, inputs)
     // A mistake in the game's own client causes this, so the client learns the field and stays connected.
-    if (invalidAt >= 0) {
+    if (refusal !== null) {
       rejections.add()
       metrics.rejected(1)
-      screen.send(refusalOf(game.Input, inputs[invalidAt]!))
+      screen.send(refusal)
     }
-    const valid = invalidAt < 0 ? inputs : inputs.slice(0, invalidAt)
     if (valid.length === 0) return
     if (!seating.audit.sent(valid)) return reject(screen)
     // An input must not overtake the same client's earlier requests.
@@ -153,8 +159,9 @@ export const make = Effect.fnUntraced(function*(
   }
 
   /** Opens a new room. The game's schema decides which options are valid. */
-  const open = (screen: Screen, room: RoomId, options: RoomOptions): void => {
-    if (game.match !== undefined && !Schema.is(game.match.Options)(options)) return reject(screen)
+  const open = (screen: Screen, room: RoomId, given: RoomOptions): void => {
+    const options = Boundary.options(game, given)
+    if (options === null) return reject(screen)
     // The client learns the reason when it tries to join the room.
     if (holdings.enter(room, screen.source) !== null) return
     run(Effect.timeoutOption(client.open(room, options), openWithinMs))

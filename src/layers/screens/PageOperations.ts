@@ -51,14 +51,18 @@ const shared = <E, R>(answer: Effect.Effect<HttpServerResponse.HttpServerRespons
 const decidedWhere =
   "This action is only allowed on the node's own machine. Use the address that the node printed there.\n"
 
+const needsOwnKey = "This node may be behind a proxy, so this action needs the owner's key even on its own machine. "
+  + "Use the address that the node printed, or send the key after its # in the header hostless-key.\n"
+
+const whyNot = ({ isProxied, operatorToken }: PageSocket): string =>
+  operatorToken !== undefined ? PageAccess.needsToken : isProxied ? needsOwnKey : decidedWhere
+
 /** Runs an administrative action. Answers 403 if the caller is not authorised, and 409 with the reason if it fails. */
 export const decidedHere =
   (socket: PageSocket) => <R>(decision: Effect.Effect<unknown, { readonly detail: string }, R>) =>
     Effect.gen(function*() {
       if (!PageAccess.mayDecide(socket, yield* HttpServerRequest.HttpServerRequest)) {
-        return HttpServerResponse.text(socket.operatorToken === undefined ? decidedWhere : PageAccess.needsToken, {
-          status: 403
-        })
+        return HttpServerResponse.text(whyNot(socket), { status: 403 })
       }
       return yield* Effect.match(decision, {
         onSuccess: (answer) =>

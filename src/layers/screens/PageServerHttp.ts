@@ -24,6 +24,7 @@ import {
   inside,
   isAllowedOrigin,
   isOwnHost,
+  isRemoteOrigin,
   notServed,
   operatorTokenProblem,
   otherOrigins,
@@ -63,7 +64,10 @@ export interface PageServerOptions {
   readonly scene?: string | undefined
   /** The directory of a built app, which is served in place of the built-in page (see `hostless/client`). */
   readonly app?: string | undefined
-  /** Other origins whose pages may connect, such as `https://game.example`, or `*` for all. They still need the key. */
+  /**
+   * Other origins whose pages may connect, such as `https://game.example`, or `*` for all. They still need the key. If
+   * one is not on this machine, the node may be behind a proxy, so local requests need a key too.
+   */
   readonly allowOrigins?: ReadonlyArray<string> | undefined
   /**
    * The players' access key, as 32 hexadecimal digits. Set it when several gateways share one address.
@@ -166,7 +170,8 @@ const originsOf = Effect.fnUntraced(function*(options: PageServerOptions) {
     const wrong = options.allowOrigins![listed.indexOf("")]
     return yield* because("address", `${wrong} is not an origin. Write one such as https://game.example.`)
   }
-  return { outside, allowsOther: otherOrigins(listed, options.app !== undefined) }
+  const isPublic = outside !== null || listed.some(isRemoteOrigin)
+  return { outside, isPublic, allowsOther: otherOrigins(listed, options.app !== undefined) }
 })
 
 const operatorTokenOf = (
@@ -190,7 +195,7 @@ const make = (options: PageServerOptions) =>
     const { bindPage, keys, keys: { key, ownKey } } = yield* addressOf(options)
     const operatorToken = yield* operatorTokenOf(options, key)
     let addresses: ReadonlyArray<string> = []
-    const { allowsOther, outside } = yield* originsOf(options)
+    const { allowsOther, isPublic, outside } = yield* originsOf(options)
     let allowed: AllowLists = allowListsOf([], null)
     let handlers: PageHandlers | null = null
     let refused = 0
@@ -261,7 +266,7 @@ const make = (options: PageServerOptions) =>
       share,
       ...keys,
       operatorToken,
-      isProxied: outside !== null || options.proxies !== undefined,
+      isProxied: isPublic || options.proxies !== undefined,
       visitor: visitorOf,
       ...Tickets.make(),
       scene: options.scene ?? null,

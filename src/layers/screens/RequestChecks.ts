@@ -75,16 +75,26 @@ export const isOwnHost = (request: IncomingMessage, { hosts }: AllowLists): bool
 export const inside = (url: string, outside: URL | null): string =>
   outside !== null && url.startsWith(outside.pathname) ? url.slice(outside.pathname.length - 1) : url
 
+/** Headers that reverse proxies, tunnels and content delivery networks add. */
+const proxyHeader =
+  /^(?:forwarded|via|x-forwarded-.*|x-original-.*|x-envoy-.*|cdn-loop|.*(?:real|client|connecting)-ip)$/
+
 /**
  * Whether a request comes from a user on this machine, rather than from another site in their browser or through a
- * proxy. `remote` is the connection's remote address.
+ * proxy that identifies itself. `remote` is the connection's remote address.
  */
-export const isAtThisMachine = (
-  remote: string,
-  { forwarded, host, origin, via, "x-forwarded-for": forwardedFor }: IncomingMessage["headers"]
-): boolean =>
-  isLoopback(plain(remote)) && forwarded === undefined && forwardedFor === undefined && via === undefined
-  && (origin === undefined || origin.toLowerCase() === `http://${host}`.toLowerCase())
+export const isAtThisMachine = (remote: string, headers: IncomingHttpHeaders): boolean => {
+  const { host, origin } = headers
+  return isLoopback(plain(remote)) && !Object.keys(headers).some((name) => proxyHeader.test(name))
+    && (origin === undefined || origin.toLowerCase() === `http://${host}`.toLowerCase())
+}
+
+/**
+ * Whether pages of this origin run on other machines. Their requests then reach a loopback port through a proxy, which
+ * need not identify itself.
+ */
+export const isRemoteOrigin = (origin: string): boolean =>
+  !/^https?:\/\/(?:(?:[^/:]+\.)?localhost|127(?:\.\d+){3}|0\.0\.0\.0|\[::1\])(?::\d+)?$/.test(origin)
 
 /** Strips the port and brackets from an address in a proxy header, such as `10.0.0.1:4711` or `[fd00::1]:4711`. */
 const bare = (written: string): string =>

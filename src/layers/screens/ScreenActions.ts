@@ -2,6 +2,7 @@
 import type { Effect } from "effect"
 import * as Actions from "../../core/Actions.ts"
 import type { Watcher } from "../../core/screen/RoomFeed.ts"
+import * as Boundary from "../../core/sequencer/Boundary.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { Result } from "../../protocol/Action.ts"
 import type { SendActions } from "../../protocol/Session.ts"
@@ -25,9 +26,10 @@ export class ScreenActions implements Watcher {
    * Returns false for a batch that no correct client sends. A connection has only one sender, so that it cannot push
    * other senders' receipts out of the room.
    */
-  receive(batch: SendActions): boolean {
-    if (batch.sender !== (this.batch ?? batch).sender) return false
-    if (batch.actions.some((action) => typeof Actions.sendable(action, undefined) === "string")) return false
+  receive(sent: SendActions): boolean {
+    if (sent.sender !== (this.batch ?? sent).sender) return false
+    const checked = Boundary.actions(sent.actions)
+    const batch = typeof checked === "string" ? sent : { ...sent, actions: checked.value }
     const { client, game, screen } = this
     const { room, spectator } = batch
     if (room !== screen.room) return true
@@ -36,10 +38,12 @@ export class ScreenActions implements Watcher {
     screen.feed?.eager.add(screen)
     const refusal = isShowing(room) || client.resultIn === undefined
       ? "This room does not accept actions."
+      : typeof checked === "string"
+      ? checked
       : Actions.refusalOf(game, spectator !== null)
     if (refusal === null) this.viewed()
     else this.answer(Actions.refusing(batch, refusal))
-    if (this.isAnswered) return true
+    if (this.isAnswered) return typeof checked !== "string"
     // A player who is not seated here yet repeats the batch later.
     const request = spectator === null ? screen.seating?.held.relay?.(batch) : client.relay?.(room, spectator, batch)
     if (request !== undefined) this.submit(request)

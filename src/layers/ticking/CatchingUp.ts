@@ -4,7 +4,9 @@
  */
 import { Effect } from "effect"
 import { TokenBucket } from "../../core/admission/TokenBucket.ts"
+import { weightOfEvents } from "../../core/codec/Weight.ts"
 import { isEndOf } from "../../core/RoomStore.ts"
+import { snapshotBytesMax } from "../../games/StateProblems.ts"
 import type { Event, Head, RoomSnapshot } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
 import { equals } from "../../protocol/Reign.ts"
@@ -14,6 +16,10 @@ import type { Hosting } from "./Hosting.ts"
 import type { Ordering } from "./Ordering.ts"
 
 type MessageOf<T> = Extract<ProgressMessage, { readonly _tag: T }>
+
+/** Null if the events might not fit into one message, in which case a snapshot replaces them. */
+const sendable = (events: ReadonlyArray<Event> | null): ReadonlyArray<Event> | null =>
+  events !== null && weightOfEvents(events) <= snapshotBytesMax ? events : null
 
 export const make = (context: HostContext, { compared }: Ordering) => {
   const { links, nowMs, store } = context
@@ -61,7 +67,7 @@ export const make = (context: HostContext, { compared }: Ordering) => {
   const catchUp = (mine: Hosting, peer: PeerId, room: RoomId, head: Head | undefined): Effect.Effect<unknown> => {
     const stored = store.get(room)
     if (stored === undefined) return Effect.void
-    const events = head === undefined ? null : stored.recent.after(head)
+    const events = head === undefined ? null : sendable(stored.recent.after(head))
     if (head === undefined || events === null) {
       return sendSnapshot(mine, peer, room, head === undefined ? "join" : "lag")
     }
@@ -115,7 +121,7 @@ export const make = (context: HostContext, { compared }: Ordering) => {
     /** A follower received events that do not continue its log. */
     missing: (mine: Hosting, peer: PeerId, { head, room }: MessageOf<"missing">) => {
       const stored = store.get(room)
-      const events = head === null ? null : stored?.recent.after(head) ?? null
+      const events = head === null ? null : sendable(stored?.recent.after(head) ?? null)
       if (head === null || events === null || events.length === 0) return sendSnapshot(mine, peer, room, "lag")
       return resend(mine, peer, room, head, { events, shown: stored?.shown?.seq ?? head.seq })
     }

@@ -1,5 +1,6 @@
 /** Passes clients' requests to the host's sequencer, after checking their epoch. */
-import { Effect, Schema } from "effect"
+import { Effect } from "effect"
+import * as Boundary from "../../core/sequencer/Boundary.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { InputMessage, SeatRefused } from "../../protocol/Input.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
@@ -61,9 +62,10 @@ export const make = (
   })
 
   /** Opens the room unless it exists or the limit is reached. Options that the game rejects are counted and ignored. */
-  const open = Effect.fnUntraced(function*(mine: Hosting, room: RoomId, options: RoomOptions | undefined) {
+  const open = Effect.fnUntraced(function*(mine: Hosting, room: RoomId, given: RoomOptions | undefined) {
     if (store.get(room) !== undefined || store.ids().length >= context.roomsMax) return
-    if (game.match !== undefined && !Schema.is(game.match.Options)(options)) counters.inputsInvalid++
+    const options = Boundary.options(game, given)
+    if (options === null) counters.inputsInvalid++
     else yield* ordering.open(mine, room, game.match === undefined ? undefined : options)
   })
 

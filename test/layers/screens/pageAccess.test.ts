@@ -50,6 +50,32 @@ describe("access to a node's information", () => {
       assert.strictEqual(yield* recover({ "hostless-key": key }), 409, "nobody is waited for")
     }))
 
+  const origins = {
+    "https://game.example": 403,
+    "http://192.168.1.7:3000": 403,
+    "*": 403,
+    "http://localhost:5173": 409
+  }
+  for (const [origin, expected] of Object.entries(origins)) {
+    it.scoped(`${expected === 403 ? "needs" : "needs no"} key on this machine if pages of ${origin} may connect`, () =>
+      Effect.gen(function*() {
+        const { key, port } = yield* house({}, { allowOrigins: ["http://127.0.0.1:1", origin] })
+        const host = `127.0.0.1:${port}`
+        assert.strictEqual((yield* get(port, "/api/recover", { host }, "POST")).status, expected)
+        assert.strictEqual((yield* get(port, "/api/status", { host })).status, expected === 403 ? 401 : 200)
+        assert.strictEqual((yield* get(port, "/api/recover", { host, "hostless-key": key }, "POST")).status, 409)
+      }))
+  }
+
+  it.scoped("needs the key from any proxy that identifies itself", () =>
+    Effect.gen(function*() {
+      const { port } = yield* house({}, {})
+      for (const name of ["via", "x-real-ip", "x-forwarded-proto", "x-forwarded-host", "cf-connecting-ip"]) {
+        const headers = { host: `127.0.0.1:${port}`, [name]: "x" }
+        assert.strictEqual((yield* get(port, "/api/recover", headers, "POST")).status, 403, name)
+      }
+    }))
+
   it.scoped("lets an admitted browser load a scene's files, and nothing more", () =>
     Effect.gen(function*() {
       const { key, port } = yield* house({}, { share: true, scene: join(yield* shelf, "coins.js") })

@@ -89,3 +89,41 @@ tests:
           - exp_labels: { severity: warning, node: one }
             exp_annotations: { summary: "Rooms on one are waiting for a slow standby." }
       - { alertname: HostlessStandbyLagging, eval_time: 11m }
+  # Dead processes report nothing. The gateway of "kept" stays a target, and that of "gone" does not.
+  - interval: 1m
+    input_series:
+      - { series: 'up{job="hostless",instance="a"}', values: 1 0x89 1x5 }
+      - { series: 'hostless_ready{job="hostless",instance="a",cluster="kept",role="gateway"}', values: 1 stale _x89 1x5 }
+      - { series: 'up{job="hostless",instance="b"}', values: 1 stale }
+      - { series: 'hostless_ready{job="hostless",instance="b",cluster="gone",role="gateway"}', values: 1 stale }
+      - { series: 'up{job="hostless",instance="c"}', values: 1 0x95 }
+      - { series: 'hostless_ready{job="hostless",instance="c",cluster="spare",role="gateway"}', values: 1 stale }
+      - { series: 'hostless_ready{job="other",instance="d",cluster="spare",role="gateway"}', values: 1x95 }
+    alert_rule_test:
+      - { alertname: HostlessNoGatewayReady, eval_time: 0m }
+      - alertname: HostlessNoGatewayReady
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: { severity: critical, cluster: kept }
+            exp_annotations: { summary: "No gateway of kept can serve players." }
+          - exp_labels: { severity: critical, cluster: gone }
+            exp_annotations: { summary: "No gateway of gone can serve players." }
+      - alertname: HostlessNoGatewayReady
+        eval_time: 80m
+        exp_alerts:
+          - exp_labels: { severity: critical, cluster: kept }
+            exp_annotations: { summary: "No gateway of kept can serve players." }
+      - { alertname: HostlessNoGatewayReady, eval_time: 92m }
+      - { alertname: HostlessAllDown, eval_time: 1m }
+      - alertname: HostlessAllDown
+        eval_time: 2m
+        exp_alerts: &allDown
+          - exp_labels: { severity: critical, job: hostless }
+            exp_annotations: { summary: "Prometheus cannot scrape any runner or gateway." }
+      - { alertname: HostlessAllDown, eval_time: 92m }
+  # Service discovery has removed every target.
+  - interval: 1m
+    input_series:
+      - { series: 'up{job="hostless",instance="a"}', values: 1 stale }
+    alert_rule_test:
+      - { alertname: HostlessAllDown, eval_time: 2m, exp_alerts: *allDown }

@@ -1,0 +1,109 @@
+/**
+ * The entrance of a room's log for everything that a client chooses: inputs, actions, profiles and options. Only the
+ * copies that these functions return become events. Events that are already in a log never pass through here, so
+ * the logs of earlier releases are applied as they were written.
+ */
+import type { Schema } from "effect"
+import type { Event, EventOf } from "../../protocol/Event.ts"
+import { type InputNumber, nameOf, Profile, type SeatId, type Seq } from "../../protocol/Ids.ts"
+import { RoomOptions } from "../../protocol/Match.ts"
+import { check, type Checked, fitsExactly, stripped } from "../ClientValues.ts"
+import { BitWriter, readAll, Unreadable } from "../codec/Bits.ts"
+import { logsCodec } from "../codec/Logs.ts"
+import { firstDifferences } from "../StateHash.ts"
+
+type AnySchema = Schema.Schema.AnyNoContext
+
+const out = new BitWriter()
+const first = 1 as Seq & SeatId & InputNumber
+
+/** The input as followers and the journal will decode it, down to the order of its fields. */
+const readBack = (Input: AnySchema, value: unknown): Checked => {
+  const { events } = logsCodec(Input)
+  let read: ReadonlyArray<Event> | Unreadable
+  try {
+    out.clear()
+    events.write(out, [{ _tag: "tick", seq: first, inputs: [[first, first, value]] }])
+    read = readAll(out.taken(), (from) => events.read(from, first))
+  } catch (thrown) {
+    read = new Unreadable(String(thrown))
+  }
+  return read instanceof Unreadable
+    ? `The input cannot be stored: ${read.reason}`
+    : { value: (read[0] as EventOf<"tick">).inputs[0]![2] }
+}
+
+/** An input in normal form, without the fields that `Input` does not name. */
+export const input = (Input: AnySchema, given: unknown): Checked => {
+  const checked = check("input", stripped(Input, given), Input)
+  return typeof checked === "string" ? checked : readBack(Input, checked.value)
+}
+
+/**
+ * Like `input`, but refuses an input that it would have to change. A client verifies each acknowledgement against a
+ * hash of what it sent, and would send a changed input again for ever.
+ */
+export const unchangedInput = (Input: AnySchema, given: unknown): Checked => {
+  const checked = check("input", given, Input)
+  if (typeof checked === "string") return checked
+  const [difference] = firstDifferences(given, checked.value, 1)
+  return difference === undefined
+    ? checked
+    : `The input has half a surrogate pair or a leading byte order mark in ${
+      difference.path.slice(1, 64) || "its text"
+    }.`
+}
+
+/** A batch's actions in normal form. Applying them checks the game's schema, so that each gets its own result. */
+export const actions = (given: ReadonlyArray<unknown>): Checked<ReadonlyArray<unknown>> => {
+  const value: Array<unknown> = []
+  for (const action of given) {
+    const checked = check("action", action, undefined)
+    if (typeof checked === "string") return checked
+    value.push(checked.value)
+  }
+  return { value }
+}
+
+/** Games use names as keys, and a state with the key `__proto__` cannot be sent or stored. */
+const playerName = (name: string): string => {
+  const valid = fitsExactly(Profile.fields.name, name) ? name : nameOf(String(name), 24) || "Player"
+  return valid === "__proto__" ? "_proto_" : valid
+}
+
+/** A valid profile. Only a program that runs on the node can supply one that needs more than copying. */
+const profile = ({ bot, color, name }: Profile): Profile => ({
+  name: playerName(name),
+  color: /^#[0-9a-f]{6}$/i.test(color) ? color.toLowerCase() : "#808080",
+  ...(bot === true && { bot })
+})
+
+interface Chosen {
+  readonly _tag: string
+  readonly profile?: Profile
+  readonly by?: SeatId | string
+  readonly actions?: ReadonlyArray<unknown>
+}
+
+/** A request with its profile, actions and spectator's name in normal form. Null if an action has none. */
+export const request = <R extends Chosen>(given: R): R | null => {
+  if (given.profile !== undefined) return { ...given, profile: profile(given.profile) }
+  if (given.actions === undefined) return given
+  const checked = actions(given.actions)
+  if (typeof checked === "string") return null
+  return { ...given, actions: checked.value, by: typeof given.by === "string" ? playerName(given.by) : given.by }
+}
+
+/** Effect lets a struct without fields accept anything. */
+const hasNoFields = ({ ast }: AnySchema): boolean =>
+  ast._tag === "TypeLiteral" && ast.propertySignatures.length + ast.indexSignatures.length === 0
+
+/** A room's options in normal form, without those that the game does not name. Null if the game rejects them. */
+export const options = (
+  { match }: { readonly match?: { readonly Options: AnySchema } },
+  given: unknown
+): RoomOptions | null => {
+  if (match === undefined || hasNoFields(match.Options)) return {}
+  const checked = check("set of options", stripped(match.Options, given), match.Options)
+  return typeof checked !== "string" && fitsExactly(RoomOptions, checked.value) ? checked.value as RoomOptions : null
+}

@@ -1,0 +1,90 @@
+/** The checks on a client's values, without a cluster. */
+import { Schema } from "effect"
+import { deepStrictEqual } from "node:assert"
+import { assert, describe, it } from "vitest"
+import { check, inputBytesMax, valueDepthMax } from "../../src/core/ClientValues.ts"
+import { weightOf } from "../../src/core/codec/Weight.ts"
+import { InputBuffer } from "../../src/core/InputBuffer.ts"
+import * as Boundary from "../../src/core/sequencer/Boundary.ts"
+import { ProposalQueue } from "../../src/layers/committed/ProposalQueue.ts"
+import { decodeBody, encodeBody } from "../../src/protocol/Frame.ts"
+import { mainRoom, Profile } from "../../src/protocol/Ids.ts"
+import { FastCheck as fc } from "../setup/chance.ts"
+import { often } from "../setup/often.ts"
+import { anything, nested, text } from "./values.ts"
+
+const runs = { numRuns: often(500, 20_000) }
+const Move = Schema.Struct({ dx: Schema.Number, say: Schema.optional(Schema.String) })
+
+it("a value in normal form survives every encoding, even deep in a message, and is its own normal form", () =>
+  fc.assert(
+    fc.property(anything, (given) => {
+      const checked = check("input", given, undefined)
+      if (typeof checked === "string") return
+      const { value } = checked
+      const message = Array.from({ length: 64 - valueDepthMax - 1 }).reduce((inner) => [inner], value)
+      for (const format of ["msgpack", "json"] as const) {
+        deepStrictEqual(decodeBody(encodeBody(message, format)), message)
+      }
+      deepStrictEqual(Boundary.input(Schema.Unknown, value), checked)
+      deepStrictEqual(Boundary.unchangedInput(Schema.Unknown, value), checked)
+      assert.isAtLeast(weightOf(value), encodeBody(value, "msgpack").length - 1)
+    }),
+    runs
+  ))
+
+it("any name and colour become a valid profile", () =>
+  fc.assert(
+    fc.property(text, text, (name, color) => {
+      const { profile } = Boundary.request({ _tag: "take-seat", profile: { name, color, admin: true } as Profile })!
+      return Schema.is(Profile, { onExcessProperty: "error" })(profile) && profile.name !== "__proto__"
+    }),
+    runs
+  ))
+
+describe("a remote client's input is refused with the cause", () => {
+  it.each<[unknown, RegExp]>([
+    [{ dx: 0, score: 1e6 }, /Input schema: score: is unexpected/],
+    [{ dx: NaN }, /not plain data: dx is NaN/],
+    [{ dx: 0, say: "hi \ud800" }, /half a surrogate pair or a leading byte order mark in say/],
+    [{ dx: 0, say: "y".repeat(inputBytesMax) }, /has 16\d+ bytes, but the limit is 16384/],
+    [{ dx: 0, pad: nested(valueDepthMax) }, /pad\.0\.0\.0… is nested more than 32 deep/],
+    [{ dx: 0, toJSON: 1 }, /toJSON is a reserved key/]
+  ])("%#", (input, cause) => assert.match(Boundary.unchangedInput(Move, input) as string, cause))
+})
+
+it("a program's input loses its unknown fields, and gets the field order and the zero that followers will read", () => {
+  const checked = Boundary.input(Move, { say: "\ufeffa\ud800", event: new Date(0), dx: -0 }) as { value: object }
+  deepStrictEqual(Object.entries(checked.value), [["dx", 0], ["say", "a\ufffd"]])
+})
+
+it("a field that only a later member of a union names is kept", () => {
+  const Input = Schema.Union(Schema.Struct({ a: Schema.Int }), Schema.Struct({ a: Schema.Int, b: Schema.Int }))
+  assert.deepEqual(Boundary.input(Input, { a: 1, b: 2 }), { value: { a: 1, b: 2 } })
+})
+
+it("a room gets only the options that the game names", () => {
+  const of = (Options: Schema.Schema.AnyNoContext, given: object) => Boundary.options({ match: { Options } }, given)
+  assert.deepEqual(of(Move, { dx: 1, say: "\ud800", lives: 99 }), { dx: 1, say: "\ufffd" })
+  assert.deepEqual(of(Schema.Struct({}), { lives: 99 }), {})
+  assert.isNull(of(Move, { dx: "far" }))
+})
+
+it("seats with large inputs fill a tick only up to its limit, and the others come first in the next", () => {
+  const buffer = new InputBuffer()
+  const offer = (seat: number, input: unknown) =>
+    buffer.offer(seat as never, 0 as never, [1, 2, 3].map((number) => [number as never, input]))
+  for (const seat of [1, 2, 3]) offer(seat, "y".repeat(4_000))
+  offer(4, "up")
+  const seats = () => buffer.take(4, 25_000).map(([seat]) => seat)
+  assert.deepEqual([seats(), seats()], [[1, 2], [1, 3, 4, 4, 4]])
+})
+
+it("the largest inputs of several seats all reach a committed log, one command at a time", () => {
+  const queue = new ProposalQueue("0".repeat(32) as never, 4)
+  const { value } = Boundary.input(Schema.String, "y".repeat(inputBytesMax - 8)) as { value: string }
+  for (const seat of [1, 2, 3]) {
+    queue.input({ room: mainRoom } as never, seat as never, 0 as never, [[1 as never, value]])
+  }
+  assert.deepEqual([1, 2, 3, 4].map(() => queue.gather()?.waiting.length), [1, 1, 1, undefined])
+})

@@ -41,10 +41,10 @@ const commands = async (root: string): Promise<ReadonlyArray<string>> => {
   })
 }
 
-/** The compiled modules below `dist/<folder>`, without comments. */
+/** The modules below `src/<folder>`, without comments. */
 const sources = (root: string, folder: string): ReadonlyArray<string> =>
-  filesIn(join(root, "dist", folder)).filter((path) => path.endsWith(".js"))
-    .map((path) => readFileSync(join(root, "dist", folder, path), "utf8").replace(/^\s*(?:\/\/|\/?\*).*$/gm, ""))
+  filesIn(join(root, "src", folder)).filter((path) => path.endsWith(".ts"))
+    .map((path) => readFileSync(join(root, "src", folder, path), "utf8").replace(/^\s*(?:\/\/|\/?\*).*$/gm, ""))
 
 const routes = (root: string): ReadonlyArray<string> =>
   sources(root, "layers").flatMap((

@@ -17,6 +17,9 @@ export interface Cleaned {
 /** `~user`, `$HOME`, `${HOME}` or `%USERPROFILE%` at the start of a path. */
 const unexpanded = /^(?:~[^/\\]+|\$\{?\w+\}?|%\w+%)(?=$|[/\\])/
 
+/** An invitation, alone or in a link. */
+const invitation = /(?:^|#join=)h1-[0-9a-z -]{24,}$/i
+
 export const clean = (root: Help.Descriptor, typed: ReadonlyArray<string>): Cleaned => {
   const args: Array<string> = []
   const errors: Array<string> = []
@@ -37,8 +40,12 @@ export const clean = (root: Help.Descriptor, typed: ReadonlyArray<string>): Clea
   }
 
   const valueOf = (text: string, name: string, { choices, placeholder }: Help.OptionForm): string => {
-    if (/FILE|DIR/.test(placeholder)) return pathOf(text, name)
     const value = tidy(text)
+    // As a name or an address, the secret would be announced on the network or sent to a name server.
+    if (name !== "--join" && invitation.test(value)) {
+      errors.push(`${name} was given an invitation. To join a private game, use --join.`)
+    }
+    if (/FILE|DIR/.test(placeholder)) return pathOf(text, name)
     return choices.find((choice) => choice.toLowerCase() === value.toLowerCase()) ?? value
   }
 

@@ -14,7 +14,7 @@ const urls =
     OptionChecks.understood(
       Options.map(Options.repeated(Options.text(option)), (all) => all.flatMap(split)),
       (all) => all.every(isValid) ? [...new Set(all)] : null,
-      () => `--${option} takes a URL such as ${example}, without a password.`
+      () => `--${option} takes a URL such as ${example}. It must have a scheme, and no password.`
     ).pipe(Options.withPseudoName("URL"), Options.withDescription(`${description}; repeatable`))
 
 /** A relative URL must look like one, so that a host name without its scheme is not mistaken for a path. */

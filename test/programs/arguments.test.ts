@@ -95,3 +95,19 @@ describe("a file that the user names", () => {
     assert.include(await read("/dev/zero") as string, "larger than 1 MB")
   })
 })
+
+describe("an invitation in the wrong option", () => {
+  const invitation = `h1-${"7".repeat(56)}`
+  const errorsOf = (...typed: ReadonlyArray<string>) =>
+    Arguments.clean(root(() => {}).descriptor, ["play", ...typed]).errors
+
+  it.each(["--cluster", "--name", "--peer"])("is refused by %s, without being repeated", (option) => {
+    for (const value of [invitation, `https://game.example/#join=${invitation}`]) {
+      assert.deepEqual(errorsOf(option, value), [
+        `${option} was given an invitation. To join a private game, use --join.`
+      ])
+    }
+  })
+
+  it("is not suspected in a short name", () => assert.isEmpty(errorsOf("--cluster", "h1-league")))
+})

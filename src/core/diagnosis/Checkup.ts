@@ -65,7 +65,7 @@ const check = (step: Check["step"], outcome: Check["outcome"], detail: string, m
   rttMs: typeof more.rttMs === "number" ? Math.round(more.rttMs * 10) / 10 : null
 })
 
-const megabytes = (bytes: number): string => `${Math.round(bytes / 2 ** 20)} MB`
+const megabytes = (bytes: number): string => `${Math.round(bytes / 1e6)} MB`
 
 const ofFrames = ({ frameMs, quota, url }: MeetingResult): Check => {
   if (quota === null) return check("frames", "skipped", "Only \"hostless meet\" carries game traffic.", { url })

@@ -67,7 +67,7 @@ export const linkError = (
   const place = `${protocol} port ${port}${address === everywhere ? "" : ` of ${address}`}`
   switch (error.code) {
     case "EADDRINUSE":
-      return because("port", `${place} is taken by another program. Choose another port, or omit it to use a free one.`)
+      return because("port", `${place} is taken by another program. Choose another port.`)
     case "EACCES":
       return because("port", `Permission denied for ${place}. Choose a port above 1023.`)
     case "EADDRNOTAVAIL":

@@ -90,7 +90,9 @@ const copyApp = (app: string, site: string, out: string): ReadonlyArray<string> 
   return [
     ...hidden.length === 0 ? [] : [`Hidden files were left out: ${listed(hidden)}.`],
     ...links.length === 0 ? [] : [
-      `Symbolic links that lead to no public file of the app were left out: ${listed(links)}. Replace them with copies.`
+      `Symbolic links that lead to no public file of the app were left out: ${
+        listed(links)
+      }. Copy any that players need into the app.`
     ],
     ...stale.length === 0 ? [] : [`${out} already holds ${listed(stale)}. Delete whatever must not be uploaded.`]
   ]

@@ -21,7 +21,10 @@ const compilerOptions = {
   removeComments: true,
   types: ["node"]
 }
-writeFileSync(join(project, "tsconfig.json"), JSON.stringify({ compilerOptions, include: releases() }))
+writeFileSync(
+  join(project, "tsconfig.json"),
+  JSON.stringify({ compilerOptions, include: releases().map((release) => `${release}/**/*`) })
+)
 const errors = await complete(project, node, join(head, "node_modules", "typescript", "bin", "tsc")).catch(String)
 
 test("the examples of all releases compile", () => assert.equal(errors, ""))

@@ -80,10 +80,13 @@ describe.each(releases())("data stored by %s", (release) => {
 
   test("its replay verifies with the same result", () => verifies("replay.json", data("gather.hostless-replay")))
 
-  test.runIf(existsSync(data("actions.json")))("its replay with actions verifies with the same result", async () => {
-    const game = join(programsFor(head), "tally.js")
-    await verifies("actions.json", data("actions.hostless-replay"), "--game", game)
-  })
+  // Actions came with 0.3.0.
+  if (existsSync(data("actions.json"))) {
+    test("its replay with actions verifies with the same result", async () => {
+      const game = join(programsFor(head), "tally.js")
+      await verifies("actions.json", data("actions.hostless-replay"), "--game", game)
+    })
+  }
 
   test("its trace opens with every entry", () => {
     const text = gunzipSync(readFileSync(data("cluster.hostless-trace.gz"))).toString()

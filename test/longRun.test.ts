@@ -3,6 +3,8 @@ import { mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { assert, describe, it, onTestFinished } from "vitest"
+import { longSecondsOf } from "../.ci/durations.js"
+import { longFiles } from "../.ci/longFiles.js"
 import { resume, tableOf } from "../.ci/longPass.js"
 import { budgetSeconds, select } from "../.ci/longSelection.js"
 
@@ -28,6 +30,10 @@ describe("the long tests of a commit", () => {
 
   it("can be any of them when none covers the change", () => {
     assert.sameMembers([...new Set(choices(["README.md"]).flat())], names)
+  })
+
+  it("each fit the budget, so that every one can be chosen", () => {
+    assert.deepEqual(longFiles(".").filter((file) => longSecondsOf(".", file) > budgetSeconds), [])
   })
 
   it("fill the rest of the budget at random, and never exceed it", () => {

@@ -18,7 +18,7 @@ export default defineConfig({
         test: {
           name: "long",
           include: [...longFiles(".")],
-          globalSetup: ["test/process/setup.ts"],
+          globalSetup: ["test/process/setup.ts", "test/setup/scratch.ts"],
           setupFiles: ["test/setup/breathe.ts"],
           pool: "forks",
           testTimeout: 3_600_000,

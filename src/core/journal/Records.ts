@@ -3,7 +3,7 @@
  * against the game's schema.
  */
 import { deflateSync, inflateSync } from "fflate"
-import { unpack } from "msgpackr/unpack"
+import { Packr } from "msgpackr/pack"
 import type { RoomSnapshot } from "../../protocol/Event.ts"
 import { bodyBytesMax, encodeBody } from "../../protocol/Frame.ts"
 import { RoomId } from "../../protocol/Ids.ts"
@@ -15,6 +15,8 @@ import { logsCodec, type Run } from "../codec/Logs.ts"
 import { type Ending, type Frame, frameBytesMax, readFrames } from "./Frames.ts"
 import type { RecordedGame } from "./Recorded.ts"
 import * as Segment from "./Segment.ts"
+
+const withoutLimits = new Packr({ useRecords: false })
 
 export type Record =
   | PlainRecord
@@ -136,7 +138,7 @@ const isRoomId = guardOf(RoomId.ast)
 /** The room of a snapshot that is otherwise unreadable. */
 const roomIn = (body: Uint8Array): RoomId | undefined => {
   try {
-    const { room } = (unpack(body.subarray(1)) as { state: { room: unknown } }).state
+    const { room } = (withoutLimits.unpack(body.subarray(1)) as { state: { room: unknown } }).state
     return isRoomId(room) ? room as RoomId : undefined
   } catch {
     return undefined

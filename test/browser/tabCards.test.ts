@@ -56,10 +56,12 @@ describe.skipIf(findChromium() === null)("cards in three tabs (skipped without C
     const cleo = await admit(await here(link), "Cleo")
 
     const guests = [bo.page, cleo.page]
-    await Promise.all([ada.page, ...guests].map(async (page) => {
-      await page.locator(".roster li").nth(2).waitFor()
-      await press(page, "Ready")
-    }))
+    const pages = [ada.page, ...guests]
+    for (const page of pages) await page.locator(".roster li").nth(2).waitFor()
+    // A real click first waits for animation frames, which a slow tab may not draw for seconds.
+    await Promise.all(
+      pages.map((page) => page.getByRole("button", { name: "Ready", exact: true }).dispatchEvent("click"))
+    )
     const hands = await Promise.all(guests.map(handOf))
     assert.deepEqual(hands[0]!.filter((card) => hands[1]!.includes(card)), [])
     await press(ada.page, "Draw a card")

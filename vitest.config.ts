@@ -5,11 +5,13 @@ import LongestFirst from "./.ci/longestFirst.js"
 /** Tests that use real processes, sockets or browsers. */
 const real = "test/{process,broker,lan,maelstrom}/**"
 const screens = "test/browser/**"
+/** These start many processes and depend on real timeouts, so side by side they starve each other. */
+const alone = ["test/process/failover.test.ts", "test/process/servers.test.ts"]
 
 const processors = availableParallelism()
 
 /**
- * Three projects, run in order. `unit` has the tests that run in memory or in virtual time. Tests with real processes
+ * The projects run in order. `unit` has the tests that run in memory or in virtual time. Tests with real processes
  * come next, each file on its own addresses. Browser tests come last, because they would starve nodes running next to
  * them. Slow tests are in vitest.long.config.ts.
  */
@@ -45,12 +47,25 @@ export default defineConfig({
         test: {
           name: "real",
           include: [`${real}/*.test.ts`],
-          exclude: ["**/*.long.test.ts"],
+          exclude: ["**/*.long.test.ts", ...alone],
           globalSetup: ["test/process/setup.ts"],
           pool: "forks",
           testTimeout: 600_000,
           hookTimeout: 180_000,
           sequence: { groupOrder: 1 }
+        }
+      },
+      {
+        extends: true,
+        test: {
+          name: "alone",
+          include: alone,
+          globalSetup: ["test/process/setup.ts"],
+          pool: "forks",
+          poolOptions: { forks: { singleFork: true } },
+          testTimeout: 600_000,
+          hookTimeout: 180_000,
+          sequence: { groupOrder: 2 }
         }
       },
       {
@@ -63,7 +78,7 @@ export default defineConfig({
           pool: "forks",
           testTimeout: 600_000,
           hookTimeout: 180_000,
-          sequence: { groupOrder: 2 }
+          sequence: { groupOrder: 3 }
         }
       }
     ]

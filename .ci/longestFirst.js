@@ -8,11 +8,9 @@ const long = new Set([
   "test/layers/raft/storageCrash.test.ts",
   "test/cluster/raft.test.ts",
   "test/process/garbage.test.ts",
-  "test/process/servers.test.ts",
   "test/broker/games.test.ts",
   "test/broker/peerLinks.test.ts",
-  "test/lan/lan.test.ts",
-  "test/process/failover.test.ts"
+  "test/lan/lan.test.ts"
 ])
 
 export default class LongestFirst extends BaseSequencer {

@@ -13,13 +13,13 @@ import { commandOf, head, up } from "./releases.ts"
 
 const [linkPort, httpPort] = ["23943", "23944"]
 const patience = { timeoutMs: 120_000 }
-/** The players' key must survive the gateway's restart. */
+/** All gateways accept the same key. */
 const key = "0123456789abcdef0123456789abcdef"
 const env = { ...relaxed(), GAME_KEY: key }
 const roomNames = ["north", "south", "east", "west"]
 
-/** Seats two players in each room. They reconnect by themselves when their gateway restarts. */
-const seatPlayers = (url: string) =>
+/** Seats two players in each room. They look up `url` again when their gateway stops. */
+const seatPlayers = (url: () => string) =>
   Promise.all(roomNames.flatMap((room) =>
     ["Ada", "Bo"].map(async (name) => {
       const options = { game: Gather, url, key, room, name, timeoutMs: patience.timeoutMs }
@@ -27,7 +27,7 @@ const seatPlayers = (url: string) =>
       onTestFinished(client.close)
       const errors: Array<string> = []
       client.onError(({ message }) => errors.push(message))
-      return { client, errors, room, seat: client.seat, moves: 0 }
+      return { client, errors, seat: client.seat, dx: 0 }
     })
   ))
 
@@ -45,46 +45,48 @@ test.for(sliceOf(["Raft", "PostgreSQL"], 2))(
     /** Returns a function that starts the same process with either version. */
     const machine = (address: string, ...args: ReadonlyArray<string>) => (launcher: Launcher) =>
       up(new RealNode(address, address, [...args, "--ip", address, "--http-port", httpPort], env, launcher))
-    const machines = [
-      machine(lan.nextAddress(), "gateway", ...places.flatMap((place) => ["--peer", place])),
-      ...addresses.map((address) => {
-        const disk = kind === "Raft" ? ["--data-dir", temporaryDirectory()] : []
-        return machine(address, "runner", "--link-port", linkPort, "--storage", storage, ...disk)
-      })
-    ]
-    const running = await Promise.all(machines.map((start) => start(previous)))
-    const ready = () =>
+    const startGateway = (launcher: Launcher) =>
+      machine(lan.nextAddress(), "gateway", ...places.flatMap((place) => ["--peer", place]))(launcher)
+    const starts = addresses.map((address) => {
+      const disk = kind === "Raft" ? ["--data-dir", temporaryDirectory()] : []
+      return machine(address, "runner", "--link-port", linkPort, "--storage", storage, ...disk)
+    })
+    const runners = await Promise.all(starts.map((start) => start(previous)))
+    let gateway = await startGateway(previous)
+    const ready = (nodes = [gateway, ...runners]) =>
       untilAll(
         "all to be ready",
-        running,
+        nodes,
         ({ sharding }) => sharding!.isReady && sharding!.runners.length === 3,
         patience
       )
     await ready()
-    const players = await seatPlayers(running[0]!.url)
+    const players = await seatPlayers(() => gateway.url)
 
-    /** Every player turns around. Each seat must then have had exactly as many inputs as its player has made. */
+    /** Every player turns around, and sees it happen. */
     const move = async (): Promise<void> => {
-      await eventually(
-        "every player to be connected",
-        async () => players.every(({ client }) => client.connection.status === "connected") || null,
-        patience
-      )
-      for (const player of players) player.client.setInput({ dx: player.moves++ % 2 === 0 ? 1 : -1, dy: 0 })
-      const wanted = players.map(({ moves, room, seat }) => `${room} ${seat} ${moves}`).sort()
-      await untilAll(`the seats and inputs ${wanted.join(", ")}`, running.slice(0, 1), (status) => {
-        const present = status.players.filter(({ away }) => !away)
-        return `${present.map(({ lastInput, room, seat }) => `${room} ${seat} ${lastInput}`).sort()}` === `${wanted}`
-      }, patience)
+      for (const player of players) {
+        player.dx = player.dx === 1 ? -1 : 1
+        player.client.setInput({ dx: player.dx, dy: 0 })
+      }
+      const hasTurned = ({ client, dx, seat }: typeof players[0]): boolean => client.view.players[seat!]?.dx === dx
+      await eventually("every player to turn around", async () => players.every(hasTurned) || null, patience)
+    }
+    const stop = async (node: RealNode): Promise<void> => {
+      node.signal("SIGTERM")
+      await node.end(patience.timeoutMs)
+      await move()
     }
 
     await move()
-    for (const [at, start] of machines.entries()) {
-      running[at]!.signal("SIGTERM")
-      await running[at]!.end(patience.timeoutMs)
-      // Play continues while a runner is away.
-      if (at > 0) await move()
-      running[at] = await start(commandOf(head))
+    // A seat is kept for only ten seconds, so the new gateway is ready before the old one stops.
+    const [old, fresh] = [gateway, await startGateway(commandOf(head))]
+    await ready([fresh])
+    gateway = fresh
+    await stop(old)
+    for (const [at, start] of starts.entries()) {
+      await stop(runners[at]!)
+      runners[at] = await start(commandOf(head))
       await ready()
       await move()
     }

@@ -11,6 +11,8 @@ const stated = (path, tag) => {
   return match === null ? undefined : Number(match[1])
 }
 
-/** A file's duration in the long tests. @param {string} root @param {string} file */
+/** A file's duration in the long tests. Most regular files are quick there too. @param {string} root @param {string} file */
 export const longSecondsOf = (root, file) =>
-  stated(resolve(root, file), file.includes(".long.") ? "duration" : "longDuration") ?? 60
+  file.includes(".long.")
+    ? stated(resolve(root, file), "duration") ?? 60
+    : stated(resolve(root, file), "longDuration") ?? 20

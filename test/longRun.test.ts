@@ -4,7 +4,7 @@ import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { assert, describe, it, onTestFinished } from "vitest"
 import { longSecondsOf } from "../.ci/durations.js"
-import { longFiles } from "../.ci/longFiles.js"
+import { longFiles, oftener } from "../.ci/longFiles.js"
 import { resume, tableOf } from "../.ci/longPass.js"
 import { budgetSeconds, select } from "../.ci/longSelection.js"
 
@@ -33,7 +33,10 @@ describe("the long tests of a commit", () => {
   })
 
   it("each fit the budget, so that every one can be chosen", () => {
-    assert.deepEqual(longFiles(".").filter((file) => longSecondsOf(".", file) > budgetSeconds), [])
+    assert.deepEqual(
+      [...longFiles("."), ...oftener(".")].filter((file) => longSecondsOf(".", file) > budgetSeconds),
+      []
+    )
   })
 
   it("fill the rest of the budget at random, and never exceed it", () => {

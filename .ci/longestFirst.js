@@ -4,13 +4,10 @@ import { BaseSequencer } from "vitest/node"
 
 /** Slow files that are small, so a fresh clone without cached timings would start them late. */
 const long = new Set([
-  "test/simulation/simulation.test.ts",
-  "test/layers/raft/storageCrash.test.ts",
+  "test/lab/tutorial.test.ts",
   "test/cluster/raft.test.ts",
-  "test/process/garbage.test.ts",
-  "test/broker/games.test.ts",
   "test/broker/peerLinks.test.ts",
-  "test/lan/lan.test.ts"
+  "test/browser/tabCards.test.ts"
 ])
 
 export default class LongestFirst extends BaseSequencer {

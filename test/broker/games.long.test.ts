@@ -1,5 +1,5 @@
-// @duration 95 s
+// @duration 120 s
 /** The combinations of game and broker that `games.test.ts` leaves out. */
 import { byRaft, gather, pong, through } from "./gamesPlayed.ts"
 
-through({ NATS: [byRaft, pong], RabbitMQ: [gather, pong] })
+through({ NATS: [byRaft, pong], RabbitMQ: [gather, byRaft, pong] })

@@ -1,4 +1,4 @@
-/** A game through a real broker of each kind, by bully and by Raft; `games.long.test.ts` has the rest. */
-import { byRaft, gather, through } from "./gamesPlayed.ts"
+/** A game through a real broker. `games.long.test.ts` has the rest. */
+import { gather, through } from "./gamesPlayed.ts"
 
-through({ NATS: [gather], RabbitMQ: [byRaft] })
+through({ NATS: [gather] })

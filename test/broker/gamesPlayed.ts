@@ -245,7 +245,7 @@ export const pong: Play = (server) => {
 
 /** Runs the tests against each kind of real broker, or skips them with a reason. */
 export const through = (played: Readonly<Record<string, ReadonlyArray<Play>>>): void => {
-  for (const { make, missing, name } of kinds) {
+  for (const { make, missing, name } of kinds.filter((kind) => kind.name in played)) {
     describe.skipIf(missing !== null)(missing === null ? `through ${name}` : `${name}: ${missing}`, () => {
       const server = serverFor(make)
       for (const play of played[name]!) play(server)

@@ -14,9 +14,9 @@ const { BrokerTransport: Built } = await import("hostless/layers" as string) as 
 /** Tests with hundreds of connections, each of which also connects to the broker. */
 export const isLarge = (name: string): boolean => name.startsWith("full:")
 
-/** Runs the selected tests of the suites through each kind of real broker. */
-export const links = (takes: (name: string) => boolean): void => {
-  for (const { make, missing, name } of kinds) {
+/** Runs the selected tests of the suites through real brokers. */
+export const links = (takes: (name: string) => boolean, brokers = kinds): void => {
+  for (const { make, missing, name } of brokers) {
     describe.skipIf(missing !== null)(missing === null ? `through ${name}` : `${name}: ${missing}`, () => {
       const server = serverFor(make)
       // A suite with no selected tests would count as failed, so suite names become part of the test names.

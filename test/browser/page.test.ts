@@ -1,3 +1,4 @@
+// @longDuration 90 s
 /** The page in a real browser, on a real gateway, over a game in memory. */
 import { fileURLToPath } from "node:url"
 import type { BrowserContextOptions, Page, Route } from "playwright-core"
@@ -6,6 +7,7 @@ import { Gather } from "../../src/games/Gather.ts"
 import type { GatherState, GatherView } from "../../src/games/gather/Schemas.ts"
 import type { RoomId } from "../../src/protocol/Ids.ts"
 import { keyOf } from "../layers/screens/screenClient.ts"
+import { slow } from "../setup/often.ts"
 import { browsing, comes, isDrawn, isNear, join, known, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import * as Proxy from "./fixture/proxy.ts"
@@ -70,7 +72,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     assert.deepStrictEqual(errors, [])
   })
 
-  it("says that a room is full", async () => {
+  slow(it)("says that a room is full", async () => {
     const fixture = await serve({ bots: 1 })
     const main = fixture.game.rooms.get("main")!
     const { page } = await open(fixture.page)
@@ -105,7 +107,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     await walks(fixture, seat, 1, 0)
   })
 
-  it("is played behind a proxy with TLS and a path prefix", async () => {
+  slow(it)("is played behind a proxy with TLS and a path prefix", async () => {
     const proxy = await Proxy.start("/pong/")
     atEnd(proxy.stop)
     const fixture = await serve({ origin: proxy.address })
@@ -116,7 +118,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     assert.deepStrictEqual(errors, [])
   })
 
-  it("offers the seat of a closed tab to the next one while it is reserved", async () => {
+  slow(it)("offers the seat of a closed tab to the next one while it is reserved", async () => {
     const fixture = await serve({ rooms: ["main", "garden"] })
     const { page } = await open(fixture.page)
     await chooseRoom(page, "garden")
@@ -220,7 +222,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     assert.deepStrictEqual(errors, [])
   })
 
-  it("shows the room that was chosen last, even if views of the previous one are still in flight", async () => {
+  slow(it)("shows the room that was chosen last, even if views of the previous one are still in flight", async () => {
     const fixture = await serve({ bots: 1, rooms: ["main", "old", "young"] })
     // This room's views have far higher numbers than the other room's.
     const old = fixture.game.rooms.get("old")!
@@ -246,7 +248,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     assert.deepStrictEqual(errors, [])
   })
 
-  it("asks for a snapshot after a delta whose base it lacks, and then continues with deltas", async () => {
+  slow(it)("asks for a snapshot after a delta whose base it lacks, and then continues with deltas", async () => {
     const fixture = await serve({ bots: 2 })
     const { page } = await open(fixture.page)
     await join(page)
@@ -279,43 +281,46 @@ describe.skipIf(findChromium() === null)("the page", () => {
     await second.getByRole("heading", { name: "Playing in another window" }).waitFor()
   })
 
-  it("moves with its seat, last frame, scores and tally to another node's page when its own node dies", async () => {
-    const fixture = await serve()
-    await fixture.another("127.0.0.2")
-    const { page } = await open(fixture.page)
-    const seat = await join(page)
-    await until(page, ({ view }) => view !== null)
-    await page.locator("canvas").waitFor()
-    await isDrawn(page)
-    const room = fixture.game.rooms.get("main")!
-    const state = room.state as GatherState
-    room.state = {
-      ...state,
-      scoreboard: { ...state.scoreboard, [seat]: { score: 7, held: 0, rounds: 1, gamesWon: 0 } }
+  slow(it)(
+    "moves with its seat, last frame, scores and tally to another node's page when its own node dies",
+    async () => {
+      const fixture = await serve()
+      await fixture.another("127.0.0.2")
+      const { page } = await open(fixture.page)
+      const seat = await join(page)
+      await until(page, ({ view }) => view !== null)
+      await page.locator("canvas").waitFor()
+      await isDrawn(page)
+      const room = fixture.game.rooms.get("main")!
+      const state = room.state as GatherState
+      room.state = {
+        ...state,
+        scoreboard: { ...state.scoreboard, [seat]: { score: 7, held: 0, rounds: 1, gamesWon: 0 } }
+      }
+      await page.getByText("1 win", { exact: true }).waitFor()
+      // The new page cannot draw or count anything itself until its scene has loaded.
+      const scene = new Promise<Route>((held) => void page.route("http://127.0.0.2:*/assets/phaser*", held))
+      await fixture.kill()
+      await page.waitForURL(/127\.0\.0\.2/)
+      await comes(
+        "the last frame",
+        () => page.locator(".last-frame").evaluate((image: HTMLImageElement) => image.naturalWidth > 0)
+      )
+      await page.locator(".line-own", { hasText: "1 round won" }).waitFor()
+      await page.getByText("1 win", { exact: true }).waitFor()
+      const told = until(page, ({ banner }) => banner?.includes("You are now connected to"))
+      await Promise.all([told, (await scene).continue()])
+      await page.locator(".last-frame").waitFor({ state: "detached" })
+      await page.getByText("1 win", { exact: true }).waitFor()
+      await until(page, (now) => now.seat !== null)
+      assert.strictEqual(await known(page, ({ seat: kept }) => kept), seat)
+      assert.isFalse(page.url().includes("#"), "the token stays in the address bar")
+      await page.keyboard.down("ArrowDown")
+      await page.locator("canvas").waitFor()
+      await walks(fixture, seat, 0, 1)
+      await page.keyboard.up("ArrowDown")
     }
-    await page.getByText("1 win", { exact: true }).waitFor()
-    // The new page cannot draw or count anything itself until its scene has loaded.
-    const scene = new Promise<Route>((held) => void page.route("http://127.0.0.2:*/assets/phaser*", held))
-    await fixture.kill()
-    await page.waitForURL(/127\.0\.0\.2/)
-    await comes(
-      "the last frame",
-      () => page.locator(".last-frame").evaluate((image: HTMLImageElement) => image.naturalWidth > 0)
-    )
-    await page.locator(".line-own", { hasText: "1 round won" }).waitFor()
-    await page.getByText("1 win", { exact: true }).waitFor()
-    const told = until(page, ({ banner }) => banner?.includes("You are now connected to"))
-    await Promise.all([told, (await scene).continue()])
-    await page.locator(".last-frame").waitFor({ state: "detached" })
-    await page.getByText("1 win", { exact: true }).waitFor()
-    await until(page, (now) => now.seat !== null)
-    assert.strictEqual(await known(page, ({ seat: kept }) => kept), seat)
-    assert.isFalse(page.url().includes("#"), "the token stays in the address bar")
-    await page.keyboard.down("ArrowDown")
-    await page.locator("canvas").waitFor()
-    await walks(fixture, seat, 0, 1)
-    await page.keyboard.up("ArrowDown")
-  })
+  )
 
   it("keeps its key and seat token out of URLs and referrers, even when it moves", async () => {
     const fixture = await serve({ bots: 1, share: true })
@@ -342,7 +347,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     assert.include(told, "127.0.0.2")
   })
 
-  it("retries a failed download when it reconnects to its node", async () => {
+  slow(it)("retries a failed download when it reconnects to its node", async () => {
     const fixture = await serve({ bots: 1 })
     const { errors, page } = await open("about:blank")
     let cut = (): Promise<void> => Promise.reject(new Error("not linked yet"))
@@ -404,7 +409,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     assert.deepStrictEqual(errors, [])
   })
 
-  it("opens rooms, and watches without a seat", async () => {
+  slow(it)("opens rooms, and watches without a seat", async () => {
     const fixture = await serve({ bots: 2, rooms: ["main", "garden"] })
     const { page } = await open(fixture.page)
     await chooseRoom(page, "garden")
@@ -435,7 +440,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     assert.deepStrictEqual(errors, [])
   })
 
-  it("lets a lone player invite others, add a bot and see who wins, without any flags", async () => {
+  slow(it)("lets a lone player invite others, add a bot and see who wins, without any flags", async () => {
     const fixture = await serve()
     const { errors, page } = await open(fixture.page)
     const seat = await join(page)
@@ -479,7 +484,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     assert.deepStrictEqual([...errors, ...other.errors], [])
   })
 
-  it("plays a game without a scene", async () => {
+  slow(it)("plays a game without a scene", async () => {
     const { Taps } = await import("../../docs/examples/own-game.ts")
     const fixture = await serve({ game: Taps })
     const { errors, page } = await open(fixture.page)
@@ -494,20 +499,23 @@ describe.skipIf(findChromium() === null)("the page", () => {
     assert.deepStrictEqual([...errors, ...other.errors], [])
   })
 
-  it("says what to do when the address lacks its key, and shows a QR code only for an address that phones can reach", async () => {
-    const fixture = await serve({ share: true })
-    const bare = await open(fixture.page.replace(/#.*/, ""))
-    await bare.page.getByRole("heading", { name: "This link is not valid" }).waitFor()
-    const { page } = await open(fixture.page)
-    await join(page)
-    await page.getByRole("button", { name: "Invite" }).click()
-    await page.getByText("Phones and other computers cannot join").waitFor()
-    const code = page.getByAltText("QR code of the invitation link")
-    assert.strictEqual(await code.count(), 0)
-    assert.match(await page.locator(".share-own code").innerText(), /^hostless play gather --cluster \S+$/)
-    await page.route("**/api/page", (route) => route.fulfill({ json: { pages: ["http://192.0.2.7:8080/"] } }))
-    await page.reload()
-    await page.getByRole("button", { name: "Invite" }).click()
-    await comes("the QR code", () => code.evaluate((image: HTMLImageElement) => image.naturalWidth > 0))
-  })
+  slow(it)(
+    "says what to do when the address lacks its key, and shows a QR code only for an address that phones can reach",
+    async () => {
+      const fixture = await serve({ share: true })
+      const bare = await open(fixture.page.replace(/#.*/, ""))
+      await bare.page.getByRole("heading", { name: "This link is not valid" }).waitFor()
+      const { page } = await open(fixture.page)
+      await join(page)
+      await page.getByRole("button", { name: "Invite" }).click()
+      await page.getByText("Phones and other computers cannot join").waitFor()
+      const code = page.getByAltText("QR code of the invitation link")
+      assert.strictEqual(await code.count(), 0)
+      assert.match(await page.locator(".share-own code").innerText(), /^hostless play gather --cluster \S+$/)
+      await page.route("**/api/page", (route) => route.fulfill({ json: { pages: ["http://192.0.2.7:8080/"] } }))
+      await page.reload()
+      await page.getByRole("button", { name: "Invite" }).click()
+      await comes("the QR code", () => code.evaluate((image: HTMLImageElement) => image.naturalWidth > 0))
+    }
+  )
 })

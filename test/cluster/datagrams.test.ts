@@ -1,6 +1,7 @@
 /** Networks that pass streams but block datagrams, between some nodes and in some directions. */
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
+import { often } from "../setup/often.ts"
 import { inTime, settledOn, unbroken } from "./checks.ts"
 import { advance, idOf, makeCluster, statusOf } from "./cluster.ts"
 
@@ -12,7 +13,7 @@ describe("no host is deposed when datagrams are blocked but links work", () => {
     "between any two": [[1, 2], [1, 3], [2, 1], [2, 3], [3, 1], [3, 2]]
   } as const
   for (const [name, blocked] of Object.entries(ways)) {
-    for (const latencyMs of [1, 40]) {
+    for (const latencyMs of often([40], [1, 40])) {
       inTime(`${name}, ${latencyMs} ms apart`, () =>
         Effect.gen(function*() {
           const cluster = yield* makeCluster({ latencyMs })

@@ -1,8 +1,9 @@
+// @longDuration 100 s
 import { Context, Effect, Stream } from "effect"
 import { assert, describe } from "vitest"
 import { RoomId } from "../../src/protocol/Ids.ts"
 import { PeerLinks } from "../../src/services/PeerLinks.ts"
-import { often } from "../setup/often.ts"
+import { often, slow } from "../setup/often.ts"
 import { inTime, settledOn, unbroken } from "./checks.ts"
 import { advance, agreedHost, idOf, lostOf, makeCluster, stateOf, statusOf } from "./cluster.ts"
 
@@ -41,7 +42,7 @@ describe("a split network", () => {
       })
   )
 
-  inTime("keeps a room opened by the smaller side, for everyone", () =>
+  slow(inTime)("keeps a room opened by the smaller side, for everyone", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ settings: { preempt: false } })
       yield* cluster.startAll([5, 4, 3, 2, 1], { bots: 1 })
@@ -63,7 +64,7 @@ describe("a split network", () => {
       }
     }))
 
-  inTime(
+  slow(inTime)(
     "is won by the side with players, even if it is smaller",
     () =>
       Effect.gen(function*() {
@@ -82,7 +83,7 @@ describe("a split network", () => {
       })
   )
 
-  inTime("into three parts, each with a host, merges again", () =>
+  slow(inTime)("into three parts, each with a host, merges again", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ settings: { preempt: false } })
       yield* cluster.startAll([1, 2, 3, 4, 5], { bots: 1 })
@@ -108,7 +109,7 @@ describe("a split network", () => {
       assert.isNotNull(yield* agreedHost(cluster.live()))
     }))
 
-  inTime("that breaks again while healing settles the next time", () =>
+  slow(inTime)("that breaks again while healing settles the next time", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ settings: { preempt: false } })
       yield* cluster.startAll([1, 2, 3, 4], { bots: 1 })
@@ -124,7 +125,7 @@ describe("a split network", () => {
     }))
 
   for (const quorum of [false, true]) {
-    for (const cutMs of often([700, 9_000], [700, 1_500, 3_100, 6_300, 9_000, 15_000])) {
+    for (const cutMs of often([700], [700, 1_500, 3_100, 6_300, 9_000, 15_000])) {
       inTime(
         `heals within 2 s after a cut of ${cutMs} ms, ${quorum ? "with" : "without"} a quorum`,
         () =>
@@ -147,7 +148,7 @@ describe("a split network", () => {
   }
 
   for (const [deaf, unheard] of [[[1, 2, 3], [4, 5]], [[4, 5], [1, 2, 3]]] as const) {
-    inTime(
+    slow(inTime)(
       `where ${deaf} cannot hear ${unheard}, in one direction only, plays on both sides and heals`,
       () =>
         Effect.gen(function*() {
@@ -169,7 +170,7 @@ describe("a split network", () => {
     )
   }
 
-  inTime("reopens its links on healing, unlike a node that was paused", () =>
+  slow(inTime)("reopens its links on healing, unlike a node that was paused", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ settings: { preempt: false }, backsOff: true })
       yield* cluster.startAll([4, 3, 2, 1])

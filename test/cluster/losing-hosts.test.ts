@@ -1,5 +1,6 @@
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
+import { slow } from "../setup/often.ts"
 import { inTime, settledOn, unbroken } from "./checks.ts"
 import { advance, agreedHost, idOf, lostOf, makeCluster, stateOf, statusOf } from "./cluster.ts"
 
@@ -60,7 +61,7 @@ describe("when the host's process dies", () => {
       yield* unbroken(cluster.live())
     }))
 
-  inTime("at any point in a tick, nothing that its own page saw is rolled back", () =>
+  slow(inTime)("at any point in a tick, nothing that its own page saw is rolled back", () =>
     Effect.gen(function*() {
       for (let ms = 0; ms < 60; ms += 7) {
         const cluster = yield* makeCluster({ latencyMs: 15 })

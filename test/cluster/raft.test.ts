@@ -1,7 +1,8 @@
+// @longDuration 80 s
 /** Whole nodes whose host is the leader of their Raft group. */
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
-import { often } from "../setup/often.ts"
+import { often, slow } from "../setup/often.ts"
 import { inTime, settledOn, unbroken } from "./checks.ts"
 import {
   advance,
@@ -146,7 +147,7 @@ describe("with Raft", () => {
     }))
 
   for (const flaps of often([17], [8, 17, 30])) {
-    inTime(
+    slow(inTime)(
       `a host whose network flapped ${flaps} times plays again soon after it stabilises`,
       () =>
         Effect.gen(function*() {
@@ -177,7 +178,7 @@ describe("with Raft", () => {
       for (const node of cluster.live()) assert.deepStrictEqual(setbacks(node.views), [])
     }))
 
-  inTime(
+  slow(inTime)(
     "this works over any route, even when the host's stale report would be tried first",
     () =>
       Effect.gen(function*() {
@@ -213,7 +214,7 @@ describe("with Raft", () => {
       })
   )
 
-  inTime(
+  slow(inTime)(
     "five nodes survive losing two at once, which become voters again after a long absence",
     () =>
       Effect.gen(function*() {

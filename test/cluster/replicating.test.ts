@@ -1,3 +1,4 @@
+// @longDuration 45 s
 /** Replication from a host to a follower, with one side real and the other controlled by the test. */
 import { Context, Effect, Stream } from "effect"
 import { assert, describe } from "vitest"
@@ -8,6 +9,7 @@ import { mainRoom, type Seq } from "../../src/protocol/Ids.ts"
 import { equals, ref, type Reign, type ReignRef } from "../../src/protocol/Reign.ts"
 import type { LogEvents } from "../../src/protocol/Replication.ts"
 import { Replica } from "../../src/services/Replica.ts"
+import { often } from "../setup/often.ts"
 import { inTime } from "./checks.ts"
 import { advance, type Cluster, idOf, makeCluster, stateOf, statusOf } from "./cluster.ts"
 import { hostAndPuppet } from "./hostAndPuppet.ts"
@@ -399,7 +401,7 @@ describe("a follower", () => {
 })
 
 describe("a follower that was cut off", () => {
-  for (const [cutMs, whole] of [[5_000, false], [300_000, true]] as const) {
+  for (const [cutMs, whole] of ([[5_000, false], [300_000, true]] as const).slice(0, often(1, 2))) {
     inTime(
       `for ${cutMs / 1000} s gets ${whole ? "the room whole" : "exactly the events that it lacks"}`,
       () =>

@@ -1,8 +1,10 @@
+// @longDuration 30 s
 import { Context, Effect, Exit, Fiber, Option, Scope, Stream } from "effect"
 import { assert, describe } from "vitest"
 import { RoomId, type SeatToken } from "../../src/protocol/Ids.ts"
 import { GameClient, type SeatError } from "../../src/services/GameClient.ts"
 import { PeerLinks } from "../../src/services/PeerLinks.ts"
+import { slow } from "../setup/often.ts"
 import { inTime, settledOn, unbroken } from "./checks.ts"
 import { advance, type Cluster, idOf, makeCluster, stateOf, statesOf, statusOf, type TestNode } from "./cluster.ts"
 import { tallyOf } from "./tally.ts"
@@ -89,7 +91,7 @@ describe("a seat", () => {
       assert.deepInclude(state.game as object, { seats: { [seat!.seat]: { sum: 11, count: 2, away: false } } })
     }))
 
-  inTime("is kept for a while for an absent player, and then released", () =>
+  slow(inTime)("is kept for a while for an absent player, and then released", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ settings: { seatKeptMs: 3_000 } })
       yield* cluster.startAll([1, 2])
@@ -221,7 +223,7 @@ describe("a seat", () => {
       assert.isDefined(other)
     }))
 
-  inTime("waits indefinitely for a host", () =>
+  slow(inTime)("waits indefinitely for a host", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ settings: { quorum: true } })
       yield* cluster.startAll([1, 2])
@@ -270,7 +272,7 @@ describe("a room", () => {
       }
     }))
 
-  inTime(
+  slow(inTime)(
     "closes on every node after being empty for a minute, unless it is the main room",
     () =>
       Effect.gen(function*() {

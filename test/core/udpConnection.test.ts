@@ -1,3 +1,4 @@
+// @longDuration 30 s
 /** Both ends of a UDP connection over very bad channels, in seeded virtual time. */
 import { assert, describe, it } from "vitest"
 import { ChunkWriter, parse as parseChunks } from "../../src/core/udp/Chunks.ts"
@@ -7,10 +8,11 @@ import { newestBytesMax, newestKeys } from "../../src/core/udp/NewestSender.ts"
 import { parse } from "../../src/core/udp/Packet.ts"
 import { Chance } from "../../src/simulation/time/Chance.ts"
 import { fc } from "../setup/chance.ts"
+import { often } from "../setup/often.ts"
 import { type Conditions, type End, id, Pair, quantile, whole } from "./udp/Pair.ts"
 
 const tickMs = 1_000 / 60
-const runs = Number(process.env["UDP_RUNS"] ?? 60)
+const runs = Number(process.env["UDP_RUNS"] ?? often(20, 60))
 
 const bytesOf = (length: number, seed: number): Uint8Array => {
   const chance = new Chance(BigInt(seed))
@@ -182,7 +184,7 @@ describe("newest wins", () => {
     ["four datagrams each, on a LAN", { ...lossy, jitterMs: 2 }, 4_000],
     ["fifteen datagrams each, on a LAN", { ...lossy, jitterMs: 2 }, 16_000]
   ] as const
-  for (const [name, conditions, size] of cases) {
+  for (const [name, conditions, size] of cases.slice(0, often(2, 4))) {
     it(`at 20 % loss with reordering, the p99 age is at most 3 ticks plus a round trip: ${name}`, () => {
       const roundTripMs = 2 * (conditions.latencyMs + conditions.jitterMs / 2)
       assert.isBelow(quantile(ages(conditions, size), 0.99), 3 * tickMs + roundTripMs)

@@ -1,5 +1,7 @@
+// @longDuration 50 s
 /** Every input in the fuzzing corpus is accepted or rejected without throwing. `npm run fuzz` looks for more. */
 import { afterAll, assert, describe, it } from "vitest"
+import { slow } from "../setup/often.ts"
 import * as Corpus from "./corpus.ts"
 import { targets } from "./targets.ts"
 
@@ -7,9 +9,12 @@ afterAll(async () => {
   for (const { close } of targets) await close?.()
 })
 
+const costly = new Set(["frames", "links of an acceptor", "links of a dialer"])
+
 describe("the corpus", () => {
   for (const target of targets) {
-    it(`breaks nothing: ${target.name}`, async () => {
+    const define = costly.has(target.name) ? slow(it) : it
+    define(`breaks nothing: ${target.name}`, async () => {
       const inputs = Corpus.read(Corpus.small, target)
       assert.isNotEmpty(inputs)
       for (const input of [...inputs, ...target.seeds()]) await target.run(input)

@@ -1,7 +1,8 @@
+// @longDuration 30 s
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
 import { Gather, type GatherInput, type GatherState } from "../../src/games/index.ts"
-import { often } from "../setup/often.ts"
+import { often, slow } from "../setup/often.ts"
 import { botsPlay } from "./bots.ts"
 import { input, type Inputs, joined, scene, seatOf } from "./gatherScenes.ts"
 
@@ -16,7 +17,7 @@ const playBots = (
     .state
 
 describe("GatherBot", () => {
-  it("1 or 16 bots finish a round within two minutes, even with stale views", () => {
+  slow(it)("1 or 16 bots finish a round within two minutes, even with stale views", () => {
     for (const seats of [1, 2, 4, 16]) {
       for (const lag of [0, 3, 8]) {
         for (let seed = 0; seed < often(1, 3); seed++) {
@@ -28,7 +29,7 @@ describe("GatherBot", () => {
     }
   })
 
-  it("every bot wins sometimes", () => {
+  slow(it)("every bot wins sometimes", () => {
     const end = playBots(joined(5, 1, 2, 3, 4), 60 * 1200, 2)
     for (const { gamesWon } of Object.values(end.scoreboard)) assert.isAtLeast(gamesWon, 1)
   })

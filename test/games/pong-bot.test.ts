@@ -1,7 +1,7 @@
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
 import { Pong, type PongInput, type PongState } from "../../src/games/index.ts"
-import { often } from "../setup/often.ts"
+import { often, slow } from "../setup/often.ts"
 import { begun, input, playBots, scene, seatOf, type Seats } from "./pongScenes.ts"
 
 /** The inputs of a seat's bot, tick by tick, for an unchanging view. */
@@ -15,7 +15,7 @@ const asks = (state: PongState, seat: number, ticks: number, random: () => numbe
 }
 
 describe("PongBot", () => {
-  it("bots always finish a five-point match within five minutes, even with stale views", () => {
+  slow(it)("bots always finish a five-point match within five minutes, even with stale views", () => {
     const winners = new Map<number, number>()
     for (let seed = 0; seed < often(50, 200); seed++) {
       const seats = [2, 3, 4][seed % 3] as Seats

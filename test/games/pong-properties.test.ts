@@ -1,3 +1,4 @@
+// @longDuration 30 s
 import { Either, Schema } from "effect"
 import { deepStrictEqual } from "node:assert"
 import { assert, describe, it } from "vitest"
@@ -16,6 +17,7 @@ import {
   velocityFrom
 } from "../../src/games/pong/Board.ts"
 import { fc } from "../setup/chance.ts"
+import { often, slow } from "../setup/often.ts"
 import {
   begun,
   guardedSides,
@@ -81,61 +83,67 @@ describe("Pong", () => {
   })
 
   it("keeps its rules under random play", () => {
-    fc.assert(fc.property(fc.integer(), seatCount, scripts, (seed, seats, script) => {
-      play(begun(seed, seats, 3), script, (state, before, ticked) => {
-        assert.isTrue(fits(state), JSON.stringify(state))
-        const gained = Object.keys(state.scores).filter((seat) => state.scores[seat] !== (before.scores[seat] ?? 0))
-        assert.isAtMost(gained.length, 1)
-        for (const seat of gained) {
-          assert.strictEqual(state.scores[seat], before.scores[seat]! + 1)
-          assert.isNotNull(ticked, "scored without a tick")
-          assert.notStrictEqual(state.goal, before.goal)
-          assert.strictEqual(state.goal!.by, Number(seat))
-          assert.notStrictEqual(state.goal!.on, Number(seat))
-        }
-        // The ball is served again only after a goal, or when its target side is no longer guarded.
-        if (state.serves !== before.serves) assert.notStrictEqual(state.goal, before.goal)
-        if (before.phase === "over") assert.isTrue(state.phase === "over" && state.winner === before.winner)
-        if (state.phase === "over" && before.phase !== "over") {
-          const most = state.scores[state.winner!]
-          assert.isTrue(most === state.points || Object.keys(state.paddles).length === 1)
-        }
-        for (const seat of Object.keys(state.paddles)) {
-          const was = before.paddles[seat]
-          if (was === undefined) continue
-          assert.strictEqual(state.paddles[seat]!.side, was.side)
-          assert.isAtMost(Math.abs(state.paddles[seat]!.at - was.at), 5)
-        }
-      })
-    }))
+    fc.assert(
+      fc.property(fc.integer(), seatCount, scripts, (seed, seats, script) => {
+        play(begun(seed, seats, 3), script, (state, before, ticked) => {
+          assert.isTrue(fits(state), JSON.stringify(state))
+          const gained = Object.keys(state.scores).filter((seat) => state.scores[seat] !== (before.scores[seat] ?? 0))
+          assert.isAtMost(gained.length, 1)
+          for (const seat of gained) {
+            assert.strictEqual(state.scores[seat], before.scores[seat]! + 1)
+            assert.isNotNull(ticked, "scored without a tick")
+            assert.notStrictEqual(state.goal, before.goal)
+            assert.strictEqual(state.goal!.by, Number(seat))
+            assert.notStrictEqual(state.goal!.on, Number(seat))
+          }
+          // The ball is served again only after a goal, or when its target side is no longer guarded.
+          if (state.serves !== before.serves) assert.notStrictEqual(state.goal, before.goal)
+          if (before.phase === "over") assert.isTrue(state.phase === "over" && state.winner === before.winner)
+          if (state.phase === "over" && before.phase !== "over") {
+            const most = state.scores[state.winner!]
+            assert.isTrue(most === state.points || Object.keys(state.paddles).length === 1)
+          }
+          for (const seat of Object.keys(state.paddles)) {
+            const was = before.paddles[seat]
+            if (was === undefined) continue
+            assert.strictEqual(state.paddles[seat]!.side, was.side)
+            assert.isAtMost(Math.abs(state.paddles[seat]!.at - was.at), 5)
+          }
+        })
+      }),
+      { numRuns: often(15, 100) }
+    )
   })
 
   describe("the ball", () => {
-    it("keeps its rally speed, stays on the board, moves every tick and leaves paddles at 55 % of that speed or more", () => {
-      let hits = 0
-      fc.assert(
-        fc.property(moments, (moment) => {
-          let state = moment
-          for (let tick = 0; tick < 300; tick++) {
-            const before = state
-            state = Pong.step(before, [])
-            if (state.phase !== "playing") return
-            assert.approximately(speedOf(state.ball), speedAfter(state.rally), 1e-9)
-            assert.isTrue(speedOf(state.ball) >= 6 - 1e-9 && speedOf(state.ball) <= 15 + 1e-9)
-            assert.isTrue(fits(state), JSON.stringify(state))
-            assert.notDeepEqual([state.ball.x, state.ball.y], [before.ball.x, before.ball.y])
-            if (state.rally === before.rally + 1) {
-              hits++
-              const away = -approachTo(state.paddles[state.touched[0]!]!.side, state.ball)
-              assert.isAtLeast(away, speedOf(state.ball) * awayShareMin - 1e-9)
+    slow(it)(
+      "keeps its rally speed, stays on the board, moves every tick and leaves paddles at 55 % of that speed or more",
+      () => {
+        let hits = 0
+        fc.assert(
+          fc.property(moments, (moment) => {
+            let state = moment
+            for (let tick = 0; tick < 300; tick++) {
+              const before = state
+              state = Pong.step(before, [])
+              if (state.phase !== "playing") return
+              assert.approximately(speedOf(state.ball), speedAfter(state.rally), 1e-9)
+              assert.isTrue(speedOf(state.ball) >= 6 - 1e-9 && speedOf(state.ball) <= 15 + 1e-9)
+              assert.isTrue(fits(state), JSON.stringify(state))
+              assert.notDeepEqual([state.ball.x, state.ball.y], [before.ball.x, before.ball.y])
+              if (state.rally === before.rally + 1) {
+                hits++
+                const away = -approachTo(state.paddles[state.touched[0]!]!.side, state.ball)
+                assert.isAtLeast(away, speedOf(state.ball) * awayShareMin - 1e-9)
+              }
             }
-          }
-        }),
-        { seed: 11 }
-      )
-      assert.isAbove(hits, 20)
-      assert.isAbove(awayShareMin, 0.55)
-    })
+          }),
+          { seed: 11 }
+        )
+        assert.isAbove(hits, 20)
+        assert.isAbove(awayShareMin, 0.55)
+      }
+    )
 
     it("reaches a guarded side in bounded time, whichever players have left", () => {
       let left = 0

@@ -1,4 +1,4 @@
-// @longDuration 60 s
+// @longDuration 110 s
 /** The command line as users see it: its output and exit codes. */
 import { strict as assert } from "node:assert"
 import { spawnSync } from "node:child_process"
@@ -6,7 +6,7 @@ import { createSocket } from "node:dgram"
 import { createServer, type Server } from "node:http"
 import { createServer as createTcpServer } from "node:net"
 import { describe, onTestFinished, test } from "vitest"
-import { often, rarely } from "../setup/often.ts"
+import { often, rarely, slow } from "../setup/often.ts"
 import { relaxed } from "./machine.ts"
 import { agreed, eventually, Lan, Run, run, temporaryDirectory, untilAll } from "./nodes.ts"
 
@@ -178,7 +178,7 @@ describe("errors before anything starts", () => {
     assert.ok(node.url.startsWith(`http://${node.address}:`))
   })
 
-  test("a node warms up its failover code unless GAME_WARM_UP is 0", async () => {
+  slow(test)("a node warms up its failover code unless GAME_WARM_UP is 0", async () => {
     const wrong = await run(new Lan().headless(), { GAME_WARM_UP: "later" })
     assert.deepEqual([wrong.code, wrong.stderr], [1, "hostless: GAME_WARM_UP takes 1 or 0.\n"])
     const start = (value: string) => new Lan().start({ args: ["--log-level", "debug"], env: { GAME_WARM_UP: value } })
@@ -204,7 +204,7 @@ describe("ports", () => {
     assert.match(stderr, /--http-port/)
   })
 
-  test("a link port in use is reported with advice, or avoided if --link-port is not given", async () => {
+  slow(test)("a link port in use is reported with advice, or avoided if --link-port is not given", async () => {
     const lan = new Lan()
     const address = lan.nextAddress()
     const server = createTcpServer()
@@ -262,7 +262,7 @@ describe("output", () => {
     assert.deepEqual(ports.sort(), [8080, 8081])
   })
 
-  test("bots on different nodes have distinct names and colours", async () => {
+  slow(test)("bots on different nodes have distinct names and colours", async () => {
     const lan = new Lan()
     const first = await lan.start({ bots: 5 })
     await untilAll("its bots", [first], (status) => status.players.length === 5)
@@ -361,7 +361,7 @@ describe("status", () => {
     assert.match(stderr, /^hostless: No node answers at http.*ECONNREFUSED.*Is it still running\?/)
   })
 
-  test("reports another program, or a response that is not a status", async () => {
+  slow(test)("reports another program, or a response that is not a status", async () => {
     const lan = new Lan()
     const answers = [["nothing", 404], ["{\"peerId\":1}", 200], ["<html>", 200]] as const
     for (const [body, code] of answers) {
@@ -375,7 +375,7 @@ describe("status", () => {
 })
 
 describe("list", () => {
-  test("lists running games with their clusters", async () => {
+  slow(test)("lists running games with their clusters", async () => {
     const lan = new Lan()
     await Promise.all([
       lan.start({ cluster: "red", bots: 0 }),

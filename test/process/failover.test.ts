@@ -3,7 +3,7 @@
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import type { Status } from "../../src/protocol/Status.ts"
-import { often, rarely } from "../setup/often.ts"
+import { often, rarely, slow } from "../setup/often.ts"
 import { relaxed, stopwatch } from "./machine.ts"
 import { agreed, eventually, figure, Lan, now, type RealNode, settled, sleep, split, untilAll, watch } from "./nodes.ts"
 
@@ -147,7 +147,7 @@ describe("a host", () => {
   }
 
   describe("shutdown", () => {
-    test("a departing peer's players leave at once, and no others", async () => {
+    slow(test)("a departing peer's players leave at once, and no others", async () => {
       const lan = new Lan()
       const { host, hostStatus, others } = await play(lan, 2)
       const [peer] = others
@@ -179,7 +179,7 @@ describe("a host", () => {
       })
     })
 
-    test("a second SIGINT during a handover exits at once", async () => {
+    slow(test)("a second SIGINT during a handover exits at once", async () => {
       const lan = new Lan()
       const { host, hostStatus, others } = await play(lan, 2)
       // A successor that has just been paused is not suspected yet, but cannot take over.

@@ -6,7 +6,7 @@
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
 import type { Status } from "../../src/protocol/Status.ts"
-import { often, rarely } from "../setup/often.ts"
+import { often, rarely, slow } from "../setup/often.ts"
 import {
   agreed,
   eventually,
@@ -66,11 +66,11 @@ describe("nodes on one network", () => {
     await untilAll("one host", [alone, joiner], agreed)
   })
 
-  test("a node that joins during play gets the state without stalling the game", async () => {
+  slow(test)("a node that joins during play gets the state without stalling the game", async () => {
     const lan = new Lan()
     const first = await lan.start({ bots: 2 })
-    const before =
-      (await untilAll("a score", [first], (status) => status.players.some((player) => player.score > 0)))[0]!
+    const before = (await untilAll("a score", [first], (status) =>
+      status.players.some((player) => player.score > 0)))[0]!
     const eye = watch(first)
     const joiner = await lan.start({ bots: 0 })
     const joined = (await untilAll("the state", [joiner], (status) => status.clock > before.clock))[0]!

@@ -2,7 +2,7 @@
 /** Servers and thin clients: real processes on loopback, as users start them. */
 import { afterEach, assert, describe, it } from "vitest"
 import type { RoomSummary } from "../../src/protocol/Session.ts"
-import { often, rarely } from "../setup/often.ts"
+import { often, rarely, slow } from "../setup/often.ts"
 import { stopwatch } from "./machine.ts"
 import {
   agreed,
@@ -157,7 +157,7 @@ describe("a cluster of servers", () => {
     })
   })
 
-  it("that does not exist is waited for with advice, and is not listed", async () => {
+  slow(it)("that does not exist is waited for with advice, and is not listed", async () => {
     const net = lan = new Lan()
     const waiting = net.join({ args: ["--ui", "none"] })
     const { code, stderr } = await net.rooms()
@@ -168,7 +168,7 @@ describe("a cluster of servers", () => {
     await waiting.kill()
   })
 
-  it("reports invalid requests", async () => {
+  slow(it)("reports invalid requests", async () => {
     const { net, servers } = await serve(1)
     await untilAll("a host", servers, (status) => status.role === "host")
     const odd = net.join({ args: ["--ui", "none", "--set", "seats=9"] })

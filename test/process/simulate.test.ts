@@ -4,11 +4,11 @@ import { strict as assert } from "node:assert"
 import { existsSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { describe, test } from "vitest"
-import { often, rarely } from "../setup/often.ts"
+import { often, rarely, slow } from "../setup/often.ts"
 import { run, temporaryDirectory } from "./nodes.ts"
 
 describe("hostless simulate", () => {
-  test("gives byte-equal traces for the same seed, in two processes", async () => {
+  slow(test)("gives byte-equal traces for the same seed, in two processes", async () => {
     const directory = temporaryDirectory()
     const files = ["one.txt", "two.txt"].map((name) => join(directory, name))
     const options = ["simulate", "--seed", "18446744073709551615", "--duration", often("4s", "8s"), "--nodes", "4"]

@@ -7,3 +7,7 @@ export const often = <A>(short: A, long: A): A => isLong ? long : short
 export const rarely = (define: () => void): void => {
   if (isLong) define()
 }
+
+/** Wraps `it`, or a function like it, so that the case runs only in the long tests: `slow(it)("…", …)`. */
+export const slow = <Args extends Array<unknown>>(define: (...args: Args) => unknown) => (...args: Args): void =>
+  rarely(() => define(...args))

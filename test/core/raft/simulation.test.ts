@@ -1,3 +1,4 @@
+// @longDuration 90 s
 /** Half of the random schedules: see `simulation/halves.ts`. */
 import { playHalf } from "./simulation/halves.ts"
 

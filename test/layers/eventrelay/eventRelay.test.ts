@@ -7,6 +7,7 @@ import * as EventRelayClientTcp from "../../../src/layers/eventrelay/EventRelayC
 import * as EventRelayTcp from "../../../src/layers/eventrelay/EventRelayTcp.ts"
 import { EventRelay, type EventRelayStanding } from "../../../src/services/EventRelay.ts"
 import { EventRelayClient } from "../../../src/services/EventRelayClient.ts"
+import { slow } from "../../setup/often.ts"
 
 const host = "127.41.7.1"
 
@@ -153,7 +154,7 @@ describe("the package's client", () => {
     assert.isAtMost(values.length, 2 + ((performance.now() - began) / 1000) * 10)
   })
 
-  it("slows down when its readers lag, and speeds up when they catch up (E10)", async () => {
+  slow(it)("slows down when its readers lag, and speeds up when they catch up (E10)", async () => {
     const { port } = await start({
       channels: { perSecondMax: 500 },
       connections: { linesPerSecond: 1e6, linesAtOnce: 1e6, bytesPerSecond: 1e9 }
@@ -293,7 +294,7 @@ describe("bad input", () => {
     }
   })
 
-  it("2,000 silent connections do not affect active clients", async () => {
+  slow(it)("2,000 silent connections do not affect active clients", async () => {
     const { port, standing } = await start({ perAddressMax: 4_000 })
     const check = await bystanders(port)
     const silent = Array.from({ length: 2_000 }, () => new Plain(port))

@@ -1,3 +1,4 @@
+// @longDuration 120 s
 /** Garbage on every port is rejected and counted, does not affect an established link, and leaks no memory. */
 import { assert, describe, it } from "@effect/vitest"
 import { Context, Effect, Layer, Logger, LogLevel, type Scope, Stream } from "effect"
@@ -25,8 +26,8 @@ import { often } from "../../setup/often.ts"
 import { heapBytes, random, randomBytes } from "./garbageBytes.ts"
 import { turn } from "./realLinks.ts"
 
-/** How many of each kind. */
-const count = often(1_000, 4_000)
+/** How many of each kind. Only the larger number reveals a small leak. */
+const count = often(200, 4_000)
 
 const truncated = (whole: Uint8Array) => whole.subarray(0, 1 + random(whole.length - 1))
 const nested = (format: 0 | 1, depth: number) =>
@@ -160,11 +161,11 @@ describe("garbage on the link port", () => {
         const { exchange, target } = yield* linkedPair
         const rejected = Effect.map(target.links.counters, ({ framesRejected }) => framesRejected)
         const send = (n: number) => connection(target.links.place, make(), `127.0.3.${10 + n % 200}`)
-        yield* Effect.forEach(Array.from({ length: 400 }, (_, n) => n), send, { concurrency: 50 })
+        yield* Effect.forEach(Array.from({ length: count / 10 }, (_, n) => n), send, { concurrency: 50 })
         const before = heapBytes()
         const start = yield* rejected
-        for (let sent = 0; sent < count; sent += 1_000) {
-          yield* Effect.forEach(Array.from({ length: 1_000 }, (_, n) => n), send, { concurrency: 50, discard: true })
+        for (let sent = 0; sent < count; sent += 200) {
+          yield* Effect.forEach(Array.from({ length: 200 }, (_, n) => n), send, { concurrency: 50, discard: true })
           yield* exchange
         }
         yield* counted(rejected, start + count)

@@ -2,6 +2,7 @@
 import { assert, describe, it } from "@effect/vitest"
 import { Chunk, Effect, Fiber, Stream } from "effect"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
+import { slow } from "../../setup/often.ts"
 import * as Cluster from "./cluster.ts"
 import { Texts } from "./machines.ts"
 
@@ -120,7 +121,7 @@ describe("a Raft log", () => {
       assert.isAtMost((yield* Cluster.nowMs) - before, 100)
     })))
 
-  it("has a new leader within 350 ms of a leader's silence, at the median", () => {
+  slow(it)("has a new leader within 350 ms of a leader's silence, at the median", () => {
     const times = Array.from({ length: 21 }, (_, seed) =>
       VirtualTime.runSync(
         Effect.gen(function*() {

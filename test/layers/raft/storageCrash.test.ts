@@ -1,3 +1,4 @@
+// @longDuration 100 s
 /**
  * After a crash, a Raft storage has every acknowledged write plus a prefix of the rest, each write complete. So no node
  * votes twice in a term.
@@ -8,7 +9,7 @@ import { describe, test } from "vitest"
 import type { Stored } from "../../../src/core/raft/Entry.ts"
 import { StorageDatabase } from "../../../src/layers/raft/StorageDatabase.ts"
 import { children } from "../../setup/children.ts"
-import { often } from "../../setup/often.ts"
+import { often, slow } from "../../setup/often.ts"
 import { inDirectory } from "./inDirectory.ts"
 import { filesAfter, layOut, record, withoutSyncs } from "./recordedDisk.ts"
 import { applied, someHistory, statesOf, writeOf } from "./storageModel.ts"
@@ -72,7 +73,7 @@ const toldAfter = (count: number): number =>
   calls.slice(0, count).reduce((told, call) => call._tag === "told" ? call.groups : told, 0)
 
 describe("a Raft storage keeps acknowledged writes", () => {
-  test("after a crash at any system call", () => {
+  slow(test)("after a crash at any system call", () => {
     for (let count = 0; count <= calls.length; count++) {
       inDirectory((directory) => {
         layOut(directory, filesAfter(calls, count))
@@ -110,7 +111,7 @@ describe("a Raft storage keeps acknowledged writes", () => {
   const toldIn = (lines: ReadonlyArray<string>): number =>
     lines.reduce((told, line) => line.startsWith("written ") ? Number(line.slice(8)) : told, 0)
 
-  test("when a real process is killed before or after its syncs", async () => {
+  slow(test)("when a real process is killed before or after its syncs", async () => {
     const every = often(3, 1)
     let falls = 0
     const next = async (how: string, at: number): Promise<void> => {

@@ -1,6 +1,7 @@
+// @duration 35 s
 /**
  * Five real nodes on a LAN of network namespaces, with one killed host and one cut cable. Only guarantees that hold at
- * any speed are asserted; times are just reported. The long tests here have the rest.
+ * any speed are asserted; times are just reported.
  */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"

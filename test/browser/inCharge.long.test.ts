@@ -1,3 +1,4 @@
+// @duration 20 s
 /** The player who started the game moderates it from their own machine, whichever node is the host. */
 import { mkdtempSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"

@@ -1,3 +1,4 @@
+// @duration 20 s
 /** Pong in a real browser, on a real gateway, over a game in memory. */
 import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"

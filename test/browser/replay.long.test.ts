@@ -1,3 +1,4 @@
+// @duration 15 s
 /** A replay in the page of a real node. */
 import { writeFileSync } from "node:fs"
 import { join } from "node:path"

@@ -1,3 +1,4 @@
+// @duration 12 s
 /** A player at a real terminal (tmux), against a bot. */
 import { spawnSync } from "node:child_process"
 import { assert, describe, it, onTestFinished } from "vitest"

@@ -1,3 +1,4 @@
+// @duration 25 s
 /** A broker's refusals give clear errors that never include the password. */
 import { NodeContext } from "@effect/platform-node"
 import { Effect, Exit, Scope } from "effect"

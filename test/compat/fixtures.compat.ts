@@ -29,7 +29,12 @@ const introduced: Readonly<Record<string, ReadonlyArray<string>>> = {
       ["game.js", "game.test.js"].map((file) => `templates/${template}/${file}`)
     ),
     ...["committed", "match", "tick"].map((template) => `templates/${template}/version-1.hostless-replay`),
-    ...withExpectation("data/actions.hostless-replay", "groups/quorum.zip")
+    ...withExpectation(
+      "data/actions.hostless-replay",
+      "groups/private-roster.zip",
+      "groups/quorum.zip",
+      "groups/voters.zip"
+    )
   ]
 }
 

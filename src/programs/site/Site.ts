@@ -9,6 +9,7 @@ import * as PageFiles from "../../layers/screens/PageFiles.ts"
 import * as PublicFiles from "../../layers/screens/PublicFiles.ts"
 import { shapesViews } from "../../layers/screens/RulesFiles.ts"
 import type { Servers } from "../../webrtc/Driver.ts"
+import * as Installing from "./Installing.ts"
 import * as NodeFolder from "./NodeFolder.ts"
 import * as ProjectVite from "./ProjectVite.ts"
 
@@ -33,7 +34,7 @@ const checkOut = ({ app, out }: Plan): void => {
     throw new Error(`${out} ${why}. Choose another directory with --out.`)
   }
   if (app !== undefined && (isWithin(out, app) || isWithin(app, out))) refuse("overlaps with the app")
-  if (!Fs.existsSync(out)) return
+  if (!Fs.existsSync(out) || Installing.isBusy(out)) return
   if (!Fs.statSync(out).isDirectory()) refuse("is a file")
   const names = Fs.readdirSync(out).filter((name) => !name.startsWith("."))
   if (names.includes("package.json")) refuse("is a project")
@@ -148,13 +149,7 @@ export const write = async (given: Plan): Promise<ReadonlyArray<string>> => {
     Fs.mkdirSync(join(site, node.name))
     for (const [name, text] of node.files) Fs.writeFileSync(join(site, node.name, name), text)
     Fs.writeFileSync(join(site, settingsName), `${JSON.stringify({ game: game.name, ...servers }, null, 2)}\n`)
-
-    Fs.mkdirSync(out, { recursive: true })
-    const names = Fs.readdirSync(site)
-    for (const name of [...names, ...Fs.readdirSync(out).filter(NodeFolder.isNodeFolder)]) {
-      Fs.rmSync(join(out, name), { recursive: true, force: true })
-    }
-    for (const name of names) Fs.cpSync(join(site, name), join(out, name), { recursive: true })
+    await Installing.install(site, out)
     return warnings
   } finally {
     Fs.rmSync(site, { recursive: true, force: true })

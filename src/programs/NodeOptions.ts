@@ -34,8 +34,8 @@ export const gameIfAny = (command: string) =>
       const found = Object.values(games).find((one) => one.name === name.toLowerCase())
       if (found !== undefined) return Effect.succeed(found)
       return Effect.fail(HelpDoc.p(
-        /^https?:/i.test(name)
-          ? `To join a game by its link, run "hostless ${command} --join LINK".`
+        /^(?:https?:|h1-)/i.test(name)
+          ? `To join a game by its link or invitation, run "hostless ${command} --join LINK".`
           : /[./\\]/.test(name)
           ? `Put the game's file first: hostless ${command} ${name}, then the options.`
           : `Unknown game ${JSON.stringify(name.slice(0, 60))}.${meant(name, Object.keys(games))} ${
@@ -208,7 +208,10 @@ export const all = {
       }.`
   ).pipe(
     Options.withPseudoName("ORIGIN"),
-    Options.withDescription("lets an app that is served from this origin connect, if it has the key; repeatable")
+    Options.withDescription(
+      "lets an app that is served from this origin connect, if it has the key; repeatable. "
+        + "With an origin on another machine, local requests need the key too"
+    )
   ),
   logFile: OptionChecks.optional(
     Options.text("log-file"),

@@ -161,6 +161,12 @@ describe("the doctor's verdict", () => {
   const strict = { ...cone, mappings: [mapping(1), mapping(2)] }
   const turn = (rttMs: number | null) => [{ url: "turn:t", outcome: "allocated", rttMs } as const]
 
+  it("asks for a quota if the meeting server could carry the traffic", () => {
+    const meetings = [{ ...meeting, quota: { ...quota, state: "off" } } as const]
+    const { summary } = judge({ meetings, isAnybodyThere: null, credentialsUrl: null, network: strict })
+    assert.include(summary, "a traffic quota at \"hostless meet\"")
+  })
+
   it.each<[string, Partial<Measured>, boolean, string]>([
     ["a home router", {}, true, ""],
     ["an empty room", { isAnybodyThere: false }, false, "nobody"],

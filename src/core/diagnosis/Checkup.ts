@@ -176,7 +176,7 @@ const ofNetwork = ({ credentialsUrl: url, network }: Measured): ReadonlyArray<Ch
   ]
 }
 
-const verdictOf = (checks: ReadonlyArray<Check>, { network }: Measured): readonly [boolean, string] => {
+const verdictOf = (checks: ReadonlyArray<Check>, { meetings, network }: Measured): readonly [boolean, string] => {
   const has = (step: Check["step"], outcome: Check["outcome"] = "ok"): boolean =>
     checks.some((one) => one.step === step && one.outcome === outcome)
   if (!checks.some(({ step }) => step === "meeting")) return [false, "You cannot play: no meeting server is named."]
@@ -189,7 +189,8 @@ const verdictOf = (checks: ReadonlyArray<Check>, { network }: Measured): readonl
   const isDirect = !network.isRelayOnly && has("udp") && !has("nat", "warning")
   if (hasRelay) return [true, isDirect ? "You can play." : "You can play, through a relay."]
   if (network.isRelayOnly) return [false, "You cannot play: the game is relay-only, and no relay works."]
-  const advice = "The game needs a working TURN server or \"hostless meet\""
+  const lacksQuota = meetings.some(({ quota }) => quota !== null && quota.state !== "available")
+  const advice = `The game needs a working TURN server or ${lacksQuota ? "a traffic quota at " : ""}"hostless meet"`
   return isDirect
     ? [true, `You can play, but perhaps not with everybody. ${advice} for players behind strict NATs.`]
     : [false, `You cannot play with most people outside your own network. ${advice}.`]

@@ -34,7 +34,7 @@ const english = {
   reload: "Reload",
   nobody: ["Nobody is here", "No host has this game open. Ask the person who invited you to open the link."],
   "no-relay": [
-    "Cannot reach the meeting server",
+    "Problem with the meeting server",
     "Players find each other through a meeting server, and it is not responding. Check your internet connection."
   ],
   unreachable: [
@@ -92,7 +92,7 @@ const german: typeof english = {
     "Kein Host hat dieses Spiel geöffnet. Bitte die Person, die dich eingeladen hat, den Link zu öffnen."
   ],
   "no-relay": [
-    "Server nicht erreichbar",
+    "Problem mit dem Server",
     "Die Spieler finden sich über einen Vermittlungsserver, aber er antwortet nicht. Prüfe deine Internetverbindung."
   ],
   unreachable: [
@@ -150,7 +150,7 @@ const spanish: typeof english = {
   reload: "Recargar",
   nobody: ["No hay nadie", "Ningún anfitrión tiene abierta esta partida. Pide a quien te invitó que abra el enlace."],
   "no-relay": [
-    "El servidor no responde",
+    "Problema con el servidor",
     "Los jugadores se encuentran a través de un servidor de encuentro, pero no responde. Comprueba tu conexión a internet."
   ],
   unreachable: [

@@ -57,11 +57,30 @@ const lookEveryMs = 20
 /** A connection that makes no progress for this long is closed. */
 const stuckMs = 15_000
 
+/**
+ * Node never calls the callback of `end` if the client has gone. Effect's handler cannot be interrupted while it waits
+ * for that, so each abandoned request would stay in memory.
+ */
+const callBackOnClose = (_request: Http.IncomingMessage, response: Http.ServerResponse): void => {
+  let isClosed = false
+  response.once("close", () => isClosed = true)
+  const end = response.end.bind(response) as (...args: ReadonlyArray<unknown>) => typeof response
+  response.end = (...args: ReadonlyArray<unknown>) => {
+    const callback = args.at(-1)
+    if (typeof callback !== "function") return end(...args)
+    // A response also closes once it has been sent.
+    if (isClosed) process.nextTick(callback)
+    else response.once("close", callback as () => void)
+    return end(...args.slice(0, -1))
+  }
+}
+
 /** An HTTP server that silently closes connections that are too slow or do not speak HTTP. */
 export const httpServer = (answer: Http.RequestListener): Http.Server => {
   const limits = { headersTimeout: headersMs, requestTimeout: requestMs, connectionsCheckingInterval: lookEveryMs }
   const server = guarded(Http.createServer(limits, answer))
   server.timeout = stuckMs
+  server.prependListener("request", callBackOnClose)
   return server.prependListener("connection", guarded).on("clientError", (_error, socket) => socket.destroy())
 }
 

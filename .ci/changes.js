@@ -1,4 +1,4 @@
-/** What a commit changed, for the checks that cannot all run on every commit. */
+/** What a commit changed, from which its long tests are chosen. */
 import { execFileSync, spawnSync } from "node:child_process"
 
 /**

@@ -5,22 +5,19 @@ import { rmSync } from "node:fs"
 import { availableParallelism } from "node:os"
 import { join } from "node:path"
 import { parseArgs } from "node:util"
-import { changesIn } from "../../.ci/changes.js"
 import { all } from "./all.ts"
-import { inOrder } from "./order.ts"
 import { sourceDirectory, switchedSources } from "./switches.ts"
 import type { Verdict } from "./verdict.ts"
 import type { Task } from "./worker.ts"
 
-const usage = `Usage: npm run mutants -- [TEXT...] [--survey N] [--trace PREFIX] [--jobs N] [--seconds N]
+const usage = `Usage: npm run mutants -- [TEXT...] [--survey N] [--trace PREFIX] [--jobs N]
 
 Runs the mutants whose names contain one of the TEXTs, or all of them. A name starts with its suite: "cluster:",
 "privacy:", "runners:", "voters:", "signals:", "lab:", "raft:" or "actions:".
 
   --survey N      runs N variations of each scenario and marks each: x caught, ? another finding, . no finding
   --trace PREFIX  writes the last runs to PREFIX.mutated.txt and PREFIX.unmutated.txt
-  --jobs N        the number of worker processes (default: one for each core)
-  --seconds N     stops after this time, and starts with the mutants of the files that the last commit changed`
+  --jobs N        the number of worker processes (default: one for each core)`
 
 /** Ends a mutant that loops forever. Real scenarios take seconds, even on a loaded machine. */
 const timeoutMs = 600_000
@@ -31,12 +28,11 @@ const { positionals, values } = parseArgs({
     survey: { type: "string" },
     trace: { type: "string" },
     jobs: { type: "string", default: String(availableParallelism()) },
-    seconds: { type: "string" },
     help: { type: "boolean" }
   }
 })
 const selected = all.filter(({ name }) => positionals.length === 0 || positionals.some((text) => name.includes(text)))
-const counts = [values.jobs, values.survey ?? "1", values.seconds ?? "1"]
+const counts = [values.jobs, values.survey ?? "1"]
 if (values.help || selected.length === 0 || !counts.every((count) => /^[1-9]\d*$/.test(count))) {
   console.log(selected.length === 0 ? `No mutant matches ${positionals.join(" or ")}.\n\n${usage}` : usage)
   process.exit(values.help ? 0 : 2)
@@ -81,29 +77,16 @@ const ask = (worker: ChildProcess, task: Task): Promise<Verdict> =>
     worker.on("message", finish).on("exit", exited).send(task)
   })
 
-const waiting = [...values.seconds === undefined ? selected : inOrder(selected, changesIn(join(sourceDirectory, "..")))]
+const waiting = [...selected]
 const survivors: Array<string> = []
-const workers = new Set<ChildProcess>()
-let tried = 0
-let isOver = false
-
-const stop = (): void => {
-  isOver = true
-  waiting.length = 0
-  for (const worker of workers) worker.kill("SIGKILL")
-}
-if (values.seconds !== undefined) setTimeout(stop, (Number(values.seconds) - process.uptime()) * 1_000).unref()
 
 const work = async (): Promise<void> => {
   let worker: ChildProcess | null = null
   for (let mutant = waiting.shift(); mutant !== undefined; mutant = waiting.shift()) {
     if (worker?.connected !== true) worker = fork(bundle, { execArgv: ["--max-semi-space-size=64"] })
-    workers.add(worker)
     const startedMs = performance.now()
     const survey = values.survey === undefined ? null : Number(values.survey)
     const { detail, isCaught } = await ask(worker, { name: mutant.name, survey, trace: values.trace ?? null })
-    if (isOver) return
-    tried += 1
     if (!isCaught) survivors.push(`${mutant.name}: ${detail.split("\n")[0]}`)
     const seconds = ((performance.now() - startedMs) / 1_000).toFixed(1)
     console.log(`${isCaught ? "caught" : "FAILED"}  ${mutant.name} (${seconds} s)`)
@@ -119,6 +102,5 @@ try {
   rmSync(bundle, { force: true })
 }
 for (const survivor of survivors) console.log(`Not caught: ${survivor}`)
-const left = tried < selected.length ? `, and no time was left for ${selected.length - tried} more` : ""
-console.log(`${tried - survivors.length} of ${tried} mutants caught${left}`)
-process.exitCode = tried > 0 && survivors.length === 0 ? 0 : 1
+console.log(`${selected.length - survivors.length} of ${selected.length} mutants caught`)
+process.exitCode = survivors.length === 0 ? 0 : 1

@@ -3,7 +3,6 @@ import { runInNewContext } from "node:vm"
 import { assert, describe, it } from "vitest"
 import { all } from "./all.ts"
 import { edit } from "./Mutant.ts"
-import { inOrder } from "./order.ts"
 import { switchedSources, withSwitches } from "./switches.ts"
 import { judge, variations } from "./verdict.ts"
 
@@ -14,15 +13,6 @@ describe("the mutants", () => {
 
   it("all apply to the current sources", () => {
     assert.isNotEmpty(switchedSources(all))
-  })
-
-  it("of a changed file come first, and each commit shuffles the others", () => {
-    const some = ["a", "b", "c"].map((name) => ({ name, edits: [edit(`${name}.ts`, "1", "2")] }))
-    const orders = Array.from(
-      { length: 20 },
-      (_, commit) => inOrder(some, { commit: `${commit}`, changed: ["src/b.ts"] })
-    )
-    assert.sameMembers([...new Set(orders.map((order) => order.map(({ name }) => name).join("")))], ["bac", "bca"])
   })
 })
 

@@ -5,7 +5,8 @@
  * an address without knowing which node is there. When two connections compete:
  * - The dialer decides, on receiving `welcome`. If it already has a link, it drops the new connection. Otherwise its
  *   `confirm` replaces any half-open link that the acceptor still holds.
- * - If both dial at once, the lower node's connection wins. Each side drops the other as soon as it sees both.
+ * - If both dial at once, the lower node's connection wins. Each side drops the other as soon as it sees both. It wins
+ *   only once: if it is still pending when the higher node dials again, that dial is accepted.
  */
 import type { Introduction } from "../../protocol/Handshake.ts"
 import type { PeerId } from "../../protocol/Ids.ts"

@@ -34,6 +34,8 @@ export class LinkTable {
   readonly stale = new Set<PeerId>()
   private readonly waiting = new WaitingRoom<Link>({ each: pendingEach, strangers: pendingMax, here: pendingMax })
   private readonly putOff = new Map<PeerId, bigint>()
+  /** Handshakes for which a competing connection has already been refused. */
+  private readonly favoured = new WeakSet<Link>()
 
   constructor(
     private readonly me: PeerId,
@@ -88,7 +90,8 @@ export class LinkTable {
   judge(link: Link, other: Introduction, stage: Stage): Refusal | null {
     const known = this.links.get(other.peerId)
     const existing = known === undefined || this.yields(known, link, other.peerId) ? undefined : known
-    return LinkRules.judge({
+    const rivals = this.rivals(link, other.peerId)
+    const refusal = LinkRules.judge({
       me: this.me,
       role: link.role,
       stage,
@@ -98,9 +101,11 @@ export class LinkTable {
       links: this.links.size,
       isCrowded: this.isCrowded(link),
       putOff: link.via.length === 0 && this.putOffMs(other.peerId) > 0,
-      dialling: this.dialling(other.peerId),
-      dialled: this.beingDialledBy(other.peerId)
+      dialling: rivals.some(({ role }) => role === "dialer"),
+      dialled: rivals.some(({ role }) => role === "acceptor")
     })
+    if (refusal?.reason === "direction") { for (const rival of rivals) this.favoured.add(rival) }
+    return refusal
   }
 
   /**
@@ -131,8 +136,15 @@ export class LinkTable {
     return link.via.length === 0 ? this.stale.has(peerId) : known.upSerial < link.serial
   }
 
-  private dialling(peerId: PeerId): boolean {
-    return Iterable.some(this.pending, ({ expected, role }) => role === "dialer" && expected === peerId)
+  /**
+   * The other handshakes with a peer that may take precedence over `link`. Each does so only once. One that is still
+   * pending when the loser dials again is probably stuck, and would keep the nodes apart until it timed out.
+   */
+  private rivals(link: Link, peerId: PeerId): ReadonlyArray<Link> {
+    return Array.from(this.pending).filter((one) =>
+      one !== link && !this.favoured.has(one)
+      && (one.role === "dialer" ? one.expected : one.handshake.other?.peerId) === peerId
+    )
   }
 
   /** Returns the connection that must make room for the new one, if any. */

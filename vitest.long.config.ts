@@ -36,6 +36,7 @@ export default defineConfig({
           setupFiles: ["test/setup/breathe.ts"],
           pool: "threads",
           testTimeout: 600_000,
+          hookTimeout: 180_000,
           sequence: { groupOrder: 1 }
         }
       }

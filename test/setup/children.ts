@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { setTimeout } from "node:timers/promises"
 import { fileURLToPath } from "node:url"
-import { build } from "vite"
+import { build } from "rolldown"
 import { beforeAll, inject } from "vitest"
 
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
@@ -32,19 +32,12 @@ export const children = (): (name: Child) => string => {
       return
     }
     await build({
-      configFile: false,
-      logLevel: "error",
-      ssr: { noExternal: true, external: ["node-sqlite3-wasm"] },
-      build: {
-        ssr: true,
-        outDir: directory,
-        emptyOutDir: false,
-        target: "node20",
-        rollupOptions: {
-          input: Object.fromEntries(Object.entries(sources).map(([name, path]) => [name, here(path)])),
-          output: { entryFileNames: "[name].mjs" }
-        }
-      }
+      input: Object.fromEntries(Object.entries(sources).map(([name, path]) => [name, here(path)])),
+      platform: "node",
+      tsconfig: false,
+      external: ["node-sqlite3-wasm"],
+      logLevel: "silent",
+      output: { dir: directory, entryFileNames: "[name].mjs", chunkFileNames: "[name]-[hash].mjs" }
     })
     writeFileSync(done, "")
   })

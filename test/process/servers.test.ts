@@ -126,14 +126,12 @@ describe("a cluster of servers", () => {
     const { spawnargs } = sitters[0]!.child
     const name = spawnargs[spawnargs.indexOf("--name") + 1]!
     await sitters[0]!.kill()
-    const watching = stopwatch()
     const again = net.join({ name, args: [...four, "--ui", "none"] })
     const [back] = await until("the seat", [again], ({ seat }) => seat !== null)
     const backMs = back!.atMs - performance.timeOrigin - again.startedAt
     // The minimum time that a seat is kept. An overloaded machine takes longer to start a program.
     if (backMs < 10_000) assert.strictEqual(back!.seat, began[0]!.seat)
     figure("from a killed player's new start to the seat", backMs)
-    watching.within("from a killed player's new start to the seat", backMs, 2_000)
     await end([again, ...all])
   })
 

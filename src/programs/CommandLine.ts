@@ -1,6 +1,7 @@
 /** Runs a tree of commands as a program: prints help, reports usage errors and sets the exit code. */
 import { Command, ValidationError } from "@effect/cli"
-import { NodeContext, NodeRuntime } from "@effect/platform-node"
+import * as NodeContext from "@effect/platform-node/NodeContext"
+import * as NodeRuntime from "@effect/platform-node/NodeRuntime"
 import { Cause, ConfigProvider, Console, Effect, Layer, type Scope } from "effect"
 import { lenientProvider } from "../services/LayerConfig.ts"
 import * as Arguments from "./Arguments.ts"

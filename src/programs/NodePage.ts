@@ -1,12 +1,10 @@
 /** An HTTP client for a running node's API. */
 import { Options } from "@effect/cli"
-import {
-  FetchHttpClient,
-  HttpClient,
-  type HttpClientError,
-  HttpClientRequest,
-  HttpClientResponse
-} from "@effect/platform"
+import * as FetchHttpClient from "@effect/platform/FetchHttpClient"
+import * as HttpClient from "@effect/platform/HttpClient"
+import type * as HttpClientError from "@effect/platform/HttpClientError"
+import * as HttpClientRequest from "@effect/platform/HttpClientRequest"
+import * as HttpClientResponse from "@effect/platform/HttpClientResponse"
 import { Duration, Effect, identity, type Scope } from "effect"
 import { recordsIn } from "../core/trace/Merge.ts"
 import { keyHeader } from "../layers/screens/RequestChecks.ts"

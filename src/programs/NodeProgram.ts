@@ -1,5 +1,5 @@
 /** Steps shared by the commands that run a node: checking options, showing the page and shutting down cleanly. */
-import { FileSystem } from "@effect/platform"
+import * as FileSystem from "@effect/platform/FileSystem"
 import { Cause, Console, Effect, FiberSet, Option } from "effect"
 import { spawn } from "node:child_process"
 import { existsSync } from "node:fs"

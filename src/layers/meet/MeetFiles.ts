@@ -1,5 +1,6 @@
 /** The HTTP side of the meeting server: the game's static folder, and the relay's description. */
-import { HttpServerRequest, HttpServerResponse } from "@effect/platform"
+import * as HttpServerRequest from "@effect/platform/HttpServerRequest"
+import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect, Predicate } from "effect"
 import { readFile } from "node:fs/promises"
 import { filtersMax, topicsMax } from "../../core/MeetRelay.ts"

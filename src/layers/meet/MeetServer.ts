@@ -1,5 +1,5 @@
 /** The meeting server: a small Nostr relay, and optionally the game's static folder, on one port. */
-import { NodeHttpServer } from "@effect/platform-node"
+import * as NodeHttpServer from "@effect/platform-node/NodeHttpServer"
 import { Effect, type Scope } from "effect"
 import { siteOf } from "../../core/admission/Source.ts"
 import { signalBytesUsual } from "../../core/MeetRelay.ts"

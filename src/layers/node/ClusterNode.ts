@@ -2,8 +2,8 @@
  * Complete runners and gateways, as started by `hostless runner` and `hostless gateway`. Runners host rooms, and
  * gateways serve players. See docs/run-a-cluster.md.
  */
-import { HttpServerResponse } from "@effect/platform"
-import { NodeHttpServer } from "@effect/platform-node"
+import * as NodeHttpServer from "@effect/platform-node/NodeHttpServer"
+import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Clock, Effect, Layer } from "effect"
 import { createHash } from "node:crypto"
 import { nameOf, PeerId } from "../../protocol/Ids.ts"

@@ -1,5 +1,5 @@
 /** Serves a developer's built app in place of the built-in page. */
-import { HttpServerResponse } from "@effect/platform"
+import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect } from "effect"
 import { extname, join } from "node:path"
 import * as FileContents from "./FileContents.ts"

@@ -3,7 +3,8 @@
  * Information about this node requires a key or a local user. Administrative actions require the owner's key or a local
  * user. Once an operator token is set, the status, the metrics and those actions require it or the owner's key.
  */
-import { HttpServerRequest, HttpServerResponse } from "@effect/platform"
+import * as HttpServerRequest from "@effect/platform/HttpServerRequest"
+import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect, Option, Redacted } from "effect"
 import { createHash } from "node:crypto"
 import type { PageSocket } from "../../services/PageServer.ts"

@@ -2,7 +2,7 @@
  * Serves the page's static files: the built browser client, and a game's own scene module with its asset directory
  * (`coins/` next to `coins.js`).
  */
-import { HttpServerResponse } from "@effect/platform"
+import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect } from "effect"
 import { existsSync } from "node:fs"
 import { realpath } from "node:fs/promises"

@@ -2,7 +2,9 @@
  * `GET /api/page`: how others can join, whether the page can resume after a restart, and the host change that it missed
  * while it was moving here.
  */
-import { HttpRouter, HttpServerRequest, HttpServerResponse } from "@effect/platform"
+import * as HttpRouter from "@effect/platform/HttpRouter"
+import * as HttpServerRequest from "@effect/platform/HttpServerRequest"
+import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect, Option, Stream } from "effect"
 import type { HostChanged } from "../../protocol/Session.ts"
 import { GameClient, type Notice } from "../../services/GameClient.ts"

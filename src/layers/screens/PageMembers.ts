@@ -1,5 +1,7 @@
 /** The HTTP endpoints that list the members of a private cluster, lock it and remove members. */
-import { HttpRouter, HttpServerRequest, HttpServerResponse } from "@effect/platform"
+import * as HttpRouter from "@effect/platform/HttpRouter"
+import * as HttpServerRequest from "@effect/platform/HttpServerRequest"
+import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect } from "effect"
 import { ClusterMembers } from "../../services/ClusterMembers.ts"
 import type { PageSocket } from "../../services/PageServer.ts"

@@ -1,5 +1,6 @@
 /** The HTTP endpoints that let a page move here from another node. See `protocol/Moving`. */
-import { HttpServerRequest, HttpServerResponse } from "@effect/platform"
+import * as HttpServerRequest from "@effect/platform/HttpServerRequest"
+import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect, Option, type Schema } from "effect"
 import { Luggage, luggageBytesMax, Ticket } from "../../protocol/Moving.ts"
 import type { PageSocket } from "../../services/PageServer.ts"

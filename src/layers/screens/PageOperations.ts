@@ -1,5 +1,7 @@
 /** The HTTP endpoints for operators, served by every node, runner and gateway. */
-import { HttpRouter, HttpServerRequest, HttpServerResponse } from "@effect/platform"
+import * as HttpRouter from "@effect/platform/HttpRouter"
+import * as HttpServerRequest from "@effect/platform/HttpServerRequest"
+import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect, Metric, Option, Schema } from "effect"
 import { setTimeout } from "node:timers/promises"
 import { encodeBody } from "../../protocol/Frame.ts"

@@ -2,7 +2,9 @@
  * The HTTP endpoints for replays. Only the node's owner may open a replay, from the journal or a file, because that
  * costs CPU time and reveals who has played here. Any player may watch and control a replay that is open.
  */
-import { HttpRouter, HttpServerRequest, HttpServerResponse } from "@effect/platform"
+import * as HttpRouter from "@effect/platform/HttpRouter"
+import * as HttpServerRequest from "@effect/platform/HttpServerRequest"
+import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect, Option, Schema } from "effect"
 import * as Replay from "../../core/replay/Replay.ts"
 import { RoomId } from "../../protocol/Ids.ts"

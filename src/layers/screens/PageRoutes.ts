@@ -1,5 +1,7 @@
 /** The page's HTTP routes. */
-import { HttpRouter, HttpServerRequest, HttpServerResponse } from "@effect/platform"
+import * as HttpRouter from "@effect/platform/HttpRouter"
+import * as HttpServerRequest from "@effect/platform/HttpServerRequest"
+import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Cause, Effect, JSONSchema, Option, type ParseResult, Schema } from "effect"
 import type { Door } from "../../core/screen/NodeLink.ts"
 import type { AnyGame } from "../../games/Game.ts"

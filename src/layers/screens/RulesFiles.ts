@@ -2,7 +2,7 @@
  * Serves the source of a game's rules to the built-in page, which needs `View` and `ahead` to read binary views. Modules
  * are looked up by name in a fixed table, so a request never reaches the file system.
  */
-import { HttpServerResponse } from "@effect/platform"
+import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect } from "effect"
 import { readdir } from "node:fs/promises"
 import { join } from "node:path"

@@ -1,6 +1,6 @@
 /** Serves a built page that needs no node, such as the lab. */
-import { HttpServerRequest } from "@effect/platform"
-import { NodeHttpServer } from "@effect/platform-node"
+import * as NodeHttpServer from "@effect/platform-node/NodeHttpServer"
+import * as HttpServerRequest from "@effect/platform/HttpServerRequest"
 import { Effect, type Scope } from "effect"
 import { GatewayError } from "../../services/PageServer.ts"
 import { listen } from "../links/LinkPlace.ts"

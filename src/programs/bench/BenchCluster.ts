@@ -1,5 +1,5 @@
 /** A cluster of real node processes with one bot each. By default it runs on loopback addresses of its own. */
-import { FileSystem } from "@effect/platform"
+import * as FileSystem from "@effect/platform/FileSystem"
 import { Effect, ExecutionStrategy, Exit, Random, Scope } from "effect"
 import type { Status } from "../../protocol/Status.ts"
 import * as NodeProcess from "./NodeProcess.ts"

@@ -1,5 +1,5 @@
 /** The three nodes of the failover demo, each with a bot. A node that dies is restarted. */
-import { FileSystem } from "@effect/platform"
+import * as FileSystem from "@effect/platform/FileSystem"
 import { Deferred, Effect, Random, Schedule, type Scope } from "effect"
 import { join } from "node:path"
 import { listen } from "../../layers/links/LinkPlace.ts"

@@ -2,8 +2,9 @@
  * The demo's control server. Its URL contains a secret, and it answers no web page except those of the demo's own nodes,
  * so nothing else that is open in the browser can press the button.
  */
-import { HttpServerRequest, HttpServerResponse } from "@effect/platform"
-import { NodeHttpServer } from "@effect/platform-node"
+import * as NodeHttpServer from "@effect/platform-node/NodeHttpServer"
+import * as HttpServerRequest from "@effect/platform/HttpServerRequest"
+import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect, type Scope } from "effect"
 import { randomBytes } from "node:crypto"
 import { listen } from "../../layers/links/LinkPlace.ts"

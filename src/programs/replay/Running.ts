@@ -1,6 +1,6 @@
 /** `hostless replay record` and `watch`. Each runs its own node. */
 import { Command, Options } from "@effect/cli"
-import { FileSystem } from "@effect/platform"
+import * as FileSystem from "@effect/platform/FileSystem"
 import { Console, Effect, Option, Stream, Struct } from "effect"
 import { randomUUID } from "node:crypto"
 import { idOf } from "../../layers/journal/Disk.ts"

@@ -1,5 +1,5 @@
 /** Runners and gateways as real processes, each on its own loopback address. */
-import { FileSystem } from "@effect/platform"
+import * as FileSystem from "@effect/platform/FileSystem"
 import { Effect, Random, Scope } from "effect"
 import { loopback } from "../BenchCluster.ts"
 import * as NodeProcess from "../NodeProcess.ts"

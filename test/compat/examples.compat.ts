@@ -5,6 +5,7 @@ import { join } from "node:path"
 import { describe, test } from "vitest"
 import { complete, sharedDirectory } from "../process/commands.ts"
 import { Lan, node, Run, temporaryDirectory } from "../process/nodes.ts"
+import { sliceOf } from "../setup/slice.ts"
 import { filesIn, install } from "./project.ts"
 import { frozen, head, printed, releases } from "./releases.ts"
 
@@ -67,21 +68,23 @@ const checks: Readonly<Record<string, (start: Start) => Promise<unknown>>> = {
   }
 }
 
-/** An example that differs only by its comments in several releases runs once. */
-const seen = new Set<string>()
+const scriptOf = (release: string, file: string): string => join(project, release, file.replace(/\.tsx?$/, ".js"))
 
-describe.each(releases())("the examples of %s", async (release) => {
-  for (const file of filesIn(frozen(release, "docs"))) {
-    const script = join(project, release, file.replace(/\.tsx?$/, ".js"))
-    const text = readFileSync(script, "utf8")
-    if (seen.has(text)) continue
-    seen.add(text)
-    // Importing a test file adds its tests to this suite.
-    if (file.endsWith(".test.ts")) await import(script)
-    const check = checks[file]
-    if (check === undefined) continue
-    test(`${file} runs`, async () => {
-      await check((args = [], env = {}) => new Run(args, { GAME_IP: new Lan().nextAddress(), ...env }, [node, script]))
-    })
-  }
-})
+const examples = releases().flatMap((release) =>
+  filesIn(frozen(release, "docs")).map((file) => ({ release, file, script: scriptOf(release, file) }))
+)
+/** An example that differs only by its comments in several releases runs once. */
+const distinct = [...new Map(examples.map((example) => [readFileSync(example.script, "utf8"), example])).values()]
+
+for (const { release, script } of distinct.filter(({ file }) => file.endsWith(".test.ts"))) {
+  // Importing a test file adds its tests to this suite.
+  describe(`the example test of ${release}`, async () => void await import(script))
+}
+
+for (const { file, release, script } of sliceOf(distinct.filter(({ file }) => file in checks), 4)) {
+  test(`${file} of ${release} runs`, async () => {
+    await checks[file]!((args = [], env = {}) =>
+      new Run(args, { GAME_IP: new Lan().nextAddress(), ...env }, [node, script])
+    )
+  })
+}

@@ -5,16 +5,19 @@ import { rmSync } from "node:fs"
 import { availableParallelism } from "node:os"
 import { join } from "node:path"
 import { parseArgs } from "node:util"
+import { changesIn } from "../../.ci/changes.js"
 import { all } from "./all.ts"
+import { shareOf } from "./share.ts"
 import { sourceDirectory, switchedSources } from "./switches.ts"
 import type { Verdict } from "./verdict.ts"
 import type { Task } from "./worker.ts"
 
-const usage = `Usage: npm run mutants -- [TEXT...] [--survey N] [--trace PREFIX] [--jobs N]
+const usage = `Usage: npm run mutants -- [TEXT...] [--share] [--survey N] [--trace PREFIX] [--jobs N]
 
 Runs the mutants whose names contain one of the TEXTs, or all of them. A name starts with its suite: "cluster:",
 "privacy:", "runners:", "voters:", "signals:", "lab:", "raft:" or "actions:".
 
+  --share         runs only this commit's share, as CI does: the mutants of its changed files, and a fifth of the rest
   --survey N      runs N variations of each scenario and marks each: x caught, ? another finding, . no finding
   --trace PREFIX  writes the last runs to PREFIX.mutated.txt and PREFIX.unmutated.txt
   --jobs N        the number of worker processes (default: one for each core)`
@@ -25,13 +28,17 @@ const timeoutMs = 600_000
 const { positionals, values } = parseArgs({
   allowPositionals: true,
   options: {
+    share: { type: "boolean" },
     survey: { type: "string" },
     trace: { type: "string" },
     jobs: { type: "string", default: String(availableParallelism()) },
     help: { type: "boolean" }
   }
 })
-const selected = all.filter(({ name }) => positionals.length === 0 || positionals.some((text) => name.includes(text)))
+const offered = values.share ? shareOf(all, changesIn(join(sourceDirectory, ".."))) : all
+const selected = offered.filter(({ name }) =>
+  positionals.length === 0 || positionals.some((text) => name.includes(text))
+)
 const counts = [values.jobs, values.survey ?? "1"]
 if (values.help || selected.length === 0 || !counts.every((count) => /^[1-9]\d*$/.test(count))) {
   console.log(selected.length === 0 ? `No mutant matches ${positionals.join(" or ")}.\n\n${usage}` : usage)

@@ -1,4 +1,4 @@
-/** Selects the slice of the long tests' cases that `.ci/run` picked for a commit. Elsewhere it selects all of them. */
+/** Selects the slice of slow cases that `.ci/run` picked for a commit. Elsewhere it selects all of them. */
 const slice = process.env["LONG_SLICE"]
 
 /** `parts` is the number of slices. */

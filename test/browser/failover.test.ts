@@ -87,7 +87,7 @@ describe.skipIf(findChromium() === null)("pages on real nodes", () => {
   }
 
   const refuges = [["that shares", ["--share"]], ["of the same machine that does not share", []]] as const
-  it.each(refuges.slice(0, often(1, 2)))(
+  it.each(often([], refuges))(
     "a page of the killed node moves to another %s, keeps its seat and shows the host change",
     async (_, args) => {
       const net = lan()

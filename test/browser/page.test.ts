@@ -163,7 +163,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     assert.deepStrictEqual(errors, [])
   })
 
-  it("lets the operator continue without members that are permanently lost", async () => {
+  slow(it)("lets the operator continue without members that are permanently lost", async () => {
     const fixture = await serve()
     const { page } = await open(fixture.page)
     await join(page)
@@ -322,7 +322,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     }
   )
 
-  it("keeps its key and seat token out of URLs and referrers, even when it moves", async () => {
+  slow(it)("keeps its key and seat token out of URLs and referrers, even when it moves", async () => {
     const fixture = await serve({ bots: 1, share: true })
     const other = await fixture.another("127.0.0.2")
     const { page } = await open("about:blank")

@@ -12,7 +12,7 @@ describe("no host is deposed when datagrams are blocked but links work", () => {
     "from the host to all": [[3, 1], [3, 2]],
     "between any two": [[1, 2], [1, 3], [2, 1], [2, 3], [3, 1], [3, 2]]
   } as const
-  for (const [name, blocked] of Object.entries(ways)) {
+  for (const [name, blocked] of Object.entries(ways).slice(often(2, 0))) {
     for (const latencyMs of often([40], [1, 40])) {
       inTime(`${name}, ${latencyMs} ms apart`, () =>
         Effect.gen(function*() {

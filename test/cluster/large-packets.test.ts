@@ -3,6 +3,7 @@ import { Context, Effect, Stream } from "effect"
 import { assert, describe } from "vitest"
 import { GameClient } from "../../src/services/GameClient.ts"
 import { PeerLinks } from "../../src/services/PeerLinks.ts"
+import { slow } from "../setup/often.ts"
 import { inTime, settledOn, unbroken } from "./checks.ts"
 import { advance, agreedHost, type Cluster, idOf, makeCluster, stateOf, statusOf, type TestNode } from "./cluster.ts"
 import { tallyOf } from "./tally.ts"
@@ -106,7 +107,7 @@ describe("when large packets are dropped", () => {
       yield* settledOn(cluster, 3)
     }))
 
-  inTime("a node that joins meanwhile plays through a relay", () =>
+  slow(inTime)("a node that joins meanwhile plays through a relay", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster()
       yield* cluster.startAll([2, 3], { bots: 1 })
@@ -118,7 +119,7 @@ describe("when large packets are dropped", () => {
       yield* unbroken([one, cluster.node(2)])
     }))
 
-  inTime("the page learns that its node is stalled", () =>
+  slow(inTime)("the page learns that its node is stalled", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ game })
       yield* cluster.startAll([1, 2], { bots: 1 })

@@ -1,8 +1,10 @@
+// @longDuration 30 s
 /** Checks the tutorial's claims. The lab's mutants show that each probe can fail. */
 import { assert, test } from "vitest"
+import { often } from "../setup/often.ts"
 import { hosts, played, probes, scenariosOf, who } from "./probes.ts"
 
-test.each(Object.keys(probes).map(Number))(
+test.each(often([1, 5, 9], Object.keys(probes).map(Number)))(
   "the claim of chapter %i holds",
   (chapter) => probes[chapter](scenariosOf(chapter)),
   60_000

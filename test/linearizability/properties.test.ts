@@ -1,6 +1,7 @@
 /** Tests the checker against truly atomic objects, and against brute force. */
 import { assert, describe, it } from "vitest"
 import { fc } from "../setup/chance.ts"
+import { often } from "../setup/often.ts"
 import { isLinearizable } from "./bruteForce.ts"
 import { check, describeVerdict } from "./check.ts"
 import { any, atomic, keyValue, register, type Subject, withOutput } from "./histories.ts"
@@ -104,7 +105,7 @@ const suite = <Input, Output, State>(name: string, subject: Subject<Input, Outpu
           found[verdict._tag]++
           assert.strictEqual(verdict._tag === "linearizable", isLinearizable(subject.make, operations))
         }),
-        { numRuns: 2000 }
+        { numRuns: often(500, 2000) }
       )
       assert.isAbove(found["not-linearizable"], 100)
       assert.isAbove(found.linearizable, 100)
@@ -126,7 +127,7 @@ const suite = <Input, Output, State>(name: string, subject: Subject<Input, Outpu
             assert.isNotEmpty(unplaced)
           }
         }),
-        { numRuns: 4000 }
+        { numRuns: often(1000, 4000) }
       )
       assert.isAbove(found["not-linearizable"], 400)
       assert.isAbove(found.linearizable, 400)

@@ -291,7 +291,7 @@ describe("output", () => {
     })
   })
 
-  test("an unwritable bot log is reported", async () => {
+  slow(test)("an unwritable bot log is reported", async () => {
     const lan = new Lan()
     const file = `${temporaryDirectory()}/none/bots.jsonl`
     const { code, stderr } = await run([...lan.headless(), "--bots", "1", "--bot-log", file])
@@ -396,7 +396,7 @@ describe("list", () => {
     ])
   })
 
-  test("says so when no game is running", async () => {
+  slow(test)("says so when no game is running", async () => {
     const lan = new Lan()
     const { code, stdout } = await run([
       "list",

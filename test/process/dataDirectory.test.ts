@@ -3,6 +3,7 @@ import { strict as assert } from "node:assert"
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { test } from "vitest"
+import { slow } from "../setup/often.ts"
 import { agreed, Lan, run, temporaryDirectory, untilAll } from "./nodes.ts"
 
 interface Kept {
@@ -68,7 +69,7 @@ test("a second process on one directory is refused, and the first plays on", asy
   assert.equal(keptIn(directory).incarnation, 2)
 })
 
-test("a directory that cannot be created or written is refused", async () => {
+slow(test)("a directory that cannot be created or written is refused", async () => {
   const file = join(temporaryDirectory(), "file")
   writeFileSync(file, "")
   for (const directory of [file, join(file, "below"), "/sys/hostless"]) {
@@ -79,7 +80,7 @@ test("a directory that cannot be created or written is refused", async () => {
   }
 })
 
-test("a foreign identity file is refused and left unchanged", async () => {
+slow(test)("a foreign identity file is refused and left unchanged", async () => {
   const directory = temporaryDirectory()
   for (const text of ["", "{", "{\"hostless\":1}", `{"hostless":1,"peerId":"${"x".repeat(100_000)}"}`]) {
     mkdirSync(directory, { recursive: true })

@@ -72,7 +72,7 @@ describe("a host", () => {
     assert.equal((await host.end()).signal, "SIGKILL")
   })
 
-  test("that is paused and later resumed returns as a follower, with its state replaced", async () => {
+  slow(test)("that is paused and later resumed returns as a follower, with its state replaced", async () => {
     const lan = new Lan()
     const { host, hostStatus, others } = await play(lan, 3, relaxed(2_000))
     const eyes = others.map((node) => watch(node))

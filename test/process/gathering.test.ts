@@ -136,7 +136,7 @@ describe("nodes on one network", () => {
     })
   })
 
-  test("nodes with different discovery ports are linked by --peer", async () => {
+  slow(test)("nodes with different discovery ports are linked by --peer", async () => {
     const lan = new Lan()
     const first = await lan.start()
     const second = await lan.start({

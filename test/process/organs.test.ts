@@ -7,7 +7,7 @@ import { relaxed, stopwatch } from "./machine.ts"
 import { agreed, Lan, now, settled, sleep, split, temporaryDirectory, untilAll } from "./nodes.ts"
 
 describe("a node with a failed component", () => {
-  test.skipIf(!mayMount)(
+  slow(test.skipIf(!mayMount))(
     "exits with a message if its disk is full when it should host, and the others keep playing",
     () => outlivesDisk("ENOSPC")
   )
@@ -16,6 +16,7 @@ describe("a node with a failed component", () => {
     const lan = new Lan()
     const env = preloaded(`
 import { createRequire, syncBuiltinESMExports } from "node:module"
+import { slow } from "../setup/often.ts"
 const threads = createRequire(import.meta.url)("node:worker_threads")
 threads.Worker = class extends threads.Worker {
   constructor(...options) {

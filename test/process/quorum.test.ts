@@ -1,6 +1,7 @@
 /** With --quorum, a host needs a majority of the last reign's members. Two of three continue, but one of two waits. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
+import { slow } from "../setup/often.ts"
 import { agreed, eventually, Lan, settled, sleep, split, untilAll, watch } from "./nodes.ts"
 
 const quorum = { args: ["--quorum"] }
@@ -43,7 +44,7 @@ describe("with a quorum", () => {
     assert.equal(later.epoch, waiting.epoch, "no reign without a majority")
   })
 
-  test("one of two nodes waits, and resumes when the other returns", async () => {
+  slow(test)("one of two nodes waits, and resumes when the other returns", async () => {
     const lan = new Lan()
     const nodes = await lan.startAll(2, quorum)
     const statuses = await untilAll(

@@ -13,6 +13,7 @@ const url = (path: string): string => JSON.stringify(pathToFileURL(join(dist, pa
 /** Writes a vote in one run and reads it in the next. `more` holds extra options for the layer. */
 const script = (more: string): string => `
 import { Effect } from "effect"
+import { slow } from "../setup/often.ts"
 import { RaftStorageSqlite } from ${url("layers/index.js")}
 import { RaftStorage } from ${url("services/RaftStorage.js")}
 const layer = RaftStorageSqlite.layer({ directory: ${JSON.stringify(join(temporaryDirectory(), "raft"))}, ${more} })
@@ -44,7 +45,7 @@ describe("the built Raft storage", () => {
     assert.equal(output(""), "[null,3]")
   })
 
-  test("has its thread among the program's files", () => {
+  slow(test)("has its thread among the program's files", () => {
     assert.equal(output(`thread: ${JSON.stringify(join(dist, "program", "storageThreadMain.js"))}`), "[null,3]")
   })
 })

@@ -25,7 +25,7 @@ describe("a simulation", () => {
     assert.notDeepEqual(other, first)
   })
 
-  it("of a private cluster is encrypted, and identical for the same seed", () => {
+  slow(it)("of a private cluster is encrypted, and identical for the same seed", () => {
     const [first, again] = [1, 2].map(() =>
       linesOf(settings({ private: true, nodes: 3, durationMs: 1_500, mode: "safety" }))
     )

@@ -14,7 +14,7 @@ import { JournalError, type JournalService } from "../../../src/services/Journal
 import { history } from "../../../src/simulation/BotMatch.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import { tallyOf } from "../../cluster/tally.ts"
-import { often } from "../../setup/often.ts"
+import { often, slow } from "../../setup/often.ts"
 
 const tally = tallyOf()
 const played = [...history(tally, 1, 6_000)]
@@ -193,20 +193,23 @@ describe("a journal", () => {
     })))
 })
 
-it("loses nothing to a checkpoint torn at any byte, even one that starts with the end of an earlier room of that name", () =>
-  VirtualTime.runSync(Effect.gen(function*() {
-    const disk = new MemoryDisk()
-    const journal = yield* open(disk)
-    const { reign, room, seed, seq } = stateAt(1)
-    journal.conclude({ room, reign, seq, seed: seed + 1, ended: true })
-    yield* play(journal, 0, 10)
-    const next = copyOf(disk)
-    yield* foundOn(next)
-    const [name, { writes: [checkpoint] }] = [...next.files].find(([name]) => name.endsWith(".log"))!
-    for (let bytes = 0; bytes <= checkpoint!.length; bytes++) {
-      const torn = copyOf(disk)
-      yield* torn.append(name, checkpoint!.subarray(0, bytes))
-      const { isWhole, rooms } = yield* foundOn(torn)
-      assert.deepEqual([isWhole, rooms], [true, [played[9]!.state]], `after ${bytes} bytes`)
-    }
-  })))
+slow(it)(
+  "loses nothing to a checkpoint torn at any byte, even one that starts with the end of an earlier room of that name",
+  () =>
+    VirtualTime.runSync(Effect.gen(function*() {
+      const disk = new MemoryDisk()
+      const journal = yield* open(disk)
+      const { reign, room, seed, seq } = stateAt(1)
+      journal.conclude({ room, reign, seq, seed: seed + 1, ended: true })
+      yield* play(journal, 0, 10)
+      const next = copyOf(disk)
+      yield* foundOn(next)
+      const [name, { writes: [checkpoint] }] = [...next.files].find(([name]) => name.endsWith(".log"))!
+      for (let bytes = 0; bytes <= checkpoint!.length; bytes++) {
+        const torn = copyOf(disk)
+        yield* torn.append(name, checkpoint!.subarray(0, bytes))
+        const { isWhole, rooms } = yield* foundOn(torn)
+        assert.deepEqual([isWhole, rooms], [true, [played[9]!.state]], `after ${bytes} bytes`)
+      }
+    }))
+)

@@ -7,6 +7,7 @@ import * as VirtualLan from "../../../src/layers/virtual/VirtualLan.ts"
 import * as VirtualNode from "../../../src/layers/virtual/VirtualNode.ts"
 import { mainRoom } from "../../../src/protocol/Ids.ts"
 import { NodeStatus } from "../../../src/services/NodeStatus.ts"
+import { slow } from "../../setup/often.ts"
 
 const status = Effect.flatMap(NodeStatus, (node) => node.status)
 
@@ -53,7 +54,7 @@ describe("virtual nodes", () => {
       ])
     }))
 
-  it.scoped("hand over when one is stopped", () =>
+  slow(it.scoped)("hand over when one is stopped", () =>
     Effect.gen(function*() {
       const { high, low } = yield* play
       const stopping = yield* Effect.fork(high.stop)

@@ -1,5 +1,5 @@
 /** The WebSocket side of the meeting server: admits clients, and connects them to its rules. */
-import { Effect, type Scope } from "effect"
+import { Effect, FiberId, type Scope } from "effect"
 import type { IncomingMessage } from "node:http"
 import type { Duplex } from "node:stream"
 import { type ServerOptions, type WebSocket, WebSocketServer } from "ws"
@@ -8,7 +8,7 @@ import type { Source } from "../../core/admission/Source.ts"
 import { WaitingRoom } from "../../core/admission/WaitingRoom.ts"
 import { refusals } from "../../core/MeetRelay.ts"
 import { messageBytesMax } from "../../protocol/Nostr.ts"
-import { every, organ } from "../../services/Organs.ts"
+import { every, organ, runner } from "../../services/Organs.ts"
 import { Backlogs } from "./Backlogs.ts"
 import * as MeetSessions from "./MeetSessions.ts"
 
@@ -57,6 +57,7 @@ export const make = Effect.fnUntraced(function*(
   warn: (text: string, notes: Readonly<Record<string, unknown>>) => void
 ): Effect.fn.Return<Accept, never, Scope.Scope> {
   const clock = yield* Effect.clock
+  const fork = yield* runner("refusal timer")
   const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
   const report = (cause: string, address: string): void => {
     if (advice[cause] !== undefined) warn(advice[cause], { address })
@@ -86,7 +87,7 @@ export const make = Effect.fnUntraced(function*(
   /** Browsers hide why an upgrade was refused, so the reason is the answer to the client's first message. */
   const refuse = (socket: WebSocket, source: Source, reason: string): void => {
     const close = (): void => socket.close(codeOf(reason), reason)
-    const timer = setTimeout(close, farewellMs)
+    const timer = fork(Effect.interruptible(Effect.delay(Effect.sync(close), farewellMs)))
     report(reason, source.name)
     refused.enter(socket, source)?.terminate()
     socket.once("message", (data: Buffer) => {
@@ -94,7 +95,7 @@ export const make = Effect.fnUntraced(function*(
       close()
     })
     socket.on("close", () => {
-      clearTimeout(timer)
+      timer.unsafeInterruptAsFork(FiberId.none)
       refused.leave(socket, source)
     })
   }

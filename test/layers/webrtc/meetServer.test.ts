@@ -1,6 +1,6 @@
 /** The meeting server and the Nostr driver, over real sockets on loopback. */
 import { assert, it } from "@effect/vitest"
-import { Effect, Exit, Logger, LogLevel, Queue, Scope } from "effect"
+import { Effect, Exit, Logger, LogLevel, Queue, Scope, TestClock } from "effect"
 import { once } from "node:events"
 import { mkdtempSync, writeFileSync } from "node:fs"
 import { type AddressInfo, connect, createServer, type Socket } from "node:net"
@@ -127,6 +127,20 @@ it.scopedLive("counts an IPv6 /48 as one address", () =>
         return JSON.parse((await once(socket, "message"))[0])
       }))
     assert.deepStrictEqual(answers, [["EOSE", "s"], ["CLOSED", "s", refusals.addressFull], ["EOSE", "s"]])
+  }).pipe(Logger.withMinimumLogLevel(LogLevel.Error)))
+
+it.scoped("closes a refused client that stays silent, and gives the reason", () =>
+  Effect.gen(function*() {
+    const port = yield* MeetServer.serve({ address, port: 0, perAddressMax: 1, proxies: [] })
+    const open = Effect.promise(async () => {
+      const socket = new WebSocket(`ws://${address}:${port}`, { headers: { "x-forwarded-for": "198.51.100.1" } })
+      await once(socket, "open")
+      return socket
+    })
+    yield* open
+    const closed = once(yield* open, "close")
+    yield* TestClock.adjust("2 seconds")
+    assert.strictEqual(String((yield* Effect.promise(() => closed))[1]), refusals.addressFull)
   }).pipe(Logger.withMinimumLogLevel(LogLevel.Error)))
 
 it.scopedLive("publishes its limits to pages of any origin", () =>

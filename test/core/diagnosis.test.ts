@@ -55,7 +55,7 @@ describe("the diagnosis", () => {
     name: "Bo",
     waitedMs: patienceMs,
     silentMs: 0,
-    hasAnswered: true,
+    negotiatedMs: patienceMs,
     isTurnTried: true,
     network: home
   }
@@ -113,7 +113,7 @@ describe("the diagnosis", () => {
   it("does not blame the network for a peer that has crashed, left or does not answer", () => {
     assert.equal(codesOf({ stranded: [{ ...bo, silentMs: bo.waitedMs }] }), "")
     assert.equal(codesOf({ stranded: [{ ...bo, waitedMs: 60_000, silentMs: 11_000 }] }), "")
-    assert.equal(codesOf({ stranded: [{ ...bo, hasAnswered: false }], network: { ...home, ...strict } }), "no-answer")
+    assert.equal(codesOf({ stranded: [{ ...bo, negotiatedMs: null }], network: { ...home, ...strict } }), "no-answer")
   })
 
   it("calls a room empty only while a meeting server works", () => {

@@ -45,8 +45,8 @@ export interface Stranded {
   readonly silentMs: number
   /** How much longer than usual it may be silent, since stranded nodes announce themselves ever more rarely. */
   readonly slackMs?: number
-  /** Whether it has taken part in negotiating a connection. */
-  readonly hasAnswered: boolean
+  /** How long it has taken part in negotiating a connection; null until its first signal arrives. */
+  readonly negotiatedMs: number | null
   /** Whether either side has offered an address on a TURN server. */
   readonly isTurnTried: boolean
   readonly network: NetworkReport | null
@@ -71,12 +71,16 @@ export interface Evidence {
 export const patienceMs = 5_000
 /** The same for a peer whose report has not arrived, since a diagnosis without it says less. */
 export const unreportedMs = 7_000
+/** The search for a route gets at least this long. It cannot begin until signals arrive, and those may be late. */
+const searchMs = 4_000
 /** A peer that has been silent for this long has left. */
 const goneMs = 10_000
 
 /** A peer that was not heard after its route failed has probably crashed, which is no fault of the network. */
-const isDue = ({ network, silentMs, slackMs = 0, waitedMs }: Stranded): boolean =>
-  waitedMs >= (network === null ? unreportedMs : patienceMs) && silentMs < Math.min(waitedMs - 1_000, goneMs + slackMs)
+const isDue = ({ negotiatedMs, network, silentMs, slackMs = 0, waitedMs }: Stranded): boolean =>
+  waitedMs >= (network === null ? unreportedMs : patienceMs)
+  && (negotiatedMs === null || negotiatedMs >= searchMs)
+  && silentMs < Math.min(waitedMs - 1_000, goneMs + slackMs)
 
 const withoutStun = (here: NetworkReport, there: NetworkReport | null): Cause | null => {
   if (here.stun === "silent") return there?.stun === "answered" ? "udp-blocked-here" : "stun-unreachable"
@@ -118,11 +122,11 @@ const only = (code: Cause, peer: string | null = null): Finding => ({ code, caus
 
 const ofPair = (
   here: NetworkReport,
-  { hasAnswered, isTurnTried, name, network: there }: Stranded,
+  { isTurnTried, name, negotiatedMs, network: there }: Stranded,
   isQuotaUsedUp: boolean
 ): Finding => {
   const first = direct(here, there)
-  if (!hasAnswered && !first.startsWith("relay-only")) return only("no-answer", name)
+  if (negotiatedMs === null && !first.startsWith("relay-only")) return only("no-answer", name)
   const turn = throughTurn(there === null ? [here] : [here, there])
     // Without the peer's report, the fault may be that it has no allocation.
     .filter((cause) => (there !== null && isTurnTried) || cause !== "turn-no-traffic")

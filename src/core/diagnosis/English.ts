@@ -51,7 +51,8 @@ export const english: Wording = {
     ],
     "no-stun": [
       "No STUN server is named, so players on different networks cannot find a route to each other.",
-      "Play on the same network, or ask the game's developer to name a STUN server."
+      "Play on the same network, or ask the game's developer to name a STUN server. "
+      + "If you are on the same network already, the connection may just be slow, or a firewall may be in the way."
     ],
     "stun-unreachable": [
       "No STUN server answers. Either the servers are down, or UDP is blocked on both sides.",

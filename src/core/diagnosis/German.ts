@@ -45,7 +45,8 @@ export const german: Wording = {
     ],
     "no-stun": [
       "Es ist kein STUN-Server angegeben. Spieler in verschiedenen Netzwerken finden deshalb keine Route zueinander.",
-      "Spielt im selben Netzwerk oder bitte den Entwickler des Spiels, einen STUN-Server anzugeben."
+      "Spielt im selben Netzwerk oder bitte den Entwickler des Spiels, einen STUN-Server anzugeben. "
+      + "Wenn ihr schon im selben Netzwerk seid, ist die Verbindung vielleicht nur langsam, oder eine Firewall blockiert sie."
     ],
     "stun-unreachable": [
       "Kein STUN-Server antwortet. Entweder sind die Server ausgefallen oder UDP ist auf beiden Seiten blockiert.",

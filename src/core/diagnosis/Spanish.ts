@@ -45,7 +45,8 @@ export const spanish: Wording = {
     ],
     "no-stun": [
       "No se ha indicado ningún servidor STUN, así que los jugadores de redes distintas no encuentran una ruta entre sí.",
-      "Jugad en la misma red o pide al desarrollador del juego que indique un servidor STUN."
+      "Jugad en la misma red o pide al desarrollador del juego que indique un servidor STUN. "
+      + "Si ya estáis en la misma red, puede que la conexión solo sea lenta o que la bloquee un cortafuegos."
     ],
     "stun-unreachable": [
       "Ningún servidor STUN responde. O los servidores están caídos, o UDP está bloqueado en ambos lados.",

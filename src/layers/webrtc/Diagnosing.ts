@@ -52,8 +52,8 @@ export const make = Effect.fnUntraced(function*(
   const nowMs = (): number => Number(clock.unsafeCurrentTimeNanos()) / 1e6
   const startedAtMs = nowMs()
   const heard = new Endpoints.Table<Heard>(() => ({ endpoint: "", atMs: -Infinity, report: null }))
-  /** The stranded peers that have answered an offer. Each new attempt begins without an answer. */
-  let answered: ReadonlySet<PeerId> = new Set()
+  /** Since when each stranded peer has taken part in negotiating a connection. */
+  let negotiating: ReadonlyMap<PeerId, number> = new Map()
   let probing: Fiber.RuntimeFiber<unknown> | null = null
   let network: NetworkReport | null = null
   let [sentAtMs, reachedAtMs, isAlone] = [-Infinity, startedAtMs, guest === true]
@@ -81,20 +81,21 @@ export const make = Effect.fnUntraced(function*(
 
   const strandedIn = ({ peers }: RoutesStatus): ReadonlyArray<Stranded> => {
     const without = peers.filter(({ route }) => route === null)
-    answered = new Set(
-      without.filter((one) => one.remote !== null || answered.has(one.peerId)).map((one) => one.peerId)
+    negotiating = new Map(
+      without.filter(({ peerId, remote }) => remote !== null || negotiating.has(peerId))
+        .map(({ peerId }) => [peerId, negotiating.get(peerId) ?? nowMs()])
     )
     return without.map(({ local, name, peerId, remote, waitedMs }) => {
       const { atMs, endpoint, report } = heard.get(peerId)
       const slackMs = presenceAt(meeting).slackMs(endpoint)
       const isFresh = report !== null && nowMs() - report.atMs < reportKeptMs + 3 * slackMs
-      const hasAnswered = answered.has(peerId)
+      const sinceMs = negotiating.get(peerId)
       return {
         name,
         waitedMs,
         silentMs: nowMs() - atMs,
         slackMs,
-        hasAnswered,
+        negotiatedMs: sinceMs === undefined ? null : nowMs() - sinceMs,
         isTurnTried: [...local, ...remote ?? []].includes("relay"),
         network: isFresh ? report.network : null
       }

@@ -10,6 +10,7 @@ import * as PeerLinksWebRtc from "../../../src/layers/webrtc/PeerLinksWebRtc.ts"
 import * as RtcEndpoint from "../../../src/layers/webrtc/RtcEndpoint.ts"
 import type { RtcStream } from "../../../src/layers/webrtc/RtcStream.ts"
 import * as Invitation from "../../../src/protocol/Invitation.ts"
+import type { NetworkReport } from "../../../src/protocol/NetworkReport.ts"
 import { Application } from "../../../src/services/Application.ts"
 import { ClusterConfig } from "../../../src/services/ClusterConfig.ts"
 import { Meeting } from "../../../src/services/Meeting.ts"
@@ -27,6 +28,15 @@ import type {
 } from "../../../src/webrtc/Driver.ts"
 
 export const invitation = Invitation.create((length) => new Uint8Array(length).fill(7))
+
+/** What a probe finds if the game names no servers. */
+export const withoutStun: NetworkReport = {
+  stun: "unnamed",
+  nat: "unknown",
+  turn: "unnamed",
+  hasCredentialsFailed: false,
+  isRelayOnly: false
+}
 
 interface End {
   readonly emit: (event: RtcEvent) => void
@@ -108,11 +118,16 @@ export const bare = Effect.fnUntraced(function*({ meeting, rtc }: Drivers) {
   return { meeting: service, ...yield* Effect.provide(RtcEndpoint.make(rtc), context) }
 })
 
-/** A node with links, which stays until the scope closes. */
-export const node = Effect.fnUntraced(function*({ meeting, rtc }: Drivers, n: number, version: number = 1) {
+/** A node with links, which stays until the scope closes. With a `probe`, it diagnoses failed connections. */
+export const node = Effect.fnUntraced(function*(
+  { meeting, probe, rtc }: Drivers & Pick<PeerLinksWebRtc.Options, "probe">,
+  n: number,
+  version: number = 1
+) {
   const progress: Array<Progress> = []
   const context = yield* PeerLinksWebRtc.layer({
     driver: rtc,
+    probe,
     onProgress: ({ routes: _, ...next }) => progress.push(next)
   }).pipe(
     Layer.provide(DiscoveryMeeting.layer),

@@ -82,13 +82,14 @@ export class Sequencer {
     state: Room.RoomState,
     nowMs: number,
     threw: (thrown: unknown) => void,
-    keepsSeats = false
+    keepsSeats = false,
+    takesInputs = true
   ): ReadonlyArray<Room.Draft> {
     try {
       const fault = state.seq % this.settings.digestEvery === 0 ? Room.faultOf(this.game, state) : null
       if (fault !== null) throw fault.thrown
       const drafts = this.absences.due(state, nowMs, keepsSeats)
-      const given = this.buffers.get(state.room)?.take(this.settings.inputsPerTick) ?? []
+      const given = takesInputs ? this.buffers.get(state.room)?.take(this.settings.inputsPerTick) ?? [] : []
       if (this.game.ordering !== "committed") return [...drafts, ...this.substitutes.tick(state, given)]
       const inputs = Inputs.committable(state, null, given, this.isInput)
       // The inputs come first, because they were given while their seats were still present.

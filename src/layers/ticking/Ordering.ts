@@ -9,6 +9,7 @@ import { Compared } from "../../core/replica/Compared.ts"
 import * as Room from "../../core/Room.ts"
 import { missingBy } from "../../core/sequencer/Absences.ts"
 import { emptyRoomMs, opening } from "../../core/sequencer/Opening.ts"
+import { RoomTurns } from "../../core/sequencer/RoomTurns.ts"
 import { mainRoom, type RoomId, type Seq, type TokenHash } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
 import { equals } from "../../protocol/Reign.ts"
@@ -52,6 +53,7 @@ export const make = (context: HostContext, own: TokenHash | null) => {
   const compared = new Compared(game, store)
   /** Errors that the game threw in host-only code during this tick. */
   const faults: Array<{ readonly room: RoomId; readonly thrown: unknown }> = []
+  const turns = new RoomTurns()
   const emptySince = new Map<RoomId, number>()
 
   /** Appends the events to the room's log. Returns null if none was applied. */
@@ -118,7 +120,7 @@ export const make = (context: HostContext, own: TokenHash | null) => {
     return Effect.void
   }
 
-  const tickRoom = (mine: Hosting, room: RoomId, now: number): LogEvents | null => {
+  const tickRoom = (mine: Hosting, room: RoomId, now: number, takesInputs: boolean): LogEvents | null => {
     const state = store.get(room)?.state
     if (state === undefined || state.ended) return null
     if (state.seats.length > 0 || room === mainRoom) emptySince.delete(room)
@@ -129,7 +131,8 @@ export const make = (context: HostContext, own: TokenHash | null) => {
       return append(mine, room, [{ _tag: "ended" }])
     }
     const keepsSeats = rooms.restart !== null && rooms.restart.ranMs() < config.seatKeptAfterRestartMs
-    return append(mine, room, sequencer.tick(state, now, (thrown) => faults.push({ room, thrown }), keepsSeats))
+    const threw = (thrown: unknown): void => void faults.push({ room, thrown })
+    return append(mine, room, sequencer.tick(state, now, threw, keepsSeats, takesInputs))
   }
 
   /** One tick of every room, in one frame. */
@@ -143,11 +146,7 @@ export const make = (context: HostContext, own: TokenHash | null) => {
       now,
       longestOf(health)
     )
-    const logs: Array<LogEvents> = []
-    for (const room of store.ids()) {
-      const log = tickRoom(mine, room, now)
-      if (log !== null) logs.push(log)
-    }
+    const logs = turns.tick(store.ids(), (room, takesInputs) => tickRoom(mine, room, now, takesInputs))
     yield* replicate(mine, logs, true)
     for (const { room, thrown } of faults.splice(0)) {
       const annotations = { room, game: game.name }

@@ -1,0 +1,33 @@
+/** Keeps a tick of all rooms within one message, however large their inputs are. */
+import type { RoomId } from "../../protocol/Ids.ts"
+import type { LogEvents } from "../../protocol/Replication.ts"
+import { eventsWeightMax, weightOfEvents } from "../codec/Weight.ts"
+
+export class RoomTurns {
+  /** The first room whose inputs had to wait in the last tick. */
+  private waiting: RoomId | null = null
+
+  /**
+   * Ticks every room once. When the events have reached a message's weight, the remaining rooms tick without inputs,
+   * and come first next time.
+   */
+  tick(
+    rooms: ReadonlyArray<RoomId>,
+    tickRoom: (room: RoomId, takesInputs: boolean) => LogEvents | null
+  ): ReadonlyArray<LogEvents> {
+    const first = this.waiting === null ? 0 : Math.max(0, rooms.indexOf(this.waiting))
+    this.waiting = null
+    const logs: Array<LogEvents> = []
+    let weight = 0
+    for (let turn = 0; turn < rooms.length; turn++) {
+      const room = rooms[(first + turn) % rooms.length]!
+      const takesInputs = weight < eventsWeightMax
+      if (!takesInputs) this.waiting ??= room
+      const log = tickRoom(room, takesInputs)
+      if (log === null) continue
+      logs.push(log)
+      weight += weightOfEvents(log.events)
+    }
+    return logs
+  }
+}

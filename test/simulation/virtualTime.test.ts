@@ -2,9 +2,10 @@
 import { Cause, Clock, Deferred, Effect, Exit, Fiber, Queue, Random, Ref, Schedule } from "effect"
 import { assert, describe, it } from "vitest"
 import { organ, Organs } from "../../src/services/Organs.ts"
+import { Chance } from "../../src/simulation/time/Chance.ts"
 import { LeakError } from "../../src/simulation/time/Leaks.ts"
 import { MachineClock } from "../../src/simulation/time/VirtualClock.ts"
-import { RestlessError } from "../../src/simulation/time/VirtualScheduler.ts"
+import { RestlessError, VirtualScheduler } from "../../src/simulation/time/VirtualScheduler.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
 import { rarely } from "../setup/often.ts"
 
@@ -94,6 +95,19 @@ describe("a run detects", () => {
 
   it("a livelock", () => {
     assert.throws(() => VirtualTime.runSync(Effect.forever(Effect.yieldNow())), RestlessError)
+  })
+
+  it("a livelock whose tasks are spread over several turns at one instant", () => {
+    const scheduler = new VirtualScheduler(new Chance(1n), "fifo")
+    const runAt = (nowNanos: number): void => {
+      scheduler.scheduleTask(() => {}, 0)
+      scheduler.drain(nowNanos)
+      // As if very many more tasks had run.
+      scheduler.count += 1e9
+    }
+    runAt(0)
+    runAt(1)
+    assert.throws(() => runAt(1), RestlessError)
   })
 
   rarely(() => {

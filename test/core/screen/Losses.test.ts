@@ -56,6 +56,15 @@ describe("a rollback", () => {
     assert.deepEqual(told, [80])
   })
 
+  it("is reported by the client again, however soon it follows the client's last report", () => {
+    const { losses, pass, told } = scene()
+    for (const clock of [100, 80]) {
+      losses.setBack(clock)
+      pass(lossToldWithinMs)
+    }
+    assert.deepEqual(told, [100, 80])
+  })
+
   it("is forgotten when the client switches rooms", () => {
     const { losses, pass, told } = scene()
     losses.setBack(100)

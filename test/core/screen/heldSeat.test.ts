@@ -35,6 +35,11 @@ describe("a held seat", () => {
     it(what, () => assert.deepStrictEqual(looks(standings).wanted, wanted))
   }
 
+  it("is not taken back from the node that its player has moved to", () => {
+    const moved = [stands("here"), stands("elsewhere"), stands("elsewhere")]
+    assert.deepStrictEqual(looks(moved).wanted, ["tell", null, null])
+  })
+
   it("is requested again only after it has been missing for a while, each time", () => {
     const standings = [stands("here"), missing, missing, stands("here"), missing, missing, missing, missing, missing]
     assert.deepStrictEqual(looks(standings, 2_000).wanted, ["tell", null, null, null, null, null, "ask", null, null])

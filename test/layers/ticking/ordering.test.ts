@@ -1,0 +1,49 @@
+/** A host without followers orders events in a room that replaces another. */
+import { Effect } from "effect"
+import { assert, it } from "vitest"
+import { InputBuffer } from "../../../src/core/InputBuffer.ts"
+import { Folding } from "../../../src/core/replica/Folding.ts"
+import type { RoomState } from "../../../src/core/Room.ts"
+import type { HostContext } from "../../../src/layers/ticking/HostContext.ts"
+import type { Hosting } from "../../../src/layers/ticking/Hosting.ts"
+import * as Ordering from "../../../src/layers/ticking/Ordering.ts"
+import type { InputNumber, RoomId, SeatId } from "../../../src/protocol/Ids.ts"
+import { reignOf, room, rules } from "../../core/logs.ts"
+import { stateAfter, ticks } from "../../simulation/staged.ts"
+
+const tipOf = ({ seq }: RoomState) => seq
+const mine = { reign: reignOf(2), followers: { size: 0 }, shownSeq: tipOf, shownThere: tipOf } as unknown as Hosting
+
+const host = () => {
+  const shown: Array<RoomState> = []
+  const idle = () => {}
+  const rooms = new Folding(rules, () => true, {
+    folded: idle,
+    lost: idle,
+    ended: idle,
+    shown: (one) => shown.push(one)
+  })
+  const buffers = new Map<RoomId, InputBuffer>()
+  const context = { buffers, config: {}, game: rules, nowMs: () => 0, rooms, store: rooms.rooms, tipOf }
+  return { buffers, ordering: Ordering.make(context as unknown as HostContext, null), rooms, shown }
+}
+
+it("a new room does not inherit the inputs that were buffered for an earlier room of its name", () => {
+  const { buffers, ordering, shown } = host()
+  const buffer = new InputBuffer()
+  buffer.offer(1 as SeatId, 0 as InputNumber, [[1 as InputNumber, { add: 1 }]])
+  buffers.set(room, buffer)
+  Effect.runSync(ordering.open(mine, room, undefined))
+  assert.lengthOf(shown, 1)
+  assert.isEmpty(buffers.get(room)?.take(1) ?? [])
+})
+
+it("a host shows the end of an adopted log, although it has shown more of the log that this one replaced", () => {
+  const { ordering, rooms, shown } = host()
+  rooms.adopt(stateAfter(...ticks(9)), reignOf(1))
+  ordering.showWhatIsHeld(mine, room)
+  const ended = stateAfter({ _tag: "reigned", reign: mine.reign, cause: "heal" }, { _tag: "ended" })
+  rooms.adopt(ended, mine.reign)
+  assert.strictEqual(ordering.showWhatIsHeld(mine, room), ended.seq)
+  assert.deepStrictEqual(shown.map((state) => [state.seq, state.ended]), [[10, false], [3, true]])
+})

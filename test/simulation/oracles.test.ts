@@ -1,0 +1,121 @@
+/** Where the oracles of logs and clients draw the line: each case is allowed, and a similar one is reported. */
+import { assert, describe, it } from "vitest"
+import type { RoomState } from "../../src/core/Room.ts"
+import type { ShownView } from "../../src/services/GameClient.ts"
+import { Disturbances } from "../../src/simulation/faults/Disturbances.ts"
+import { keyOf } from "../../src/simulation/oracles/Known.ts"
+import { LogOracle } from "../../src/simulation/oracles/Logs.ts"
+import { ScreenOracle } from "../../src/simulation/oracles/Screens.ts"
+import { ThinScreenOracle } from "../../src/simulation/oracles/ThinScreens.ts"
+import type { SimulatedPlayer } from "../../src/simulation/SimulatedPlayer.ts"
+import { reignOf } from "../core/logs.ts"
+import { knownOf, standingIn, stateAfter, ticks, worldOf } from "./staged.ts"
+
+const [first, second] = [reignOf(1, 1), reignOf(2, 2)]
+
+describe("a shown state", () => {
+  it("may be from the old log at the instant in which the node accepts a new host", () => {
+    const showsOldLog = (reignedAtMs: number) => {
+      const state = stateAfter({ _tag: "reigned", reign: second, cause: "heal" }, ...ticks(5))
+      const follower = knownOf(1, { standing: standingIn("peer", second), reignedAtMs })
+      const { broken, world } = worldOf([follower, knownOf(2, { standing: standingIn("host", second), state })])
+      new ScreenOracle(world).shown(follower, stateAfter(...ticks(2)))
+      return broken
+    }
+    assert.isEmpty(showsOldLog(60_000))
+    assert.deepStrictEqual(showsOldLog(59_999), ["seen"])
+  })
+
+  it("need not be held by a follower that has said goodbye", () => {
+    const showsAlone = (isUp: boolean) => {
+      const host = knownOf(1, { standing: standingIn("host", first) })
+      const follower = knownOf(2, { standing: standingIn("peer", first), state: stateAfter() }, { isUp })
+      const { broken, world } = worldOf([host, follower])
+      new ScreenOracle(world).shown(host, stateAfter(...ticks(1)))
+      return broken
+    }
+    assert.isEmpty(showsAlone(false))
+    assert.deepStrictEqual(showsAlone(true), ["seen"])
+  })
+})
+
+describe("a loss", () => {
+  it("is allowed in a committed room if the node then joins another Raft group", () => {
+    const rollsBack = (root: typeof first) => {
+      const known = knownOf(1, {
+        standing: standingIn("peer", first),
+        shown: stateAfter(...ticks(5)),
+        shownLine: first
+      })
+      const { at, broken, world } = worldOf([known], { quorum: true, isCommitted: true })
+      const oracle = new ScreenOracle(world)
+      oracle.lost(known)
+      oracle.shown(known, stateAfter())
+      oracle.look()
+      known.standing = standingIn("peer", second, root)
+      at.ms += 5_000
+      oracle.look()
+      return broken
+    }
+    assert.isEmpty(rollsBack(second))
+    assert.deepStrictEqual(rollsBack(first), ["2", "2"])
+  })
+
+  it("may be reported for an ended room only by a node that missed a whole room and an epoch", () => {
+    /** The node showed room 1 in epoch 1, and now holds room 3. */
+    const reportsLoss = (predecessor: number, reign: typeof first) => {
+      const shown = stateAfter()
+      const lineage = [{ ...shown.lineage[0]!, reign }]
+      const state = { ...shown, seed: 3, predecessor: { seed: predecessor }, lineage } as RoomState
+      const known = knownOf(1, { shown, state })
+      const { broken, world } = worldOf([known], { endedRooms: new Set([1, 2]) })
+      new ScreenOracle(world).lost(known)
+      return broken
+    }
+    assert.isEmpty(reportsLoss(2, second))
+    assert.deepStrictEqual(reportsLoss(1, second), ["2"])
+    assert.deepStrictEqual(reportsLoss(2, first), ["2"])
+  })
+})
+
+it("a thin client's clock may go back if its room has ended", () => {
+  const player = { name: "P1.1" } as SimulatedPlayer
+  const viewAt = (clock: number) => ({ epoch: 1, view: { seq: 1, clock, acks: {}, seats: {} } }) as ShownView
+  const goesBack = (ended: ReadonlyArray<number>) => {
+    const { broken, world } = worldOf([knownOf(1, { state: stateAfter() })], { endedRooms: new Set(ended) })
+    const oracle = new ThinScreenOracle(world)
+    for (const clock of [50, 0]) oracle.showed(player, viewAt(clock))
+    return broken
+  }
+  assert.isEmpty(goesBack([1]))
+  assert.deepStrictEqual(goesBack([7]), ["2"])
+})
+
+describe("a host that was replaced during a pause", () => {
+  /** It resumed 10 ms ago from a pause of one second, and orders two events. */
+  const ordersOn = ({ lossEndedAtMs = 0, peerResumedAtMs = 0 }) => {
+    const host = knownOf(1, { standing: standingIn("host", first), state: stateAfter() }, {
+      lastStop: { endedAtMs: 59_990, forMs: 1_000 }
+    })
+    const peer = knownOf(2, { standing: standingIn("host", second), followed: new Set([keyOf(first)]) }, {
+      lastStop: { endedAtMs: peerResumedAtMs, forMs: 1_000 }
+    })
+    let nowMs = lossEndedAtMs
+    const disturbances = new Disturbances(() => nowMs)
+    disturbances.happen("cables")
+    const { at, broken, world } = worldOf([host, peer], { disturbances })
+    nowMs = at.ms
+    new LogOracle(world).folded(host, stateAfter(...ticks(2)))
+    return broken
+  }
+
+  it("must learn of its successor before it orders more events", () => assert.deepStrictEqual(ordersOn({}), ["asks"]))
+
+  it("need not know its successor while TCP may still be retransmitting the answer", () => {
+    assert.isEmpty(ordersOn({ lossEndedAtMs: 57_000 }))
+  })
+
+  it("need not ask a peer that was paused when its own pause began", () => {
+    assert.isEmpty(ordersOn({ peerResumedAtMs: 59_200 }))
+  })
+})

@@ -19,14 +19,15 @@ export interface Options extends Pick<PeerLinksWebRtc.Options, "onProgress" | "p
   readonly port: MessagePort
 }
 
+type TabTransport = Layer.Layer<PeerLinks | Discovery | BeatChannel | MessageQueues | Meeting, LinkError, Needs>
+
+/** Like `layer`, with drivers that run on this thread. */
+export const layerOver = ({ meeting, rtc }: Bridge.Drivers, options: Omit<Options, "port">): TabTransport =>
+  PeerLinksWebRtc.layer({ ...options, driver: rtc }).pipe(
+    Layer.provideMerge(DiscoveryMeeting.layer),
+    Layer.provideMerge(Layer.mergeAll(MeetingOver.layer(meeting), BeatChannelNone.layer, MessageQueuesBounded.layer))
+  )
+
 /** Provides a tab's links, discovery and heartbeats. Fails with `LinkError` if the cluster is not private. */
-export const layer = (
-  { onProgress, port, probe }: Options
-): Layer.Layer<PeerLinks | Discovery | BeatChannel | MessageQueues | Meeting, LinkError, Needs> =>
-  labelled(Layer.suspend(() => {
-    const { meeting, rtc } = Bridge.remote(port)
-    return PeerLinksWebRtc.layer({ driver: rtc, onProgress, probe }).pipe(
-      Layer.provideMerge(DiscoveryMeeting.layer),
-      Layer.provideMerge(Layer.mergeAll(MeetingOver.layer(meeting), BeatChannelNone.layer, MessageQueuesBounded.layer))
-    )
-  }))
+export const layer = ({ onProgress, port, probe }: Options): TabTransport =>
+  labelled(Layer.suspend(() => layerOver(Bridge.remote(port), { onProgress, probe })))

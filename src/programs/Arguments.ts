@@ -24,6 +24,8 @@ export const clean = (root: Help.Descriptor, typed: ReadonlyArray<string>): Clea
   const args: Array<string> = []
   const errors: Array<string> = []
   const warnings: Array<string> = []
+  let command = root
+  let options = Help.optionsOf(root)
 
   const pathOf = (text: string, label: string): string => {
     const path = existsSync(text) ? text : expandHome(tidy(text))
@@ -43,14 +45,13 @@ export const clean = (root: Help.Descriptor, typed: ReadonlyArray<string>): Clea
     const value = tidy(text)
     // As a name or an address, the secret would be announced on the network or sent to a name server.
     if (name !== "--join" && invitation.test(value)) {
-      errors.push(`${name} was given an invitation. To join a private game, use --join.`)
+      const advice = options.has("--join") ? "To join a private game, use --join." : "This command does not take one."
+      errors.push(`${name} was given an invitation. ${advice}`)
     }
     if (/FILE|DIR/.test(placeholder)) return pathOf(text, name)
     return choices.find((choice) => choice.toLowerCase() === value.toLowerCase()) ?? value
   }
 
-  let command = root
-  let options = Help.optionsOf(root)
   for (let at = 0; at < typed.length; at++) {
     const word = typed[at]!.trim()
     if (word === "--") return { args: [...args, ...typed.slice(at)], errors, warnings }
@@ -65,6 +66,8 @@ export const clean = (root: Help.Descriptor, typed: ReadonlyArray<string>): Clea
       command = subcommand
       options = Help.optionsOf(command)
       args.push(name)
+    } else if (option === undefined && options.has("--private") && !word.startsWith("-") && invitation.test(word)) {
+      errors.push("An invitation needs --join before it.")
     } else if (option === undefined) args.push(word === "" ? word : pathOf(typed[at]!, JSON.stringify(word)))
     else if (option.placeholder === "") args.push(word.toLowerCase().replace(/^[–—]/, "--"))
     else if (rest.length > 0) {

@@ -55,16 +55,22 @@ const format = ({ canPlay, checks, summary }: Checkup, ink: Ink.Ink): string => 
   return [...checks.map(lineOf), "", (canPlay ? ink.good : ink.bad)(summary)].join("\n")
 }
 
+const unknownKeysShownMax = 8
+
 const doctor = Effect.fnUntraced(function*(given: Command.Command.ParseConfig<typeof options>) {
   const address = yield* OwnAddress.find(Option.getOrUndefined(given.ip))
-  const { invitation, origin, servers } = yield* Target.of(given)
+  const { invitation, origin, servers, unknownKeys } = yield* Target.of(given)
   const { invalid, urls } = checkRelays(servers.relays)
   const [meeting, network] = yield* Effect.all(
     [MeetingCheck.run(urls, invitation), NetworkCheck.run(servers, address, origin)],
     { concurrency: 2 }
   )
   const problems = [
-    ...invalid.map((text) => ({ url: redacted(text), detail: `ignored (${invalidRelay})` })),
+    ...unknownKeys.slice(0, unknownKeysShownMax).map((key) => ({
+      url: redacted(key),
+      detail: "ignored, because hostless.json has no such setting"
+    })),
+    ...invalid.map((text) => ({ url: redacted(text) || "(no URL)", detail: `ignored (${invalidRelay})` })),
     ...(typeof network === "string" ? checkIce(servers.iceServers ?? []) : network).problems
   ]
   // The query of a credentials URL often holds a key, and people post this output when they ask for help.

@@ -7,6 +7,8 @@ import { homedir, tmpdir } from "node:os"
 import { join } from "node:path"
 import { assert, describe, it, onTestFinished } from "vitest"
 import * as Arguments from "../../src/programs/Arguments.ts"
+import * as Build from "../../src/programs/Build.ts"
+import * as Doctor from "../../src/programs/Doctor.ts"
 import * as InputFile from "../../src/programs/InputFile.ts"
 import * as NodeOptions from "../../src/programs/NodeOptions.ts"
 import * as OptionChecks from "../../src/programs/OptionChecks.ts"
@@ -108,6 +110,18 @@ describe("an invitation in the wrong option", () => {
       ])
     }
   })
+
+  it("is refused without an option", () => {
+    for (const before of ["gather", "--private"]) {
+      assert.deepEqual(errorsOf(before, invitation), ["An invitation needs --join before it."])
+    }
+    assert.isEmpty(Arguments.clean(Doctor.command.descriptor, [invitation]).errors)
+  })
+
+  it("is not sent to --join by a command that has none", () =>
+    assert.deepEqual(Arguments.clean(Build.command.descriptor, ["--relay", invitation]).errors, [
+      "--relay was given an invitation. This command does not take one."
+    ]))
 
   it("is not suspected in a short name", () => assert.isEmpty(errorsOf("--cluster", "h1-league")))
 })

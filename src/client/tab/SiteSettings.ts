@@ -3,20 +3,23 @@ import { readJson } from "../../webrtc/Http.ts"
 import { ClientError } from "../ClientError.ts"
 import type { SiteSettings } from "./NodeInTab.ts"
 
-const isListOf = (value: unknown, is: (item: unknown) => boolean): boolean => Array.isArray(value) && value.every(is)
+type Site = SiteSettings & { readonly game?: string; readonly unknownKeys: ReadonlyArray<string> }
 
-type Site = SiteSettings & { readonly game?: string }
+/** An invalid URL is left to the checks of relays and ICE servers, which drop and name it. */
+const textOf = (value: unknown): string => typeof value === "string" ? value : ""
+
+const iceServerOf = (entry: unknown): RTCIceServer => {
+  const { url, urls = url, ...login } = typeof entry === "string" ? { urls: entry } : Object(entry)
+  return { ...login, urls: Array.isArray(urls) ? urls.map(textOf) : textOf(urls) }
+}
 
 /** Throws an error that names the invalid field. */
 export const parseSite = (json: unknown): Site => {
   if (typeof json !== "object" || json === null) throw new Error("It must hold an object.")
-  const { game, iceServers = [], relayOnly = false, relays = [], timeouts = {}, turnCredentials } = json as Partial<
+  const { game, iceServers, relayOnly = false, relays = [], timeouts = {}, turnCredentials, ...rest } = json as Partial<
     Site
   >
-  if (!isListOf(relays, (one) => typeof one === "string")) throw new Error("\"relays\" must be a list of URLs.")
-  if (!isListOf(iceServers, (one) => isListOf([Object(one).urls].flat(), (url) => typeof url === "string"))) {
-    throw new Error("\"iceServers\" must be a list of objects with \"urls\".")
-  }
+  if (!Array.isArray(relays)) throw new Error("\"relays\" must be a list of URLs.")
   if (typeof (turnCredentials ?? "") !== "string") throw new Error("\"turnCredentials\" must be a URL.")
   if (typeof relayOnly !== "boolean") throw new Error("\"relayOnly\" must be true or false.")
   if (!Object.entries(timeouts).every(([name, ms]) => name.endsWith("Ms") && typeof ms === "number" && ms > 0)) {
@@ -24,11 +27,12 @@ export const parseSite = (json: unknown): Site => {
   }
   return {
     ...game !== undefined && { game },
-    relays,
-    iceServers,
+    relays: relays.map(textOf),
+    iceServers: [iceServers ?? []].flat().map(iceServerOf),
     turnCredentials: turnCredentials ?? undefined,
     relayOnly,
-    timeouts
+    timeouts,
+    unknownKeys: Object.keys(rest)
   }
 }
 

@@ -30,7 +30,7 @@ export const english: Wording = {
       "Wait a few minutes; the game keeps trying. Its developer can name another meeting server."
     ],
     "meeting-full": [
-      "The meeting server has no free place for this room or for your network.",
+      "The meeting server is full, or has no free place for this room or your network.",
       "Close other tabs of the game, or wait until somebody leaves. The server's operator can raise its limits."
     ],
     "meeting-misnamed": [

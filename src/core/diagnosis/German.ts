@@ -24,7 +24,7 @@ export const german: Wording = {
       "Warte ein paar Minuten; das Spiel versucht es weiter. Der Entwickler kann einen anderen Vermittlungsserver angeben."
     ],
     "meeting-full": [
-      "Der Vermittlungsserver hat keinen freien Platz für diesen Raum oder für dein Netzwerk.",
+      "Der Vermittlungsserver ist voll oder hat keinen freien Platz für diesen Raum oder dein Netzwerk.",
       "Schließe andere Tabs des Spiels oder warte, bis jemand geht. Der Betreiber des Servers kann die Limits erhöhen."
     ],
     "meeting-misnamed": [

@@ -24,7 +24,7 @@ export const spanish: Wording = {
       "Espera unos minutos; el juego sigue intentándolo. Su desarrollador puede indicar otro servidor de encuentro."
     ],
     "meeting-full": [
-      "El servidor de encuentro no tiene plazas libres para esta sala o para tu red.",
+      "El servidor de encuentro está lleno o no tiene plazas libres para esta sala o tu red.",
       "Cierra otras pestañas del juego o espera a que alguien salga. El operador del servidor puede aumentar los límites."
     ],
     "meeting-misnamed": [

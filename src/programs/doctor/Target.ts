@@ -17,6 +17,8 @@ import * as WebRtcOptions from "../WebRtcOptions.ts"
 export interface Target {
   readonly servers: Servers
   readonly invitation: Invitation | null
+  /** The keys of the site's `hostless.json` that mean nothing. */
+  readonly unknownKeys: ReadonlyArray<string>
   /** The origin of the game's page, if it was read from the web. */
   readonly origin: string | null
 }
@@ -27,11 +29,16 @@ interface Given extends IceOptions.Given {
   readonly join: Invitations.Joining | undefined
 }
 
+type Site = Servers & Pick<Target, "unknownKeys">
+
 const siteTimeoutMs = 3_000
 
 const fail = (detail: string): StartError => new StartError({ detail })
 
-const fromWeb = (link: string): Effect.Effect<Servers, StartError> => {
+/** The parser's own message may quote a password, so only its position is kept. */
+const notJson = ({ message }: SyntaxError): string => `It is not JSON${/ at position \d+/.exec(message)?.[0] ?? ""}.`
+
+const fromWeb = (link: string): Effect.Effect<Site, StartError> => {
   const { href, pathname } = new URL(link)
   // People leave out the final slash, which a web server would add by redirecting.
   const folder = new URL(/\/[^/.]+$/.test(pathname) ? `${pathname}/` : ".", href).href
@@ -43,17 +50,19 @@ const fromWeb = (link: string): Effect.Effect<Servers, StartError> => {
 
 const fromDisk = Effect.fnUntraced(function*(path: string) {
   const found = Option.liftThrowable(() => statSync(path))()
-  // The text is not quoted, because it may be a link that lacks its scheme.
-  if (Option.isNone(found)) return yield* fail("The site is neither a file nor an address that starts with https://.")
+  if (Option.isNone(found)) {
+    // The text is not quoted, because it may be a link that lacks its scheme.
+    return yield* fail("The site is neither a file nor an address that starts with https:// or http://.")
+  }
   const file = found.value.isDirectory() ? joinPath(path, "hostless.json") : path
   const bytes = yield* Effect.mapError(InputFile.read(file, { kind: "a site's settings", megabytesMax: 1 }), fail)
   if (bytes.length > jsonBytesMax) {
     return yield* fail(`Cannot read ${file}. It is larger than ${jsonBytesMax / 1024} KB.`)
   }
   return yield* Effect.try({
-    try: (): Servers => parseSite(JSON.parse(decodeText(bytes))),
+    try: (): Site => parseSite(JSON.parse(decodeText(bytes))),
     catch: (error) =>
-      fail(`Cannot read ${file}. ${error instanceof SyntaxError ? "It is not JSON." : (error as Error).message}`)
+      fail(`Cannot read ${file}. ${error instanceof SyntaxError ? notJson(error) : (error as Error).message}`)
   })
 })
 
@@ -64,7 +73,11 @@ export const of = Effect.fnUntraced(function*(given: Given): Effect.fn.Return<Ta
   const named = hasSecret || text === null ? joining?.link ?? null : text
   const link = named !== null && /^https?:\/\//i.test(named) && URL.canParse(named) ? named : null
   if (link !== null && new URL(link).username !== "") return yield* fail("The site's address must not hold a password.")
-  const site = link !== null ? yield* fromWeb(link) : named !== null ? yield* fromDisk(named) : { relays: [] }
+  const { unknownKeys, ...site }: Site = link !== null
+    ? yield* fromWeb(link)
+    : named !== null
+    ? yield* fromDisk(named)
+    : { relays: [], unknownKeys: [] }
   const servers = {
     ...WebRtcOptions.withFlags(site, given, yield* IceOptions.serversOf(given)),
     relays: given.relay.length > 0 ? given.relay : site.relays
@@ -72,7 +85,8 @@ export const of = Effect.fnUntraced(function*(given: Given): Effect.fn.Return<Ta
   const urls = [...servers.relays, ...servers.turnCredentials === undefined ? [] : [servers.turnCredentials]]
   if (named === null && urls.length === 0 && servers.iceServers?.length === 0) {
     return yield* fail(
-      "Give a game's link or folder, or name servers with --relay, --stun or --turn. There is no default."
+      `${joining === undefined ? "" : "An invitation names no servers. "}`
+        + "Give a game's link or folder, or name servers with --relay, --stun or --turn. There is no default."
     )
   }
   if (urls.some((url) => IceOptions.baseFor(url) !== undefined)) {
@@ -80,5 +94,10 @@ export const of = Effect.fnUntraced(function*(given: Given): Effect.fn.Return<Ta
   }
   const problem = problemOf(servers)
   if (problem !== null) return yield* fail(problem)
-  return { servers, invitation: joining?.invitation ?? null, origin: link === null ? null : new URL(link).origin }
+  return {
+    servers,
+    unknownKeys,
+    invitation: joining?.invitation ?? null,
+    origin: link === null ? null : new URL(link).origin
+  }
 })

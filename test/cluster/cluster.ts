@@ -173,7 +173,14 @@ export const makeCluster = (
       /** Starts these nodes, lowest first by default, and waits until the highest hosts. */
       startAll: Effect.fnUntraced(function*(ns: ReadonlyArray<number>, each: NodeOptions = {}) {
         for (const n of ns) yield* start(n, each)
-        yield* advance(4_000)
+        // Most clusters settle within a second, but the highest node may have to wait before it preempts.
+        yield* advance(1_000)
+        const all = [...nodes.values()]
+        const isSettled = (yield* agreedHost(all)) === idOf(Math.max(...ns))
+          && (yield* Effect.forEach(all, statusOf)).every(({ election }) =>
+            [0, all.length].includes(election.voters.length)
+          )
+        if (!isSettled) yield* advance(3_000)
       }),
       /** The process dies at once. */
       kill: (node: TestNode) =>

@@ -8,6 +8,7 @@ import { mainRoom } from "../../src/protocol/Ids.ts"
 import { GameServer } from "../../src/services/GameServer.ts"
 import { inTime } from "../cluster/checks.ts"
 import { advance, makeCluster, stateOf, statusOf } from "../cluster/cluster.ts"
+import { slow } from "../setup/often.ts"
 import { agree, awayAt, founded, goesOn, make, together, unbroken, until } from "./playing.ts"
 
 describe("a committed game", () => {
@@ -24,7 +25,7 @@ describe("a committed game", () => {
       }))
   }
 
-  inTime("has easy bots that play, but slowly", () =>
+  slow(inTime)("has easy bots that play, but slowly", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ game: Raftian })
       const node = yield* cluster.start(1)

@@ -24,7 +24,7 @@ const served = async (address: string, answer: Parameters<typeof createServer>[1
 const portOf = (server: { address(): unknown }): number => (server.address() as { readonly port: number }).port
 
 describe("help", () => {
-  const words = often(["", "join", "bench failover"], [
+  const words = often(["", "bench failover"], [
     "",
     "play",
     "status",
@@ -73,7 +73,7 @@ describe("help", () => {
     })
   }
 
-  test("--log-level can appear anywhere, and accepts only valid levels", async () => {
+  slow(test)("--log-level can appear anywhere, and accepts only valid levels", async () => {
     const status = ["status", "--url", "http://127.0.0.1:1"]
     assert.match((await run([...status, "--log-level", "info"])).stderr, /No node answers/)
     const { code, stderr: told } = await run([...status, "--log-level=shout"])
@@ -114,20 +114,20 @@ describe("help", () => {
 describe("errors before anything starts", () => {
   type Case = readonly [args: ReadonlyArray<string>, says: RegExp]
   const cases: ReadonlyArray<Case> = [
-    [["nope"], /Unknown command "hostless nope"\. The commands are .*play/],
     [["plya"], /Did you mean "play"\?/],
-    [["bench", "fialover"], /Unknown command "hostless bench fialover"\. Did you mean "failover"\?/],
-    [["play", "chess"], /Unknown game "chess"\. Run "hostless play" with one of these: gather, pong, raftian\./],
     [["play", "./nowhere.js"], /There is no file .*nowhere\.js\./],
     [["play", "gather", "--nope"], /Unknown option --nope\./],
     [["play", "gather", "--bots", "17"], /--bots takes a number from 0 to 16, not "17"\./],
+    [["play", "gather", "--ip", "192.0.2.77"], /192\.0\.2\.77 is not an address of this machine.*to one of those/]
+  ]
+  const more: ReadonlyArray<Case> = [
+    [["nope"], /Unknown command "hostless nope"\. The commands are .*play/],
+    [["bench", "fialover"], /Unknown command "hostless bench fialover"\. Did you mean "failover"\?/],
+    [["play", "chess"], /Unknown game "chess"\. Run "hostless play" with one of these: gather, pong, raftian\./],
     [["play", "gather", "--name", ""], /--name takes 1 to 48 printable characters, not ""\./],
     [["play", "gather", "--peer", "somewhere:99999"], /--peer takes HOST:PORT, such as .*, not "somewhere:99999"\./],
     [["play", "gather", "--scene", "/nowhere.js"], /Cannot find the scene module \/nowhere\.js/],
-    [["play", "gather", "--ip", "192.0.2.77"], /192\.0\.2\.77 is not an address of this machine.*to one of those/],
-    [["status", "--url", "ftp://here"], /"ftp:\/\/here" is not the address of a page\. Give --url the address/]
-  ]
-  const more: ReadonlyArray<Case> = [
+    [["status", "--url", "ftp://here"], /"ftp:\/\/here" is not the address of a page\. Give --url the address/],
     [["play"], /No game given\. Run "hostless play" with one of these: gather, pong, raftian\./],
     [["play", "--headless", "./game.js"], /Put the game's file first: hostless play \.\/game\.js, then the options\./],
     [["play", "./README.md"], /This version of Node cannot run \.\/README\.md directly\. Compile it to JavaScript/],
@@ -169,7 +169,7 @@ describe("errors before anything starts", () => {
     }
   })
 
-  test("GAME_IP is respected, and --ip overrides it", async () => {
+  slow(test)("GAME_IP is respected, and --ip overrides it", async () => {
     const lan = new Lan()
     const wrong = await run(["play", "gather", "--headless"], { GAME_IP: "192.0.2.77" })
     assert.equal(wrong.code, 1)
@@ -396,7 +396,7 @@ describe("list", () => {
     ])
   })
 
-  slow(test)("says so when no game is running", async () => {
+  test("says so when no game is running", async () => {
     const lan = new Lan()
     const { code, stdout } = await run([
       "list",

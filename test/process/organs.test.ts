@@ -1,6 +1,7 @@
 /** A failed component stops its own node with a message, while the others keep playing. */
 import { strict as assert } from "node:assert"
 import { describe, test } from "vitest"
+import { slow } from "../setup/often.ts"
 import { mayMount, preloaded } from "./broken.ts"
 import { outlivesDisk } from "./brokenDisks.ts"
 import { relaxed, stopwatch } from "./machine.ts"
@@ -16,7 +17,6 @@ describe("a node with a failed component", () => {
     const lan = new Lan()
     const env = preloaded(`
 import { createRequire, syncBuiltinESMExports } from "node:module"
-import { slow } from "../setup/often.ts"
 const threads = createRequire(import.meta.url)("node:worker_threads")
 threads.Worker = class extends threads.Worker {
   constructor(...options) {

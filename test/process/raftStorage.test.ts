@@ -5,6 +5,7 @@ import { rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath, pathToFileURL } from "node:url"
 import { describe, test } from "vitest"
+import { slow } from "../setup/often.ts"
 import { node, temporaryDirectory } from "./nodes.ts"
 
 const dist = fileURLToPath(new URL("../../dist", import.meta.url))
@@ -13,7 +14,6 @@ const url = (path: string): string => JSON.stringify(pathToFileURL(join(dist, pa
 /** Writes a vote in one run and reads it in the next. `more` holds extra options for the layer. */
 const script = (more: string): string => `
 import { Effect } from "effect"
-import { slow } from "../setup/often.ts"
 import { RaftStorageSqlite } from ${url("layers/index.js")}
 import { RaftStorage } from ${url("services/RaftStorage.js")}
 const layer = RaftStorageSqlite.layer({ directory: ${JSON.stringify(join(temporaryDirectory(), "raft"))}, ${more} })

@@ -1,11 +1,10 @@
-// @longDuration 45 s
+// @duration 45 s
 /** Two pages on two real nodes, while the host's process is killed. */
 import type { BrowserContextOptions, Page } from "playwright-core"
 import { assert, describe, it } from "vitest"
 import type { GatherView } from "../../src/games/gather/Schemas.ts"
 import { relaxed } from "../process/machine.ts"
 import { agreed, Lan, type RealNode, untilAll } from "../process/nodes.ts"
-import { often } from "../setup/often.ts"
 import { browsing, join, known, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 
@@ -40,7 +39,7 @@ describe.skipIf(findChromium() === null)("pages on real nodes", () => {
   }
 
   const wheres = [["on a phone", phone], ["on a desk", {}]] as const
-  for (const [where, options] of wheres.slice(0, often(1, 2))) {
+  for (const [where, options] of wheres) {
     it(`the survivor's page ${where} reports the host's death and continues with the same score`, async () => {
       const net = lan()
       const nodes = await net.startAll(2, { bots: 2, args: ["--no-preempt"], env: relaxed() })
@@ -87,7 +86,7 @@ describe.skipIf(findChromium() === null)("pages on real nodes", () => {
   }
 
   const refuges = [["that shares", ["--share"]], ["of the same machine that does not share", []]] as const
-  it.each(often([], refuges))(
+  it.each(refuges)(
     "a page of the killed node moves to another %s, keeps its seat and shows the host change",
     async (_, args) => {
       const net = lan()

@@ -6,7 +6,6 @@ import { BaseSequencer } from "vitest/node"
 const long = new Set([
   "test/lab/tutorial.test.ts",
   "test/cluster/raft.test.ts",
-  "test/broker/peerLinks.test.ts",
   "test/browser/tabCards.test.ts"
 ])
 

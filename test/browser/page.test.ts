@@ -83,7 +83,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     await page.getByRole("alert").getByText("This room is full.").waitFor()
   })
 
-  it("releases the controls when their release events may never come", async () => {
+  slow(it)("releases the controls when their release events may never come", async () => {
     const fixture = await serve()
     const { page } = await open(fixture.page)
     const seat = await join(page)
@@ -364,7 +364,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     assert.strictEqual(errors.filter((error) => !error.includes("net::ERR_")).join("\n"), "")
   })
 
-  it("is reached, joined, muted and left with the keyboard alone", async () => {
+  slow(it)("is reached, joined, muted and left with the keyboard alone", async () => {
     const fixture = await serve()
     const { errors, page } = await open(fixture.page, { colorScheme: "dark", reducedMotion: "reduce" })
     await until(page, ({ view }) => view !== null)

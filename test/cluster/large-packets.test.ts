@@ -93,7 +93,7 @@ describe("when large packets are dropped", () => {
       }))
   }
 
-  inTime("on all links, play resumes within 3 s after the fault ends", () =>
+  slow(inTime)("on all links, play resumes within 3 s after the fault ends", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ game, backsOff: true })
       const all = [1, 2, 3]

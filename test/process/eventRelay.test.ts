@@ -8,7 +8,7 @@ import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { describe, onTestFinished, test } from "vitest"
 import * as EventRelayClientTcp from "../../src/layers/eventrelay/EventRelayClientTcp.ts"
-import { often, rarely } from "../setup/often.ts"
+import { often, rarely, slow } from "../setup/often.ts"
 import * as Garbage from "./garbage.ts"
 import { eventually, Run, run } from "./nodes.ts"
 
@@ -51,7 +51,7 @@ const heard = (connection: EventRelayClientTcp.PlainConnection, from: string) =>
   }, { everyMs: 10 })
 
 describe("hostless relay", () => {
-  test.skipIf(!hasPython)(
+  slow(test.skipIf(!hasPython))(
     "carries events between the docs' Python and Node clients, a plain socket and the package's client",
     async () => {
       const { port } = await relay()

@@ -5,6 +5,7 @@ import { join } from "node:path"
 import { fileURLToPath } from "node:url"
 import { transformWithEsbuild } from "vite"
 import { test } from "vitest"
+import { slow } from "../setup/often.ts"
 import { relaxed } from "./machine.ts"
 import {
   agreed,
@@ -26,7 +27,7 @@ test("it lists its commands", async () => {
   assert.match(stdout, /simulate/)
 })
 
-test("it simulates", async () => {
+slow(test)("it simulates", async () => {
   const { code, stderr, stdout } = await run(["simulate", "--seed", "1", "--nodes", "3", "--duration", "5s"])
   assert.equal(code, 0, stderr)
   assert.match(stdout, /No promise was broken/)

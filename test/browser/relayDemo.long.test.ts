@@ -1,9 +1,8 @@
-// @longDuration 20 s
+// @duration 20 s
 /** The relay demo in a real browser, with a real relay. */
 import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"
 import { eventually, Run } from "../process/nodes.ts"
-import { rarely } from "../setup/often.ts"
 import { browsing } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 
@@ -35,28 +34,26 @@ describe.skipIf(findChromium() === null)("hostless demo relay", () => {
     return demo.firstLine()
   }
 
-  rarely(() => {
-    it("shows relayed circles, with a smaller error for the better smoothing methods", async () => {
-      const { errors, page } = await open(await start(), { viewport: { width: 1280, height: 900 } })
-      await eventually("circles", async () => (await measured(page)).received > 60 || null)
-      await turn(page, "lossPercent", 0)
-      await turn(page, "jitterMs", 0)
-      const settled = async (method: string): Promise<number> => {
-        await page.getByText(method, { exact: true }).click()
-        await page.locator("#state", { hasText: method }).waitFor()
-        const from = (await measured(page)).received
-        await eventually("more circles", async () => (await measured(page)).received > from + 120 || null)
-        return (await measured(page)).error
-      }
-      const late = await settled("interpolation")
-      const combined = await settled("combined")
-      assert.isBelow(combined, late / 2)
-      await turn(page, "lagMs", 500)
-      const slow = await settled("latest")
-      assert.isAbove(slow, 100)
-      assert.strictEqual(await page.locator(".uplot canvas").count(), 1)
-      assert.deepStrictEqual(errors, [])
-    })
+  it("shows relayed circles, with a smaller error for the better smoothing methods", async () => {
+    const { errors, page } = await open(await start(), { viewport: { width: 1280, height: 900 } })
+    await eventually("circles", async () => (await measured(page)).received > 60 || null)
+    await turn(page, "lossPercent", 0)
+    await turn(page, "jitterMs", 0)
+    const settled = async (method: string): Promise<number> => {
+      await page.getByText(method, { exact: true }).click()
+      await page.locator("#state", { hasText: method }).waitFor()
+      const from = (await measured(page)).received
+      await eventually("more circles", async () => (await measured(page)).received > from + 120 || null)
+      return (await measured(page)).error
+    }
+    const late = await settled("interpolation")
+    const combined = await settled("combined")
+    assert.isBelow(combined, late / 2)
+    await turn(page, "lagMs", 500)
+    const slow = await settled("latest")
+    assert.isAbove(slow, 100)
+    assert.strictEqual(await page.locator(".uplot canvas").count(), 1)
+    assert.deepStrictEqual(errors, [])
   })
 
   it("fits a phone and responds to touch", async () => {

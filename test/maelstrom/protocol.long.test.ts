@@ -1,9 +1,9 @@
+// @duration 15 s
 /** A node's replies to the workbench, and how it exits. */
 import { strict as assert } from "node:assert"
 import { spawnSync } from "node:child_process"
 import { describe, test } from "vitest"
 import { runner, study } from "../process/studies.ts"
-import { slow } from "../setup/often.ts"
 import { type Body, Workbench } from "./Workbench.ts"
 
 const told = (answer: Body | null): string =>
@@ -39,7 +39,7 @@ describe("one node", () => {
     assert.match(node.stderr, /line is not a valid message/)
   })
 
-  slow(test)("cannot serve without the others, and reports the outcome as indefinite", async () => {
+  test("cannot serve without the others, and reports the outcome as indefinite", async () => {
     const workbench = new Workbench(3, ["--timeout-ms", "300"])
     await workbench.init()
     workbench.split(["n1"], ["n2", "n3"])

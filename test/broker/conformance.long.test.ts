@@ -1,0 +1,8 @@
+// @duration 60 s
+/**
+ * The link and discovery suites through real brokers. `peerLinks.long.test.ts` has the tests with hundreds of
+ * connections.
+ */
+import { isLarge, links } from "./links.ts"
+
+links((name) => !isLarge(name))

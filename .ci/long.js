@@ -22,11 +22,16 @@ const chosen = select({
 const slice = drawFor(commit, "slice")
 console.log(`LONG_SLICE=${slice}, of ${seconds.size}: ${chosen.join(", ")}`)
 
+let statedSeconds = 0
 for (const [index, file] of process.argv.includes("--list") ? [] : chosen.entries()) {
-  // The stated durations are too short for a slow machine.
-  if (index > 0 && process.uptime() + Number(seconds.get(file)) > budgetSeconds) {
+  const stated = Number(seconds.get(file))
+  // A machine that was slower than stated so far will be so with the next file too.
+  if (index > 0 && process.uptime() + stated * Math.max(1, process.uptime() / statedSeconds) > budgetSeconds) {
     console.log(`No time is left for ${file}.`)
-  } else if (vitest([file], { LONG_SLICE: String(slice), COUNTS: `test-results/counts.long${index}` }) !== 0) {
+    continue
+  }
+  statedSeconds += stated
+  if (vitest([file], { LONG_SLICE: String(slice), COUNTS: `test-results/counts.long${index}` }) !== 0) {
     process.exitCode = 1
   }
 }

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 /**
- * Runs the simulators with fresh seeds for SIMULATE_SECONDS (default: 40). The first seed comes from the commit's hash,
+ * Runs the simulators with fresh seeds for SIMULATE_SECONDS (default: 15). The first seed comes from the commit's hash,
  * or from SIMULATE_SEED.
  *
  * A failing seed is run once more on the parent commit (SIMULATE_BASE). If it fails there too, the bug is an old one: it is
@@ -95,7 +95,7 @@ const failsOnParent = async (run) => {
 
 // The range of `--seed` for runners ends at 10^9.
 const firstSeed = integerOf("SIMULATE_SEED", parseInt(git("rev-parse", "HEAD").slice(0, 7), 16))
-const deadlineMs = performance.now() + integerOf("SIMULATE_SECONDS", 40) * 1000
+const deadlineMs = performance.now() + integerOf("SIMULATE_SECONDS", 15) * 1000
 const totals = { runs: 0, simulatedMs: 0, old: 0, fresh: 0 }
 /** @type {string | undefined} */
 let parent

@@ -15,8 +15,8 @@ const { BrokerTransport: Built } = await import("hostless/layers" as string) as 
 export const isLarge = (name: string): boolean => name.startsWith("full:")
 
 /** Runs the selected tests of the suites through real brokers. */
-export const links = (takes: (name: string) => boolean, brokers = kinds): void => {
-  for (const { make, missing, name } of brokers) {
+export const links = (takes: (name: string) => boolean): void => {
+  for (const { make, missing, name } of kinds) {
     describe.skipIf(missing !== null)(missing === null ? `through ${name}` : `${name}: ${missing}`, () => {
       const server = serverFor(make)
       // A suite with no selected tests would count as failed, so suite names become part of the test names.

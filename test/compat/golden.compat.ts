@@ -1,6 +1,6 @@
 /** Data that the releases really stored opens in the built package, and data from a newer release is refused. */
 import { strict as assert } from "node:assert"
-import { existsSync, readdirSync, readFileSync } from "node:fs"
+import { existsSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { gunzipSync } from "node:zlib"
 import pg from "pg"
@@ -8,8 +8,9 @@ import { describe, test } from "vitest"
 import { readTrace } from "../../src/protocol/Trace.ts"
 import { run } from "../process/nodes.ts"
 import { hasPostgres, postgres } from "../process/postgres.ts"
+import { sliceOf } from "../setup/slice.ts"
 import { open, programsFor, scenarios, unzip } from "./golden.ts"
-import { frozen, frozenJson, head, releases } from "./releases.ts"
+import { frozen, frozenIn, frozenJson, head, releases } from "./releases.ts"
 
 const query = async (url: string, sql: string): Promise<ReadonlyArray<unknown>> => {
   const client = new pg.Client(url)
@@ -48,11 +49,25 @@ const refusesNewer = async (url: string): Promise<void> => {
   }
 }
 
-describe.each(releases())("data stored by %s", (release) => {
+/** CI opens every kind of store for each commit, and the releases that have that kind take turns. */
+const hasTurn = (release: string, file: string): boolean => {
+  const owners = releases().filter((one) => frozenIn(one, "data").includes(file))
+  return sliceOf(owners, owners.length).includes(release)
+}
+
+const storesOf = (release: string): ReadonlyArray<string> =>
+  frozenIn(release, "data").filter((name) => /\.(?:zip|sql)$/.test(name) && hasTurn(release, name))
+
+/** The first release had neither replays nor traces. */
+const hasReplays = (release: string): boolean => existsSync(frozen(release, "data", "replay.json"))
+
+const checked = releases().filter((release) => storesOf(release).length > 0 || hasReplays(release))
+
+describe.each(checked)("data stored by %s", (release) => {
   const data = (name: string): string => frozen(release, "data", name)
   const json = (name: string): unknown => frozenJson(release, "data", name)
 
-  for (const file of readdirSync(data("")).filter((name) => /\.(?:zip|sql)$/.test(name))) {
+  for (const file of storesOf(release)) {
     const title = file.replace(/\.\w+$/, "")
     const scenario = scenarios[title]!
     test(`${title} opens with the same ids, rooms, seats and scores`, async ({ skip }) => {
@@ -68,8 +83,7 @@ describe.each(releases())("data stored by %s", (release) => {
     })
   }
 
-  // The first release had neither replays nor traces.
-  if (!existsSync(data("replay.json"))) return
+  if (!hasReplays(release)) return
 
   const verifies = async (expected: string, ...args: ReadonlyArray<string>): Promise<void> => {
     const { code, stderr, stdout } = await run(["replay", "verify", ...args, "--json"])

@@ -11,7 +11,7 @@ const read = (path: string): string => readFileSync(join(root, path), "utf8")
 
 const [changelog, formats] = [read("CHANGELOG.md"), read("docs/formats.md")]
 const logged = changelog.match(/(?<=^## \[)\d[^\]]*/gm) ?? []
-const rows = [...formats.matchAll(/^\| (\d+\.\d+\.\d+) +\| +(?:`(\w+)` +)?\| (\d+)/gm)]
+const rows = [...formats.matchAll(/^\| (\d+\.\d+\.\d+) +\| +(?:`(\w+)`|main) +\| (\d+)/gm)]
   .map(([, version, commit, protocol]) => ({ version, commit, protocol: Number(protocol) }))
 
 test("hostless --version prints the version that the changelog and docs/formats.md describe", async () => {

@@ -4,19 +4,26 @@
  */
 import { Schema } from "effect"
 import { Count, GroupId, PeerId } from "./Ids.ts"
-import { membersMax, ReignRef } from "./Reign.ts"
+import { membersMax, Reign, ReignRef } from "./Reign.ts"
 
 /** The maximum number of dissolved groups that a node remembers. */
 export const dissolvedMax = 16
 
 const Members = Schema.Array(PeerId).pipe(Schema.maxItems(membersMax))
 
-/**
- * Decides which group survives when two meet. Compared in order: forced recoveries, number of voters, latest event,
- * group id.
- */
-export const GroupWeight = Schema.Struct({ recoveries: Count, voters: Count, seq: Count, group: GroupId })
+/** Whether any player is present. Earlier releases do not send it, and count as having one. */
+const seated = Schema.optionalWith(Schema.Boolean, { exact: true })
+
+/** Decides which group survives when two meet (see `core/Weight`). The higher group id wins a tie. */
+export const GroupWeight = Schema.Struct({ recoveries: Count, seated, voters: Count, seq: Count, group: GroupId })
 export type GroupWeight = typeof GroupWeight.Type
+
+/**
+ * A node's share in a ticking match: its accepted reign, and the epoch that ordered the newest event in its logs (0 if
+ * they are empty).
+ */
+export const Stake = Schema.Struct({ reign: Reign, held: Count })
+export type Stake = typeof Stake.Type
 
 /**
  * Reports the sender's group (or null) and leader to every peer, on each change and periodically. Membership and weight
@@ -29,6 +36,8 @@ export const Presence = Schema.TaggedStruct("presence", {
   voters: Members,
   learners: Members,
   seq: Count,
+  seated,
+  stake: Schema.optionalWith(Stake, { exact: true }),
   /** The number of forced recoveries without a majority. */
   recoveries: Count,
   /** How up to date the sender's copy of the group is. Members of one group compare it lexicographically. */
@@ -70,5 +79,8 @@ export const Lighter = Schema.TaggedStruct("lighter", { lighter: GroupWeight, he
 /** Tells the waiting node with the newest log that an operator has decided to continue without the missing voters. */
 export const Recover = Schema.TaggedStruct("recover", { group: GroupId })
 
-export const GroupMessage = Schema.Union(Presence, Join, Welcome, Lighter, Recover)
+/** Invites the nodes of a match into a new group, whose voters are the members in the sender's `stake`. */
+export const Regroup = Schema.TaggedStruct("regroup", { group: GroupId, stake: Stake })
+
+export const GroupMessage = Schema.Union(Presence, Join, Welcome, Lighter, Recover, Regroup)
 export type GroupMessage = typeof GroupMessage.Type

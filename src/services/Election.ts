@@ -53,9 +53,10 @@ export interface ElectionService {
   /**
    * Registers the function that computes this reign's weight, which decides the winner when a partition heals. A stored
    * match that has just been resumed sets `outranksUpTo`, and then wins over any match with at most that many events.
+   * Rooms that are not in a Raft log set `heldEpoch`, which returns the epoch that ordered their newest event.
    */
   readonly weigh: (
-    weigh: () => Pick<Weight, "seated" | "seq"> & { readonly outranksUpTo?: number }
+    weigh: () => Pick<Weight, "seated" | "seq"> & { readonly outranksUpTo?: number; readonly heldEpoch?: () => number }
   ) => Effect.Effect<void>
   /**
    * Registers a function that returns the nodes, including this one, that hold every event clients may have seen before

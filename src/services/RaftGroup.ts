@@ -5,7 +5,7 @@
 import { Context, type Effect, type Stream } from "effect"
 import type { Place } from "../core/group/Reigning.ts"
 import type { GroupId, PeerId } from "../protocol/Ids.ts"
-import type { ReignRef } from "../protocol/Reign.ts"
+import type { Reign, ReignRef } from "../protocol/Reign.ts"
 import type { RaftLogService } from "./RaftLog.ts"
 import type { Watch } from "./Watch.ts"
 
@@ -41,6 +41,13 @@ export interface Guard {
   readonly seq: () => number
   /** This group wins over any group whose `seq` is at most this, however many voters that has. */
   readonly outranksUpTo?: () => number | undefined
+  /** Whether any player is present. A group with one wins over a group without. */
+  readonly seated?: () => boolean
+  /**
+   * For data outside the log: the accepted reign, and the epoch that ordered the newest data. A node with a stake never
+   * founds a group alone.
+   */
+  readonly stake?: () => { readonly reign: Reign; readonly held: number } | undefined
 }
 
 export interface RaftGroupService {

@@ -144,7 +144,8 @@ export class Liveness {
     const newest = stateOf(host.node)
     if (newest === null) return `${host.node.name} has no room`
     const members = host.standing!.reign!.members
-    const isRemovalDue = this.cluster.options.election === "raft" && members.length > Math.max(all.length, votersKept)
+    const isRemovalDue = this.cluster.options.settings.quorum === true &&
+      members.length > Math.max(all.length, votersKept)
     if (isRemovalDue) return `${host.node.name} has not removed a voter that is gone`
     // Each admission starts an epoch, and on long paths they follow each other slowly.
     const hasVoters = this.cluster.options.election === "raft" || this.cluster.options.settings.quorum === true

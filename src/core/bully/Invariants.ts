@@ -5,19 +5,12 @@ import { livePeers, type State } from "./State.ts"
 
 /** Describes each violated invariant. */
 export const invariants = (state: State): ReadonlyArray<string> => {
-  const { accepted, departed, highest, newest, peers, self } = state
+  const { accepted, departed, highest, peers, self } = state
   const broken: Array<string> = []
   const must = (holds: boolean, what: string): unknown => holds || broken.push(what)
   must(!peers.has(self), "a node is not its own peer")
   must(departed.size <= Reigns.membersMax, "at most membersMax departed peers are remembered")
-  if (accepted !== null) {
-    must(highest >= accepted.epoch, "the accepted reign's epoch has been seen")
-    must(
-      newest !== null && Reigns.compare(newest, accepted) >= 0,
-      "the newest reign is not older than the accepted one"
-    )
-  }
-  must(newest === null || highest >= newest.epoch, "the newest reign's epoch has been seen")
+  must(accepted === null || highest >= accepted.epoch, "the accepted reign's epoch has been seen")
   inPhase(state, must)
   return broken
 }

@@ -2,12 +2,15 @@
 import type { BullyMessage } from "../../protocol/Bully.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import * as Reigns from "../../protocol/Reign.ts"
+import { claim, overtake, settleClaim, wait } from "./Claiming.ts"
 import type { Draft } from "./Draft.ts"
-import { onRecover } from "./Recovering.ts"
+import { believes, heeds, learn, see } from "./Epochs.ts"
+import { follow, lose, probeHost } from "./Following.ts"
+import { offerHeal, onHealOffer, onHealYield } from "./Healing.ts"
+import { tell } from "./Hosting.ts"
 import type { Claiming } from "./State.ts"
-import { follows, hasQuorum, hosts, isLive, reigns } from "./State.ts"
+import { follows, hasQuorum, isLive, reigns } from "./State.ts"
 import { verified } from "./Verification.ts"
-import * as Weight from "./Weight.ts"
 
 type MessageOf<T extends BullyMessage["_tag"]> = Extract<BullyMessage, { readonly _tag: T }>
 
@@ -52,8 +55,6 @@ export const onMessage = (draft: Draft, from: PeerId, message: BullyMessage): vo
       return onWithdrawn(draft, message.reign)
     case "heal-offer":
       return onHealOffer(draft, from, message)
-    case "recover":
-      return onRecover(draft)
     case "heal-yield":
       return onHealYield(draft, from, message)
     case "hand-over":
@@ -68,9 +69,9 @@ export const onMessage = (draft: Draft, from: PeerId, message: BullyMessage): vo
 }
 
 const onElection = (draft: Draft, from: PeerId, epoch: number): void => {
-  draft.see(epoch)
+  see(draft, epoch)
   const { accepted, phase, self } = draft.state
-  if (phase._tag === "hosting") return draft.tell(from)
+  if (phase._tag === "hosting") return tell(draft, from)
   // An OK promises a claim, which a guest without a match cannot make.
   if (from > self || draft.awaitsMatch) return
   draft.send(from, { _tag: "ok", epoch: draft.state.highest })
@@ -78,20 +79,19 @@ const onElection = (draft: Draft, from: PeerId, epoch: number): void => {
   // A host that asks for an election has given its reign up.
   if (accepted?.host === from) {
     draft.set({ void: true })
-    return draft.lose("silence")
+    return lose(draft, "silence")
   }
   // The sender has lost a host that this node still sees. The news of its death may not have arrived here yet.
   draft.set({ askers: new Set(draft.state.askers).add(from) })
-  draft.probeHost()
+  probeHost(draft)
 }
 
 /** A peer reports a host that this node cannot reach or does not hear from. */
 const onHosted = (draft: Draft, from: PeerId, reign: Reigns.ReignRef): void => {
-  draft.see(reign.epoch)
+  see(draft, reign.epoch)
   const { phase } = draft.state
   if (phase._tag !== "electing" && phase._tag !== "awaiting" && phase._tag !== "waiting") return
-  // Heartbeats report a reign only when it changes, and a delayed message may have overwritten that report. Without
-  // this correction, a node would never see that a member has joined another line, and would wait for it forever.
+  // Heartbeats report a reign only when it changes, and a delayed message may have overwritten that report.
   draft.peer(from, { reported: reign })
   // An unreachable host will soon be linked through other nodes.
   if (isLive(draft.state, reign.host)) draft.outputs.push({ _tag: "renew", peer: reign.host })
@@ -100,56 +100,46 @@ const onHosted = (draft: Draft, from: PeerId, reign: Reigns.ReignRef): void => {
 // -------------------------------------------------------------------- claims
 
 const onCoordinator = (draft: Draft, from: PeerId, message: MessageOf<"coordinator">): void => {
-  const { after, over, reign } = message
+  const { over, reign } = message
   // Only the claimant itself may send a claim.
   if (reign.host !== from) return
-  if (!draft.believes(from, reign)) return draft.see(reign.epoch)
-  draft.see(reign.epoch)
+  if (!believes(draft, from, reign)) return see(draft, reign.epoch)
+  see(draft, reign.epoch)
   // The sender has moved on to a newer reign, so this message was delayed.
   const { reported = null } = draft.state.peers.get(from) ?? {}
   if (reported !== null && Reigns.compare(reported, reign) > 0) return
   draft.peer(from, { reported: Reigns.ref(reign) })
-  const { accepted, options, pending, phase } = draft.state
+  const { accepted, pending, phase } = draft.state
   if (Reigns.equals(accepted, reign)) {
     if (phase._tag === "following") draft.send(from, { _tag: "accepted", reign: Reigns.ref(reign) })
-    else draft.follow(reign, message)
+    else follow(draft, reign, message)
     return
   }
   if (accepted !== null && reign.epoch <= accepted.epoch) {
     draft.refuse(from, reign)
-    return draft.offerHeal(from)
+    return offerHeal(draft, from)
   }
   if (accepted !== null && (accepted.host === from || over.some((ref) => Reigns.equals(ref, accepted)))) {
-    return draft.follow(reign, message)
-  }
-  // The claimant counts votes among the members of an older reign than this node has accepted, or of another line.
-  const outdated = options.quorum && accepted !== null && (after === null || Reigns.compare(after, accepted) < 0)
-  draft.recognize(reign)
-  const isForeign = !draft.isOfMyLine(reign)
-  if (isForeign) draft.set({ foreign: reign })
-  if (outdated || isForeign) {
-    draft.refuse(from, reign)
-    return draft.offerHeal(from)
+    return follow(draft, reign, message)
   }
   switch (phase._tag) {
     case "hosting":
     case "handing":
-      // Without its majority this node has shown nothing that it ordered, so the newer reign wins.
-      if (!hasQuorum(draft.state)) return draft.follow(reign, message)
+      if (!hasQuorum(draft.state)) return follow(draft, reign, message)
       // Two hosts have just discovered each other, so they negotiate.
       draft.refuse(from, reign)
-      return draft.offerHeal(from)
+      return offerHeal(draft, from)
     case "claiming":
       // The later claim wins. Within one epoch, the higher node's does.
-      return Reigns.compare(reign, phase.reign) < 0 ? draft.refuse(from, reign) : draft.follow(reign, message)
+      return Reigns.compare(reign, phase.reign) < 0 ? draft.refuse(from, reign) : follow(draft, reign, message)
     case "following":
-      if (!draft.hostAlive) return draft.follow(reign, message)
+      if (!draft.hostAlive) return follow(draft, reign, message)
       // The host is already being probed for this claim.
       if (Reigns.equals(pending?.reign ?? null, reign)) return
       draft.set({ pending: { from, reign, cause: message.cause, over } })
-      return draft.probeHost()
+      return probeHost(draft)
     default:
-      return draft.follow(reign, message)
+      return follow(draft, reign, message)
   }
 }
 
@@ -161,7 +151,7 @@ const onAccepted = (draft: Draft, from: PeerId, reign: Reigns.ReignRef): void =>
     const holding = new Map(phase.holding)
     holding.delete(from)
     draft.set({ phase: { ...phase, holding, accepted: new Set(phase.accepted).add(from) } })
-    return draft.settleClaim()
+    return settleClaim(draft)
   }
   if (reign.host !== self || reigns(draft.state)) return
   // The claim was withdrawn before it was accepted.
@@ -174,13 +164,13 @@ const onWithdrawn = (draft: Draft, reign: Reigns.ReignRef): void => {
   draft.set({ void: true })
   const { pending, phase } = draft.state
   if (phase._tag !== "following") return
-  if (pending === null) draft.wait()
-  else draft.follow(pending.reign, pending)
+  if (pending === null) wait(draft)
+  else follow(draft, pending.reign, pending)
 }
 
 const onRefused = (draft: Draft, from: PeerId, message: MessageOf<"refused">): void => {
   draft.peer(from, { unanswered: 0 })
-  if (message.reign !== null) draft.learn(from, message.reign)
+  if (message.reign !== null) learn(draft, from, message.reign)
   const { accepted, phase } = draft.state
   if (phase._tag === "claiming" && Reigns.equals(phase.reign, message.claimed)) {
     onClaimRefused(draft, from, message, phase)
@@ -193,35 +183,23 @@ const onClaimRefused = (
   { hostLive, reign: other }: MessageOf<"refused">,
   phase: Claiming
 ): void => {
-  const { accepted, options, self } = draft.state
+  const { accepted, self } = draft.state
   if (other === null) return
-  if (!draft.isOfMyLine(other) && !phase.reign.members.includes(from)) {
-    // Once this side has a host again, the two hosts negotiate.
-    draft.set({ phase: { ...phase, aside: new Set(phase.aside).add(from) } })
-    return draft.settleClaim()
-  }
   if (!hostLive || other.host === self) {
-    // Another node has taken this epoch, or this claim counted the members of an outdated reign.
-    const outdated = options.quorum && !Reigns.equals(draft.state.newest, phase.after)
-    if (other.epoch >= phase.reign.epoch || outdated) {
-      if (draft.heeds(from)) draft.claim(phase.cause, phase.over)
-      else draft.settleClaim()
-    } else if (options.quorum && !phase.reign.members.includes(from)) {
-      draft.set({ phase: { ...phase, aside: new Set(phase.aside).add(from) } })
-      draft.settleClaim()
-    }
-    return
+    // Another node has taken this epoch.
+    if (other.epoch < phase.reign.epoch) return
+    return heeds(draft, from) ? claim(draft, phase.cause) : settleClaim(draft)
   }
   if (other.host === from) {
     // The refusal comes from the host itself.
-    if (Reigns.equals(other, accepted)) return draft.follow(other, draft.state)
-    const isNews = isNewer(other, accepted) && draft.believes(from, other)
-    return isNews ? draft.follow(other, { cause: "silence", over: [] }) : draft.wait()
+    if (Reigns.equals(other, accepted)) return follow(draft, other, draft.state)
+    const isNews = isNewer(other, accepted) && believes(draft, from, other)
+    return isNews ? follow(draft, other, { cause: "silence", over: [] }) : wait(draft)
   }
   // There is a host that this node cannot reach yet.
-  if (!isLive(draft.state, other.host)) return draft.wait()
+  if (!isLive(draft.state, other.host)) return wait(draft)
   draft.set({ phase: { ...phase, holding: new Map(phase.holding).set(from, Reigns.ref(other)) } })
-  draft.settleClaim()
+  settleClaim(draft)
 }
 
 const isNewer = (reign: Reigns.ReignRef, than: Reigns.ReignRef | null): boolean =>
@@ -233,65 +211,28 @@ const onReignRefused = (draft: Draft, from: PeerId, { hostLive, reign: other }: 
   draft.peer(from, { reported: Reigns.ref(other), refused: true })
   // If that host follows this node, the peer's information is out of date.
   if (hostLive && other.host !== self && !follows(draft.state, other.host)) {
-    if (isLive(draft.state, other.host)) draft.offerHeal(other.host)
+    if (isLive(draft.state, other.host)) offerHeal(draft, other.host)
   } else if (other.epoch >= accepted.epoch) {
     // The peer is bound to a reign without a visible host, perhaps a failed claim. Continue above it.
-    draft.overtake(from, other)
+    overtake(draft, from, other)
   }
 }
 
 const onReignAnswer = (draft: Draft, from: PeerId, message: MessageOf<"reign-answer">): void => {
   const { reign } = message
   if (reign !== null) {
-    draft.learn(from, reign)
+    learn(draft, from, reign)
     draft.peer(from, { reported: Reigns.ref(reign) })
     const { accepted, phase, self } = draft.state
     const concerned = phase._tag === "verifying" || (phase._tag === "following" && accepted?.host === from)
-    const isNews = reign.host !== self && isNewer(reign, accepted) && draft.believes(from, reign)
-    if (concerned && draft.isOfMyLine(reign) && isNews) {
-      if (isLive(draft.state, reign.host)) return draft.follow(reign, { cause: "silence", over: [] })
+    const isNews = reign.host !== self && isNewer(reign, accepted) && believes(draft, from, reign)
+    if (concerned && isNews) {
+      if (isLive(draft.state, reign.host)) return follow(draft, reign, { cause: "silence", over: [] })
       // The current host is unreachable from this node.
       draft.set({ void: true })
-      return draft.wait()
+      return wait(draft)
     }
   }
   const { phase } = draft.state
   if (phase._tag === "verifying" && phase.nonce === message.nonce) verified(draft, from)
-}
-
-// -------------------------------------------------------------------- healing
-
-const onHealOffer = (draft: Draft, from: PeerId, message: MessageOf<"heal-offer">): void => {
-  draft.see(message.reign.epoch)
-  const { accepted, options } = draft.state
-  if (!hosts(draft.state) || accepted === null || message.reign.host !== from) return
-  const mine = Reigns.ref(accepted)
-  // Only this node knows that its match is a stored one, so it overrules the other's verdict too.
-  const isOutranked = message.weight.seq <= (draft.moment.weight.outranksUpTo ?? -1)
-    && Weight.recoveriesOf(message) <= Weight.recoveriesOf(draft)
-    && !(options.quorum && accepted.members.includes(from))
-  if (isOutranked) return draft.offerHeal(from, message.reign)
-  if (Reigns.equals(message.lighter, mine)) return giveWay(draft, from, message.reign)
-  if (Reigns.compare(mine, message.reign) < 0) return draft.offerHeal(from)
-  const weighed = { reign: mine, weight: draft.weight }
-  // With a quorum, if both are in the same cluster, a majority of the other reign's members has moved to this one.
-  const succeeded = options.quorum && accepted.members.includes(from)
-    && Weight.recoveriesOf(weighed) === Weight.recoveriesOf(message)
-  const heavier = succeeded || Weight.compare(weighed, message) > 0
-  return heavier ? draft.offerHeal(from, message.reign) : giveWay(draft, from, message.reign)
-}
-
-const giveWay = (draft: Draft, to: PeerId, reign: Reigns.ReignRef): void => {
-  draft.send(to, { _tag: "heal-yield", reign: Reigns.ref(draft.state.accepted!), to: reign })
-  draft.enter({ _tag: "yielding", to: reign }, draft.timeoutMs("coordinatorMs", [to]))
-}
-
-const onHealYield = (draft: Draft, from: PeerId, message: MessageOf<"heal-yield">): void => {
-  const { accepted, phase } = draft.state
-  draft.see(message.reign.epoch)
-  if (accepted === null || !Reigns.equals(accepted, message.to) || message.reign.host !== from) return
-  // Both hosts may have yielded, because their offers crossed. The higher reign then wins.
-  const crossed = phase._tag === "yielding" && Reigns.equals(phase.to, message.reign)
-    && Reigns.compare(accepted, message.reign) > 0
-  if (phase._tag === "hosting" || crossed) draft.claim("heal", [Reigns.ref(accepted), Reigns.ref(message.reign)])
 }

@@ -15,7 +15,12 @@ import { majority } from "../raft/Quorum.ts"
 export interface Options {
   /** Whether this node wants to host when it has the highest id. */
   readonly preempt: boolean
-  /** Whether a host needs a majority of the last reign's members. All nodes of a cluster must agree on it. */
+  /**
+   * Whether a host needs a majority of the last reign's members. All nodes of a cluster must agree on it.
+   *
+   * A node then elects its host through a Raft group, and loses no acknowledged play. `bullyStep` on its own only counts
+   * votes, which does not rule out two hosts while the members change; use `Raft` for that.
+   */
   readonly quorum: boolean
   /**
    * Whether to run the algorithm as published: a node that loses its host sends ELECTION at once, and claims only when
@@ -116,7 +121,7 @@ export interface Claiming extends Grounds {
   readonly accepted: ReadonlySet<PeerId>
   /** Peers that follow a host that this node can reach too, with their reigns. That host's own answer decides. */
   readonly holding: ReadonlyMap<PeerId, ReignRef>
-  /** With a quorum: non-members that refused, and whose answer does not matter. */
+  /** @deprecated Always empty. */
   readonly aside: ReadonlySet<PeerId>
 }
 
@@ -128,12 +133,9 @@ export interface State extends Grounds {
   readonly accepted: Reign | null
   /** The accepted reign's host has reported that it does not host that reign. */
   readonly void: boolean
-  /**
-   * With a quorum: the newest reign accepted by this node or by one of that reign's members. Claims are counted among
-   * its members, and only they can supersede it.
-   */
+  /** @deprecated The same as `accepted`. */
   readonly newest: Reign | null
-  /** With a quorum: the last reign from a different lineage whose claim this node refused. */
+  /** @deprecated Always null. */
   readonly foreign: Reign | null
   /** The highest epoch seen anywhere, own claims included: the next claim is above it. */
   readonly highest: Epoch

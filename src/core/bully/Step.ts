@@ -5,12 +5,15 @@
  */
 import type { PeerId } from "../../protocol/Ids.ts"
 import * as Reigns from "../../protocol/Reign.ts"
+import { claim, elect, overtake, sendClaim, settleClaim, takeBack, wait } from "./Claiming.ts"
 import { Draft } from "./Draft.ts"
+import { lose, rejoin } from "./Following.ts"
+import { armPreemption, tell, tellAgain, wishPreemption } from "./Hosting.ts"
 import { onMessage } from "./Messages.ts"
-import { onRecover } from "./Recovering.ts"
 import type { Input, Moment, Output, State, TimerName } from "./State.ts"
 import { isLive, livePeers, reigns } from "./State.ts"
 import { onStalled, settleVerification, verified } from "./Verification.ts"
+import { changedMembers } from "./Votes.ts"
 
 export const step = (
   state: State,
@@ -37,7 +40,7 @@ const onInput = (draft: Draft, input: Input): void => {
       return onLoss(draft, input.peer, "silence")
     case "leaving":
       depart(draft, input.peer)
-      return draft.renewMembers()
+      return renewMembers(draft)
     case "recovered":
       draft.peer(input.peer, { live: true, refused: false, upSince: moment.now })
       return onReturn(draft, input.peer)
@@ -56,7 +59,7 @@ const onInput = (draft: Draft, input: Input): void => {
       draft.set({ pending: null, askers: new Set() })
       return draft.enter({ _tag: "listening" }, null)
     case "caught-up":
-      return draft.rejoin() ? undefined : draft.enter({ _tag: "listening" }, state.options.listenMs)
+      return rejoin(draft) ? undefined : draft.enter({ _tag: "listening" }, state.options.listenMs)
     case "hand-over":
       if (state.phase._tag === "hosting" && state.accepted !== null && isLive(state, input.to)) {
         draft.enter({ _tag: "handing", to: input.to }, draft.timeoutMs("handoverMs", [input.to]))
@@ -65,11 +68,13 @@ const onInput = (draft: Draft, input: Input): void => {
       return
     case "take-over":
       if (Reigns.equals(state.accepted, input.over) && state.phase._tag === "following") {
-        draft.claim("handover", [Reigns.ref(input.over)])
+        claim(draft, "handover", [Reigns.ref(input.over)])
       }
       return
     case "recover":
-      return onRecover(draft)
+      if (state.options.quorum && !draft.hostAlive) {
+        claim(draft, state.lossCause, [], [state.self, ...livePeers(state)].sort())
+      }
   }
 }
 
@@ -102,17 +107,17 @@ const onReturn = (draft: Draft, id: PeerId): void => {
   const { accepted, phase } = draft.state
   switch (phase._tag) {
     case "hosting":
-      draft.tell(id)
+      tell(draft, id)
       draft.outputs.push({ _tag: "timer", name: "repeat", ms: draft.state.options.repeatMs })
-      return draft.armPreemption()
+      return armPreemption(draft)
     case "claiming":
-      return draft.sendClaim(id)
+      return sendClaim(draft, id)
     case "verifying":
       return draft.set({ phase: { ...phase, returned: new Set(phase.returned).add(id) } })
     case "electing":
     case "awaiting":
     case "waiting":
-      if (accepted?.host === id) draft.rejoin()
+      if (accepted?.host === id) rejoin(draft)
   }
 }
 
@@ -121,6 +126,11 @@ const depart = (draft: Draft, id: PeerId): void => {
   // A reign cannot have more members than this, so drop the oldest.
   for (const oldest of departed) if (departed.size > Reigns.membersMax) departed.delete(oldest)
   draft.set({ departed })
+}
+
+const renewMembers = (draft: Draft): void => {
+  const members = changedMembers(draft.state)
+  if (members !== null) claim(draft, "handover", [Reigns.ref(draft.state.accepted!)], members)
 }
 
 const onDown = (draft: Draft, id: PeerId, left: boolean): void => {
@@ -135,29 +145,29 @@ const onLoss = (draft: Draft, id: PeerId, cause: "crash" | "silence"): void => {
   const { accepted, phase } = draft.state
   switch (phase._tag) {
     case "following":
-      if (accepted?.host === id) draft.lose(cause)
+      if (accepted?.host === id) lose(draft, cause)
       else if (draft.state.pending?.from === id) draft.set({ pending: null })
       return
     case "claiming": {
       const holding = new Map(phase.holding)
       holding.delete(id)
       draft.set({ phase: { ...phase, holding } })
-      return draft.settleClaim()
+      return settleClaim(draft)
     }
     case "electing":
     case "awaiting":
       // The textbook algorithm learns only from its timeout that no OK will come.
       if (phase._tag === "electing" && draft.state.options.textbook === true) return
       // No higher node is left to wait for.
-      if (livePeers(draft.state).every((other) => other < draft.state.self)) draft.claim(draft.state.lossCause)
+      if (livePeers(draft.state).every((other) => other < draft.state.self)) claim(draft, draft.state.lossCause)
       return
     case "hosting":
-      return draft.renewMembers()
+      return renewMembers(draft)
     case "handing":
-      if (phase.to === id) draft.takeBack()
+      if (phase.to === id) takeBack(draft)
       return
     case "yielding":
-      if (phase.to.host === id) draft.takeBack()
+      if (phase.to.host === id) takeBack(draft)
       return
     case "verifying":
       return verified(draft, id)
@@ -169,8 +179,8 @@ const onReported = (draft: Draft, id: PeerId, reign: Reigns.ReignRef | null): vo
   const { accepted, phase } = draft.state
   if (phase._tag === "hosting" && isLive(draft.state, id) && !Reigns.equals(reign, accepted)) {
     // The peer believes in a reign of this node that this node never claimed.
-    if (reign?.host === draft.state.self && reign.epoch > accepted!.epoch) draft.overtake(id, reign)
-    else draft.repeat()
+    if (reign?.host === draft.state.self && reign.epoch > accepted!.epoch) overtake(draft, id, reign)
+    else repeat(draft)
   } else if (phase._tag === "following" && accepted?.host === id && reign !== null && reign.epoch > accepted.epoch) {
     // The host now follows another node: ask which.
     askReign(draft, id)
@@ -184,35 +194,47 @@ const askReign = (draft: Draft, id: PeerId): void => {
 
 // -------------------------------------------------------------------- time-outs
 
+/** Repeats COORDINATOR to peers that have not answered, and rearms the timer. */
+const repeat = (draft: Draft): void => {
+  const { options, phase } = draft.state
+  if (phase._tag === "claiming") {
+    for (const id of livePeers(draft.state)) if (!phase.accepted.has(id)) sendClaim(draft, id)
+  } else if (phase._tag === "hosting") {
+    tellAgain(draft)
+    renewMembers(draft)
+  } else return
+  draft.outputs.push({ _tag: "timer", name: "repeat", ms: options.repeatMs })
+}
+
 const onPhaseTimeout = (draft: Draft): void => {
   const { phase } = draft.state
   switch (phase._tag) {
     case "awaiting":
     case "waiting":
-      return draft.rejoin() ? undefined : draft.elect()
+      return rejoin(draft) ? undefined : elect(draft)
     case "listening":
       // A guest without a match sends no ELECTION, to which its host would answer.
-      return draft.awaitsMatch && draft.rejoin() ? undefined : draft.elect()
+      return draft.awaitsMatch && rejoin(draft) ? undefined : elect(draft)
     case "electing":
-      return draft.claim(draft.state.lossCause)
+      return claim(draft, draft.state.lossCause)
     case "claiming":
       // Disconnect peers that send heartbeats but do not answer.
       for (const id of livePeers(draft.state)) {
-        if (!phase.accepted.has(id) && !phase.holding.has(id) && !phase.aside.has(id)) {
+        if (!phase.accepted.has(id) && !phase.holding.has(id)) {
           draft.outputs.push({ _tag: "abandon", peer: id })
           draft.peer(id, { live: false })
         }
       }
-      draft.settleClaim()
+      settleClaim(draft)
       // The hosts that other peers follow have had enough time to answer.
       if (draft.state.phase === phase) {
         for (const { host } of phase.holding.values()) draft.outputs.push({ _tag: "renew", peer: host })
-        draft.wait()
+        wait(draft)
       }
       return
     case "handing":
     case "yielding":
-      return draft.takeBack()
+      return takeBack(draft)
     case "verifying":
       return settleVerification(draft, phase.offered)
   }
@@ -224,12 +246,12 @@ const onProbeTimeout = (draft: Draft): void => {
   if (draft.hostAlive && draft.moment.silentMs(accepted.host) < draft.timeoutMs("probeMs", [accepted.host])) {
     if (pending !== null) draft.refuse(pending.from, pending.reign)
     draft.set({ pending: null })
-  } else draft.lose("silence")
+  } else lose(draft, "silence")
 }
 
 const onTimer: { readonly [name in TimerName]: (draft: Draft) => void } = {
-  repeat: (draft) => draft.repeat(),
-  preempt: (draft) => draft.wishPreemption(),
+  repeat,
+  preempt: wishPreemption,
   probe: onProbeTimeout,
   phase: onPhaseTimeout
 }

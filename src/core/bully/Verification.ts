@@ -1,18 +1,18 @@
 /** A host that was stalled asks its peers for their reigns before it resumes. */
 import type { PeerId } from "../../protocol/Ids.ts"
-import { majority } from "../raft/Quorum.ts"
+import { takeBack, wait } from "./Claiming.ts"
 import type { Draft } from "./Draft.ts"
+import { resume, tell } from "./Hosting.ts"
 import { livePeers } from "./State.ts"
 
 /** A host or claimant may have been deposed during its stall. */
 export const onStalled = (draft: Draft): void => {
   const { phase } = draft.state
   const offered = phase._tag === "handing" || phase._tag === "yielding"
-  if (phase._tag === "claiming") return draft.wait()
+  if (phase._tag === "claiming") return wait(draft)
   if (phase._tag !== "hosting" && !offered) return
   const live = livePeers(draft.state)
   if (live.length === 0) return
-  if (!offered && isIndispensable(draft)) return
   draft.set({ nonce: draft.state.nonce + 1 })
   draft.enter(
     { _tag: "verifying", nonce: draft.state.nonce, missing: new Set(live), offered },
@@ -20,11 +20,6 @@ export const onStalled = (draft: Draft): void => {
   )
   for (const id of live) draft.send(id, { _tag: "reign-query", nonce: draft.state.nonce })
 }
-
-/** With a quorum: whether the other members are no majority, so that they cannot have deposed this node. */
-const isIndispensable = ({ state: { accepted, options, self } }: Draft): boolean =>
-  options.quorum && accepted !== null && accepted.members.includes(self)
-  && accepted.members.length - 1 < majority(accepted.members.length)
 
 /** The peer has answered, or is gone. */
 export const verified = (draft: Draft, id: PeerId): void => {
@@ -40,10 +35,10 @@ export const verified = (draft: Draft, id: PeerId): void => {
 
 /** No peer knows a newer reign. A reign that was offered to another node continues only under a new epoch. */
 export const settleVerification = (draft: Draft, offered: boolean): void => {
-  if (offered) return draft.takeBack()
+  if (offered) return takeBack(draft)
   const { phase } = draft.state
-  draft.resume()
+  resume(draft)
   // A restarted peer's heartbeats report this reign although it does not follow yet, so it would never be told.
   const returned = phase._tag === "verifying" ? phase.returned : undefined
-  for (const id of livePeers(draft.state)) if (returned?.has(id) === true) draft.tell(id)
+  for (const id of livePeers(draft.state)) if (returned?.has(id) === true) tell(draft, id)
 }

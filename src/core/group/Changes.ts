@@ -23,7 +23,7 @@ export interface Situation {
   readonly learners: ReadonlyArray<PeerId>
   readonly asks: ReadonlyMap<PeerId, Pick<Join, "stage">>
   readonly absences: ReadonlyMap<PeerId, Absence>
-  /** Whether a learner has nearly caught up with the leader's log. */
+  /** Whether a learner holds enough to become a voter. */
   readonly hasCaughtUp: (peer: PeerId) => boolean
 }
 

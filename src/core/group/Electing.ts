@@ -3,7 +3,8 @@
  * performs the resulting writes and handovers. Times are passed in as monotonic milliseconds.
  */
 import type { PeerId } from "../../protocol/Ids.ts"
-import { compare, equals, type Reign, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
+import { equals, type Reign, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
+import * as Membership from "./Membership.ts"
 import * as Reigning from "./Reigning.ts"
 
 /** A reign that was written to the log but is not committed after this long is written again. */
@@ -34,7 +35,7 @@ export interface Standing {
   readonly claim: Reign | null
   /** Why the accepted reign began. */
   readonly cause: ReignCause
-  /** The reigns that it ended with their hosts' consent. Their logs need not be requested. */
+  /** The reigns that it ended with their hosts' consent. Without a quorum, their logs are not requested. */
   readonly over: ReadonlyArray<ReignRef>
 }
 
@@ -66,7 +67,9 @@ export class Electing {
   }
 
   get role(): Standing["role"] {
-    if (this.leads) return this.doubt === null && this.handing === null ? "host" : "electing"
+    // A successor may still take an offer that has expired, so an offered reign never resumes.
+    const wasOffered = this.handing !== null || this.wants.again
+    if (this.leads) return this.doubt === null && !wasOffered ? "host" : "electing"
     const { leader } = this.place
     return leader !== null && leader !== this.self && this.isNewest && this.accepted!.host === leader
       ? "peer"
@@ -76,7 +79,6 @@ export class Electing {
   get standing(): Standing {
     const { accepted: reign, cause, doubt, handing, noted, over, role } = this
     const claim = role === "electing" && handing === null && doubt === null ? noted?.reign ?? null : null
-    // Logs that were handed over in full, or given up, need not be requested.
     return { role, reign, claim, cause, over: cause === "handover" || cause === "heal" ? over : [] }
   }
 
@@ -96,7 +98,7 @@ export class Electing {
       this.wants = { ...wants, again: false, given: [], above: 0 }
     }
     if (noted !== null && (noted.term !== term || !isEstablished)) this.noted = null
-    return declared === null || (accepted !== null && compare(declared.reign, accepted) <= 0) ? null : declared
+    return declared === null || (accepted !== null && declared.reign.epoch <= accepted.epoch) ? null : declared
   }
 
   /** Accepts a reign that has been persisted. */
@@ -107,8 +109,12 @@ export class Electing {
     this.cause = cause
     this.over = over
     if (this.noted !== null && this.noted.reign.epoch <= reign.epoch) this.noted = null
-    const { offered } = this.wants
-    this.wants = { ...Reigning.nothing, offered: equals(offered, reign) ? offered : null }
+    const { above, offered } = this.wants
+    this.wants = {
+      ...Reigning.nothing,
+      offered: equals(offered, reign) ? offered : null,
+      above: above > reign.epoch ? above : 0
+    }
   }
 
   /** The declaration that a leader must write to the log now, if any: its first reign, or a successor to it. */
@@ -132,7 +138,7 @@ export class Electing {
    */
   mayChange(voters: ReadonlyArray<PeerId>, holders: (reign: ReignRef) => ReadonlySet<PeerId>): boolean {
     const { accepted } = this
-    return this.leads && this.handing === null && Reigning.mayReignOver(voters, accepted!, holders(accepted!))
+    return this.leads && this.handing === null && Membership.mayChange(accepted!.members, voters, holders(accepted!))
   }
 
   /**

@@ -1,7 +1,8 @@
 /** Decides what a leader does when it meets another group. One of the two is dissolved and its nodes join the other. */
 import type { GroupWeight } from "../../protocol/Group.ts"
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"
-import { heavier, type PeerReports, weightOf } from "./PeerReports.ts"
+import * as Weight from "../Weight.ts"
+import { gameOf, heavier, type PeerReports, weightOf } from "./PeerReports.ts"
 
 export type Step =
   /** Dissolve this group. */
@@ -31,9 +32,5 @@ export const next = (
   return steps
 }
 
-/**
- * Whether this group's stored match wins over the other's, which has only just begun. Only this side knows that, so it
- * overrules the other's verdict.
- */
-export const outranks = (mine: GroupWeight, other: GroupWeight, outranksUpTo = -1): boolean =>
-  other.seq <= outranksUpTo && other.recoveries <= mine.recoveries
+export const outranks = (mine: GroupWeight, other: GroupWeight, outranksUpTo?: number): boolean =>
+  Weight.outranks(gameOf(mine), gameOf(other), outranksUpTo)

@@ -5,27 +5,23 @@
 import type { Presence } from "../../protocol/Group.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { majority } from "../raft/Quorum.ts"
-import type { PeerReports } from "./PeerReports.ts"
-
-export interface Waiting {
-  readonly self: PeerId
-  /** This node's own report. */
-  readonly mine: Presence
-  /** The reports of the reachable peers. */
-  readonly sights: PeerReports
-}
+import { isSameMatch, type Situation } from "./Regrouping.ts"
 
 /**
  * The node that must found the new group. Null if no recovery is needed, because there is a leader or a majority to
  * elect one.
  */
-export const successor = ({ mine, self, sights }: Waiting): PeerId | null => {
+export const successor = ({ mine, self, sights }: Situation): PeerId | null => {
   if (mine.group === null) return null
   const members = new Map([[self, mine]])
-  for (const [peer, sight] of sights) if (sight?.group === mine.group) members.set(peer, sight)
+  for (const [peer, sight] of sights) {
+    if (sight?.group === mine.group || isSameMatch(mine.stake, sight?.stake)) members.set(peer, sight!)
+  }
   if ([...members.values()].some(({ leader }) => leader !== null)) return null
-  if (mine.voters.filter((voter) => members.has(voter)).length >= majority(mine.voters.length)) return null
-  return [...members].reduce((best, next) => isNewer(next, best) ? next : best)[0]
+  const isStuck = ({ voters }: Presence) =>
+    voters.filter((voter) => members.has(voter)).length < majority(voters.length)
+  const [newest, its] = [...members].reduce((best, next) => isNewer(next, best) ? next : best)
+  return isStuck(mine) || isStuck(its) ? newest : null
 }
 
 const isNewer = (

@@ -12,7 +12,6 @@ import {
   type ReignCause,
   type ReignRef
 } from "../../protocol/Reign.ts"
-import { majority } from "../raft/Quorum.ts"
 
 export type { Declaration }
 
@@ -33,6 +32,8 @@ export interface Place {
   readonly isSettled: boolean
   /** Whether this node came from another group that was dissolved. */
   readonly followsAnother: boolean
+  /** How often an operator has recovered the group without a majority. */
+  readonly recoveries?: number
 }
 
 /** Pending requirements for the next reign. */
@@ -73,7 +74,8 @@ export const next = (
   if (!place.isEstablished || !place.isSettled) return null
   const epoch = Math.max(declared?.reign.epoch ?? 0, accepted?.epoch ?? 0, wants.above) + 1 as Epoch
   const ref: ReignRef = { epoch, host: self }
-  const reign: Reign = { ...ref, members: place.voters, root: declared?.reign.root ?? ref }
+  const { recoveries = 0, voters: members } = place
+  const reign: Reign = { ...ref, members, root: declared?.reign.root ?? ref, ...(recoveries > 0 && { recoveries }) }
   if (declared === null) {
     return place.followsAnother && accepted !== null
       ? { reign, cause: "heal", over: [refOf(accepted)] }
@@ -84,28 +86,9 @@ export const next = (
     const isOffered = equals(wants.offered, last)
     return { reign, cause: isOffered ? "handover" : wants.lossCause, over: isOffered ? [last] : [] }
   }
-  // The node that got the offer may have ordered events, so all logs must be requested.
   if (wants.again) return { reign, cause: "silence", over: [] }
   // A dissolved group's nodes join one by one, and each must find its reign among the ended ones.
   const over = [last, ...wants.given, ...declared.over.filter(({ host }) => host !== self)].slice(0, overMax)
   if (wants.given.length > 0 || wants.above >= declared.reign.epoch) return { reign, cause: "heal", over }
   return sameMembers(declared.reign.members, place.voters) ? null : { reign, cause: "handover", over }
-}
-
-/**
- * Whether this set of voters is safe. Events shown in this reign are held by a majority of its members, and majorities
- * of two sets that differ by one member always overlap (Ongaro's dissertation, 4.1). With one or two voters, the host,
- * which has every event, is in every majority, so any group may shrink to that. In addition, every majority of the new
- * voters must include a holder of the events shown before this reign.
- */
-export const mayReignOver = (
-  voters: ReadonlyArray<PeerId>,
-  { host, members }: Reign,
-  holders: ReadonlySet<PeerId>
-): boolean => {
-  const joined = voters.filter((id) => !members.includes(id)).length
-  const left = members.filter((id) => !voters.includes(id)).length
-  const few = majority(voters.length) === voters.length && voters.includes(host)
-  const holding = voters.filter((id) => holders.has(id)).length
-  return (few || joined + left <= 1) && holding > voters.length - majority(voters.length)
 }

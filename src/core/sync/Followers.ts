@@ -123,11 +123,16 @@ export class Followers {
     return this.quorum === null ? tip : this.shownSeq(room, tip, nowMs)
   }
 
+  /** Whether a node that has stored `heldOf` each room holds everything shown before this reign. */
+  isHolder(rooms: ReadonlyArray<RoomId>, heldOf: (room: RoomId) => number): boolean {
+    return rooms.length > 0 && rooms.every((room) => heldOf(room) >= (this.beganWith.get(room) ?? 1))
+  }
+
   /** The followers that hold everything shown before this reign. */
-  get holders(): ReadonlyArray<PeerId> {
-    const began = [...this.beganWith]
-    return [...this.held].filter(([, held]) => began.every(([room, seq]) => (held.get(room) ?? 0) >= seq))
-      .map(([peer]) => peer)
+  holders(rooms: ReadonlyArray<RoomId>): ReadonlyArray<PeerId> {
+    return [...this.held].filter(([, held]) => this.isHolder(rooms, (room) => held.get(room) ?? 0)).map(([peer]) =>
+      peer
+    )
   }
 
   /** For each follower, how many of the room's events it has not acknowledged. */

@@ -78,7 +78,7 @@ export type Input =
   | { readonly _tag: "there"; readonly peer: PeerId }
   /** The peer's link is down, or it is suspected. */
   | { readonly _tag: "gone"; readonly peer: PeerId }
-  /** The reign has begun. `whole`: no other log can be ahead of this node's. */
+  /** The reign has begun. `whole`: it continues reigns that ended by consent, which spares the sync unless there is a quorum. */
   | { readonly _tag: "accepted"; readonly whole: boolean }
   | { readonly _tag: "answered"; readonly from: PeerId; readonly heads: ReadonlyArray<Head>; readonly forgot: boolean }
   /**
@@ -153,7 +153,7 @@ export const step = (state: State, input: Input, context: Context): Step => {
     case "accepted": {
       if (state.stage === "over") return { state, outputs: [] }
       const begun: State = { ...state, stage: "begun" }
-      return input.whole ? over(begun) : settle(begun, context)
+      return input.whole && state.quorum === null ? over(begun) : settle(begun, context)
     }
     case "answered": {
       const { forgot, from, heads } = input
@@ -211,7 +211,7 @@ export const awaited = (
   ).map(([peer]) => peer)
 }
 
-/** Once every awaited peer whose log counts has answered, fetches the longest logs and then completes the sync. */
+/** Once a majority, or else every awaited peer, has answered, fetches the longest logs and then completes the sync. */
 const settle = (state: State, context: Context): Step => {
   if (state.stage !== "begun") return { state, outputs: [] }
   const { fetching, quorum, sinceMs } = state
@@ -219,7 +219,7 @@ const settle = (state: State, context: Context): Step => {
   const withinMs = patienceMs + 2 * resentMs(longestOf(context.health))
   const isLate = (since: number) => quorum === null && context.nowMs - since >= withinMs
   const waits = awaited(state, context).some((peer) => counts(state, peer) && !state.answers.has(peer))
-  if (waits && !isLate(sinceMs)) return { state, outputs: [] }
+  if (waits && !isLate(sinceMs) && !hasIntactMajority(state)) return { state, outputs: [] }
   if (quorum === null && context.restart != null && ColdStart.waits(context.restart, state.answers)) {
     return { state, outputs: [] }
   }
@@ -253,12 +253,15 @@ const counts = ({ forgetful, mute, quorum }: State, peer: PeerId): boolean =>
  * Half of the members would intersect every majority of this reign, but not of the previous one, which may have had one
  * member more or less. If A and B held an event of A, B and C, and A has since left, C must still hear from B.
  */
-const heardEnough = ({ answers, forgetful, quorum }: State): boolean => {
-  if (quorum === null) return true
-  const { members, self } = quorum
-  const heard = members.filter((id) => id === self || answers.has(id))
+const heardEnough = (state: State): boolean =>
+  state.quorum === null || hasIntactMajority(state)
+  || state.quorum.members.every((id) => id === state.self || state.answers.has(id))
+
+const hasIntactMajority = ({ answers, forgetful, quorum, self }: State): boolean => {
+  if (quorum === null) return false
+  const heard = quorum.members.filter((id) => id === self || answers.has(id))
   const remembering = heard.filter((id) => !forgetful.has(id))
-  return heard.length === members.length || remembering.length >= majority(members.length)
+  return remembering.length >= majority(quorum.members.length)
 }
 
 /** A sync that has a majority, but too few intact logs to rule out that a missing member holds a later event. */

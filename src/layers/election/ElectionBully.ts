@@ -1,229 +1,29 @@
-/**
- * Implements `Election` with the bully algorithm. It drives `core/bully` with events from the links, the failure
- * detector and the clock. One fiber runs the steps; everything else only posts inputs to its mailbox.
- */
-import { Clock, Deferred, Effect, Layer, Mailbox, PubSub, Stream } from "effect"
-import { invariants } from "../../core/bully/Invariants.ts"
-import { isStuck } from "../../core/bully/Recovering.ts"
-import * as Bully from "../../core/bully/State.ts"
-import { step } from "../../core/bully/Step.ts"
-import type { PeerId } from "../../protocol/Ids.ts"
-import { ref } from "../../protocol/Reign.ts"
+/** The default election, in which the highest id hosts. With a quorum, it runs on a Raft group. */
+import { Effect, Layer, Option } from "effect"
 import { ClusterConfig } from "../../services/ClusterConfig.ts"
-import { Election, type ElectionService, type Standing } from "../../services/Election.ts"
-import { type Detector, FailureDetector, type HealthChange } from "../../services/FailureDetector.ts"
-import { Inspector } from "../../services/Inspector.ts"
-import { Invariants } from "../../services/Invariants.ts"
-import { Medium } from "../../services/Medium.ts"
-import { type Envelope, MessageQueues } from "../../services/MessageQueues.ts"
-import { NodeIdentity } from "../../services/NodeIdentity.ts"
-import { errand, organ } from "../../services/Organs.ts"
-import { PeerLinks } from "../../services/PeerLinks.ts"
-import { Stalls } from "../../services/Stalls.ts"
-import * as Backlog from "./Backlog.ts"
-import { takeEach } from "./ElectionMailbox.ts"
-import * as Overtaking from "./Overtaking.ts"
-import { PeersExpected } from "./PeersExpected.ts"
-import { Standings } from "./Standings.ts"
-import * as Timers from "./Timers.ts"
+import { Election } from "../../services/Election.ts"
+import { RaftGroupStorage } from "../../services/RaftGroupStorage.ts"
+import * as RaftGroupLinks from "../group/RaftGroupLinks.ts"
+import * as RaftGroupStorageMemory from "../group/RaftGroupStorageMemory.ts"
+import * as BullyDriver from "./BullyDriver.ts"
+import * as RaftDriver from "./RaftDriver.ts"
 
-/** An entry in the election fiber's mailbox. */
-interface Mail {
-  /** Null to only check for a stall. */
-  readonly input: Bully.Input | null
-  /** For a timeout: identifies the `set` call that it belongs to. */
-  readonly setting?: object
-  /** Completed when the input's step has been carried out. */
-  readonly read?: Deferred.Deferred<void>
-}
+const storage = Layer.unwrapEffect(Effect.map(
+  Effect.serviceOption(RaftGroupStorage),
+  Option.match({ onNone: () => RaftGroupStorageMemory.layer, onSome: Layer.succeed(RaftGroupStorage) })
+))
 
-const standingOf = (state: Bully.State): Standing => ({
-  role: Bully.role(state),
-  reign: state.accepted,
-  claim: state.phase._tag === "claiming" ? state.phase.reign : null,
-  cause: state.cause,
-  over: Bully.endedByConsent(state)
-})
-
-const statusOf = ({ newest, options }: Bully.State) => ({
-  by: "bully" as const,
-  group: null,
-  term: null,
-  voters: options.quorum ? newest?.members ?? [] : [],
-  index: null
-})
-
-const received = ({ from, message }: Envelope<"bully">): Mail => ({ input: { _tag: "received", from, message } })
-
-/** The failure detector's part of a `Moment`. */
-const healthOf = ({ cutOffMs = Effect.succeed(0), health, tooSlow, well }: Detector) =>
-  Effect.map(Effect.all([cutOffMs, health, tooSlow, well]), ([waitMs, peers, tooSlow, well]) => ({
-    silentMs: (peer: PeerId) => peers.get(peer)?.silentMs ?? Infinity,
-    allowanceMs: (peer: PeerId) => peers.get(peer)?.allowanceMs ?? 0,
-    isCutOff: waitMs > 0,
-    tooSlow,
-    well
-  }))
-
-/** Replaces the end of the listening period with its start while peers are expected. */
-const orListenOn = (input: Bully.Input, { phase }: Bully.State): Effect.Effect<Bully.Input> =>
-  input._tag === "timer" && input.name === "phase" && phase._tag === "listening"
-    ? Effect.map(PeersExpected, (areExpected) => areExpected() ? { _tag: "start" } : input)
-    : Effect.succeed(input)
-
-/** Translates a health change into election inputs. */
-const mailOf = (change: HealthChange): ReadonlyArray<Mail> => {
-  switch (change._tag) {
-    case "up":
-      return [{ input: { _tag: "up", peer: change.peer.peerId, preempts: change.peer.preempts } }]
-    case "down": {
-      // The same process reconnected, so the peer was never lost.
-      if (change.reason === "renewed") return []
-      const down: Mail = { input: { _tag: "down", peer: change.peerId, left: change.reason === "left" } }
-      // An abandoned peer may still be alive, so it is reported as silent first.
-      return change.reason === "abandoned" ? [{ input: { _tag: "suspected", peer: change.peerId } }, down] : [down]
-    }
-    case "suspected":
-    case "recovered":
-    case "leaving":
-      return [{ input: { _tag: change._tag, peer: change.peerId } }]
-    case "reported":
-      return [{ input: { _tag: "reported", peer: change.peerId, reign: change.reign } }]
-    case "stalled":
-      return []
-  }
-}
-
-const textbookMessages: ReadonlySet<string> = new Set(["election", "ok", "coordinator"])
-
-/** Logs outgoing messages. With the textbook algorithm, its three messages are logged at `info`, with the peer's name. */
-const makeLogSent = Effect.map(
-  Effect.all([ClusterConfig, PeerLinks]),
-  ([{ textbook }, links]) => ({ message: { _tag }, to }: Extract<Bully.Output, { readonly _tag: "send" }>) =>
-    textbook === true && textbookMessages.has(_tag)
-      ? Effect.flatMap(links.peers, (peers) =>
-        Effect.annotateLogs(Effect.logInfo(`${_tag.toUpperCase()} sent`), {
-          to: peers.find(({ peerId }) => peerId === to)?.name ?? to.slice(0, 8)
-        }))
-      : Effect.logDebug(`${_tag} to ${to}`)
+const withQuorum = Layer.scoped(Election, RaftDriver.make("bully")).pipe(
+  Layer.provide(RaftGroupLinks.layer()),
+  Layer.provide(storage)
 )
 
-/** Provides `Election`. The live node with the highest id becomes the host. */
-export const layer = Layer.scoped(
-  Election,
-  Effect.gen(function*() {
-    const config = yield* ClusterConfig
-    const { acceptedBefore, peerId } = yield* NodeIdentity
-    const [backlog, inOrder] = [yield* Backlog.make, Overtaking.make()]
-    const links = yield* PeerLinks
-    const queues = yield* MessageQueues
-    const detector = yield* FailureDetector
-    const stalls = yield* Stalls
-    const medium = yield* Medium
-    const { check } = yield* Invariants
-    const [inspector, logSent] = [yield* Inspector, yield* makeLogSent]
-    const clock = yield* Clock.clockWith(Effect.succeed)
-
-    let state = Bully.initial(peerId, config, acceptedBefore)
-    let weigh: () => Bully.Moment["weight"] = () => ({ seated: false, seq: 0 as Bully.Moment["weight"]["seq"] })
-
-    const standings = new Standings(standingOf(state))
-    const mailbox = yield* Mailbox.make<Mail>()
-    const post = (input: Bully.Input) => mailbox.offer({ input })
-    const wishes = yield* PubSub.sliding<{ readonly to: PeerId }>(1)
-    const offers = yield* PubSub.sliding<Stream.Stream.Success<ElectionService["offers"]>>(4)
-    const timers = yield* Timers.make<Bully.TimerName>((name, setting) =>
-      mailbox.offer({ input: { _tag: "timer", name }, setting })
-    )
-    inspector?.bully(() => ({ state, timer: timers.progress("phase") }))
-
-    const publish = Effect.suspend(() =>
-      standings.update(standingOf(state)) ? Effect.logDebug(standings.description) : Effect.void
-    )
-
-    const carryOut = (output: Bully.Output): Effect.Effect<unknown> => {
-      switch (output._tag) {
-        case "send":
-          return Effect.zipRight(logSent(output), links.send(output.to, "bully", output.message))
-        case "timer":
-          return timers.set(output.name, output.ms)
-        case "cancel":
-          return timers.cancel(output.name)
-        case "accept":
-          // Persist, fence and announce, in that order, before answering anything else.
-          return Effect.zipRight(publish, detector.tellReign(ref(output.reign)))
-        case "abandon":
-          return links.disconnect(output.peer, "abandoned")
-        case "renew":
-          return links.renew(output.peer)
-        case "wish":
-          return PubSub.publish(wishes, { to: output.to })
-        case "offer":
-          return PubSub.publish(offers, { reign: output.reign, cuts: output.cuts })
-      }
-    }
-
-    const advance: (input: Bully.Input) => Effect.Effect<unknown> = Effect.fnUntraced(function*(input: Bully.Input) {
-      const health = yield* healthOf(detector)
-      const now = Number(clock.unsafeCurrentTimeNanos()) / 1e6
-      const result = step(state, input, { now, weight: weigh(), ...health })
-      state = result.state
-      check("bully", invariants, state)
-      for (const output of result.outputs) {
-        if (output._tag === "accept" && !(yield* backlog.store(output.reign))) {
-          return yield* Effect.all([advance({ _tag: "fell-behind" }), carryOut(output), post({ _tag: "caught-up" })])
-        }
-        yield* carryOut(output)
-      }
-      yield* publish
-    })
-
-    const take = Effect.fnUntraced(function*({ input, read, setting = {} }: Mail) {
-      const isStale = input?._tag === "timer" && !timers.isSet(input.name, setting)
-      const inputs = input !== null && backlog.admits(input) && !isStale ? inOrder(input, state) : []
-      for (const each of inputs) yield* advance(yield* orListenOn(each, state))
-      if (read !== undefined) Deferred.unsafeDone(read, Effect.void)
-    })
-
-    // Wait while the broker is unavailable: no node could hear the result of an election.
-    const lastStall = Effect.zipRight(medium.there, stalls.lastEnd)
-    yield* organ("the election", takeEach(mailbox, -Infinity, lastStall, advance({ _tag: "stalled" }), take))
-    const hear = (envelopes: ReadonlyArray<Envelope<"bully">>) => mailbox.offerAll(envelopes.map(received))
-    yield* detector.watch((change) => {
-      backlog.note(change)
-      const posted = mailbox.offerAll(mailOf(change))
-      // Deliver a peer's remaining messages before reporting that it is down.
-      return change._tag === "down" ? Effect.zipRight(Effect.flatMap(queues.drain("bully"), hear), posted) : posted
-    })
-    yield* organ("election messages", Effect.forever(Effect.flatMap(queues.take("bully"), hear)))
-    yield* errand(
-      "election stall watcher",
-      Stream.runForEach(stalls.changes, () => mailbox.offer({ input: null }))
-    )
-    yield* post({ _tag: "start" })
-
-    return {
-      ...standings.service,
-      wishes: Stream.fromPubSub(wishes),
-      offers: Stream.fromPubSub(offers),
-      handOver: Effect.fnUntraced(function*(to, cuts) {
-        const read = yield* Deferred.make<void>()
-        yield* mailbox.offer({ input: { _tag: "hand-over", to, cuts }, read })
-        yield* Deferred.await(read)
-        return state.phase._tag === "handing" && state.phase.to === to
-      }),
-      takeOver: (over) => Effect.asVoid(post({ _tag: "take-over", over })),
-      weigh: (next) =>
-        Effect.sync(() => {
-          weigh = next
-        }),
-      // Not needed here: bully learns from heartbeats which reign each member has accepted.
-      holders: () => Effect.void,
-      isMember: Effect.sync(() => config.quorum && state.accepted?.members.includes(peerId) === true),
-      recover: Effect.suspend(() =>
-        isStuck(state) ? Effect.as(post({ _tag: "recover" }), true) : Effect.succeed(false)
-      ),
-      status: Effect.sync(() => statusOf(state))
-    }
-  })
+/**
+ * Provides `Election`. The live node with the highest id becomes the host.
+ *
+ * With `quorum`, it stores its votes in a `RaftGroupStorage` if you provide one. Otherwise a restarted node rejoins on the
+ * strength of its stored identity, which takes about a second longer.
+ */
+export const layer: typeof BullyDriver.layer = Layer.unwrapEffect(
+  Effect.map(ClusterConfig, ({ quorum }) => quorum ? withQuorum : BullyDriver.layer)
 )

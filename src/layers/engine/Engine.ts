@@ -6,23 +6,36 @@
 import { Layer } from "effect"
 import type { ElectionStatus } from "../../protocol/Status.ts"
 import { labelled } from "../../services/NodeLabels.ts"
+import * as ElectionBully from "../election/ElectionBully.ts"
 import * as ElectionRaft from "../election/ElectionRaft.ts"
 import * as RaftGroupLinks from "../group/RaftGroupLinks.ts"
 import * as EngineBully from "./EngineBully.ts"
 import { aroundPlaced, health } from "./EngineParts.ts"
 
-export { layer } from "./EngineBully.ts"
 export { around, health } from "./EngineParts.ts"
 
 /** The same engines without the handover on release, so that they stop like a crashed process. */
 export const abrupt = {
-  bully: EngineBully.abrupt,
+  bully: EngineBully.game.pipe(Layer.provideMerge(ElectionBully.layer), Layer.provideMerge(health)),
   raft: EngineBully.game.pipe(
     Layer.provideMerge(ElectionRaft.layer),
     Layer.provideMerge(RaftGroupLinks.layer()),
     Layer.provideMerge(health)
   )
 }
+
+/**
+ * An engine that elects its host with the bully algorithm. Most programs use `LanNode`, which includes it.
+ *
+ * @example
+ * ```ts
+ * const node = Engine.layer.pipe(
+ *   Layer.provideMerge(NodeTransport.layer({ address: "0.0.0.0" })),
+ *   Layer.provideMerge(Layer.mergeAll(NodeIdentityFresh.layer({ name: "Ada" }), CurrentGame.layer(MyGame), ClusterConfig.layer({})))
+ * )
+ * ```
+ */
+export const layer = labelled(Layer.provideMerge(aroundPlaced, abrupt.bully))
 
 /** An engine whose host is the leader of a Raft group. `ClusterConfig` must have `quorum` enabled. */
 export const raftLayer = labelled(Layer.provideMerge(aroundPlaced, abrupt.raft))

@@ -2,8 +2,6 @@
 import { Effect } from "effect"
 import * as Founding from "../../core/group/Founding.ts"
 import { heardStage } from "../../core/group/Stage.ts"
-import { initial } from "../../core/raft/Configuration.ts"
-import { fresh } from "../../core/raft/Entry.ts"
 import type { ClusterSettings } from "../../services/ClusterConfig.ts"
 import type { RaftStorageError } from "../../services/RaftStorage.ts"
 import type { GroupLifecycle } from "./GroupLifecycle.ts"
@@ -11,7 +9,7 @@ import type { GroupMembership } from "./GroupMembership.ts"
 import type { GroupState } from "./GroupState.ts"
 
 /**
- * A newcomer that has had no leader for this many milliseconds looks for another group.
+ * A newcomer that has had no leader for this many milliseconds looks for another group, unless it holds a match.
  *
  * It stays while it can see a voter, which may hold newer data. It also stays once it is a learner: it may have been
  * promoted without knowing, and the group would then wait for its vote forever.
@@ -20,7 +18,7 @@ const forgottenMs = 3_000
 
 export const make = (
   state: GroupState,
-  { begin, found, leave, recover }: GroupLifecycle,
+  { found, freshId, join, leave, recover, resume }: GroupLifecycle,
   { guest, listenMs }: Pick<ClusterSettings, "guest" | "listenMs">
 ) => {
   const { peers, nowMs, options, self } = state
@@ -29,11 +27,9 @@ export const make = (
     outside: Effect.suspend((): Effect.Effect<unknown, RaftStorageError> => {
       const { dissolved, sights, welcome } = peers
       peers.welcome = null
-      if (welcome !== null && state.asked?.group === welcome.message.group) {
-        const { from, message: { group, index, term } } = welcome
-        const stored = fresh(initial([]))
-        return begin({ group, welcomedAt: index }, { ...stored, hardState: { term, vote: from, commit: 0 } })
-      }
+      const { stake } = state
+      if (stake !== undefined) return Effect.flatMap(freshId, (group) => resume(group, stake.reign))
+      if (welcome !== null && state.asked?.group === welcome.message.group) return join(welcome.from, welcome.message)
       // A dissolved group always has a successor, so wait longer for it before founding a new one.
       const patience = state.hasGiven
         ? { listenMs: options.removeAfterMs, patienceMs: options.removeAfterMs }
@@ -54,7 +50,9 @@ export const make = (
     recover: Effect.fnUntraced(function*(mine: GroupMembership) {
       const successor = state.successor
       if (successor === self) return yield* recover(mine)
-      if (successor !== null) yield* state.links.send(successor, "group", { _tag: "recover", group: mine.group })
+      if (successor === null) return
+      const group = peers.sights.get(successor)?.group ?? mine.group
+      yield* state.links.send(successor, "group", { _tag: "recover", group })
     }),
 
     inside: Effect.fnUntraced(function*(mine: GroupMembership) {
@@ -74,7 +72,7 @@ export const make = (
       }
       if (heard !== null) yield* state.ask(heard, mine.group, stage)
       else if (mine.stage === "welcomed" && nowMs() - state.sinceMs >= forgottenMs && !peers.seesVoter(mine.group)) {
-        yield* leave(mine)
+        if (state.stake === undefined) yield* leave(mine)
       }
     })
   }

@@ -2,6 +2,8 @@
 import { Effect } from "effect"
 import * as Changes from "../../core/group/Changes.ts"
 import * as Meeting from "../../core/group/Meeting.ts"
+import { weightOf } from "../../core/group/PeerReports.ts"
+import { isSameMatch } from "../../core/group/Regrouping.ts"
 import type { Join } from "../../protocol/Group.ts"
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"
 import type { GroupMembership } from "./GroupMembership.ts"
@@ -29,8 +31,10 @@ export const make = (state: GroupState) => {
 
   /** When two groups meet, the lighter one (see `Meeting`) dissolves into the other. */
   const meet = Effect.fnUntraced(function*(mine: GroupMembership) {
-    const { group, notes: { recoveries }, voters } = mine
-    const weight = { group, recoveries, voters: voters.length, seq: state.guard.seq() }
+    const own = state.presence()
+    const weight = weightOf(own)!
+    // Groups of one match are not weighed: its newest host continues.
+    const rivals = new Map([...peers.sights].filter(([, sight]) => !isSameMatch(own.stake, sight?.stake)))
     const outranksUpTo = state.guard.outranksUpTo?.()
     const { lighter } = peers
     peers.lighter = null
@@ -40,7 +44,7 @@ export const make = (state: GroupState) => {
       const { group } = lighter.message.heavier
       if (peers.sights.get(lighter.from)?.group === group && !peers.dissolved.has(group)) dissolve(mine, group)
     }
-    for (const step of Meeting.next(weight, peers.sights, peers.dissolved, outranksUpTo)) {
+    for (const step of Meeting.next(weight, rivals, peers.dissolved, outranksUpTo)) {
       if (step._tag === "tell") {
         if (!state.isDue(`lighter ${step.lighter.group}`, againMs)) continue
         yield* links.send(step.to, "group", { _tag: "lighter", lighter: step.lighter, heavier: step.heavier })
@@ -61,10 +65,15 @@ export const make = (state: GroupState) => {
     for (const member of others) if (state.isLeaving(member)) absences.set(member, { how: "leaving", forMs: 0 })
     yield* state.renew(others.filter((peer) => isHere(peer) && node.raft.followers.get(peer)?.active === false))
     yield* meet(mine)
+    // Nodes that entered by invitation never asked to join, but the next reign must be above theirs too.
+    for (const sight of peers.sights.values()) {
+      if (sight?.group === mine.group && sight.stake !== undefined) state.guard.mayJoin(sight.stake.reign, false)
+    }
     if (!mine.isSettled) return
     const { learners, voters } = mine
+    const hasCaughtUp = (peer: PeerId) => node.hasCaughtUp(peer) && state.guard.mayChange([...voters, peer])
     const step = Changes.next(
-      { self, voters, learners, asks: asksOf(mine), absences, hasCaughtUp: (peer) => node.hasCaughtUp(peer) },
+      { self, voters, learners, asks: asksOf(mine), absences, hasCaughtUp },
       options.removeAfterMs
     )
     if (step === null) return

@@ -3,7 +3,9 @@ import { Effect, Exit, FiberHandle, Random, Scope } from "effect"
 import { initial } from "../../core/raft/Configuration.ts"
 import { fresh, type Stored } from "../../core/raft/Entry.ts"
 import { alone } from "../../core/raft/Recovery.ts"
-import { GroupId } from "../../protocol/Ids.ts"
+import type { Welcome } from "../../protocol/Group.ts"
+import { GroupId, type PeerId } from "../../protocol/Ids.ts"
+import type { Reign } from "../../protocol/Reign.ts"
 import { Inspector } from "../../services/Inspector.ts"
 import { MessageQueues } from "../../services/MessageQueues.ts"
 import type { NodeIdentity } from "../../services/NodeIdentity.ts"
@@ -16,8 +18,19 @@ import * as RaftLogLinks from "../raft/RaftLogLinks.ts"
 import { GroupMembership } from "./GroupMembership.ts"
 import * as GroupNotes from "./GroupNotes.ts"
 import type { GroupState } from "./GroupState.ts"
+import * as ReignNotes from "./ReignNotes.ts"
 
 const words = 0x1_0000_0000
+
+/** The start of a log that continues a stored reign, with its members as the voters. It is the same on every node. */
+const continuing = (reign: Reign): Stored => ({
+  ...fresh(initial(reign.members)),
+  hardState: { term: 1, vote: null, commit: 0 },
+  entries: [
+    GroupNotes.continued(reign.recoveries ?? 0),
+    GroupNotes.note(ReignNotes.bodyOf({ reign, cause: "start", over: [] }))
+  ].map((body, at) => ({ _tag: "command", index: at + 1, term: 1, data: Command.note(body) }))
+})
 
 export const make = Effect.fnUntraced(function*(state: GroupState) {
   const { peers, look, nowMs, options, self } = state
@@ -65,6 +78,7 @@ export const make = Effect.fnUntraced(function*(state: GroupState) {
   })
 
   const begin = Effect.fnUntraced(function*(kept: KeptGroup, first: Stored) {
+    if (state.membership !== null) yield* leave(state.membership)
     yield* enter(kept, yield* storage.begin(kept, first), first)
   })
 
@@ -95,13 +109,17 @@ export const make = Effect.fnUntraced(function*(state: GroupState) {
       if (last === null) yield* drop
       else yield* enter(last.kept, last.storage)
     }),
-    begin,
+    freshId,
+    /** Enters the group with this id that continues a stored reign. */
+    resume: (group: GroupId, reign: Reign) => begin({ group, welcomedAt: -1 }, continuing(reign)),
+    /** Enters the group whose leader has welcomed this node, with an empty log. */
+    join: (leader: PeerId, { group, index, term }: typeof Welcome.Type) =>
+      begin({ group, welcomedAt: index }, { ...fresh(initial([])), hardState: { term, vote: leader, commit: 0 } }),
     found: beginAlone(fresh(initial([self]))),
     leave,
     /** Starts a new single-voter group from this node's log, replacing the old group. */
     recover: Effect.fnUntraced(function*(mine: GroupMembership) {
       const first = alone(mine.node.raft.stored, self, Command.note(GroupNotes.recovered(mine.group)))
-      yield* leave(mine)
       state.hasGiven = false
       yield* beginAlone(first)
     })

@@ -79,8 +79,9 @@ export class GroupMembership {
   }
 
   standing(): GroupStanding {
-    const { followsAnother, group, isEstablished, isSettled, leader, learners, log, notes: { note }, voters } = this
+    const { followsAnother, group, isEstablished, isSettled, leader, learners, log, voters } = this
+    const { note, recoveries } = this.notes
     const { term } = this.node.raft
-    return { group, log, term, leader, isEstablished, voters, learners, isSettled, followsAnother, note }
+    return { group, log, term, leader, isEstablished, voters, learners, isSettled, followsAnother, note, recoveries }
   }
 }

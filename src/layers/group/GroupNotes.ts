@@ -9,6 +9,7 @@ import type { Notes } from "../raft/Applied.ts"
 const kindDissolved = 0
 const kindNote = 1
 const kindRecovered = 2
+const kindContinued = 3
 
 const packr = new Packr({ useRecords: false, copyBuffers: true })
 
@@ -17,6 +18,8 @@ const entry = (kind: number, body: Uint8Array): Uint8Array => joined([Uint8Array
 export const dissolved = (into: GroupId): Uint8Array => entry(kindDissolved, new TextEncoder().encode(into))
 /** The entry that marks this log as replacing group `from`, after an operator declared that group's majority lost. */
 export const recovered = (from: GroupId): Uint8Array => entry(kindRecovered, new TextEncoder().encode(from))
+/** The entry that starts the log of a match that has already been recovered this often. */
+export const continued = (recoveries: number): Uint8Array => entry(kindContinued, packr.pack(recoveries))
 export const note = (body: Uint8Array): Uint8Array => entry(kindNote, body)
 
 const groupIn = (content: Uint8Array): GroupId => GroupId.make(new TextDecoder().decode(content))
@@ -43,6 +46,7 @@ export class GroupNotes implements Notes {
     if (body[0] === kindNote) this.note = { term, body: content }
     // Only the first dissolve entry counts.
     else if (body[0] === kindDissolved) this.into ??= groupIn(content)
+    else if (body[0] === kindContinued) this.recoveries = packr.unpack(content) as number
     else if (body[0] === kindRecovered) {
       this.recoveries++
       this.recovered = [...this.recovered, groupIn(content)].slice(-dissolvedMax)

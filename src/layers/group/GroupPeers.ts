@@ -27,6 +27,7 @@ export class GroupPeers {
   readonly dissolved = new Set<GroupId>()
   welcome: EnvelopeOf<"welcome"> | null = null
   lighter: EnvelopeOf<"lighter"> | null = null
+  regroup: MessageOf<"regroup"> | null = null
   /** The group that an operator has asked to recover. */
   recovering: GroupId | null = null
 
@@ -67,6 +68,9 @@ export class GroupPeers {
         return
       case "lighter":
         this.lighter = { from, message }
+        return
+      case "regroup":
+        this.regroup = message
         return
       case "recover":
         this.recovering = message.group

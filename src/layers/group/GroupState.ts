@@ -4,8 +4,9 @@
  */
 import { Effect } from "effect"
 import { successor } from "../../core/group/Recovering.ts"
+import type { Situation } from "../../core/group/Regrouping.ts"
 import { longestOf } from "../../core/health/Path.ts"
-import type { Join, Presence } from "../../protocol/Group.ts"
+import type { Join, Presence, Stake } from "../../protocol/Group.ts"
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"
 import type { PeerHealth } from "../../services/FailureDetector.ts"
 import type { Links } from "../../services/PeerLinks.ts"
@@ -75,14 +76,14 @@ export class GroupState {
     return true
   }
 
-  ask(leader: PeerId, group: GroupId, stage: Join["stage"]): Effect.Effect<unknown> {
+  ask(leader: PeerId, group: GroupId, stage: Join["stage"], given = this.hasGiven): Effect.Effect<unknown> {
     if (!this.isHere(leader)) return Effect.void
     const isNew = this.asked?.group !== group || this.asked.stage !== stage
     if (!isNew && this.nowMs() - this.askedAt < this.options.askEveryMs) return Effect.void
     this.asked = { group, stage }
     this.askedAt = this.nowMs()
     const accepted = this.guard.accepted()
-    return this.links.send(leader, "group", { _tag: "join", group, stage, accepted, given: this.hasGiven })
+    return this.links.send(leader, "group", { _tag: "join", group, stage, accepted, given })
   }
 
   /** Reconnects the links of those peers in `mute` that have been silent for long enough. */
@@ -91,28 +92,34 @@ export class GroupState {
     return Effect.forEach(due, this.links.renew, { discard: true })
   }
 
-  /**
-   * How up to date this node's data is: the log's last term and index if it holds commands, and otherwise the accepted
-   * epoch and event number.
-   */
-  private get age(): Presence["age"] {
+  /** This node's share in a ticking match, unless it has given that match up. */
+  get stake(): Stake | undefined {
+    return this.hasGiven ? undefined : this.guard.stake?.()
+  }
+
+  /** How up to date this node's data is: the epoch and number of its newest event, or the end of its Raft log. */
+  private ageOf(stake: Stake | undefined): Presence["age"] {
     const raft = this.membership?.node.raft
-    return raft === undefined
+    if (stake !== undefined) return [stake.held, this.guard.seq()]
+    return raft === undefined || this.options.machine === defaults.machine
       ? [0, 0]
-      : this.options.machine === defaults.machine
-      ? [this.guard.accepted()?.epoch ?? 0, this.guard.seq()]
       : [raft.termAt(raft.lastIndex)!, raft.lastIndex]
+  }
+
+  get situation(): Situation {
+    const sights = new Map([...this.peers.sights].filter(([peer]) => this.isHere(peer)))
+    return { self: this.self, mine: this.presence(), sights }
   }
 
   /** The node that would recover the group without its missing members, or null if no recovery is needed. */
   get successor(): PeerId | null {
-    const sights = new Map([...this.peers.sights].filter(([peer]) => this.isHere(peer)))
-    return successor({ self: this.self, mine: this.presence(), sights })
+    return successor(this.situation)
   }
 
   /** The `presence` message that describes this node's membership. */
   presence(): Presence {
     const { peers, guard, membership } = this
+    const { stake } = this
     return {
       _tag: "presence",
       group: membership?.group ?? null,
@@ -124,8 +131,10 @@ export class GroupState {
       voters: membership?.voters ?? [],
       learners: membership?.learners ?? [],
       seq: guard.seq(),
+      seated: guard.seated?.() ?? true,
+      ...(stake !== undefined && { stake }),
       recoveries: membership?.notes.recoveries ?? 0,
-      age: this.age,
+      age: this.ageOf(stake),
       dissolved: [...peers.dissolved]
     }
   }

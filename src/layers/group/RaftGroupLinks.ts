@@ -20,6 +20,7 @@ import * as GroupLeading from "./GroupLeading.ts"
 import * as GroupLifecycle from "./GroupLifecycle.ts"
 import type { GroupMembership } from "./GroupMembership.ts"
 import * as GroupNotes from "./GroupNotes.ts"
+import * as GroupRejoining from "./GroupRejoining.ts"
 import { GroupState } from "./GroupState.ts"
 import { defaults, type Options } from "./RaftGroupOptions.ts"
 
@@ -56,6 +57,7 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
   const lifecycle = yield* GroupLifecycle.make(state)
   const following = GroupFollowing.make(state, lifecycle, config)
   const lead = GroupLeading.make(state)
+  const rejoin = GroupRejoining.make(state, lifecycle)
 
   let standing: GroupStanding | null = null
   let told: Presence | null = null
@@ -67,7 +69,10 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
     for (const group of mine.notes.recovered) peers.learnDissolved(group)
     if (isRecovering) return following.recover(mine)
     if (mine.notes.into === null && !peers.dissolved.has(mine.group)) {
-      return mine.isEstablished ? lead(mine) : following.inside(mine)
+      return Effect.unlessEffect(
+        Effect.suspend(() => mine.isEstablished ? lead(mine) : following.inside(mine)),
+        rejoin(mine)
+      )
     }
     state.hasGiven = true
     peers.learnDissolved(mine.group)
@@ -159,6 +164,7 @@ const sameIds = (a: ReadonlyArray<PeerId>, b: ReadonlyArray<PeerId>): boolean =>
 const isSame = (a: Presence, b: Presence): boolean =>
   a.group === b.group && a.term === b.term && a.leader === b.leader && a.dissolved.length === b.dissolved.length
   && sameIds(a.voters, b.voters) && sameIds(a.learners, b.learners)
+  && a.stake?.held === b.stake?.held && a.stake?.reign.epoch === b.stake?.reign.epoch
 
 const isSameStanding = (a: GroupStanding | null, b: GroupStanding | null): boolean =>
   a === b || (a !== null && b !== null && a.group === b.group && a.log === b.log && a.term === b.term

@@ -90,6 +90,7 @@ export const make = Effect.fnUntraced(function*(disk: Disk, { keep = usualKeep, 
   /** Effects waiting for the write in flight, and for the next write. */
   let [first, next]: [typeof watchers, typeof watchers] = [[], []]
   let [isWhole, wasSlow, hasUndone, checkpointAtMs] = [found.isWhole, false, false, nowMs() + checkpointEveryMs]
+  let hasApplied = false
   let writingSinceMs: number | null = null
   let stopped: Trouble | null = null
 
@@ -109,14 +110,14 @@ export const make = Effect.fnUntraced(function*(disk: Disk, { keep = usualKeep, 
     work.unsafeClose()
     if (!log.hasWaiting) return
     ;[first, next, writingSinceMs] = [next, first, nowMs()]
-    const isArchiveDue = hasUndone
+    const [isArchiveDue, hasEvent] = [hasUndone, hasApplied]
     yield* files.write(log.take())
     if (sync === "ack" || !isWhole) yield* files.sync
     else unsynced.unsafeOpen()
     // A node that applies events has caught up with a host, or is the host.
-    if (!isWhole) yield* Effect.zipRight(disk.append(wholeName, new Uint8Array(0)), disk.sync(wholeName))
+    if (!isWhole && hasEvent) yield* Effect.zipRight(disk.append(wholeName, new Uint8Array(0)), disk.sync(wholeName))
     const atMs = nowMs()
-    ;[isWhole, wasSlow, writingSinceMs] = [true, atMs - writingSinceMs > patienceMs, null]
+    ;[isWhole, wasSlow, writingSinceMs] = [isWhole || hasEvent, atMs - writingSinceMs > patienceMs, null]
     log.kept()
     yield* notifyKept()
     // An undone history is archived at once, since only the archive records that it was undone.
@@ -160,6 +161,7 @@ export const make = Effect.fnUntraced(function*(disk: Disk, { keep = usualKeep, 
   return {
     found,
     append: (state, event) => {
+      hasApplied ||= event !== null
       log.append(state, event)
       work.unsafeOpen()
     },

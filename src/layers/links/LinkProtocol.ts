@@ -113,8 +113,12 @@ export const compareIntroductions = (me: Introduction, other: Introduction): Ref
       `both nodes run ${me.game} version ${me.gameVersion}, but their schemas differ: give the changed game a new version`
     return { reason: "game", detail }
   }
-  if (other.election !== me.election) return differ("settings", "election by", me.election, other.election)
   if (other.quorum !== me.quorum) return differ("settings", "quorum", onOff(me.quorum), onOff(other.quorum))
+  if (other.election !== me.election) {
+    return other.quorum && other.election === "bully"
+      ? { reason: "settings", detail: "the peer's quorum is that of a release before 0.4.0: upgrade hostless there" }
+      : differ("settings", "election by", me.election, other.election)
+  }
   if (other.peerId === me.peerId && !mayBeTwins(me, other)) {
     return { reason: "self", detail: "the peer has this node's own id" }
   }

@@ -24,7 +24,8 @@ export const make = Effect.fnUntraced(function*(nonce: () => string) {
     game: application.name,
     gameVersion: application.version,
     gameShape: application.shape ?? 0,
-    election: config.election,
+    // A quorum runs on Raft. Earlier releases had another protocol for it, and must not link with this one.
+    election: config.quorum ? "raft" : config.election,
     quorum: config.quorum,
     peerId: identity.peerId,
     incarnation: identity.incarnation,

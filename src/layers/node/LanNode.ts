@@ -176,6 +176,8 @@ const engineOf = (
     ? EngineCommitted.layer(EngineCommitted.forPlayers).pipe(Layer.provide(groupOf(options)))
     : byRaft(options)
     ? Engine.raftLayer.pipe(Layer.provide(groupOf(options)))
+    : options.quorum === true
+    ? Engine.layer.pipe(Layer.provide(groupOf(options)))
     : Engine.layer
 
 /** Only games that tick need the warm-up, because a failover stalls their ticks. */

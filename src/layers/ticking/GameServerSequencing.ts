@@ -107,7 +107,7 @@ export const layer = Layer.scoped(
       election.now().role === "electing" ? 0 : held(store.ids().map((room) => store.get(room)!.state))
     )
     yield* election.holders((reign) =>
-      context.hosting !== null && equals(context.hosting.reign, reign) ? context.hosting.holders : new Set()
+      context.hosting !== null && equals(context.hosting.reign, reign) ? context.holders(context.hosting) : new Set()
     )
     if (config.quorum) context.journal.watch(syncing.onKept)
     yield* election.watch((standing) => alone(onStanding(standing)))

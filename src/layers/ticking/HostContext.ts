@@ -61,6 +61,11 @@ export class HostContext {
     return this.config.quorum ? Math.min(seq, this.journal.keptUpTo(room)) as Seq : seq
   }
 
+  /** See `Hosting.holders`. */
+  holders(mine: Hosting): ReadonlySet<PeerId> {
+    return mine.holders(this.store.ids(), (room) => this.tipOf(this.store.get(room)!.state))
+  }
+
   get livePeers(): Effect.Effect<ReadonlyArray<PeerId>> {
     return Effect.map(
       this.detector.health,

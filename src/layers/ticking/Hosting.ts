@@ -27,6 +27,9 @@ export class Hosting {
   readonly late = new Map<PeerId, Set<RoomId>>()
   /** Whether the log has said that lost logs block the sync. */
   hasReportedBlock = false
+  /** Whether every room has got this reign's first event. */
+  hasBegun = false
+  private readonly known = new Set<PeerId>()
 
   constructor({ cause, knownStall, needsQuorum, reign, ...rest }: Options) {
     const quorum = needsQuorum ? { members: reign.members, self: rest.self } : null
@@ -56,8 +59,14 @@ export class Hosting {
     return this.sync.quorum === null || isCommitted(state, this.reign, held) ? held : 0 as Seq
   }
 
-  /** The nodes that hold everything shown before this reign. Empty until the sync is complete. */
-  get holders(): ReadonlySet<PeerId> {
-    return new Set(this.running ? [this.sync.self, ...this.followers.holders] : [])
+  /**
+   * The nodes that have stored everything shown before this reign, even if they have gone since. `keptUpTo` is how much
+   * of a room this node has stored.
+   */
+  holders(rooms: ReadonlyArray<RoomId>, keptUpTo: (room: RoomId) => number): ReadonlySet<PeerId> {
+    if (!this.hasBegun) return this.known
+    if (this.followers.isHolder(rooms, keptUpTo)) this.known.add(this.sync.self)
+    for (const peer of this.followers.holders(rooms)) this.known.add(peer)
+    return this.known
   }
 }

@@ -87,8 +87,11 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
       const resumed = rooms.filter(({ room, seed }) => folding.rooms.get(room)?.state.seed === seed)
       return { outranksUpTo: ColdStart.outranksUpTo(Math.max(0, ...resumed.map(({ seq }) => seq)), justBegun) }
     },
-    /** A node that accepted a reign before its restart may have held events that no other node has. */
-    forgot: () => isAsFound && acceptedBefore !== null && !(isWhole && rooms.length === found.length),
+    /**
+     * A node that accepted a reign before its restart may have held events that no other node has. A snapshot does not
+     * make up for them, because it may come from a sync that never completed.
+     */
+    forgot: () => isIdle && acceptedBefore !== null && !(isWhole && rooms.length === found.length),
     heads: (): ReadonlyArray<Head> =>
       folding.rooms.heads().map((head) => isAsFound ? { ...head, restored: true } : head),
     /**

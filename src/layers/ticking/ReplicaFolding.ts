@@ -124,7 +124,8 @@ export const layer = Layer.scopedContext(
     )
     yield* election.weigh(() => ({
       ...weigh(rooms.ids().map((room) => rooms.get(room)!.state)),
-      ...keeping.precedence()
+      ...keeping.precedence(),
+      heldEpoch: () => Math.max(0, ...rooms.heads().map(({ reign }) => reign.epoch))
     }))
 
     const replica: ReplicaService = {

@@ -32,8 +32,11 @@ const continuing = ({ store }: HostContext, { order }: Ordering) =>
   })
 
 /** Stops waiting for a peer's acknowledgements. */
-const dropping = ({ detector, nowMs, store }: HostContext, { showWhatIsHeld }: Ordering) =>
+const dropping = (context: HostContext, { showWhatIsHeld }: Ordering) =>
   Effect.fnUntraced(function*(mine: Hosting, peer: PeerId) {
+    const { config, detector, nowMs, store } = context
+    // Record what the peer has stored before its acknowledgements are forgotten.
+    if (config.quorum) context.holders(mine)
     mine.followers.cutOffUntilMs = nowMs() + (yield* detector.cutOffMs ?? Effect.succeed(0))
     mine.followers.remove(peer)
     mine.late.delete(peer)
@@ -111,6 +114,7 @@ export const make = (context: HostContext, ordering: Ordering, running: Effect.L
     for (const [peer, heads] of mine.sync.answers) yield* late.welcome(mine, peer, heads)
     if (store.get(mainRoom) === undefined) yield* open(mine, mainRoom, game.match?.defaults)
     for (const room of store.ids()) yield* continueRoom(mine, room)
+    mine.hasBegun = true
     yield* showEnds(mine)
     yield* running.open
   })

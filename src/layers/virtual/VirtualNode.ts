@@ -49,7 +49,7 @@ export interface Options {
    * @default no journal
    */
   readonly journal?: JournalLayer | undefined
-  /** For a committed game: the simulated disk that stores the node's log. Without it, the log is lost with the node. */
+  /** The simulated disk that stores the node's Raft log, if it has one. Without it, the log is lost with the node. */
   readonly disk?: RaftGroupStorageMemory.GroupDisk | undefined
   /** For a committed game: options for its Raft group. */
   readonly log?: EngineCommitted.Options | undefined
@@ -97,7 +97,7 @@ export const layerOf = (
         groundOf(lan, { ...basics, settings: { ...basics.settings, election, quorum: true, preempt: false } })
       )
     )
-    : Engine.abrupt.bully.pipe(Layer.provideMerge(groundOf(lan, basics)))
+    : Engine.abrupt.bully.pipe(Layer.provide(groups), Layer.provideMerge(groundOf(lan, basics)))
 
 /** Like `layerOf`, for a committed game. Its log outlives the node only if `groups` stores it. */
 export const committedLayerOf = (
@@ -142,7 +142,14 @@ export const layer = (
   })
   return game.ordering === "committed"
     ? committedLayerOf(lan, { identity, game, settings, groups: disk && RaftGroupStorageMemory.layerOf(disk), log })
-    : layerOf(lan, { identity, game, settings, election, journal })
+    : layerOf(lan, {
+      identity,
+      game,
+      settings,
+      election,
+      journal,
+      ...(disk && { groups: RaftGroupStorageMemory.layerOf(disk) })
+    })
 }
 
 /** A running virtual node. */

@@ -1,5 +1,4 @@
 /** Checks elections: promise 1, majorities, takeovers, and how long a node may go without a host. */
-import { majority } from "../../core/raft/Quorum.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import { equals, type Reign, type ReignRef } from "../../protocol/Reign.ts"
 import type { Standing } from "../../services/Election.ts"
@@ -26,16 +25,12 @@ const electionTrips = 10
 const settlesMs = 20_000
 const changesMax = 2
 
-/** A departing node's acceptance of a reign may be in flight for this long. */
-const leavesMs = 500
 /** A reign that starts this soon after `hostless recover` is the operator's decision, which overrides any host. */
 const recoversMs = 500
 
 export class ReignOracle {
   /** Each node's accepted reign, across restarts with the same id. */
   private readonly accepted = new Map<PeerId, Reign>()
-  /** The nodes that ever accepted each reign, keyed by epoch and host. */
-  private readonly supporters = new Map<string, Set<PeerId>>()
 
   /** The host of each reign, keyed by root and epoch. */
   private readonly hosts = new Map<string, PeerId>()
@@ -73,17 +68,14 @@ export class ReignOracle {
     this.last.set(peerId, known)
     this.order(known, before, reign)
     this.accepted.set(peerId, reign)
-    const supporters = this.supporters.get(keyOf(reign)) ?? new Set()
-    this.supporters.set(keyOf(reign), supporters.add(peerId))
     if (this.world.quorum && !equals(before, reign)) {
       if (before !== null) this.line(known, before, standing)
-      if (this.world.election === "raft") this.unique(known, reign)
-      else if (reign.host === peerId && !equals(reign, reign.root)) this.counted(known, reign, supporters)
+      this.unique(known, reign)
     }
     if (standing.role !== "electing" && !equals(this.departed.get(peerId) ?? null, reign)) this.departed.delete(peerId)
     const bySilence = standing.cause === "crash" || standing.cause === "silence"
     // Under Raft a majority elects the host for everyone, regardless of what the other nodes see.
-    const alone = this.world.election === "bully"
+    const alone = !this.world.quorum
     if (alone && standing.role === "peer" && before !== null && !equals(before, reign) && bySilence) {
       this.deserts(known, before)
     }
@@ -140,9 +132,9 @@ export class ReignOracle {
   private line({ node }: Known, before: Reign, { over, reign }: Standing): void {
     if (reign === null || equals(before.root, reign.root)) return
     // A newcomer that its group dropped before it became a voter may join another group.
-    if (this.world.election === "raft" && !before.members.includes(node.peerId)) return
+    if (!before.members.includes(node.peerId)) return
     // So may a voter that its group removed as it shut down, before it could accept the epoch without it.
-    if (this.world.election === "raft" && this.departed.has(node.peerId)) return
+    if (this.departed.has(node.peerId)) return
     // An operator's decision replaces consent.
     if ((reign.recoveries ?? 0) > (before.recoveries ?? 0)) return
     const asked = before.host === node.peerId || before.host === reign.host || before.members.includes(reign.host)
@@ -162,18 +154,6 @@ export class ReignOracle {
     if (first !== host) {
       this.world.fail("1", `${node.name} follows ${host} in epoch ${epoch}, but others follow ${first}`)
     }
-  }
-
-  private counted({ node }: Known, reign: Reign, supporters: ReadonlySet<PeerId>): void {
-    // A departing node may accept a reign in its final messages, which the oracle does not observe.
-    const leaves = (id: PeerId) =>
-      this.world.nowMs() - (this.world.known.get(id)?.leavesSinceMs ?? -Infinity) < leavesMs
-    const votes = reign.members.filter((id) => supporters.has(id) || leaves(id)).length
-    if (votes >= majority(reign.members.length)) return
-    this.world.fail(
-      "majority",
-      `${node.name} started epoch ${reign.epoch}, which only ${votes} of ${reign.members.length} members accepted`
-    )
   }
 
   private settles({ node }: Known, { epoch }: Reign): void {

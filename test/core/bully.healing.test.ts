@@ -1,6 +1,6 @@
 /** Healing between two hosts, handover, and preemption by a higher node. */
 import { assert, describe, it } from "vitest"
-import * as Weight from "../../src/core/bully/Weight.ts"
+import * as Weight from "../../src/core/Weight.ts"
 import {
   accepted,
   coordinator,
@@ -25,16 +25,11 @@ const hostMeeting = (self: number, followers: ReadonlyArray<number>, other: numb
 }
 
 describe("which reign wins", () => {
-  const weigh = (reign: [number, number], seated: boolean, members: number, seq: number) => ({
-    reign: refOf(...reign),
-    weight: { seated, members, seq: seq as never }
-  })
+  const weigh = (seated: boolean, members: number, seq: number) => ({ seated, members, seq: seq as never })
   const heavierFirst: ReadonlyArray<[string, ReturnType<typeof weigh>, ReturnType<typeof weigh>]> = [
-    ["one with a seated player", weigh([1, 1], true, 1, 1), weigh([9, 9], false, 9, 9)],
-    ["then more members", weigh([1, 1], true, 3, 1), weigh([9, 9], true, 2, 9)],
-    ["then the higher seq", weigh([1, 1], true, 2, 8), weigh([9, 9], true, 2, 7)],
-    ["then the higher epoch", weigh([3, 1], true, 2, 7), weigh([2, 9], true, 2, 7)],
-    ["then the higher host", weigh([2, 3], true, 2, 7), weigh([2, 2], true, 2, 7)]
+    ["one with a seated player", weigh(true, 1, 1), weigh(false, 9, 9)],
+    ["then more members", weigh(true, 3, 1), weigh(true, 2, 9)],
+    ["then the higher seq", weigh(true, 2, 8), weigh(true, 2, 7)]
   ]
   for (const [what, heavier, lighter] of heavierFirst) {
     it(what, () => {

@@ -1,5 +1,6 @@
 /** How a group's log determines the reign, and which voter changes are allowed during it. */
 import { assert, describe, it } from "vitest"
+import { mayChange } from "../../src/core/group/Membership.ts"
 import * as Reigning from "../../src/core/group/Reigning.ts"
 import { type Epoch, PeerId } from "../../src/protocol/Ids.ts"
 import type { Reign } from "../../src/protocol/Reign.ts"
@@ -85,20 +86,24 @@ describe("a leader", () => {
 
 describe("voters", () => {
   const may = (members: ReadonlyArray<number>, voters: ReadonlyArray<number>, holders: ReadonlyArray<number>) =>
-    Reigning.mayReignOver(voters.map(id), reign(7, 1, members), new Set(holders.map(id)))
+    mayChange(members.map(id), voters.map(id), new Set(holders.map(id)))
 
   it("differ by at most one from the last reign", () => {
     assert.isTrue(may([1, 2, 3], [1, 2], [1, 2, 3]))
-    assert.isTrue(may([1, 2, 3], [1, 2, 3, 4], [1, 2, 3]))
-    assert.isFalse(may([1, 2, 3], [1, 2, 3, 4, 5], [1, 2, 3]))
-    assert.isFalse(may([1, 2, 3], [1, 2, 4], [1, 2, 3]))
+    assert.isTrue(may([1, 2, 3], [1, 2, 3, 4], [1, 2, 3, 4]))
+    assert.isFalse(may([1, 2, 3], [1, 2, 3, 4, 5], [1, 2, 3, 4, 5]))
+    assert.isFalse(may([1, 2, 3], [1, 2, 4], [1, 2, 3, 4]))
   })
 
-  it("always include, in any majority, a node that holds everything shown so far", () => {
-    assert.isTrue(may([1], [1, 2], [1]))
-    assert.isFalse(may([1, 2, 3], [1, 2, 3, 4], [1]))
-    assert.isTrue(may([1, 2, 3], [1, 2, 3, 4], [1, 2]))
-    assert.isTrue(may([1, 2], [1], [1]))
-    assert.isFalse(may([1, 2], [1], []))
+  it("change only once a majority of the members holds the reign's first event", () => {
+    assert.isFalse(may([1, 2, 3], [1, 2, 3, 4], [1, 4]))
+    assert.isTrue(may([1, 2, 3], [1, 2, 3, 4], [1, 2, 4]))
+    assert.isFalse(may([1, 2], [1], [1]))
+    assert.isTrue(may([1, 2], [1], [1, 2]))
+  })
+
+  it("gain a node only once it holds the log", () => {
+    assert.isFalse(may([1], [1, 2], [1]))
+    assert.isTrue(may([1], [1, 2], [1, 2]))
   })
 })

@@ -47,7 +47,7 @@ export const mutants: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "a follower's wait when it is cut off",
-    edits: [edit("core/bully/Draft.ts", "this.moment.isCutOff === true", "false")],
+    edits: [edit("core/bully/Claiming.ts", "draft.moment.isCutOff === true", "false")],
     scenario: "undoes nothing when a follower is offline for 3 s",
     caughtBy: /^undone:/
   },

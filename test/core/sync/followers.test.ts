@@ -66,7 +66,7 @@ describe("a host", () => {
     followers.holds(c, other, seq(2))
     followers.began(room, seq(5))
     followers.began(other, seq(2))
-    assert.deepStrictEqual(followers.holders, [b])
+    assert.deepStrictEqual(followers.holders([room, other]), [b])
   })
 
   it("does not hand over to a peer that is more than a second behind in any room", () => {

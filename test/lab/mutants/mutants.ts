@@ -25,7 +25,7 @@ export const mutants: ReadonlyArray<Mutant<Probe>> = [
   ]),
   probe(2, "the timeout for OK"),
   probe(2, "the textbook's ELECTION", /not those of the textbook/, [
-    edit("core/bully/Draft.ts", "options.textbook === true", "false")
+    edit("core/bully/Following.ts", "options.textbook === true", "false")
   ]),
   probe(3, "suspicion of silent peers", /^probe:/, [
     edit("core/health/State.ts", "now - heardAt >= patience.ms + slackMs", "false"),

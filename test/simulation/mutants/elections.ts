@@ -32,31 +32,6 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
     caughtBy: /^settles:/
   },
   {
-    lacks: "keeping separately founded clusters apart (quorum)",
-    edits: [
-      edit(
-        "core/bully/Draft.ts",
-        "return !options.quorum || newest === null || Reigns.equals(reign.root, newest.root)",
-        "return !options.quorum || newest === null || reign.epoch >= 0"
-      )
-    ],
-    // A and B found one cluster and C another. A meets C after losing its own host.
-    scenario: { quorum: true, durationMs: 3_000, faults: [at(0, partition([C], 1_200)), at(1_000, crash(B))] },
-    caughtBy: /^majority: .*another line/
-  },
-  {
-    lacks: "a majority for a claim (quorum)",
-    edits: [
-      edit(
-        "core/bully/Draft.ts",
-        "newest === null || votes >= needed",
-        "newest === null || votes >= Math.min(1, needed)"
-      )
-    ],
-    scenario: { quorum: true, durationMs: 2_000, faults: [at(1_000, partition([B], forever))] },
-    caughtBy: /^majority: .*members accepted/
-  },
-  {
     lacks: "refusing a second host of an accepted epoch",
     edits: [
       edit(
@@ -73,8 +48,8 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "claims above every epoch seen",
     edits: [
       edit(
-        "core/bully/Draft.ts",
-        "const ref: ReignRef = { epoch: (this.state.highest + 1) as Epoch, host: self }",
+        "core/bully/Claiming.ts",
+        "const ref: ReignRef = { epoch: (highest + 1) as Epoch, host: self }",
         "const ref: ReignRef = { epoch: ((accepted?.epoch ?? 0) + 1) as Epoch, host: self }"
       )
     ],
@@ -107,9 +82,9 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "the timeout for OK",
     edits: [
       edit(
-        "core/bully/Draft.ts",
-        "this.enter({ _tag: \"electing\" }, this.timeoutMs(\"okMs\", higher))",
-        "this.enter({ _tag: \"electing\" }, null)"
+        "core/bully/Claiming.ts",
+        "draft.enter({ _tag: \"electing\" }, draft.timeoutMs(\"okMs\", higher))",
+        "draft.enter({ _tag: \"electing\" }, null)"
       )
     ],
     scenario: unresponsiveSuccessor,
@@ -124,9 +99,9 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
         "draft.enter({ _tag: \"awaiting\" }, null)"
       ),
       edit(
-        "core/bully/Draft.ts",
-        "this.enter({ _tag: \"awaiting\" }, this.timeoutMs(\"headStartMs\"))",
-        "this.enter({ _tag: \"awaiting\" }, null)"
+        "core/bully/Following.ts",
+        "draft.enter({ _tag: \"awaiting\" }, draft.timeoutMs(\"headStartMs\"))",
+        "draft.enter({ _tag: \"awaiting\" }, null)"
       )
     ],
     scenario: unresponsiveSuccessor,
@@ -134,7 +109,7 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "claiming after two elections that a higher node only answers",
-    edits: [edit("core/bully/Draft.ts", "if (higher.length === 0 || isOverdue)", "if (higher.length === 0)")],
+    edits: [edit("core/bully/Claiming.ts", "if (higher.length === 0 || isOverdue)", "if (higher.length === 0)")],
     // B wakes in time to answer each of A's elections, but a stall interrupts its own claim.
     scenario: {
       durationMs: 4_000,
@@ -147,13 +122,13 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
     lacks: "resending an unanswered COORDINATOR",
     edits: [
       edit(
-        "core/bully/Draft.ts",
-        "if (!phase.accepted.has(id)) this.sendClaim(id)",
-        "if (phase.accepted.size < 0) this.sendClaim(id)"
+        "core/bully/Step.ts",
+        "if (!phase.accepted.has(id)) sendClaim(draft, id)",
+        "if (phase.accepted.size < 0) sendClaim(draft, id)"
       ),
       edit(
-        "core/bully/Draft.ts",
-        "!follows(this.state, id) && this.moment.now - peer.toldAt >= patience",
+        "core/bully/Hosting.ts",
+        "!follows(draft.state, id) && draft.moment.now - peer.toldAt >= patience",
         "peer.toldAt === -Infinity && patience > 0"
       )
     ],
@@ -175,8 +150,8 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
     edits: [
       edit(
         "core/bully/Messages.ts",
-        "if (!draft.hostAlive) return draft.follow(reign, message)",
-        "if (reign.epoch > 0) return draft.follow(reign, message)"
+        "if (!draft.hostAlive) return follow(draft, reign, message)",
+        "if (reign.epoch > 0) return follow(draft, reign, message)"
       )
     ],
     // B loses the host, which A still reaches.
@@ -209,7 +184,7 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "weighing the sides by their members when a partition heals",
-    edits: [edit("core/bully/Weight.ts", "|| a.weight.members - b.weight.members\n", "")],
+    edits: [edit("core/Weight.ts", "|| a.members - b.members\n", "")],
     // C has the longer log, because its side needed no failover.
     scenario: { durationMs: 4_000, faults: [at(800, partition([C], 2_200))] },
     caughtBy: /^healing:/

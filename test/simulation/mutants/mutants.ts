@@ -2,6 +2,7 @@
 import { clients } from "./clients.ts"
 import { elections } from "./elections.ts"
 import { journal } from "./journal.ts"
+import { majority } from "./majority.ts"
 import { network } from "./network.ts"
 import { paths } from "./paths.ts"
 import { replication } from "./replication.ts"
@@ -10,6 +11,7 @@ import { stored } from "./stored.ts"
 
 export const mutants = [
   ...elections,
+  ...majority,
   ...replication,
   ...network,
   ...clients,

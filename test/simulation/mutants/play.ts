@@ -5,12 +5,14 @@ import { scribbling } from "../../actions/notebook.ts"
 import type { Play } from "../../mutation/Mutant.ts"
 import { showdown } from "../../secrets/showdown.ts"
 import { playCatchUp } from "./catchUp.ts"
-import type { CatchUp, Scenario } from "./scenario.ts"
+import { rules } from "./rules.ts"
+import type { CatchUp, Rule, Scenario } from "./scenario.ts"
 
 /** Each variation delays the faults by this much more, so that they hit another phase of the ticks and heartbeats. */
 const shiftMs = 3.7
 
-export const play: Play<Scenario | CatchUp> = (scenario, variation, trace) => {
+export const play: Play<Scenario | CatchUp | Rule> = (scenario, variation, trace) => {
+  if ("rule" in scenario) return rules[scenario.rule]()
   if ("logs" in scenario) return playCatchUp(scenario, trace)
   const { durationMs, faults, game = "gather" } = scenario
   const shift = variation * shiftMs

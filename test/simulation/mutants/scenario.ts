@@ -17,6 +17,11 @@ export interface CatchUp {
   readonly logs: ReadonlyArray<ReadonlyArray<number>>
 }
 
+/** One of the scenarios in `rules.ts`. */
+export interface Rule {
+  readonly rule: "changes" | "handover" | "offer" | "invitation" | "restart"
+}
+
 /** The slots of the nodes. Thin clients take the slots after the last node. */
 export const [A, B, C, D, E] = [0, 1, 2, 3, 4] as const
 

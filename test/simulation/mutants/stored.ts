@@ -48,13 +48,13 @@ export const stored: ReadonlyArray<Mutant<Scenario>> = [
   },
   {
     lacks: "a stored match outranking a larger new cluster",
-    edits: [edit("core/bully/Messages.ts", "if (isOutranked)", "if (false)")],
-    scenario: { ...storedMeetsLarger, quorum: true },
+    edits: [edit("core/bully/Healing.ts", "Weight.outranks(mine, weight, draft.moment.weight.outranksUpTo)", "false")],
+    scenario: storedMeetsLarger,
     caughtBy: /^stored:/
   },
   {
     lacks: "a stored match outranking a larger new Raft group",
-    edits: [edit("core/group/Meeting.ts", "other.seq <= outranksUpTo", "false")],
+    edits: [edit("core/Weight.ts", "other.seq <= outranksUpTo", "false")],
     scenario: { ...storedMeetsLarger, election: "raft" },
     caughtBy: /^stored:/
   },

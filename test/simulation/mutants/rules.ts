@@ -1,0 +1,81 @@
+/** Small scenarios for the majority protocol, in states that the simulator's faults seldom arrange. Each returns its finding. */
+import { Effect, Logger, LogLevel } from "effect"
+import { Electing } from "../../../src/core/group/Electing.ts"
+import { mayChange } from "../../../src/core/group/Membership.ts"
+import { accepts } from "../../../src/core/group/Regrouping.ts"
+import * as Sync from "../../../src/core/sync/Sync.ts"
+import type { Epoch, PeerId } from "../../../src/protocol/Ids.ts"
+import type { Reign } from "../../../src/protocol/Reign.ts"
+import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
+import { advance, idOf, makeCluster } from "../../cluster/cluster.ts"
+import type { Rule } from "./scenario.ts"
+
+type Nodes = ReadonlyArray<PeerId>
+
+const [self, other] = [idOf(1), idOf(2)]
+const three = [1, 2, 3].map(idOf)
+const reignOf = (epoch: number, members: Nodes): Reign => ({
+  epoch: epoch as Epoch,
+  host: self,
+  members,
+  root: { epoch: 1 as Epoch, host: self }
+})
+
+const subsets = (nodes: Nodes): ReadonlyArray<Nodes> =>
+  nodes.reduce<Array<Nodes>>((all, node) => [...all, ...all.map((some) => [...some, node])], [[]])
+const majorities = (nodes: Nodes) => subsets(nodes).filter((some) => 2 * some.length > nodes.length)
+const overlap = (a: Nodes, b: Nodes): boolean => a.some((node) => b.includes(node))
+
+const flawOf = (members: Nodes, voters: Nodes, holders: Nodes): string | null =>
+  majorities(voters).some((next) => majorities(members).some((last) => !overlap(last, next)))
+    ? "majority: the old and the new members have disjoint majorities"
+    : voters.some((node) => !members.includes(node) && !holders.includes(node))
+    ? "majority: a node votes without the log"
+    : majorities(voters).some((next) => !overlap(next, holders))
+    ? "majority: the next host could sync with no holder of the acknowledged events"
+    : null
+
+export const rules: Record<Rule["rule"], () => string | null> = {
+  /** Every change among four nodes that the rule allows. */
+  changes: () => {
+    const sets = subsets([...three, idOf(4)]).slice(1)
+    const flaws = sets.flatMap((members) =>
+      sets.flatMap((voters) =>
+        sets.flatMap((holders) => mayChange(members, voters, new Set(holders)) && flawOf(members, voters, holders) || [])
+      )
+    )
+    return flaws[0] ?? null
+  },
+
+  handover: () => {
+    const state = Sync.initial({ self, quorum: { self, members: three }, deposed: other, sinceMs: 0, forgot: false })
+    const context = { nowMs: 0, health: new Map(), head: () => undefined }
+    const { stage } = Sync.step(state, { _tag: "accepted", whole: true }, context).state
+    return stage === "over" ? "majority: a successor orders events although no other member has answered" : null
+  },
+
+  offer: () => {
+    const electing = new Electing(self, null)
+    const place = { term: 1, leader: self, isEstablished: true, voters: three, isSettled: true, followsAnother: false }
+    electing.accept(electing.look(place, { term: 1, reign: reignOf(1, three), cause: "start", over: [] })!)
+    electing.offered(other, 500)
+    electing.expire(500)
+    return electing.role === "host" ? "majority: a host resumes the epoch that it has offered" : null
+  },
+
+  /** Failed claims gave an old list of members a high epoch, while the cluster grew. */
+  invitation: () =>
+    accepts({ reign: reignOf(5, [...three, idOf(4), idOf(5)]), held: 5 }, { reign: reignOf(9, three), held: 3 })
+      ? "majority: a node enters a group with an outdated list of members"
+      : null,
+
+  restart: () =>
+    VirtualTime.runSync(
+      Effect.gen(function*() {
+        const cluster = yield* makeCluster({ settings: { quorum: true } })
+        const { standings } = yield* cluster.start(1, { acceptedBefore: reignOf(4, three) })
+        yield* advance(2_000)
+        return standings.some(({ role }) => role === "host") ? "majority: one of three members hosts alone" : null
+      }).pipe(Logger.withMinimumLogLevel(LogLevel.None))
+    )
+}

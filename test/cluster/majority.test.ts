@@ -72,7 +72,9 @@ for (const [name, mode] of Object.entries(modes)) {
         const { lineage } = yield* stateOf(cluster.node(2))
         assert.strictEqual(lineage.find(({ seq }) => seq > offered.lineage.at(-1)!.seq)!.seq, offered.seq + 1)
         for (const node of cluster.live()) {
-          assert.isEmpty(node.views.filter(({ epoch, view }) => epoch === offered.reign.epoch && view.seq > offered.seq))
+          assert.isEmpty(
+            node.views.filter(({ epoch, view }) => epoch === offered.reign.epoch && view.seq > offered.seq)
+          )
         }
         yield* nothingLost(cluster)
       }))
@@ -91,28 +93,35 @@ for (const [name, mode] of Object.entries(modes)) {
   })
 }
 
-inTime("nodes that kept their identities and journals, but no Raft log, wait for a majority and lose nothing", () =>
-  Effect.gen(function*() {
-    const cluster = yield* makeCluster(modes.quorum)
-    const journals = [0, 1, 2, 3].map(() => new MemoryDisk())
-    for (const n of [1, 2, 3]) yield* Effect.zipRight(cluster.start(n, { bots: 1, journal: journals[n]! }), advance(500))
-    yield* cluster.split([3], [1, 2])
-    yield* advance(1_000)
-    const before = cluster.live()
-    const { clock } = cluster.node(2).views.at(-1)!.view
-    for (const node of before) yield* cluster.kill(node)
-    yield* cluster.rejoin([3], [1, 2])
-    const restart = (n: number) =>
-      cluster.start(n, { journal: journals[n]!, acceptedBefore: before[n - 1]!.standings.at(-1)!.reign! })
-    yield* advance(100)
-    yield* restart(3)
-    yield* advance(3_000)
-    assert.strictEqual((yield* statusOf(cluster.node(3))).role, "electing")
-    for (const n of [2, 1]) {
-      yield* restart(n)
-      yield* advance(2_000)
-      assert.isNotNull(yield* agreedHost(cluster.live()))
-      assert.isAtLeast(cluster.node(n).views[0]!.view.clock, clock)
-      assert.lengthOf((yield* statusOf(cluster.node(n))).election.voters, 3)
-    }
-  }))
+inTime(
+  "nodes that kept their identities and journals, but no Raft log, wait for a majority and lose nothing",
+  () =>
+    Effect.gen(function*() {
+      const cluster = yield* makeCluster(modes.quorum)
+      const journals = [0, 1, 2, 3].map(() => new MemoryDisk())
+      for (const n of [1, 2, 3]) {
+        yield* Effect.zipRight(cluster.start(n, { bots: 1, journal: journals[n]! }), advance(500))
+      }
+      yield* cluster.split([3], [1, 2])
+      yield* advance(1_000)
+      const before = cluster.live()
+      const { clock } = cluster.node(2).views.at(-1)!.view
+      for (const node of before) {
+        yield* cluster.kill(node)
+      }
+      yield* cluster.rejoin([3], [1, 2])
+      const restart = (n: number) =>
+        cluster.start(n, { journal: journals[n]!, acceptedBefore: before[n - 1]!.standings.at(-1)!.reign! })
+      yield* advance(100)
+      yield* restart(3)
+      yield* advance(3_000)
+      assert.strictEqual((yield* statusOf(cluster.node(3))).role, "electing")
+      for (const n of [2, 1]) {
+        yield* restart(n)
+        yield* advance(2_000)
+        assert.isNotNull(yield* agreedHost(cluster.live()))
+        assert.isAtLeast(cluster.node(n).views[0]!.view.clock, clock)
+        assert.lengthOf((yield* statusOf(cluster.node(n))).election.voters, 3)
+      }
+    })
+)

@@ -1,19 +1,6 @@
 /** The `quorum` option of `bullyStep`: no node hosts without a majority of the members. */
 import { assert, describe, it } from "vitest"
-import {
-  accepted,
-  coordinator,
-  election,
-  follower,
-  healOffer,
-  hostOf,
-  ok,
-  refOf,
-  refused,
-  reignOf,
-  Script,
-  withdrawn
-} from "./bully/Script.ts"
+import { accepted, coordinator, election, follower, healOffer, hostOf, refOf, reignOf, Script } from "./bully/Script.ts"
 import { defaults } from "./bully/Simulation.ts"
 
 const same = assert.deepStrictEqual
@@ -83,7 +70,6 @@ describe("a claim", () => {
     for (const peer of [1, 2]) node.hears(peer, accepted(refOf(2, 3)))
     same(node.state.accepted?.members, reignOf(0, 0, [1, 2, 3, 4]).members)
   })
-
 })
 
 describe("a host", () => {
@@ -118,6 +104,29 @@ describe("a host", () => {
     same(node.hears(2, healOffer(refOf(2, 2), { members: 1 })), [])
   })
 
+  it("needs a majority to take back a handover, because they may know of a successor", () => {
+    const node = host(2, [1, 3])
+    node.handOver(3)
+    same(node.timeout(), ["1: coordinator 3.2 (silence)", "3: coordinator 3.2 (silence)"])
+    assert.isFalse(node.hosts)
+    node.hears(1, accepted(refOf(3, 2)))
+    node.silent(3)
+    assert.isTrue(node.hosts)
+  })
+})
+
+describe("a successor", () => {
+  it("starts hosting once a majority has accepted it", () => {
+    const node = follower(3, 2, [1, 2], { quorum })
+    same(node.takeOver(refOf(1, 2)), [
+      "1: coordinator 2.3 (handover over 1.2)",
+      "2: coordinator 2.3 (handover over 1.2)"
+    ])
+    assert.isFalse(node.hosts)
+    // There is no need to wait for the third.
+    same(node.hears(2, accepted(refOf(2, 3))), ["accepts 2.3"])
+    assert.isTrue(node.hosts)
+  })
 })
 
 describe("members", () => {

@@ -252,7 +252,7 @@ describe("a joining node", () => {
   })
 
   it("changes the voters only at a leader, based on what a majority holds", () => {
-    const all = [self, other]
+    const all = [self]
     const holders = (...ids: ReadonlyArray<PeerId>) => () => new Set(ids)
     assert.isTrue(host().mayChange(all, holders(self, other)))
     assert.isFalse(host().mayChange(all, holders(self)))

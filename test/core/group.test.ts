@@ -221,13 +221,15 @@ describe("two groups that meet", () => {
   const weight = (name: string, voters: number, seq: number): GroupWeight => ({
     group: group(name),
     recoveries: 0,
+    seated: true,
     voters,
     seq
   })
   const leads = (n: number, of: string, voters: number, seq: number) =>
     [id(n), sight(of, n, { voters: Array.from({ length: voters }, (_, i) => id(10 + i)), seq })] as const
 
-  it("are compared by voters, then by newest event, then by id", () => {
+  it("are compared by having a player, then by voters, then by newest event, then by id", () => {
+    assert.isTrue(heavier(weight("a", 1, 0), { ...weight("b", 2, 9), seated: false }))
     assert.isTrue(heavier(weight("a", 2, 0), weight("b", 1, 9)))
     assert.isTrue(heavier(weight("a", 1, 9), weight("b", 1, 8)))
     assert.isTrue(heavier(weight("b", 1, 9), weight("a", 1, 9)))

@@ -59,7 +59,7 @@ export const claim = (
   const reign: Reign = { ...kept, ...ref, members: members.slice(0, Reigns.membersMax) }
   draft.raise(reign.epoch)
   draft.set({ pending: null, deferrals: 0 })
-  if (over.length > 0) {
+  if (over.length > 0 && !options.quorum) {
     begin(draft, reign, { cause, over })
     for (const id of livePeers(draft.state)) tell(draft, id)
     return
@@ -77,6 +77,7 @@ export const settleClaim = (draft: Draft): void => {
   const { phase } = draft.state
   if (phase._tag !== "claiming") return
   const { accepted, holding, reign } = phase
+  if (phase.over.length > 0 && hasVotes(draft.state, phase)) return begin(draft, reign, phase)
   const others = livePeers(draft.state).filter((id) => !accepted.has(id))
   if (others.some((id) => !holding.has(id))) return
   const held = others.map((id) => holding.get(id)!)
@@ -119,6 +120,6 @@ export const overtake = (draft: Draft, from: PeerId, reign: ReignRef): void => {
 
 /** Continues this node's reign above all epochs seen. */
 const goOnAbove = (draft: Draft, cause: ReignCause): void => {
-  const { accepted } = draft.state
-  return accepted === null ? elect(draft) : claim(draft, cause, [Reigns.ref(accepted)])
+  const { accepted, options } = draft.state
+  return accepted === null ? elect(draft) : claim(draft, cause, options.quorum ? [] : [Reigns.ref(accepted)])
 }

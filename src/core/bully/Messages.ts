@@ -188,7 +188,7 @@ const onClaimRefused = (
   if (!hostLive || other.host === self) {
     // Another node has taken this epoch.
     if (other.epoch < phase.reign.epoch) return
-    return heeds(draft, from) ? claim(draft, phase.cause) : settleClaim(draft)
+    return heeds(draft, from) ? claim(draft, phase.cause, phase.over) : settleClaim(draft)
   }
   if (other.host === from) {
     // The refusal comes from the host itself.

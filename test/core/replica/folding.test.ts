@@ -254,3 +254,24 @@ it("reports an end, not a loss, to a node that missed two ends of its room under
   folding.adopt(foldAll([{ _tag: "opened", seq: 30 as Seq, room, seed: 3, predecessor }]), reignOf(1))
   assert.deepStrictEqual([told.lost, told.ended.length], [[], 1])
 })
+
+describe("a snapshot with the same head but another state", () => {
+  const stateAfter = (last: Room.Draft) => {
+    const node = make()
+    node.folding.append(room, [opened, seated, last], reignOf(1))
+    node.folding.show(room, 3 as Seq)
+    return node
+  }
+
+  it("is a loss if it holds other inputs, as from a copy of the host", () => {
+    const { folding, told } = stateAfter(add(1, 2))
+    folding.adopt(stateAfter(add(1, 5)).state(), reignOf(1))
+    assert.deepStrictEqual(told.lost.map(({ ticks }) => ticks), [1])
+  })
+
+  it("is no loss if only the rules disagreed", () => {
+    const { folding, state, told } = stateAfter(add(1, 2))
+    folding.adopt({ ...state(), game: stateAfter(add(1, 5)).state().game }, reignOf(1))
+    assert.isEmpty(told.lost)
+  })
+})

@@ -357,7 +357,7 @@ describe("for any order of events", () => {
     for (const peer of everyone.slice(1)) host.health.set(peer, { state: "up" })
     for (let turn = 0; turn < 12 && began() === 0; turn++) {
       see(host.step({ _tag: "ask" }))
-      for (let i = 1; i < 5; i++) if (!host.state.answers.has(everyone[i]!)) answer(i)
+      for (let i = 1; i < 5 && began() === 0; i++) if (!host.state.answers.has(everyone[i]!)) answer(i)
       fetched()
     }
     return { host, held, began: began(), early }

@@ -41,7 +41,9 @@ export const rules: Record<Rule["rule"], () => string | null> = {
     const sets = subsets([...three, idOf(4)]).slice(1)
     const flaws = sets.flatMap((members) =>
       sets.flatMap((voters) =>
-        sets.flatMap((holders) => mayChange(members, voters, new Set(holders)) && flawOf(members, voters, holders) || [])
+        sets.flatMap((holders) =>
+          mayChange(members, voters, new Set(holders)) && flawOf(members, voters, holders) || []
+        )
       )
     )
     return flaws[0] ?? null

@@ -9,6 +9,12 @@ import * as Paths from "./Paths.ts"
 /** Returns true if traffic from one slot to another is dropped. */
 export type Cut = (from: number, to: number) => boolean
 
+interface Machine {
+  readonly slot: number
+  readonly peerId: PeerId
+  readonly isCopy: boolean
+}
+
 /** How long after it has ended a retransmission can still explain a late step, in milliseconds. */
 const resendRememberedMs = 20_000
 
@@ -16,6 +22,8 @@ export class Cables {
   /** The longest round trip of wide-area paths, in milliseconds, or 0 on a LAN. Oracles extend their deadlines by it. */
   readonly roundTripMs: number
   private readonly cuts = new Map<number, Cut>()
+  /** For some cuts, the slot whose side a copy of a node is on. Other cuts treat it like its original. */
+  private readonly copiesBeside = new Map<number, number>()
   private readonly holes = new Map<number, Cut>()
   private readonly disturbances = new Map<number, Partial<Conditions>>()
   /** The cuts currently applied to the network, by peer id. */
@@ -33,7 +41,7 @@ export class Cables {
     private readonly slots: number,
     private readonly nowMs: () => number,
     /** The process that runs in each slot. */
-    private readonly at: () => ReadonlyArray<{ readonly slot: number; readonly peerId: PeerId }>,
+    private readonly at: () => ReadonlyArray<Machine>,
     private readonly paths: Paths.Paths | null = null
   ) {
     this.network.conditions = base
@@ -57,10 +65,17 @@ export class Cables {
     return this.roundTripMs + Math.max(Paths.resendMs(this.paths), recent?.lateMs ?? 0)
   }
 
-  /** Applies a cut until `mend` is called with the same key. */
-  cut(key: number, cut: Cut): void {
+  /** Applies a cut until it is replaced, or `mend` is called with the same key. */
+  cut(key: number, cut: Cut, copyBeside?: number): void {
+    const replaced = this.cuts.get(key)
+    if (replaced !== undefined) this.note(replaced)
+    if (copyBeside !== undefined) this.copiesBeside.set(key, copyBeside)
     this.cuts.set(key, cut)
     this.reconcile()
+  }
+
+  has(key: number): boolean {
+    return this.cuts.has(key)
   }
 
   /** Records an MTU black hole. The caller has already applied it to the network, where it expires by itself. */
@@ -98,6 +113,14 @@ export class Cables {
     return this.paths !== null && Paths.isRelayed(this.paths, from, to)
   }
 
+  private separates(from: Machine, to: Machine): boolean {
+    for (const [key, cut] of this.cuts) {
+      const sideOf = ({ isCopy, slot }: Machine): number => isCopy ? this.copiesBeside.get(key) ?? slot : slot
+      if (cut(sideOf(from), sideOf(to))) return true
+    }
+    return this.paths !== null && Paths.isRelayed(this.paths, from.slot, to.slot)
+  }
+
   /** Whether packets of every size get through. */
   isWhole(from: number, to: number): boolean {
     return !this.isCut(from, to) && ![...this.holes.values()].some((hole) => hole(from, to))
@@ -129,7 +152,7 @@ export class Cables {
     for (const from of nodes) {
       this.slotOf.set(from.peerId, from.slot)
       for (const to of nodes) {
-        if (from !== to && this.isCut(from.slot, to.slot)) {
+        if (from !== to && this.separates(from, to)) {
           wanted.set(`${from.peerId}>${to.peerId}`, [from.peerId, to.peerId])
         }
       }

@@ -57,6 +57,8 @@ interface Slot {
   disk: SimulatedDisk | null
   process: SimulatedProcess | null
   starts: number
+  /** Whether the machine is out of the cluster, so that nothing starts on it. */
+  isVacant: boolean
   /** How many faults are pausing the process, and since when. */
   pauses: number
   pausedAtMs: number
@@ -97,6 +99,7 @@ export class SimulatedCluster {
       disk: null,
       process: null,
       starts: 0,
+      isVacant: false,
       pauses: 0,
       pausedAtMs: 0
     }))
@@ -105,7 +108,10 @@ export class SimulatedCluster {
       options.base,
       this.slots.length,
       () => time.elapsedMs,
-      () => [...this.slots.map(({ process }) => process), this.twin].filter((process) => process !== null),
+      () =>
+        [...this.slots.map(({ process }) => process), this.twin].flatMap((process) =>
+          process === null ? [] : [{ slot: process.slot, peerId: process.peerId, isCopy: process === this.twin }]
+        ),
       options.paths
     )
   }
@@ -149,10 +155,10 @@ export class SimulatedCluster {
     return process !== null && process.isUp ? process : null
   }
 
-  /** Starts a process, unless the slot already has one. */
+  /** Starts a process, unless the slot already has one or is vacant. */
   start(index: number): void {
     const slot = this.slots[index]!
-    if (slot.process !== null && slot.process.state !== "ended" && slot.process.state !== "crashed") return
+    if (slot.isVacant || hasProcess(slot)) return
     slot.starts++
     slot.process = index < this.options.nodes ? this.newNode(slot) : this.newPlayer(slot)
     slot.pauses = 0
@@ -229,6 +235,29 @@ export class SimulatedCluster {
     if (slot.disk === null || !this.crash(index, true)) return false
     slot.disk.wasHarmed = this.hasWiped = true
     slot.disk = null
+    return true
+  }
+
+  /** Keeps a machine empty until `join` or the end of the faults. */
+  vacate(index: number): void {
+    this.slots[index]!.isVacant = true
+  }
+
+  /** Shuts a node down and keeps its machine empty. Returns false if there is none. */
+  depart(index: number): boolean {
+    if (!this.leave(index)) return false
+    this.vacate(index)
+    return true
+  }
+
+  /** Starts a node with a new id on a vacant machine. Returns false if the machine is still in use. */
+  join(index: number): boolean {
+    const slot = this.slots[index]!
+    if (!slot.isVacant || hasProcess(slot)) return false
+    if (slot.disk !== null) slot.disk.wasHarmed = this.hasWiped = true
+    slot.disk = null
+    slot.isVacant = false
+    this.start(index)
     return true
   }
 
@@ -381,6 +410,7 @@ export class SimulatedCluster {
         slot.pauses = 0
         this.wake(slot)
       }
+      slot.isVacant = false
       slot.disk?.mend()
       slot.process?.process.spare()
       this.bringBack(slot.index)
@@ -412,5 +442,8 @@ export class SimulatedCluster {
     )
   }
 }
+
+const hasProcess = ({ process }: Slot): boolean =>
+  process !== null && process.state !== "ended" && process.state !== "crashed"
 
 const letterOf = (index: number): string => String.fromCharCode("A".charCodeAt(0) + index)

@@ -1,15 +1,17 @@
 /** A node of a simulated cluster: the real services on a virtual LAN, with bots as its players. */
-import { Context, Effect, FiberId, Layer, type Scope, Stream } from "effect"
+import { Context, Effect, FiberId, Layer, Runtime, type Scope, Stream } from "effect"
 import type { RoomState } from "../core/Room.ts"
 import * as AtEnd from "../layers/engine/AtEnd.ts"
 import * as HostPlacement from "../layers/engine/HostPlacement.ts"
 import { twinCheck } from "../layers/links/TwinCheck.ts"
 import * as VirtualNode from "../layers/virtual/VirtualNode.ts"
 import { mainRoom, type PeerId } from "../protocol/Ids.ts"
+import { equals } from "../protocol/Reign.ts"
 import { ClusterConfig } from "../services/ClusterConfig.ts"
 import { Election, type Standing } from "../services/Election.ts"
 import { FailureDetector } from "../services/FailureDetector.ts"
 import { type Client, GameClient } from "../services/GameClient.ts"
+import { GameServer } from "../services/GameServer.ts"
 import { Journal, type JournalService } from "../services/Journal.ts"
 import { Organs, type OrgansService } from "../services/Organs.ts"
 import { PeerLinks } from "../services/PeerLinks.ts"
@@ -62,6 +64,10 @@ export class SimulatedNode extends SimulatedProcess {
   hadForgotten = false
   /** Continues without the missing members if the node waits for them, as `hostless recover` does. False if not. */
   recover = (): boolean => false
+  /** If the node hosts, offers that role to the follower selected by 0 ≤ `which` < 1. False if it has no follower. */
+  handOver = (_which: number): boolean => false
+  /** The main room's state when the node last made such an offer. */
+  offeredAt: RoomState | null = null
   private organs: OrgansService | null = null
   private client: Client | null = null
   private detector: FailureDetector["Type"] | null = null
@@ -113,8 +119,24 @@ export class SimulatedNode extends SimulatedProcess {
       if (serves) {
         yield* Context.get(context, Replica).follow(mainRoom, ({ state }) => this.options.observer.served(state))
       }
+      this.handOver = yield* this.handingOver(Context.get(context, GameServer))
       this.runs()
       yield* Effect.provide(this.life(), context)
+    })
+  }
+
+  private handingOver({ followers, handOver }: GameServer["Type"]) {
+    return Effect.map(Effect.all([Effect.runtime(), Effect.scope]), ([runtime, scope]) => (which: number): boolean => {
+      const heirs = this.state === "running" && this.process.isRunning ? Effect.runSync(followers) : []
+      const heir = heirs[Math.floor(which * heirs.length)]
+      if (heir === undefined || handOver === undefined) return false
+      const state = this.room!.state()
+      const offer = Effect.map(handOver(heir), (isOffered) => {
+        const now = this.room!.state()
+        if (isOffered && equals(now?.reign ?? null, state?.reign ?? null)) this.offeredAt = now
+      })
+      Runtime.runFork(runtime, Effect.forkIn(offer, scope), { scheduler: this.process })
+      return true
     })
   }
 

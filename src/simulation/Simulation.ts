@@ -202,7 +202,14 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
     cables = cluster.cables
     const { broke, died, said } = observer
     twins = new Twins(cluster, chance, { broke, died, said }, world)
-    injector = new FaultInjector(cluster, time, disturbances, (words) => note(null, words), twins)
+    injector = new FaultInjector(
+      cluster,
+      time,
+      disturbances,
+      (words) => note(null, words),
+      twins,
+      chance.stream("delays")
+    )
     look = () => {
       nowMs = time.elapsedMs
       if (nowMs > startWithinMs && cluster.isSplit !== isSplit) {
@@ -211,7 +218,7 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
         disturbances.happen("rest")
       }
       oracles.look()
-      undone.look()
+      undone.look(cluster.twin)
       twins!.look()
       if (violation !== null) throw violation
       injector!.checkConditions(() => standingsOf(cluster, oracles))
@@ -312,6 +319,7 @@ const planOf = (
 ): ReadonlyArray<PlannedFault> =>
   script?.faults.map((scripted, index) => ({ index, ...scripted })) ?? Plan.draw(chance.stream("faults"), {
     machines: nodes + players,
+    nodes,
     fromMs: startWithinMs,
     toMs: durationMs,
     // The plan must not depend on the order in which the kinds were listed.

@@ -16,6 +16,7 @@ export const promises = {
   "stored": "a stored match wins over one that has only just begun",
   "twins": "of two nodes with one id, exactly one stops once any node meets both",
   "majority": "with a quorum, an epoch starts with a majority of its members, who leave it only by consent",
+  "offers": "a host orders nothing more in an epoch that it has offered to another node",
   "asks": "a host that was paused orders nothing until its peers confirm that it is still the host",
   "elects": "without a quorum, every node soon has a host, even if peers do not answer",
   "healing": "when a partition heals, the side with more members wins",

@@ -15,7 +15,7 @@ interface Finding {
   readonly seed: bigint
   readonly seconds: number
   readonly kinds?: ReadonlyArray<FaultKind>
-  /** Those of the `later` kinds that already existed. */
+  /** Those of the `later` and `latest` kinds that already existed. */
   readonly knew?: ReadonlyArray<FaultKind>
   readonly mode: Simulation.Mode
   readonly quorum: boolean
@@ -54,6 +54,17 @@ export const later: ReadonlySet<FaultKind> = new Set([
   "wiped-dir",
   "copied-dir",
   "restart"
+])
+
+/** Fault kinds added after those. */
+export const latest: ReadonlySet<FaultKind> = new Set([
+  "cloned-dir",
+  "split",
+  "join",
+  "leave",
+  "handover",
+  "late",
+  "slow-snapshot"
 ])
 
 const withBlackouts: ReadonlyArray<FaultKind> = [

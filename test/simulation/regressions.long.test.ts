@@ -5,7 +5,7 @@ import { Gather, Pong, Raftian } from "../../src/games/index.ts"
 import { faultKinds } from "../../src/simulation/faults/Fault.ts"
 import * as Simulation from "../../src/simulation/Simulation.ts"
 import { sliceOf } from "../setup/slice.ts"
-import { findings, later } from "./findings.ts"
+import { findings, later, latest } from "./findings.ts"
 
 const servers = { nodes: 3, players: 4, transport: "udp" } as const
 const pongOfFour = { game: Pong, room: { seats: 4, points: 2, absence: "bot" } } as const
@@ -42,7 +42,7 @@ describe("regression", () => {
         durationMs: seconds * 1_000,
         ...(pong === true ? pongOfFour : { game: raftian === true ? Raftian : Gather }),
         only,
-        kinds: kinds ?? faultKinds.filter((kind) => !later.has(kind) || knew.includes(kind)),
+        kinds: kinds ?? faultKinds.filter((kind) => !(later.has(kind) || latest.has(kind)) || knew.includes(kind)),
         every: kinds !== undefined,
         mode,
         election,

@@ -144,6 +144,8 @@ export interface Cables {
   delivered(from: VirtualMachine, to: VirtualMachine, bytes: Uint8Array): void
   readonly onSend: ((kind: string, from: PeerId, to: PeerId, bytes: Uint8Array) => Ended) | null
   readonly tamper: ((from: PeerId, frame: Uint8Array) => Uint8Array) | null
+  /** The extra delay of one frame, in nanoseconds. */
+  lateNanos?(kind: "frame", from: VirtualMachine, to: VirtualMachine, bytes: Uint8Array): number
   /** Registers a socket whose process has ended while a cut still holds its data. */
   orphaned(socket: VirtualSocket): void
 }
@@ -228,7 +230,8 @@ export class VirtualSocket {
   private push(item: Item, ended?: Ended): void {
     if (!this.machine.isAlive && item !== "reset") return
     const last = this.queue.at(-1)
-    const at = this.net.streamArrival(this.machine, this.other.machine, sizeOf(item))
+    const late = typeof item === "string" ? 0 : this.net.lateNanos?.("frame", this.machine, this.other.machine, item)
+    const at = this.net.streamArrival(this.machine, this.other.machine, sizeOf(item)) + (late ?? 0)
     this.queue.push({ at: last !== undefined && last.at > at ? last.at : at, item, ended })
     this.net.agenda.post(this.queue.at(-1)!.at, this.deliver)
   }

@@ -101,6 +101,8 @@ export class VirtualNetwork implements Cables {
   onSend: Cables["onSend"] = null
   /** If set, rewrites each frame before it is sent. */
   tamper: ((from: PeerId, frame: Uint8Array) => Uint8Array) | null = null
+  /** If set, returns the extra delay of each frame and datagram as it is sent. Later frames of a stream wait behind it. */
+  lateMsOf: ((sent: Delivery) => number) | null = null
   private readonly machines = new Map<PeerId, VirtualMachine>()
   private readonly addresses = new Map<PeerId, string>()
   /** Machines whose process has ended, by address. They refuse traffic until a new process starts there. */
@@ -375,6 +377,10 @@ export class VirtualNetwork implements Cables {
     return this.directions.size === 0 ? arrival : Math.max(arrival, this.direction(from.peerId, to.peerId).stuckUntil)
   }
 
+  lateNanos(kind: Delivery["kind"], from: VirtualMachine, to: VirtualMachine, bytes: Uint8Array): number {
+    return Math.round((this.lateMsOf?.({ kind, from: from.peerId, to: to.peerId, bytes }) ?? 0) * 1e6)
+  }
+
   /**
    * Sends a datagram. `unreachable` is called if the target process is dead. It is null when this datagram is itself a
    * "port closed" reply.
@@ -402,7 +408,7 @@ export class VirtualNetwork implements Cables {
     const copies = duplication > 0 && this.chance() < duplication ? 2 : 1
     for (let i = 0; i < copies; i++) {
       const bytes = corruption > 0 && this.chance() < corruption ? this.corrupted(datagram) : datagram
-      this.agenda.post(this.arrival(from, to, bytes.length), () => {
+      this.agenda.post(this.arrival(from, to, bytes.length) + this.lateNanos(kind, from, to, bytes), () => {
         const arrives = !this.isCut(from, to, address)
         const passes = arrives && to.isAlive && to.enterDatagram(() => {
           if (unreachable !== null) this.onDelivery?.({ kind, from: from.peerId, to: to.peerId, bytes })

@@ -141,6 +141,32 @@ export type Fault =
     readonly downMs: number
     readonly startApartMs: number
   }
+  /**
+   * All nodes die, and one's data directory is copied. They start again during a partition, the copy with the machines
+   * in `side` and the original with the others, so that both may host the same epoch.
+   */
+  | { readonly kind: "cloned-dir"; readonly slot: number; readonly side: ReadonlyArray<number>; readonly forMs: number }
+  /** A long partition. Each of the `movers` changes sides, as long after the start as `movesMs` gives for it. */
+  | {
+    readonly kind: "split"
+    readonly side: ReadonlyArray<number>
+    readonly movers: ReadonlyArray<number>
+    readonly movesMs: ReadonlyArray<number>
+    readonly forMs: number
+  }
+  /** A new node starts on an empty machine. The machine is empty from the start of the run, or since a `leave`. */
+  | { readonly kind: "join"; readonly slot: number }
+  /** A node shuts down gracefully. It returns only when faults stop, and never if a `join` has taken its machine. */
+  | { readonly kind: "leave"; readonly slot: number }
+  /** A host offers its role to a follower and keeps running. 0 ≤ `which` < 1 selects the follower. */
+  | { readonly kind: "handover"; readonly which: number }
+  /**
+   * Single messages are up to `lateMs` late: this share of those whose type is rare, such as votes and offers. On a
+   * stream, later messages wait behind them. Datagrams overtake them.
+   */
+  | { readonly kind: "late"; readonly share: number; readonly lateMs: number; readonly forMs: number }
+  /** Snapshots take up to `lateMs` longer to arrive, as if the state were large. */
+  | { readonly kind: "slow-snapshot"; readonly lateMs: number; readonly forMs: number }
 
 export type FaultKind = Fault["kind"]
 
@@ -196,13 +222,20 @@ const kinds: Readonly<
   "lying-disk": [2, "rest", false],
   "wiped-dir": [1, "rest", true],
   "copied-dir": [1, "twin", false],
-  "restart": [1, "rest", true]
+  "restart": [1, "rest", true],
+  "cloned-dir": [1, "cuts", true],
+  "split": [1, "cuts", true],
+  "join": [1, "rest", false],
+  "leave": [1, "rest", false],
+  "handover": [1, "rest", false],
+  "late": [1, "cables", true],
+  "slow-snapshot": [1, "cables", true]
 }
 
 export const faultKinds = Object.keys(kinds) as ReadonlyArray<FaultKind>
 
 /** The mistakes of operators. They are planned separately, and need journals. */
-export const mistakeKinds: ReadonlyArray<FaultKind> = ["wiped-dir", "copied-dir", "restart"]
+export const mistakeKinds: ReadonlyArray<FaultKind> = ["wiped-dir", "copied-dir", "restart", "cloned-dir"]
 
 export const weightOf = (kind: FaultKind): number => kinds[kind][0]
 

@@ -4,8 +4,10 @@ import type { PeerId } from "../../protocol/Ids.ts"
 import type { Standing } from "../../services/Election.ts"
 import type { Cut } from "../Cables.ts"
 import type { SimulatedCluster } from "../SimulatedCluster.ts"
+import type { Chance } from "../time/Chance.ts"
 import type { VirtualClock } from "../time/VirtualClock.ts"
 import type { Twins } from "../Twins.ts"
+import { type Delay, Delays } from "./Delays.ts"
 import type { Disturbances } from "./Disturbances.ts"
 import {
   describe,
@@ -28,10 +30,13 @@ const tryAgainMs = 200
 /** A fault that waits for a node to follow a host fires after this time at the latest. */
 const armedMsMax = 3_000
 
+/** A copy that starts this long after its original is clearly the later one. */
+const cloneAfterMs = 100
+
 type Armed = PlannedFault & { readonly fault: { readonly kind: "clog-reign" } }
 
-type Mistake = Extract<Fault, { readonly kind: "wiped-dir" | "copied-dir" | "restart" }>
-type Failure = Exclude<Fault, Mistake>
+type Mistake = Extract<Fault, { readonly kind: "wiped-dir" | "copied-dir" | "restart" | "cloned-dir" }>
+type Failure = Exclude<Fault, Mistake | Armed["fault"]>
 
 const isMistake = (fault: Fault): fault is Mistake => mistakeKinds.includes(fault.kind)
 
@@ -45,17 +50,30 @@ export class FaultInjector {
   private readonly armed: Array<Armed> = []
   /** Scripted faults that are due and wait for their condition. */
   private readonly conditional = new Map<PlannedFault, NonNullable<ScriptedFault["when"]>>()
+  private readonly delays: Delays
 
   constructor(
     private readonly cluster: SimulatedCluster,
     private readonly time: VirtualClock,
     private readonly disturbances: Disturbances,
     private readonly note: (words: string) => void,
-    private readonly twins: Twins
-  ) {}
+    private readonly twins: Twins,
+    chance: Chance
+  ) {
+    this.delays = new Delays(chance, () => time.elapsedMs)
+  }
 
   /** Schedules the faults. Call this at the start of the run. */
   plan(faults: ReadonlyArray<PlannedFault & ScriptedFault>): void {
+    const moves = [...faults].sort((a, b) => a.atMs - b.atMs).flatMap(({ fault }) =>
+      fault.kind === "join" || fault.kind === "leave" ? [fault] : []
+    )
+    for (const move of moves) {
+      if (move.kind === "join" && moves.find(({ slot }) => slot === move.slot) === move) this.cluster.vacate(move.slot)
+    }
+    if (faults.some(({ fault }) => fault.kind === "late" || fault.kind === "slow-snapshot")) {
+      this.cluster.lan.network.lateMsOf = this.delays.lateMsOf
+    }
     for (const planned of faults) {
       const { atMs, when } = planned
       this.at(atMs, () => when === undefined ? this.happen(planned, triesMax) : this.conditional.set(planned, when))
@@ -74,7 +92,8 @@ export class FaultInjector {
   private happen(planned: PlannedFault, tries: number): void {
     const { fault } = planned
     if (fault.kind === "clog-reign") return this.arm({ ...planned, fault })
-    if (isMistake(fault) ? this.mistake(fault) : this.begin({ ...planned, fault })) return this.fire(planned)
+    const { index } = planned
+    if (isMistake(fault) ? this.mistake(fault, index) : this.begin(fault, index)) return this.fire(planned)
     // The target may restart soon.
     if (tries > 1) this.at(tryAgainMs, () => this.happen(planned, tries - 1))
   }
@@ -111,13 +130,14 @@ export class FaultInjector {
   stop(): void {
     this.note("all faults are over")
     this.stopped = true
+    this.delays.active.clear()
     this.cluster.mend()
     this.disturbances.endAll()
   }
 
   /** Returns false if the fault had no effect. */
-  private begin({ fault, index }: { readonly fault: Failure; readonly index: number }): boolean {
-    const { cluster, cluster: { cables } } = this
+  private begin(fault: Failure, index: number): boolean {
+    const { cluster } = this
     const scope = scopeOf(fault)
     switch (fault.kind) {
       case "crash": {
@@ -159,12 +179,66 @@ export class FaultInjector {
         this.until(scope, forMs, () => {})
         return true
       }
+      case "disk":
+        if (!cluster.hangDisk(fault.slot)) return false
+        this.until(scope, fault.forMs, () => cluster.releaseDisk(fault.slot))
+        return true
+      case "full-disk":
+        if (!cluster.fillDisk(fault.slot)) return false
+        this.until(scope, fault.forMs, () => cluster.emptyDisk(fault.slot))
+        return true
+      case "organ":
+        if (!cluster.killOrgan(fault.slot, fault.which)) return false
+        this.later(scope, fault.downMs, () => cluster.bringBack(fault.slot))
+        return true
+      case "lies": {
+        const liar = cluster.at(fault.slot)
+        if (liar === null) return false
+        this.until(scope, fault.forMs, cluster.tellsLies(liar.peerId))
+        return true
+      }
+      case "rules":
+        cluster.rules.arm()
+        return true
+      case "readdress":
+        return cluster.readdress(fault.slot)
+      case "second-network":
+        return this.secondNetwork(fault, index)
+      case "clock-step":
+        return cluster.stepClock(fault.slot, fault.stepMs)
+      case "clock-drift":
+        // The clocks were created with their drift.
+        return true
+      case "join":
+        if (!cluster.join(fault.slot)) return false
+        this.twins.switchOff(fault.slot)
+        return true
+      case "leave":
+        return cluster.depart(fault.slot)
+      case "handover":
+        return cluster.nodes().filter((node) => node.handOver(fault.which)).length > 0
+      case "late":
+      case "slow-snapshot":
+        return this.delay(fault)
+      default:
+        return this.impair(fault, index)
+    }
+  }
+
+  /** Applies a fault of the cables until its time is over. */
+  private impair(fault: CableFault, index: number): boolean {
+    const { cluster, cluster: { cables } } = this
+    const scope = scopeOf(fault)
+    switch (fault.kind) {
       case "partition":
       case "one-way":
       case "bridge":
       case "ring":
       case "sparse":
         cables.cut(index, cutBy(fault))
+        break
+      case "split":
+        this.split(fault, index)
         break
       case "flapping": {
         const { forMs, periodMs, slot } = fault
@@ -202,47 +276,43 @@ export class FaultInjector {
         }
         break
       }
-      case "disk":
-        if (!cluster.hangDisk(fault.slot)) return false
-        this.until(scope, fault.forMs, () => cluster.releaseDisk(fault.slot))
-        return true
-      case "full-disk":
-        if (!cluster.fillDisk(fault.slot)) return false
-        this.until(scope, fault.forMs, () => cluster.emptyDisk(fault.slot))
-        return true
-      case "organ":
-        if (!cluster.killOrgan(fault.slot, fault.which)) return false
-        this.later(scope, fault.downMs, () => cluster.bringBack(fault.slot))
-        return true
-      case "lies": {
-        const liar = cluster.at(fault.slot)
-        if (liar === null) return false
-        this.until(scope, fault.forMs, cluster.tellsLies(liar.peerId))
-        return true
-      }
-      case "rules":
-        cluster.rules.arm()
-        return true
-      case "readdress":
-        return cluster.readdress(fault.slot)
-      case "second-network":
-        return this.secondNetwork(fault, index)
-      case "clock-step":
-        return cluster.stepClock(fault.slot, fault.stepMs)
-      case "clock-drift":
-        // The clocks were created with their drift.
-        return true
     }
     this.until(scope, fault.forMs, () => cables.mend(index))
     return true
   }
 
-  private mistake(fault: Mistake): boolean {
-    return fault.kind === "wiped-dir"
-      ? this.wipe(fault)
-      : fault.kind === "copied-dir"
-      ? this.copy(fault)
-      : this.restart(fault)
+  private split({ movers, movesMs, side }: Extract<Fault, { readonly kind: "split" }>, index: number): void {
+    const { cables } = this.cluster
+    let now = side
+    cables.cut(index, between(now))
+    movers.forEach((slot, i) =>
+      this.later("cuts", movesMs[i] ?? 0, () => {
+        if (!cables.has(index)) return
+        this.note(`the machine in slot ${slot} changes sides`)
+        now = now.includes(slot) ? now.filter((other) => other !== slot) : [...now, slot]
+        cables.cut(index, between(now))
+      })
+    )
+  }
+
+  private delay(fault: Delay): boolean {
+    this.delays.active.add(fault)
+    this.at(fault.forMs, () => this.delays.active.delete(fault))
+    this.until(scopeOf(fault), fault.forMs + fault.lateMs, () => {})
+    return true
+  }
+
+  private mistake(fault: Mistake, index: number): boolean {
+    switch (fault.kind) {
+      case "wiped-dir":
+        return this.wipe(fault)
+      case "copied-dir":
+        return this.copy(fault)
+      case "cloned-dir":
+        return this.clone(fault, index)
+      case "restart":
+        return this.restart(fault)
+    }
   }
 
   private wipe({ downMs, othersLateMs, slot }: Extract<Fault, { readonly kind: "wiped-dir" }>): boolean {
@@ -260,6 +330,20 @@ export class FaultInjector {
     const disk = this.twins.copy(slot)
     if (disk !== null) this.later("twin", afterMs, () => this.twins.start(slot, disk, isApart))
     return disk !== null
+  }
+
+  private clone({ forMs, side, slot }: Extract<Fault, { readonly kind: "cloned-dir" }>, index: number): boolean {
+    const { cluster, cluster: { cables } } = this
+    const disk = cluster.twin?.isUp === true ? null : this.twins.copy(slot)
+    if (disk === null) return false
+    cluster.crash(slot, true)
+    const order = Array.from({ length: cluster.options.nodes }, (_, other) => other)
+    this.blackout({ kind: "blackout", order, power: false, downMs: 2 * cloneAfterMs, apartMs: 0 })
+    cables.cut(index, between(side), side[0])
+    this.until("cuts", forMs, () => cables.mend(index))
+    this.later("rest", cloneAfterMs, () => cluster.start(slot))
+    this.later("twin", 2 * cloneAfterMs, () => this.twins.start(slot, disk, false))
+    return true
   }
 
   private restart(fault: Extract<Fault, { readonly kind: "restart" }>): boolean {
@@ -374,6 +458,16 @@ type CutFault = Extract<
   PlannedFault["fault"],
   { readonly kind: "partition" | "one-way" | "bridge" | "ring" | "sparse" }
 >
+
+type CableFault =
+  | CutFault
+  | LinkFault
+  | Extract<
+    Fault,
+    { readonly kind: "split" | "flapping" | "latency" | "loss" | "duplication" | "corruption" | "bandwidth" }
+  >
+
+const between = (side: ReadonlyArray<number>): Cut => (from, to) => side.includes(from) !== side.includes(to)
 
 const cutBy = (fault: CutFault): Cut => {
   if (fault.kind === "ring") {

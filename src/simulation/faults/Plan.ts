@@ -3,10 +3,13 @@
  * out.
  */
 import type { Chance } from "../time/Chance.ts"
+import * as Episodes from "./Episodes.ts"
 import { type Fault, type FaultKind, mistakeKinds, type PlannedFault, weightOf } from "./Fault.ts"
 
 export interface PlanOptions {
   readonly machines: number
+  /** The first `nodes` machines run nodes, and the others thin clients. */
+  readonly nodes: number
   /** Faults start within this interval, in milliseconds since the start of the run. */
   readonly fromMs: number
   readonly toMs: number
@@ -33,8 +36,26 @@ const pauseMsMax = 4_000
 const mistakeEveryMs = 12_000
 const mistakesShare = 0.2
 
-/** Mistakes come from a stream of their own and are numbered last, so that they change none of a seed's other faults. */
+/** This share of the swarm's runs has episodes. Other faults would often cut them short, so many have nothing else. */
+const episodesShare = 0.5
+const onlyEpisodesShare = 0.5
+
+type SingleKind = Exclude<FaultKind, Episodes.Kind>
+type SingleOptions = Omit<PlanOptions, "kinds"> & { readonly kinds: ReadonlyArray<SingleKind> }
+
+/** Mistakes and episodes come from streams of their own and are numbered last, so that they shift no other fault. */
 export const draw = (chance: Chance, options: PlanOptions): ReadonlyArray<PlannedFault> => {
+  const { every, kinds } = options
+  const singles = drawSingles(chance, { ...options, kinds: kinds.filter((kind) => !Episodes.isKind(kind)) })
+  const own = chance.stream("episodes")
+  const allowed = kinds.filter(Episodes.isKind)
+  if (allowed.length === 0 || !(every || singles.length === 0 || own.happens(episodesShare))) return singles
+  const kept = !every && own.happens(onlyEpisodesShare) ? [] : singles
+  const episodes = Episodes.draw(own, { ...options, kinds: every ? allowed : swarm(own, allowed, 0.65) })
+  return kept.concat(episodes.map((planned, i) => ({ index: kept.length + i, ...planned })))
+}
+
+const drawSingles = (chance: Chance, options: SingleOptions): ReadonlyArray<PlannedFault> => {
   const { every, fromMs, kinds, toMs } = options
   const plan = drawFailures(chance, { ...options, kinds: kinds.filter((kind) => !mistakeKinds.includes(kind)) })
   const own = chance.stream("mistakes")
@@ -49,15 +70,15 @@ export const draw = (chance: Chance, options: PlanOptions): ReadonlyArray<Planne
   })))
 }
 
-const drawFailures = (chance: Chance, options: PlanOptions): ReadonlyArray<PlannedFault> => {
+const drawFailures = (chance: Chance, options: SingleOptions): ReadonlyArray<PlannedFault> => {
   const { fromMs, kinds, toMs } = options
   if (kinds.length === 0) return []
-  const chosen = options.every ? kinds : swarm(chance, kinds)
+  const chosen = options.every ? kinds : swarm(chance, kinds, 0.4)
   const meanMs = chance.between(pauseMsMin, pauseMsMax)
   const plan: Array<{ atMs: number; fault: Fault }> = []
   if (chosen.includes("clock-drift")) plan.push({ atMs: 0, fault: make(chance, "clock-drift", options, toMs) })
   const timed = chosen.filter((kind) => kind !== "clock-drift")
-  const share = Object.fromEntries(timed.map((kind) => [kind, weightOf(kind)])) as Partial<Record<FaultKind, number>>
+  const share = Object.fromEntries(timed.map((kind) => [kind, weightOf(kind)])) as Partial<Record<SingleKind, number>>
   const owed = options.every ? chance.shuffled(timed) : []
   const many = Math.max(owed.length, Math.round((toMs - fromMs) / meanMs))
   if (timed.length > 0) {
@@ -70,8 +91,8 @@ const drawFailures = (chance: Chance, options: PlanOptions): ReadonlyArray<Plann
 }
 
 /** Selects a random, non-empty subset of the kinds. */
-const swarm = (chance: Chance, kinds: ReadonlyArray<FaultKind>): ReadonlyArray<FaultKind> => {
-  const chosen = kinds.filter(() => chance.happens(0.4))
+const swarm = <K>(chance: Chance, kinds: ReadonlyArray<K>, share: number): ReadonlyArray<K> => {
+  const chosen = kinds.filter(() => chance.happens(share))
   return chosen.length > 0 ? chosen : [chance.pick(kinds)]
 }
 
@@ -79,7 +100,7 @@ const swarm = (chance: Chance, kinds: ReadonlyArray<FaultKind>): ReadonlyArray<F
  * `restMs` is the time until faults stop. It limits faults that delay packets, because stopping does not release those
  * early.
  */
-const make = (chance: Chance, kind: FaultKind, { machines }: PlanOptions, restMs: number): Fault => {
+const make = (chance: Chance, kind: SingleKind, { machines, nodes }: PlanOptions, restMs: number): Fault => {
   const slot = () => chance.below(machines)
   const all = Array.from({ length: machines }, (_, i) => i)
   /** A non-empty proper subset of the machines. */
@@ -94,7 +115,7 @@ const make = (chance: Chance, kind: FaultKind, { machines }: PlanOptions, restMs
     const to = (from + 1 + chance.below(Math.max(1, machines - 1))) % machines
     return { from, to, forMs: Math.min(lasting(max), restMs) }
   }
-  const details: { readonly [K in FaultKind]: () => Omit<Extract<Fault, { readonly kind: K }>, "kind"> } = {
+  const details: { readonly [K in SingleKind]: () => Omit<Extract<Fault, { readonly kind: K }>, "kind"> } = {
     "crash": () => ({ slot: slot(), tasks: 1 + chance.below(2_000), torn: chance.happens(0.5), downMs }),
     "quit": () => ({ slot: slot(), downMs }),
     "storm": () => ({
@@ -147,6 +168,10 @@ const make = (chance: Chance, kind: FaultKind, { machines }: PlanOptions, restMs
     "lying-disk": () => ({ slot: slot(), how: chance.pick(["flipped", "lost"] as const), downMs }),
     "wiped-dir": () => ({ slot: slot(), downMs, othersLateMs: chance.happens(0.6) ? whole(0, 5_000) : null }),
     "copied-dir": () => ({ slot: slot(), afterMs: lasting(8_000), isApart: chance.happens(0.5) }),
+    "cloned-dir": () => {
+      const [copied, ...others] = chance.shuffled(all.slice(0, nodes))
+      return { slot: copied!, side: others.slice(0, Math.ceil(others.length / 2)), forMs: whole(1_500, 6_000) }
+    },
     "restart": () => ({
       stops: chance.shuffled(all),
       starts: chance.shuffled(all),

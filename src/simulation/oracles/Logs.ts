@@ -50,6 +50,10 @@ export class LogOracle {
     if (accepted !== null && node.isUp && node.process.isRunning && compare(state.reign, accepted) > 0) {
       this.world.fail("4", `${node.name} applied ${headOf(state)} but has only accepted epoch ${accepted.epoch}`)
     }
+    const { offeredAt } = node
+    if (offeredAt?.reign.host === node.peerId && equals(state.reign, offeredAt.reign) && state.seq > offeredAt.seq) {
+      this.world.fail("offers", `${node.name} ordered ${headOf(state)} after offering that epoch at ${offeredAt.seq}`)
+    }
     this.ordered(known, state)
   }
 

@@ -21,6 +21,8 @@ export class Memory {
   private readonly lines = new Map<string, Line>()
   /** Nodes whose journals are incomplete, until they have stored a state from a host again. */
   private readonly harmed = new Set<PeerId>()
+  /** Nodes that have ever held a state. A member that never did has forgotten nothing, and excuses no loss. */
+  private readonly held = new Set<PeerId>()
 
   constructor(
     private readonly known: ReadonlyMap<PeerId, Known>,
@@ -41,7 +43,8 @@ export class Memory {
   look(): void {
     const { isCommitted, isKept, nowMs } = this.world
     if (isCommitted && isKept) return
-    for (const [id, { node }] of this.known) {
+    for (const [id, { node, state }] of this.known) {
+      if (state !== null) this.held.add(id)
       if (node.disk?.wasHarmed === true) this.harmed.add(id)
       else if (shownOf(node) !== null) this.harmed.delete(id)
     }
@@ -53,7 +56,7 @@ export class Memory {
         const { node, state } = member
         if (node.disk?.lostUnsynced === true) line.forgottenAtMs = nowMs()
         if (node.disk?.sync != null && !node.disk.wasHarmed && !this.harmed.has(id)) return true
-        return (node.isUp || node.state === "leaving") && state !== null && !node.forgot()
+        return (node.isUp || node.state === "leaving") && (state !== null || !this.held.has(id)) && !node.forgot()
       })
       if (remembering.length < majority(members.length)) line.forgottenAtMs = nowMs()
     }

@@ -10,6 +10,7 @@ import type { Notice } from "../../services/GameClient.ts"
 import type { SimulatedDisk } from "../SimulatedDisk.ts"
 import type { SimulatedNode } from "../SimulatedNode.ts"
 import type { SimulatedProcess } from "../SimulatedProcess.ts"
+import { Branches } from "./Branches.ts"
 import { shownOf, stateOf } from "./Known.ts"
 import { headOf } from "./Logs.ts"
 import type { World } from "./World.ts"
@@ -27,6 +28,8 @@ interface Witness {
   /** The match that its journal brought back. */
   readonly storedSeed: number | undefined
   shown: Room.RoomState | null
+  /** The process's task count at the last look. Its states change only when that does. */
+  tasks: number
   /** Reports made since the last look. */
   readonly reports: Set<Channel>
   readonly owed: Map<Channel, { readonly what: string; sinceMs: number }>
@@ -41,6 +44,7 @@ export interface Options extends Pick<World, "fail" | "nowMs" | "quorum"> {
 export class UndoneOracle {
   /** By disk, or by process for a node without one. */
   private readonly witnesses = new Map<SimulatedDisk | SimulatedProcess, Witness>()
+  private readonly branches = new Branches()
 
   constructor(private readonly options: Options) {}
 
@@ -48,7 +52,7 @@ export class UndoneOracle {
     const key = node.disk ?? node
     const [seen, state] = [this.witnesses.get(key)?.seen ?? null, stateOf(node)]
     const isKept = seen !== null && state?.seed === seen.seed && Room.contains(state, seen)
-    const fresh = { node, isStored: true, shown: null, reports: new Set<Channel>(), owed: new Map() }
+    const fresh = { node, isStored: true, shown: null, tasks: -1, reports: new Set<Channel>(), owed: new Map() }
     this.witnesses.set(key, { ...fresh, storedSeed: state?.seed, seen: isKept ? seen : null })
   }
 
@@ -67,16 +71,20 @@ export class UndoneOracle {
     }
   }
 
-  look(): void {
+  /** `copy` is the last node that started from a copied directory. Before that, equal heads mean equal histories. */
+  look(copy: SimulatedNode | null): void {
     const { fail, nowMs } = this.options
+    if (copy !== null) { for (const { node } of [{ node: copy }, ...this.witnesses.values()]) this.branches.look(node) }
     for (const [key, witness] of this.witnesses) {
       const { node, owed, reports } = witness
       if (!node.isUp) {
         if (node.disk === null) this.witnesses.delete(key)
         continue
       }
-      this.compare(witness)
-      reports.clear()
+      if (witness.tasks !== node.process.count) this.compare(witness)
+      witness.tasks = node.process.count
+      if (reports.size > 0) reports.clear()
+      if (owed.size === 0) continue
       for (const [channel, debt] of owed) {
         if (!node.process.isRunning) debt.sinceMs = nowMs()
         if (nowMs() - debt.sinceMs > reportedWithinMs) fail("reported", `${debt.what} without a ${channel}`)
@@ -87,7 +95,8 @@ export class UndoneOracle {
   private compare(witness: Witness): void {
     const { node, owed, reports, seen } = witness
     const [state, shown] = [stateOf(node), shownOf(node)]
-    const isGone = seen !== null && state !== null && (state.seed !== seen.seed || !Room.contains(state, seen))
+    const isGone = seen !== null && state !== null &&
+      (state.seed !== seen.seed || !Room.contains(state, seen) || this.branches.haveForked(state, seen))
     if (isGone || state === null || state.ended) witness.seen = null
     if (isGone && !Room.follows(state, seen)) {
       const debt = { what: `${node.name} dropped ${headOf(seen)}, which it had shown,`, sinceMs: this.options.nowMs() }

@@ -1,0 +1,40 @@
+// @duration 60 s
+/** Scripted runs that strain the majority protocol, with both of the options that select it. */
+import { assert, describe, it } from "vitest"
+import { Gather } from "../../src/games/index.ts"
+import type { Script } from "../../src/simulation/faults/Script.ts"
+import * as Simulation from "../../src/simulation/Simulation.ts"
+import { at } from "./mutants/scenario.ts"
+
+for (const mode of [{ quorum: true, preempt: false }, { election: "raft" }] as const) {
+  const run = (nodes: number, durationMs: number, faults: Script["faults"]) =>
+    Simulation.run({
+      ...Simulation.defaults,
+      ...mode,
+      seed: 1n,
+      game: Gather,
+      nodes,
+      durationMs,
+      script: { disks: "100ms", faults }
+    })
+
+  describe("quorum" in mode ? "with a quorum" : "with Raft", () => {
+    it("nothing is lost when the cluster grows during a split and an old member changes sides", () => {
+      const { fired, violation } = run(7, 14_000, [
+        at(2_500, { kind: "split", side: [0, 1], movers: [5], movesMs: [6_000], forMs: 9_000 }),
+        at(4_000, { kind: "join", slot: 3 }),
+        at(6_000, { kind: "join", slot: 4 })
+      ])
+      assert.isNull(violation)
+      assert.strictEqual(fired.get("join"), 2)
+    })
+
+    it("the loss is reported when two copies of a node have each played with another member", () => {
+      const { hadImpersonation, violation } = run(3, 9_000, [
+        at(1_500, { kind: "cloned-dir", slot: 2, side: [0], forMs: 3_500 })
+      ])
+      assert.isNull(violation)
+      assert.isTrue(hadImpersonation)
+    })
+  })
+}

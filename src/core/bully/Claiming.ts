@@ -6,7 +6,7 @@ import type { Draft } from "./Draft.ts"
 import { believes, heeds } from "./Epochs.ts"
 import { resume, tell } from "./Hosting.ts"
 import { type Grounds, livePeers } from "./State.ts"
-import { hasVotes, membersOf } from "./Votes.ts"
+import { baseOf, hasVotes, isBystander, membersOf, recovered } from "./Votes.ts"
 
 /**
  * An overloaded higher node can answer OK forever without completing a claim, so after this many rounds a node claims
@@ -49,14 +49,36 @@ export const withdraw = (draft: Draft): void => {
 export const claim = (
   draft: Draft,
   cause: ReignCause,
-  over: ReadonlyArray<ReignRef> = [],
+  ended: ReadonlyArray<ReignRef> = [],
   members: ReadonlyArray<PeerId> = membersOf(draft.state)
 ): void => {
   if (draft.awaitsMatch) return awaitHost(draft)
-  const { accepted, highest, options, self } = draft.state
+  const { accepted, highest, self } = draft.state
   const ref: ReignRef = { epoch: (highest + 1) as Epoch, host: self }
-  const kept = accepted === null ? { root: ref } : Reigns.storedPartOf(accepted)
-  const reign: Reign = { ...kept, ...ref, members: members.slice(0, Reigns.membersMax) }
+  const base = baseOf(draft.state)
+  const kept = base === null ? { root: ref } : Reigns.storedPartOf(base)
+  // Consent to end the accepted reign does not cover a newer one.
+  const over = Reigns.equals(base, accepted) || base === null ? ended : []
+  announce(draft, { ...kept, ...ref, members: members.slice(0, Reigns.membersMax) }, { cause, over })
+}
+
+/** With `quorum`, continues without the members that cannot be reached. */
+export const recover = (draft: Draft): void => {
+  const { accepted, highest, lossCause, newest, peers, self } = draft.state
+  const reign = recovered(draft.state, { epoch: (highest + 1) as Epoch, host: self })
+  if (reign === null) return
+  // A non-member has no log to continue from, so it forwards the request.
+  if (!reign.members.includes(self)) return draft.send(reign.members.at(-1)!, { _tag: "recover" })
+  const known = [newest, accepted, ...reign.members.map((id) => peers.get(id)?.reported ?? null)]
+  const over = distinct(known.filter((one) => one !== null).map(Reigns.ref)).slice(0, Reigns.overMax)
+  announce(draft, reign, { cause: lossCause, over })
+}
+
+const distinct = (refs: ReadonlyArray<ReignRef>): ReadonlyArray<ReignRef> =>
+  refs.filter((ref, at) => refs.findIndex((other) => Reigns.equals(ref, other)) === at)
+
+const announce = (draft: Draft, reign: Reign, { cause, over }: Grounds): void => {
+  const { options } = draft.state
   draft.raise(reign.epoch)
   draft.set({ pending: null, deferrals: 0 })
   if (over.length > 0 && !options.quorum) {
@@ -64,7 +86,8 @@ export const claim = (
     for (const id of livePeers(draft.state)) tell(draft, id)
     return
   }
-  const after = accepted === null ? null : Reigns.ref(accepted)
+  const base = baseOf(draft.state)
+  const after = base === null ? null : Reigns.ref(base)
   const answers = { accepted: new Set<PeerId>(), holding: new Map<PeerId, ReignRef>(), aside: new Set<PeerId>() }
   draft.enter({ _tag: "claiming", reign, cause, over, after, ...answers }, draft.timeoutMs("coordinatorMs"))
   for (const id of livePeers(draft.state)) sendClaim(draft, id)
@@ -78,17 +101,19 @@ export const settleClaim = (draft: Draft): void => {
   if (phase._tag !== "claiming") return
   const { accepted, holding, reign } = phase
   if (phase.over.length > 0 && hasVotes(draft.state, phase)) return begin(draft, reign, phase)
-  const others = livePeers(draft.state).filter((id) => !accepted.has(id))
+  const others = livePeers(draft.state).filter((id) => !accepted.has(id) && !isBystander(draft.state, id))
   if (others.some((id) => !holding.has(id))) return
   const held = others.map((id) => holding.get(id)!)
   if (held.length > 0) {
     // Their hosts have yielded to this claim. Naming those reigns is enough for their followers to switch.
     const yielded = held.every((ref) => accepted.has(ref.host))
-    const distinct = held.filter((ref, at) => held.findIndex((other) => Reigns.equals(ref, other)) === at)
-    return yielded ? claim(draft, phase.cause, distinct) : wait(draft)
+    return yielded ? claim(draft, phase.cause, distinct([...phase.over, ...held])) : wait(draft)
   }
-  if (!hasVotes(draft.state, phase) || (draft.moment.isCutOff === true && accepted.size === 0)) wait(draft)
-  else begin(draft, reign, phase)
+  if (draft.moment.isCutOff === true && accepted.size === 0) wait(draft)
+  else if (hasVotes(draft.state, phase)) begin(draft, reign, phase)
+  // A founder's members are only the peers that accepted its claim.
+  else if (phase.after === null) claim(draft, phase.cause, [], [reign.host, ...accepted].sort())
+  else wait(draft)
 }
 
 /** Sends COORDINATOR for a claim that is not settled yet. */

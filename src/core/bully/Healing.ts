@@ -28,14 +28,16 @@ export const offerHeal = (draft: Draft, to: PeerId, lighter: Reigns.ReignRef | n
 
 export const onHealOffer = (draft: Draft, from: PeerId, { lighter, reign, weight }: typeof HealOffer.Type): void => {
   see(draft, reign.epoch)
-  const { accepted } = draft.state
+  const { accepted, options } = draft.state
   if (!hosts(draft.state) || accepted === null || reign.host !== from) return
   const mine = weightOf(draft)
-  if (Weight.outranks(mine, weight, draft.moment.weight.outranksUpTo)) return offerHeal(draft, from, reign)
+  const isMember = options.quorum && accepted.members.includes(from)
+  if (!isMember && Weight.outranks(mine, weight, draft.moment.weight.outranksUpTo)) return offerHeal(draft, from, reign)
   if (Reigns.equals(lighter, accepted)) return giveWay(draft, from, reign)
   if (Reigns.compare(accepted, reign) < 0) return offerHeal(draft, from)
-  // This is the higher reign, which wins a tie.
-  return Weight.compare(mine, weight) >= 0 ? offerHeal(draft, from, reign) : giveWay(draft, from, reign)
+  // This is the higher reign, which wins a tie. With a quorum, it has already succeeded that of any of its members.
+  const hasSucceeded = isMember && (mine.recoveries ?? 0) === (weight.recoveries ?? 0)
+  return hasSucceeded || Weight.compare(mine, weight) >= 0 ? offerHeal(draft, from, reign) : giveWay(draft, from, reign)
 }
 
 const giveWay = (draft: Draft, to: PeerId, reign: Reigns.ReignRef): void => {

@@ -2,7 +2,7 @@
 import type { BullyMessage } from "../../protocol/Bully.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
 import * as Reigns from "../../protocol/Reign.ts"
-import { claim, overtake, settleClaim, wait } from "./Claiming.ts"
+import { claim, overtake, recover, settleClaim, wait } from "./Claiming.ts"
 import type { Draft } from "./Draft.ts"
 import { believes, heeds, learn, see } from "./Epochs.ts"
 import { follow, lose, probeHost } from "./Following.ts"
@@ -11,6 +11,7 @@ import { tell } from "./Hosting.ts"
 import type { Claiming } from "./State.ts"
 import { follows, hasQuorum, isLive, reigns } from "./State.ts"
 import { verified } from "./Verification.ts"
+import { baseOf, isBystander, isForeign, isOutdated } from "./Votes.ts"
 
 type MessageOf<T extends BullyMessage["_tag"]> = Extract<BullyMessage, { readonly _tag: T }>
 
@@ -55,6 +56,8 @@ export const onMessage = (draft: Draft, from: PeerId, message: BullyMessage): vo
       return onWithdrawn(draft, message.reign)
     case "heal-offer":
       return onHealOffer(draft, from, message)
+    case "recover":
+      return recover(draft)
     case "heal-yield":
       return onHealYield(draft, from, message)
     case "hand-over":
@@ -100,7 +103,7 @@ const onHosted = (draft: Draft, from: PeerId, reign: Reigns.ReignRef): void => {
 // -------------------------------------------------------------------- claims
 
 const onCoordinator = (draft: Draft, from: PeerId, message: MessageOf<"coordinator">): void => {
-  const { over, reign } = message
+  const { after, over, reign } = message
   // Only the claimant itself may send a claim.
   if (reign.host !== from) return
   if (!believes(draft, from, reign)) return see(draft, reign.epoch)
@@ -115,13 +118,13 @@ const onCoordinator = (draft: Draft, from: PeerId, message: MessageOf<"coordinat
     else follow(draft, reign, message)
     return
   }
-  if (accepted !== null && reign.epoch <= accepted.epoch) {
+  const hasConsent = accepted?.host === from || over.some((ref) => Reigns.equals(ref, accepted))
+  const isStale = accepted !== null && reign.epoch <= accepted.epoch
+  if (isStale || (!hasConsent && isOutdated(draft.state, reign, after))) {
     draft.refuse(from, reign)
     return offerHeal(draft, from)
   }
-  if (accepted !== null && (accepted.host === from || over.some((ref) => Reigns.equals(ref, accepted)))) {
-    return follow(draft, reign, message)
-  }
+  if (hasConsent) return follow(draft, reign, message)
   switch (phase._tag) {
     case "hosting":
     case "handing":
@@ -184,10 +187,11 @@ const onClaimRefused = (
   phase: Claiming
 ): void => {
   const { accepted, self } = draft.state
-  if (other === null) return
+  if (other === null || (isBystander(draft.state, from) && isForeign(draft.state, other))) return
   if (!hostLive || other.host === self) {
-    // Another node has taken this epoch.
-    if (other.epoch < phase.reign.epoch) return
+    // Another node has taken this epoch, or this claim succeeds an outdated reign.
+    const base = baseOf(draft.state)
+    if (other.epoch < phase.reign.epoch && (base === null || Reigns.equals(base, phase.after))) return
     return heeds(draft, from) ? claim(draft, phase.cause, phase.over) : settleClaim(draft)
   }
   if (other.host === from) {
@@ -226,7 +230,7 @@ const onReignAnswer = (draft: Draft, from: PeerId, message: MessageOf<"reign-ans
     const { accepted, phase, self } = draft.state
     const concerned = phase._tag === "verifying" || (phase._tag === "following" && accepted?.host === from)
     const isNews = reign.host !== self && isNewer(reign, accepted) && believes(draft, from, reign)
-    if (concerned && isNews) {
+    if (concerned && isNews && !isForeign(draft.state, reign)) {
       if (isLive(draft.state, reign.host)) return follow(draft, reign, { cause: "silence", over: [] })
       // The current host is unreachable from this node.
       draft.set({ void: true })

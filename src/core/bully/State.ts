@@ -18,8 +18,8 @@ export interface Options {
   /**
    * Whether a host needs a majority of the last reign's members. All nodes of a cluster must agree on it.
    *
-   * A node then elects its host through a Raft group, and loses no acknowledged play. `bullyStep` on its own only counts
-   * votes, which does not rule out two hosts while the members change; use `Raft` for that.
+   * A node then elects its host through a Raft group, and loses no acknowledged play. `bullyStep` on its own counts
+   * votes among the last known members, which does not rule out two hosts if they change during a split.
    */
   readonly quorum: boolean
   /**
@@ -133,7 +133,7 @@ export interface State extends Grounds {
   readonly accepted: Reign | null
   /** The accepted reign's host has reported that it does not host that reign. */
   readonly void: boolean
-  /** @deprecated The same as `accepted`. */
+  /** With a quorum: the newest reign accepted by this node or by one of that reign's members. Claims are counted there. */
   readonly newest: Reign | null
   /** @deprecated Always null. */
   readonly foreign: Reign | null

@@ -5,7 +5,7 @@
  */
 import type { PeerId } from "../../protocol/Ids.ts"
 import * as Reigns from "../../protocol/Reign.ts"
-import { claim, elect, overtake, sendClaim, settleClaim, takeBack, wait } from "./Claiming.ts"
+import { claim, elect, overtake, recover, sendClaim, settleClaim, takeBack, wait } from "./Claiming.ts"
 import { Draft } from "./Draft.ts"
 import { lose, rejoin } from "./Following.ts"
 import { armPreemption, tell, tellAgain, wishPreemption } from "./Hosting.ts"
@@ -72,9 +72,7 @@ const onInput = (draft: Draft, input: Input): void => {
       }
       return
     case "recover":
-      if (state.options.quorum && !draft.hostAlive) {
-        claim(draft, state.lossCause, [], [state.self, ...livePeers(state)].sort())
-      }
+      return recover(draft)
   }
 }
 

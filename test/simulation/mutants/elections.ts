@@ -36,8 +36,8 @@ export const elections: ReadonlyArray<Mutant<Scenario>> = [
     edits: [
       edit(
         "core/bully/Messages.ts",
-        "if (accepted !== null && reign.epoch <= accepted.epoch) {",
-        "if (accepted !== null && reign.epoch < accepted.epoch) {"
+        "const isStale = accepted !== null && reign.epoch <= accepted.epoch",
+        "const isStale = accepted !== null && reign.epoch < accepted.epoch"
       )
     ],
     // Both nodes host epoch 1 in isolation. A restarts and meets B.

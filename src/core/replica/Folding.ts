@@ -120,14 +120,12 @@ export class Folding {
     if (!this.store.adopt(snapshot)) return false
     const why = endOf(before, snapshot)
     if (why !== null) this.observer.ended({ room, why, fault: null })
+    const isFork = before !== null && Losses.isFork(snapshot, before)
     // Events that no client saw are no loss, and neither are those of a room that has ended.
-    const isFork = before !== null && Losses.isFork(before, snapshot)
     if (shown === null || isOver || !(isFork || Losses.undoes(snapshot, shown))) return true
     this.parted.add(room)
     this.counters.lossesTold++
-    // Nothing records where a fork began, so its whole epoch counts as lost.
-    const sharedUpTo = isFork ? shown.lineage.at(-1)!.clock : Room.partedAt(shown, snapshot)
-    this.observer.lost(room, Losses.lost(this.game, shown, snapshot, reign, sharedUpTo))
+    this.observer.lost(room, Losses.lost(this.game, shown, snapshot, reign, isFork))
     return true
   }
 

@@ -2,7 +2,7 @@
 import type { SeatId } from "../../protocol/Ids.ts"
 import type { ReignRef } from "../../protocol/Reign.ts"
 import type { Lost } from "../../protocol/Session.ts"
-import { compareHeads, contains, follows, partedAt, type RoomState, standingsOf } from "../Room.ts"
+import { contains, follows, partedAt, type RoomState, standingsOf } from "../Room.ts"
 
 /** The parts of a game that are needed to describe a loss. */
 export interface Scored {
@@ -19,8 +19,10 @@ export const lost = (
   before: RoomState,
   after: RoomState,
   reign: ReignRef,
-  sharedUpTo: number = partedAt(before, after)
+  hasForked: boolean = isFork(after, before)
 ): Lost => {
+  // Nothing records where a fork began, so its whole epoch counts as lost.
+  const sharedUpTo = hasForked ? before.lineage.at(-1)!.clock : partedAt(before, after)
   const standings = standingsOf(game, after)
   const tokenOf = (state: RoomState, seat: number) => state.seats.find((record) => record.seat === seat)?.tokenHash
   return {
@@ -38,18 +40,26 @@ export const lost = (
 
 /** Whether replacing `before` with `after` undoes play. The next room of the same name undoes nothing. */
 export const undoes = (after: RoomState, before: RoomState): boolean =>
-  !follows(after, before) && (before.seed !== after.seed || !contains(after, before))
+  !follows(after, before) && (before.seed !== after.seed || !contains(after, before) || isFork(after, before))
 
 /**
- * Whether two logs with the same head hold different requests from the players. That happens only when one epoch had two
- * hosts with the same id, from a copied data directory. Their lineages then look alike.
+ * Whether `after` continues `before` according to its lineage, but cannot according to the players' requests in the two.
+ * That happens only when two copies of a data directory have hosted the same epoch.
  */
-export const isFork = (a: RoomState, b: RoomState): boolean => {
-  const requestsOf = ({ clock, receipts, seats }: RoomState): string =>
-    JSON.stringify([
-      clock,
-      seats.map(({ inputHash, lastInput, seat, tokenHash }) => [seat, tokenHash, lastInput, inputHash]),
-      receipts?.kept.map(({ number, sender, seq }) => [sender, number, seq])
-    ])
-  return a.seed === b.seed && compareHeads(a, b) === 0 && requestsOf(a) !== requestsOf(b)
-}
+export const isFork = (after: RoomState, before: RoomState): boolean =>
+  after.seed === before.seed && contains(after, before) &&
+  (hasOtherInputs(after, before) || hasOtherActions(after, before))
+
+const hasOtherInputs = (after: RoomState, before: RoomState): boolean =>
+  after.nextSeat < before.nextSeat || before.seats.some(({ inputHash, lastInput, seat, tokenHash }) => {
+    const now = after.seats.find((record) => record.seat === seat && record.tokenHash === tokenHash)
+    if (now === undefined) return after.seq === before.seq
+    return now.lastInput > lastInput ? after.seq === before.seq : now.inputHash !== inputHash
+  })
+
+const hasOtherActions = ({ receipts }: RoomState, before: RoomState): boolean =>
+  receipts !== undefined && (before.receipts?.kept ?? []).some(({ number, sender, seq }) => {
+    const now = receipts.kept.find((receipt) => receipt.sender === sender)
+    if (now === undefined) return seq > receipts.forgottenUpTo
+    return now.seq <= before.seq && (now.seq !== seq || now.number !== number)
+  })

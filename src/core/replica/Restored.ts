@@ -5,7 +5,7 @@
 import type { Head } from "../../protocol/Event.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
 import { contains, partedAt, type RoomState } from "../Room.ts"
-import { undoes } from "./Losses.ts"
+import { isFork, undoes } from "./Losses.ts"
 
 /** A host writes its events before any follower has them, so up to this much of its log may not have been shown. */
 const unshownMs = 1_000
@@ -47,6 +47,10 @@ export class Restored {
   replace(snapshot: RoomState, isSameQuorum: boolean): Replaced | null {
     const state = this.rooms.get(snapshot.room)
     if (state === undefined || !undoes(snapshot, state)) return null
+    if (isFork(snapshot, state)) {
+      this.release(snapshot.room)
+      return { state, wasAcknowledged: true }
+    }
     const survived = this.survived.get(snapshot.room)
     if (survived !== undefined && state.seed === snapshot.seed && contains(snapshot, survived)) return null
     // A sync may adopt several logs in turn, and a later one can undo more.

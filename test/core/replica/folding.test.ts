@@ -255,7 +255,7 @@ it("reports an end, not a loss, to a node that missed two ends of its room under
   assert.deepStrictEqual([told.lost, told.ended.length], [[], 1])
 })
 
-describe("a snapshot with the same head but another state", () => {
+describe("a snapshot with the same lineage but another state", () => {
   const stateAfter = (last: Room.Draft) => {
     const node = make()
     node.folding.append(room, [opened, seated, last], reignOf(1))
@@ -267,6 +267,14 @@ describe("a snapshot with the same head but another state", () => {
     const { folding, told } = stateAfter(add(1, 2))
     folding.adopt(stateAfter(add(1, 5)).state(), reignOf(1))
     assert.deepStrictEqual(told.lost.map(({ ticks }) => ticks), [1])
+  })
+
+  it("is a loss if it is longer but lacks an input", () => {
+    const { folding, told } = stateAfter(add(1, 2))
+    const copy = stateAfter({ _tag: "tick", inputs: [] })
+    copy.folding.append(room, [{ _tag: "tick", inputs: [] }], reignOf(1))
+    folding.adopt(copy.state(), reignOf(1))
+    assert.lengthOf(told.lost, 1)
   })
 
   it("is no loss if only the rules disagreed", () => {

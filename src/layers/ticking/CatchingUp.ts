@@ -111,8 +111,10 @@ export const make = (context: HostContext, { compared }: Ordering) => {
       Effect.suspend(() => {
         mine.followers.add(peer)
         const heads = told.filter(({ ended }) => ended !== true)
+        // A node that lost its logs trusts them again from the first event that it applies, so all rooms must precede that.
+        const kept = mine.sync.quorum !== null && mine.sync.forgetful.has(peer) ? [] : heads
         const each = store.ids().map((room) =>
-          Effect.suspend(() => catchUp(mine, peer, room, heads.find((one) => one.room === room)))
+          Effect.suspend(() => catchUp(mine, peer, room, kept.find((one) => one.room === room)))
         )
         const others = heads.filter(({ room }) => store.get(room) === undefined)
         return Effect.all([...each, ...others.map((head) => settle(mine, peer, head))], { discard: true })

@@ -54,7 +54,8 @@ export const next = ({ dissolved, forMs, self, sights }: Situation, { listenMs, 
     bestWeight = weight
   }
   if (best !== null) return best
-  if (forMs < listenMs) return wait
+  // A match that is waiting for its majority may resume, and a second game would then be rolled back.
+  if (forMs < listenMs || [...sights.values()].some((sight) => sight?.stake !== undefined)) return wait
   // A peer that has not reported yet may be in a group.
   const isUnknown = [...sights.values()].some((sight) => sight === null)
   return (isElecting || higher || isUnknown) && forMs < patienceMs ? wait : { _tag: "found" }

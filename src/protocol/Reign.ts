@@ -23,7 +23,9 @@ export const Reign = Schema.Struct({
   members: Schema.Array(PeerId).pipe(Schema.maxItems(membersMax)),
   root: ReignRef,
   /** The number of forced recoveries without a majority. Absent if there were none. */
-  recoveries: Schema.optionalWith(Count, { exact: true })
+  recoveries: Schema.optionalWith(Count, { exact: true }),
+  /** Set if the latest change of members was a removal: that node, and the first epoch without it. */
+  removed: Schema.optionalWith(Schema.Struct({ peer: PeerId, epoch: Epoch }), { exact: true })
 })
 export type Reign = typeof Reign.Type
 
@@ -68,10 +70,11 @@ export const equals = (a: ReignRef | null, b: ReignRef | null): boolean =>
 export const ref = (reign: ReignRef): ReignRef => ({ epoch: reign.epoch, host: reign.host })
 
 /** A copy with every field of the schema, and no others. */
-export const storedPartOf = ({ epoch, host, members, recoveries, root }: Reign): Reign => ({
+export const storedPartOf = ({ epoch, host, members, recoveries, removed, root }: Reign): Reign => ({
   epoch,
   host,
   members,
   root,
-  ...(recoveries !== undefined && { recoveries })
+  ...(recoveries !== undefined && { recoveries }),
+  ...(removed !== undefined && { removed })
 })

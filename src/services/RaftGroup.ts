@@ -48,6 +48,8 @@ export interface Guard {
    * founds a group alone.
    */
   readonly stake?: () => { readonly reign: Reign; readonly held: number } | undefined
+  /** Runs after this node has left a group. Once it completes, `stake` must not change until the node enters another. */
+  readonly left?: Effect.Effect<void>
 }
 
 export interface RaftGroupService {

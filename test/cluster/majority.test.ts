@@ -1,10 +1,21 @@
 /** With a majority, acknowledged play survives changes of members, late handovers and the loss of the Raft logs. */
 import { Context, Effect } from "effect"
 import { assert, describe } from "vitest"
+import { GroupDisk } from "../../src/layers/group/RaftGroupStorageMemory.ts"
 import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
 import { GameServer } from "../../src/services/GameServer.ts"
 import { inTime, unbroken } from "./checks.ts"
-import { advance, agreedHost, type Cluster, idOf, lostOf, makeCluster, stateOf, statusOf } from "./cluster.ts"
+import {
+  advance,
+  agreedHost,
+  type Cluster,
+  idOf,
+  lostOf,
+  makeCluster,
+  stateOf,
+  statusOf,
+  type TestNode
+} from "./cluster.ts"
 
 const modes = { quorum: { settings: { quorum: true, preempt: false } }, raft: { election: "raft" } } as const
 
@@ -94,34 +105,41 @@ for (const [name, mode] of Object.entries(modes)) {
 }
 
 inTime(
-  "nodes that kept their identities and journals, but no Raft log, wait for a majority and lose nothing",
+  "a host that has lost its log waits for a member that has just left, if no other can hold what was shown",
   () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster(modes.quorum)
-      const journals = [0, 1, 2, 3].map(() => new MemoryDisk())
-      for (const n of [1, 2, 3]) {
-        yield* Effect.zipRight(cluster.start(n, { bots: 1, journal: journals[n]! }), advance(500))
-      }
-      yield* cluster.split([3], [1, 2])
-      yield* advance(1_000)
-      const before = cluster.live()
-      const { clock } = cluster.node(2).views.at(-1)!.view
-      for (const node of before) {
-        yield* cluster.kill(node)
-      }
-      yield* cluster.rejoin([3], [1, 2])
-      const restart = (n: number) =>
-        cluster.start(n, { journal: journals[n]!, acceptedBefore: before[n - 1]!.standings.at(-1)!.reign! })
+      const writing = yield* Effect.makeLatch(true)
+      const machines = new Map([1, 2, 3].map((n) => {
+        const journal = new MemoryDisk({ write: n === 2 ? writing.await : Effect.void, sync: Effect.void })
+        return [n, { journal, disk: new GroupDisk() }]
+      }))
+      for (const n of [3, 2, 1]) yield* Effect.zipRight(cluster.start(n, machines.get(n)), advance(500))
+      const [host, behind, leaver] = [cluster.node(3), cluster.node(2), cluster.node(1)]
+      // Node 2 still votes, but stores no more events.
+      yield* writing.close
+      yield* advance(500)
+      yield* cluster.quit(leaver)
       yield* advance(100)
-      yield* restart(3)
-      yield* advance(3_000)
-      assert.strictEqual((yield* statusOf(cluster.node(3))).role, "electing")
-      for (const n of [2, 1]) {
-        yield* restart(n)
-        yield* advance(2_000)
-        assert.isNotNull(yield* agreedHost(cluster.live()))
-        assert.isAtLeast(cluster.node(n).views[0]!.view.clock, clock)
-        assert.lengthOf((yield* statusOf(cluster.node(n))).election.voters, 3)
-      }
+      const { clock } = host.views.at(-1)!.view
+      const restart = (node: TestNode, journal = machines.get(node.n)!.journal) =>
+        cluster.start(node.n, { ...machines.get(node.n), journal, acceptedBefore: node.standings.at(-1)!.reign! })
+      yield* cluster.kill(host)
+      yield* cluster.kill(behind)
+      // Its pending write must not reach the disk.
+      const stored = new MemoryDisk()
+      for (const [name, file] of machines.get(2)!.journal.files) stored.files.set(name, structuredClone(file))
+      yield* writing.open
+      yield* advance(100)
+      yield* restart(host, new MemoryDisk())
+      yield* restart(behind, stored)
+      yield* advance(1_500)
+      assert.isBelow((yield* stateOf(cluster.node(2))).clock, clock - 10, "the match continued from an older log")
+      assert.isEmpty(cluster.node(3).views)
+
+      yield* restart(leaver)
+      yield* advance(2_000)
+      assert.isAtLeast(cluster.node(3).views[0]!.view.clock, clock)
+      yield* nothingLost(cluster)
     })
 )

@@ -71,6 +71,13 @@ export const hostToJoin = (
 }
 
 /**
+ * How long `toInvite` must name peers before they are invited. That leaves time for an ordinary election. A node without a
+ * group is creating its next Raft log, and another invitation would make it start again, so it gets much longer.
+ */
+export const patienceMs = ({ mine, sights }: Situation): number =>
+  [...sights.values()].some((sight) => sight?.group === null && isSameMatch(mine.stake, sight.stake)) ? 20_000 : 400
+
+/**
  * The peers that this node must invite into a new group, or none. It does so if the match has no host, its reachable nodes
  * are in different groups, they include a majority of this node's members, and this node has the newest log among them.
  */

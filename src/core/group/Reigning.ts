@@ -57,6 +57,12 @@ const overMax = 16
 const sameMembers = (a: ReadonlyArray<PeerId>, b: ReadonlyArray<PeerId>): boolean =>
   a.length === b.length && a.every((id) => b.includes(id))
 
+const removedSince = (last: Reign, members: ReadonlyArray<PeerId>, epoch: Epoch): Reign["removed"] => {
+  if (sameMembers(last.members, members)) return last.removed
+  const peer = last.members.find((id) => !members.includes(id))
+  return peer === undefined || last.members.length !== members.length + 1 ? undefined : { peer, epoch }
+}
+
 /** Whether this node is the established leader and the latest reign is its own. */
 export const leads = (self: PeerId, place: Place, declared: Declared | null): declared is Declared =>
   place.isEstablished && declared !== null && declared.term === place.term && declared.reign.host === self
@@ -75,7 +81,14 @@ export const next = (
   const epoch = Math.max(declared?.reign.epoch ?? 0, accepted?.epoch ?? 0, wants.above) + 1 as Epoch
   const ref: ReignRef = { epoch, host: self }
   const { recoveries = 0, voters: members } = place
-  const reign: Reign = { ...ref, members, root: declared?.reign.root ?? ref, ...(recoveries > 0 && { recoveries }) }
+  const removed = declared === null ? undefined : removedSince(declared.reign, members, epoch)
+  const reign: Reign = {
+    ...ref,
+    members,
+    root: declared?.reign.root ?? ref,
+    ...(recoveries > 0 && { recoveries }),
+    ...(removed !== undefined && { removed })
+  }
   if (declared === null) {
     return place.followsAnother && accepted !== null
       ? { reign, cause: "heal", over: [refOf(accepted)] }

@@ -8,6 +8,7 @@
  */
 import type { Head } from "../../protocol/Event.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
+import type { Reign } from "../../protocol/Reign.ts"
 import { longestOf } from "../health/Path.ts"
 import { resentMs } from "../health/Stalled.ts"
 import { majority } from "../raft/Quorum.ts"
@@ -31,6 +32,7 @@ export const patienceMs = 5_000
 export interface Quorum {
   readonly members: ReadonlyArray<PeerId>
   readonly self: PeerId
+  readonly removed?: Reign["removed"]
 }
 
 /**
@@ -61,6 +63,8 @@ export interface State {
   /** When this node started asking, in monotonic milliseconds. */
   readonly sinceMs: number
   readonly stage: Stage
+  /** This node's heads when it started asking. */
+  readonly own: ReadonlyArray<Head>
   /** The heads of the peers that have answered in this reign. */
   readonly answers: ReadonlyMap<PeerId, ReadonlyArray<Head>>
   /** Nodes, including this one, that lost part of their logs in a restart. */
@@ -124,8 +128,9 @@ export interface Step {
 
 /** The state before any peer is asked. `forgot`: this node lost part of its logs in a restart. */
 export const initial = (
-  { deposed, forgot, quorum, self, sinceMs }: Pick<State, "deposed" | "quorum" | "self" | "sinceMs"> & {
+  { deposed, forgot, own = [], quorum, self, sinceMs }: Pick<State, "deposed" | "quorum" | "self" | "sinceMs"> & {
     readonly forgot: boolean
+    readonly own?: State["own"]
   }
 ): State => ({
   self,
@@ -133,6 +138,7 @@ export const initial = (
   deposed,
   sinceMs,
   stage: "claimed",
+  own,
   answers: new Map(),
   forgetful: new Set(forgot ? [self] : []),
   fetching: null,
@@ -240,22 +246,38 @@ const settle = (state: State, context: Context): Step => {
 
 /**
  * Whether the peer's log counts at the start of a reign. With a quorum, members hold everything that clients were
- * shown, so a non-member counts only if all members have lost their logs.
+ * shown. The last one to be removed counts only if half of them have lost their logs, and any other node if all have.
  */
-const counts = ({ forgetful, mute, quorum }: State, peer: PeerId): boolean =>
-  quorum === null ? !mute.has(peer) : quorum.members.includes(peer) || quorum.members.every((id) => forgetful.has(id))
+const counts = ({ forgetful, mute, quorum }: State, peer: PeerId): boolean => {
+  if (quorum === null) return !mute.has(peer)
+  const { members, removed } = quorum
+  const lost = members.filter((id) => forgetful.has(id)).length
+  return members.includes(peer) || (peer === removed?.peer ? 2 * lost : lost) >= members.length
+}
 
 /**
  * With a quorum, whether a majority of the members, including this node, has reported its heads. Members that lost
- * their logs do not count, unless all members have answered and there is nobody left to ask. Always true without a
- * quorum.
- *
- * Half of the members would intersect every majority of this reign, but not of the previous one, which may have had one
- * member more or less. If A and B held an event of A, B and C, and A has since left, C must still hear from B.
+ * their logs do not count, unless there is nobody left to ask. Always true without a quorum.
  */
 const heardEnough = (state: State): boolean =>
-  state.quorum === null || hasIntactMajority(state)
-  || state.quorum.members.every((id) => id === state.self || state.answers.has(id))
+  state.quorum === null || hasIntactMajority(state) || missing(state, state.quorum).length === 0
+
+/**
+ * The nodes that have not answered, and may hold an acknowledged event that no intact log among the answers has.
+ *
+ * Half of the members intersect every majority of this reign, but not of one with a member more. If A and C stored an
+ * event of A, B and C, and C was removed before A lost its log, then B must hear from C, unless it has caught up since.
+ */
+const missing = ({ answers, forgetful, own, self }: State, { members, removed }: Quorum): ReadonlyArray<PeerId> => {
+  const intact = members.filter((id) => !forgetful.has(id))
+  const hasCaughtUp = (id: PeerId, since: number): boolean => {
+    const open = (id === self ? own : answers.get(id) ?? []).filter(({ ended }) => ended !== true)
+    return open.length > 0 && open.every(({ reign }) => reign.epoch >= since)
+  }
+  const needsRemoved = removed !== undefined && 2 * intact.length === members.length
+    && !intact.some((id) => hasCaughtUp(id, removed.epoch))
+  return (needsRemoved ? [...members, removed.peer] : members).filter((id) => id !== self && !answers.has(id))
+}
 
 const hasIntactMajority = ({ answers, forgetful, quorum, self }: State): boolean => {
   if (quorum === null) return false
@@ -275,9 +297,8 @@ export interface Blocked {
 export const blocked = (state: State): Blocked | null => {
   if (state.quorum === null || state.stage !== "begun" || heardEnough(state)) return null
   const { members, self } = state.quorum
-  const missing = members.filter((id) => id !== self && !state.answers.has(id))
-  const toStop = members.length - missing.length - majority(members.length) + 1
-  return toStop > 0 ? { missing, toStop } : null
+  const toStop = members.filter((id) => id === self || state.answers.has(id)).length - majority(members.length) + 1
+  return toStop > 0 ? { missing: missing(state, state.quorum), toStop } : null
 }
 
 /**

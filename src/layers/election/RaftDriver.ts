@@ -26,8 +26,8 @@ import * as Preempting from "./Preempting.ts"
 import { Standings } from "./Standings.ts"
 
 type Mail =
-  /** Only re-check the current state. */
-  | { readonly _tag: "look" }
+  /** Only re-check the current state. `seen` completes once the resulting standing is published. */
+  | { readonly _tag: "look"; readonly seen?: Deferred.Deferred<void> }
   | { readonly _tag: "received"; readonly envelopes: ReadonlyArray<Envelope<"leadership">> }
   | { readonly _tag: "down"; readonly peer: PeerId }
   | {
@@ -69,9 +69,10 @@ export const make = Effect.fnUntraced(function*(by: ElectionStatus["by"]) {
   const timer = yield* FiberHandle.make()
 
   const { declare, follow, place, publish } = yield* reading(electing, standings, nowMs)
-  yield* group.guard(
-    guardOf(electing, asked, peerId, config.guest === true, () => mailbox.unsafeOffer({ _tag: "look" }))
-  )
+  yield* group.guard({
+    ...guardOf(electing, asked, peerId, config.guest === true, () => mailbox.unsafeOffer({ _tag: "look" })),
+    left: Effect.flatMap(Deferred.make<void>(), (seen) => Effect.zipRight(post({ _tag: "look", seen }), seen))
+  })
 
   // ------------------------------------------------------------------ stalls
 
@@ -138,6 +139,7 @@ export const make = Effect.fnUntraced(function*(by: ElectionStatus["by"]) {
     electing.expire(nowMs())
     yield* declare
     yield* publish
+    if (mail._tag === "look" && mail.seen !== undefined) Deferred.unsafeDone(mail.seen, Effect.void)
   })
 
   yield* organ("the election", takeEach(mailbox, yield* stalls.lastEnd, stalls.lastEnd, verify, take))

@@ -32,7 +32,8 @@ const continuing = (reign: Reign): Stored => ({
   ].map((body, at) => ({ _tag: "command", index: at + 1, term: 1, data: Command.note(body) }))
 })
 
-export const make = Effect.fnUntraced(function*(state: GroupState) {
+/** `announce` reports this node's membership to its peers and to the group's user. */
+export const make = Effect.fnUntraced(function*(state: GroupState, announce: Effect.Effect<unknown>) {
   const { peers, look, nowMs, options, self } = state
   const queues = yield* MessageQueues
   const storage = yield* RaftGroupStorage
@@ -88,6 +89,9 @@ export const make = Effect.fnUntraced(function*(state: GroupState) {
     state.sinceMs = nowMs()
     yield* Scope.close(left.scope, Exit.void)
     yield* drop
+    // Creating the next log can take seconds, during which nobody may count on the old membership.
+    yield* announce
+    yield* state.guard.left ?? Effect.void
     yield* Effect.logDebug(`left group ${left.group}`)
   })
 

@@ -1,19 +1,19 @@
 /** Carries out what `core/group/Regrouping` decides: moving to the group of the match's host, or starting a new one. */
 import { Effect } from "effect"
 import * as Regrouping from "../../core/group/Regrouping.ts"
+import type { GroupId } from "../../protocol/Ids.ts"
 import type { GroupLifecycle } from "./GroupLifecycle.ts"
 import type { GroupMembership } from "./GroupMembership.ts"
 import type { GroupState } from "./GroupState.ts"
 
-/** A new group is started only after this long without a host, which leaves time for an ordinary election. */
-const regroupAfterMs = 400
-/** The invited nodes have this long to enter the new group before another is started. */
+/** The invited nodes have this long to react before another group is started. */
 const regroupEveryMs = 3_000
 
 /** The returned step yields true if this node is changing groups, and has nothing else to do in its present one. */
-export const make = (state: GroupState, { freshId, join, resume }: GroupLifecycle) => {
+export const make = (state: GroupState, { freshId, join, leave, resume }: GroupLifecycle) => {
   const { links, nowMs, peers } = state
-  let dueSinceMs: number | null = null
+  /** Since when a new group has been called for. */
+  let due: { readonly group: GroupId; readonly patienceMs: number; readonly sinceMs: number } | null = null
 
   return Effect.fnUntraced(function*(mine: GroupMembership) {
     const { regroup, welcome } = peers
@@ -22,7 +22,10 @@ export const make = (state: GroupState, { freshId, join, resume }: GroupLifecycl
     const { stake } = situation.mine
     if (stake === undefined) return false
     if (regroup !== null && regroup.group !== mine.group && Regrouping.accepts(stake, regroup.stake)) {
-      return yield* Effect.as(resume(regroup.group, regroup.stake.reign), true)
+      // The old host's events can arrive until this node has left, and may make its log newer than the inviter's.
+      yield* leave(mine)
+      if (Regrouping.accepts(state.stake, regroup.stake)) yield* resume(regroup.group, regroup.stake.reign)
+      return true
     }
 
     const target = Regrouping.hostToJoin(situation, mine.node.raft.commit === 0)
@@ -36,12 +39,15 @@ export const make = (state: GroupState, { freshId, join, resume }: GroupLifecycl
     }
 
     const invited = Regrouping.toInvite(situation)
-    dueSinceMs = invited.length === 0 ? null : dueSinceMs ?? nowMs()
-    if (dueSinceMs === null || nowMs() - dueSinceMs < regroupAfterMs) return false
-    if (!state.isDue("regroup", regroupEveryMs)) return false
-    const group = yield* freshId
-    yield* links.broadcast(invited, "group", { _tag: "regroup", group, stake })
-    yield* resume(group, stake.reign)
+    const patienceMs = Regrouping.patienceMs(situation)
+    if (invited.length === 0 || due?.patienceMs !== patienceMs || due.group !== mine.group) {
+      due = invited.length === 0 ? null : { group: mine.group, patienceMs, sinceMs: nowMs() }
+    }
+    if (due === null || nowMs() - due.sinceMs < patienceMs || !state.isDue("regroup", regroupEveryMs)) return false
+    yield* leave(mine)
+    const [group, final] = [yield* freshId, state.stake ?? stake]
+    yield* links.broadcast(invited, "group", { _tag: "regroup", group, stake: final })
+    yield* resume(group, final.reign)
     state.membership?.node.campaign()
     return true
   })

@@ -54,7 +54,7 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
   const look = (): void => void work.unsafeOpen()
   const state = new GroupState(self, options, links, nowMs, look)
   const { peers } = state
-  const lifecycle = yield* GroupLifecycle.make(state)
+  const lifecycle = yield* GroupLifecycle.make(state, Effect.suspend(() => announce))
   const following = GroupFollowing.make(state, lifecycle, config)
   const lead = GroupLeading.make(state)
   const rejoin = GroupRejoining.make(state, lifecycle)
@@ -88,20 +88,18 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
     return links.broadcast(peers.sights.keys(), "group", now)
   })
 
-  const publish = (): void => {
+  const announce: Effect.Effect<unknown> = Effect.suspend(() => {
     const next = state.membership?.standing() ?? null
-    if (isSameStanding(standing, next)) return
-    standing = next
-    changes.publish(next)
-  }
+    if (!isSameStanding(standing, next)) changes.publish(standing = next)
+    return tell
+  })
 
   const step = Effect.gen(function*() {
     const before = state.membership
     state.health = yield* detector.health
     if (before !== null) before.node.raft.stretch = stretchOf(options, longestOf(state.health))
     yield* before === null ? following.outside : stepInside(before)
-    publish()
-    yield* tell
+    yield* announce
     // After entering or leaving a group, run the next step immediately.
     if (state.membership !== before) look()
   })

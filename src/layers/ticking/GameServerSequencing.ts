@@ -36,7 +36,7 @@ const atATime = 64
 
 /** Reacts to this node gaining, claiming or losing a reign. `stallEnd` is when its last stall ended. */
 const follow = (context: HostContext.HostContext, { step }: Syncing.Syncing, stallEnd: Effect.Effect<number>) => {
-  const { buffers, config, nowMs, rooms, self } = context
+  const { buffers, config, nowMs, rooms, self, store } = context
   let lastHost = self
   return Effect.fnUntraced(function*(standing: Standing) {
     // A node without live peers becomes the host in one step, so only its previous standing names the silent host.
@@ -58,6 +58,7 @@ const follow = (context: HostContext.HostContext, { step }: Syncing.Syncing, sta
         needsQuorum: config.quorum,
         deposed: before === self ? null : before,
         forgot: rooms.forgot(),
+        own: store.heads(),
         knownStall: yield* stallEnd,
         sinceMs: nowMs()
       })

@@ -6,7 +6,9 @@ import * as Sync from "../../core/sync/Sync.ts"
 import type { PeerId, RoomId, Seq } from "../../protocol/Ids.ts"
 import { ref, type Reign, type ReignCause, type ReignRef } from "../../protocol/Reign.ts"
 
-export interface Options extends Pick<Parameters<typeof Sync.initial>[0], "deposed" | "forgot" | "self" | "sinceMs"> {
+export interface Options
+  extends Pick<Parameters<typeof Sync.initial>[0], "deposed" | "forgot" | "own" | "self" | "sinceMs">
+{
   readonly reign: Reign
   readonly cause: ReignCause
   /** Whether it needs a majority. */
@@ -32,7 +34,7 @@ export class Hosting {
   private readonly known = new Set<PeerId>()
 
   constructor({ cause, knownStall, needsQuorum, reign, ...rest }: Options) {
-    const quorum = needsQuorum ? { members: reign.members, self: rest.self } : null
+    const quorum = needsQuorum ? { members: reign.members, removed: reign.removed, self: rest.self } : null
     this.reign = ref(reign)
     this.cause = cause
     this.knownStall = knownStall

@@ -30,17 +30,22 @@
 #define PREVIOUS_CHANGE     9  /* They change only once a majority of the members holds the epoch's first event. */
 #define VOTER_HOLDS_LOG     10 /* A node becomes a voter only once it holds that event. */
 #define OFFER_IS_FINAL      11 /* A host never resumes an epoch that it has offered to another node. */
+#define REMOVED_MEMBER      12 /* Half of the members suffice in a sync only with the last node that was removed. */
 
 mtype = { syncing, ordering, offered }
 
 typedef Epoch {
   byte members;
+  byte removed;      /* The node that the latest change removed, as a set... */
+  byte since;        /* ...and the first epoch without it. */
   byte log;          /* The host's log. It outlives the host, in messages that are still on their way. */
   byte acknowledged; /* The events that this host has shown to clients. */
   /* The host's volatile state, which is all 0 once it has stopped. */
   byte host;
   mtype stage;
-  byte heard;        /* The members that count in the sync. */
+  byte answered;     /* The nodes that have answered the sync. */
+  byte heard;        /* The members among them whose logs are intact. */
+  bit caughtUp;      /* Whether one of those holds an event from after the latest change. */
   byte held[3];      /* The nodes that have reported storing upTo(k). */
 }
 
@@ -108,7 +113,8 @@ inline stopHosting() {
   i = accepted[n];
   if
   :: epoch[i].host == n ->
-    epoch[i].host = 0; epoch[i].stage = 0; epoch[i].heard = 0;
+    epoch[i].host = 0; epoch[i].stage = 0;
+    epoch[i].answered = 0; epoch[i].heard = 0; epoch[i].caughtUp = 0;
     epoch[i].held[0] = 0; epoch[i].held[1] = 0; epoch[i].held[2] = 0;
     epoch[i].log = (hasBegun(i) -> epoch[i].log : 0)
   :: else
@@ -126,20 +132,28 @@ inline accept() {
 inline begin() {
   say("completes the sync, and its host orders the first event");
   epoch[e].stage = ordering;
-  epoch[e].heard = 0;
+  epoch[e].answered = 0; epoch[e].heard = 0; epoch[e].caughtUp = 0;
   epoch[e].log = epoch[e].log | firstOf(e);
   checkOneHost();
   checkNothingLost()
 }
 
-#define mayAnswer (epoch[e].stage == syncing && accepted[n] <= e && has(epoch[e].members & ~epoch[e].heard, n))
+/* The removed node is asked only if a member has lost its log. */
+#define asked (epoch[e].members | (epoch[e].answered != epoch[e].heard -> epoch[e].removed : 0))
+#define isIntact (has(epoch[e].members, n) && (!has(forgot, n) || !rule(INTACT_LOGS)))
+#define needed (epoch[e].members | (epoch[e].caughtUp || !rule(REMOVED_MEMBER) -> 0 : epoch[e].removed))
+#define halfSuffices (2 * count(epoch[e].heard) == count(epoch[e].members) && !(needed & ~epoch[e].answered))
+
+#define mayAnswer (epoch[e].stage == syncing && accepted[n] <= e && has(asked & ~epoch[e].answered, n))
 inline answer() {
   say("answers the sync");
   accept();
   epoch[e].log = (stored[n] > epoch[e].log && rule(NEWEST_LOG) -> stored[n] : epoch[e].log);
-  epoch[e].heard = epoch[e].heard | (has(forgot, n) && rule(INTACT_LOGS) -> 0 : only(n));
+  epoch[e].answered = epoch[e].answered | only(n);
+  epoch[e].heard = epoch[e].heard | (isIntact -> only(n) : 0);
+  epoch[e].caughtUp = epoch[e].caughtUp || isIntact && stored[n] >= firstOf(epoch[e].since);
   if
-  :: isMajority(epoch[e].heard, epoch[e].members) || !rule(SYNC_MAJORITY) -> begin()
+  :: isMajority(epoch[e].heard, epoch[e].members) || halfSuffices || !rule(SYNC_MAJORITY) -> begin()
   :: else
   fi
 }
@@ -148,6 +162,8 @@ inline answer() {
 #define mayDeclare (e == latest + 1 && has(voters, n))
 inline declare() {
   say("is elected");
+  epoch[e].removed = (voters == epoch[latest].members -> epoch[latest].removed : epoch[latest].members & ~voters);
+  epoch[e].since = (!epoch[e].removed -> 0 : (voters == epoch[latest].members -> epoch[latest].since : e));
   latest = e;
   offer = 0;
   epoch[e].members = voters;
@@ -231,12 +247,19 @@ inline crash() {
   stopHosting()
 }
 
+/* Nothing is promised once a majority of an epoch's members has lost its logs. */
 inline loseLog() {
-  say("restarts without its log");
-  faults++;
-  stopHosting();
-  stored[n] = 0;
-  forgot = forgot | only(n)
+  seen = 0;
+  for (i : 0 .. latest) { seen = seen | isMajority(forgot | only(n), epoch[i].members) }
+  if
+  :: !seen ->
+    say("restarts without its log");
+    faults++;
+    stopHosting();
+    stored[n] = 0;
+    forgot = forgot | only(n)
+  :: else
+  fi
 }
 
 proctype node() {

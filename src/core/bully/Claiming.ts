@@ -6,7 +6,7 @@ import type { Draft } from "./Draft.ts"
 import { believes, heeds } from "./Epochs.ts"
 import { resume, tell } from "./Hosting.ts"
 import { type Grounds, livePeers } from "./State.ts"
-import { baseOf, hasVotes, isBystander, membersOf, recovered } from "./Votes.ts"
+import { baseOf, hasVotes, isBystander, isStranger, membersOf, recovered } from "./Votes.ts"
 
 /**
  * An overloaded higher node can answer OK forever without completing a claim, so after this many rounds a node claims
@@ -21,7 +21,7 @@ const awaitHost = (draft: Draft): void =>
 /** Sends ELECTION to the higher nodes among `candidates`, or claims if there are none. */
 export const elect = (draft: Draft, candidates: Iterable<PeerId> = livePeers(draft.state)): void => {
   if (draft.awaitsMatch) return awaitHost(draft)
-  const higher = [...candidates].filter((id) => id > draft.state.self)
+  const higher = [...candidates].filter((id) => id > draft.state.self && !isStranger(draft.state, id))
   const isOverdue = (draft.state.deferrals ?? 0) >= deferralsMax
   if (higher.length === 0 || isOverdue) return claim(draft, draft.state.lossCause)
   withdraw(draft)

@@ -121,6 +121,7 @@ const onCoordinator = (draft: Draft, from: PeerId, message: MessageOf<"coordinat
   const hasConsent = accepted?.host === from || over.some((ref) => Reigns.equals(ref, accepted))
   const isStale = accepted !== null && reign.epoch <= accepted.epoch
   if (isStale || (!hasConsent && isOutdated(draft.state, reign, after))) {
+    if (isForeign(draft.state, reign)) draft.set({ foreign: reign })
     draft.refuse(from, reign)
     return offerHeal(draft, from)
   }

@@ -135,7 +135,7 @@ export interface State extends Grounds {
   readonly void: boolean
   /** With a quorum: the newest reign accepted by this node or by one of that reign's members. Claims are counted there. */
   readonly newest: Reign | null
-  /** @deprecated Always null. */
+  /** With a quorum: the last reign from a different lineage whose claim this node refused. */
   readonly foreign: Reign | null
   /** The highest epoch seen anywhere, own claims included: the next claim is above it. */
   readonly highest: Epoch

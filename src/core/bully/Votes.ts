@@ -26,6 +26,11 @@ export const newestAfter = ({ newest }: State, peer: PeerId, reign: Reign): Reig
 export const isForeign = ({ newest, options }: State, { root }: Reign): boolean =>
   options.quorum && newest !== null && !equals(root, newest.root)
 
+/** Whether the peer follows a foreign reign, and so takes no part in this node's elections. */
+export const isStranger = (state: State, peer: PeerId): boolean =>
+  state.foreign !== null && isForeign(state, state.foreign) && isBystander(state, peer)
+  && equals(state.peers.get(peer)?.reported ?? null, state.foreign)
+
 /** Whether a claim was counted among the members of an outdated reign, or of a foreign one that no member has joined. */
 export const isOutdated = (state: State, claimed: Reign, after: ReignRef | null): boolean => {
   const { accepted, newest, options, peers } = state

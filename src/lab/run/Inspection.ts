@@ -1,7 +1,8 @@
 /** Reads the state of one running node, and records it whenever it changes. */
 import { Effect } from "effect"
-import { hasQuorum, type Phase } from "../../core/bully/State.ts"
+import type { Phase } from "../../core/bully/State.ts"
 import * as Timeouts from "../../core/health/Timeouts.ts"
+import { majority } from "../../core/raft/Quorum.ts"
 import type { Raft } from "../../core/raft/Raft.ts"
 import type { RoomState } from "../../core/Room.ts"
 import { captionOf } from "../../core/trace/Captions.ts"
@@ -93,11 +94,17 @@ export class Inspection {
     const { last, node, raft, recorder, services } = this
     if (node === null || services === null || node.process.count === last.tasks) return
     last.tasks = node.process.count
-    if (raft !== null) this.noteChanges(raft.raft)
+    // A quorum elects with Raft too, but its lessons are about the room's log.
+    const showsRaft = raft !== null && services.config.election === "raft"
+    if (showsRaft) this.noteChanges(raft.raft)
     if (!recorder.isNew) return
     const room = node.room?.state() ?? null
     const reading: Reading = {
-      ...(raft !== null ? this.readRaft(raft.raft, raft.tickMs) : this.readBully(services, room)),
+      ...(showsRaft
+        ? this.readRaft(raft.raft, raft.tickMs)
+        : raft !== null
+        ? this.readQuorum(services, room)
+        : this.readBully(services, room)),
       epoch: services.election.now().reign?.epoch,
       applied: this.perLane(room?.seats.map(({ lastInput, profile }) => [profile.name, lastInput]) ?? [])
     }
@@ -106,23 +113,42 @@ export class Inspection {
     last.state = state
   }
 
-  private readBully({ config, detector, election, server }: Services, room: RoomState | null): Reading {
+  private readBully(services: Services, room: RoomState | null): Reading {
+    const { config, detector, election } = services
     if (this.bully === null) return { role: "joining" }
     const { state, timer } = this.bully()
     const { accepted, phase } = state
-    // A host may not act until its epoch is on its disk, nor without its majority.
+    // A host may not act until its epoch is on its disk.
     const isHeldUp = phase._tag === "hosting" && election.now().role !== "host"
     const [role, waitsFor] = phases[isHeldUp ? "claiming" : phase._tag]
     const host = phase._tag === "following" ? Effect.runSync(detector.health).get(accepted!.host) : undefined
     const silenceMs = Timeouts.of(config, "suspectAfterMs", host?.allowanceMs ?? 0)
-    const lags = room !== null && phase._tag === "hosting" ? [...Effect.runSync(server.lag(mainRoom))] : []
     return {
-      role: isHeldUp && !hasQuorum(state) ? "no majority" : role,
+      role,
       timer: host !== undefined
         ? this.timerOf(`${this.recorder.names.get(host.peerId)} silent for`, host.silentMs, silenceMs)
         : timer === null
         ? undefined
         : this.timerOf(waitsFor, timer.elapsedMs, timer.timeoutMs),
+      ...this.readRoom(services, room, phase._tag === "hosting")
+    }
+  }
+
+  private readQuorum(services: Services, room: RoomState | null): Reading {
+    const { reign, role } = services.election.now()
+    const health = Effect.runSync(services.detector.health)
+    const members = reign?.members ?? []
+    const reached = members.filter((id) => id === this.node!.peerId || health.get(id)?.state === "up")
+    const waiting = reign === null ? "joining" : reached.length < majority(members.length) ? "no majority" : "electing"
+    return {
+      role: role === "electing" ? waiting : role === "peer" ? "follower" : role,
+      ...this.readRoom(services, room, role === "host")
+    }
+  }
+
+  private readRoom({ server }: Services, room: RoomState | null, isHost: boolean): Pick<Reading, "log" | "match"> {
+    const lags = room !== null && isHost ? [...Effect.runSync(server.lag(mainRoom))] : []
+    return {
       log: room === null ? undefined : eventsOf(room, this.node!.room!.shown()?.seq ?? 0),
       match: this.perLane(lags.map(([peer, lag]) => [this.recorder.names.get(peer)!, room!.seq - lag]))
     }

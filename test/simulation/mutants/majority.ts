@@ -24,6 +24,18 @@ export const majority: ReadonlyArray<Mutant<Rule>> = [
     caughtBy: /^majority: .*without the log/
   },
   {
+    lacks: "a sync with a majority",
+    edits: [edit("core/sync/Sync.ts", "heardEnough(now) ? over(now) : { state: now, outputs: [] }", "over(now)")],
+    scenario: { rule: "sync" },
+    caughtBy: /^majority: .*no other member/
+  },
+  {
+    lacks: "asking the last removed member when half of the logs are lost",
+    edits: [edit("core/sync/Sync.ts", "2 * intact.length === members.length", "false")],
+    scenario: { rule: "removal" },
+    caughtBy: /^majority: .*only the removed member/
+  },
+  {
     lacks: "a sync with a majority after a handover",
     edits: [edit("core/sync/Sync.ts", "input.whole && state.quorum === null", "input.whole")],
     scenario: { rule: "handover" },

@@ -35,6 +35,13 @@ const flawOf = (members: Nodes, voters: Nodes, holders: Nodes): string | null =>
     ? "majority: the next host could sync with no holder of the acknowledged events"
     : null
 
+/** Whether a sync completes after these inputs. */
+const begins = (quorum: Sync.Quorum, forgot: boolean, inputs: ReadonlyArray<Sync.Input>): boolean => {
+  const context = { nowMs: 0, health: new Map(), head: () => undefined }
+  const first = Sync.initial({ self, quorum, deposed: null, sinceMs: 0, forgot })
+  return inputs.reduce((state, input) => Sync.step(state, input, context).state, first).stage === "over"
+}
+
 export const rules: Record<Rule["rule"], () => string | null> = {
   /** Every change among four nodes that the rule allows. */
   changes: () => {
@@ -49,12 +56,24 @@ export const rules: Record<Rule["rule"], () => string | null> = {
     return flaws[0] ?? null
   },
 
-  handover: () => {
-    const state = Sync.initial({ self, quorum: { self, members: three }, deposed: other, sinceMs: 0, forgot: false })
-    const context = { nowMs: 0, health: new Map(), head: () => undefined }
-    const { stage } = Sync.step(state, { _tag: "accepted", whole: true }, context).state
-    return stage === "over" ? "majority: a successor orders events although no other member has answered" : null
-  },
+  sync: () =>
+    begins({ self, members: three }, false, [{ _tag: "accepted", whole: false }])
+      ? "majority: a new host orders events although no other member has answered"
+      : null,
+
+  /** This node stored epoch 1 together with node 3, which then left. Node 2 has nothing from epoch 2. */
+  removal: () =>
+    begins({ self, members: [self, other], removed: { peer: idOf(3), epoch: 2 as Epoch } }, true, [
+        { _tag: "accepted", whole: false },
+        { _tag: "answered", from: other, heads: [], forgot: false }
+      ])
+      ? "majority: a host orders events although only the removed member has its lost log"
+      : null,
+
+  handover: () =>
+    begins({ self, members: three }, false, [{ _tag: "accepted", whole: true }])
+      ? "majority: a successor orders events although no other member has answered"
+      : null,
 
   offer: () => {
     const electing = new Electing(self, null)

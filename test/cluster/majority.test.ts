@@ -1,9 +1,11 @@
+// @longDuration 15 s
 /** With a majority, acknowledged play survives changes of members, late handovers and the loss of the Raft logs. */
 import { Context, Effect } from "effect"
 import { assert, describe } from "vitest"
 import { GroupDisk } from "../../src/layers/group/RaftGroupStorageMemory.ts"
 import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
 import { GameServer } from "../../src/services/GameServer.ts"
+import { slow } from "../setup/often.ts"
 import { inTime, unbroken } from "./checks.ts"
 import {
   advance,
@@ -29,8 +31,10 @@ const nothingLost = Effect.fnUntraced(function*(cluster: Cluster) {
 })
 
 for (const [name, mode] of Object.entries(modes)) {
+  const quickWith = (only: keyof typeof modes) => name === only ? inTime : slow(inTime)
+
   describe(name, () => {
-    inTime("a minority with an old list of members does not host when a member joins it", () =>
+    slow(inTime)("a minority with an old list of members does not host when a member joins it", () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster(mode)
         yield* startInTurn(cluster, [7, 6], 1)
@@ -47,7 +51,7 @@ for (const [name, mode] of Object.entries(modes)) {
         yield* nothingLost(cluster)
       }))
 
-    inTime("newcomers do not vote before the match has reached them", () =>
+    quickWith("quorum")("newcomers do not vote before the match has reached them", () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster(mode)
         yield* startInTurn(cluster, [3], 1)
@@ -70,7 +74,7 @@ for (const [name, mode] of Object.entries(modes)) {
         yield* nothingLost(cluster)
       }))
 
-    inTime("a handover that succeeds after its timeout loses nothing", () =>
+    quickWith("raft")("a handover that succeeds after its timeout loses nothing", () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster(mode)
         yield* startInTurn(cluster, [2, 1, 3], 1)
@@ -90,7 +94,7 @@ for (const [name, mode] of Object.entries(modes)) {
         yield* nothingLost(cluster)
       }))
 
-    inTime("two newcomers without a player do not replace a running match", () =>
+    slow(inTime)("two newcomers without a player do not replace a running match", () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster(mode)
         yield* cluster.split([1], [2, 3])

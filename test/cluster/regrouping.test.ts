@@ -1,3 +1,4 @@
+// @longDuration 15 s
 /**
  * Nodes restart with their identities and journals but without a Raft log, which is all that a `--quorum` node stored
  * before 0.4.0. `test/process/quorumUpgrade.long.test.ts` does the same with that release.
@@ -10,6 +11,7 @@ import { type Epoch, GroupId } from "../../src/protocol/Ids.ts"
 import type { Reign } from "../../src/protocol/Reign.ts"
 import { PeerLinks } from "../../src/services/PeerLinks.ts"
 import type { RaftGroupStorageService } from "../../src/services/RaftGroupStorage.ts"
+import { slow } from "../setup/often.ts"
 import { inTime } from "./checks.ts"
 import { advance, agreedHost, idOf, lostOf, makeCluster, stateOf, statusOf } from "./cluster.ts"
 
@@ -76,7 +78,7 @@ inTime("all return with unequal logs", () =>
     yield* continues
   }))
 
-inTime("all return, and each needs seconds to create a Raft log", () =>
+slow(inTime)("all return, and each needs seconds to create a Raft log", () =>
   Effect.gen(function*() {
     const { continues, start } = yield* withUnequalLogs
     for (const [n, beginMs] of [[1, 5_000], [2, 500], [3, 7_000]] as const) {
@@ -86,7 +88,7 @@ inTime("all return, and each needs seconds to create a Raft log", () =>
     yield* continues
   }))
 
-inTime(
+slow(inTime)(
   "the node with the short log waits alone, even under the highest epoch, and plays once a second returns",
   () =>
     Effect.gen(function*() {
@@ -104,7 +106,7 @@ inTime(
 )
 
 for (const informed of [[3], [2], [1], [1, 2], [2, 3]]) {
-  inTime(
+  slow(inTime)(
     `the host died as it added node 1, which only ${informed.join(" and ")} had stored`,
     () =>
       Effect.gen(function*() {
@@ -122,7 +124,7 @@ for (const informed of [[3], [2], [1], [1, 2], [2, 3]]) {
 }
 
 for (const order of [[1, 2, 3], [3, 2, 1]]) {
-  inTime(`a rolling upgrade in the order ${order} never has two hosts`, () =>
+  slow(inTime)(`a rolling upgrade in the order ${order} never has two hosts`, () =>
     Effect.gen(function*() {
       const { cluster, continues, kill, start } = yield* playing(3)
       for (const [at, n] of order.entries()) {

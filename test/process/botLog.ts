@@ -14,12 +14,14 @@ export const lastAcknowledged = (file: string) => acknowledgedIn(file).at(-1)
 
 /**
  * Lists the signs that acknowledged inputs were lost. A bot continues after the last input that its seat holds, so it
- * then sends an acknowledged number again, or needs another seat.
+ * then sends an acknowledged number again, or needs another seat. `mayLeave`: it may have given up its seat or been away
+ * for too long, in which case its next seat must have a higher number.
  */
-export const losses = (file: string): ReadonlyArray<string> => {
+export const losses = (file: string, mayLeave = false): ReadonlyArray<string> => {
   const found: Array<string> = []
   let last: Extract<BotRecord, { readonly _tag: "acknowledged" }> | null = null
   for (const record of recordsIn(file)) {
+    if (mayLeave && record._tag === "seated" && record.seat > (last?.seat ?? 0)) last = null
     if (last !== null && (record.seat !== last.seat || (record._tag === "input" && record.number <= last.number))) {
       found.push(`${JSON.stringify(record)} follows ${JSON.stringify(last)} in ${file}`)
       last = null

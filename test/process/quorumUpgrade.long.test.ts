@@ -21,7 +21,7 @@ if (why !== null) console.log(`The upgrade tests are skipped: ${why}.`)
 describe.skipIf(why !== null)(`a quorum cluster of ${previousVersion} continues`, () => {
   test("after all were killed with unequal logs", async () => {
     const members = await withUnequalLogs()
-    await continues(members, members)
+    await continues(members, members, members.slice(0, 1))
   })
 
   test("with only two returning, and not while the one with the short log is alone", async () => {
@@ -31,7 +31,7 @@ describe.skipIf(why !== null)(`a quorum cluster of ${previousVersion} continues`
     await sleep(5_000)
     const alone = await behind!.node.status()
     assert.deepEqual([alone.role, alone.clock], ["electing", clock])
-    await continues([behind!, ahead!, absent!], [ahead!])
+    await continues([behind!, ahead!, absent!], [ahead!], [behind!])
   })
 
   test("after the host was killed as it added a member", async () => {

@@ -61,8 +61,15 @@ export const oldCluster = async (running = 3) => {
   return { previous, members: [...byId, ...members.slice(running)] }
 }
 
-/** Restarts `returning` as the working copy, and checks that the match of `all` continues with all acknowledged inputs. */
-export const continues = async (all: ReadonlyArray<Member>, returning: ReadonlyArray<Member>): Promise<void> => {
+/**
+ * Restarts `returning` as the working copy, and checks that the match of `all` continues with all acknowledged inputs.
+ * The bots of `away` have quit, or the match has run without them for long enough that their seats may have expired.
+ */
+export const continues = async (
+  all: ReadonlyArray<Member>,
+  returning: ReadonlyArray<Member>,
+  away: ReadonlyArray<Member> = []
+): Promise<void> => {
   const storedEpoch = Math.max(...returning.map(({ stored }) => stored?.epoch ?? 0))
   await Promise.all(returning.map((member) => member.start()))
   const running = all.filter(({ node }) => node.running)
@@ -79,5 +86,5 @@ export const continues = async (all: ReadonlyArray<Member>, returning: ReadonlyA
       )
     }
   }
-  assert.deepEqual(all.flatMap(({ botLog }) => losses(botLog)), [])
+  assert.deepEqual(all.flatMap((member) => losses(member.botLog, away.includes(member))), [])
 }

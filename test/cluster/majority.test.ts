@@ -34,22 +34,25 @@ for (const [name, mode] of Object.entries(modes)) {
   const quickWith = (only: keyof typeof modes) => name === only ? inTime : slow(inTime)
 
   describe(name, () => {
-    slow(inTime)("a minority with an old list of members does not host when a member joins it", () =>
-      Effect.gen(function*() {
-        const cluster = yield* makeCluster(mode)
-        yield* startInTurn(cluster, [7, 6], 1)
-        yield* startInTurn(cluster, [3, 1, 2])
-        yield* cluster.split([1, 2], [3, 4, 5, 6, 7])
-        yield* advance(1_500)
-        yield* startInTurn(cluster, [4, 5])
-        yield* cluster.split([6], [3, 4, 5, 7])
-        yield* cluster.rejoin([6], [1, 2])
-        yield* advance(1_500)
-        for (const n of [1, 2, 6]) assert.strictEqual((yield* statusOf(cluster.node(n))).role, "electing")
-        yield* cluster.rejoin([1, 2, 6], [3, 4, 5, 7])
-        yield* advance(2_500)
-        yield* nothingLost(cluster)
-      }))
+    slow(inTime)(
+      "a minority with an old list of members does not host when a member joins it",
+      () =>
+        Effect.gen(function*() {
+          const cluster = yield* makeCluster(mode)
+          yield* startInTurn(cluster, [7, 6], 1)
+          yield* startInTurn(cluster, [3, 1, 2])
+          yield* cluster.split([1, 2], [3, 4, 5, 6, 7])
+          yield* advance(1_500)
+          yield* startInTurn(cluster, [4, 5])
+          yield* cluster.split([6], [3, 4, 5, 7])
+          yield* cluster.rejoin([6], [1, 2])
+          yield* advance(1_500)
+          for (const n of [1, 2, 6]) assert.strictEqual((yield* statusOf(cluster.node(n))).role, "electing")
+          yield* cluster.rejoin([1, 2, 6], [3, 4, 5, 7])
+          yield* advance(2_500)
+          yield* nothingLost(cluster)
+        })
+    )
 
     quickWith("quorum")("newcomers do not vote before the match has reached them", () =>
       Effect.gen(function*() {

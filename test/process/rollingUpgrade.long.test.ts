@@ -24,7 +24,8 @@ const neverTwoHosts = async (upgraded: ReadonlyArray<Member>, old: ReadonlyArray
 /** The first tick that a waiting node holds after the one from its journal. */
 const nextClockOf = async ({ node }: Member): Promise<number> => {
   const stored = (await node.status()).clock
-  const next = async () => (await statusesOf([node])).find((status) => status !== null && status.clock !== stored) ?? null
+  const next = async () =>
+    (await statusesOf([node])).find((status) => status !== null && status.clock !== stored) ?? null
   return (await eventually("the match to resume", next, { everyMs: 200, timeoutMs: 300_000 })).clock
 }
 

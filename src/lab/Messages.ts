@@ -19,7 +19,7 @@ export const things = { gatherable: -1, ghost: -2 }
 /** Numbers by lane. */
 export type PerLane = ReadonlyArray<readonly [lane: number, value: number]>
 
-/** The end of a log. It is Raft's log under `election raft`, and otherwise the room's events. */
+/** The end of a log. It is Raft's log for Raftian and under `election raft`, and otherwise the room's events. */
 export interface LogTail {
   readonly last: number
   /** The last entry that is committed, or that clients may see. */

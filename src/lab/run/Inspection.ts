@@ -63,7 +63,9 @@ export class Inspection {
   constructor(
     private readonly lane: number,
     private readonly recorder: Recorder,
-    private readonly nowMs: () => number
+    private readonly nowMs: () => number,
+    /** A quorum elects with Raft too, but its lessons are about the room's log. */
+    private readonly isQuorum: boolean
   ) {}
 
   readonly attach = Effect.map(services, (all) => void (this.services = all))
@@ -94,8 +96,7 @@ export class Inspection {
     const { last, node, raft, recorder, services } = this
     if (node === null || services === null || node.process.count === last.tasks) return
     last.tasks = node.process.count
-    // A quorum elects with Raft too, but its lessons are about the room's log.
-    const showsRaft = raft !== null && services.config.election === "raft"
+    const showsRaft = raft !== null && !this.isQuorum
     if (showsRaft) this.noteChanges(raft.raft)
     if (!recorder.isNew) return
     const room = node.room?.state() ?? null

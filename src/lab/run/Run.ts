@@ -58,7 +58,7 @@ export class Run {
   private client = new ClientScreen()
 
   /** Nothing is reported up to `knownMs`, because an identical run has already been recorded that far. */
-  constructor(private readonly scenario: Scenario, by: ElectionName, knownMs = -1) {
+  constructor(private readonly scenario: Scenario, private readonly by: ElectionName, knownMs = -1) {
     this.recorder = new Recorder(this.nowMs, knownMs, (from, to) => this.cluster.cables.isCut(from, to))
     this.agenda = new Agenda(this.nowMs, this.recorder)
     const raftian = scenario.game === "raftian" ? new ScriptedRaftian() : null
@@ -186,7 +186,8 @@ export class Run {
   private extrasOf(lane: number) {
     const { batch, game } = this.scenario
     const { beside, journal } = this.recorder.connect(lane, game)
-    const inspection = new Inspection(lane, this.recorder, this.nowMs)
+    const isQuorum = this.by === "quorum" && this.scenario.game !== "raftian"
+    const inspection = new Inspection(lane, this.recorder, this.nowMs, isQuorum)
     this.inspections.set(lane, inspection)
     return {
       journal: Layer.merge(Layer.succeed(Journal, journal), Layer.succeed(Inspector, inspection.inspector)),

@@ -22,7 +22,7 @@ const reignOf = (epoch: number, members: Nodes): Reign => ({
 })
 
 const subsets = (nodes: Nodes): ReadonlyArray<Nodes> =>
-  nodes.reduce<Array<Nodes>>((all, node) => [...all, ...all.map((some) => [...some, node])], [[]])
+  Array.from({ length: 2 ** nodes.length }, (_, mask) => nodes.filter((_, at) => (mask >> at) % 2 === 1))
 const majorities = (nodes: Nodes) => subsets(nodes).filter((some) => 2 * some.length > nodes.length)
 const overlap = (a: Nodes, b: Nodes): boolean => a.some((node) => b.includes(node))
 

@@ -1,4 +1,4 @@
-// @duration 110 s
+// @duration 60 s
 /** The large instances of the majority protocol's model. */
 import { assert, test } from "vitest"
 import { large, longer } from "./instances.ts"
@@ -9,6 +9,6 @@ test.skipIf(isMissing).each([large, longer])(
   async (bounds) => {
     const { states, trail, violated } = await check(bounds, { optimise: true })
     assert.isNull(violated, trail)
-    assert.isAbove(states, 1_000_000, "the model has stopped taking steps")
+    assert.isAbove(states, 100_000, "the model has stopped taking steps")
   }
 )

@@ -101,7 +101,8 @@ export const settleClaim = (draft: Draft): void => {
   if (phase._tag !== "claiming") return
   const { accepted, holding, reign } = phase
   if (phase.over.length > 0 && hasVotes(draft.state, phase)) return begin(draft, reign, phase)
-  const others = livePeers(draft.state).filter((id) => !accepted.has(id) && !isBystander(draft.state, id))
+  const matters = (id: PeerId): boolean => reign.members.includes(id) || !isBystander(draft.state, id)
+  const others = livePeers(draft.state).filter((id) => !accepted.has(id) && matters(id))
   if (others.some((id) => !holding.has(id))) return
   const held = others.map((id) => holding.get(id)!)
   if (held.length > 0) {

@@ -14,7 +14,7 @@ export const baseOf = ({ accepted, newest, options }: State): Reign | null => op
 export const membersOf = (state: State): ReadonlyArray<PeerId> =>
   (state.options.quorum ? state.newest?.members : undefined) ?? [state.self, ...livePeers(state)].sort()
 
-/** Whether a claim needs no answer from this peer. */
+/** Whether a claim needs no answer from this peer, unless it makes the peer a member. */
 export const isBystander = ({ newest, options }: State, peer: PeerId): boolean =>
   options.quorum && newest !== null && !newest.members.includes(peer)
 

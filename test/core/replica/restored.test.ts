@@ -6,7 +6,16 @@ import { idOf } from "../../../src/testing/LinkNodes.ts"
 /** A log of 60 ticks a second that ends at `seq`. Each reign is given as its epoch, host and first seq. */
 const logOf = (seq: number, ...reigns: ReadonlyArray<readonly [number, number, number]>) => {
   const lineage = reigns.map(([epoch, host, seq]) => ({ reign: { epoch, host: idOf(host) }, seq, clock: seq }))
-  return { room: "main", seed: 1, seq, clock: seq, reign: lineage.at(-1)!.reign, lineage } as unknown as RoomState
+  return {
+    room: "main",
+    seed: 1,
+    seq,
+    clock: seq,
+    seats: [],
+    nextSeat: 1,
+    reign: lineage.at(-1)!.reign,
+    lineage
+  } as unknown as RoomState
 }
 
 const wasAcknowledged = (stored: RoomState, snapshot: RoomState) =>

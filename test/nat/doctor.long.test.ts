@@ -73,6 +73,11 @@ describe.skipIf(missing !== null)(`hostless doctor (needs ${missing ?? "nothing 
   })
 })
 
+test("hostless doctor warns of a malformed ICE server, and goes on", async () => {
+  const { stdout } = await run(["doctor", siteWith({ iceServers: [{ urls: 7 }] }), "--ip", "127.0.0.1"])
+  assert.match(stdout, /warning +Settings +\(no URL\): It is ignored[^]*No TURN server is named/)
+})
+
 test("hostless doctor explains bad input, and never prints an invitation or a password", async () => {
   const folder = temporaryDirectory()
   writeFileSync(join(folder, "broken.json"), "{")
@@ -88,7 +93,6 @@ test("hostless doctor explains bad input, and never prints an invitation or a pa
     [[join(folder, "broken.json")], /not JSON/],
     [[siteWith({ relays: "ws://127.0.0.1:9" })], /"relays" must be a list/],
     [[siteWith({ relays: ["./meet"] })], /relative to the page/],
-    [[siteWith({ iceServers: [{ urls: 7 }] })], /URL is invalid|"iceServers"/],
     [["--turn", "turn:ada:secret@127.0.0.1"], /--turn takes a URL/],
     [["--turn", "turn:127.0.0.1"], /--turn needs --turn-user/]
   ]

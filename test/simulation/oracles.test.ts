@@ -7,6 +7,8 @@ import { keyOf } from "../../src/simulation/oracles/Known.ts"
 import { LogOracle } from "../../src/simulation/oracles/Logs.ts"
 import { ScreenOracle } from "../../src/simulation/oracles/Screens.ts"
 import { ThinScreenOracle } from "../../src/simulation/oracles/ThinScreens.ts"
+import { WayOracle } from "../../src/simulation/oracles/Ways.ts"
+import type { World } from "../../src/simulation/oracles/World.ts"
 import type { SimulatedPlayer } from "../../src/simulation/SimulatedPlayer.ts"
 import { reignOf } from "../core/logs.ts"
 import { knownOf, standingIn, stateAfter, ticks, worldOf } from "./staged.ts"
@@ -118,4 +120,28 @@ describe("a host that was replaced during a pause", () => {
   it("need not ask a peer that was paused when its own pause began", () => {
     assert.isEmpty(ordersOn({ peerResumedAtMs: 59_200 }))
   })
+})
+
+it("a node that has waited for its majority must play in time after a recovery, but not at once", () => {
+  const host = knownOf(1, { standing: standingIn("host", first) }, { state: "running" })
+  const waiting = knownOf(2, { standing: standingIn("electing", second, second) }, { state: "running" })
+  const { at, broken, world } = worldOf([host, waiting], {
+    quorum: true,
+    cables: () => ({ lateMs: 0, roundTripMs: 0, unjammedForMs: Infinity, isWhole: () => true }),
+    disturbances: { calmMs: () => Infinity, steadyMs: () => Infinity }
+  } as unknown as Partial<World>)
+  const oracle = new WayOracle(world)
+  const pass = (seconds: number) => {
+    for (let i = 0; i < seconds; i++) {
+      host.state = { ...stateAfter(), clock: at.ms += 1_000 }
+      oracle.look()
+    }
+  }
+  pass(8)
+  const { reign, ...rest } = standingIn("host", reignOf(3, 2), second)
+  waiting.standing = { ...rest, reign: { ...reign!, recoveries: 1 } }
+  pass(3)
+  assert.isEmpty(broken)
+  pass(1)
+  assert.deepStrictEqual(broken, ["reaches"])
 })

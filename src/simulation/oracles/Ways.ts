@@ -11,8 +11,8 @@ const playDespiteHolesWithinMs = 6_000
 const playTrips = 12
 
 export class WayOracle {
-  /** Each node's game clock, and when it last advanced. */
-  private readonly ticks = new WeakMap<Known, { readonly clock: number; readonly atMs: number }>()
+  /** Each node's game clock, and when it last advanced or an operator ended the node's wait for a majority. */
+  private readonly ticks = new WeakMap<Known, Readonly<Record<"clock" | "recoveries" | "atMs", number>>>()
 
   constructor(private readonly world: World) {}
 
@@ -63,8 +63,9 @@ export class WayOracle {
   private standsForMs(known: Known, now: number): number {
     const clock = known.state?.clock ?? 0
     const last = this.ticks.get(known)
-    if (last !== undefined && last.clock === clock) return now - last.atMs
-    this.ticks.set(known, { clock, atMs: now })
+    const recoveries = known.standing?.reign?.recoveries ?? 0
+    if (last?.clock === clock && last.recoveries === recoveries) return now - last.atMs
+    this.ticks.set(known, { clock, recoveries, atMs: now })
     return 0
   }
 

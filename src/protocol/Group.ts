@@ -38,6 +38,8 @@ export const Presence = Schema.TaggedStruct("presence", {
   seq: Count,
   seated,
   stake: Schema.optionalWith(Stake, { exact: true }),
+  /** The newest reign that the sender has accepted, if it has no stake. */
+  accepted: Schema.optionalWith(ReignRef, { exact: true }),
   /** The number of forced recoveries without a majority. */
   recoveries: Count,
   /** How up to date the sender's copy of the group is. Members of one group compare it lexicographically. */

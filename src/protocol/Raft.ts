@@ -48,6 +48,8 @@ export const Append = Schema.TaggedStruct("append", {
   term: Count,
   prevIndex: Count,
   prevTerm: Count,
+  /** The checksum of the entry at `prevIndex`, sent while the leader looks for the place where the logs agree. */
+  prevChecksum: Schema.optionalWith(Count, { exact: true }),
   entries: Schema.Array(Entry).pipe(Schema.maxItems(appendEntriesMax)),
   commit: Count
 })

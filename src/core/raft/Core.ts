@@ -56,6 +56,7 @@ export class Core {
   settledReads: Array<Read> = []
   /** Whether a snapshot is waiting to be output to the state machine. */
   restoring = false
+  hasForked = false
   onIgnored: ((from: PeerId, message: Message, why: Ignoring) => void) | null = null
 
   constructor(readonly self: PeerId, readonly options: Options, stored: Stored, public random: Random) {

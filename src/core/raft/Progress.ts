@@ -96,6 +96,8 @@ export class Progress {
 
   /** Records that the follower lacks `index` and may match up to `agreed`. Stale rejections are ignored. */
   rejected(index: number, agreed: number): void {
+    // A follower that runs from a copied or restored directory can lack entries that it has acknowledged.
+    if (index === this.match) this.match = 0
     if (this.mode === "replicate" && index > this.match) {
       this.inFlight.lost()
       this.probe(Math.max(this.match, Math.min(index - 1, agreed)) + 1)

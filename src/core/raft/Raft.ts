@@ -16,6 +16,7 @@ import { contradiction } from "./Contradiction.ts"
 import { Core, type Ignoring, type Role } from "./Core.ts"
 import * as Election from "./Election.ts"
 import type { Stored } from "./Entry.ts"
+import * as Fork from "./Fork.ts"
 import * as Leader from "./Leader.ts"
 import type { Message } from "./Message.ts"
 import { defaults, type Options } from "./Options.ts"
@@ -117,6 +118,11 @@ export class Raft {
     return this.core.writes.commit
   }
 
+  /** Whether a leader's log could not be reconciled with this one, which must then be replaced. */
+  get hasForked(): boolean {
+    return this.core.hasForked
+  }
+
   get firstIndex(): number {
     return this.core.log.firstIndex
   }
@@ -180,8 +186,10 @@ export class Raft {
   /** Handles a message and returns null. If no correct peer could have sent it, ignores it and returns the reason. */
   receive(from: PeerId, message: Message): string | null {
     const wrong = contradiction(this.core, message)
-    if (wrong === null) receive(this.core, from, message)
-    return wrong
+    if (wrong !== null) return wrong
+    if (Fork.isFork(this.core, message)) return Fork.onFork(this.core, message)
+    receive(this.core, from, message)
+    return null
   }
 
   /** Reports that this write and all earlier ones are on disk. */

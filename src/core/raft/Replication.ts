@@ -2,6 +2,7 @@
 import type { PeerId } from "../../protocol/Ids.ts"
 import type { Core } from "./Core.ts"
 import { sizeOf } from "./Entry.ts"
+import { checksumOf } from "./Fork.ts"
 import type { Progress } from "./Progress.ts"
 
 /** Sends each follower what it lacks, as far as the windows allow. */
@@ -29,8 +30,10 @@ const sendAppend = (core: Core, to: PeerId, progress: Progress): boolean => {
   const entries = lacks ? log.slice(progress.next, options.appendEntriesMax, options.appendBytesMax) : []
   let bytes = 0
   for (const entry of entries) bytes += sizeOf(entry)
+  const previous = progress.mode === "probe" ? log.entry(prevIndex) : undefined
+  const probe = previous && { prevChecksum: checksumOf(previous) }
   // Sent in parallel with the leader's own write, which counts towards the quorum only once it completes.
-  core.send(to, { _tag: "append", term, prevIndex, prevTerm, entries, commit }, "nothing")
+  core.send(to, { _tag: "append", term, prevIndex, prevTerm, entries, commit, ...probe }, "nothing")
   progress.sent(prevIndex + entries.length, entries.length, bytes)
   progress.toldCommit = Math.max(progress.toldCommit, Math.min(commit, prevIndex + entries.length))
   return progress.mode === "replicate" && entries.length > 0

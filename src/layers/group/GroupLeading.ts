@@ -65,9 +65,13 @@ export const make = (state: GroupState) => {
     for (const member of others) if (state.isLeaving(member)) absences.set(member, { how: "leaving", forMs: 0 })
     yield* state.renew(others.filter((peer) => isHere(peer) && node.raft.followers.get(peer)?.active === false))
     yield* meet(mine)
-    // Nodes that entered by invitation never asked to join, but the next reign must be above theirs too.
+    // The next reign must also be above those of nodes that do not ask to join: members, and nodes with a newer log.
     for (const sight of peers.sights.values()) {
-      if (sight?.group === mine.group && sight.stake !== undefined) state.guard.mayJoin(sight.stake.reign, false)
+      if (sight === null) continue
+      const isStranded = sight.leader === null && isSameMatch(state.stake, sight.stake)
+      if (sight.group === mine.group || isStranded) {
+        state.guard.mayJoin(sight.stake?.reign ?? sight.accepted ?? null, false)
+      }
     }
     if (!mine.isSettled) return
     const { learners, voters } = mine

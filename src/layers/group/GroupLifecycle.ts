@@ -119,6 +119,9 @@ export const make = Effect.fnUntraced(function*(state: GroupState, announce: Eff
     /** Enters the group whose leader has welcomed this node, with an empty log. */
     join: (leader: PeerId, { group, index, term }: typeof Welcome.Type) =>
       begin({ group, welcomedAt: index }, { ...fresh(initial([])), hardState: { term, vote: leader, commit: 0 } }),
+    /** Discards the log, but not the term and the vote, so that the leader sends its own from the start. */
+    startOver: ({ group, node: { raft: { term, vote } } }: GroupMembership) =>
+      begin({ group, welcomedAt: -1 }, { ...fresh(initial([])), hardState: { term, vote, commit: 0 } }),
     found: beginAlone(fresh(initial([self]))),
     leave,
     /** Starts a new single-voter group from this node's log, replacing the old group. */

@@ -120,6 +120,7 @@ export class GroupState {
   presence(): Presence {
     const { peers, guard, membership } = this
     const { stake } = this
+    const accepted = guard.accepted()
     return {
       _tag: "presence",
       group: membership?.group ?? null,
@@ -132,7 +133,7 @@ export class GroupState {
       learners: membership?.learners ?? [],
       seq: guard.seq(),
       seated: guard.seated?.() ?? true,
-      ...(stake !== undefined && { stake }),
+      ...(stake !== undefined ? { stake } : accepted !== null && { accepted }),
       recoveries: membership?.notes.recoveries ?? 0,
       age: this.ageOf(stake),
       dissolved: [...peers.dissolved]

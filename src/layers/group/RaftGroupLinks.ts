@@ -68,6 +68,8 @@ const make = Effect.fnUntraced(function*(given: Partial<Options>) {
     peers.recovering = null
     for (const group of mine.notes.recovered) peers.learnDissolved(group)
     if (isRecovering) return following.recover(mine)
+    // A ticking match is stored outside the Raft log, so its node goes on like one that has lost that log.
+    if (mine.node.raft.hasForked) return state.stake === undefined ? lifecycle.startOver(mine) : lifecycle.leave(mine)
     if (mine.notes.into === null && !peers.dissolved.has(mine.group)) {
       return Effect.unlessEffect(
         Effect.suspend(() => mine.isEstablished ? lead(mine) : following.inside(mine)),

@@ -1,4 +1,4 @@
-// @duration 60 s
+// @duration 75 s
 /** The documentation site, built and then read in a browser. Its pictures are kept in `test-results/site`. */
 import { execFile } from "node:child_process"
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
@@ -24,6 +24,8 @@ describe.skipIf(findChromium() === null)("the site", () => {
     browser = await launch()
   }, 600_000)
   afterAll(() => browser?.close())
+
+  it("has no type errors in its scripts and its theme", () => npm("exec", "--no", "--", "tsc", "-p", "site"))
 
   /** The test fails if the page throws, or asks for anything but a file of the site. */
   const open = async (path: string, options: BrowserContextOptions = {}): Promise<Page> => {

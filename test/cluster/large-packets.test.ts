@@ -1,9 +1,10 @@
+// @longDuration 50 s
 /** Networks that drop large packets, so heartbeats arrive but events do not. */
 import { Context, Effect, Stream } from "effect"
 import { assert, describe } from "vitest"
 import { GameClient } from "../../src/services/GameClient.ts"
 import { PeerLinks } from "../../src/services/PeerLinks.ts"
-import { slow } from "../setup/often.ts"
+import { often, slow } from "../setup/often.ts"
 import { inTime, settledOn, unbroken } from "./checks.ts"
 import { advance, agreedHost, type Cluster, idOf, makeCluster, stateOf, statusOf, type TestNode } from "./cluster.ts"
 import { tallyOf } from "./tally.ts"
@@ -68,7 +69,7 @@ describe("when large packets are dropped", () => {
       yield* unbroken([one, cluster.node(3)], true)
     }))
 
-  for (const election of ["bully", "raft"] as const) {
+  for (const election of often<ReadonlyArray<"bully" | "raft">>(["bully"], ["bully", "raft"])) {
     inTime(`a host whose events reach nobody is replaced (${election})`, () =>
       Effect.gen(function*() {
         const cluster = yield* makeCluster({ game, election })

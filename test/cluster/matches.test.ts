@@ -1,3 +1,4 @@
+// @longDuration 30 s
 /** Matches among whole nodes, whose bots are always ready. */
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
@@ -6,6 +7,7 @@ import { afterMatch } from "../../src/layers/clients/LateJoin.ts"
 import { mainRoom, type SeatToken } from "../../src/protocol/Ids.ts"
 import type { Stage } from "../../src/protocol/Match.ts"
 import { GameClient } from "../../src/services/GameClient.ts"
+import { often } from "../setup/often.ts"
 import { inTime, unbroken } from "./checks.ts"
 import { advance, makeCluster, setbacks, stateOf, type TestNode } from "./cluster.ts"
 import { raceOf } from "./race.ts"
@@ -146,7 +148,7 @@ describe("a match", () => {
       )
     }))
 
-  for (const at of [0, 700, 1_400, 2_100, 2_800, 3_500, 4_200]) {
+  for (const at of often([700, 2_800], [0, 700, 1_400, 2_100, 2_800, 3_500, 4_200])) {
     inTime(
       `whose host dies ${at} ms after the players arrive starts for all or for none`,
       () =>

@@ -1,12 +1,14 @@
+// @longDuration 25 s
 import { Effect } from "effect"
 import { assert, describe } from "vitest"
+import { slow } from "../setup/often.ts"
 import { inTime, settledOn, unbroken } from "./checks.ts"
 import { advance, agreedHost, idOf, lostOf, makeCluster, setbacks, stateOf, statusOf } from "./cluster.ts"
 
 const settings = { quorum: true }
 
 describe("with a quorum", () => {
-  inTime("nodes that start together have one host, and play", () =>
+  slow(inTime)("nodes that start together have one host, and play", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ settings })
       yield* cluster.startAll([2, 1, 3], { bots: 1 })
@@ -14,7 +16,7 @@ describe("with a quorum", () => {
       yield* unbroken(cluster.live())
     }))
 
-  inTime("when one of two nodes dies, the other waits and shows nothing new", () =>
+  slow(inTime)("when one of two nodes dies, the other waits and shows nothing new", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ settings })
       yield* cluster.startAll([1, 2], { bots: 1 })
@@ -28,7 +30,7 @@ describe("with a quorum", () => {
       yield* unbroken(cluster.live())
     }))
 
-  inTime("when the host of three nodes dies, the other two continue", () =>
+  slow(inTime)("when the host of three nodes dies, the other two continue", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ settings })
       yield* cluster.startAll([1, 2, 3], { bots: 1 })
@@ -87,7 +89,7 @@ describe("with a quorum", () => {
       yield* unbroken(cluster.live())
     }))
 
-  inTime("a node that quits stops being a member, so the last one continues alone", () =>
+  slow(inTime)("a node that quits stops being a member, so the last one continues alone", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster({ settings })
       yield* cluster.startAll([1, 2, 3], { bots: 1 })
@@ -130,7 +132,7 @@ describe("with a quorum", () => {
       for (const node of cluster.live()) assert.strictEqual((yield* statusOf(node)).role, "electing")
     }))
 
-  inTime(
+  slow(inTime)(
     "nothing shown to a client is ever rolled back, under any crashes and cuts",
     () =>
       Effect.gen(function*() {

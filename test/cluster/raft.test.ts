@@ -70,7 +70,7 @@ describe("with Raft", () => {
       }))
   }
 
-  inTime("a lone node plays at once", () =>
+  slow(inTime)("a lone node plays at once", () =>
     Effect.gen(function*() {
       const cluster = yield* makeCluster(raft)
       const node = yield* cluster.start(1, { bots: 1 })
@@ -109,21 +109,24 @@ describe("with Raft", () => {
       yield* unbroken(cluster.live())
     }))
 
-  inTime("when the host goes silent, the others continue and it follows on its return", () =>
-    Effect.gen(function*() {
-      const cluster = yield* together([1, 2, 3])
-      const host = yield* hostOf(cluster)
-      const others = cluster.live().filter((node) => node !== host)
-      yield* cluster.freeze(host)
-      yield* advance(600)
-      const next = yield* hostOf(cluster, others)
-      yield* advance(1_000)
-      yield* cluster.thaw(host)
-      yield* advance(1_000)
-      yield* settledOn(cluster, next.n)
-      for (const node of cluster.live()) assert.isEmpty(lostOf(node), `node ${node.n}`)
-      yield* unbroken(cluster.live())
-    }))
+  slow(inTime)(
+    "when the host goes silent, the others continue and it follows on its return",
+    () =>
+      Effect.gen(function*() {
+        const cluster = yield* together([1, 2, 3])
+        const host = yield* hostOf(cluster)
+        const others = cluster.live().filter((node) => node !== host)
+        yield* cluster.freeze(host)
+        yield* advance(600)
+        const next = yield* hostOf(cluster, others)
+        yield* advance(1_000)
+        yield* cluster.thaw(host)
+        yield* advance(1_000)
+        yield* settledOn(cluster, next.n)
+        for (const node of cluster.live()) assert.isEmpty(lostOf(node), `node ${node.n}`)
+        yield* unbroken(cluster.live())
+      })
+  )
 
   inTime("an isolated host stops, and nothing shown is lost", () =>
     Effect.gen(function*() {
@@ -236,7 +239,7 @@ describe("with Raft", () => {
       })
   )
 
-  inTime(
+  slow(inTime)(
     "two separately founded clusters merge, and the smaller one's players are notified",
     () =>
       Effect.gen(function*() {

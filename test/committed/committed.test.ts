@@ -1,3 +1,4 @@
+// @longDuration 30 s
 /** The guarantees of a committed game, with real nodes on a virtual LAN in virtual time. */
 import { Context, Effect, Fiber, Option } from "effect"
 import { assert, describe } from "vitest"
@@ -8,11 +9,11 @@ import { mainRoom } from "../../src/protocol/Ids.ts"
 import { GameServer } from "../../src/services/GameServer.ts"
 import { inTime } from "../cluster/checks.ts"
 import { advance, makeCluster, stateOf, statusOf } from "../cluster/cluster.ts"
-import { slow } from "../setup/often.ts"
+import { often, slow } from "../setup/often.ts"
 import { agree, awayAt, founded, goesOn, make, together, unbroken, until } from "./playing.ts"
 
 describe("a committed game", () => {
-  for (const ns of [[1], [1, 2, 3], [1, 2, 3, 4, 5]]) {
+  for (const ns of often([[1], [1, 2, 3]], [[1], [1, 2, 3], [1, 2, 3, 4, 5]])) {
     inTime(`reaches the same state on all of ${ns.length} nodes`, () =>
       Effect.gen(function*() {
         const cluster = yield* make()
@@ -53,7 +54,7 @@ describe("a committed game", () => {
       assert.strictEqual(after.seq, before.seq)
     }))
 
-  for (const ns of [[1, 2, 3], [1, 2, 3, 4, 5]]) {
+  for (const ns of often([[1, 2, 3]], [[1, 2, 3], [1, 2, 3, 4, 5]])) {
     inTime(
       `on ${ns.length} nodes survives its leader being killed during play, and loses nothing committed`,
       () =>
@@ -122,7 +123,7 @@ describe("a committed game", () => {
       )
     }))
 
-  inTime("does not delay a leader's shutdown forever when nobody can take over", () =>
+  slow(inTime)("does not delay a leader's shutdown forever when nobody can take over", () =>
     Effect.gen(function*() {
       const cluster = yield* make()
       const leader = yield* founded(cluster, [1, 2, 3], { bots: 1 })

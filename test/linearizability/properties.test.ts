@@ -1,3 +1,4 @@
+// @longDuration 30 s
 /** Tests the checker against truly atomic objects, and against brute force. */
 import { assert, describe, it } from "vitest"
 import { fc } from "../setup/chance.ts"
@@ -127,7 +128,7 @@ const suite = <Input, Output, State>(name: string, subject: Subject<Input, Outpu
             assert.isNotEmpty(unplaced)
           }
         }),
-        { numRuns: 4000 }
+        { numRuns: often(1000, 4000) }
       )
       assert.isAbove(found["not-linearizable"], 400)
       assert.isAbove(found.linearizable, 400)

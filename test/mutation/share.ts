@@ -3,7 +3,7 @@ import { drawFor } from "../../.ci/longSelection.js"
 import type { Listed } from "./all.ts"
 
 /** One in this many of the other mutants runs. */
-const parts = 8
+const parts = 12
 
 /** The mutants of the files that the commit changed, and a share of the rest. */
 export const shareOf = (

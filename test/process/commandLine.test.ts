@@ -62,7 +62,7 @@ describe("help", () => {
   const commands = words.map((line) => line === "" ? [] : line.split(" "))
   for (const command of commands) {
     test(["hostless", ...command, "--help"].join(" "), async () => {
-      for (const flag of command.length === 0 ? ["--help", "-h"] : ["--help"]) {
+      for (const flag of command.length === 0 ? often(["-h"], ["--help", "-h"]) : ["--help"]) {
         const { code, stderr, stdout } = await run([...command, flag])
         assert.deepEqual([code, stderr], [0, ""])
         assert.ok(stdout.startsWith(["hostless", ...command].join(" ")), stdout)
@@ -191,7 +191,7 @@ describe("errors before anything starts", () => {
 })
 
 describe("ports", () => {
-  test("a page port in use is reported, with advice", async () => {
+  slow(test)("a page port in use is reported, with advice", async () => {
     const lan = new Lan()
     const address = lan.nextAddress()
     const port = portOf(await served(address, (_, response) => response.end()))
@@ -396,7 +396,7 @@ describe("list", () => {
     ])
   })
 
-  test("says so when no game is running", async () => {
+  slow(test)("says so when no game is running", async () => {
     const lan = new Lan()
     const { code, stdout } = await run([
       "list",

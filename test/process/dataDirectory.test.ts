@@ -1,3 +1,4 @@
+// @longDuration 20 s
 /** With --data-dir, a restarted node keeps its identity. An unusable directory is refused with advice. */
 import { strict as assert } from "node:assert"
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
@@ -46,7 +47,7 @@ test("the id stays, the incarnation grows, and the accepted reign is never forgo
   assert.ok(rest.length <= 1 && rest.every((name) => name.startsWith("lock-")), `left behind: ${rest.join(", ")}`)
 })
 
-test("a second process on one directory is refused, and the first plays on", async () => {
+slow(test)("a second process on one directory is refused, and the first plays on", async () => {
   const lan = new Lan()
   const directory = temporaryDirectory()
   const node = await lan.start({ args: ["--data-dir", directory] })

@@ -1,3 +1,4 @@
+// @longDuration 25 s
 /** The life cycle of rooms on runners and gateways, in virtual time. */
 import { Context, Effect, Fiber, Logger, LogLevel, type Scope, Stream } from "effect"
 import { assert, it } from "vitest"
@@ -8,6 +9,7 @@ import { GameClient } from "../../src/services/GameClient.ts"
 import { RoomPlacement } from "../../src/services/RoomPlacement.ts"
 import * as ShardedSimulation from "../../src/simulation/sharded/ShardedSimulation.ts"
 import * as VirtualTime from "../../src/simulation/time/VirtualTime.ts"
+import { slow } from "../setup/often.ts"
 import { bot, fleet, game, raftOf, settle, until } from "./fleet.ts"
 
 const test = (
@@ -105,7 +107,7 @@ test(
   })
 )
 
-it("a simulation finds no violation and is deterministic", () => {
+slow(it)("a simulation finds no violation and is deterministic", () => {
   const outcome = ShardedSimulation.run(4, 8_000)
   assert.isNull(outcome.finding)
   assert.deepEqual(ShardedSimulation.run(4, 8_000), outcome)

@@ -1,3 +1,4 @@
+// @longDuration 30 s
 /** A committed game's stored log is only ever applied with the rules and the format that it was written with. */
 import { Context, Effect, Either, Layer, Logger, Schedule, Schema } from "effect"
 import * as Fs from "node:fs"
@@ -21,6 +22,7 @@ import { RaftGroupStorage } from "../../../src/services/RaftGroupStorage.ts"
 import { Replica } from "../../../src/services/Replica.ts"
 import { idOf } from "../../../src/testing/LinkNodes.ts"
 import { children } from "../../setup/children.ts"
+import { often, slow } from "../../setup/often.ts"
 import { inDirectory } from "../raft/inDirectory.ts"
 
 const thread = children()("storageThread")
@@ -132,21 +134,24 @@ describe("the stored log of a committed game", () => {
       assert.strictEqual((await play(directory, taps(1, 1), 1)).total, 6)
     }))
 
-  it("keeps its term and vote while another game or schema runs, even if a move was interrupted", () =>
-    inDirectory(async (directory) => {
-      const stored = await store(directory, taps(1, 1), tap("tap"))
-      for (const other of [taps(1, 1, "other"), { ...taps(1, 1), State: Schema.String }]) {
-        assert.isNull(await load(directory, other))
-        // The state after a crash between the two renames, in either direction.
-        const [aside] = Fs.readdirSync(join(directory, "aside"))
-        Fs.renameSync(join(directory, "aside", aside!, "group.json"), join(directory, "group.json"))
-        if (other.name === "other") assert.isNull(await load(directory, other))
-        assert.deepStrictEqual(await load(directory, taps(1, 1)), stored)
-      }
-      assert.deepStrictEqual(Fs.readdirSync(join(directory, "aside")), [])
-    }))
+  slow(it)(
+    "keeps its term and vote while another game or schema runs, even if a move was interrupted",
+    () =>
+      inDirectory(async (directory) => {
+        const stored = await store(directory, taps(1, 1), tap("tap"))
+        for (const other of [taps(1, 1, "other"), { ...taps(1, 1), State: Schema.String }]) {
+          assert.isNull(await load(directory, other))
+          // The state after a crash between the two renames, in either direction.
+          const [aside] = Fs.readdirSync(join(directory, "aside"))
+          Fs.renameSync(join(directory, "aside", aside!, "group.json"), join(directory, "group.json"))
+          if (other.name === "other") assert.isNull(await load(directory, other))
+          assert.deepStrictEqual(await load(directory, taps(1, 1)), stored)
+        }
+        assert.deepStrictEqual(Fs.readdirSync(join(directory, "aside")), [])
+      })
+  )
 
-  it.each(["bytes", "days"])(
+  it.each(often(["bytes"], ["bytes", "days"]))(
     "is listed while set aside, and expires oldest first by %s with its membership",
     (unit) =>
       inDirectory(async (directory) => {

@@ -1,7 +1,9 @@
+// @longDuration 20 s
 /** How unconfigured nodes become, and remain, the voters of one Raft log. */
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, type Scope } from "effect"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
+import { often } from "../../setup/often.ts"
 import * as Groups from "./groups.ts"
 
 const { idOf, say, standingOf, textsOf } = Groups
@@ -24,7 +26,7 @@ describe("starting nodes", () => {
       assert.strictEqual(yield* say(node, "alone"), 1)
     }))
 
-  for (const order of [[1, 2, 3, 4, 5], [5, 4, 3, 2, 1], [3, 1, 5, 2, 4]]) {
+  for (const order of often([[3, 1, 5, 2, 4]], [[1, 2, 3, 4, 5], [5, 4, 3, 2, 1], [3, 1, 5, 2, 4]])) {
     inTime(
       `in the order ${order.join(", ")} form one group, founded by the highest`,
       () =>

@@ -1,3 +1,4 @@
+// @longDuration 20 s
 import { assert, describe, it } from "@effect/vitest"
 import { Context, Effect, Either, ExecutionStrategy, Exit, Layer, Schema, Scope } from "effect"
 import { spawn } from "node:child_process"
@@ -14,7 +15,7 @@ import type { Reign } from "../../../src/protocol/Reign.ts"
 import { type Identity, type IdentityError, NodeIdentity } from "../../../src/services/NodeIdentity.ts"
 import { idOf } from "../../../src/testing/LinkNodes.ts"
 import { children } from "../../setup/children.ts"
-import { often } from "../../setup/often.ts"
+import { often, slow } from "../../setup/often.ts"
 
 const directory: Effect.Effect<string, never, Scope.Scope> = Effect.acquireRelease(
   Effect.sync(() => Fs.mkdtempSync(join(tmpdir(), "hostless-test-"))),
@@ -293,7 +294,7 @@ describe("a directory's lock", () => {
       assert.lengthOf(words.filter(([word]) => word === "failed locked"), 3)
     }))
 
-  it.scopedLive("is not held by files left by killed processes", () =>
+  slow(it.scopedLive)("is not held by files left by killed processes", () =>
     Effect.gen(function*() {
       const path = yield* directory
       for (let i = 0; i < 3; i++) {

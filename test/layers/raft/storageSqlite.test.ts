@@ -1,3 +1,4 @@
+// @longDuration 50 s
 import { assert, describe, it } from "@effect/vitest"
 import { Effect, type Scope } from "effect"
 import sqlite from "node-sqlite3-wasm"
@@ -71,7 +72,7 @@ const changedIn = (files: ReadonlyMap<string, Buffer>, name: string, change: (co
   new Map([...files, [name, change(Buffer.from(files.get(name)!))]])
 
 describe("a Raft storage in SQLite", () => {
-  for (const open of [false, true]) {
+  for (const open of often([true], [false, true])) {
     const state = open ? "killed" : "closed"
     const files = filesOf(open)
 

@@ -17,7 +17,7 @@ const usage = `Usage: npm run mutants -- [TEXT...] [--share] [--survey N] [--tra
 Runs the mutants whose names contain one of the TEXTs, or all of them. A name starts with its suite: "cluster:",
 "privacy:", "runners:", "voters:", "signals:", "lab:", "raft:" or "actions:".
 
-  --share         runs only this commit's share, as CI does: the mutants of its changed files, and an eighth of the rest
+  --share         runs only this commit's share, as CI does: the mutants of its changed files, and a twelfth of the rest
   --survey N      runs N variations of each scenario and marks each: x caught, ? another finding, . no finding
   --trace PREFIX  writes the last runs to PREFIX.mutated.txt and PREFIX.unmutated.txt
   --jobs N        the number of worker processes (default: one for each core)`

@@ -24,6 +24,11 @@ const backoff = Schedule.exponential(backoffStartMs).pipe(
 const later = Schedule.jitteredWith(Schedule.spaced(4 * backoffStartMs), shortened)
 /** How long to wait for the node with the lower id to dial first, in milliseconds. */
 const lowerFirstMs = 1_000
+/**
+ * For this long after a restart, a peer may still have a link to the previous process and will then not dial, so the wait
+ * for it is only `lostAfterMs`.
+ */
+const restartedForMs = 15_000
 
 /** How a transport makes connections. */
 export interface Dialling<Connection> {
@@ -124,6 +129,9 @@ export const run = Effect.fnUntraced(function*<Connection>(
   })
   const isNegotiated = transport.negotiateMs !== undefined
   if (!isNegotiated) mesh.unanswered = unanswered.all
+  const startedAt = now()
+  const isRestarted = (): boolean =>
+    !isNegotiated && mesh.hasRunBefore && Number(now() - startedAt) / 1e6 < restartedForMs
 
   const dial = Effect.fnUntraced(function*(target: Target) {
     const failing = yield* Schedule.driver(backoff)
@@ -165,7 +173,7 @@ export const run = Effect.fnUntraced(function*<Connection>(
   /** Starts dialling after `afterMs`, unless the target is already being dialled. */
   const dialUntilLinked = (target: Target, afterMs: number): Effect.Effect<void> => {
     const waitMs = target.expected !== null && target.expected < mesh.peerId && !mesh.renewing(target.expected)
-      ? Math.max(afterMs, lowerFirstMs)
+      ? Math.max(afterMs, isRestarted() ? lostAfterMs : lowerFirstMs)
       : afterMs
     const dialling = watched("peer dialer", Effect.delay(dial(target), waitMs))
     return Effect.asVoid(FiberMap.run(dials, target.key, dialling, { onlyIfMissing: true }))

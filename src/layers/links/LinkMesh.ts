@@ -124,6 +124,11 @@ export class LinkMesh implements LinkOwner {
     return this.table.reaches(peerId)
   }
 
+  /** Whether an earlier process had this node's id. */
+  get hasRunBefore(): boolean {
+    return this.me.incarnation > 1
+  }
+
   renewing(peerId: PeerId): boolean {
     return this.table.renewing(peerId)
   }

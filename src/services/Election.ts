@@ -33,6 +33,8 @@ export interface ElectionService {
   readonly standing: Effect.Effect<Standing>
   /** A synchronous `standing`, for callers that must read it and act on it in one step. */
   readonly now: () => Standing
+  /** Whether this node still takes its host's events while it is `electing`, because no other host is in sight. */
+  readonly awaitsHost?: () => boolean
   /** Emits the current standing, then every change in order. */
   readonly changes: Stream.Stream<Standing>
   /** The same values as `changes`, delivered to an observer. */

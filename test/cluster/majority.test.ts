@@ -112,6 +112,24 @@ for (const [name, mode] of Object.entries(modes)) {
 }
 
 inTime(
+  "a follower that has stopped hearing its host applies the delayed events as soon as they arrive",
+  () =>
+    Effect.gen(function*() {
+      const cluster = yield* makeCluster(modes.raft)
+      yield* startInTurn(cluster, [3, 2, 1])
+      const [host, follower] = [cluster.node(3), cluster.node(1)]
+      cluster.lan.network.stick(host.peerId, follower.peerId, 450)
+      // A request for the missing events would not get through in time.
+      yield* advance(440)
+      cluster.lan.network.stick(follower.peerId, host.peerId, 200)
+      assert.strictEqual(follower.standings.at(-1)!.role, "electing")
+      const { seq } = yield* stateOf(host)
+      yield* advance(30)
+      assert.isAtLeast((yield* stateOf(follower)).seq, seq)
+    })
+)
+
+inTime(
   "a host that has lost its log waits for a member that has just left, if no other can hold what was shown",
   () =>
     Effect.gen(function*() {

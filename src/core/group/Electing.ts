@@ -76,6 +76,15 @@ export class Electing {
       : "electing"
   }
 
+  /**
+   * Whether the accepted reign's host may only be slow: this node has stopped hearing it, but no later term has begun
+   * here. Its events are as good as if the election timer had not fired.
+   */
+  get awaitsHost(): boolean {
+    const { accepted, declared, place, self } = this
+    return this.isNewest && accepted!.host !== self && place.leader === null && place.term === declared!.term
+  }
+
   get standing(): Standing {
     const { accepted: reign, cause, doubt, handing, noted, over, role } = this
     const claim = role === "electing" && handing === null && doubt === null ? noted?.reign ?? null : null

@@ -164,7 +164,8 @@ export const make = Effect.fnUntraced(function*(by: ElectionStatus["by"]) {
   yield* organ("election timer", every(config.repeatMs, post({ _tag: "look" })))
 
   const wishes = by === "bully" && config.preempt ? yield* Preempting.wishes(standings.service) : Stream.empty
-  return serviceOf(post, standings, { wishes, offers: Stream.fromPubSub(offers) }, group, asked, peerId, by)
+  const own = { wishes, offers: Stream.fromPubSub(offers), awaitsHost: () => electing.awaitsHost }
+  return serviceOf(post, standings, own, group, asked, peerId, by)
 })
 
 /** Reads reigns from the group's log, and writes this node's own to it. */
@@ -230,14 +231,14 @@ const guardOf = (electing: Electing, asked: Asked, self: PeerId, isGuest: boolea
 const serviceOf = (
   post: (mail: Mail) => Effect.Effect<unknown>,
   standings: Standings,
-  streams: Pick<ElectionService, "offers" | "wishes">,
+  own: Pick<ElectionService, "awaitsHost" | "offers" | "wishes">,
   group: RaftGroupService,
   asked: Asked,
   self: PeerId,
   by: ElectionStatus["by"]
 ): ElectionService => ({
   ...standings.service,
-  ...streams,
+  ...own,
   handOver: Effect.fnUntraced(function*(to, cuts) {
     const read = yield* Deferred.make<boolean>()
     yield* post({ _tag: "hand-over", to, cuts, read })

@@ -104,7 +104,8 @@ export const make = (
 
   const isFollowed = (from: PeerId, said: ReignRef): boolean => {
     const { reign, role } = election.now()
-    return role === "peer" && from === said.host && equals(reign, said)
+    const follows = role === "peer" || election.awaitsHost?.() === true
+    return follows && from === said.host && equals(reign, said)
   }
 
   const onPacked = (from: PeerId, message: MessageOf<"packed">): Effect.Effect<void> => {

@@ -21,7 +21,7 @@ export const replication: ReadonlyArray<Mutant<Scenario | CatchUp>> = [
     edits: [
       edit(
         "layers/ticking/Following.ts",
-        "return role === \"peer\" && from === said.host && equals(reign, said)",
+        "return follows && from === said.host && equals(reign, said)",
         "return reign !== null"
       )
     ],

@@ -1,16 +1,16 @@
-// @longDuration 20 s
+// @longDuration 50 s
 /** With --data-dir, a restarted node keeps its identity. An unusable directory is refused with advice. */
 import { strict as assert } from "node:assert"
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs"
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { test } from "vitest"
 import { slow } from "../setup/often.ts"
-import { agreed, Lan, run, temporaryDirectory, untilAll } from "./nodes.ts"
+import { agreed, eventually, Lan, run, temporaryDirectory, untilAll } from "./nodes.ts"
 
 interface Kept {
   readonly peerId: string
   readonly incarnation: number
-  readonly reign: { readonly epoch: number } | null
+  readonly reign: { readonly epoch: number; readonly members: ReadonlyArray<string> } | null
 }
 
 const keptIn = (directory: string): Kept => JSON.parse(readFileSync(join(directory, "identity.json"), "utf8"))
@@ -68,6 +68,23 @@ slow(test)("a second process on one directory is refused, and the first plays on
   const again = await lan.start({ args: ["--data-dir", directory] })
   await untilAll("a host", [again], agreed)
   assert.equal(keptIn(directory).incarnation, 2)
+})
+
+slow(test)("a member of a majority does not start without one, until its election is deleted", async () => {
+  const lan = new Lan()
+  const directory = temporaryDirectory()
+  const member = await lan.start({ args: ["--quorum", "--data-dir", directory] })
+  const other = await lan.start({ args: ["--election", "raft"] })
+  await eventually("two members", async () => keptIn(directory).reign?.members.length === 2 || null)
+  await Promise.all([member.kill(), other.kill()])
+  const { reign } = keptIn(directory)
+  const { code, stderr } = await refused(directory)
+  assert.equal(code, 1)
+  assert.match(stderr, /needs a majority\. Start the node with --quorum or --election raft\./)
+  assert.deepEqual(keptIn(directory).reign, reign)
+
+  rmSync(join(directory, "election"), { recursive: true })
+  await untilAll("a host", [await lan.start({ args: ["--data-dir", directory] })], agreed)
 })
 
 slow(test)("a directory that cannot be created or written is refused", async () => {

@@ -18,6 +18,7 @@ import * as Engine from "../engine/Engine.ts"
 import * as EngineCommitted from "../engine/EngineCommitted.ts"
 import * as TraceKept from "../engine/TraceKept.ts"
 import * as AsideRetention from "../group/AsideRetention.ts"
+import * as MajorityMark from "../group/MajorityMark.ts"
 import * as RaftGroupStorageKept from "../group/RaftGroupStorageKept.ts"
 import * as RaftGroupStorageMemory from "../group/RaftGroupStorageMemory.ts"
 import * as MembersFile from "../identity/MembersFile.ts"
@@ -171,14 +172,19 @@ const groupOf = ({ dataDir, game, journal }: Options) =>
 
 const engineOf = (
   options: Options
-): Layer.Layer<EngineServices, RaftStorageError, Layer.Layer.Context<typeof Engine.layer>> =>
-  options.game.ordering === "committed"
-    ? EngineCommitted.layer(EngineCommitted.forPlayers).pipe(Layer.provide(groupOf(options)))
-    : byRaft(options)
-    ? Engine.raftLayer.pipe(Layer.provide(groupOf(options)))
-    : options.quorum === true
-    ? Engine.layer.pipe(Layer.provide(groupOf(options)))
-    : Engine.layer
+): Layer.Layer<EngineServices, RaftStorageError, Layer.Layer.Context<typeof Engine.layer>> => {
+  const { dataDir, game, quorum } = options
+  if (game.ordering === "committed") {
+    return EngineCommitted.layer(EngineCommitted.forPlayers).pipe(Layer.provide(groupOf(options)))
+  }
+  const hasMajority = byRaft(options) || quorum === true
+  const mark = dataDir === undefined
+    ? Layer.empty
+    : (hasMajority ? MajorityMark.set : MajorityMark.refuse)(join(dataDir, "election"))
+  if (!hasMajority) return Layer.provide(Engine.layer, mark)
+  const group = Layer.provide(groupOf(options), mark)
+  return byRaft(options) ? Layer.provide(Engine.raftLayer, group) : Layer.provide(Engine.layer, group)
+}
 
 /** Only games that tick need the warm-up, because a failover stalls their ticks. */
 const rehearsalOf = ({ game, rehearse = false }: Options) =>

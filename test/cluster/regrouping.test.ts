@@ -9,6 +9,7 @@ import { GroupDisk } from "../../src/layers/group/RaftGroupStorageMemory.ts"
 import { MemoryDisk } from "../../src/layers/journal/JournalMemory.ts"
 import { type Epoch, GroupId } from "../../src/protocol/Ids.ts"
 import type { Reign } from "../../src/protocol/Reign.ts"
+import { Election } from "../../src/services/Election.ts"
 import { PeerLinks } from "../../src/services/PeerLinks.ts"
 import type { RaftGroupStorageService } from "../../src/services/RaftGroupStorage.ts"
 import { slow } from "../setup/often.ts"
@@ -76,6 +77,19 @@ inTime("all return with unequal logs", () =>
     for (const n of [1, 2, 3]) yield* start(n)
     yield* advance(2_000)
     yield* continues
+  }))
+
+inTime("a member that returns after a recovery reports the play that only it had", () =>
+  Effect.gen(function*() {
+    const { cluster, start } = yield* withUnequalLogs
+    const survivor = yield* start(3)
+    yield* advance(1_000)
+    assert.isTrue(yield* Context.get(survivor.context, Election).recover)
+    yield* advance(500)
+    const returned = yield* start(2)
+    yield* advance(1_500)
+    assert.isNotNull(yield* agreedHost(cluster.live()))
+    assert.lengthOf(lostOf(returned), 1)
   }))
 
 slow(inTime)("all return, and each needs seconds to create a Raft log", () =>

@@ -104,7 +104,10 @@ export const make = Effect.fnUntraced(function*(folding: Folding, undone: Undone
     },
     adopt: (snapshot: RoomState, reign: ReignRef): boolean => {
       if (!folding.adopt(snapshot, reign)) return false
-      const isSameLine = equals(election.now().reign?.root ?? null, acceptedBefore?.root ?? null)
+      const now = election.now().reign
+      // A recovery gives up what only the missing members held.
+      const isSameLine = equals(now?.root ?? null, acceptedBefore?.root ?? null)
+        && now?.recoveries === acceptedBefore?.recoveries
       const replaced = restored.replace(snapshot, quorum && isSameLine)
       if (replaced !== null) undone.stored(replaced, snapshot, reign)
       isAsFound = false

@@ -60,6 +60,8 @@ const follow = Effect.gen(function*() {
 
   const failovers = Stream.runForEach(notices, (notice) => {
     if (!("_tag" in notice)) return Effect.void
+    // A change of members begins a new epoch under the same host.
+    if (notice.cause === "handover" && notice.from?.peerId === notice.to.peerId) return Effect.void
     announced = notice.to.peerId
     // Let the new host's first ticks go out, then report who left before who took over.
     return Effect.delay(Effect.zipRight(poll, print(ClusterEvents.failover(notice))), 50)

@@ -1,6 +1,19 @@
 /** Mutants of log replication, the sync after an election, and a node's response to its own failures. */
 import { edit, type Mutant } from "../../mutation/Mutant.ts"
-import { A, at, B, C, type CatchUp, clog, crash, forever, partition, pause, type Scenario } from "./scenario.ts"
+import {
+  A,
+  at,
+  B,
+  C,
+  type CatchUp,
+  clog,
+  crash,
+  forever,
+  partition,
+  pause,
+  type Rule,
+  type Scenario
+} from "./scenario.ts"
 
 /** With this much jitter, the followers' logs end at different events when the host crashes. */
 const unevenFollowers: Scenario = {
@@ -10,12 +23,12 @@ const unevenFollowers: Scenario = {
 }
 
 /**
- * When C rejoins after a partition, the new host's messages are delayed until C suspects it. C then ignores the snapshot
- * that should replace its log, and receives only what follows.
+ * When C rejoins after a partition, the new host's messages are delayed until C suspects it, and with them the snapshot
+ * that should replace its log.
  */
-const snapshotIgnored = at(1_000, clog(B, C, 340), (standings) => standings[C]?.role === "peer")
+const snapshotDelayed = at(1_000, clog(B, C, 340), (standings) => standings[C]?.role === "peer")
 
-export const replication: ReadonlyArray<Mutant<Scenario | CatchUp>> = [
+export const replication: ReadonlyArray<Mutant<Scenario | CatchUp | Rule>> = [
   {
     lacks: "fencing",
     edits: [
@@ -97,7 +110,7 @@ export const replication: ReadonlyArray<Mutant<Scenario | CatchUp>> = [
     scenario: {
       preempt: false,
       durationMs: 4_800,
-      faults: [at(800, partition([C], 1_800)), at(800, pause(A, 1_300)), at(800, pause(B, 1_300)), snapshotIgnored]
+      faults: [at(800, partition([C], 1_800)), at(800, pause(A, 1_300)), at(800, pause(B, 1_300)), snapshotDelayed]
     },
     caughtBy: /^(seen|4):/
   },
@@ -110,16 +123,7 @@ export const replication: ReadonlyArray<Mutant<Scenario | CatchUp>> = [
         "rooms.head(room) !== undefined"
       )
     ],
-    // C's log ends with events that no majority ever held. Its request for another snapshot is delayed too.
-    scenario: {
-      quorum: true,
-      durationMs: 2_300,
-      faults: [
-        at(800, partition([C], 800)),
-        snapshotIgnored,
-        at(1_000, clog(C, B, 150), (standings) => standings[C]?.role === "electing" && standings[C].reign!.epoch > 1)
-      ]
-    },
+    scenario: { rule: "shown" },
     caughtBy: /^seen:/
   },
   {

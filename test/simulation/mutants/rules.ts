@@ -4,7 +4,9 @@ import { Electing } from "../../../src/core/group/Electing.ts"
 import { mayChange } from "../../../src/core/group/Membership.ts"
 import { accepts } from "../../../src/core/group/Regrouping.ts"
 import * as Sync from "../../../src/core/sync/Sync.ts"
-import type { Epoch, PeerId } from "../../../src/protocol/Ids.ts"
+import { Gather } from "../../../src/games/Gather.ts"
+import * as Following from "../../../src/layers/ticking/Following.ts"
+import { type Epoch, mainRoom, type PeerId, type Seq } from "../../../src/protocol/Ids.ts"
 import type { Reign } from "../../../src/protocol/Reign.ts"
 import * as VirtualTime from "../../../src/simulation/time/VirtualTime.ts"
 import { advance, idOf, makeCluster } from "../../cluster/cluster.ts"
@@ -89,6 +91,19 @@ export const rules: Record<Rule["rule"], () => string | null> = {
     accepts({ reign: reignOf(5, [...three, idOf(4), idOf(5)]), held: 5 }, { reign: reignOf(9, three), held: 3 })
       ? "majority: a node enters a group with an outdated list of members"
       : null,
+
+  /** The snapshot that should replace this node's log of epoch 1 has not arrived. */
+  shown: () => {
+    const [reign, shown] = [reignOf(2, three), [] as Array<number>]
+    const follow = Following.make({
+      game: Gather,
+      election: { now: () => ({ role: "peer", reign }) },
+      folding: { rooms: { head: () => ({ reign: reignOf(1, three), seq: 9 }) } },
+      keeping: { show: (_: string, seq: number) => shown.push(seq) }
+    } as unknown as Following.Dependencies)
+    Effect.runSync(follow(self, { _tag: "shown", reign, logs: [{ room: mainRoom, seq: 9 as Seq }] }))
+    return shown.length > 0 ? "seen: a follower shows events that no majority holds" : null
+  },
 
   restart: () =>
     VirtualTime.runSync(

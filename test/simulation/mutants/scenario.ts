@@ -19,7 +19,7 @@ export interface CatchUp {
 
 /** One of the scenarios in `rules.ts`. */
 export interface Rule {
-  readonly rule: "changes" | "sync" | "removal" | "handover" | "offer" | "invitation" | "restart"
+  readonly rule: "changes" | "sync" | "removal" | "handover" | "offer" | "invitation" | "restart" | "shown"
 }
 
 /** The slots of the nodes. Thin clients take the slots after the last node. */

@@ -11,8 +11,9 @@ import type { GroupState } from "./GroupState.ts"
 /**
  * A newcomer that has had no leader for this many milliseconds looks for another group, unless it holds a match.
  *
- * It stays while it can see a voter, which may hold newer data. It also stays once it is a learner: it may have been
- * promoted without knowing, and the group would then wait for its vote forever.
+ * It founds none while it can see a voter, which may hold newer data, but it joins one that has a leader, as any newcomer
+ * would. It stays once it is a learner: it may have been promoted without knowing, and the group would then wait for its
+ * vote forever.
  */
 const forgottenMs = 3_000
 
@@ -22,6 +23,12 @@ export const make = (
   { guest, listenMs }: Pick<ClusterSettings, "guest" | "listenMs">
 ) => {
   const { peers, nowMs, options, self } = state
+
+  const hasBetterChance = ({ group }: GroupMembership): boolean =>
+    (nowMs() - state.sinceMs >= forgottenMs && !peers.seesVoter(group))
+    || [...state.situation.sights].some(([peer, sight]) =>
+      sight?.leader === peer && sight.group !== group && !peers.dissolved.has(sight.group!)
+    )
 
   return {
     outside: Effect.suspend((): Effect.Effect<unknown, RaftStorageError> => {
@@ -71,9 +78,7 @@ export const make = (
         return
       }
       if (heard !== null) yield* state.ask(heard, mine.group, stage)
-      else if (mine.stage === "welcomed" && nowMs() - state.sinceMs >= forgottenMs && !peers.seesVoter(mine.group)) {
-        if (state.stake === undefined) yield* leave(mine)
-      }
+      else if (mine.stage === "welcomed" && state.stake === undefined && hasBetterChance(mine)) yield* leave(mine)
     })
   }
 }

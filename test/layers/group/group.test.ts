@@ -77,6 +77,19 @@ describe("a newcomer whose group loses its majority", () => {
         })
     )
   }
+
+  inTime("before it is a member joins a group that has a leader", () =>
+    Effect.gen(function*() {
+      const groups = yield* Groups.make()
+      yield* groups.split([5], [1, 2, 3, 4])
+      const other = yield* groups.start(5)
+      const leader = yield* startAll(groups, [1, 2, 3])
+      const newcomer = yield* groups.start(4)
+      while (newcomer.group.now() === null) yield* Effect.sleep(1)
+      for (const n of [leader.n, leader.n === 1 ? 2 : 1]) yield* groups.kill(n)
+      yield* groups.rejoin([5], [4])
+      yield* groups.until("it to follow the other", () => newcomer.group.now()?.leader === other.id, 3_000)
+    }))
 })
 
 describe("a group", () => {

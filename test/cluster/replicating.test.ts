@@ -421,9 +421,9 @@ describe("a follower that was cut off", () => {
           const after = yield* sentBy(3)
           assert.strictEqual(after.snapshotsSent - before.snapshotsSent, whole ? 1 : 0)
           const resent = after.eventsResent - before.eventsResent
-          // Those, plus the events ordered until it was heard again.
+          // Those, plus the events ordered until it was heard again, less the few that the cut had only held up.
           if (whole) assert.strictEqual(resent, 0)
-          else assert.isTrue(resent >= lacks && resent <= lacks + 60, `${resent} events for ${lacks}`)
+          else assert.isTrue(resent >= lacks - 6 && resent <= lacks + 60, `${resent} events for ${lacks}`)
           const head = (yield* stateOf(cluster.node(3))).seq
           assert.isAtMost(head - (yield* stateOf(cluster.node(1))).seq, 2)
         })

@@ -1,16 +1,29 @@
 /** The data directories of a release's clusters open together in the built package. */
 import { strict as assert } from "node:assert"
 import { test } from "vitest"
+import { sliceOf } from "../setup/slice.ts"
 import { unzip } from "./golden.ts"
 import { groups } from "./groups.ts"
 import { frozen, frozenIn, frozenJson, head, releases } from "./releases.ts"
 
+/** Before 0.4.0, `--quorum` nodes had no Raft group. They must all have formed the same one. */
+const inOneGroup = (expected: unknown, found: unknown) => {
+  const [{ group }] = found as [{ readonly group: string }]
+  assert.match(group, /^[\da-f]{16}$/)
+  return (expected as ReadonlyArray<{ readonly group: string | null }>).map((node) => ({
+    ...node,
+    group: node.group ?? group
+  }))
+}
+
 for (const release of releases()) {
-  for (const file of frozenIn(release, "groups").filter((name) => name.endsWith(".zip"))) {
+  const files = frozenIn(release, "groups").filter((name) => name.endsWith(".zip"))
+  for (const file of sliceOf(files, files.length)) {
     const title = file.replace(".zip", "")
     test(`${title} of ${release} opens with the same ids, members, seats and scores`, async () => {
       const found = await groups[title]!.open(head, unzip(frozen(release, "groups", file)))
-      assert.deepEqual(found, frozenJson(release, "groups", `${title}.json`))
+      const expected = frozenJson(release, "groups", `${title}.json`)
+      assert.deepEqual(found, title === "quorum" ? inOneGroup(expected, found) : expected)
     })
   }
 }

@@ -128,7 +128,7 @@ const suite = <Input, Output, State>(name: string, subject: Subject<Input, Outpu
             assert.isNotEmpty(unplaced)
           }
         }),
-        { numRuns: often(1000, 4000) }
+        { numRuns: 4000 }
       )
       assert.isAbove(found["not-linearizable"], 400)
       assert.isAbove(found.linearizable, 400)

@@ -191,7 +191,7 @@ describe("errors before anything starts", () => {
 })
 
 describe("ports", () => {
-  slow(test)("a page port in use is reported, with advice", async () => {
+  test("a page port in use is reported, with advice", async () => {
     const lan = new Lan()
     const address = lan.nextAddress()
     const port = portOf(await served(address, (_, response) => response.end()))
@@ -374,8 +374,8 @@ describe("status", () => {
   })
 })
 
-describe("list", () => {
-  slow(test)("lists running games with their clusters", async () => {
+slow(describe)("list", () => {
+  test("lists running games with their clusters", async () => {
     const lan = new Lan()
     await Promise.all([
       lan.start({ cluster: "red", bots: 0 }),
@@ -396,7 +396,7 @@ describe("list", () => {
     ])
   })
 
-  slow(test)("says so when no game is running", async () => {
+  test("says so when no game is running", async () => {
     const lan = new Lan()
     const { code, stdout } = await run([
       "list",

@@ -81,7 +81,7 @@ for (const { release, script } of distinct.filter(({ file }) => file.endsWith(".
   describe(`the example test of ${release}`, async () => void await import(script))
 }
 
-for (const { file, release, script } of sliceOf(distinct.filter(({ file }) => file in checks), 4)) {
+for (const { file, release, script } of sliceOf(distinct.filter(({ file }) => file in checks), 6)) {
   test(`${file} of ${release} runs`, async () => {
     await checks[file]!((args = [], env = {}) =>
       new Run(args, { GAME_IP: new Lan().nextAddress(), ...env }, [node, script])

@@ -4,7 +4,7 @@ import { assert, test } from "vitest"
 import { often } from "../setup/often.ts"
 import { hosts, played, probes, scenariosOf, who } from "./probes.ts"
 
-test.each(often([1, 9], Object.keys(probes).map(Number)))(
+test.each(often([1], Object.keys(probes).map(Number)))(
   "the claim of chapter %i holds",
   (chapter) => probes[chapter](scenariosOf(chapter)),
   60_000

@@ -1,6 +1,6 @@
 /** `npm run mutants`: runs every mutant's scenario, and fails unless all mutants are caught. */
 import { build } from "esbuild"
-import { type ChildProcess, fork } from "node:child_process"
+import { type ChildProcess, fork, spawnSync } from "node:child_process"
 import { rmSync } from "node:fs"
 import { availableParallelism } from "node:os"
 import { join } from "node:path"
@@ -70,12 +70,24 @@ const buildBundle = async (): Promise<void> => {
   if (unused.size > 0) throw new Error(`No scenario loads these mutated files: ${[...unused.keys()].join(", ")}`)
 }
 
+const usageOf = ({ pid }: ChildProcess) => {
+  const [state, seconds] = String(spawnSync("ps", ["-o", "state=,times=", "-p", String(pid)]).stdout).trim().split(
+    /\s+/
+  )
+  return { isRunnable: state === "R", cpuMs: 1_000 * Number(seconds) }
+}
+
 /** A worker that crashes or times out has not caught its mutant, because no oracle reported anything. */
 const ask = (worker: ChildProcess, task: Task): Promise<Verdict> =>
   new Promise((resolve) => {
-    const timer = setTimeout(() => worker.kill("SIGKILL"), timeoutMs)
+    const before = usageOf(worker).cpuMs
+    const timer = setInterval(() => {
+      // CI runs the mutants only while a core is idle, and a worker that is waiting for one is not stuck.
+      const { cpuMs, isRunnable } = usageOf(worker)
+      if (!isRunnable || cpuMs - before > timeoutMs / 2) worker.kill("SIGKILL")
+    }, timeoutMs)
     const finish = (verdict: Verdict): void => {
-      clearTimeout(timer)
+      clearInterval(timer)
       worker.off("message", finish).off("exit", exited)
       resolve(verdict)
     }

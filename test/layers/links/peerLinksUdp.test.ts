@@ -66,7 +66,7 @@ const virtual = (conditions: Partial<Conditions>) =>
 
 /** Set UDP_SEEDS=20 to run 20 different seeds. */
 const seeds = Number(process.env["UDP_SEEDS"] ?? 1)
-for (const loss of often([0.05], [0, 0.05, 0.2])) {
+for (const loss of often([], [0, 0.05, 0.2])) {
   const conditions = { latencyMs: 1, jitterMs: loss === 0 ? 0 : 3, loss, duplication: loss / 2 }
   for (let seed = 1; seed <= seeds; seed++) {
     suite(

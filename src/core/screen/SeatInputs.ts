@@ -37,6 +37,9 @@ const heard = (
   const known = ledger !== null && epoch !== newest?.epoch ? InputLedger.sendAgain(ledger) : ledger
   if (acknowledged === undefined) return [known, "none"]
   if (known === null) return [InputLedger.make(inputsPerMessageMax, acknowledged), "adopted"]
-  if (newest !== null && !goesOn(newest.view, view)) return [InputLedger.rebase(known, acknowledged), "rebased"]
+  if (newest === null) return InputLedger.acknowledge(known, acknowledged)
+  // Two copies of a host give their histories the same lineage, and only the ack shows that the other one has won.
+  const isSetBack = acknowledged[0] < known.acknowledged[0]
+  if (isSetBack || !goesOn(newest.view, view)) return [InputLedger.rebase(known, acknowledged), "rebased"]
   return InputLedger.acknowledge(known, acknowledged)
 }

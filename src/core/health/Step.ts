@@ -96,6 +96,7 @@ const onUp = <P extends Linked>(state: State<P>, peer: P, path: Path.Path, now: 
     heardNumberAt: 0,
     behind: 0,
     echoed: state.sent,
+    linkedAfter: state.sent,
     echoedAt: now,
     direct: 0,
     dialledAt: -Infinity,
@@ -163,10 +164,10 @@ const onHeard = <P extends Linked>(
     ;(outputs ??= []).push({ _tag: "stalled", peerId: from, behind })
   }
   entry.eventsBehind = behind
-  if (beat.leaving === true && !entry.leaving) {
-    entry.leaving = true
-    ;(outputs ??= []).push({ _tag: "leaving", peerId: from })
-  }
+  // A late heartbeat of the peer's previous process says nothing about this one.
+  const isLeaving = beat.leaving === true && beat.echo > entry.linkedAfter
+  if (isLeaving && !entry.leaving) (outputs ??= []).push({ _tag: "leaving", peerId: from })
+  entry.leaving = isLeaving
   if (!equals(beat.reign, entry.reign)) {
     entry.reign = beat.reign
     ;(outputs ??= []).push({ _tag: "reported", peerId: from, reign: beat.reign })

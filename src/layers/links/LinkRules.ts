@@ -7,6 +7,7 @@
  *   `confirm` replaces any half-open link that the acceptor still holds.
  * - If both dial at once, the lower node's connection wins. Each side drops the other as soon as it sees both. It wins
  *   only once: if it is still pending when the higher node dials again, that dial is accepted.
+ * - If two dials from one node overlap, the one with fewer relays wins on both sides, whichever `confirm` arrives last.
  */
 import type { Introduction } from "../../protocol/Handshake.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
@@ -23,6 +24,8 @@ export interface Situation {
   readonly existing: Introduction | null
   /** Whether the existing link came up after this connection began. */
   readonly existingIsNewer: boolean
+  /** Whether the existing link has fewer relays than this connection. */
+  readonly existingIsShorter?: boolean
   readonly links: number
   /** Whether the peer's address has used up its quota of links. */
   readonly isCrowded: boolean
@@ -57,7 +60,7 @@ export const judge = (situation: Situation): Refusal | null => {
       if (existing !== null && other.incarnation <= existing.incarnation) return linked
       return !first && dialled ? direction : null
     case "confirm":
-      return existing !== null && existingIsNewer && !first ? linked : null
+      return existing !== null && existingIsNewer && (!first || situation.existingIsShorter === true) ? linked : null
   }
 }
 

@@ -98,6 +98,7 @@ export class LinkTable {
       other,
       existing: existing?.handshake.other ?? null,
       existingIsNewer: existing !== undefined && existing.upSerial > link.serial,
+      existingIsShorter: existing !== undefined && existing.via.length < link.via.length,
       links: this.links.size,
       isCrowded: this.isCrowded(link),
       putOff: link.via.length === 0 && this.putOffMs(other.peerId) > 0,

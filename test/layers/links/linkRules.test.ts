@@ -57,6 +57,13 @@ describe("which connection becomes the link", () => {
     assert.isNull(reason({ ...high, ...newer, existing: introductionOf(1) }))
   })
 
+  it("the direct one of two overlapping dials, which the dialer keeps, although the relayed one confirms last", () => {
+    const late = { existingIsNewer: true, existingIsShorter: true, role: "acceptor", stage: "confirm" } as const
+    assert.strictEqual(reason({ ...high, ...late, existing: introductionOf(1) }), "duplicate")
+    // The dialer has given up on a direct link that is older than its relayed dial.
+    assert.isNull(reason({ ...high, ...late, existingIsNewer: false, existing: introductionOf(1) }))
+  })
+
   it("a later incarnation's, but not an earlier one's or another process's with the same id, at any address", () => {
     const hello = { ...high, role: "acceptor", stage: "hello" } as const
     const another = nonce.replace("0", "f")

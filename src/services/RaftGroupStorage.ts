@@ -8,6 +8,8 @@ export interface KeptGroup {
   readonly group: GroupId
   /** Log entries up to this index may refer to an earlier incarnation of this node's id. It is -1 if none do. */
   readonly welcomedAt: number
+  /** The groups that this node knows to have dissolved. A member that missed the news learns it from this node. */
+  readonly dissolved?: ReadonlyArray<GroupId> | undefined
 }
 
 export interface RaftGroupStorageService {

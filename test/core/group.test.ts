@@ -5,10 +5,11 @@ import * as Founding from "../../src/core/group/Founding.ts"
 import * as Meeting from "../../src/core/group/Meeting.ts"
 import { heavier } from "../../src/core/group/PeerReports.ts"
 import * as Recovering from "../../src/core/group/Recovering.ts"
+import { toInvite } from "../../src/core/group/Regrouping.ts"
 import { stageOf } from "../../src/core/group/Stage.ts"
 import { initial } from "../../src/core/raft/Configuration.ts"
 import type { GroupWeight, Presence } from "../../src/protocol/Group.ts"
-import { GroupId, PeerId } from "../../src/protocol/Ids.ts"
+import { Epoch, GroupId, PeerId } from "../../src/protocol/Ids.ts"
 
 const id = (n: number): PeerId => PeerId.make(`${n.toString(16).padStart(8, "0")}-0000-4000-8000-000000000000`)
 const group = (name: string) => GroupId.make(name)
@@ -215,6 +216,22 @@ describe("a group that has permanently lost its majority", () => {
     assert.isNull(successor(holds(3, 9), [[2, sight("a", 4, { voters })]]))
     assert.isNull(successor(sight(null, null), [[2, holds(3, 8)]]))
   })
+})
+
+describe("a voter that has forgotten another's removal", () => {
+  const ref = { epoch: Epoch.make(4), host: id(1) }
+  const stake = { reign: { ...ref, members: [id(1), id(2)], root: ref }, held: 4 }
+  const forgetful = sight("a", null, { voters: [id(1), id(2)], stake })
+  const removed = sight("a", null, { voters: [id(1), id(3)], stake: { ...stake, held: 3 }, age: [1, 0] })
+  const beside = (other: Presence) => ({ self: id(1), mine: forgetful, sights: new Map([[id(2), other]]) })
+
+  it("invites it into a new group, since no election can succeed", () => {
+    assert.deepStrictEqual(toInvite(beside(removed)), [id(2)])
+    assert.deepStrictEqual(toInvite(beside({ ...removed, voters: forgetful.voters })), [])
+    assert.deepStrictEqual(toInvite(beside({ ...removed, learners: [id(2)] })), [], "a learner votes")
+  })
+
+  it("can be recovered by an operator", () => assert.strictEqual(Recovering.successor(beside(removed)), id(2)))
 })
 
 describe("two groups that meet", () => {

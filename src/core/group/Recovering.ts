@@ -4,7 +4,7 @@
  */
 import type { Presence } from "../../protocol/Group.ts"
 import type { PeerId } from "../../protocol/Ids.ts"
-import { majority } from "../raft/Quorum.ts"
+import { lacksVotes } from "./PeerReports.ts"
 import { isSameMatch, type Situation } from "./Regrouping.ts"
 
 /**
@@ -18,10 +18,8 @@ export const successor = ({ mine, self, sights }: Situation): PeerId | null => {
     if (sight?.group === mine.group || isSameMatch(mine.stake, sight?.stake)) members.set(peer, sight!)
   }
   if ([...members.values()].some(({ leader }) => leader !== null)) return null
-  const isStuck = ({ voters }: Presence) =>
-    voters.filter((voter) => members.has(voter)).length < majority(voters.length)
   const [newest, its] = [...members].reduce((best, next) => isNewer(next, best) ? next : best)
-  return isStuck(mine) || isStuck(its) ? newest : null
+  return lacksVotes(mine, members) || lacksVotes(its, members) ? newest : null
 }
 
 const isNewer = (

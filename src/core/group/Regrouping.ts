@@ -11,7 +11,7 @@ import type { Presence, Stake } from "../../protocol/Group.ts"
 import type { GroupId, PeerId } from "../../protocol/Ids.ts"
 import { compare, equals } from "../../protocol/Reign.ts"
 import { majority } from "../raft/Quorum.ts"
-import { heavier, type PeerReports, weightOf } from "./PeerReports.ts"
+import { heavier, lacksVotes, type PeerReports, weightOf } from "./PeerReports.ts"
 
 export interface Situation {
   readonly self: PeerId
@@ -79,7 +79,8 @@ export const patienceMs = ({ mine, sights }: Situation): number =>
 
 /**
  * The peers that this node must invite into a new group, or none. It does so if the match has no host, its reachable nodes
- * are in different groups, they include a majority of this node's members, and this node has the newest log among them.
+ * cannot elect one, they include a majority of this node's members, and this node has the newest log among them. They cannot
+ * if they are in different groups, or if none of them has the votes that it counts on.
  */
 export const toInvite = ({ mine, self, sights }: Situation): ReadonlyArray<PeerId> => {
   const { stake } = mine
@@ -89,10 +90,13 @@ export const toInvite = ({ mine, self, sights }: Situation): ReadonlyArray<PeerI
   const all = [...kin]
   const isHosted = all.some(([node, one]) => isHosting(node, one) || (one.leader !== null && !kin.has(one.leader)))
   const isSplit = all.some(([, { group }]) => group !== mine.group)
+  const isDeadlocked = all.every(([, one]) => one.leader === null && lacksVotes(one, kin))
   const isNewest = all.every(([node, { stake: other }]) =>
     (compareLogs(stake, other!) || compare(stake.reign, other!.reign) || (self >= node ? 1 : -1)) > 0
   )
   const { members } = stake.reign
   const hasMajority = members.filter((member) => kin.has(member)).length >= majority(members.length)
-  return !isHosted && isSplit && isNewest && hasMajority ? [...kin.keys()].filter((node) => node !== self) : []
+  return !isHosted && (isSplit || isDeadlocked) && isNewest && hasMajority
+    ? [...kin.keys()].filter((node) => node !== self)
+    : []
 }

@@ -20,6 +20,7 @@ const GroupFile = Schema.Struct({
   hostless: Schema.Literal(format),
   group: GroupId,
   welcomedAt: Schema.Int.pipe(Schema.greaterThan(-2)),
+  dissolved: Schema.optional(Schema.Array(GroupId)),
   /** Missing for a log that only elects a host, and in files from releases that did not record the game. */
   game: Schema.optional(Rules)
 })
@@ -47,9 +48,14 @@ export const read = Effect.fnUntraced(function*(
 
 export const write = (
   directory: string,
-  { game, group, welcomedAt }: GroupFile
+  { dissolved, game, group, welcomedAt }: GroupFile
 ): Effect.Effect<void, RaftStorageError> =>
   attempt(
     `${join(directory, fileName)} cannot be written`,
-    () => WholeFile.replace(directory, fileName, `${JSON.stringify({ hostless: format, group, welcomedAt, game })}\n`)
+    () =>
+      WholeFile.replace(
+        directory,
+        fileName,
+        `${JSON.stringify({ hostless: format, group, welcomedAt, dissolved, game })}\n`
+      )
   )

@@ -47,7 +47,7 @@ export const make = (
         case "wait":
           return Effect.void
         case "found":
-          return guest === true && !state.hasGiven && state.guard.seq() === 0 ? Effect.void : found
+          return guest === true && state.guard.seq() === 0 ? Effect.void : found
         case "ask":
           return state.ask(step.leader, step.group, "fresh")
       }

@@ -78,8 +78,9 @@ export const make = Effect.fnUntraced(function*(state: GroupState, announce: Eff
     yield* Effect.logDebug(`entered group ${kept.group}`)
   })
 
-  const begin = Effect.fnUntraced(function*(kept: KeptGroup, first: Stored) {
+  const begin = Effect.fnUntraced(function*(next: KeptGroup, first: Stored) {
     if (state.membership !== null) yield* leave(state.membership)
+    const kept = { ...next, ...(peers.dissolved.size > 0 && { dissolved: [...peers.dissolved] }) }
     yield* enter(kept, yield* storage.begin(kept, first), first)
   })
 
@@ -110,6 +111,7 @@ export const make = Effect.fnUntraced(function*(state: GroupState, announce: Eff
     /** Re-enters the group stored by the previous run, if there is one. */
     enterLast: Effect.gen(function*() {
       const last = yield* storage.last
+      for (const group of last?.kept.dissolved ?? []) peers.learnDissolved(group)
       if (last === null) yield* drop
       else yield* enter(last.kept, last.storage)
     }),

@@ -78,7 +78,8 @@ const make = Effect.fnUntraced(function*({ directory, keep = usualKeep, thread }
     const file = yield* rules === undefined ? GroupFile.read(directory) : LogsAside.select(directory, rules)
     if (rules !== undefined) yield* Scope.extend(AsideRetention.retain(directory, keep), whole)
     if (file === null) return { rules, last: null }
-    const kept: KeptGroup = { group: file.group, welcomedAt: file.welcomedAt }
+    const { dissolved, group, welcomedAt } = file
+    const kept: KeptGroup = { group, welcomedAt, ...(dissolved && { dissolved }) }
     const storage = yield* storageOf(kept)
     const stored = yield* storage.load
     if (stored === null) return { rules, last: null }
@@ -96,8 +97,7 @@ const make = Effect.fnUntraced(function*({ directory, keep = usualKeep, thread }
       if (game !== undefined && loaded.rules === undefined) loaded = yield* load(game)
       return loaded.last
     }),
-    begin: Effect.fnUntraced(function*({ group, welcomedAt }: KeptGroup, first?: Stored) {
-      const next = { group, welcomedAt }
+    begin: Effect.fnUntraced(function*(next: KeptGroup, first?: Stored) {
       yield* close
       // Discard any log left from an earlier membership of the same group.
       const log = logOf(directory, next)

@@ -51,9 +51,9 @@ export const make = (store: Store, game: AnyGame): RaftGroupStorageService => {
 
   return {
     last: Effect.map(read, ({ kept, stored }) => kept === undefined || stored === null ? null : { kept, storage }),
-    begin: ({ group, welcomedAt }, first) => {
+    begin: (kept, first) => {
       const start = first === undefined ? [] : changesOf({ ...first, keepTo: 0 })
-      const changes = [removeAll(root), put(keys.group, { group, welcomedAt }), ...start]
+      const changes = [removeAll(root), put(keys.group, kept), ...start]
       return Effect.as(orFail(store.write(changes, true)), storage)
     }
   }

@@ -256,3 +256,22 @@ describe("two groups", () => {
       yield* groups.together(all, 6_000)
     }))
 })
+
+describe("a member that was down when its group dissolved", () => {
+  inTime("learns of that from nodes that have restarted since", () =>
+    Effect.gen(function*() {
+      const groups = yield* Groups.make({ kept: true })
+      const [light, heavy] = [[1, 2, 3], [4, 5, 6, 7]]
+      yield* groups.split(light, heavy)
+      yield* startAll(groups, light)
+      yield* startAll(groups, heavy)
+      yield* groups.kill(1)
+      yield* groups.rejoin(light, heavy)
+      const others = [2, 3, ...heavy]
+      yield* groups.together(others)
+      yield* Effect.forEach(others, groups.kill)
+      yield* startAll(groups, others)
+      yield* groups.start(1)
+      yield* groups.together([1, ...others])
+    }))
+})

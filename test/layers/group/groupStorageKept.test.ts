@@ -33,7 +33,7 @@ describe("a group in a directory", () => {
       assert.isNull(await life(directory, (storage) => storage.last))
       await life(directory, (storage) =>
         Effect.gen(function*() {
-          const log = yield* storage.begin({ group: first, welcomedAt: 7 }, begun)
+          const log = yield* storage.begin({ group: first, welcomedAt: 7, dissolved: [second] }, begun)
           assert.deepStrictEqual(yield* log.load, begun)
           yield* log.write([{ ...begun, keepTo: 0, hardState: { term: 3, vote: self, commit: 0 } }])
         }))
@@ -42,7 +42,7 @@ describe("a group in a directory", () => {
           last === null
             ? Effect.succeed(null)
             : Effect.map(last.storage.load, (stored) => ({ kept: last.kept, stored }))))
-      assert.deepStrictEqual(last?.kept, { group: first, welcomedAt: 7 })
+      assert.deepStrictEqual(last?.kept, { group: first, welcomedAt: 7, dissolved: [second] })
       assert.deepStrictEqual(last?.stored?.hardState, { term: 3, vote: self, commit: 0 })
     }))
 

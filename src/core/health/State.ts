@@ -69,7 +69,7 @@ export interface Watched<P extends Linked> {
   /** The latest of this node's heartbeats that the peer has echoed. */
   echoed: number
   /** This node's last heartbeat before it linked to this process. Only this process can echo a later one. */
-  readonly linkedAfter: number
+  readonly linkedAfter?: number
   /** When `echoed` last increased. */
   echoedAt: number
   /** The peer's latest heartbeat that arrived as a datagram. */

@@ -165,7 +165,7 @@ const onHeard = <P extends Linked>(
   }
   entry.eventsBehind = behind
   // A late heartbeat of the peer's previous process says nothing about this one.
-  const isLeaving = beat.leaving === true && beat.echo > entry.linkedAfter
+  const isLeaving = beat.leaving === true && beat.echo > (entry.linkedAfter ?? 0)
   if (isLeaving && !entry.leaving) (outputs ??= []).push({ _tag: "leaving", peerId: from })
   entry.leaving = isLeaving
   if (!equals(beat.reign, entry.reign)) {

@@ -6,7 +6,7 @@
  * private clusters), 3 and 7 are views (`ViewBits`), and 4 to 6 are packed events and their acknowledgements (`LinkBody`). Every
  * frame names its own format, so nodes that write MessagePack and JSON can work together.
  */
-import { Packr } from "msgpackr/pack"
+import { Decoder, Encoder } from "@msgpack/msgpack"
 import { checkJson, checkMsgpack, FrameError, fromJson, toJson } from "./PlainData.ts"
 
 export { depthMax, FrameError } from "./PlainData.ts"
@@ -28,13 +28,12 @@ export const formatPackedAsking = 5
 export const formatHolds = 6
 export const formatOwnView = 7
 
-const packr = new Packr({
-  useRecords: false,
-  variableMapSize: true,
-  int64AsType: "number",
-  encodeUndefinedAsNil: true,
-  copyBuffers: true
-})
+/**
+ * Every page downloads this codec, and it is half the size of `msgpackr`, which stored data uses. With `useBigInt64`,
+ * integers beyond 32 bits are written as floats. Input hashes depend on the exact bytes.
+ */
+const encoder = new Encoder({ useBigInt64: true, maxDepth: 1_000 })
+const decoder = new Decoder()
 const utf8 = new TextEncoder()
 const fromUtf8 = new TextDecoder("utf-8", { fatal: true })
 
@@ -43,11 +42,20 @@ const fromUtf8 = new TextDecoder("utf-8", { fatal: true })
  * as functions and cycles. Other non-plain values, such as dates and maps, are rejected by the receiver.
  */
 export const encodeBody = (value: unknown, format: Format): Uint8Array => {
-  const payload = format === "json" ? utf8.encode(toJson(value)) : packr.pack(value)
+  const payload = format === "json" ? utf8.encode(toJson(value)) : encoder.encodeSharedRef(value)
   const body = new Uint8Array(payload.length + 1)
   body[0] = format === "json" ? formatJson : formatMsgpack
   body.set(payload, 1)
   return body
+}
+
+/** The decoder returns bytes as views of its input, which the caller may reuse. */
+const withOwnBytes = (value: unknown): unknown => {
+  if (value instanceof Uint8Array) return value.slice()
+  if (typeof value !== "object" || value === null) return value
+  const entries = value as Record<string, unknown>
+  for (const key in entries) if (typeof entries[key] === "object") entries[key] = withOwnBytes(entries[key])
+  return value
 }
 
 /**
@@ -61,8 +69,7 @@ export const decodeBody = (body: Uint8Array): unknown => {
   try {
     switch (body[0]) {
       case formatMsgpack:
-        checkMsgpack(payload)
-        return packr.unpack(payload)
+        return checkMsgpack(payload).hasBytes ? withOwnBytes(decoder.decode(payload)) : decoder.decode(payload)
       case formatJson:
         checkJson(payload)
         return fromJson(fromUtf8.decode(payload))
@@ -119,7 +126,9 @@ export const frameOf = (body: Uint8Array): Uint8Array => {
 
 /** Encodes a value as a complete frame: length and body. */
 export const encodeFrame = (value: unknown, format: Format): Uint8Array =>
-  format === "json" ? framed(formatJson, utf8.encode(toJson(value))) : framed(formatMsgpack, packr.pack(value))
+  format === "json"
+    ? framed(formatJson, utf8.encode(toJson(value)))
+    : framed(formatMsgpack, encoder.encodeSharedRef(value))
 
 /** Frames a payload that is already encoded in `format`. */
 export const framed = (format: number, payload: Uint8Array): Uint8Array => {

@@ -58,7 +58,8 @@ const left = new Float64Array(depthMax + 2)
 const records = new Uint8Array(depthMax + 2)
 
 /** Throws `FrameError` unless the bytes are exactly one MessagePack value of plain data. */
-export const checkMsgpack = (body: Uint8Array): void => {
+export const checkMsgpack = (body: Uint8Array): { readonly hasBytes: boolean } => {
+  let hasBytes = false
   const end = body.length
   let at = 0
   let depth = 0
@@ -67,7 +68,7 @@ export const checkMsgpack = (body: Uint8Array): void => {
     while (left[depth] === 0) {
       if (depth === 0) {
         if (at !== end) throw new FrameError("trailing bytes after the value")
-        return
+        return { hasBytes }
       }
       depth -= 1
     }
@@ -85,6 +86,7 @@ export const checkMsgpack = (body: Uint8Array): void => {
       at += width
       if (kind === string || kind === bytes) {
         if (isKey && length === proto.length && proto.every((byte, i) => body[at + i] === byte)) refuseProto()
+        hasBytes ||= kind === bytes
         at += length
       } else {
         const children = kind === record ? length * 2 : length

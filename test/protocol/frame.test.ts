@@ -1,5 +1,6 @@
 /** Garbage causes nothing but a `FrameError`, and a claimed length allocates no memory. */
 import { assert, describe, it } from "@effect/vitest"
+import { Packr } from "msgpackr/pack"
 import {
   decodeBody,
   depthMax,
@@ -239,4 +240,13 @@ describe("a stream", () => {
     })
     assert.deepStrictEqual(lengths, [103, 203])
   })
+})
+
+it("writes the same bytes as released versions, because input hashes cover them", () => {
+  const released = new Packr({ useRecords: false, variableMapSize: true, encodeUndefinedAsNil: true })
+  const odd = FastCheck.oneof(FastCheck.maxSafeInteger(), FastCheck.fullUnicodeString({ maxLength: 300, size: "max" }))
+  FastCheck.assert(FastCheck.property(plain, odd, (...values) => {
+    const value = [...values, -0, { absent: undefined }]
+    assert.deepStrictEqual([...encodeBody(value, "msgpack").subarray(1)], [...released.pack(value)])
+  }))
 })

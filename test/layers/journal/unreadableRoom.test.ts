@@ -100,7 +100,7 @@ describe("the other rooms keep their matches", () => {
   const faults: Record<string, unknown> = {
     "is nested too deeply to be read": { text: "", pad: nested(61) },
     "has the key __proto__": { text: "", pad: JSON.parse("{\"__proto__\":1}") },
-    "cannot be encoded": { text: "", pad: { constructor: 1, toJSON: 1 } }
+    "cannot be encoded": { text: "", pad: { symbol: Symbol.iterator } }
   }
   for (const [what, input] of Object.entries(faults)) {
     for (const [when, ticks] of [["before", 20], ["after", 120]] as const) {

@@ -47,6 +47,8 @@ export const Beat = Schema.Struct({
   rests: Schema.optionalWith(Schema.Literal(true), { exact: true }),
   /** Set if the sender runs in a browser tab. */
   tab: Schema.optionalWith(TabState, { exact: true }),
+  /** The absent nodes that a returning tab is waiting for, because they may have played on without it. */
+  awaits: Schema.optionalWith(Schema.Array(PeerId).pipe(Schema.maxItems(4)), { exact: true }),
   /** Set beyond a LAN if the sender hears all its peers: how many they are, and the longest round trip to one. */
   reach: Schema.optionalWith(Reach, { exact: true }),
   /** Reserved for a message authentication code. */

@@ -171,7 +171,9 @@ export const Welcome = Schema.TaggedStruct("welcome", {
   /** Whether the game has a bot. */
   hasBots: Schema.optionalWith(Schema.Boolean, { exact: true }),
   /** Whether a node needs an invitation to join the cluster. */
-  isPrivate: Schema.optionalWith(Schema.Boolean, { exact: true })
+  isPrivate: Schema.optionalWith(Schema.Boolean, { exact: true }),
+  /** Whether the node has a data directory. */
+  saves: Schema.optionalWith(Schema.Boolean, { exact: true })
 })
 
 /** The cluster as this node sees it. Sent on every change, except to round-trip times and clocks. */
@@ -278,7 +280,12 @@ export const Lost = Schema.TaggedStruct("lost", {
 export type Lost = typeof Lost.Type
 
 /** `Lost` for the room that the client is subscribed to. */
-export const LostHere = Schema.Struct({ ...Lost.fields, subscription: Subscription })
+export const LostHere = Schema.Struct({
+  ...Lost.fields,
+  subscription: Subscription,
+  /** The play was from before the node's restart. */
+  wasStored: Schema.optionalWith(Schema.Literal(true), { exact: true })
+})
 
 /** Sent only to the client whose batch it answers, because a refusal's reason may reveal hidden information. */
 export const ActionResult = Schema.TaggedStruct("action-result", Action.Result.fields)

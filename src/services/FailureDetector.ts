@@ -28,6 +28,8 @@ export interface PeerHealth {
   readonly leaving: boolean
   /** The state of the peer's browser tab, if it runs in one. */
   readonly tab?: TabState
+  /** The absent nodes that the peer, a returning tab, is waiting for. */
+  readonly awaits?: ReadonlyArray<PeerId>
   /** The peer's own longest round trip. It is absent on a LAN. */
   readonly reach?: Reach
 }

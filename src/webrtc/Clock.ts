@@ -21,6 +21,18 @@ export const systemClock: Clock = {
   random: () => Math.random()
 }
 
+/** Calls `run` periodically, until the returned function is called. */
+export const repeat = (clock: Clock, everyMs: number, run: () => void): () => void => {
+  const turn = (): void => {
+    cancel = clock.after(everyMs, turn)
+    run()
+  }
+  let cancel = clock.after(everyMs, turn)
+  return () => cancel()
+}
+
+export const sleep = (clock: Clock, ms: number): Promise<void> => new Promise((resolve) => clock.after(ms, resolve))
+
 /** A timer that can be moved. */
 export class Alarm {
   private atMs = Infinity

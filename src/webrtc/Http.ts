@@ -5,6 +5,14 @@ export const jsonBytesMax = 64 * 1024
 
 const dateTimeoutMs = 2_000
 
+/** `AbortSignal.timeout` is missing before Safari 16. */
+export const abortAfter = (ms: number): AbortSignal => {
+  const controller = new AbortController()
+  const timer: unknown = setTimeout(() => controller.abort(new DOMException("Timed out.", "TimeoutError")), ms)
+  ;(timer as { unref?: () => void }).unref?.()
+  return controller.signal
+}
+
 /** Rejects with an error whose message is a predicate, such as "is not JSON". It never quotes the body. */
 export const readJson = async ({ body }: Response): Promise<unknown> => {
   if (body === null) throw new Error("is empty")
@@ -31,7 +39,7 @@ export const readJson = async ({ body }: Response): Promise<unknown> => {
 
 /** The time by a web server's `Date` header, or null. A page can read that header only from its own origin. */
 export const dateAt = async (url: string): Promise<number | null> => {
-  const signal = AbortSignal.timeout(dateTimeoutMs)
+  const signal = abortAfter(dateTimeoutMs)
   const response = await fetch(url, { method: "HEAD", cache: "no-store", redirect: "manual", signal }).catch(() => null)
   const dateMs = Date.parse(response?.headers.get("date") ?? "")
   return Number.isNaN(dateMs) ? null : dateMs

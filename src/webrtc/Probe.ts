@@ -1,6 +1,7 @@
 /** Asks each named STUN and TURN server separately, to find out what this network allows. */
 import type { Candidate } from "./Candidate.ts"
 import type { IceServer, Servers } from "./Driver.ts"
+import { abortAfter } from "./Http.ts"
 import { type Checked, checkIce } from "./IceCheck.ts"
 import { fetchIceServers } from "./TurnCredentials.ts"
 
@@ -102,7 +103,7 @@ export const iceServersOf = async (
   const named = { ...checkIce(iceServers), credentialsFailure: null }
   if (turnCredentials === undefined) return named
   try {
-    const fetched = await fetchIceServers(new URL(turnCredentials, base).href, AbortSignal.timeout(answerMs))
+    const fetched = await fetchIceServers(new URL(turnCredentials, base).href, abortAfter(answerMs))
     return {
       ...named,
       iceServers: [...named.iceServers, ...fetched.iceServers],

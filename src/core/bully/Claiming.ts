@@ -18,9 +18,16 @@ const deferralsMax = 2
 const awaitHost = (draft: Draft): void =>
   draft.state.lossCause === "start" ? draft.enter({ _tag: "listening" }, draft.state.options.listenMs) : wait(draft)
 
+/** Listens for a host, and checks again shortly whether this node is still held back. */
+export const holdBack = (draft: Draft): void => {
+  withdraw(draft)
+  draft.enter({ _tag: "listening" }, draft.state.options.repeatMs)
+}
+
 /** Sends ELECTION to the higher nodes among `candidates`, or claims if there are none. */
 export const elect = (draft: Draft, candidates: Iterable<PeerId> = livePeers(draft.state)): void => {
   if (draft.awaitsMatch) return awaitHost(draft)
+  if (draft.isHeldBack) return holdBack(draft)
   const higher = [...candidates].filter((id) => id > draft.state.self && !isStranger(draft.state, id))
   const isOverdue = (draft.state.deferrals ?? 0) >= deferralsMax
   if (higher.length === 0 || isOverdue) return claim(draft, draft.state.lossCause)
@@ -53,6 +60,7 @@ export const claim = (
   members: ReadonlyArray<PeerId> = membersOf(draft.state)
 ): void => {
   if (draft.awaitsMatch) return awaitHost(draft)
+  if (draft.isHeldBack && ended.length === 0) return holdBack(draft)
   const { accepted, highest, self } = draft.state
   const ref: ReignRef = { epoch: (highest + 1) as Epoch, host: self }
   const base = baseOf(draft.state)

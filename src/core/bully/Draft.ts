@@ -74,4 +74,8 @@ export class Draft {
   get awaitsMatch(): boolean {
     return this.state.options.guest === true && this.moment.weight.seq === 0
   }
+
+  get isHeldBack(): boolean {
+    return this.moment.isHeldBack === true
+  }
 }

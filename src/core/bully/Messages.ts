@@ -75,8 +75,8 @@ const onElection = (draft: Draft, from: PeerId, epoch: number): void => {
   see(draft, epoch)
   const { accepted, phase, self } = draft.state
   if (phase._tag === "hosting") return tell(draft, from)
-  // An OK promises a claim, which a guest without a match cannot make.
-  if (from > self || draft.awaitsMatch) return
+  // An OK promises a claim, which this node may be unable to make.
+  if (from > self || draft.awaitsMatch || draft.isHeldBack) return
   draft.send(from, { _tag: "ok", epoch: draft.state.highest })
   if (phase._tag !== "following") return
   // A host that asks for an election has given its reign up.

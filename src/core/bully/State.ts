@@ -201,6 +201,11 @@ export interface Moment {
    * @default false
    */
   readonly isCutOff?: boolean
+  /**
+   * Whether other nodes may hold a newer match, so that this one may follow a host but must not become one.
+   * @default false
+   */
+  readonly isHeldBack?: boolean
   /** Overloaded nodes, possibly including this one. */
   readonly tooSlow: ReadonlyArray<PeerId>
   /** Nodes that have been healthy for a long time. */

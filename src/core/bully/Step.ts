@@ -210,9 +210,11 @@ const onPhaseTimeout = (draft: Draft): void => {
     case "awaiting":
     case "waiting":
       return rejoin(draft) ? undefined : elect(draft)
-    case "listening":
-      // A guest without a match sends no ELECTION, to which its host would answer.
-      return draft.awaitsMatch && rejoin(draft) ? undefined : elect(draft)
+    case "listening": {
+      // Such a node sends no ELECTION, to which its host would answer.
+      const isMute = draft.awaitsMatch || (draft.isHeldBack && draft.state.lossCause !== "start")
+      return isMute && rejoin(draft) ? undefined : elect(draft)
+    }
     case "electing":
       return claim(draft, draft.state.lossCause)
     case "claiming":

@@ -1,6 +1,7 @@
 /** A host that was stalled asks its peers for their reigns before it resumes. */
 import type { PeerId } from "../../protocol/Ids.ts"
-import { takeBack, wait } from "./Claiming.ts"
+import { ref } from "../../protocol/Reign.ts"
+import { holdBack, takeBack, wait } from "./Claiming.ts"
 import type { Draft } from "./Draft.ts"
 import { resume, tell } from "./Hosting.ts"
 import { livePeers } from "./State.ts"
@@ -35,10 +36,17 @@ export const verified = (draft: Draft, id: PeerId): void => {
 
 /** No peer knows a newer reign. A reign that was offered to another node continues only under a new epoch. */
 export const settleVerification = (draft: Draft, offered: boolean): void => {
+  if (draft.isHeldBack) return stepDown(draft)
   if (offered) return takeBack(draft)
   const { phase } = draft.state
   resume(draft)
   // A restarted peer's heartbeats report this reign although it does not follow yet, so it would never be told.
   const returned = phase._tag === "verifying" ? phase.returned : undefined
   for (const id of livePeers(draft.state)) if (returned?.has(id) === true) tell(draft, id)
+}
+
+/** A peer that has gone may have played on during the stall. A peer that was awake knows better, and can take over. */
+const stepDown = (draft: Draft): void => {
+  for (const id of livePeers(draft.state)) draft.send(id, { _tag: "withdrawn", reign: ref(draft.state.accepted!) })
+  holdBack(draft)
 }

@@ -92,6 +92,8 @@ export interface Watched<P extends Linked> {
   leaving: boolean
   /** The state of the peer's browser tab, if it runs in one. */
   tab?: TabState | undefined
+  /** The absent nodes that the peer is waiting for. */
+  awaits?: ReadonlyArray<PeerId> | undefined
   /** The longest round trip from the peer, if it reports one. */
   reach?: Reach | undefined
   /**
@@ -155,7 +157,18 @@ export type Input<P extends Linked> =
 /** A heartbeat without its addressing fields. */
 export type BeatContent = Pick<
   Beat,
-  "number" | "echo" | "echoAgeMs" | "passed" | "reign" | "held" | "behind" | "leaving" | "rests" | "tab" | "reach"
+  | "number"
+  | "echo"
+  | "echoAgeMs"
+  | "passed"
+  | "reign"
+  | "held"
+  | "behind"
+  | "leaving"
+  | "rests"
+  | "tab"
+  | "reach"
+  | "awaits"
 >
 
 /** The actions that the driver must perform, in order. */

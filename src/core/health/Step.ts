@@ -155,6 +155,7 @@ const onHeard = <P extends Linked>(
   entry.heardNumberAt = now
   entry.rests = beat.rests === true
   entry.tab = beat.tab
+  entry.awaits = beat.awaits
   entry.reach = beat.reach
   entry.echoed = Math.max(entry.echoed, beat.echo)
   measure(state, entry, beat, hears, now)

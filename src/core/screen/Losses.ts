@@ -7,8 +7,8 @@
 export const lossToldWithinMs = 500
 
 export interface Losses {
-  /** A rollback that has not been reported: the clock shown before it, and when the client will report it itself. */
-  readonly owed: { readonly clock: number; readonly atMs: number } | null
+  /** A rollback that has not been reported: how many ticks it undid, and when the client will report it itself. */
+  readonly owed: { readonly ticks: number; readonly atMs: number } | null
   /** When a report arrived ahead of its rollback. Each report covers one later rollback. */
   readonly aheadAtMs: number
 }
@@ -22,14 +22,14 @@ export const told = ({ aheadAtMs, owed }: Losses, nowMs: number): Losses => ({
   aheadAtMs: owed === null ? nowMs : aheadAtMs
 })
 
-/** Records that a view rolled back one with this clock. */
-export const setBack = ({ aheadAtMs, owed }: Losses, clock: number, nowMs: number): Losses => ({
-  owed: owed ?? (aheadAtMs >= nowMs - lossToldWithinMs ? null : { clock, atMs: nowMs + lossToldWithinMs }),
+/** Records that a view has undone this many ticks. */
+export const setBack = ({ aheadAtMs, owed }: Losses, ticks: number, nowMs: number): Losses => ({
+  owed: owed ?? (aheadAtMs >= nowMs - lossToldWithinMs ? null : { ticks, atMs: nowMs + lossToldWithinMs }),
   aheadAtMs: -Infinity
 })
 
-/** The clock before a rollback that the client must report now, or null. */
-export const due = (losses: Losses, nowMs: number): readonly [losses: Losses, clock: number | null] =>
+/** The ticks of a rollback that the client must report now, or null. */
+export const due = (losses: Losses, nowMs: number): readonly [losses: Losses, ticks: number | null] =>
   losses.owed === null || nowMs < losses.owed.atMs
     ? [losses, null]
-    : [{ ...losses, owed: null }, losses.owed.clock]
+    : [{ ...losses, owed: null }, losses.owed.ticks]

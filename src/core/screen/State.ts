@@ -88,6 +88,8 @@ export interface State {
   readonly spectatorName: string
   readonly views: Views.Views
   readonly losses: Losses.Losses
+  /** What the player saw of this room in an earlier session, until the first view has been compared with it. */
+  readonly played?: Views.Position | undefined
   readonly actions: ActionQueue.ActionQueue
   readonly counters: Counters
 }
@@ -104,6 +106,7 @@ export type Input =
     readonly room: RoomId
     readonly player: Player | null
     readonly spectatorName?: string | undefined
+    readonly played?: Views.Position | undefined
   }
   /**
    * Queues an action, which is checked against `schema` if there is one. It is sent as the player, unless the client
@@ -138,8 +141,8 @@ export type Output =
   | { readonly _tag: "seated"; readonly seat: SeatId }
   | Omit<Extract<NodeMessage, { readonly _tag: "refused" }>, "subscription">
   | { readonly _tag: "lost"; readonly lost: Extract<NodeMessage, { readonly _tag: "lost" }> }
-  /** The latest view rolled back from `clock`, and no node reported the loss in time. */
-  | { readonly _tag: "set-back"; readonly clock: number; readonly shown: Views.ReceivedView }
+  /** The latest view has undone this many ticks, and no node reported the loss in time. */
+  | { readonly _tag: "set-back"; readonly ticks: number; readonly shown: Views.ReceivedView }
   /** An action has ended. If it was applied, the latest view already shows its effect. */
   | ({ readonly _tag: "action-settled" } & ActionQueue.Settled)
   | { readonly _tag: "passed"; readonly message: Passed }

@@ -80,6 +80,7 @@ export const step = (
       break
     case "enter":
       if (input.spectatorName !== undefined) draft.set({ spectatorName: input.spectatorName })
+      if (input.room !== state.room) draft.set({ played: input.played })
       enter(draft, input.room, input.player)
       break
     case "action":
@@ -199,11 +200,22 @@ const viewed = (draft: Draft, message: Message<"snapshot" | "delta"> | ViewBits)
   if (reception !== "shown" || shown === null) return draft.count("dropped")
   draft.count("views")
   if (shown.epoch !== before.shown?.epoch) draft.resendActions()
-  if (before.shown !== null && Views.isSetBack(before.shown.view, shown.view)) {
-    draft.set({ losses: Losses.setBack(draft.state.losses, before.shown.view.clock, draft.nowMs) })
-  }
+  const ticks = undoneTicks(before.shown, draft.state.played, shown)
+  if (ticks !== null) draft.set({ losses: Losses.setBack(draft.state.losses, ticks, draft.nowMs) })
+  if (draft.state.played !== undefined) draft.set({ played: undefined })
   lookForSeat(draft, shown)
   draft.out({ _tag: "viewed", shown })
+}
+
+/** The other side of a split may be further ahead, so a rollback does not always show in the clock. */
+const undoneTicks = (
+  before: Views.ReceivedView | null,
+  played: State["played"],
+  { epoch, view }: Views.ReceivedView
+): number | null => {
+  if (before === null) return played === undefined ? null : Views.partedTicks(played, view)
+  const parted = epoch === before.epoch ? null : Views.partedTicks(before.view, view)
+  return parted ?? (Views.isSetBack(before.view, view) ? Math.max(0, before.view.clock - view.clock) : null)
 }
 
 const lookForSeat = (draft: Draft, { view }: Views.ReceivedView): void => {
@@ -237,10 +249,10 @@ const refused = (draft: Draft, { detail, reason }: Message<"refused">): void => 
 }
 
 const tellSetBack = (draft: Draft): void => {
-  const [losses, clock] = Losses.due(draft.state.losses, draft.nowMs)
+  const [losses, ticks] = Losses.due(draft.state.losses, draft.nowMs)
   draft.set({ losses })
   const { shown } = draft.state.views
-  if (clock !== null && shown !== null) draft.out({ _tag: "set-back", clock, shown })
+  if (ticks !== null && shown !== null) draft.out({ _tag: "set-back", ticks, shown })
 }
 
 // ------------------------------------------------------------------ actions

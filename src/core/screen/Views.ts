@@ -63,15 +63,32 @@ export const startedAnewAfterMs = 1500
 /** A resync request is repeated after this long without a snapshot. */
 export const resyncAgainAfterMs = 500
 
+/** Where in a room's log a view is. */
+export type Position = Pick<RoomView, "clock" | "lineage" | "seq">
+
 /**
  * Whether a view's log contains all events behind an earlier view. Also false if the lineage does not reach back that
  * far.
  */
-export const goesOn = (before: RoomView, { lineage, seq }: RoomView): boolean => {
+export const goesOn = (before: Position, { lineage, seq }: Position): boolean => {
   const { reign } = before.lineage.at(-1)!
   const at = lineage.findIndex((entry) => equals(entry.reign, reign))
   return at >= 0 && before.seq <= seq && before.seq >= lineage[at]!.seq &&
     before.seq < (lineage[at + 1]?.seq ?? Infinity)
+}
+
+/**
+ * If a view's log has parted from that of an earlier one, the number of ticks that only the earlier one has. Null if one
+ * log continues the other, or if the lineage does not reach back far enough to tell.
+ */
+export const partedTicks = (before: Position, view: Position): number | null => {
+  if (before.seq < view.lineage[0]!.seq || goesOn(before, view) || goesOn(view, before)) return null
+  const indexIn = ({ lineage }: Position, { reign }: Position["lineage"][number]): number =>
+    lineage.findIndex((entry) => equals(entry.reign, reign))
+  const common = before.lineage.findLast((entry) => indexIn(view, entry) >= 0)
+  if (common === undefined) return before.clock - before.lineage[0]!.clock
+  const endIn = (log: Position): number => log.lineage[indexIn(log, common) + 1]?.clock ?? log.clock
+  return before.clock - Math.min(endIn(before), endIn(view))
 }
 
 /** Whether the view results from a later event in the same epoch, or shows the same event to another seat. */

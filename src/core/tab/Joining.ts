@@ -37,6 +37,10 @@ export interface Facts {
   readonly hasHost: boolean
   /** Null unless the game waits for a majority. */
   readonly majority: Majority | null
+  /** Set while the tab waits for players who were still there when it left: their names, where it knows them. */
+  readonly absent: ReadonlyArray<string | null> | null
+  /** Whether the tab was frozen and has not caught up yet. */
+  readonly isReconnecting: boolean
   readonly diagnoses: ReadonlyArray<Diagnosis>
   readonly routes: RoutesStatus | null
 }

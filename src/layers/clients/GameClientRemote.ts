@@ -167,8 +167,7 @@ class RemoteScreen {
   }
 
   /** Reports a rollback that this client noticed itself, without a notice from a server. */
-  private setBack({ clock, shown: { epoch, view } }: Extract<Session.Output, { readonly _tag: "set-back" }>): void {
-    const ticks = Math.max(0, clock - view.clock)
+  private setBack({ shown: { epoch, view }, ticks }: Extract<Session.Output, { readonly _tag: "set-back" }>): void {
     const lost: Lost = { _tag: "lost", epoch, ticks, tickRate: this.session.node?.tickRate ?? 0, scores: [] }
     this.notices.publish({ room: view.room, lost })
   }

@@ -21,8 +21,8 @@ import { PeerLinks } from "../../services/PeerLinks.ts"
 import { Stalls } from "../../services/Stalls.ts"
 import * as Backlog from "./Backlog.ts"
 import { takeEach } from "./ElectionMailbox.ts"
+import { HeldBack, waking } from "./HeldBack.ts"
 import * as Overtaking from "./Overtaking.ts"
-import { PeersExpected } from "./PeersExpected.ts"
 import { Standings } from "./Standings.ts"
 import * as Timers from "./Timers.ts"
 
@@ -47,20 +47,15 @@ const standingOf = (state: Bully.State): Standing => ({
 const received = ({ from, message }: Envelope<"bully">): Mail => ({ input: { _tag: "received", from, message } })
 
 /** The failure detector's part of a `Moment`. */
-const healthOf = ({ cutOffMs = Effect.succeed(0), health, tooSlow, well }: Detector) =>
-  Effect.map(Effect.all([cutOffMs, health, tooSlow, well]), ([waitMs, peers, tooSlow, well]) => ({
+const healthOf = ({ cutOffMs = Effect.succeed(0), health, tooSlow, well }: Detector, hasJustWoken: boolean) =>
+  Effect.map(Effect.all([cutOffMs, health, tooSlow, well, HeldBack]), ([waitMs, peers, tooSlow, well, isHeldBack]) => ({
     silentMs: (peer: PeerId) => peers.get(peer)?.silentMs ?? Infinity,
     allowanceMs: (peer: PeerId) => peers.get(peer)?.allowanceMs ?? 0,
-    isCutOff: waitMs > 0,
+    isCutOff: waitMs > 0 || hasJustWoken,
+    isHeldBack: isHeldBack(peers),
     tooSlow,
     well
   }))
-
-/** Replaces the end of the listening period with its start while peers are expected. */
-const orListenOn = (input: Bully.Input, { phase }: Bully.State): Effect.Effect<Bully.Input> =>
-  input._tag === "timer" && input.name === "phase" && phase._tag === "listening"
-    ? Effect.map(PeersExpected, (areExpected) => areExpected() ? { _tag: "start" } : input)
-    : Effect.succeed(input)
 
 /** Translates a health change into election inputs. */
 const mailOf = (change: HealthChange): ReadonlyArray<Mail> => {
@@ -109,7 +104,7 @@ export const layer = Layer.scoped(
     const links = yield* PeerLinks
     const queues = yield* MessageQueues
     const detector = yield* FailureDetector
-    const stalls = yield* Stalls
+    const [stalls, woken] = [yield* Stalls, yield* waking]
     const medium = yield* Medium
     const { check } = yield* Invariants
     const [inspector, logSent] = [yield* Inspector, yield* makeLogSent]
@@ -155,7 +150,7 @@ export const layer = Layer.scoped(
     }
 
     const advance: (input: Bully.Input) => Effect.Effect<unknown> = Effect.fnUntraced(function*(input: Bully.Input) {
-      const health = yield* healthOf(detector)
+      const health = yield* healthOf(detector, woken.isRecent())
       const now = Number(clock.unsafeCurrentTimeNanos()) / 1e6
       const result = step(state, input, { now, weight: weigh(), ...health })
       state = result.state
@@ -172,13 +167,14 @@ export const layer = Layer.scoped(
     const take = Effect.fnUntraced(function*({ input, read, setting = {} }: Mail) {
       const isStale = input?._tag === "timer" && !timers.isSet(input.name, setting)
       const inputs = input !== null && backlog.admits(input) && !isStale ? inOrder(input, state) : []
-      for (const each of inputs) yield* advance(yield* orListenOn(each, state))
+      for (const each of inputs) yield* advance(each)
       if (read !== undefined) Deferred.unsafeDone(read, Effect.void)
     })
 
     // Wait while the broker is unavailable: no node could hear the result of an election.
     const lastStall = Effect.zipRight(medium.there, stalls.lastEnd)
-    yield* organ("the election", takeEach(mailbox, -Infinity, lastStall, advance({ _tag: "stalled" }), take))
+    const stalled = Effect.zipRight(woken.stalled, advance({ _tag: "stalled" }))
+    yield* organ("the election", takeEach(mailbox, -Infinity, lastStall, stalled, take))
     const hear = (envelopes: ReadonlyArray<Envelope<"bully">>) => mailbox.offerAll(envelopes.map(received))
     yield* detector.watch((change) => {
       backlog.note(change)

@@ -23,6 +23,7 @@ import { TabPresence } from "../../services/TabPresence.ts"
 import { MessageTap, type Tap } from "../../services/Tracing.ts"
 import { handleEach } from "../queues/HandleEach.ts"
 import { Subscribers } from "../queues/Subscribers.ts"
+import { Awaited } from "./Awaited.ts"
 
 /** The maximum number of changes buffered for a subscriber. One that falls further behind fails. */
 const changesMax = 16_384
@@ -40,7 +41,8 @@ const noEvents = "The host's heartbeats arrive, but its events do not. The netwo
 
 const healthOf = ({ peers }: Health.State<Peer>, now: number): ReadonlyMap<PeerId, PeerHealth> => {
   const health = new Map<PeerId, PeerHealth>()
-  for (const [peerId, { eventsBehind: behind, heardAt, leaving, path, reach, reign, rttMs, suspect, tab }] of peers) {
+  for (const [peerId, watched] of peers) {
+    const { awaits, eventsBehind: behind, heardAt, leaving, path, reach, reign, rttMs, suspect, tab } = watched
     const allowanceMs = Path.allowanceMs(path)
     const state = suspect ? "suspect" : "up"
     health.set(peerId, {
@@ -53,7 +55,8 @@ const healthOf = ({ peers }: Health.State<Peer>, now: number): ReadonlyMap<PeerI
       leaving,
       ...(allowanceMs > 0 && { allowanceMs }),
       ...(reach && { reach }),
-      ...(tab && { tab })
+      ...(tab && { tab }),
+      ...(awaits && { awaits })
     })
   }
   return health
@@ -99,7 +102,7 @@ export const layer = Layer.scoped(
     const [config, identity] = [yield* ClusterConfig, yield* NodeIdentity]
     const [links, queues, channel] = [yield* PeerLinks, yield* MessageQueues, yield* usableChannel]
     const { ranMs } = yield* Stalls
-    const presence = yield* TabPresence
+    const [presence, awaited] = [yield* TabPresence, yield* Awaited]
     const [invariants, tap] = [yield* Invariants, yield* MessageTap]
 
     const state = Health.initial<Peer>(config, identity.acceptedBefore)
@@ -109,7 +112,7 @@ export const layer = Layer.scoped(
     const changes = new Subscribers<HealthChange>("peer health", changesMax, "dying")
 
     const beatTo = ({ beat, to, way }: Extract<Health.Output<Peer>, { readonly _tag: "beat" }>) => {
-      const tab = presence()
+      const [tab, awaits] = [presence(), awaited()]
       const whole: Beat = {
         hostless: protocolVersion,
         cluster: config.cluster,
@@ -117,6 +120,7 @@ export const layer = Layer.scoped(
         to: to.peerId,
         ...beat,
         ...(tab && { tab }),
+        ...(awaits.length > 0 && { awaits: awaits.slice(0, 4) }),
         mac: null
       }
       tap?.(true, to.peerId, beat.number, "beat", whole)

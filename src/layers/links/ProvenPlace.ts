@@ -24,13 +24,13 @@ const isAddress = (host: string): boolean => /^(?:\[.*\]|\d+(?:\.\d+){3})$/.test
  * means that both nodes are behind the same proxy.
  */
 export const pageAt = (named: string, seen: string, own: string | null): string | null => {
-  const url = URL.canParse(named) ? new URL(named) : null
+  const url = Networks.isUrl(named) ? new URL(named) : null
   if (url === null || !/^https?:$/.test(url.protocol) || url.username !== "" || url.password !== "") return null
   if (url.search !== "" || !keyed.test(url.hash)) return null
   if (!isAddress(url.hostname)) return own !== null && new URL(own).origin === url.origin ? url.href : null
   const port = url.port === "" ? "" : `:${url.port}`
   const there = `${url.protocol}//${Networks.inUrl(seen)}${port}${url.pathname}${url.hash}`
-  return URL.canParse(there) ? there : null
+  return Networks.isUrl(there) ? there : null
 }
 
 type Reached = Pick<Peer, "address" | "beatPort" | "clientPort" | "page">

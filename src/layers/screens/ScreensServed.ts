@@ -24,6 +24,7 @@ import * as ClientMessages from "./ClientMessages.ts"
 import * as ClusterNews from "./ClusterNews.ts"
 import * as GatewayMetrics from "./GatewayMetrics.ts"
 import * as Holdings from "./Holdings.ts"
+import { PageStore } from "./PageStore.ts"
 import * as RoomFeeds from "./RoomFeeds.ts"
 import { encode, Screen } from "./Screen.ts"
 import * as ScreenSeats from "./ScreenSeats.ts"
@@ -70,7 +71,7 @@ const notify = (screens: ReadonlySet<Screen>, notice: Notice): void => {
     return
   }
   if ("ended" in notice) return notifyEnd(screens, notice)
-  const body = encodeBody(notice.lost, "msgpack")
+  const body = encodeBody({ ...notice.lost, ...(notice.wasStored && { wasStored: true }) }, "msgpack")
   for (const screen of screens) {
     if (screen.room !== notice.room) continue
     screen.send(withNumber(body, "subscription", screen.subscription))
@@ -122,7 +123,8 @@ const make = Effect.gen(function*() {
     seatKeptMs: keptMs,
     pingsInInputs: true,
     hasBots: game.bot !== undefined,
-    isPrivate: invitation !== undefined
+    isPrivate: invitation !== undefined,
+    saves: (yield* PageStore) !== null
   })
 
   let unnamed = 0

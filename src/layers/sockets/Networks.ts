@@ -1,5 +1,5 @@
 /** This machine's current networks and addresses. Both can change while a node is running. */
-import { Effect, Schedule, type Scope } from "effect"
+import { Effect, Either, Schedule, type Scope } from "effect"
 import { periodic } from "../../services/Organs.ts"
 import { interfaceCache, type Interfaces } from "./Interfaces.ts"
 
@@ -9,9 +9,12 @@ const lookEveryMs = 100
 /** The wildcard listen address: all of this machine's addresses, present and future. */
 export const everywhere = "0.0.0.0"
 
+/** A tab's node also runs this, and `URL.canParse` is missing before Safari 17. */
+export const isUrl = (text: string): boolean => Either.isRight(Either.try(() => new URL(text)))
+
 /** Ignores a zone such as `%eth0`, which URLs cannot have. */
 const isIPv6 = (address: string): boolean =>
-  /^[\da-f.]*:[\da-f.:]*(?:%.+)?$/i.test(address) && URL.canParse(`http://[${address.replace(/%.*/, "")}]`)
+  /^[\da-f.]*:[\da-f.:]*(?:%.+)?$/i.test(address) && isUrl(`http://[${address.replace(/%.*/, "")}]`)
 
 export const isLoopback = (address: string): boolean => address.startsWith("127.") || address === "::1"
 

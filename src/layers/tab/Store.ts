@@ -22,7 +22,7 @@ export const removeAll = (prefix: string): Change => ({ _tag: "remove", from: pr
 /** A key that sorts by its number. */
 export const numbered = (prefix: string, number: number): string => prefix + String(number).padStart(16, "0")
 
-/** A store that lasts as long as the object, for browsers that deny access to their storage. */
+/** A store that lasts as long as the object. */
 export const inMemory = (): Store => {
   const entries = new Map<string, unknown>()
   return {

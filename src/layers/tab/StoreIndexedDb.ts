@@ -1,5 +1,6 @@
 /** `Store` in an IndexedDB database. */
-import { Effect, type Scope } from "effect"
+import { Effect } from "effect"
+import type { Database } from "./SavedStore.ts"
 import { endOf, type Store } from "./Store.ts"
 
 const table = "entries"
@@ -42,14 +43,21 @@ const storeOf = (database: IDBDatabase): Store => {
   }
 }
 
-/** Opens the database, creating it if necessary. It closes with the scope. */
-export const open = (name: string): Effect.Effect<Store, Error, Scope.Scope> =>
-  Effect.acquireRelease(
-    attempt<IDBDatabase>((resolve, reject) => {
-      const request = indexedDB.open(name, 1)
-      request.addEventListener("upgradeneeded", () => request.result.createObjectStore(table))
-      request.addEventListener("success", () => resolve(request.result))
-      request.addEventListener("error", () => reject(request.error))
-    }),
-    (database) => Effect.sync(() => database.close())
-  ).pipe(Effect.map(storeOf))
+const connectionTo = (database: IDBDatabase): Database => {
+  let isOpen = true
+  const close = (): void => {
+    isOpen = false
+    database.close()
+  }
+  for (const type of ["close", "versionchange"]) database.addEventListener(type, close)
+  return { ...storeOf(database), isOpen: () => isOpen, close }
+}
+
+/** Opens the database, creating it if necessary. */
+export const open = (name: string): Effect.Effect<Database, Error> =>
+  attempt<Database>((resolve, reject) => {
+    const request = indexedDB.open(name, 1)
+    request.addEventListener("upgradeneeded", () => request.result.createObjectStore(table))
+    request.addEventListener("success", () => resolve(connectionTo(request.result)))
+    request.addEventListener("error", () => reject(request.error))
+  })

@@ -1,7 +1,6 @@
 /** A complete node for a browser tab's Worker. Nothing that it imports needs Node. */
 import { Effect, Layer } from "effect"
-import { connectMs } from "../../core/tab/Joining.ts"
-import { type Company, listenMsAfter, tabSettings } from "../../core/tab/Settings.ts"
+import { tabSettings } from "../../core/tab/Settings.ts"
 import type { AnyGame } from "../../games/Game.ts"
 import type { Invitation } from "../../protocol/Invitation.ts"
 import type { BeatChannel } from "../../services/BeatChannel.ts"
@@ -13,19 +12,19 @@ import type { MessageQueues } from "../../services/MessageQueues.ts"
 import { Moderator } from "../../services/Moderator.ts"
 import { NodeIdentity } from "../../services/NodeIdentity.ts"
 import { Organs } from "../../services/Organs.ts"
-import { PeerLinks } from "../../services/PeerLinks.ts"
+import type { PeerLinks } from "../../services/PeerLinks.ts"
 import type { Needs } from "../discovery/DiscoveryCore.ts"
-import { PeersExpected } from "../election/PeersExpected.ts"
 import * as JournalOver from "../journal/JournalOver.ts"
 import * as ScreensServed from "../screens/ScreensServed.ts"
 import * as HostPreference from "./HostPreference.ts"
-import { put, type Store } from "./Store.ts"
+import * as Returning from "./Returning.ts"
+import type { Store } from "./Store.ts"
 import * as StoredDisk from "./StoredDisk.ts"
 import * as StoredIdentity from "./StoredIdentity.ts"
 import * as StoredMembers from "./StoredMembers.ts"
 import type { TabEngine } from "./TabEngines.ts"
 
-export interface Options<E> {
+export interface Options<E> extends Returning.Options {
   readonly game: AnyGame
   readonly engine: TabEngine
   readonly invitation: Invitation
@@ -34,8 +33,6 @@ export interface Options<E> {
   /** The start of the node's name. */
   readonly label: string
   readonly timeouts?: Partial<Timeouts> | undefined
-  /** Whether the transport is still connecting to other nodes. A returning tab then waits for them. */
-  readonly isConnecting?: () => boolean
   /** Belongs to this node alone. */
   readonly store: Store
   readonly transport: Layer.Layer<PeerLinks | Discovery | BeatChannel | MessageQueues, E, Needs>
@@ -44,44 +41,20 @@ export interface Options<E> {
 /** A tab offers no replays, so it only needs room for a match that is set aside for another version. */
 const journal: JournalOver.Options = { sync: "off", keep: { bytes: 1e6 } }
 
-const companyKey = "company"
-
-const companyIn = (store: Store): Effect.Effect<Company> =>
-  Effect.match(store.read(companyKey), {
-    onSuccess: ([entry]) => entry === undefined ? "never" : entry[1] === "earlier" ? "earlier" : "last",
-    onFailure: () => "last"
-  })
-
-/** Records whether the node has peers, which decides how long it listens after a reload. */
-const companyRecord = (store: Store) =>
-  Layer.scopedDiscard(
-    Effect.flatMap(PeerLinks, (links) =>
-      links.watch(() =>
-        Effect.flatMap(links.peers, ({ length }) => {
-          const company: Company = length > 0 ? "last" : "earlier"
-          return Effect.ignore(store.write([put(companyKey, company)], false))
-        })
-      ))
-  )
-
 /** Provides `Screens`, `GameClient` and the engine's other services. A host hands over when the scope closes. */
 export const layer = <E>(
-  { engine, game, invitation, isConnecting, isFounder, label, store, timeouts, transport }: Options<E>
+  { engine, game, invitation, isFounder, label, store, timeouts, transport, ...waiting }: Options<E>
 ) =>
   Layer.unwrapEffect(Effect.gen(function*() {
     const { identity, moderator } = yield* StoredIdentity.make(store, label)
     const isCommitted = game.ordering === "committed"
-    const company = yield* companyIn(store)
-    const clock = yield* Effect.clock
-    const untilMs = clock.unsafeCurrentTimeMillis() + connectMs
-    const arePeersExpected = (): boolean =>
-      company !== "never" && clock.unsafeCurrentTimeMillis() < untilMs && isConnecting?.() === true
+    const returning = yield* Returning.make(store, identity.peerId, isCommitted, waiting)
     const self = Layer.mergeAll(
       ClusterConfig.layer({
         ...tabSettings,
         invitation,
         guest: !isFounder,
-        listenMs: listenMsAfter[company],
+        listenMs: returning.listenMs,
         ...timeouts,
         election: isCommitted ? "raft" : "bully",
         quorum: isCommitted
@@ -89,14 +62,14 @@ export const layer = <E>(
       CurrentGame.layer(game),
       Layer.succeed(NodeIdentity, identity),
       Layer.succeed(Moderator, moderator),
-      Layer.succeed(PeersExpected, arePeersExpected),
+      returning.before,
       StoredMembers.layer(store),
       Layer.fresh(Organs.layer)
     )
     const stored = isCommitted
       ? Layer.succeed(Journal, noJournal)
       : JournalOver.layer(yield* StoredDisk.make(store), journal)
-    return Layer.mergeAll(ScreensServed.layer, HostPreference.layer, companyRecord(store)).pipe(
+    return Layer.mergeAll(ScreensServed.layer, HostPreference.layer, returning.after).pipe(
       Layer.provideMerge(engine(game, store)),
       Layer.provideMerge(transport),
       Layer.provideMerge(stored),

@@ -100,7 +100,7 @@ export const layer = Layer.scoped(
 
     const ordering = Ordering.make(context, yield* Moderator)
     const syncing = Syncing.make(context, ordering, running)
-    const seating = Seating.make(context, ordering, election, (refusal) => PubSub.publish(refusals, refusal))
+    const seating = Seating.make(context, ordering, election, stalls.lastEnd, refusals)
     const onStanding = follow(context, syncing, stalls.lastEnd)
     const handOverTo = HandingOver.handOverTo(context, syncing, election, running)
 

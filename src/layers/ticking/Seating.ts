@@ -1,5 +1,5 @@
 /** Passes clients' requests to the host's sequencer, after checking their epoch. */
-import { Effect } from "effect"
+import { Effect, type PubSub } from "effect"
 import * as Boundary from "../../core/sequencer/Boundary.ts"
 import type { PeerId, RoomId } from "../../protocol/Ids.ts"
 import type { InputMessage, SeatRefused } from "../../protocol/Input.ts"
@@ -12,12 +12,13 @@ import type { Ordering } from "./Ordering.ts"
 
 type MessageOf<M, T> = Extract<M, { readonly _tag: T }>
 
-/** `refused` receives the refusals for this node's own clients. */
+/** `stallEnd` is when this node's last stall ended. `refusals` receives the refusals for this node's own clients. */
 export const make = (
   context: HostContext,
   ordering: Ordering,
   election: ElectionService,
-  refused: (refusal: SeatRefused) => Effect.Effect<unknown>
+  stallEnd: Effect.Effect<number>,
+  refusals: PubSub.PubSub<SeatRefused>
 ) => {
   const { game, links, self, sequencer, store } = context
   const { counters } = sequencer
@@ -43,11 +44,15 @@ export const make = (
     return true
   }
 
+  /** After a stall, another node may be the host. Clients repeat their requests until the election knows. */
+  const isSure = ({ knownStall }: Hosting): Effect.Effect<boolean> =>
+    Effect.map(stallEnd, (atMs) => atMs <= knownStall && election.now().role === "host")
+
   const onInput = Effect.fnUntraced(function*(from: PeerId, message: InputMessage) {
-    if (message._tag === "seat-refused") return yield* refused(message)
+    if (message._tag === "seat-refused") return yield* refusals.publish(message)
     if (message._tag === "inputs") return onInputs(from, message)
     const mine = context.hosting
-    if (!counts(message) || mine === null || !mine.running) return
+    if (!counts(message) || mine === null || !mine.running || !(yield* isSure(mine))) return
     const { room } = message
     if (message._tag === "open-room") return yield* open(mine, room, message.options)
     const wantsSeat = message._tag === "take-seat" && message.node === from
@@ -58,7 +63,7 @@ export const make = (
     if (!wantsSeat) return
     const { tokenHash } = message
     const refusal: SeatRefused = { _tag: "seat-refused", reign: mine.reign, room, tokenHash, reason: decision }
-    yield* from === self ? refused(refusal) : links.send(from, "input", refusal)
+    yield* from === self ? refusals.publish(refusal) : links.send(from, "input", refusal)
   })
 
   /** Opens the room unless it exists or the limit is reached. Options that the game rejects are counted and ignored. */

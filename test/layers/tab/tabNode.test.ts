@@ -136,7 +136,7 @@ it(
     Effect.gen(function*() {
       const founder = yield* openTab(lan, Gather, { isFounder: true })
       const guest = yield* openTab(lan, Gather)
-      for (const { close } of [guest, founder]) yield* close
+      for (const { close } of [founder, guest]) yield* Effect.zipRight(close, Effect.sleep(2_000))
       const again = yield* openTab(lan, Gather, { store: guest.store, isConnecting: () => true })
       yield* Effect.sleep(connectMs - 1_000)
       assert.equal(again.standing().role, "electing")

@@ -96,11 +96,7 @@ export const clients: ReadonlyArray<Mutant<Scenario>> = [
   {
     lacks: "loss notices for thin clients whose server is gone",
     edits: [
-      edit(
-        "core/screen/Step.ts",
-        "if (before.shown !== null && Views.isSetBack(",
-        "if (before.shown === shown && Views.isSetBack("
-      )
+      edit("core/screen/Step.ts", "if (ticks !== null) draft.set(", "if (false) draft.set(")
     ],
     // A misses a second of play. Then the only server that has it crashes.
     scenario: {

@@ -1,0 +1,130 @@
+/** Runs a `TabNode` for the page that started it. */
+import { Cause, Effect, Exit, type Mailbox, Predicate, Redacted, Stream } from "effect"
+import type { FromWorker, Question, Start, ToWorker } from "../client/tab/Messages.ts"
+import { majority } from "../core/raft/Quorum.ts"
+import { expectsPeers, type Facts } from "../core/tab/Joining.ts"
+import type { AnyGame } from "../games/Game.ts"
+import * as SavedStore from "../layers/tab/SavedStore.ts"
+import { removeAll } from "../layers/tab/Store.ts"
+import type { TabEngine } from "../layers/tab/TabEngines.ts"
+import * as TabNode from "../layers/tab/TabNode.ts"
+import * as WebRtcWorker from "../layers/webrtc/WebRtcWorker.ts"
+import type { NetworkReport } from "../protocol/NetworkReport.ts"
+import { ClusterMembers, MembersError } from "../services/ClusterMembers.ts"
+import { type ClusterView, GameClient } from "../services/GameClient.ts"
+import { errand, Organs } from "../services/Organs.ts"
+import { Screens } from "../services/Screens.ts"
+import { TabPresence } from "../services/TabPresence.ts"
+import { carryOut } from "./Orders.ts"
+import * as PortClients from "./PortClients.ts"
+
+/** What the node needs of its Worker. */
+export interface Surroundings {
+  readonly inbox: Mailbox.Mailbox<ToWorker>
+  readonly post: (message: FromWorker) => void
+  readonly ask: (question: Question) => Effect.Effect<unknown>
+  readonly openDatabase: (name: string) => SavedStore.Options["open"]
+}
+
+/** Gives the client's last message, such as giving up its seat, time to reach the host. */
+const lingerMs = 200
+
+const noFacts: Facts = {
+  relays: [],
+  heard: 0,
+  failed: 0,
+  linked: 0,
+  hasHost: false,
+  majority: null,
+  absent: null,
+  isReconnecting: false,
+  diagnoses: [],
+  routes: null
+}
+
+const factsOf = ({ diagnoses = [], host, missing, nodes, voters = 0 }: ClusterView): Partial<Facts> => ({
+  diagnoses,
+  hasHost: host !== null,
+  linked: nodes.length - 1,
+  majority: missing === undefined ? null : { open: voters - missing.length, needed: majority(voters), of: voters }
+})
+
+const run = Effect.fnUntraced(
+  function*(engine: TabEngine, game: AnyGame, { ask, inbox, openDatabase, post }: Surroundings) {
+    const start = (yield* inbox.take) as Start
+    let [{ tab }, facts, isRunning, hasChosen] = [start, noFacts, false, false]
+    const learn = (news: Partial<Facts>): void => {
+      facts = { ...facts, ...news }
+      if (isRunning) post({ _tag: "facts", facts, isSaved: store.isSaved() })
+    }
+    // A voter must not forget a vote or an entry, so one whose database is outdated starts as a new node.
+    const isNew = start.isOutdated && game.ordering === "committed"
+    const store = yield* SavedStore.make({
+      open: openDatabase(start.database),
+      discard: isNew ? [removeAll("identity"), removeAll("raft/")] : [],
+      onOutdated: (isOutdated) => Effect.map(ask({ _tag: "outdated", isOutdated }), () => learn({}))
+    })
+    if (start.isOutdated && store.isSaved()) yield* ask({ _tag: "outdated", isOutdated: false })
+
+    const serve = Effect.gen(function*() {
+      const screens = yield* Screens
+      const { cluster } = yield* GameClient
+      isRunning = true
+      yield* errand("progress reports", Stream.runForEach(cluster, (view) => Effect.sync(() => learn(factsOf(view)))))
+      for (let next = yield* inbox.take; next._tag !== "stop"; next = yield* inbox.take) {
+        if (next._tag === "tab") tab = next.tab
+        else if (next._tag === "continue") hasChosen = true
+        else if (next._tag === "client") PortClients.attach(screens, next.port)
+        else if (next._tag === "order") {
+          const { port } = next
+          yield* errand("order", Effect.map(carryOut(next), (answer) => port.postMessage(answer, [])))
+        }
+      }
+      yield* Effect.sleep(lingerMs)
+    })
+
+    const probe = ask({ _tag: "probe" }) as Effect.Effect<NetworkReport>
+    const node = TabNode.layer({
+      ...start,
+      isFounder: start.isFounder && !isNew,
+      engine,
+      game,
+      invitation: Redacted.make(start.invitation),
+      isConnecting: () => expectsPeers(facts),
+      takeChoice: () => hasChosen && !(hasChosen = false),
+      onWait: learn,
+      store,
+      transport: WebRtcWorker.layer({ port: start.bridge, onProgress: learn, probe })
+    })
+    yield* Effect.scoped(serve).pipe(
+      Effect.raceFirst(Effect.flatMap(Organs, ({ failure }) => failure)),
+      Effect.raceFirst(Effect.flatMap(ClusterMembers, ({ excluded }) => excluded)),
+      Effect.provide(node),
+      Effect.provideService(TabPresence, () => tab)
+    )
+  },
+  Effect.scoped
+)
+
+const endOf = (exit: Exit.Exit<void, unknown>): FromWorker => {
+  if (Exit.isSuccess(exit)) return { _tag: "stopped", failure: null, isRefused: false }
+  const error = Cause.squash(exit.cause)
+  const isRefused = error instanceof MembersError
+  const detail = String(Predicate.hasProperty(error, "detail") ? error.detail : error)
+  return {
+    _tag: "stopped",
+    isRefused,
+    failure: isRefused ? "The moderator has locked this game or removed this tab." : detail
+  }
+}
+
+/** Runs until the page stops the node or the node fails, and then tells the page. */
+export const serve = (
+  engine: TabEngine,
+  game: Effect.Effect<AnyGame>,
+  surroundings: Surroundings
+): Effect.Effect<void> =>
+  Effect.map(
+    Effect.exit(Effect.flatMap(game, (rules) => run(engine, rules, surroundings))),
+    (exit) => surroundings.post(endOf(exit))
+  )

@@ -16,6 +16,7 @@ Checks the architecture rules that neither the compiler nor the linter enforces:
   imports     modules import in one direction: protocol ← core ← games ← services ← layers ← simulation ← programs;
               client may import protocol, core and games, react only games and client, and vite only layers;
               web may import protocol, core, games, services and client, lab all but programs, and src/index.ts anything;
+              the built-in page (src/web/app) uses the client only through src/client/index.ts;
               worker may import client and all that layers may;
               webrtc imports nothing, and is open to client, services and all that may import services;
               src imports nothing outside src, and bench may import anything in src
@@ -84,6 +85,9 @@ const floors = [
 ]
 /** @param {string} folder */
 const floorOf = (folder) => floors.findIndex((folders) => folders.includes(folder))
+
+/** The parts of the client that `hostless/client` does not publish. */
+const clientInternals = /^src\/(?:client\/(?!index\.ts$)|core\/(?:screen|tab)\/|webrtc\/|services\/)/
 
 /** The modules that run only on Node. */
 const onNode = new Set(["layers", "simulation", "testing", "programs", "vite"])
@@ -158,6 +162,9 @@ const checkImports = (source) => {
     if (!target.startsWith("src/")) return violation(`"${specifier}" is outside src: move it into src`)
     const taken = target.split("/")[1] ?? ""
     if (room === "layers" && taken === room) return checkFloors(source, line, target)
+    if (source.path.startsWith("src/web/app/") && clientInternals.test(target)) {
+      return violation(`the built-in page may use only what any app can: import src/client/index.ts, not ${target}`)
+    }
     if (taken === room || allowed.some((name) => name === taken)) return []
     return violation(
       Object.hasOwn(mayImport, taken)

@@ -65,9 +65,17 @@ describe("import rules", () => {
     expectTold({
       ...each,
       "src/index.ts": all.map((room) => `export * from "./${homeOf(room)}/A.ts"\n`).join(""),
-      "src/web/app/B.tsx": all.map((room) => `import { a } from "../../${homeOf(room)}/A.ts"\n`).join(""),
+      "src/web/any/B.tsx": all.map((room) => `import { a } from "../../${homeOf(room)}/A.ts"\n`).join(""),
       "src/layers/queues/C.ts": "import { a } from \"../../web/any/A.ts\"\n"
-    }, ["src/layers/queues/C.ts:1 imports", "src/web/app/B.tsx:5 imports", "src/web/app/B.tsx:6 imports"])
+    }, ["src/layers/queues/C.ts:1 imports", "src/web/any/B.tsx:5 imports", "src/web/any/B.tsx:6 imports"])
+  })
+
+  it("the built-in page may import the public client, but none of its internals", () => {
+    const modules = ["client/index", "client/Client", "client/tab/Slots", "core/screen/Step", "webrtc/Clock"]
+    expectTold({
+      ...Object.fromEntries(modules.map((name) => [`src/${name}.ts`, "export const a = 1\n"])),
+      "src/web/app/B.tsx": modules.map((name) => `import type { a } from "../../${name}.ts"\n`).join("")
+    }, [2, 3, 4, 5].map((line) => `src/web/app/B.tsx:${line} imports`))
   })
 
   it("layers import only lower levels, and every folder has a level", () => {

@@ -1,6 +1,6 @@
 /**
- * The driver of a client's session, shared by `connect` and the built-in page. It connects the pure session to a
- * connection and to timers, and handles inputs, actions, readiness and pings.
+ * The driver of a client's session. It connects the pure session to a connection and to timers, and handles inputs,
+ * actions, readiness and pings.
  */
 import type { Schema } from "effect"
 import { check, stripped } from "../core/ClientValues.ts"
@@ -10,11 +10,13 @@ import { pingEveryMs, Pings } from "../core/screen/Pings.ts"
 import * as Session from "../core/screen/State.ts"
 import { step } from "../core/screen/Step.ts"
 import { confirm, renewing, type TokenStore } from "../core/screen/TokenChain.ts"
+import type { Position } from "../core/screen/Views.ts"
 import { protocolVersion } from "../protocol/Discovery.ts"
 import type { RoomId } from "../protocol/Ids.ts"
 import type { Cluster, Ping } from "../protocol/Session.ts"
 import { guard } from "../protocol/Validation.ts"
 import { RoomView } from "../protocol/View.ts"
+import { type Clock, repeat } from "../webrtc/Clock.ts"
 import { ClientError } from "./ClientError.ts"
 import { Connection, type ConnectionEvents } from "./Connection.ts"
 import { Play, type Played } from "./Play.ts"
@@ -57,20 +59,20 @@ export class Client {
   private acts = Acts.initial
   private pings: ReadonlyArray<number> = []
   private readonly pinging = new Pings()
-  private timers: ReadonlyArray<ReturnType<typeof setInterval>> = []
+  private timers: ReadonlyArray<() => void> = []
   private readonly actions = new Map<number, (error: ClientError | null) => void>()
   private lastAction = 0
   private readonly outputs: Array<Session.Output> = []
   private isHandling = false
 
-  constructor(private readonly events: ClientEvents, private readonly tokens: TokenStore) {
+  constructor(private readonly events: ClientEvents, private readonly tokens: TokenStore, readonly clock: Clock) {
     this.connection = new Connection({
       link: events.link,
       seek: events.seek,
       connected: () => this.put({ _tag: "connected" }),
       message: (message) => this.put({ _tag: "received", message })
-    })
-    this.play = new Play(60, (inputs) => this.connection.send(this.pinging.withInputs(inputs, performance.now())))
+    }, clock)
+    this.play = new Play(60, (inputs) => this.connection.send(this.pinging.withInputs(inputs, this.clock.nowMs())))
   }
 
   get link(): NodeLink {
@@ -85,13 +87,13 @@ export class Client {
   start(endpoint: Endpoint): void {
     void this.connection.run(endpoint)
     this.timers = [
-      setInterval(() => this.ping(this.pinging.periodic(performance.now())), pingEveryMs),
-      setInterval(() => this.flush(), flushEveryMs)
+      repeat(this.clock, pingEveryMs, () => this.ping(this.pinging.periodic(this.clock.nowMs()))),
+      repeat(this.clock, flushEveryMs, () => this.flush())
     ]
   }
 
   close(): void {
-    for (const timer of this.timers) clearInterval(timer)
+    for (const stop of this.timers) stop()
     this.connection.close()
     this.put({ _tag: "close" })
   }
@@ -108,13 +110,13 @@ export class Client {
     this.put({ _tag: "reads", codec: this.play.useRules(rules) })
   }
 
-  /** Shows a room, and plays in it unless `player` is null. */
-  enter(room: RoomId, player: Session.Player | null, spectatorName?: string): void {
+  /** Shows a room, and plays in it unless `player` is null. `played` is how far the player got there earlier. */
+  enter(room: RoomId, player: Session.Player | null, spectatorName: string, played: Position | undefined): void {
     if (room !== this.session.room) {
       this.play.enter()
       this.acts = Acts.initial
     } else if (player === null) this.play.unseat()
-    this.put({ _tag: "enter", room, player, spectatorName })
+    this.put({ _tag: "enter", room, player, spectatorName, played })
   }
 
   /** Gives up the seat and keeps watching. */
@@ -129,7 +131,7 @@ export class Client {
     const known = Input === undefined && this.rules.Input !== undefined ? stripped(this.rules.Input, input) : input
     const checked = check("input", known, Input)
     if (typeof checked === "string") throw new ClientError("invalid", checked)
-    this.play.want(checked.value, performance.now())
+    this.play.want(checked.value, this.clock.nowMs())
   }
 
   /** Resolves once the action has been applied. */
@@ -154,7 +156,7 @@ export class Client {
 
   /** Listeners may call back into the client, so outputs are queued to keep them in order. */
   private put(input: Session.Input): void {
-    const { outputs, state } = step(this.session, input, performance.now())
+    const { outputs, state } = step(this.session, input, this.clock.nowMs())
     this.session = state
     this.outputs.push(...outputs)
     if (this.isHandling) return
@@ -179,7 +181,7 @@ export class Client {
         this.play.reconnected()
         break
       case "viewed":
-        this.play.viewed(output.shown, Session.seatIn(this.session, output.shown.view), performance.now())
+        this.play.viewed(output.shown, Session.seatIn(this.session, output.shown.view), this.clock.nowMs())
         this.attendMatch()
         break
       case "seated":
@@ -197,7 +199,7 @@ export class Client {
   }
 
   private passed(message: Session.Passed): void {
-    const nowMs = performance.now()
+    const nowMs = this.clock.nowMs()
     if (message._tag === "cluster") this.cluster = message
     else if (message._tag === "pong") {
       this.pings = [...this.pings, Math.max(0, nowMs - message.at - (message.heldMs ?? 0))].slice(-pingsKept)
@@ -212,7 +214,7 @@ export class Client {
   }
 
   private flush(): void {
-    const nowMs = performance.now()
+    const nowMs = this.clock.nowMs()
     this.play.flush(nowMs)
     if ((Session.wakeAtMs(this.session) ?? Infinity) <= nowMs) this.put({ _tag: "wake" })
   }
@@ -223,7 +225,7 @@ export class Client {
     if (shown?.view.match == null) return
     this.acts = Acts.viewed(this.acts, shown.view)
     if (seat === null) return
-    const nowMs = performance.now()
+    const nowMs = this.clock.nowMs()
     this.ping(this.pinging.keepAlive(nowMs, heardEveryMs))
     const [acts, due] = Acts.due(this.acts, shown.view, seat, nowMs)
     this.acts = acts

@@ -1,30 +1,36 @@
 /** The `Room` that `connect` returns: a client with listeners and promises, which changes node without leaving the page. */
+import * as NodeLink from "../core/screen/NodeLink.ts"
 import type { ReceivedView } from "../core/screen/Views.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { protocolVersion } from "../protocol/Discovery.ts"
+import type { SeatId } from "../protocol/Ids.ts"
+import type { Measure } from "../protocol/Moderation.ts"
 import type { BotLevel, Welcome } from "../protocol/Session.ts"
+import { sleep } from "../webrtc/Clock.ts"
 import { Client, type ClientEvents } from "./Client.ts"
 import { ClientError } from "./ClientError.ts"
+import { backoffMs } from "./Connection.ts"
 import { Listeners } from "./Listeners.ts"
-import type { Nodes } from "./Nodes.ts"
+import { News } from "./News.ts"
+import type { Opening, Options } from "./Opening.ts"
 import { type Motion, waitingAfterMs } from "./Play.ts"
-import type { Frame, HostChange, JoinOptions, Room, RoomState } from "./Room.ts"
+import type { Frame, HostChange, JoinOptions, Rollback, Room, RoomState } from "./Room.ts"
+import { withRoom } from "./RoomLink.ts"
+import type { SavedSeat } from "./RoomSession.ts"
 import { stateOf } from "./RoomState.ts"
 import { Seating } from "./Seating.ts"
-import { type TabStore, tokensIn } from "./TabStore.ts"
-import type { Endpoint } from "./Transport.ts"
+import type { Endpoint, NodeRequest } from "./Transport.ts"
 
-export interface Setup extends Motion<unknown> {
-  readonly game: AnyGame
+export interface Setup extends Motion<unknown>, Pick<Options, "game" | "relocate">, Pick<JoinOptions, "room"> {
   readonly spectate?: boolean | "if-full" | undefined
 }
 
-const otherGame = (theirs: string, { name }: AnyGame): ClientError =>
-  new ClientError("game", `The node runs the game "${theirs}", but this app plays "${name}". Check the URL.`)
+const otherGame = (theirs: string, ours: string): ClientError =>
+  new ClientError("game", `The node runs the game "${theirs}", but this app plays "${ours}". Check the URL.`)
 
-const mismatchOf = (node: typeof Welcome.Type, game: AnyGame): ClientError | null => {
-  if (node.game !== game.name) return otherGame(node.game, game)
-  const [what, theirs, ours] = node.version === protocolVersion
+const mismatchOf = (node: typeof Welcome.Type, game: AnyGame | undefined): ClientError | null => {
+  if (game !== undefined && node.game !== game.name) return otherGame(node.game, game.name)
+  const [what, theirs, ours] = game !== undefined && node.version === protocolVersion
     ? [game.name, node.gameVersion ?? game.version, game.version]
     : ["protocol", node.version, protocolVersion]
   return theirs === ours ? null : new ClientError(
@@ -33,12 +39,16 @@ const mismatchOf = (node: typeof Welcome.Type, game: AnyGame): ClientError | nul
   )
 }
 
+const doors: Readonly<Record<string, NodeLink.Door>> = { key: "key", busy: "full", origin: "open" }
+
 const nextFrame = (draw: () => void): unknown => globalThis.requestAnimationFrame?.(draw) ?? setTimeout(draw, 16)
 
 export class ConnectedRoom implements Room {
   readonly seating: Seating
-  private readonly client: Client
-  private state: RoomState | null = null
+  readonly client: Client
+  readonly news: News
+  readonly updates = new Listeners<void>()
+  state: RoomState | null = null
   private shown: ReceivedView | null = null
   private error: ClientError | null = null
   private isClosed = false
@@ -50,16 +60,23 @@ export class ConnectedRoom implements Room {
   private framedAtMs: number | null = null
   private readonly changes = new Listeners<void>()
   private readonly frames = new Listeners<Frame<unknown>>()
-  private readonly hostChanges = new Listeners<HostChange>()
   private readonly errors = new Listeners<ClientError>()
 
-  constructor(private readonly setup: Setup, private readonly nodes: Nodes, store: TabStore) {
+  private readonly unwatchTab: (() => void) | undefined
+
+  constructor(private readonly setup: Setup, private readonly opening: Opening) {
+    const { clock, seats, tab } = opening
+    const { game } = setup
+    const tokens = () => seats.tokensOf(this.client.session.room!)
     this.client = new Client(
       { link: () => this.refresh(), seek: this.seek, output: this.handle, error: this.report },
-      tokensIn(store)
+      { read: () => tokens().read(), write: (chain) => tokens().write(chain) },
+      clock
     )
-    this.client.use(setup, setup.game.tickRate)
-    this.seating = new Seating(this.client, setup.game, store)
+    if (game !== undefined) this.client.use({ ...setup, game }, game.tickRate)
+    this.seating = new Seating(this.client, game, seats, setup.room === undefined)
+    this.news = new News(this.client, () => tab && seats.setPlayed(this.seating.wanted.room, null), tab?.announce)
+    this.unwatchTab = tab?.node.onStatus(() => this.refresh())
   }
 
   get id() {
@@ -86,16 +103,21 @@ export class ConnectedRoom implements Room {
   get connection() {
     return this.state!.connection
   }
+  get moderation() {
+    return this.state!.moderation
+  }
+  get link() {
+    return this.state!.link
+  }
 
-  /** Resolves once the chosen room and seat are shown. */
-  start(endpoint: Endpoint): Promise<void> {
-    const arrived = this.arrive()
+  start(endpoint: Endpoint): void {
+    this.client.connection.slackMs = 2 * this.opening.nodes.answerMs
     this.client.start(endpoint)
-    return arrived
   }
 
   readonly subscribe = (listener: () => void): () => void => this.changes.add(listener)
-  readonly onHostChange = (listener: (change: HostChange) => void): () => void => this.hostChanges.add(listener)
+  readonly onHostChange = (listener: (change: HostChange) => void): () => void => this.news.hostChanges.add(listener)
+  readonly onRollback = (listener: (rollback: Rollback) => void): () => void => this.news.onRollback(listener)
   readonly onError = (listener: (error: ClientError) => void): () => void => this.errors.add(listener)
 
   readonly onView = (listener: (view: unknown) => void): () => void => {
@@ -116,7 +138,7 @@ export class ConnectedRoom implements Room {
 
   readonly frame = (): Frame<unknown> => {
     const { client, players, seat, view } = this
-    const nowMs = performance.now()
+    const nowMs = client.clock.nowMs()
     const passedMs = Math.min(250, nowMs - (this.framedAtMs ?? nowMs))
     this.framedAtMs = nowMs
     client.play.flush(nowMs)
@@ -128,8 +150,14 @@ export class ConnectedRoom implements Room {
 
   readonly send = async (action: unknown): Promise<void> => {
     this.checkOpen()
-    if (this.setup.game.Action === undefined) throw new ClientError("invalid", "This game defines no Action.")
-    await this.client.send(action)
+    const { client, opening: { seats, tab }, setup: { game } } = this
+    if (game !== undefined && game.Action === undefined) {
+      throw new ClientError("invalid", "This game defines no Action.")
+    }
+    await client.send(action)
+    // The tab's node may lose this action while the page is closed, and then cannot know that it was confirmed.
+    const view = client.play.shown?.view
+    if (tab !== null && view !== undefined && !this.news.isOwed) seats.setPlayed(view.room, view)
   }
 
   readonly setReady = (isReady = true): void => {
@@ -138,17 +166,31 @@ export class ConnectedRoom implements Room {
   }
 
   readonly addBot = (level: BotLevel = "medium"): void => {
-    if (this.setup.game.bot === undefined) throw new ClientError("invalid", "This game defines no bot.")
+    const { game } = this.setup
+    if (game !== undefined && game.bot === undefined) throw new ClientError("invalid", "This game defines no bot.")
     this.client.connection.send({ _tag: "add-bot", level })
   }
 
-  readonly join = (options: JoinOptions = {}): Promise<void> => this.go(options, "play")
-  readonly watch = (room?: string): Promise<void> => this.go({ room }, "watch")
+  readonly request = async (path: string, init?: NodeRequest): Promise<Response> => {
+    const request = this.client.connection.endpoint?.request
+    if (request === undefined) throw new ClientError("invalid", "This transport cannot send requests to the node.")
+    return request(path, init)
+  }
+
+  readonly lock = (on = true): Promise<void> => this.moderate({ _tag: "lock", on })
+  readonly remove = async (seat: number): Promise<void> => {
+    if (!this.players.some((player) => player.seat === seat)) throw new ClientError("invalid", `Seat ${seat} is empty.`)
+    await this.moderate({ _tag: "remove", seat: seat as SeatId })
+  }
+  readonly recover = (): Promise<void> => this.decide("api/recover")
+
+  readonly join = (options: JoinOptions = {}): Promise<void> => this.go(() => this.seating.choose(options, "play"))
+  readonly watch = (room?: string): Promise<void> => this.go(() => this.seating.choose({ room }, "watch"))
+  readonly resume = (seat: SavedSeat): Promise<void> => this.go(() => this.seating.adopt(seat))
 
   readonly leave = (): void => {
     if (this.isClosed) return
-    this.client.leave()
-    this.seating.forgetSeat()
+    this.seating.leave()
     this.close()
   }
 
@@ -159,7 +201,9 @@ export class ConnectedRoom implements Room {
     if (this.isClosed) return
     this.isClosed = true
     this.error = error
+    this.unwatchTab?.()
     this.client.close()
+    this.news.tell()
     this.refresh()
     if (this.arrival !== null) this.arrival(error ?? new ClientError("cancelled", "The room was closed."))
     else if (error !== null) this.report(error)
@@ -169,18 +213,35 @@ export class ConnectedRoom implements Room {
     if (this.isClosed) throw new ClientError("cancelled", "This room is closed. Call connect() again.")
   }
 
-  private async go(options: JoinOptions, role: "play" | "watch"): Promise<void> {
+  private moderate(measure: Measure): Promise<void> {
+    return this.decide("api/moderate", JSON.stringify({ room: this.seating.wanted.room, measure }))
+  }
+
+  private async decide(path: string, body?: string): Promise<void> {
     this.checkOpen()
-    this.seating.choose(options, role)
+    const response = await this.request(path, { method: "POST", body }).catch((error: unknown) => {
+      throw error instanceof ClientError ? error : new ClientError(
+        "unreachable",
+        "The node did not answer. It accepts this only from its own machine, and not from a page that is served elsewhere."
+      )
+    })
+    if (!response.ok) throw new ClientError("invalid", (await response.text()).trim())
+  }
+
+  /** Resolves once the chosen room and seat are shown. */
+  async go(choose: () => void): Promise<void> {
+    this.checkOpen()
+    choose()
     this.awaitsFreeSeat = false
     const arrived = this.arrive()
-    this.request()
+    this.enter()
     this.refresh()
     await arrived
   }
 
-  private request(): void {
-    this.isRequested = this.client.session.isWelcome && this.client.link.standing._tag === "open"
+  private enter(): void {
+    const { link, session } = this.client
+    this.isRequested = this.seating.isChosen && session.isWelcome && link.standing._tag === "open"
     if (this.isRequested) this.seating.request()
   }
 
@@ -205,49 +266,59 @@ export class ConnectedRoom implements Room {
   private readonly report = (error: ClientError): void =>
     this.errors.isEmpty ? console.error(error) : this.errors.emit(error)
 
-  private readonly seek = async (): Promise<Endpoint | null> => {
-    const found = await this.nodes.find().catch((error: unknown) =>
+  private readonly seek: ClientEvents["seek"] = async (link) => {
+    const { client: { clock, cluster, connection }, opening: { nodes }, setup: { relocate } } = this
+    if (relocate !== undefined && !NodeLink.seeks(link)) return null
+    for (const other of relocate === undefined ? [] : cluster?.elsewhere ?? []) {
+      if (!await relocate!(other)) continue
+      connection.put({ _tag: "refuge", name: other.name })
+      // The page is navigating. If that fails, reconnecting continues after this pause.
+      return sleep(clock, backoffMs.max).then(() => null)
+    }
+    const found = await nodes.find().catch((error: unknown) =>
       new ClientError("unreachable", `Cannot look up the nodes: ${error}`)
     )
     if (this.isClosed) return null
-    if (!(found instanceof ClientError)) return found
-    this.error = found
-    this.refresh()
-    return null
+    const failure = found instanceof ClientError ? found : null
+    this.error = failure ?? this.error
+    connection.slackMs = 2 * nodes.answerMs
+    connection.put({ _tag: "alone", door: failure === null ? "open" : doors[failure.reason] ?? null })
+    return found instanceof ClientError ? null : found
   }
 
   private readonly handle: ClientEvents["output"] = (output) => {
     if (this.isClosed) return
-    if (output._tag === "stranger") return this.end(otherGame(output.game, this.setup.game))
+    if (output._tag === "stranger") return this.end(otherGame(output.game, this.client.session.node!.game))
     if (output._tag === "welcomed") this.welcomed(output.node)
     else if (output._tag === "refused") this.refused(new ClientError(output.reason, output.detail))
-    else if (output._tag === "passed") {
-      const { message } = output
-      if (message._tag === "cluster") this.nodes.learn(message.elsewhere)
-      else if (message._tag === "host-changed" && message.cause !== "start" && this.state !== null) {
-        const { epoch, interregnumMs: failoverMs, room = this.id, to } = message
-        if (room === this.id) this.hostChanges.emit({ epoch, host: to.name, failoverMs })
-      }
+    else if (output._tag === "seated") this.seating.seated(output.seat)
+    else if (output._tag === "passed" && output.message._tag === "cluster") {
+      if (this.setup.relocate === undefined) this.opening.nodes.learn(output.message.elsewhere)
     } else if (output._tag === "viewed" && this.awaitsFreeSeat && this.seating.isSeatFree) {
       this.awaitsFreeSeat = false
       this.seating.choose({}, "play")
-      this.request()
+      this.enter()
     }
     this.refresh()
+    this.seating.checkOptions()
+    this.news.handle(output)
   }
 
   private welcomed(node: typeof Welcome.Type): void {
-    const mismatch = mismatchOf(node, this.setup.game)
+    const { game } = this.setup
+    const mismatch = mismatchOf(node, game)
     if (mismatch !== null) return this.end(mismatch)
     this.error = null
-    if (this.state === null && node.tickRate !== this.setup.game.tickRate) this.client.use(this.setup, node.tickRate)
-    if (!this.isRequested) this.request()
+    if (this.state === null && game !== undefined && node.tickRate !== game.tickRate) {
+      this.client.use({ ...this.setup, game }, node.tickRate)
+    }
+    if (!this.isRequested) this.enter()
   }
 
   private refused(error: ClientError): void {
     const { reason } = error
     if (reason === "version") return this.end(error)
-    this.seating.forgetSeat()
+    this.seating.refused(reason === "token")
     this.awaitsFreeSeat = this.setup.spectate === "if-full" && (reason === "full" || reason === "started")
     if (this.awaitsFreeSeat) return
     if (this.arrival === null) this.report(error)
@@ -255,11 +326,23 @@ export class ConnectedRoom implements Room {
   }
 
   private refresh(): void {
-    const { client, error, isClosed, state: before } = this
+    const { client, error, isClosed, opening: { tab }, state: before } = this
     this.shown = client.play.shown ?? this.shown
-    if (this.shown === null) return
-    const state = this.state = stateOf(before, client, this.shown, { error, isClosed })
-    if (!isClosed && this.isRequested && this.seating.hasArrived) this.arrival?.(null)
-    if (Object.entries(state).some(([name, value]) => value !== before?.[name as keyof RoomState])) this.changes.emit()
+    if (this.shown !== null) {
+      const around = { error, isClosed, link: withRoom(this.gameLink, this.shown.view.room), tab: tab?.node.status }
+      const state = this.state = stateOf(before, client, this.shown, around)
+      if (!isClosed && this.isRequested && this.seating.hasArrived) this.arrival?.(null)
+      if (Object.entries(state).some(([name, value]) => value !== before?.[name as keyof RoomState])) {
+        this.changes.emit()
+      }
+    }
+    this.updates.emit()
+  }
+
+  /** A node's shared page comes first, because the URL that it prints for its owner works only on its own machine. */
+  private get gameLink(): string {
+    const { cluster, connection, session } = this.client
+    const shared = cluster?.elsewhere.findLast(({ name }) => name === session.node?.name)?.page
+    return this.opening.link ?? shared ?? connection.endpoint?.link ?? ""
   }
 }

@@ -7,6 +7,7 @@ import * as NodeLink from "../core/screen/NodeLink.ts"
 import { encodeBody } from "../protocol/Frame.ts"
 import type { ScreenMessage } from "../protocol/Session.ts"
 import { type FromNode, readFromNode } from "../protocol/ViewBits.ts"
+import { type Clock, repeat, sleep } from "../webrtc/Clock.ts"
 import type { Endpoint, Socket } from "./Transport.ts"
 
 /** The backoff between connection attempts. */
@@ -29,41 +30,52 @@ export interface ConnectionEvents {
   readonly seek: (link: NodeLink.NodeLink) => Promise<Endpoint | null>
 }
 
-export const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms))
+/** Passes on a message of this size, possibly later. */
+export type Cable = (direction: "up" | "down", bytes: number, deliver: () => void) => void
 
 export class Connection {
-  link = NodeLink.initial(performance.now())
+  link: NodeLink.NodeLink
+  /** The node that is being used or tried. */
+  endpoint: Endpoint | null = null
+  /** Added to the timeouts, for a distant node. */
+  slackMs = 0
+  cable: Cable = (_direction, _bytes, deliver) => deliver()
   private socket: Socket | null = null
   private hangUp = (): void => {}
   private isClosed = false
 
-  constructor(private readonly events: ConnectionEvents) {}
+  constructor(private readonly events: ConnectionEvents, private readonly clock: Clock) {
+    this.link = NodeLink.initial(clock.nowMs())
+  }
 
   /** Runs until `close` is called. */
   async run(first: Endpoint): Promise<void> {
     this.events.link(this.link)
     for (let endpoint = first; !this.isClosed;) {
-      const beganAtMs = performance.now()
-      const end = await this.attempt(endpoint)
+      const beganAtMs = this.clock.nowMs()
+      const end = await this.attempt(this.endpoint = endpoint)
       if (this.isClosed) return
       this.put(end)
       const other = await this.events.seek(this.link)
       endpoint = other ?? endpoint
       // The second condition keeps a node that accepts and then drops every connection from causing a busy loop.
-      if (other === null || performance.now() - beganAtMs < backoffMs.first) {
-        await sleep(KeepAlive.againAfterMs(this.link.failures, backoffMs))
+      if (other === null || this.clock.nowMs() - beganAtMs < backoffMs.first) {
+        await sleep(this.clock, KeepAlive.againAfterMs(this.link.failures, backoffMs))
       }
     }
   }
 
   /** Returns false if there is no open connection. */
   readonly send = (message: ScreenMessage): boolean => {
-    this.socket?.send(encodeBody(message, "msgpack"))
-    return this.socket !== null
+    const { socket } = this
+    if (socket === null) return false
+    const body = encodeBody(message, "msgpack")
+    this.cable("up", body.length, () => socket.send(body))
+    return true
   }
 
   put(input: NodeLink.Input): void {
-    this.link = NodeLink.step(this.link, input, performance.now())
+    this.link = NodeLink.step(this.link, input, this.clock.nowMs())
     this.events.link(this.link)
   }
 
@@ -76,33 +88,36 @@ export class Connection {
   private attempt(endpoint: Endpoint): Promise<NodeLink.Input> {
     return new Promise((resolve) => {
       let isOver = false
-      let alive = KeepAlive.dialing(performance.now())
+      let alive = KeepAlive.dialing(this.clock.nowMs())
       const end = (left = false): void => {
         if (isOver) return
         isOver = true
-        clearInterval(watch)
+        stopWatching()
         this.socket = null
         socket.close()
         resolve(alive.isOpen ? { _tag: "broke", left } : { _tag: "failed" })
       }
-      const watch = setInterval(() => {
-        const [looked, finding] = KeepAlive.look(alive, times, performance.now())
+      const { slackMs } = this
+      const patient = { ...times, openMsMax: times.openMsMax + slackMs, silentMsMax: times.silentMsMax + slackMs }
+      const stopWatching = repeat(this.clock, times.lookEveryMs, () => {
+        const [looked, finding] = KeepAlive.look(alive, patient, this.clock.nowMs())
         alive = looked
         if (finding !== null) end()
-      }, times.lookEveryMs)
+      })
       const socket = endpoint.open({
         opened: () => {
           if (isOver) return
           this.socket = socket
-          alive = KeepAlive.opened(alive, performance.now())
+          alive = KeepAlive.opened(alive, this.clock.nowMs())
           this.put({ _tag: "opened" })
           this.events.connected()
         },
-        message: (body) => {
-          alive = KeepAlive.heard(alive, performance.now())
-          const message = readFromNode(body)
-          if (message !== null && !isOver) this.events.message(message)
-        },
+        message: (body) =>
+          this.cable("down", body.length, () => {
+            alive = KeepAlive.heard(alive, this.clock.nowMs())
+            const message = readFromNode(body)
+            if (message !== null && !isOver) this.events.message(message)
+          }),
         closed: end
       })
       this.hangUp = end

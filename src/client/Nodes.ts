@@ -1,8 +1,9 @@
 /** Chooses the node to connect to, and explains why there is none. */
 import type { Elsewhere } from "../protocol/Session.ts"
+import type { Clock } from "../webrtc/Clock.ts"
 import { ClientError } from "./ClientError.ts"
 import type { TabStore } from "./TabStore.ts"
-import type { Admission, Endpoint, Transport } from "./Transport.ts"
+import { type Admission, answerMsMax, type Endpoint, type Transport } from "./Transport.ts"
 
 /** Nodes that have left stay in the list for a while, since they may be restarting. */
 const advertisedMax = 32
@@ -36,11 +37,22 @@ const errorOf = (endpoints: ReadonlyArray<Endpoint>, admissions: ReadonlyArray<A
   }
 }
 
+/** The longest wait for a node's answer while reconnecting. */
+const patienceMsMax = 12_000
+
 export class Nodes {
+  /** How long the last node that was found took to answer. A connection to it is given longer timeouts to match. */
+  answerMs = 0
   /** Stored, so that a reload finds the cluster even if the first node has died since. */
   private advertised: ReadonlyArray<string>
+  private misses = 0
 
-  constructor(private readonly transport: Transport, private readonly store: TabStore, private readonly name: string) {
+  constructor(
+    private readonly transport: Transport,
+    private readonly store: TabStore,
+    private readonly name: string,
+    private readonly clock: Clock
+  ) {
     this.advertised = store.readJson(name, isUrls) ?? []
   }
 
@@ -49,11 +61,45 @@ export class Nodes {
     this.store.write(this.name, JSON.stringify(this.advertised))
   }
 
-  /** Probes all known nodes at once, and returns the most preferred one that admits this client. */
-  async find(): Promise<Endpoint | ClientError> {
+  /** The most preferred node, whether or not it answers. */
+  async first(): Promise<Endpoint | ClientError> {
+    return (await this.transport.endpoints([]))[0] ?? errorOf([], [])
+  }
+
+  /**
+   * Probes all known nodes at once, and returns the most preferred one that admits this client. A slow node is passed over
+   * for one that has answered. Without `timeoutMs`, the wait grows with each failure, in case the link has become slow.
+   */
+  async find(
+    timeoutMs = Math.min(patienceMsMax, answerMsMax * 1.5 ** this.misses) + 2 * this.answerMs
+  ): Promise<Endpoint | ClientError> {
+    const { clock } = this
     const endpoints = await this.transport.endpoints(this.advertised)
-    const probes = endpoints.map((endpoint) => endpoint.probe())
-    for (const [at, probe] of probes.entries()) if (await probe === "open") return endpoints[at]!
-    return errorOf(endpoints, await Promise.all(probes))
+    const beganAtMs = clock.nowMs()
+    const answers: Array<readonly [admission: Admission, ms: number] | undefined> = endpoints.map(() => undefined)
+    const at = await new Promise<number>((resolve) => {
+      let isLate = false
+      const decide = (): void => {
+        const best = answers.findIndex((answer) => answer?.[0] === "open" || (answer === undefined && !isLate))
+        if (answers[best] === undefined && answers.includes(undefined)) return
+        cancel()
+        resolve(best)
+      }
+      const cancel = clock.after(answerMsMax, () => {
+        isLate = true
+        decide()
+      })
+      for (const [index, endpoint] of endpoints.entries()) {
+        void endpoint.probe(timeoutMs).then((admission) => {
+          answers[index] = [admission, clock.nowMs() - beganAtMs]
+          decide()
+        })
+      }
+      decide()
+    })
+    this.misses = at < 0 ? this.misses + 1 : 0
+    if (at < 0) return errorOf(endpoints, answers.map((answer) => answer![0]))
+    this.answerMs = answers[at]![1]
+    return endpoints[at]!
   }
 }

@@ -54,10 +54,41 @@ export interface RoomListing {
   readonly options: RoomOptions | null
 }
 
+/** A game with a quorum needs `needed` `of` its nodes. `missing` has the names of those that do not answer. */
+export interface MissingMajority {
+  readonly missing: ReadonlyArray<string>
+  readonly needed: number
+  readonly of: number
+}
+
+/** Play that the player has seen was undone. It may include actions whose `send` had resolved. */
+export interface Rollback {
+  /**
+   * - `split`: the game was running in two places, and the other one continues.
+   * - `absence`: while this client's node or tab was away, others continued from an older state.
+   * - `failover`: the client has moved to a node that lacks the latest play.
+   */
+  readonly cause: "split" | "absence" | "failover"
+  /** How much was undone, as far as is known. */
+  readonly ticks: number
+  readonly seconds: number
+  /** Each player's score before and after, where they are known. `after` is null for a player who is gone. */
+  readonly scores: ReadonlyArray<{ readonly name: string; readonly before: number; readonly after: number | null }>
+}
+
+/** The room's moderator is the player who started the game. */
+export interface Moderation {
+  /** Whether this client's node moderates the room. */
+  readonly isModerator: boolean
+  /** Whether new players are refused. */
+  readonly isLocked: boolean
+}
+
 /** The client's connection to the cluster. */
 export interface ConnectionState {
   /**
-   * `waiting`: the node has no host at the moment. `unavailable`: the gateway cannot reach the room's servers. Only
+   * `waiting`: the node has no host at the moment. `reconnecting` includes a tab that has just woken up.
+   * `unavailable`: the gateway cannot reach the room's servers. Only
    * `closed` is final.
    */
   readonly status: "connected" | "waiting" | "unavailable" | "reconnecting" | "closed"
@@ -65,7 +96,12 @@ export interface ConnectionState {
   readonly node: string | null
   readonly host: string | null
   readonly epoch: number
+  /** The round trip to the host, in milliseconds. */
   readonly pingMs: number | null
+  /** Set while the game is paused because too few of its nodes are running. See `recover`. */
+  readonly majority: MissingMajority | null
+  /** Whether the match is being saved where this client is connected: by its tab, its node or the runners. */
+  readonly isSaved: boolean
   /** Why reconnecting has failed so far, or why the connection was closed. */
   readonly error: ClientError | null
 }
@@ -125,6 +161,9 @@ export interface RoomState<G extends AnyGame = AnyGame> {
   readonly match: Match | null
   readonly rooms: ReadonlyArray<RoomListing>
   readonly connection: ConnectionState
+  readonly moderation: Moderation
+  /** A link that takes others to this room. It contains the key or the invitation. */
+  readonly link: string
 }
 
 /** A connection to a room. Each method that adds a listener returns a function that removes it. */
@@ -137,7 +176,13 @@ export interface Room<G extends AnyGame = AnyGame> extends RoomState<G> {
   onFrame(listener: (frame: Frame<ViewOf<G>>) => void): () => void
   /** The frame to draw now, for apps with their own render loop. */
   frame(): Frame<ViewOf<G>>
+  /** Reports every change of the room's host. */
   onHostChange(listener: (change: HostChange) => void): () => void
+  /**
+   * Reports undone play, which you should show to the player. One that happened while connecting is reported to the first
+   * listener. Without a listener, a built site shows its own notice, and other apps get a warning in the console.
+   */
+  onRollback(listener: (rollback: Rollback) => void): () => void
   /** Reports a lost seat, an ended room or an incompatible node. Without a listener, errors go to the console. */
   onError(listener: (error: ClientError) => void): () => void
 
@@ -156,6 +201,16 @@ export interface Room<G extends AnyGame = AnyGame> extends RoomState<G> {
   setReady(isReady?: boolean): void
   /** Adds a bot, which gives up its seat when another person joins. Only seated players can add one. */
   addBot(level?: BotLevel): void
+
+  /**
+   * Refuses new players, or admits them again. Like `remove` and `recover`, it rejects with a `ClientError` unless it is
+   * called in the tab or on the machine of the node that may decide it.
+   */
+  lock(isLocked?: boolean): Promise<void>
+  /** Removes the player in this seat, who cannot return to the room from the same tab. */
+  remove(seat: number): Promise<void>
+  /** Continues without the nodes in `connection.majority`. Play that only they have is lost. */
+  recover(): Promise<void>
 
   /** Takes a seat. If that is refused, the promise rejects and the client spectates. */
   join(options?: JoinOptions): Promise<void>

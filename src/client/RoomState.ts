@@ -1,8 +1,10 @@
 /** Derives the public values of a room from a client. */
+import { majority } from "../core/raft/Quorum.ts"
 import type { ReceivedView } from "../core/screen/Views.ts"
 import type { Client } from "./Client.ts"
 import type { ClientError } from "./ClientError.ts"
 import type { ConnectionState, Match, Player, RoomState } from "./Room.ts"
+import type { TabStatus } from "./tab/NodeInTab.ts"
 
 /** Keeps the identity of small, plain values that have not changed. */
 const stable = <A>(before: A | undefined, now: A): A => JSON.stringify(before) === JSON.stringify(now) ? before! : now
@@ -28,10 +30,34 @@ const matchOf = ({ view: { clock, match } }: ReceivedView, { isReady, session }:
   return { stage, round, players, awaited, secondsLeft, ready: isReady }
 }
 
-const statusOf = ({ cluster, link, session }: Client): ConnectionState["status"] => {
-  if (link.standing._tag !== "open" || !session.isWelcome) return "reconnecting"
+/** What the room knows beyond its client. `tab` is set if the node runs in this tab. */
+export interface Around {
+  readonly error: ClientError | null
+  readonly isClosed: boolean
+  readonly link: string
+  readonly tab: TabStatus | undefined
+}
+
+const statusOf = ({ cluster, link, session }: Client, { isClosed, tab }: Around): ConnectionState["status"] => {
+  if (isClosed) return "closed"
+  if (link.standing._tag !== "open" || !session.isWelcome || tab?.isReconnecting === true) return "reconnecting"
   if (cluster !== null && "servers" in cluster && cluster.servers === "unavailable") return "unavailable"
   return cluster?.host == null ? "waiting" : "connected"
+}
+
+const connectionOf = (client: Client, epoch: number, around: Around): ConnectionState => {
+  const { cluster, pingMs, session: { node } } = client
+  const { host, missing, servers, trouble, voters = 0 } = cluster ?? {}
+  return {
+    status: statusOf(client, around),
+    node: node?.name ?? null,
+    host: host?.name ?? null,
+    epoch,
+    pingMs: pingMs === null ? null : Math.round(pingMs + (host?.rttMs ?? 0)),
+    majority: missing === undefined ? null : { missing, needed: majority(voters), of: voters },
+    isSaved: around.tab?.isSaved ?? (servers !== undefined || (node?.saves === true && trouble !== "stopped")),
+    error: around.error
+  }
 }
 
 /** `shown` is the latest view. It may be of the previous room, until the next one's first view arrives. */
@@ -39,9 +65,9 @@ export const stateOf = (
   before: RoomState | null,
   client: Client,
   shown: ReceivedView,
-  { error, isClosed }: { readonly error: ClientError | null; readonly isClosed: boolean }
+  around: Around
 ): RoomState => {
-  const { cluster, pingMs, play, session } = client
+  const { cluster, play } = client
   // A seat is announced before the first view that contains it.
   const seat = play.seat !== null && shown === play.shown && play.seat in shown.view.seats ? play.seat : null
   const rooms = (cluster?.rooms ?? []).map(({ options, players, room, seatsMax, stage }) => (
@@ -55,13 +81,11 @@ export const stateOf = (
     players: stable(before?.players, playersOf(shown, seat)),
     match: stable(before?.match, matchOf(shown, client)),
     rooms: stable(before?.rooms, rooms),
-    connection: stable(before?.connection, {
-      status: isClosed ? "closed" : statusOf(client),
-      node: session.node?.name ?? null,
-      host: cluster?.host?.name ?? null,
-      epoch: shown.epoch,
-      pingMs: pingMs === null ? null : Math.round(pingMs),
-      error
-    })
+    connection: stable(before?.connection, connectionOf(client, shown.epoch, around)),
+    moderation: stable(before?.moderation, {
+      isModerator: cluster?.rooms.some(({ isOurs, room }) => isOurs === true && room === shown.view.room) === true,
+      isLocked: shown.view.moderation?.isLocked === true
+    }),
+    link: around.link
   }
 }

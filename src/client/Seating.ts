@@ -1,43 +1,47 @@
-/** The room and seat that an app wants. It is stored, so that a reload resumes it. */
-import { Schema } from "effect"
+/** The room and seat that an app wants. They are stored, so that a reload resumes them. */
 import { isOpen } from "../core/Match.ts"
-import { playerColors } from "../core/PlayerColors.ts"
 import type { AnyGame } from "../games/Game.ts"
-import { mainRoom, nameOf, Profile, RoomId, SeatToken } from "../protocol/Ids.ts"
+import { mainRoom, nameOf, type RoomId, type SeatId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
 import { roomIdOf } from "../protocol/RoomName.ts"
 import { schemaProblem } from "../protocol/SchemaProblem.ts"
-import { guard } from "../protocol/Validation.ts"
+import { isShowing } from "../protocol/Showing.ts"
 import type { Client } from "./Client.ts"
 import { ClientError } from "./ClientError.ts"
 import type { JoinOptions } from "./Room.ts"
-import { randomToken, type TabStore } from "./TabStore.ts"
-
-/** A null token means spectating. */
-const Wanted = Schema.Struct({ room: RoomId, profile: Profile, token: Schema.NullOr(SeatToken) })
-const isWanted = guard(Wanted)
+import type { SavedSeat } from "./RoomSession.ts"
+import type { Seats, Wanted } from "./Seats.ts"
+import { randomToken } from "./TabStore.ts"
 
 const invalid = (message: string): never => {
   throw new ClientError("invalid", message)
 }
 
+const roomOf = (name: string): RoomId =>
+  isShowing(name)
+    ? name as RoomId
+    : roomIdOf(name) ?? invalid(`${JSON.stringify(name)} is not a room name. Use 1 to 32 characters.`)
+
 export class Seating {
-  private wanted: typeof Wanted.Type
+  wanted: Wanted
+  /** False until a room has been chosen. */
+  isChosen = false
   private options: RoomOptions | undefined
 
-  constructor(private readonly client: Client, private readonly game: AnyGame, private readonly store: TabStore) {
-    this.wanted = store.readJson("seat", isWanted)
-      ?? { room: mainRoom, profile: { name: "Player", color: playerColors[0]! }, token: null }
-  }
-
-  get wantsSeat(): boolean {
-    return this.wanted.token !== null
+  /** `isDefault`: the app has named no room, so that it returns to the last one after a reload. */
+  constructor(
+    private readonly client: Client,
+    private readonly game: AnyGame | undefined,
+    readonly seats: Seats,
+    private readonly isDefault: boolean
+  ) {
+    this.wanted = seats.of(seats.last.room) ?? seats.last
   }
 
   /** Whether the latest view shows the wanted room and seat. */
   get hasArrived(): boolean {
     const { ledger, shown } = this.client.play
-    return shown !== null && (!this.wantsSeat || ledger !== null)
+    return shown !== null && (this.wanted.token === null || ledger !== null)
   }
 
   get isSeatFree(): boolean {
@@ -47,45 +51,93 @@ export class Seating {
     return Object.keys(view.seats).length < seatsMax
   }
 
+  get saved(): SavedSeat | null {
+    const { profile, room, token } = this.wanted
+    const tokens = this.seats.tokensOf(room).read()
+    return token === null ? null : { room, profile, token, ...(tokens?.token === token && { tokens }) }
+  }
+
   /**
    * With `resume`, plays only if this tab already has a seat in the room.
    * @throws ClientError if an option is invalid.
    */
   choose(given: JoinOptions, role: "play" | "watch" | "resume"): void {
-    const before = this.wanted
-    const room = given.room === undefined
-      ? before.room
-      : roomIdOf(given.room) ?? invalid(`${JSON.stringify(given.room)} is not a room name. Use 1 to 32 characters.`)
-    const name = nameOf(given.name ?? "", 24) || before.profile.name
-    const color = given.color?.toLowerCase() ?? before.profile.color
+    const room = given.room === undefined ? this.wanted.room : roomOf(given.room)
+    const stored = this.isChosen && room === this.wanted.room ? this.wanted : this.seats.of(room)
+    const { profile } = this.isChosen ? this.wanted : stored ?? this.wanted
+    const name = nameOf(given.name ?? "", 24) || profile.name
+    const color = given.color?.toLowerCase() ?? profile.color
     if (!/^#[0-9a-f]{6}$/.test(color)) invalid(`${JSON.stringify(color)} is not a colour of the form #rrggbb.`)
-    const { match } = this.game
-    const options = given.options && { ...match?.defaults, ...given.options }
-    const problem = options && (match ? schemaProblem(match.Options, options, true) : "the game has no matches")
+    const { game } = this
+    const options = given.options && { ...game?.match?.defaults, ...given.options }
+    const problem = options && game
+      && (game.match ? schemaProblem(game.match.Options, options, true) : "the game has no matches")
     if (problem) invalid(`Invalid room options: ${problem}`)
-    const kept = room === before.room && role !== "watch" ? before.token : null
-    if (kept === null && this.client.session.seat !== null) this.client.leave()
+    const { refused, token: kept = null } = stored ?? {}
+    const token = role === "play" ? kept ?? refused ?? randomToken() : role === "resume" ? kept : null
+    this.change({ room, profile: { name, color }, token, refused })
     this.options = options
-    this.want({ room, profile: { name, color }, token: role === "play" ? kept ?? randomToken() : kept })
+  }
+
+  /** Continues with a seat from another tab or page. */
+  adopt({ profile, room, token, tokens }: SavedSeat): void {
+    if (tokens !== undefined) this.seats.tokensOf(room).write(tokens)
+    this.change({ room, profile, token })
+    this.options = undefined
   }
 
   /** Asks the node for the chosen room and seat. Call it only once a node has sent its welcome. */
   request(): void {
     const { profile, room, token } = this.wanted
     const { client, game, options } = this
+    const exists = room === mainRoom || isShowing(room) || client.cluster?.rooms.some((one) => one.room === room)
     // A player's request opens a room with the default options. A spectator's does not.
-    if (options !== undefined || (token === null && room !== mainRoom)) {
-      client.connection.send({ _tag: "open", room, options: options ?? game.match?.defaults ?? {} })
-    }
-    client.enter(room, token === null ? null : { token, profile }, profile.name)
+    const opening = options ?? (token === null && !exists && game ? game.match?.defaults ?? {} : undefined)
+    if (opening !== undefined) client.connection.send({ _tag: "open", room, options: opening })
+    client.enter(room, token === null ? null : { token, profile }, profile.name, this.seats.playedIn(room))
   }
 
-  forgetSeat(): void {
-    this.want({ ...this.wanted, token: null })
+  /** Warns once about options for the main room, which the host has opened with the game's defaults. */
+  checkOptions(): void {
+    const { options } = this
+    const actual = this.client.cluster?.rooms.find(({ room }) => room === mainRoom)?.options
+    if (options === undefined || this.wanted.room !== mainRoom || actual == null) return
+    this.options = undefined
+    if (Object.entries(options).every(([name, value]) => actual[name] === value)) return
+    console.warn(
+      `hostless: the room "main" always has the game's default options, so ${JSON.stringify(options)} was not applied. `
+        + "Name another room, or change match.defaults."
+    )
   }
 
-  private want(wanted: typeof Wanted.Type): void {
-    this.wanted = wanted
-    this.store.write("seat", JSON.stringify(wanted))
+  seated(seat: SeatId): void {
+    const { saved } = this
+    if (saved !== null && !isShowing(saved.room)) this.seats.keep({ ...saved, seat })
+  }
+
+  /** `isTaken`: another client has the seat now, so the next request must not use its token. */
+  refused(isTaken: boolean): void {
+    const { refused, token } = this.wanted
+    this.store({ ...this.wanted, token: null, refused: isTaken ? undefined : token ?? refused })
+  }
+
+  /** Gives up the seat, if there is one. */
+  leave(): void {
+    const { token } = this.wanted
+    if (token === null) return
+    if (this.client.session.seat !== null) this.client.leave()
+    this.seats.drop(token)
+    this.store({ ...this.wanted, token: null })
+  }
+
+  private change(wanted: Wanted): void {
+    if (this.isChosen && wanted.token !== this.wanted.token) this.leave()
+    this.isChosen = true
+    this.store(wanted)
+  }
+
+  private store(wanted: Wanted): void {
+    this.wanted = { ...wanted, isDefault: this.isDefault }
+    if (!isShowing(wanted.room)) this.seats.write(this.wanted)
   }
 }

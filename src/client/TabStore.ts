@@ -1,9 +1,6 @@
 /** What a tab remembers across reloads. It falls back on memory if storage is missing, disabled or full. */
 import { Encoding } from "effect"
-import type { TokenStore } from "../core/screen/TokenChain.ts"
 import type { SeatToken } from "../protocol/Ids.ts"
-import { TokenChain } from "../protocol/SeatTokens.ts"
-import { guard } from "../protocol/Validation.ts"
 
 /** The part of the Web Storage API that the client uses. */
 export type StorageLike = Pick<Storage, "getItem" | "setItem">
@@ -25,7 +22,9 @@ export class TabStore {
   write(name: string, value: string): void {
     this.written.set(name, value)
     try {
-      this.backing?.setItem(`${this.prefix}:${name}`, value)
+      this.backing!.setItem(`${this.prefix}:${name}`, value)
+      // Another client of this page may change it.
+      this.written.delete(name)
     } catch {
       // The value lasts until the page is closed.
     }
@@ -46,14 +45,6 @@ export class TabStore {
     return this.storage ?? globalThis.window?.sessionStorage
   }
 }
-
-const isTokenChain = guard(TokenChain)
-
-/** The tokens that have replaced the first one of this tab's seat. */
-export const tokensIn = (store: TabStore): TokenStore => ({
-  read: () => store.readJson("tokens", isTokenChain),
-  write: (chain) => store.write("tokens", JSON.stringify(chain))
-})
 
 /** 128 random bits. (`randomUUID` is only available over HTTPS.) */
 export const randomToken = (): SeatToken => Encoding.encodeHex(crypto.getRandomValues(new Uint8Array(16))) as SeatToken

@@ -1,12 +1,9 @@
 /** A node that is reached over a WebSocket. */
 import { ClientError } from "./ClientError.ts"
-import type { Admission, Endpoint } from "./Transport.ts"
+import { type Admission, answerMsMax, type Endpoint } from "./Transport.ts"
 
 /** The standard `WebSocket` class, or a compatible one such as that of the `ws` package. */
 export type WebSocketClass = new(url: string, protocols: Array<string>) => unknown
-
-/** The timeout for HTTP requests to a node. */
-export const answerMsMax = 1_500
 
 /** Returns the JSON response, or null if the request fails or times out. */
 export const fetchJson = async (url: URL, body?: string, timeoutMs = answerMsMax): Promise<unknown> => {
@@ -52,10 +49,13 @@ export const webSocketEndpoint = (base: URL, key: string, Class: WebSocketClass)
       close: () => socket.close()
     }
   },
-  probe: async () => {
-    const answer = await fetchJson(new URL("api/admission", base), key) as { readonly admission?: unknown } | null
+  probe: async (timeoutMs) => {
+    const answer = await fetchJson(new URL("api/admission", base), key, timeoutMs) as { admission?: unknown } | null
     return admissions.find((one) => one === answer?.admission) ?? null
-  }
+  },
+  request: (path, { body = null, method = "GET" } = {}) =>
+    fetch(new URL(path, base), { method, body, headers: key === "" ? {} : { "hostless-key": key }, cache: "no-store" }),
+  link: key === "" ? base.href : `${base.href}#key=${key}`
 })
 
 /** Splits a node's URL into its base and its key. `key` applies if the URL has none. */

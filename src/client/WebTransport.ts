@@ -28,7 +28,7 @@ export interface WebOptions {
 /** The Vite plugin answers only once its nodes have started. */
 const startMsMax = 60_000
 
-const meta = (name: string): string | null =>
+export const meta = (name: string): string | null =>
   globalThis.document?.querySelector(`meta[name="${name}"]`)?.getAttribute("content") ?? null
 
 /** The Vite plugin names a list of nodes in the page. A node that serves an app names its own root. */
@@ -45,13 +45,14 @@ const urlsOfPage = async (): Promise<Urls> => {
 }
 
 /** Moves the key from the page's link to the tab's storage, because URLs get seen, copied and saved in the history. */
-const keyOfLink = async (store: TabStore): Promise<string> => {
+const keyOfLink = async (store: TabStore, timeoutMs: number): Promise<string> => {
   const fragment = new URLSearchParams(globalThis.location?.hash.slice(1))
   const [ticket, root] = [fragment.get("ticket"), meta("hostless-node")]
   let key = fragment.get("key")
   if (ticket !== null && root !== null) {
     const arrive = new URL("arrive", new URL(root, location.href))
-    key = (await fetchJson(arrive, JSON.stringify({ ticket })) as { readonly key: string } | null)?.key ?? null
+    key = (await fetchJson(arrive, JSON.stringify({ ticket }), timeoutMs) as { readonly key: string } | null)?.key ??
+      null
   }
   if (key !== null && /^(?:[0-9a-f]{32}|p1-[0-9a-z]{32})$/i.test(key)) {
     store.write("key", key)
@@ -60,12 +61,12 @@ const keyOfLink = async (store: TabStore): Promise<string> => {
   return store.read("key") ?? ""
 }
 
-export const webTransport = async (options: WebOptions, store: TabStore): Promise<Transport> => {
+export const webTransport = async (options: WebOptions, store: TabStore, timeoutMs: number): Promise<Transport> => {
   const { url = urlsOfPage, WebSocket: Class = globalThis.WebSocket } = options
   if (Class === undefined) {
     throw new ClientError("invalid", "There is no global WebSocket. Pass one to connect(), such as that of \"ws\".")
   }
-  const key = options.key ?? await keyOfLink(store)
+  const key = options.key ?? await keyOfLink(store, timeoutMs)
   const endpointsOf = (text: string): ReadonlyArray<Endpoint> => {
     const node = parseUrl(text, key)
     return [webSocketEndpoint(node.base, node.key, Class)]

@@ -1,15 +1,15 @@
 /** Connects an app to a room. */
 import type { AnyGame } from "../games/Game.ts"
 import { prepare } from "../games/Prepare.ts"
+import { type Clock, systemClock } from "../webrtc/Clock.ts"
 import { ClientError } from "./ClientError.ts"
 import { ConnectedRoom } from "./ConnectedRoom.ts"
-import { Nodes } from "./Nodes.ts"
+import * as Opening from "./Opening.ts"
 import type { Motion } from "./Play.ts"
 import type { JoinOptions, Room, ViewOf } from "./Room.ts"
-import { loadShell, siteFolder } from "./tab/SiteFolder.ts"
-import { type StorageLike, TabStore } from "./TabStore.ts"
+import type { StorageLike } from "./TabStore.ts"
 import type { Transport } from "./Transport.ts"
-import { type WebOptions, webTransport } from "./WebTransport.ts"
+import type { WebOptions } from "./WebTransport.ts"
 
 /** The options of `connect`. Only `game` is required. */
 export interface ConnectOptions<G extends AnyGame = AnyGame> extends JoinOptions, WebOptions, Motion<ViewOf<G>> {
@@ -32,7 +32,7 @@ export interface ConnectOptions<G extends AnyGame = AnyGame> extends JoinOptions
    */
   readonly storage?: StorageLike | undefined
   /**
-   * How long to wait for the room's first view, in milliseconds.
+   * How long to wait for a node to answer and send the room's first view, in milliseconds. A tab's own node has no limit.
    * @default 15000
    */
   readonly timeoutMs?: number | undefined
@@ -56,32 +56,44 @@ export interface ConnectOptions<G extends AnyGame = AnyGame> extends JoinOptions
  * ```
  */
 export const connect = async <G extends AnyGame>(options: ConnectOptions<G>): Promise<Room<G>> => {
-  const { autoJoin = true, game, signal, spectate, timeoutMs = 15_000, url } = options
-  if (typeof game?.view !== "function") throw new ClientError("invalid", "connect() needs the game from define().")
-  await prepare(game)
-  const site = url === undefined && options.transport === undefined ? siteFolder() : null
-  const tab = site === null ? null : await (await loadShell(site)).open(true)
-  const store = new TabStore(`hostless:app:${game.name}`, options.storage ?? tab?.storage)
-  // Nodes that one cluster advertised must not be used for another.
-  const cluster = `nodes:${typeof url === "function" ? "" : url ?? ""}`
-  const nodes = new Nodes(options.transport ?? tab?.transport ?? await webTransport(options, store), store, cluster)
-  const found = await nodes.find()
+  if (typeof options.game?.view !== "function") {
+    throw new ClientError("invalid", "connect() needs the game from define().")
+  }
+  await prepare(options.game)
+  return connectIn(options, await Opening.tabOfSite(options), systemClock)
+}
+
+/** Connects with this clock, and through the tab's own node if there is one. */
+export const connectIn = async <G extends AnyGame>(
+  options: ConnectOptions<G>,
+  tab: Opening.Tab | null,
+  clock: Clock
+): Promise<Room<G>> => {
+  const { autoJoin = true, signal, spectate, timeoutMs = Opening.usualTimeoutMs } = options
+  const endMs = clock.nowMs() + timeoutMs
+  const opening = await Opening.open(options, tab, clock)
+  const found = await opening.nodes.find(timeoutMs)
   if (signal?.aborted) throw new ClientError("cancelled", "The connection attempt was cancelled.")
   if (found instanceof ClientError) throw found
 
-  const room = new ConnectedRoom(options as ConnectOptions, nodes, store)
-  room.seating.choose(options, spectate === true ? "watch" : autoJoin ? "play" : "resume")
+  const room = new ConnectedRoom(options as ConnectOptions, opening)
   signal?.addEventListener("abort", room.close)
   const late = `${found.address} answers, but sent no view within ${timeoutMs} ms. `
     + "Its cluster may have no host, or a proxy may be blocking WebSockets."
-  const timer = setTimeout(() => room.end(new ClientError("unreachable", late)), timeoutMs)
+  // A tab's own node is always there, and reports by itself why it has no host.
+  const cancel = tab === null
+    ? clock.after(endMs - clock.nowMs(), () => room.end(new ClientError("unreachable", late)))
+    : tab.node.onStatus(({ failure }) => failure !== null && room.end(new ClientError("unreachable", failure)))
   try {
-    await room.start(found)
+    const choice = { ...options, room: options.room ?? opening.invitedRoom ?? undefined }
+    room.start(found)
+    await room.go(() => room.seating.choose(choice, spectate === true ? "watch" : autoJoin ? "play" : "resume"))
+    room.news.handedOver()
     return room as Room as Room<G>
   } catch (error) {
     room.close()
     throw error
   } finally {
-    clearTimeout(timer)
+    cancel()
   }
 }

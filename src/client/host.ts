@@ -1,9 +1,9 @@
 /** Runs a node in this browser tab, and connects to it. */
 import type { AnyGame } from "../games/Game.ts"
 import { ClientError } from "./ClientError.ts"
-import { connect, type ConnectOptions } from "./connect.ts"
+import type { ConnectOptions } from "./connect.ts"
 import type { Room } from "./Room.ts"
-import type { TabStatus } from "./tab/NodeInTab.ts"
+import type { Absence, TabStatus } from "./tab/NodeInTab.ts"
 import { siteFolder } from "./tab/SiteFolder.ts"
 
 /** The options of `host`. Only `game` is required in a page that `hostless build` has written. */
@@ -42,9 +42,15 @@ export interface HostOptions<G extends AnyGame = AnyGame>
   readonly worker?: (() => Worker) | undefined
   /** Reports the progress of joining, and problems at any later time. */
   readonly onStatus?: ((status: TabStatus) => void) | undefined
+  /**
+   * Called when a returning tab waits for players who may have played on without it, and with null when that ends. Show
+   * their names, and offer to continue without them.
+   * @default a dialog that does so
+   */
+  readonly onAbsence?: ((absence: Absence | null) => void) | undefined
 }
 
-/** A room whose node runs in this tab. `close` and `leave` also stop the node, after a handover if it is the host. */
+/** A room whose node runs in this tab. When the page's last room closes, the node hands over and stops. */
 export interface TabRoom<G extends AnyGame = AnyGame> extends Room<G> {
   /** The link that lets others join. Anyone who has it can read and host the game. */
   readonly link: string
@@ -65,8 +71,7 @@ export interface TabRoom<G extends AnyGame = AnyGame> extends Room<G> {
  * ```
  */
 export const host = async <G extends AnyGame>(options: HostOptions<G>): Promise<TabRoom<G>> => {
-  const { game, link, onStatus, signal } = options
-  if (typeof game?.view !== "function") throw new ClientError("invalid", "host() needs the game from define().")
+  if (typeof options.game?.view !== "function") throw new ClientError("invalid", "host() needs the game from define().")
   if (globalThis.document === undefined || globalThis.RTCPeerConnection === undefined) {
     throw new ClientError("invalid", "host() needs a browser with WebRTC. In Node, use LanNode or connect().")
   }
@@ -74,41 +79,5 @@ export const host = async <G extends AnyGame>(options: HostOptions<G>): Promise<
   if (folder === null && options.worker === undefined) {
     throw new ClientError("invalid", "host() needs the worker option, unless \"hostless build\" has written the page.")
   }
-  const [{ NodeInTab }, Link, Site] = await Promise.all([
-    import("./tab/NodeInTab.ts"),
-    import("./tab/Link.ts"),
-    import("./tab/SiteSettings.ts")
-  ])
-  const site = folder === null ? null : await Site.readSite(folder)
-  if (signal?.aborted) throw new ClientError("cancelled", "The connection attempt was cancelled.")
-  const text = link === undefined ? Link.joinIn(location.href) : link
-  const node = await NodeInTab.start({
-    invitation: text === null ? null : Link.parse(text),
-    relays: options.relays ?? site?.relays ?? [],
-    iceServers: options.iceServers ?? site?.iceServers ?? [],
-    turnCredentials: options.turnCredentials ?? site?.turnCredentials,
-    relayOnly: options.relayOnly ?? site?.relayOnly,
-    timeouts: site?.timeouts ?? {},
-    worker: options.worker?.() ?? Site.siteWorker(folder!)
-  })
-  history.replaceState(history.state, "", node.link)
-  signal?.addEventListener("abort", () => node.stop())
-  try {
-    signal?.throwIfAborted()
-    if (onStatus !== undefined) node.onStatus(onStatus)
-    await node.until((stage) => stage === "playing")
-    const room = await connect({ ...options, transport: node.transport, storage: node.storage })
-    room.subscribe(() => room.connection.status === "closed" && node.stop())
-    node.onStatus(({ stage }) => (stage === "stopped" || stage === "refused") && room.close())
-    const recover = async (): Promise<void> => {
-      const { isDone, text } = await node.recover()
-      if (!isDone) throw new ClientError("invalid", text)
-    }
-    return Object.assign(room, { link: node.link, recover })
-  } catch (error) {
-    node.stop()
-    throw error instanceof ClientError || !signal?.aborted
-      ? error
-      : new ClientError("cancelled", "The connection attempt was cancelled.")
-  }
+  return (await import("./tab/Hosting.ts")).hostInBrowser(options, folder)
 }

@@ -15,6 +15,14 @@ export type { PeerRoute, RoutesStatus } from "../protocol/Routes.ts"
 export { ClientError, type ClientErrorReason } from "./ClientError.ts"
 export { connect, type ConnectOptions } from "./connect.ts"
 export { host, type HostOptions, type TabRoom } from "./host.ts"
+export {
+  type NetworkConditions,
+  type NetworkSimulator,
+  showNetworkSliders,
+  simulateNetwork,
+  type Traffic
+} from "./NetworkSimulator.ts"
+export { openSession, type SessionOptions } from "./openSession.ts"
 export type { Motion } from "./Play.ts"
 export type {
   ActionOf,
@@ -24,15 +32,19 @@ export type {
   InputOf,
   JoinOptions,
   Match,
+  MissingMajority,
+  Moderation,
   Player,
   PrivateViewOf,
+  Rollback,
   Room,
   RoomListing,
   RoomState,
   ViewOf
 } from "./Room.ts"
-export type { TabStatus } from "./tab/NodeInTab.ts"
+export type { RoomSession, SavedSeat, SessionDetails } from "./RoomSession.ts"
+export type { Absence, TabStatus } from "./tab/NodeInTab.ts"
 export type { StorageLike } from "./TabStore.ts"
-export type { Admission, Endpoint, Socket, SocketEvents, Transport } from "./Transport.ts"
+export type { Admission, Endpoint, NodeRequest, Socket, SocketEvents, Transport } from "./Transport.ts"
 export type { WebSocketClass } from "./WebSocketEndpoint.ts"
 export type { WebOptions } from "./WebTransport.ts"

@@ -2,7 +2,7 @@
 import { useCallback, useEffect, useMemo, useRef, useState, useSyncExternalStore } from "react"
 import type { ClientError } from "../client/ClientError.ts"
 import { connect, type ConnectOptions } from "../client/connect.ts"
-import type { ActionOf, Frame, Room, RoomState, ViewOf } from "../client/Room.ts"
+import type { ActionOf, Frame, HostChange, Rollback, Room, RoomState, ViewOf } from "../client/Room.ts"
 import type { AnyGame } from "../games/Game.ts"
 
 const useLatest = <A>(value: A): { readonly current: A } => {
@@ -81,6 +81,25 @@ export const useRooms = <G extends AnyGame>(room: Room<G>): RoomState["rooms"] =
 
 /** The state of the connection. */
 export const useConnection = <G extends AnyGame>(room: Room<G>): RoomState["connection"] => useValue(room, "connection")
+
+/** Whether this player may lock the room and remove players, and whether it is locked. */
+export const useModeration = <G extends AnyGame>(room: Room<G>): RoomState["moderation"] => useValue(room, "moderation")
+
+/** The latest rollback, or null, and a function that clears it once the player has seen it. */
+export const useRollback = <G extends AnyGame>(
+  room: Room<G>
+): readonly [rollback: Rollback | null, dismiss: () => void] => {
+  const [rollback, setRollback] = useState<Rollback | null>(null)
+  useEffect(() => room.onRollback(setRollback), [room])
+  return [rollback, useCallback(() => setRollback(null), [])]
+}
+
+/** The latest change of host since the component was mounted, or null. */
+export const useHostChange = <G extends AnyGame>(room: Room<G>): HostChange | null => {
+  const [change, setChange] = useState<HostChange | null>(null)
+  useEffect(() => room.onHostChange(setChange), [room])
+  return change
+}
 
 /** Calls `draw` on each animation frame, without rendering the component. */
 export const useFrame = <G extends AnyGame>(room: Room<G>, draw: (frame: Frame<ViewOf<G>>) => void): void => {

@@ -130,3 +130,7 @@ export const join = async (page: Page, name = "Cleo"): Promise<number> => {
   await until(page, ({ seat }) => seat !== null)
   return (await known(page, ({ seat }) => seat))!
 }
+
+/** The first token of the page's seat. */
+export const tokenOf = (page: Page): Promise<string> =>
+  page.evaluate(() => JSON.parse(sessionStorage.getItem("hostless:seat")!).token)

@@ -5,11 +5,13 @@ import type { Page } from "playwright-core"
 import { assert, describe, it } from "vitest"
 import { Gather, Pong, Raftian } from "../../src/games/index.ts"
 import { built } from "../../src/layers/screens/PageFiles.ts"
+import { root } from "../process/commands.ts"
 import { temporaryDirectory } from "../process/nodes.ts"
 import { browsing, comes, join } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { type FixtureOptions, start } from "./fixture/server.ts"
 import { Walk } from "./fixture/walk.ts"
+import { buildSite } from "./tabs.ts"
 
 /** Runs in the page before its own scripts. */
 const degrade = (): void => {
@@ -26,12 +28,24 @@ const colours = (page: Page): Promise<number> =>
     new Set(new Uint32Array(canvas.getContext("2d")!.getImageData(0, 0, canvas.width, canvas.height).data.buffer)).size
   )
 
-it("the built page calls no method that Safari 15.5 lacks", () => {
-  const newer =
-    /\.(roundRect|toSorted|toReversed|toSpliced|withResolvers|fromAsync|isSubsetOf)\(|Object\.groupBy|color-mix\(|\(\?<[=!]/
-  const assets = `${built("index.html")}assets/`
-  const found = readdirSync(assets).filter((name) => !name.startsWith("phaser"))
-    .flatMap((name) => newer.exec(readFileSync(assets + name, "utf8"))?.[0].concat(` in ${name}`) ?? [])
+it("what build writes calls no method that Safari 15.5 or Chrome 108 lacks", async () => {
+  const newer = new RegExp(
+    [
+      /\.(roundRect|toSorted|toReversed|toSpliced|withResolvers|fromAsync|isSubsetOf|isWellFormed|toWellFormed)\(/,
+      /(Object|Map)\.groupBy|URL\.(canParse|parse)\(|AbortSignal\.(timeout|any)|color-mix\(|\(\?<[=!]/
+    ].map(({ source }) => source).join("|")
+  )
+  const folders = [
+    built("index.html"),
+    await buildSite("gather"),
+    await buildSite("raftian"),
+    `${root}/program/templates`
+  ]
+  const found = folders.flatMap((folder) =>
+    readdirSync(folder, { recursive: true, encoding: "utf8" })
+      .filter((name) => /\.([jt]sx?|css|html)$/.test(name) && !/phaser|\.test\./.test(name))
+      .flatMap((name) => newer.exec(readFileSync(`${folder}/${name}`, "utf8"))?.[0].concat(` in ${name}`) ?? [])
+  )
   assert.deepEqual(found, [])
 })
 

@@ -5,10 +5,11 @@ import type { BrowserContextOptions, Page, Route } from "playwright-core"
 import { assert, describe, it } from "vitest"
 import { Gather } from "../../src/games/Gather.ts"
 import type { GatherState, GatherView } from "../../src/games/gather/Schemas.ts"
+import { formatView } from "../../src/protocol/Frame.ts"
 import type { RoomId } from "../../src/protocol/Ids.ts"
 import { keyOf } from "../layers/screens/screenClient.ts"
 import { slow } from "../setup/often.ts"
-import { browsing, comes, isDrawn, isNear, join, known, until } from "./browsing.ts"
+import { browsing, comes, isDrawn, isNear, join, known, tokenOf, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import * as Proxy from "./fixture/proxy.ts"
 import { type Fixture, type FixtureOptions, nodes, start } from "./fixture/server.ts"
@@ -250,10 +251,19 @@ describe.skipIf(findChromium() === null)("the page", () => {
 
   slow(it)("asks for a snapshot after a delta whose base it lacks, and then continues with deltas", async () => {
     const fixture = await serve({ bots: 2 })
-    const { page } = await open(fixture.page)
+    const { page } = await open("about:blank")
+    let isDropping = false
+    await page.routeWebSocket(/./, (socket) => {
+      socket.connectToServer().onMessage((body) => {
+        if (isDropping && body[0] === formatView) isDropping = false
+        else socket.send(body)
+      })
+    })
+    await page.goto(fixture.page)
     await join(page)
+    await page.locator("canvas").waitFor()
     const before = await known(page, ({ counters }) => counters)
-    await page.evaluate(() => window.__hostless!.dropBase())
+    isDropping = true
     await until(page, ({ counters }, before) => counters.views > before + 10, before.views)
     assert.strictEqual((await known(page, ({ counters }) => counters)).resyncs, before.resyncs + 1)
   })
@@ -265,11 +275,13 @@ describe.skipIf(findChromium() === null)("the page", () => {
     await page.reload()
     await until(page, ({ seat: kept }) => kept !== null)
     assert.strictEqual(await known(page, ({ seat: kept }) => kept), seat)
-    const token = await page.evaluate(() => sessionStorage.getItem("hostless:token"))
+    const token = await tokenOf(page)
     const second = await page.context().newPage()
     await second.goto(fixture.page)
+    // These are the keys of release 0.3.0.
     await second.evaluate((kept) => {
-      sessionStorage.setItem("hostless:token", kept!)
+      sessionStorage.clear()
+      sessionStorage.setItem("hostless:token", kept)
       sessionStorage.setItem("hostless:room", "main")
     }, token)
     await second.reload()
@@ -330,7 +342,7 @@ describe.skipIf(findChromium() === null)("the page", () => {
     page.on("request", (request) => asked.push(request.url().replace(/#.*/, ""), request.headers()["referer"] ?? ""))
     await page.goto(fixture.sharedPage!)
     await join(page)
-    const token = await page.evaluate(() => sessionStorage.getItem("hostless:token")!)
+    const token = await tokenOf(page)
     const here = await page.evaluate(() => `${location.href} ${JSON.stringify(history.state)} ${document.referrer}`)
     assert.strictEqual(here, `${new URL(fixture.page).origin}/ null `)
     await page.reload()

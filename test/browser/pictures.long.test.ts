@@ -15,7 +15,7 @@ import type { PongState } from "../../src/games/pong/Schemas.ts"
 import { english } from "../../src/web/app/words/English.ts"
 import { sliceOf } from "../setup/slice.ts"
 import { barriers } from "./axe.ts"
-import { browsing, isDrawn, join, until } from "./browsing.ts"
+import { browsing, isDrawn, join, tokenOf, until } from "./browsing.ts"
 import { findChromium } from "./chromium.ts"
 import { type Fixture, type FixtureOptions, nodes, start } from "./fixture/server.ts"
 import { type Flaw, flaws } from "./flaws.ts"
@@ -192,11 +192,12 @@ const states: { readonly [name: string]: State } = {
     plays: true,
     bots: 2,
     reach: async (fixture, page) => {
-      const token = await page.evaluate(() => sessionStorage.getItem("hostless:token"))
+      const token = await tokenOf(page)
       const other = await page.context().newPage()
       await other.goto(fixture.page)
       await other.evaluate((kept) => {
-        sessionStorage.setItem("hostless:token", kept!)
+        sessionStorage.clear()
+        sessionStorage.setItem("hostless:token", kept)
         sessionStorage.setItem("hostless:room", "main")
       }, token)
       await other.reload()

@@ -13,6 +13,6 @@ export const joinIn = (link: string): string | null => new URLSearchParams(link.
 export const parse = (text: string): Invitation.Invitation =>
   Either.getOrThrowWith(Invitation.parse(joinIn(text) ?? text), (problem) => new ClientError("key", problem))
 
-/** This page's URL with the invitation. */
-export const linkTo = (invitation: Invitation.Invitation): string =>
-  `${location.href.split("#")[0]}#join=${Redacted.value(invitation)}`
+/** A page's URL with the invitation. */
+export const linkTo = (invitation: Invitation.Invitation, url: string): string =>
+  `${url.split("#")[0]}#join=${Redacted.value(invitation)}`

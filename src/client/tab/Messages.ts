@@ -9,6 +9,8 @@ export interface Start {
   readonly label: string
   /** The name of the node's IndexedDB database. */
   readonly database: string
+  /** Whether the node has played on while its database could not be written. */
+  readonly isOutdated: boolean
   readonly tab: TabState
   readonly timeouts: Readonly<Record<string, number>>
   /** Leads to the WebRTC connections, which only the main thread can make. */
@@ -34,14 +36,22 @@ export type ToWorker =
   | { readonly _tag: "client"; readonly port: MessagePort }
   /** The port receives the `Answer`. */
   | Order & { readonly _tag: "order"; readonly port: MessagePort }
+  /** Continue without the absent players. */
+  | { readonly _tag: "continue" }
   /** Hand over, save and stop. */
   | { readonly _tag: "stop" }
 
+/** A request from the Worker. It comes with a port for the reply. */
+export type Question =
+  /** Asks the page to probe the network. The reply is a `NetworkReport`. */
+  | { readonly _tag: "probe" }
+  /** Asks the page to record whether the node's database is outdated. */
+  | { readonly _tag: "outdated"; readonly isOutdated: boolean }
+
 export type FromWorker =
-  /** Sent once the node runs, and on every change. `isSaved` is false if the browser denies access to its storage. */
+  /** Sent once the node runs, and on every change. */
   | { readonly _tag: "facts"; readonly facts: Facts; readonly isSaved: boolean }
-  /** Asks the page to probe the network. The port receives the `NetworkReport`. */
-  | { readonly _tag: "probe"; readonly port: MessagePort }
+  | Question & { readonly port: MessagePort }
   | { readonly _tag: "stopped"; readonly failure: string | null; readonly isRefused: boolean }
 
 /** The node sends `open` first. The client echoes `ping`. Either may send `close`. */

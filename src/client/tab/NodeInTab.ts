@@ -2,21 +2,18 @@
 import { Redacted } from "effect"
 import { explain, type Explanation } from "../../core/diagnosis/Explain.ts"
 import { wordingFor } from "../../core/diagnosis/Languages.ts"
-import { reportOf } from "../../core/diagnosis/Network.ts"
 import { type Facts, type Majority, type Stage, stageOf } from "../../core/tab/Joining.ts"
-import type { TabState } from "../../protocol/Beat.ts"
-import * as Invitation from "../../protocol/Invitation.ts"
+import type * as Invitation from "../../protocol/Invitation.ts"
 import type { RoutesStatus } from "../../protocol/Routes.ts"
-import { gatherer } from "../../webrtc/BrowserProbe.ts"
-import { serve } from "../../webrtc/PageBridge.ts"
-import { probeServers } from "../../webrtc/Probe.ts"
+import { repeat } from "../../webrtc/Clock.ts"
 import { ClientError } from "../ClientError.ts"
 import { Listeners } from "../Listeners.ts"
-import type { Endpoint, Transport } from "../Transport.ts"
-import * as Link from "./Link.ts"
+import type { StorageLike } from "../TabStore.ts"
+import type { Transport } from "../Transport.ts"
 import { type Answer, type FromWorker, listen, type Order, type ToWorker } from "./Messages.ts"
+import type { Page } from "./Page.ts"
 import { portEndpoint } from "./PortEndpoint.ts"
-import * as Slots from "./Slots.ts"
+import type { Slot } from "./Slots.ts"
 
 /** The contents of `hostless.json`. */
 export interface SiteSettings {
@@ -28,10 +25,12 @@ export interface SiteSettings {
   readonly timeouts: Readonly<Record<string, number>>
 }
 
-export interface Setup extends SiteSettings {
-  readonly worker: Worker
-  /** Null to start a new game. */
-  readonly invitation: Invitation.Invitation | null
+/** A returning tab is waiting for players who were still there when it left, and who may have played on. */
+export interface Absence {
+  /** Their names. A name is null if this tab never knew it. */
+  readonly names: ReadonlyArray<string | null>
+  /** Continues from this tab's state. If they have played on, one side's play is undone when they return. */
+  readonly continueWithout: () => void
 }
 
 /** How far a tab has got in joining its game. */
@@ -40,9 +39,13 @@ export interface TabStatus {
   readonly stage: Stage | "starting" | "stopped" | "refused"
   /** Set in the stage `no-majority`. */
   readonly majority: Majority | null
+  /** Set while the tab waits for absent players: their names (see `Absence`). */
+  readonly absent: Absence["names"] | null
+  /** Whether the tab was frozen and has not caught up yet. */
+  readonly isReconnecting: boolean
   /** Why the node has stopped, unless it was closed. */
   readonly failure: string | null
-  /** False if the browser denies access to its storage, so that a reload loses the seat. */
+  /** False while the browser's storage is blocked, full or failing, so that a reload would lose the latest play. */
   readonly isSaved: boolean
   /** Why this tab cannot connect, in the browser's language. There can be some while `playing`, if others cannot join. */
   readonly diagnoses: ReadonlyArray<Explanation>
@@ -55,68 +58,74 @@ const refreshEveryMs = 500
 /** How long the node may take to hand over and save. */
 const stopMs = 4_000
 
-/** A phone suspends a hidden page within seconds, whereas a computer keeps its Worker running. */
-const tabState = (): TabState =>
-  !document.hidden ? "visible" : matchMedia("(hover: none) and (pointer: coarse)").matches ? "suspending" : "hidden"
-
-const browserName = (): string =>
-  [["Firefox", "Firefox"], ["Edg", "Edge"], ["Chrome", "Chrome"], ["Safari", "Safari"]]
-    .find(([token]) => navigator.userAgent.includes(`${token}/`))?.[1] ?? "Browser"
+const starting: TabStatus = {
+  stage: "starting",
+  majority: null,
+  absent: null,
+  isReconnecting: false,
+  failure: null,
+  isSaved: true,
+  diagnoses: [],
+  routes: null
+}
 
 export class NodeInTab {
-  status: TabStatus = { stage: "starting", majority: null, failure: null, isSaved: true, diagnoses: [], routes: null }
-  readonly link: string
-  readonly storage: Slots.SlotStorage
-  readonly endpoint: Endpoint
-  readonly transport: Transport = { endpoints: async () => [this.endpoint] }
+  status = starting
+  readonly storage: StorageLike
+  readonly transport: Transport
+  /** Resolves once the node has stopped and has released its slot. */
+  readonly ended: Promise<void>
   private readonly changes = new Listeners<TabStatus>()
   private readonly running = new AbortController()
   private facts: Facts | null = null
-  private hostedAtMs = performance.now()
+  private hostedAtMs: number
 
-  /** Resolves as soon as the Worker has its instructions. */
-  static async start(setup: Setup): Promise<NodeInTab> {
-    const invitation = setup.invitation ?? Invitation.create()
-    let node: NodeInTab | undefined
-    const lost = (): void => node?.end("Another tab has taken over this tab's seat.")
-    const slot = await Slots.take(Invitation.keysOf(invitation).topic, setup.invitation === null, lost)
-    return node = new NodeInTab(setup.worker, invitation, slot, setup)
-  }
-
-  private constructor(
+  constructor(
+    private readonly page: Page,
     private readonly worker: Worker,
     invitation: Invitation.Invitation,
-    { isFounder, name: database, release, storage }: Slots.Slot,
+    readonly link: string,
+    private readonly slot: Slot,
     private readonly settings: SiteSettings
   ) {
     const { timeouts, ...servers } = settings
-    this.link = Link.linkTo(invitation)
-    this.storage = storage
     const { signal } = this.running
-    this.endpoint = portEndpoint((port) => this.post({ _tag: "client", port }, port), () => !signal.aborted)
-
-    const { port1, port2: bridge } = new MessageChannel()
-    const connections = serve(port1, servers)
-    const timer = setInterval(() => this.refresh(), refreshEveryMs)
-    signal.addEventListener("abort", () => {
-      clearInterval(timer)
-      connections.close()
-      worker.terminate()
-      release()
+    this.storage = slot.storage
+    this.hostedAtMs = page.clock.nowMs()
+    const endpoint = portEndpoint({
+      channel: page.channel,
+      attach: (port) => this.post({ _tag: "client", port }, port),
+      order: (order) => this.order(order),
+      isRunning: () => !signal.aborted
     })
+    this.transport = { endpoints: async () => [endpoint] }
+
+    const { port1, port2: bridge } = page.channel()
+    const connections = page.serve(port1, servers)
+    const stopRefreshing = repeat(page.clock, refreshEveryMs, () => this.refresh())
+    this.ended = new Promise((resolve) =>
+      signal.addEventListener("abort", () => {
+        stopRefreshing()
+        connections.close()
+        worker.terminate()
+        slot.release()
+        resolve()
+      })
+    )
     worker.addEventListener("message", ({ data }) => this.hear(data))
     worker.addEventListener("error", ({ message }) => this.end(message || "The node's Worker could not be loaded."))
-    document.addEventListener("visibilitychange", () => this.post({ _tag: "tab", tab: tabState() }), { signal })
-    document.addEventListener("freeze", () => this.post({ _tag: "tab", tab: "suspending" }), { signal })
-    document.addEventListener("resume", () => this.post({ _tag: "tab", tab: tabState() }), { signal })
-    addEventListener("pagehide", () => {
-      this.end(null)
-      // A page that returns from the back/forward cache has no node.
-      addEventListener("pageshow", () => location.reload())
-    }, { signal })
+    page.watch((tab) => this.post({ _tag: "tab", tab }), () => this.end(null), signal)
 
-    const start = { invitation: Redacted.value(invitation), isFounder, label: browserName(), database, bridge }
-    this.post({ _tag: "start", ...start, timeouts, tab: tabState() }, bridge)
+    const { isFounder, isOutdated, name: database } = slot
+    const start = {
+      invitation: Redacted.value(invitation),
+      isFounder,
+      isOutdated,
+      label: page.browser,
+      database,
+      bridge
+    }
+    this.post({ _tag: "start", ...start, timeouts, tab: page.state() }, bridge)
   }
 
   /** Calls the listener now and after each change. */
@@ -135,10 +144,26 @@ export class NodeInTab {
     )
   }
 
-  order(order: Order): Promise<Answer> {
-    const { port1, port2: port } = new MessageChannel()
+  /** Calls the listener when the tab begins to wait for absent players, when they change, and with null at the end. */
+  onAbsence(listener: (absence: Absence | null) => void): () => void {
+    const continueWithout = (): void => this.post({ _tag: "continue" })
+    let told = "null"
+    const stop = this.onStatus(({ absent }) => {
+      if (told !== (told = JSON.stringify(absent))) listener(absent && { names: absent, continueWithout })
+    })
+    return () => {
+      stop()
+      if (told !== (told = "null")) listener(null)
+    }
+  }
+
+  private order(order: Order): Promise<Answer> {
+    const { port1, port2: port } = this.page.channel()
     this.post({ _tag: "order", ...order, port }, port)
-    return new Promise<Answer>((resolve) => listen(port1, resolve)).finally(() => port1.close())
+    const stopped = this.ended.then((): Answer => ({ isDone: false, text: "This tab's node has stopped." }))
+    return Promise.race([new Promise<Answer>((resolve) => listen(port1, resolve)), stopped]).finally(() =>
+      port1.close()
+    )
   }
 
   /** Continues a committed game without its closed tabs. */
@@ -149,7 +174,7 @@ export class NodeInTab {
   /** Hands over if this tab is the host, and stops the node. */
   stop(): void {
     this.post({ _tag: "stop" })
-    setTimeout(() => this.end(null), stopMs)
+    this.page.clock.after(stopMs, () => this.end(null))
   }
 
   private post(message: ToWorker, ...ports: Array<MessagePort>): void {
@@ -157,28 +182,33 @@ export class NodeInTab {
   }
 
   private hear(message: FromWorker): void {
+    if (this.running.signal.aborted) return
     if (message._tag === "stopped") return this.end(message.failure, message.isRefused ? "refused" : "stopped")
     if (message._tag === "probe") {
-      return void probeServers(gatherer, this.settings, location.href)
-        .then((result) => message.port.postMessage(reportOf(result), []))
+      return void this.page.probe(this.settings).then((report) => message.port.postMessage(report, []))
     }
-    if (this.facts?.hasHost === true) this.hostedAtMs = performance.now()
+    if (message._tag === "outdated") {
+      this.slot.setOutdated(message.isOutdated)
+      return message.port.postMessage(null, [])
+    }
+    if (this.facts?.hasHost === true) this.hostedAtMs = this.page.clock.nowMs()
     this.facts = message.facts
     this.refresh(message.isSaved)
   }
 
   private refresh(isSaved = this.status.isSaved): void {
     if (this.facts === null || this.running.signal.aborted) return
-    const stage = stageOf(this.facts, performance.now() - this.hostedAtMs)
+    const stage = stageOf(this.facts, this.page.clock.nowMs() - this.hostedAtMs)
     const majority = stage === "no-majority" ? this.facts.majority : null
-    const diagnoses = this.facts.diagnoses.map((one) => explain(one, wordingFor(navigator.languages)))
-    this.report({ stage, majority, failure: null, isSaved, diagnoses, routes: this.facts.routes })
+    const diagnoses = this.facts.diagnoses.map((one) => explain(one, wordingFor(this.page.languages)))
+    const { absent, isReconnecting, routes } = this.facts
+    this.report({ stage, majority, absent, isReconnecting, failure: null, isSaved, diagnoses, routes })
   }
 
-  private end(failure: string | null, stage: "stopped" | "refused" = "stopped"): void {
+  end(failure: string | null, stage: "stopped" | "refused" = "stopped"): void {
     if (this.running.signal.aborted) return
     this.running.abort()
-    this.report({ ...this.status, stage, majority: null, failure, diagnoses: [], routes: null })
+    this.report({ ...starting, stage, failure, isSaved: this.status.isSaved })
   }
 
   private report(status: TabStatus): void {

@@ -1,12 +1,19 @@
 /** The node in this tab's Worker, reached over a `MessagePort`. */
 import type { Endpoint } from "../Transport.ts"
-import { listen, type PortMessage, postBytes } from "./Messages.ts"
+import { type Answer, listen, type Order, type PortMessage, postBytes } from "./Messages.ts"
 
-/** `attach` passes a new connection's other end to the node. */
-export const portEndpoint = (attach: (port: MessagePort) => void, isRunning: () => boolean): Endpoint => ({
+interface OwnNode {
+  readonly channel: () => MessageChannel
+  /** Passes a new connection's other end to the node. */
+  readonly attach: (port: MessagePort) => void
+  readonly order: (order: Order) => Promise<Answer>
+  readonly isRunning: () => boolean
+}
+
+export const portEndpoint = ({ attach, channel, isRunning, order }: OwnNode): Endpoint => ({
   address: "this tab's node",
   open: (events) => {
-    const { port1: port, port2: other } = new MessageChannel()
+    const { port1: port, port2: other } = channel()
     const signal = (message: PortMessage): void => port.postMessage(message, [])
     listen<PortMessage>(port, (message) => {
       if (message === "open") events.opened()
@@ -23,5 +30,9 @@ export const portEndpoint = (attach: (port: MessagePort) => void, isRunning: () 
       }
     }
   },
-  probe: async () => isRunning() ? "open" : null
+  probe: async () => isRunning() ? "open" : null,
+  request: async (path, { body } = {}) => {
+    const { isDone, text } = await order({ path, body: typeof body === "string" ? body : "" })
+    return new Response(text, { status: isDone ? 200 : 409 })
+  }
 })

@@ -1,5 +1,6 @@
 /** Finds the files that `hostless build` adds to a page. */
-import type { NodeInTab } from "./NodeInTab.ts"
+import type { Announce } from "../News.ts"
+import type { Absence, NodeInTab } from "./NodeInTab.ts"
 
 /** The URL of the folder with the node's Worker and the start screen. Null unless `hostless build` made this page. */
 export const siteFolder = (): string | null => {
@@ -13,6 +14,10 @@ export interface Shell {
   readonly open: (isApp: boolean) => Promise<NodeInTab>
   /** Shows the link and its QR code. */
   readonly invite: () => void
+  /** Shows a notice about a rollback or a change of host. */
+  readonly announce: Announce
+  /** Asks whether to wait for absent players, or with null takes the question back. */
+  readonly ask: (absence: Absence | null) => void
 }
 
 export const loadShell = (folder: string): Promise<Shell> =>

@@ -3,18 +3,20 @@
  * locks the slot that it uses. A reloaded tab gets its slot back, a duplicated tab gets a new one, and any other tab
  * continues the most recently used slot that is free.
  */
-import { randomToken, TabStore } from "../TabStore.ts"
-import { acquire, type Release } from "./Locks.ts"
-
-export type SlotStorage = Pick<Storage, "getItem" | "setItem" | "removeItem">
+import { randomToken, type StorageLike, TabStore } from "../TabStore.ts"
+import type { Release } from "./Locks.ts"
+import type { Page } from "./Page.ts"
 
 export interface Slot {
   /** The name of the slot's lock, of its database, and of its record in `localStorage`. */
   readonly name: string
   /** Whether the invitation was created in this slot. */
   readonly isFounder: boolean
-  /** For the client's seat. */
-  readonly storage: SlotStorage
+  /** Whether the node has played on while its database could not be written. */
+  readonly isOutdated: boolean
+  readonly setOutdated: (isOutdated: boolean) => void
+  /** For the client's seats. */
+  readonly storage: StorageLike
   readonly release: Release
 }
 
@@ -23,6 +25,7 @@ interface Stored {
   /** Identifies the invitation without revealing it. */
   readonly topic: string
   readonly isFounder: boolean
+  readonly isOutdated?: boolean
   readonly usedAtMs: number
 }
 
@@ -33,70 +36,86 @@ const keptMs = 30 * 86_400_000
 const reloadMs = 3_000
 
 /** Storage may be disabled or full. The tab then plays without it. */
-const local = <A>(use: (storage: Storage) => A): A | null => {
+const local = <A>(page: Page, use: (storage: ReturnType<Page["local"]>) => A): A | null => {
   try {
-    return use(localStorage)
+    return use(page.local())
   } catch {
     return null
   }
 }
 
-const storedSlots = (): ReadonlyArray<Stored> =>
-  (local(Object.keys) ?? []).filter((name) => slotName.test(name))
-    .flatMap((name) => local((storage): Stored => ({ ...JSON.parse(storage.getItem(name)!), name })) ?? [])
+const keysOf = (page: Page): ReadonlyArray<string> =>
+  local(page, (storage) => Array.from({ length: storage.length }, (_, at) => storage.key(at)!)) ?? []
+
+const storedSlots = (page: Page): ReadonlyArray<Stored> =>
+  keysOf(page).filter((name) => slotName.test(name))
+    .flatMap((name) => local(page, (storage): Stored => ({ ...JSON.parse(storage.getItem(name)!), name })) ?? [])
     .sort((a, b) => b.usedAtMs - a.usedAtMs)
 
-const touch = ({ isFounder, name, topic }: Stored): void =>
-  void local((storage) => storage.setItem(name, JSON.stringify({ topic, isFounder, usedAtMs: Date.now() })))
+/** If the record of an outdated slot cannot be written, it is removed, so that the slot is never used again. */
+const touch = (page: Page, { name, ...record }: Stored): void => {
+  const text = JSON.stringify({ ...record, usedAtMs: page.clock.dateMs() })
+  const isWritten = local(page, (storage) => storage.setItem(name, text)) !== null
+  if (!isWritten && record.isOutdated === true) local(page, (storage) => storage.removeItem(name))
+}
 
-const remove = async ({ name }: Stored): Promise<void> => {
-  const release = await acquire(name, 0, () => {})
+const remove = async (page: Page, { name }: Stored): Promise<void> => {
+  const release = await page.lock(name, 0, () => {})
   if (release === null) return
-  local((storage) => {
-    indexedDB.deleteDatabase(name)
-    for (const key of Object.keys(storage)) if (key.startsWith(name)) storage.removeItem(key)
+  local(page, (storage) => {
+    page.deleteDatabase(name)
+    for (const key of keysOf(page)) if (key.startsWith(name)) storage.removeItem(key)
   })
   release()
 }
 
-const storageOf = (name: string): SlotStorage => {
-  const written = new Map<string, string | null>()
-  const write = (key: string, value: string | null): void => {
-    written.set(key, value)
-    local((storage) => value === null ? storage.removeItem(`${name}:${key}`) : storage.setItem(`${name}:${key}`, value))
-  }
+const storageOf = (page: Page, name: string): StorageLike => {
+  const written = new Map<string, string>()
   return {
-    getItem: (key) => written.has(key) ? written.get(key)! : local((storage) => storage.getItem(`${name}:${key}`)),
-    setItem: write,
-    removeItem: (key) => write(key, null)
+    getItem: (key) => written.get(key) ?? local(page, (storage) => storage.getItem(`${name}:${key}`)),
+    setItem: (key, value) => {
+      written.set(key, value)
+      local(page, (storage) => storage.setItem(`${name}:${key}`, value))
+    }
   }
 }
 
 /** `isNew` says that this tab has just created the invitation. `lost` is called if another tab takes the slot. */
-export const take = async (topic: string, isNew: boolean, lost: () => void): Promise<Slot> => {
+export const take = async (page: Page, topic: string, isNew: boolean, lost: () => void): Promise<Slot> => {
   // Duplicating a tab copies its sessionStorage while the slot is `open`.
-  const session = new TabStore(`hostless:tab:${topic}`)
-  const all = storedSlots()
+  const session = new TabStore(`hostless:tab:${topic}`, {
+    getItem: (key) => page.session().getItem(key),
+    setItem: (key, value) => page.session().setItem(key, value)
+  })
+  const all = storedSlots(page)
   const own = all.find(({ name }) => name === session.read("slot"))
   const fresh: Stored = { name: `hostless-node-${randomToken()}`, topic, isFounder: isNew, usedAtMs: 0 }
   const waitMs = own !== undefined && session.read("state") === "left" ? reloadMs : 0
   const candidates = own === undefined ? all.filter((slot) => slot.topic === topic) : [own]
 
-  const use = (slot: Stored, unlock: Release | null): Slot => {
-    touch(slot)
+  const use = (found: Stored, unlock: Release | null): Slot => {
+    // The previous holder may have changed the record while this tab waited for the lock.
+    let slot = storedSlots(page).find(({ name }) => name === found.name) ?? found
+    touch(page, slot)
     session.write("slot", slot.name)
     session.write("state", "open")
-    for (const old of all) if (old !== slot && Date.now() - old.usedAtMs > keptMs) void remove(old)
-    const release = (): void => {
-      touch(slot)
-      session.write("state", "left")
-      unlock?.()
+    for (const old of all) if (old !== found && page.clock.dateMs() - old.usedAtMs > keptMs) void remove(page, old)
+    return {
+      name: slot.name,
+      isFounder: slot.isFounder,
+      isOutdated: slot.isOutdated === true,
+      storage: storageOf(page, slot.name),
+      setOutdated: (isOutdated) => touch(page, slot = { ...slot, isOutdated }),
+      release: () => {
+        touch(page, slot)
+        session.write("state", "left")
+        unlock?.()
+      }
     }
-    return { name: slot.name, isFounder: slot.isFounder, storage: storageOf(slot.name), release }
   }
   for (const slot of candidates) {
-    const unlock = await acquire(slot.name, waitMs, lost)
+    const unlock = await page.lock(slot.name, waitMs, lost)
     if (unlock !== null) return use(slot, unlock)
   }
-  return use(fresh, await acquire(fresh.name, 0, lost))
+  return use(fresh, await page.lock(fresh.name, 0, lost))
 }

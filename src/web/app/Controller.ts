@@ -1,28 +1,21 @@
 /**
- * Connects the parts of the page to its `Client`: routes the client's outputs to the atoms, passes frames to the scene,
+ * Connects the parts of the page to its `RoomSession`: routes the session's news to the atoms, passes frames to the scene,
  * and turns the player's choices into requests.
  */
 import type { Atom, Registry } from "@effect-atom/atom-react"
-import { Client, type ClientEvents } from "../../client/Client.ts"
-import { type Play, waitingAfterMs } from "../../client/Play.ts"
-import type { Endpoint } from "../../client/Transport.ts"
-import { webSocketEndpoint } from "../../client/WebSocketEndpoint.ts"
+import { Effect } from "effect"
+import { ClientError, type RoomSession, type SavedSeat, type SessionDetails } from "../../client/index.ts"
 import { isOpen } from "../../core/Match.ts"
-import type { KeptSeat } from "../../core/screen/KeptSeats.ts"
-import type * as NodeLink from "../../core/screen/NodeLink.ts"
-import type * as Session from "../../core/screen/State.ts"
-import { mainRoom, type Profile, type RoomId, type SeatId } from "../../protocol/Ids.ts"
+import { mainRoom, type Profile, type RoomId } from "../../protocol/Ids.ts"
 import type { RoomOptions } from "../../protocol/Match.ts"
-import type { BotLevel, Cluster, Welcome } from "../../protocol/Session.ts"
+import type { BotLevel, Welcome } from "../../protocol/Session.ts"
 import { isShowing } from "../../protocol/Showing.ts"
 import type { RoomView } from "../../protocol/View.ts"
 import { Controls } from "./controls/Controls.ts"
-import { Cable } from "./net/Cable.ts"
 import type { Carried } from "./net/Carried.ts"
-import type { Arrival } from "./net/Moving.ts"
+import { type Arrival, leaveAt, withCarried } from "./net/Moving.ts"
 import { pageInfo } from "./net/PageInfo.ts"
 import * as Place from "./net/Place.ts"
-import { seek } from "./net/Seeking.ts"
 import { Notices } from "./Notices.ts"
 import * as Evening from "./play/Evening.ts"
 import { Replaying } from "./play/Replaying.ts"
@@ -35,35 +28,25 @@ import { reducedMotion, theme } from "./theme.ts"
 import { words } from "./words/words.ts"
 
 export class Controller {
-  readonly cable = new Cable()
-  readonly client: Client
   readonly controls: Controls
   readonly sounds: Sounds
-  readonly play: Play
   readonly field: SceneHost
   readonly replaying: Replaying
-  readonly own: Arrival["own"]
-  private readonly node: Endpoint
   private readonly display: RoomDisplay
   private readonly notices: Notices
+  private known: SessionDetails | null = null
+  /** The seat that this page had last, which another window may have taken since. */
+  private lastSeat: SavedSeat | null = null
+  private about: Promise<Response> | null = null
   private framedAtMs = performance.now()
 
-  constructor(private readonly registry: Registry.Registry, private readonly arrival: Arrival) {
+  constructor(private readonly registry: Registry.Registry, readonly session: RoomSession, arrival: Arrival) {
+    if (session.tab !== null) Place.useSession(session.tab.storage)
     this.sounds = new Sounds(Place.isMuted())
     this.set(state.muted, Place.isMuted())
     this.set(state.demoUrl, Place.demoUrl())
     this.set(state.evening, Evening.fromText(Place.evening()))
-    this.controls = new Controls(() => this.get(state.presence).stance === "playing")
-    this.own = arrival.own
-    this.node = this.cable.to(arrival.own?.endpoint ?? webSocketEndpoint(Place.beside("./"), arrival.key, WebSocket))
-    this.client = new Client({
-      link: this.linked,
-      seek: () => seek(this.client, this.node, { luggage: this.luggage, carried: this.carried }).then(() => null),
-      output: this.handle,
-      error: (error) => this.field.report(error)
-    }, Place.tokens)
-    this.play = this.client.play
-    const { controls, play } = this
+    const controls = this.controls = new Controls(() => this.get(state.presence).stance === "playing")
     this.field = new SceneHost(registry, {
       input: {
         onDirection: controls.onDirection,
@@ -76,22 +59,21 @@ export class Controller {
       sound: this.sounds,
       reducedMotion,
       theme,
-      seat: () => play.seat,
+      seat: () => session.details.seat,
       announce: (text) => this.set(state.spoken, text)
     })
-    this.display = new RoomDisplay(registry, this.client, this.field)
-    this.notices = new Notices(registry, this.client, this.display, this.sounds, this.pageInfo)
+    this.display = new RoomDisplay(registry, this.session, this.field)
+    this.notices = new Notices(registry, this.session, this.display, this.sounds, this.pageInfo)
     this.replaying = new Replaying(registry, {
       ask: (path, method, body) => this.ask(path, method, body),
       watch: (room) => this.watch(room),
-      sit: (room, profile) => this.enter(room, "joining", { token: Place.token(), profile }),
+      sit: (room, profile) => this.enter(room, "joining", () => session.join({ room, ...profile })),
       lobby: (room) => this.enter(room, "lobby")
     })
-    const moved = this.arrival.moved
+    const { moved } = arrival
     if (moved !== null) Place.rememberProfile(moved.profile)
-    const room = moved?.room ?? Place.playedRoom()
-    const profile = moved?.profile ?? Place.profile()
-    if (room !== null && profile !== null && (moved === null || moved.token !== null)) this.join(room, profile)
+    const seat = moved === null ? session.savedSeat : moved.token === null ? null : { ...moved, token: moved.token }
+    if (seat !== null) this.resume(seat)
     else if (moved !== null) this.watch(moved.room)
     else if (Place.demoUrl() !== null) this.watch(mainRoom)
     if (arrival.carried !== null) this.notices.restore(arrival.carried)
@@ -100,69 +82,66 @@ export class Controller {
 
   /** Starts the connection and the frame loop. They run until the page is closed. */
   start(): void {
-    this.client.start(this.node)
+    const { session } = this
+    session.onUpdate(this.update)
+    session.onError(this.failed)
+    session.onRollback((rollback) => this.notices.undone(rollback))
+    // The banner explains these from `details.lastChange`.
+    session.onHostChange(() => {})
+    this.update()
     requestAnimationFrame(this.frame)
     // Turning a phone changes the field's shape, and a committed game may send no view for a long time.
     addEventListener("resize", () => this.display.describe())
-    if (this.own === undefined) this.replaying.start()
+    if (session.tab === null) this.replaying.start()
   }
 
   // ------------------------------------------------------------------ player actions
 
   /** Takes a seat. With `options`, first creates the room if it does not exist. */
   join(room: RoomId, profile: Profile, options: RoomOptions | null = null): void {
-    if (options !== null) this.client.connection.send({ _tag: "open", room, options })
     Place.rememberProfile(profile)
-    Place.rememberRoom(room)
-    this.enter(room, "joining", { token: Place.token(), profile })
+    this.enter(room, "joining", () => this.session.join({ room, ...profile, options: options ?? undefined }))
   }
 
   /** Shows a room without playing in it. */
   watch(room: RoomId): void {
-    Place.rememberRoom(null)
     this.enter(room, "watching")
   }
 
-  /** Resumes a seat whose tab was closed. */
-  goOn({ profile, room, token, tokens }: KeptSeat): void {
-    Place.useToken(token, tokens)
-    this.join(room, profile)
+  /** Continues a seat from a closed tab, another window or another node's page. */
+  resume(seat: SavedSeat): void {
+    Place.rememberProfile(seat.profile)
+    this.enter(seat.room, "joining", () => this.session.resume(seat))
   }
 
   /** Gives up the seat and returns to the lobby. The game stays visible behind it. */
   leave(): void {
-    this.client.leave()
-    Place.forgetSeat()
-    Place.rememberRoom(null)
-    this.set(state.presence, { stance: "lobby", room: this.room, refusal: null })
+    this.enter(this.room ?? mainRoom, "lobby")
   }
 
   /** Asks the node to continue without the missing members. The result arrives as a cluster update. */
   recover(): void {
-    void this.ask("api/recover", "POST")
+    this.session.recover().catch(console.warn)
   }
 
   /** Adds a bot, which gives up its seat when another person joins. */
   addBot(level: BotLevel): void {
-    this.client.connection.send({ _tag: "add-bot", level })
+    this.session.addBot(level)
   }
 
   /** Takes the seat back from another window. */
   playHere(): void {
-    const profile = Place.profile()
-    if (this.room !== null && profile !== null) this.join(this.room, profile)
+    if (this.lastSeat !== null) this.resume(this.lastSeat)
   }
 
   /** Leaves the seat to the other window, so that this one can join as a new player. */
   takeOther(): void {
-    Place.renewToken()
-    Place.rememberRoom(null)
     this.set(state.presence, { stance: "lobby", room: this.room, refusal: null })
   }
 
   /** Marks the player as ready, or no longer ready, for a match or rematch. */
   wantMatch(wants: boolean): void {
-    this.client.setReady(wants)
+    this.session.setReady(wants)
     this.display.updateMatch()
   }
 
@@ -180,33 +159,48 @@ export class Controller {
 
   /** Sends an authenticated HTTP request to this page's node. */
   ask(path: string, method: "GET" | "POST" = "GET", body?: string | Blob): Promise<Response> {
-    if (this.own !== undefined) return this.own.ask(path, body)
-    const headers = Place.headersWith(this.arrival.key)
-    return fetch(Place.beside(path), { method, headers, cache: "no-store", ...(body !== undefined && { body }) })
+    const { tab } = this.session
+    if (tab !== null && path === "game") {
+      return (this.about ??= fetch(Place.beside("game.json"), { cache: "no-cache" })).then((about) => about.clone())
+    }
+    if (tab !== null && path === "api/page") {
+      return Promise.resolve(new Response(JSON.stringify({ pages: [tab.link], resumes: true })))
+    }
+    return this.session.request(path, { method, body })
+  }
+
+  /**
+   * Navigates to another node's page instead of only changing the socket, so that a reload, the scene and the HTTP API keep
+   * working. Resolves to false if that node does not accept this page.
+   */
+  async moveTo(page: string): Promise<boolean> {
+    const address = await Effect.runPromise(leaveAt(page, this.luggage()))
+    if (address !== null) location.replace(withCarried(address, this.carried()))
+    return address !== null
   }
 
   private get room(): RoomId | null {
-    return this.client.session.room
+    return this.get(state.presence).room
   }
 
   private readonly pageInfo = () => pageInfo((path) => this.ask(path))
 
   // ------------------------------------------------------------------ the field
 
-  private async loadScene(game: string, tickRate: number): Promise<void> {
+  private async loadScene(game: string): Promise<void> {
     const scene = await this.field.load(game, () => this.ask("game"))
     if (scene === null) return this.notices.abandonMove()
-    this.client.use(scene, tickRate)
+    this.session.use(scene)
     this.display.describe()
     this.display.updatePlayers()
     if (scene.game.View !== undefined) return
-    await loadRules(game, () => this.ask("game"), (rules) => this.client.useRules(rules))
+    await loadRules(game, () => this.ask("game"), (rules) => this.session.useRules(rules))
   }
 
   /** An invalid input is reported and dropped, and the scene keeps running. */
   private setInput(input: unknown): void {
     try {
-      this.client.setInput(input)
+      this.session.setInput(input)
     } catch (error) {
       this.field.report(error)
     }
@@ -216,26 +210,21 @@ export class Controller {
     requestAnimationFrame(this.frame)
     const now = performance.now()
     this.controls.poll(now)
-    this.play.flush(now)
     this.notices.updateBanner(now)
-    const drawn = this.play.draw(now)
-    const shown = this.play.shown
-    if (drawn !== null && shown !== null) {
+    const { details: { cluster, epoch, seat, silentMs, view }, room } = this.session
+    if (room !== null && view !== null) {
       if (this.field.scene !== null) this.notices.drawn()
-      const silentMs = this.client.silentMs(now)
       this.field.draw({
-        ...drawn,
+        ...room.frame(),
         players: this.display.players,
-        seat: this.play.seat,
-        seq: shown.view.seq,
-        clock: shown.view.clock,
-        epoch: shown.epoch,
-        log: this.get(state.cluster)?.log ?? null,
-        host: this.get(state.cluster)?.host?.name ?? null,
+        seat,
+        seq: view.seq,
+        clock: view.clock,
+        epoch: epoch!,
+        log: cluster?.log ?? null,
+        host: cluster?.host?.name ?? null,
         silentMs,
-        waiting: silentMs > waitingAfterMs,
-        stage: shown.view.match?.stage ?? null,
-        nowMs: now,
+        stage: view.match?.stage ?? null,
         passedMs: Math.min(250, now - this.framedAtMs)
       })
     }
@@ -244,19 +233,11 @@ export class Controller {
 
   // ------------------------------------------------------------------ messages
 
-  private readonly linked = (link: NodeLink.NodeLink): void => {
-    if (link.standing._tag !== "open") this.notices.told = false
-    this.set(state.link, link.standing)
-    this.notices.updateBanner(performance.now())
-  }
-
   private readonly luggage = (): Arrival["moved"] => {
-    const { seat } = this.client.session
-    const profile = seat?.profile ?? Place.profile()
-    if (this.room === null || isShowing(this.room) || profile === null || this.get(state.presence).stance === "lobby") {
-      return null
-    }
-    return { room: this.room, token: seat?.token ?? null, profile, ...Place.tokensOf(seat?.token) }
+    const { room, session: { savedSeat } } = this
+    const profile = Place.profile()
+    if (room === null || isShowing(room) || this.get(state.presence).stance === "lobby") return null
+    return savedSeat ?? (profile && { room, token: null, profile })
   }
 
   private readonly carried = (): Carried => ({
@@ -269,59 +250,50 @@ export class Controller {
     reigns: this.get(state.reigns),
     isMuted: this.get(state.muted),
     node: this.get(state.node)?.name ?? words.halt.thisNode,
-    epoch: this.play.shown?.epoch ?? this.get(state.cluster)?.epoch ?? 0
+    epoch: this.session.details.epoch ?? this.get(state.cluster)?.epoch ?? 0
   })
 
-  private readonly handle: ClientEvents["output"] = (output) => {
-    const now = performance.now()
-    switch (output._tag) {
-      case "welcomed":
-        return this.welcomed(output.node)
-      case "stranger":
-        return location.reload()
-      case "viewed":
-        this.joinAfterMatch(output.shown.view)
-        this.display.viewed()
-        return this.notices.viewed(now)
-      case "seated":
-        this.keepSeat(output.seat)
-        this.set(state.presence, { stance: "playing", room: this.room, refusal: null })
-        return this.display.updatePlayers()
-      case "refused":
-        return this.refused(output.reason)
-      case "lost":
-        this.notices.lost = { notice: output.lost, atMs: now }
-        return
-      case "passed":
-        return this.passed(output.message, now)
+  private readonly update = (): void => {
+    const [before, now, nowMs] = [this.known, this.known = this.session.details, performance.now()]
+    const { cluster, lastChange, link, node, seat, view } = now
+    if (link !== before?.link) {
+      if (link.standing._tag !== "open") this.notices.told = false
+      this.set(state.link, link.standing)
+      this.notices.updateBanner(nowMs)
     }
+    if (node !== null && node !== before?.node) this.welcomed(node)
+    if (cluster !== null && cluster !== before?.cluster) {
+      this.notices.told = true
+      this.set(state.cluster, cluster)
+      if (this.room === null) {
+        this.preview(
+          (this.session.invitedRoom ?? this.session.recentRoom ?? cluster.rooms[0]?.room ?? mainRoom) as RoomId
+        )
+      }
+      this.display.updatePlayers()
+    }
+    if (lastChange !== null && lastChange !== before?.lastChange) this.notices.hostChanged(lastChange, nowMs)
+    if (seat !== null && now.room === this.room && this.get(state.presence).stance === "joining") this.seated()
+    if (view !== null && view !== before?.view) {
+      this.joinAfterMatch(view)
+      this.display.viewed()
+      this.notices.viewed(nowMs)
+    }
+    this.set(state.pingMs, this.session.room?.connection.pingMs ?? null)
   }
 
-  private passed(message: Session.Passed, nowMs: number): void {
-    switch (message._tag) {
-      case "pong":
-        return this.set(state.pingMs, this.client.pingMs)
-      case "cluster":
-        this.notices.told = true
-        this.set(state.cluster, message)
-        if (this.room === null) this.preview(this.firstRoom(message.rooms))
-        return this.display.updatePlayers()
-      case "host-changed":
-        return this.notices.hostChanged(message, nowMs)
-    }
+  private seated(): void {
+    const { profile, room, token } = this.session.savedSeat!
+    this.lastSeat = { profile, room, token }
+    this.set(state.presence, { stance: "playing", room, refusal: null })
+    this.display.updatePlayers()
   }
 
-  /** The room to show first: one where this browser has a seat to resume, or else the first. */
-  private firstRoom(rooms: Cluster["rooms"]): RoomId {
-    const played = Place.keptSeats().find((kept) => rooms.some(({ room }) => room === kept.room))
-    return played?.room ?? rooms[0]?.room ?? mainRoom
-  }
-
-  private keepSeat(number: SeatId): void {
-    const { room, seat } = this.client.session
-    if (room !== null && seat !== null && !isShowing(room)) {
-      Place.keepSeat({ room, seat: number, token: seat.token, profile: seat.profile, ...Place.tokensOf(seat.token) })
-    }
+  private readonly failed = (error: unknown): void => {
+    const reason = error instanceof ClientError ? error.reason : "invalid"
+    if (reason === "game") location.reload()
+    else if (reason in words.refusals) this.refused(reason as keyof typeof words.refusals)
+    else if (reason !== "cancelled") this.field.report(error)
   }
 
   private welcomed(node: typeof Welcome.Type): void {
@@ -331,14 +303,13 @@ export class Controller {
     // Browsers cache failed module imports, so only a reload fetches the scene again.
     if (this.get(state.sceneError) !== null) return location.reload()
     void this.replaying.look(true)
-    if (this.field.scene === null) void this.loadScene(node.game, node.tickRate)
+    if (this.field.scene === null) void this.loadScene(node.game)
   }
 
   private refused(reason: keyof typeof words.refusals): void {
     const detail = words.refusals[reason]
     this.notices.abandonMove()
     if (reason === "started") return this.set(state.presence, { stance: "watching", room: this.room, refusal: detail })
-    Place.rememberRoom(null)
     this.set(state.presence, {
       stance: reason === "token" ? "elsewhere" : "lobby",
       room: this.room,
@@ -347,13 +318,13 @@ export class Controller {
     this.display.updatePlayers()
   }
 
-  private enter(room: RoomId, stance: state.Stance, player: Session.Player | null = null): void {
+  private enter(room: RoomId, stance: state.Stance, request = () => this.session.watch(room)): void {
     if (room !== this.room) {
       this.set(state.hasView, false)
       this.set(state.scores, [])
     }
     this.set(state.presence, { stance, room, refusal: null })
-    this.client.enter(room, player)
+    request().catch(this.failed)
   }
 
   /** A player who arrived during a match has been watching. Seats them once there is room. */

@@ -1,11 +1,12 @@
 /** Explains interruptions to the player: the banner, the halt card, and what a page shows after moving to another node. */
 import type { Registry } from "@effect-atom/atom-react"
-import type { Client } from "../../client/Client.ts"
+import type { Rollback, RoomSession } from "../../client/index.ts"
+import type { Epoch } from "../../protocol/Ids.ts"
 import type { HostChanged } from "../../protocol/Session.ts"
 import type { Carried } from "./net/Carried.ts"
 import type { PageInfo } from "./net/PageInfo.ts"
 import * as Place from "./net/Place.ts"
-import { bannerOf, newest, type Situation } from "./play/Banner.ts"
+import { bannerOf, newest, type Situation, waitingAfterMs } from "./play/Banner.ts"
 import { BotDepartures } from "./play/BotDepartures.ts"
 import * as Evening from "./play/Evening.ts"
 import * as Halt from "./play/Halt.ts"
@@ -19,7 +20,9 @@ import { words } from "./words/words.ts"
 const reignsMax = 32
 
 export class Notices {
-  lost: Situation["lost"] = null
+  private lost: Situation["lost"] = null
+  /** A rollback whose banner has not been on the screen yet. */
+  private unshown: Rollback | null = null
   /** Whether the node has reported on its cluster since the connection opened. */
   told = false
   /** Whether this page can resume after its node restarts. */
@@ -33,21 +36,32 @@ export class Notices {
 
   constructor(
     private readonly registry: Registry.Registry,
-    private readonly client: Client,
+    private readonly session: RoomSession,
     private readonly display: RoomDisplay,
     private readonly sounds: Sounds,
     private readonly pageInfo: () => Promise<PageInfo>
   ) {}
 
   viewed(nowMs: number): void {
-    const view = this.client.play.shown?.view
-    if (view === undefined) return
+    const view = this.session.details.view
+    if (view === null) return
     this.measures.viewed(view, nowMs)
     this.botDepartures.viewed(view, nowMs)
   }
 
+  undone(rollback: Rollback): void {
+    this.unshown = rollback
+  }
+
   /** Called on each frame that shows the game. */
   drawn(): void {
+    const { epoch, node, silentMs } = this.session.details
+    if (this.unshown !== null && silentMs <= waitingAfterMs) {
+      const { scores, ticks } = this.unshown
+      const notice = { _tag: "lost", epoch: epoch as Epoch, ticks, tickRate: node!.tickRate, scores } as const
+      this.lost = { notice, atMs: performance.now() }
+      this.unshown = null
+    }
     if (this.unexplained !== null) void this.explainMove(this.unexplained)
   }
 
@@ -89,11 +103,12 @@ export class Notices {
     const halt = this.halt(nowMs)
     const banner = halt !== null ? null : bannerOf({
       link: this.registry.get(state.link),
-      silentMs: this.client.play.shown === null ? null : this.client.silentMs(nowMs),
+      silentMs: this.session.details.view === null ? null : this.session.details.silentMs,
+      isReconnecting: this.session.room?.connection.status === "reconnecting",
       host: cluster?.host == null ? null : this.display.machineOf(cluster.host),
       tooSlow: cluster?.tooSlow ?? [],
       told: this.told,
-      isMuted: isMuted(this.client.play.shown?.view.moderation, this.client.play.seat),
+      isMuted: isMuted(this.session.details.view?.moderation, this.session.details.seat),
       measure: newest(this.measures.last, this.botDepartures.last),
       moved: this.moved,
       changed: this.changed,
@@ -108,14 +123,14 @@ export class Notices {
     this.unexplained = null
     const { lastChange } = await this.pageInfo().catch(() => ({ lastChange: undefined }))
     const isMissed = lastChange !== undefined && lastChange.epoch > epoch && this.changed === null &&
-      (lastChange.room ?? this.client.session.room) === this.client.session.room
+      (lastChange.room ?? this.session.details.room) === this.session.details.room
     const atMs = performance.now()
     if (isMissed) this.hostChanged(lastChange, atMs)
     this.moved = { from: node, to: this.registry.get(state.node)?.name ?? words.halt.thisNode, atMs }
   }
 
   private halt(nowMs: number): Halt.Halt | null {
-    const { link } = this.client
+    const { link } = this.session.details
     const cluster = this.registry.get(state.cluster)
     const node = this.registry.get(state.node)
     if (link.standing._tag === "open") return cluster === null ? null : Halt.ofCluster(cluster)
@@ -124,7 +139,7 @@ export class Notices {
       node: node?.name ?? null,
       isHere: Place.isAtThisMachine,
       others: (cluster?.nodes ?? []).flatMap(({ name, self, state }) => self || state !== "up" ? [] : [name]),
-      plays: this.client.play.seat !== null,
+      plays: this.session.details.seat !== null,
       seatKeptMs: node?.seatKeptMs ?? null,
       resumes: this.resumes
     }, nowMs)

@@ -1,7 +1,6 @@
 /** Derives the atoms for players, scores, the match and moderation from the client's latest view. */
 import type { Registry } from "@effect-atom/atom-react"
-import type { Client } from "../../client/Client.ts"
-import { offered } from "../../core/screen/KeptSeats.ts"
+import type { RoomSession } from "../../client/index.ts"
 import { isShowing } from "../../protocol/Showing.ts"
 import type { ScenePlayer } from "../Scene.ts"
 import * as Place from "./net/Place.ts"
@@ -17,14 +16,14 @@ export class RoomDisplay {
 
   constructor(
     private readonly registry: Registry.Registry,
-    private readonly client: Client,
+    private readonly session: RoomSession,
     private readonly field: SceneHost
   ) {}
 
   viewed(): void {
     const { registry } = this
-    const view = this.client.play.shown?.view
-    if (view === undefined) return
+    const view = this.session.details.view
+    if (view === null) return
     registry.set(state.hasView, true)
     if (isShowing(view.room)) registry.set(state.showingAt, view.clock)
     this.describe()
@@ -35,13 +34,12 @@ export class RoomDisplay {
   }
 
   updateMatch(): void {
-    const { cluster, isReady, play, session } = this.client
-    const view = play.shown?.view
+    const { cluster, node, seat, view } = this.session.details
     if (view?.match == null) return this.registry.set(state.match, null)
     const shown = matchShown(view, {
-      seat: play.seat,
-      wants: isReady,
-      tickRate: session.node?.tickRate ?? 60,
+      seat,
+      wants: this.session.room?.match?.ready ?? false,
+      tickRate: node?.tickRate ?? 60,
       seatsMin: cluster?.rooms.find(({ room }) => room === view.room)?.seatsMax ?? 2,
       winner: this.field.scene?.winner?.(view.game) ?? null
     })
@@ -49,14 +47,14 @@ export class RoomDisplay {
   }
 
   describe(): void {
-    this.field.describe(this.client.play.shown?.view.game)
+    this.field.describe(this.session.details.view?.game)
   }
 
   updatePlayers(): void {
     const cluster = this.registry.get(state.cluster)
     this.registry.set(state.hostName, cluster?.host == null ? null : this.machineOf(cluster.host))
-    const view = this.client.play.shown?.view
-    if (view === undefined) return
+    const view = this.session.details.view
+    if (view === null) return
     const hosting = isShowing(view.room) ? null : seatAtHost(cluster, view)
     const players = new Map<number, ScenePlayer>()
     for (const [key, { away, profile }] of Object.entries(view.seats)) {
@@ -65,14 +63,12 @@ export class RoomDisplay {
     this.players = players
     const seated = [...players.values()]
     if (!isSame(seated, this.registry.get(state.players))) this.registry.set(state.players, seated)
-    const mayGoOn = this.registry.get(state.presence).stance === "lobby" &&
-      [...players.values()].some(({ away }) => away)
-    const offers = mayGoOn ? offered(Place.keptSeats(), view) : []
+    const offers = this.registry.get(state.presence).stance === "lobby" ? this.session.vacantSeats : []
     if (!isSame(offers, this.registry.get(state.offers))) this.registry.set(state.offers, offers)
     // Until the scene has loaded, the scores carried over from another node stay.
     const { scene } = this.field
     if (scene === null) return
-    const lines = scoreLines(seated, scene.standings?.(view.game) ?? [], this.client.play.seat)
+    const lines = scoreLines(seated, scene.standings?.(view.game) ?? [], this.session.details.seat)
     if (!isSame(lines, this.registry.get(state.scores))) {
       this.remember(Evening.winners(this.registry.get(state.scores), lines))
       this.registry.set(state.scores, lines)
@@ -82,11 +78,11 @@ export class RoomDisplay {
   machineOf(node: Parameters<typeof machineOf>[0]): string {
     // In the demo every node is on this machine, so they go by their names.
     if (this.registry.get(state.demoUrl) !== null) return node.name
-    return machineOf(node, this.client.play.shown?.view.seats ?? {}, Place.isAtThisMachine)
+    return machineOf(node, this.session.details.view?.seats ?? {}, Place.isAtThisMachine)
   }
 
   private remember(winners: ReturnType<typeof Evening.winners>): void {
-    if (winners.length === 0 || isShowing(this.client.session.room)) return
+    if (winners.length === 0 || isShowing(this.session.details.room)) return
     const evening = Evening.including(this.registry.get(state.evening), winners, this.registry.get(state.hostName))
     Place.rememberEvening(Evening.toText(evening))
     this.registry.set(state.evening, evening)

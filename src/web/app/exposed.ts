@@ -1,16 +1,15 @@
 /** `window.__hostless`: the page's state, for browser tests. It is not a stable API and contains no secrets. */
 import type { Registry } from "@effect-atom/atom-react"
-import * as Views from "../../core/screen/Views.ts"
 import type { Controller } from "./Controller.ts"
 import * as state from "./state.ts"
 
 const exposed = (controller: Controller, registry: Registry.Registry) => ({
   /** The latest view, or null before the first. */
   get view() {
-    return controller.play.shown?.view ?? null
+    return controller.session.details.view
   },
   get epoch() {
-    return controller.play.shown?.epoch ?? null
+    return controller.session.details.epoch
   },
   /** The state of the Raft log, if Raft elects the host. */
   get log() {
@@ -21,7 +20,7 @@ const exposed = (controller: Controller, registry: Registry.Registry) => ({
   },
   /** The player's seat, or null while watching. */
   get seat() {
-    return controller.play.seat
+    return controller.session.details.seat
   },
   get stance() {
     return registry.get(state.presence).stance
@@ -47,24 +46,14 @@ const exposed = (controller: Controller, registry: Registry.Registry) => ({
   },
   /** The drawn position of each tracked object, by name. */
   get points() {
-    return controller.play.draw(performance.now())?.points ?? {}
+    return controller.session.room?.frame().points ?? {}
   },
   /** The player's inputs: the last acknowledged number and hash, and the counts of pending and disputed ones. */
   get inputs() {
-    const { ledger } = controller.play
-    return ledger === null ? null : {
-      acknowledged: ledger.acknowledged,
-      waiting: ledger.pending.length,
-      disputed: ledger.disputed
-    }
+    return controller.session.details.inputs
   },
   get counters() {
-    return { ...controller.client.session.counters, regressions: controller.client.session.views.regressions }
-  },
-  /** Simulates losing the next delta. */
-  dropBase: () => {
-    const { client } = controller
-    client.session = { ...client.session, views: Views.reconnect(client.session.views) }
+    return controller.session.details.counters
   }
 })
 

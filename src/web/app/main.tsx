@@ -1,10 +1,11 @@
 /** The page's entry point. */
 import { Registry, RegistryContext, scheduleTask } from "@effect-atom/atom-react"
 import { createRoot } from "react-dom/client"
+import { openSession } from "../../client/index.ts"
 import { Controller } from "./Controller.ts"
 import { exposeForTests } from "./exposed.ts"
 import { arrive } from "./net/Moving.ts"
-import { isAddressed } from "./net/Place.ts"
+import { beside, isAddressed, isInSite } from "./net/Place.ts"
 import "./styles/base.css"
 import "./styles/layout.css"
 import "./styles/lobby.css"
@@ -23,9 +24,13 @@ document.documentElement.lang = words.locale
 addEventListener("hashchange", () => isAddressed() && location.reload())
 
 // Not a top-level await, which Safari mishandles when lazily loaded modules import this one.
-void arrive().then((arrival) => {
+void arrive().then(async (arrival) => {
+  const session = await openSession({
+    ...(!isInSite && { url: beside("./").href, key: arrival.key }),
+    relocate: ({ page }): Promise<boolean> => controller.moveTo(page)
+  })
   const registry = Registry.make({ scheduleTask })
-  const controller = new Controller(registry, arrival)
+  const controller: Controller = new Controller(registry, session, arrival)
   exposeForTests(controller, registry)
   controller.start()
 

@@ -1,7 +1,6 @@
 /** The state of the UI around the field, as atoms. Values that change on every frame do not belong here. */
 import { Atom } from "@effect-atom/atom-react"
-import type { KeptSeat } from "../../core/screen/KeptSeats.ts"
-import type * as NodeLink from "../../core/screen/NodeLink.ts"
+import type { SavedSeat, SessionDetails } from "../../client/index.ts"
 import type { RoomId } from "../../protocol/Ids.ts"
 import type { ModerationView } from "../../protocol/Moderation.ts"
 import type { Cluster, HostChanged, Welcome } from "../../protocol/Session.ts"
@@ -27,7 +26,7 @@ export interface Presence {
 
 const kept = <A>(initial: A) => Atom.keepAlive(Atom.make<A>(initial))
 
-export const link = kept<NodeLink.Standing>({ _tag: "connecting" })
+export const link = kept<SessionDetails["link"]["standing"]>({ _tag: "connecting" })
 /** The node's welcome message. */
 export const node = kept<typeof Welcome.Type | null>(null)
 export const cluster = kept<Cluster | null>(null)
@@ -42,7 +41,7 @@ export const players = kept<ReadonlyArray<ScenePlayer>>([])
 /** The moderator's actions in the current room, or null if there are none. */
 export const moderation = kept<ModerationView | null>(null)
 /** Seats in the current room that this browser can resume. */
-export const offers = kept<ReadonlyArray<KeptSeat>>([])
+export const offers = kept<ReadonlyArray<SavedSeat>>([])
 /** The state of the match, or null in games that players can join and leave at any time. */
 export const match = kept<MatchShown | null>(null)
 /** The options offered when creating a room. */

@@ -31,7 +31,8 @@ export interface Card {
 export class Overlay {
   private readonly root = element("div", { id: "hostless-shell", lang: words.locale }).attachShadow({ mode: "open" })
   private readonly dialog = element("dialog", { tabIndex: -1 })
-  private card: Card | null = null
+  private usual: Card | null = null
+  private first: Card | null = null
 
   /** Resolves once the style sheet has loaded. */
   static async create(styles: string): Promise<Overlay> {
@@ -48,15 +49,27 @@ export class Overlay {
     this.dialog.setAttribute("aria-live", "polite")
     this.dialog.addEventListener("close", () => {
       if (this.dialog.open) return
-      if (this.card?.dismiss === undefined) this.show(this.card)
-      else this.card.dismiss()
+      const dismiss = (this.first ?? this.usual)?.dismiss
+      if (dismiss === undefined) this.draw()
+      else dismiss()
     })
     // The game below must not react to keys that are meant for the dialog.
     this.dialog.addEventListener("keydown", (event) => event.stopPropagation())
   }
 
   show(card: Card | null): void {
-    this.card = card
+    this.usual = card
+    if (this.first === null) this.draw()
+  }
+
+  /** Shows a card in place of any other, until it is called with null. */
+  showFirst(card: Card | null): void {
+    this.first = card
+    this.draw()
+  }
+
+  private draw(): void {
+    const card = this.first ?? this.usual
     if (card === null) return this.dialog.close()
     // A card that replaces another keeps its background, because the page below may not be ready.
     if (!this.dialog.open || card.dismiss === undefined) {

@@ -1,4 +1,6 @@
 /** The shell's screens. */
+import { absenceWords } from "../../client/tab/AbsenceWords.ts"
+import type { Absence } from "../../client/tab/NodeInTab.ts"
 import type { Explanation } from "../../core/diagnosis/Explain.ts"
 import type { Majority } from "../../core/tab/Joining.ts"
 import { type Connections, notes } from "./connections.ts"
@@ -114,6 +116,15 @@ export const noMajority = ({ needed, of, open }: Majority, recover: () => void):
   }
   ask(false)
   return { name: "no-majority", title, content: [text(words.majority(open, needed, of)), advice, choices] }
+}
+
+export const absent = ({ continueWithout, names }: Absence): Card => {
+  const { because, continue: label, title, warning } = absenceWords(names)
+  return {
+    name: "absent",
+    title,
+    content: [text(because), text(warning, "quiet"), actions(button("secondary", label, continueWithout))]
+  }
 }
 
 export const unusable = (name: "invalid" | "refused" | "unsupported"): Card => {

@@ -3,16 +3,30 @@
  * progress of joining. The built-in page and `connect` load it on demand.
  */
 import * as Link from "../../client/tab/Link.ts"
-import { NodeInTab } from "../../client/tab/NodeInTab.ts"
+import type { NodeInTab } from "../../client/tab/NodeInTab.ts"
+import { browserPage } from "../../client/tab/Page.ts"
 import { type Shell, siteFolder } from "../../client/tab/SiteFolder.ts"
 import { readSite, siteWorker } from "../../client/tab/SiteSettings.ts"
+import * as Tabs from "../../client/tab/Tabs.ts"
 import * as cards from "./cards.ts"
 import { Connections } from "./connections.ts"
+import { Notices } from "./Notices.ts"
 import { button, type Card, Overlay } from "./Overlay.ts"
 import { words } from "./words.ts"
 
 let opened: Promise<NodeInTab> | null = null
 let showInvitation = (): void => {}
+let created: Promise<{ readonly overlay: Overlay; readonly notices: Notices }> | null = null
+
+const parts = () =>
+  created ??= Overlay.create(`${siteFolder()!}shell.css`).then((overlay) => ({
+    overlay,
+    notices: new Notices(overlay)
+  }))
+
+export const announce: Shell["announce"] = (rollback) => void parts().then(({ notices }) => notices.announce(rollback))
+export const ask: Shell["ask"] = (absence) =>
+  void parts().then(({ overlay }) => overlay.showFirst(absence && cards.absent(absence)))
 
 /** Keeps the overlay in step with the node. A game that is under way explains its own short interruptions. */
 const follow = (node: NodeInTab, overlay: Overlay, hasRelay: boolean, isApp: boolean, isNew: boolean): void => {
@@ -43,7 +57,9 @@ const follow = (node: NodeInTab, overlay: Overlay, hasRelay: boolean, isApp: boo
     if (key !== shown) overlay.show(cardNow())
     shown = key
   })
+  node.onAbsence(ask)
   showInvitation = () => setInviting(true)
+  void parts().then(({ notices }) => node.onStatus((status) => notices.follow(status, isApp)))
   if (!isApp) return
   overlay.pin(button("pinned", words.invite, showInvitation))
   overlay.pin(connections.notice)
@@ -58,7 +74,7 @@ const start = async (isApp: boolean): Promise<NodeInTab> => {
   const [worker, reading] = [siteWorker(folder), readSite(folder)]
   let loadFailure: Error | null = null
   worker.addEventListener("error", ({ message }) => loadFailure = new Error(message || `Cannot load ${folder}node.js.`))
-  const overlay = await Overlay.create(`${folder}shell.css`)
+  const { overlay } = await parts()
   let failure: Card | null = null
   try {
     const site = await reading
@@ -71,10 +87,9 @@ const start = async (isApp: boolean): Promise<NodeInTab> => {
     if (invitation === null) {
       await new Promise<void>((begin) => overlay.show(cards.start(site.game ?? document.title, hasRelay, begin)))
     }
-    const node = await NodeInTab.start({ ...site, worker, invitation })
+    const { node } = await Tabs.open(browserPage(), { ...site, worker: () => worker, invitation })
     if (loadFailure !== null) throw loadFailure
     joined = Link.joinIn(node.link)
-    if (invitation === null) history.replaceState(history.state, "", node.link)
     follow(node, overlay, hasRelay, isApp, invitation === null)
     return node
   } catch (error) {

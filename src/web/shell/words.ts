@@ -20,7 +20,15 @@ const english = {
   continue: "Continue",
   close: "Close",
   connections: "Connections to other players",
-  notSaved: "This browser blocks storage, so reloading the page loses your seat.",
+  notSaved:
+    "This browser cannot save the game. If you close or reload the page, you may lose your seat and your latest moves.",
+  reconnecting: "Reconnecting…",
+  newHost: "The host has changed. The game continues.",
+  undone: (seconds: number) =>
+    seconds < 1.5
+      ? "The last moment of play was undone."
+      : `The last ${Math.round(seconds)} seconds of play were undone.`,
+  undoneBecause: "Other players continued the game separately, and their version was kept.",
   joining: "Joining the game",
   steps: {
     starting: "Loading the game",
@@ -75,7 +83,15 @@ const german: typeof english = {
   continue: "Weiter",
   close: "Schließen",
   connections: "Verbindungen zu anderen Spielern",
-  notSaved: "Dieser Browser blockiert den Speicher. Beim Neuladen verlierst du deinen Platz.",
+  notSaved:
+    "Dieser Browser kann das Spiel nicht speichern. Wenn du die Seite schließt oder neu lädst, können dein Platz und deine letzten Züge verloren gehen.",
+  reconnecting: "Verbindung wird wiederhergestellt…",
+  newHost: "Der Host hat gewechselt. Das Spiel geht weiter.",
+  undone: (seconds) =>
+    seconds < 1.5
+      ? "Der letzte Moment des Spiels wurde rückgängig gemacht."
+      : `Die letzten ${Math.round(seconds)} Sekunden des Spiels wurden rückgängig gemacht.`,
+  undoneBecause: "Andere haben getrennt weitergespielt, und ihr Spielstand gilt.",
   joining: "Du trittst dem Spiel bei",
   steps: {
     starting: "Spiel laden",
@@ -136,7 +152,15 @@ const spanish: typeof english = {
   continue: "Continuar",
   close: "Cerrar",
   connections: "Conexiones con otros jugadores",
-  notSaved: "Este navegador bloquea el almacenamiento, así que perderás tu sitio si recargas la página.",
+  notSaved:
+    "Este navegador no puede guardar la partida. Si cierras o recargas la página, puedes perder tu sitio y tus últimas jugadas.",
+  reconnecting: "Reconectando…",
+  newHost: "El anfitrión ha cambiado. La partida continúa.",
+  undone: (seconds) =>
+    seconds < 1.5
+      ? "Se ha deshecho el último instante de la partida."
+      : `Se han deshecho los últimos ${Math.round(seconds)} segundos de la partida.`,
+  undoneBecause: "Otros jugadores siguieron por separado y se ha conservado su partida.",
   joining: "Entrando en la partida",
   steps: {
     starting: "Cargando el juego",

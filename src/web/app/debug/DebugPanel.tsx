@@ -1,6 +1,7 @@
 /** The debug panel: this client's connection, with adjustable delay, jitter and loss, and a diagram of the cluster. */
 import { useAtomValue } from "@effect-atom/atom-react"
 import { type JSX, useEffect, useEffectEvent, useReducer, useState } from "react"
+import { simulateNetwork } from "../../../client/index.ts"
 import { Translation } from "../../diagram/Translation.ts"
 import * as state from "../state.ts"
 import { useController } from "../ui/context.ts"
@@ -28,7 +29,7 @@ const Graph = ({ name, values }: { readonly name: string; readonly values: Reado
 
 const Connection = (): JSX.Element => {
   const controller = useController()
-  const { conditions } = controller.cable
+  const { conditions } = simulateNetwork(controller.session)
   const [gauges] = useState(() => new Gauges(controller))
   const [, redraw] = useReducer((count) => count + 1, 0)
   const [pingMs, reigns] = [useAtomValue(state.pingMs), useAtomValue(state.reigns)]

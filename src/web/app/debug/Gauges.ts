@@ -1,4 +1,5 @@
 /** The measurements that the debug panel takes while it is open. */
+import { type SessionDetails, simulateNetwork } from "../../../client/index.ts"
 import type { RoomView } from "../../../protocol/View.ts"
 import type { Controller } from "../Controller.ts"
 import { translate } from "./translate.ts"
@@ -21,7 +22,7 @@ export class Gauges {
   /** Samples by graph name, oldest first. */
   readonly graphs = new Map<string, ReadonlyArray<number>>()
   events: ReadonlyArray<string> = []
-  private shown: Controller["play"]["shown"] = null
+  private shown: SessionDetails | null = null
   private totals: Record<string, number> = {}
   private framedMs = performance.now()
   private sampledMs = this.framedMs
@@ -32,20 +33,24 @@ export class Gauges {
   frame(nowMs: number): void {
     this.slowestMs = Math.max(this.slowestMs, nowMs - this.framedMs)
     this.framedMs = nowMs
-    const [before, after] = [this.shown, this.shown = this.controller.play.shown]
-    if (before === after || !after || before?.view.room !== after.view.room) return
+    const [before, after] = [this.shown, this.shown = this.controller.session.details]
+    if (!before?.view || !after.view || before.view === after.view || before.view.room !== after.view.room) return
+    const { seq } = after.view
     const told = [
       ...between(before.view, after.view),
       ...(before.epoch === after.epoch ? [] : [`epoch ${after.epoch} starts`])
     ]
-    this.events = [...this.events, ...told.map((text) => `${after.view.seq}: ${translate(text)}`)].slice(-eventsMax)
+    this.events = [...this.events, ...told.map((text) => `${seq}: ${translate(text)}`)].slice(-eventsMax)
   }
 
   sample(nowMs: number, pingMs: number): void {
-    const { cable: { down, up }, play } = this.controller
+    const [{ down, up }, { counters, epoch, view }] = [
+      simulateNetwork(this.controller.session),
+      this.controller.session.details
+    ]
     const totals = {
-      "Ticks/s": play.shown?.view.clock ?? NaN,
-      "Mispredicted px/s": play.mispredicted,
+      "Ticks/s": view?.clock ?? NaN,
+      "Mispredicted px/s": counters.mispredicted,
       "Bytes in/s": down.bytes,
       "Bytes out/s": up.bytes,
       "Messages in/s": down.messages,
@@ -59,7 +64,7 @@ export class Gauges {
         ...Object.entries({
           "Slowest frame, ms": this.slowestMs,
           "Round trip, ms": pingMs,
-          Epoch: play.shown?.epoch ?? 0
+          Epoch: epoch ?? 0
         }),
         ...rates
       ]

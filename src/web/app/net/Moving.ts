@@ -1,10 +1,7 @@
 /** Moving to another node's page: handing the seat to that node before leaving, and collecting it on arrival. */
 import { Effect, Schema } from "effect"
-import { siteFolder } from "../../../client/tab/SiteFolder.ts"
-import { answerMsMax } from "../../../client/WebSocketEndpoint.ts"
 import { Luggage, Ticket } from "../../../protocol/Moving.ts"
 import { type Carried, fromText } from "./Carried.ts"
-import * as OwnNode from "./OwnNode.ts"
 import * as Place from "./Place.ts"
 
 export interface Arrival {
@@ -14,9 +11,9 @@ export interface Arrival {
   readonly moved: Luggage["seat"]
   /** What the previous page showed, if this page moved. */
   readonly carried: Carried | null
-  /** Set if the node runs in this tab. */
-  readonly own?: OwnNode.OwnNode
 }
+
+const answerMsMax = 1_500
 
 const decodeTicket = Schema.decodeUnknownPromise(Ticket)
 const decodeLuggage = Schema.decodeUnknownPromise(Luggage)
@@ -53,8 +50,7 @@ export const leaveAt = (address: string, seat: Luggage["seat"]): Effect.Effect<s
 
 /** Finds the page's key and seat: in the URL fragment, through the ticket in the fragment, or in this tab's storage. */
 export const arrive = async (): Promise<Arrival> => {
-  const site = siteFolder()
-  if (site !== null) return { key: "", moved: null, carried: null, own: await OwnNode.start(site) }
+  if (Place.isInSite) return { key: "", moved: null, carried: null }
   const shown = new URLSearchParams(location.hash.slice(1)).get("shown")
   const { key, ticket } = Place.arrive()
   const luggage = ticket === null ? null : await Effect.runPromise(
@@ -62,8 +58,6 @@ export const arrive = async (): Promise<Arrival> => {
   )
   if (luggage === null) return { key, moved: null, carried: null }
   Place.rememberKey(luggage.key)
-  const token = luggage.seat?.token ?? null
-  if (token !== null) Place.useToken(token, luggage.seat?.tokens)
   return { key: luggage.key, moved: luggage.seat, carried: fromText(shown) }
 }
 

@@ -2,8 +2,7 @@
  * Chooses the banner: a short notice about the host or the connection. Problems that last more than a few seconds are
  * shown as a `Halt` instead.
  */
-import { waitingAfterMs } from "../../../client/Play.ts"
-import type { Standing } from "../../../core/screen/NodeLink.ts"
+import type { SessionDetails } from "../../../client/index.ts"
 import type { HostChanged, Lost } from "../../../protocol/Session.ts"
 import { words } from "../words/words.ts"
 import { measureForMs } from "./Measures.ts"
@@ -34,7 +33,9 @@ export const newest = (a: Notice | null, b: Notice | null): Notice | null =>
   a === null || (b !== null && b.atMs > a.atMs) ? b : a
 
 export interface Situation {
-  readonly link: Standing
+  readonly link: SessionDetails["link"]["standing"]
+  /** Set while a tab that was frozen looks for the others. */
+  readonly isReconnecting?: boolean
   /** Time since the last view, or null before the first. */
   readonly silentMs: number | null
   /** The host's display name, or null while there is no host. */
@@ -53,6 +54,8 @@ export interface Situation {
   readonly lost: { readonly notice: Lost; readonly atMs: number } | null
 }
 
+/** The banner appears after this long without a new view. */
+export const waitingAfterMs = 400
 /** How long the `good` and `loss` banners stay up. */
 export const goodForMs = 6_000
 export const lossForMs = 15_000
@@ -100,6 +103,7 @@ export const bannerOf = (situation: Situation, nowMs: number): Banner | null => 
   }
   if (moved === "arriving") return wait(words.banner.rejoining)
   if (link._tag !== "open" || silentMs === null) return null
+  if (situation.isReconnecting === true) return wait(words.banner.reconnecting)
   if (silentMs > waitingAfterMs || (told && host === null)) {
     return host === null || !told
       ? wait(words.banner.hostGone, words.banner.allKept)

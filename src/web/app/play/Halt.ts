@@ -2,9 +2,9 @@
  * Explains why play is blocked and what to do about it. A halt lasts until someone acts or something comes back online.
  * Interruptions of a few seconds are shown as a `Banner` instead.
  */
+import type { SessionDetails } from "../../../client/index.ts"
 import { explain } from "../../../core/diagnosis/Explain.ts"
 import { majority } from "../../../core/raft/Quorum.ts"
-import type * as NodeLink from "../../../core/screen/NodeLink.ts"
 import type { Cluster } from "../../../protocol/Session.ts"
 import { listed, wording, words } from "../words/words.ts"
 
@@ -26,7 +26,7 @@ export interface Halt {
 
 /** What the page knows about its node and the rest of the cluster. */
 export interface NodeContext {
-  readonly link: NodeLink.NodeLink
+  readonly link: SessionDetails["link"]
   /** The node's name, or null if the page never connected. */
   readonly node: string | null
   /** Whether the browser runs on the same machine as the node. */
@@ -76,7 +76,11 @@ const untilRestart = (title: string, { isHere, others, plays, seatKeptMs }: Node
   })
 }
 
-const ended = (why: NodeLink.End, around: NodeContext, nowMs: number): Halt => {
+const ended = (
+  why: Extract<SessionDetails["link"]["standing"], { _tag: "ended" }>["why"],
+  around: NodeContext,
+  nowMs: number
+): Halt => {
   const { isHere, node, resumes = false } = around
   const name = isHere ? words.halt.program : node ?? words.halt.thisNode
   const seat = seatOf(around, nowMs)

@@ -1,5 +1,4 @@
 /** Loads a game's rules from the node, so that a scene without them still gets binary views. */
-import type { Viewed } from "../../../core/screen/ViewCodec.ts"
 import type { AnyGame } from "../../../games/Game.ts"
 import { beside } from "../net/Place.ts"
 
@@ -13,7 +12,7 @@ const checkEveryMs = 2_000
 const offerOf = async (ask: () => Promise<Response>): Promise<Offer> =>
   (await (await ask()).json() as { readonly rules?: Offer | null }).rules ?? {}
 
-const importRules = async (name: string, path: string): Promise<Viewed> => {
+const importRules = async (name: string, path: string): Promise<AnyGame> => {
   const module = await import(/* @vite-ignore */ beside(path).href) as Record<string, AnyGame | undefined>
   const game = [module["default"], ...Object.values(module)]
     .find((one) => one?.name === name && typeof one.step === "function")
@@ -32,7 +31,7 @@ const reloadOnChange = (ask: () => Promise<Response>, loaded: string): void => {
 export const loadRules = async (
   name: string,
   ask: () => Promise<Response>,
-  use: (rules: Viewed) => void
+  use: (rules: AnyGame) => void
 ): Promise<void> => {
   try {
     const { path, problem } = await offerOf(ask)

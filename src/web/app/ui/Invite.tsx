@@ -67,10 +67,10 @@ const Address = ({ page }: { readonly page: string }): JSX.Element => {
 export const InviteButton = ({ className }: { readonly className: string }): JSX.Element | null => {
   const pages = useAtomValue(state.sharedPages)
   const invite = useAtomSet(state.isInviting)
-  const { own } = useController()
+  const { tab } = useController().session
   if (pages.length === 0 && !isAtThisMachine) return null
   return (
-    <button type="button" className={className} onClick={() => own === undefined ? invite(true) : own.invite()}>
+    <button type="button" className={className} onClick={() => tab === null ? invite(true) : tab.invite()}>
       <Icon name="share" />
       <span>{words.invite.button}</span>
     </button>

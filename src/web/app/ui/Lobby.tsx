@@ -153,7 +153,7 @@ const Offers = (): JSX.Element | null => {
           key={seat.token}
           type="button"
           className="primary"
-          onClick={() => controller.goOn(seat)}
+          onClick={() => controller.resume(seat)}
         >
           {words.lobby.goOnAs(seat.profile.name)}
         </button>

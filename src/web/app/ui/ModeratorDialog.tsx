@@ -109,7 +109,7 @@ export const ModeratorDialog = (): JSX.Element | null => {
   if (room === null || !isOurs || !isAtThisMachine) return null
   const act: Take = (measure) => void take(controller, room, measure).then(setRefusal)
   const isLocked = moderation?.isLocked === true
-  const others = players.filter(({ seat }) => seat !== controller.play.seat)
+  const others = players.filter(({ seat }) => seat !== controller.session.details.seat)
   return (
     <>
       <button type="button" className="secondary" onClick={() => dialog.current?.showModal()}>

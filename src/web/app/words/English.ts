@@ -283,6 +283,7 @@ export const english = {
     moving: (to: string) => `Lost the connection. Switching to ${to}…`,
     seatComes: "You keep your seat.",
     lost: "Lost the connection. Reconnecting…",
+    reconnecting: "Reconnecting…",
     seatKept: "Your seat is reserved for a short time.",
     hostGone: "Lost the host. Choosing a new one…",
     allKept: "Your seat and score are safe.",

@@ -289,6 +289,7 @@ export const german: Words = {
     moving: (to) => `Verbindung verloren. Wechsel zu ${to} …`,
     seatComes: "Du behältst deinen Platz.",
     lost: "Verbindung verloren. Neuer Versuch …",
+    reconnecting: "Verbindung wird wiederhergestellt …",
     seatKept: "Dein Platz bleibt kurze Zeit reserviert.",
     hostGone: "Der Host ist ausgefallen. Ein neuer wird gewählt …",
     allKept: "Dein Platz und deine Punkte bleiben erhalten.",

@@ -285,6 +285,7 @@ export const spanish: Words = {
     moving: (to) => `Se perdió la conexión. Cambiando a ${to}…`,
     seatComes: "Conservas tu puesto.",
     lost: "Se perdió la conexión. Reconectando…",
+    reconnecting: "Reconectando…",
     seatKept: "Tu puesto queda reservado unos instantes.",
     hostGone: "Se perdió el anfitrión. Eligiendo otro…",
     allKept: "Conservas tu puesto y tus puntos.",

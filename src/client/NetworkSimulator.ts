@@ -1,0 +1,112 @@
+/** Adds delay, jitter and loss between a client and its node, to try a game on a bad connection. */
+import type { Clock } from "../webrtc/Clock.ts"
+import { ConnectedRoom } from "./ConnectedRoom.ts"
+import type { Room } from "./Room.ts"
+import type { RoomSession } from "./RoomSession.ts"
+
+/** Each applies in both directions. `delay` and `jitter` are in milliseconds, and `loss` is in per cent. */
+export interface NetworkConditions {
+  delay: number
+  jitter: number
+  loss: number
+}
+
+/** The traffic in one direction since the simulator was added. */
+export interface Traffic {
+  readonly messages: number
+  readonly bytes: number
+}
+
+export interface NetworkSimulator {
+  /** Change these at any time. */
+  readonly conditions: NetworkConditions
+  readonly up: Traffic
+  readonly down: Traffic
+}
+
+/** A WebSocket loses no messages. TCP retransmits a lost packet after this delay, holding up everything behind it. */
+const retransmitMs = 200
+
+class Channel implements Traffic {
+  messages = 0
+  bytes = 0
+  private readonly waiting: Array<{ readonly dueMs: number; readonly deliver: () => void }> = []
+
+  constructor(private readonly conditions: NetworkConditions, private readonly clock: Clock) {}
+
+  pass(bytes: number, deliver: () => void): void {
+    this.messages++
+    this.bytes += bytes
+    const { clock, conditions: { delay, jitter, loss } } = this
+    const ms = delay + clock.random() * jitter + (clock.random() * 100 < loss ? retransmitMs : 0)
+    if (ms === 0 && this.waiting.length === 0) deliver()
+    else if (this.waiting.push({ dueMs: clock.nowMs() + ms, deliver }) === 1) clock.after(ms, this.release)
+  }
+
+  private readonly release = (): void => {
+    const nowMs = this.clock.nowMs()
+    const due = []
+    while (this.waiting[0]?.dueMs <= nowMs + 1) due.push(this.waiting.shift()!)
+    if (this.waiting.length > 0) this.clock.after(this.waiting[0]!.dueMs - nowMs, this.release)
+    for (const { deliver } of due) deliver()
+  }
+}
+
+/** The room behind each session. */
+export const internals = new WeakMap<object, ConnectedRoom>()
+const simulators = new WeakMap<object, NetworkSimulator>()
+
+/**
+ * Returns the room's network simulator, after adding it if there is none. It delays nothing until you give it conditions.
+ * @example
+ * ```ts
+ * import { connect, simulateNetwork } from "hostless/client"
+ * import { Pong } from "hostless/games"
+ *
+ * simulateNetwork(await connect({ game: Pong }), { delay: 100, loss: 2 })
+ * ```
+ */
+export const simulateNetwork = (
+  room: Pick<Room | RoomSession, "close">,
+  conditions: Partial<NetworkConditions> = {}
+): NetworkSimulator => {
+  const own = internals.get(room) ?? room
+  if (!(own instanceof ConnectedRoom)) throw new TypeError("simulateNetwork() needs a room from connect() or host().")
+  const { clock, connection } = own.client
+  let simulator = simulators.get(own)
+  if (simulator === undefined) {
+    const none = { delay: 0, jitter: 0, loss: 0 }
+    const made = { conditions: none, up: new Channel(none, clock), down: new Channel(none, clock) }
+    connection.cable = (direction, bytes, deliver) => made[direction].pass(bytes, deliver)
+    simulators.set(own, simulator = made)
+  }
+  Object.assign(simulator.conditions, conditions)
+  return simulator
+}
+
+const sliders = [["delay", 500, "ms"], ["jitter", 200, "ms"], ["loss", 30, "%"]] as const
+
+/** Adds a small panel with sliders for `simulateNetwork` to the page. Returns a function that removes it. */
+export const showNetworkSliders = (room: Pick<Room | RoomSession, "close">): () => void => {
+  const { conditions } = simulateNetwork(room)
+  const panel = document.createElement("details")
+  panel.style.cssText = "position:fixed;left:8px;bottom:8px;z-index:9999;padding:4px 10px;border:1px solid #8888;"
+    + "border-radius:8px;background:Canvas;color:CanvasText;font:12px/2 system-ui"
+  panel.append(Object.assign(document.createElement("summary"), { textContent: "Network" }))
+  for (const [name, max, unit] of sliders) {
+    const [label, text] = [document.createElement("label"), new Text()]
+    const slider = Object.assign(document.createElement("input"), {
+      type: "range",
+      max: `${max}`,
+      value: `${conditions[name]}`
+    })
+    const update = (): void => void (text.data = `${name} ${conditions[name] = slider.valueAsNumber} ${unit}`)
+    slider.addEventListener("input", update)
+    update()
+    label.style.display = "grid"
+    label.append(text, slider)
+    panel.append(label)
+  }
+  document.body.append(panel)
+  return () => panel.remove()
+}

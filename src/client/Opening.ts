@@ -1,0 +1,78 @@
+/** What a room needs before it connects: its storage, its nodes and, in a built site, the node in this tab. */
+import type { AnyGame } from "../games/Game.ts"
+import type { Elsewhere } from "../protocol/Session.ts"
+import type { Clock } from "../webrtc/Clock.ts"
+import type { Announce } from "./News.ts"
+import { Nodes } from "./Nodes.ts"
+import { roomIn, unlessUsed } from "./RoomLink.ts"
+import { Seats } from "./Seats.ts"
+import type { NodeInTab } from "./tab/NodeInTab.ts"
+import { loadShell, siteFolder } from "./tab/SiteFolder.ts"
+import { type StorageLike, TabStore } from "./TabStore.ts"
+import type { Transport } from "./Transport.ts"
+import { meta, type WebOptions, webTransport } from "./WebTransport.ts"
+
+export interface Options extends WebOptions {
+  readonly game?: AnyGame | undefined
+  readonly storage?: StorageLike | undefined
+  readonly transport?: Transport | undefined
+  readonly timeoutMs?: number | undefined
+  readonly relocate?: ((to: Elsewhere) => Promise<boolean>) | undefined
+}
+
+export const usualTimeoutMs = 15_000
+
+/** The node in this tab, and what the page shows around it. */
+export interface Tab {
+  readonly node: NodeInTab
+  readonly invitedRoom: string | null
+  readonly announce?: Announce | undefined
+  readonly invite?: () => void
+}
+
+export interface Opening {
+  readonly clock: Clock
+  readonly tab: Tab | null
+  readonly seats: Seats
+  readonly nodes: Nodes
+  readonly invitedRoom: string | null
+  /** The link to the game, unless that is the node's own page. */
+  readonly link: string | null
+}
+
+/** In a built site, shows the start screen or joins the game in the link. Null in any other page. */
+export const tabOfSite = async ({ game, transport, url }: Options): Promise<Tab | null> => {
+  const site = url === undefined && transport === undefined ? siteFolder() : null
+  if (site === null) return null
+  const [invitedRoom, { announce, invite, open }] = [roomIn(location.href), await loadShell(site)]
+  return { node: await open(game !== undefined), invitedRoom, announce, invite }
+}
+
+const localStorageOrNone = (): StorageLike | undefined => {
+  try {
+    return globalThis.window?.localStorage
+  } catch {
+    return undefined
+  }
+}
+
+export const open = async (options: Options, tab: Tab | null, clock: Clock): Promise<Opening> => {
+  const { game, timeoutMs = usualTimeoutMs, url } = options
+  const href = globalThis.location?.href
+  const prefix = game === undefined ? "hostless" : `hostless:app:${game.name}`
+  const store = new TabStore(prefix, options.storage ?? tab?.node.storage)
+  const lasting = game === undefined ? new TabStore(prefix, tab?.node.storage ?? localStorageOrNone()) : null
+  const transport = options.transport ?? tab?.node.transport ?? await webTransport(options, store, timeoutMs)
+  // An app that is served elsewhere finds its nodes by itself, and needs a key only if this page's link had one.
+  const key = store.read("key")
+  const isOwnPage = href !== undefined && game !== undefined && meta("hostless-node") === null
+  return {
+    clock,
+    tab,
+    seats: new Seats(store, lasting),
+    // Nodes that one cluster advertised must not be used for another.
+    nodes: new Nodes(transport, store, `nodes:${typeof url === "function" ? "" : url ?? ""}`, clock),
+    invitedRoom: unlessUsed(tab?.invitedRoom ?? roomIn(url) ?? roomIn(href), store),
+    link: tab?.node.link ?? (isOwnPage ? href.split("#")[0] + (key === null ? "" : `#key=${key}`) : null)
+  }
+}

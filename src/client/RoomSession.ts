@@ -1,0 +1,73 @@
+/** The public types of `openSession`, for front ends that need more than a `Room`. */
+import type { NodeLink } from "../core/screen/NodeLink.ts"
+import type { Viewed } from "../core/screen/ViewCodec.ts"
+import type { Profile, RoomId, SeatToken } from "../protocol/Ids.ts"
+import type { TokenChain } from "../protocol/SeatTokens.ts"
+import type { Cluster, HostChanged, Welcome } from "../protocol/Session.ts"
+import type { RoomView } from "../protocol/View.ts"
+import type { Motion } from "./Play.ts"
+import type { Room, RoomState } from "./Room.ts"
+import type { StorageLike } from "./TabStore.ts"
+import type { NodeRequest } from "./Transport.ts"
+
+/** Everything needed to continue a seat in another tab or page. Keep it as secret as a password. */
+export interface SavedSeat {
+  readonly room: RoomId
+  readonly profile: Profile
+  readonly token: SeatToken
+  readonly tokens?: TokenChain
+}
+
+/** What the node has reported, in the types of `hostless/protocol`. A message keeps its identity until the next arrives. */
+export interface SessionDetails {
+  /** The state of the connection to the node. */
+  readonly link: NodeLink
+  readonly node: typeof Welcome.Type | null
+  readonly cluster: Cluster | null
+  readonly lastChange: HostChanged | null
+  /** The requested room, and its latest view. */
+  readonly room: RoomId | null
+  readonly view: RoomView | null
+  readonly epoch: number | null
+  /** The seat that the node has granted. */
+  readonly seat: number | null
+  /** How long the game has appeared to be stalled, in milliseconds. */
+  readonly silentMs: number
+  /** The last acknowledged input's number and hash, and how many inputs are pending or were disputed. */
+  readonly inputs: {
+    readonly acknowledged: readonly [number, number]
+    readonly waiting: number
+    readonly disputed: number
+  } | null
+  /** `mispredicted` is the sum of all corrections, in the units of `track`. */
+  readonly counters: Readonly<Record<"views" | "resyncs" | "dropped" | "regressions" | "mispredicted", number>>
+}
+
+/** A client that may have no room yet, and need not know the game in advance. */
+export interface RoomSession extends Omit<Room, keyof RoomState | "frame" | "onFrame" | "onView"> {
+  /** Null until the first view has arrived. */
+  readonly room: Room | null
+  readonly details: SessionDetails
+  /** Calls the listener after every message from the node, and every change of the connection. */
+  onUpdate(listener: () => void): () => void
+  /** Enables binary views, prediction and the checks of inputs. `game` may be just the parts that they need. */
+  use<View>(played: Motion<View> & { readonly game: Viewed }): void
+  /** Reads views by the game's complete rules, while `use` still decides how they are drawn. */
+  useRules(rules: Viewed): void
+  /** Sends an authenticated request to the node's HTTP interface, or to its equivalent in a tab. */
+  request(path: string, init?: NodeRequest): Promise<Response>
+
+  /** The room in the link that opened this page, or null. */
+  readonly invitedRoom: string | null
+  /** The room in which this browser played last, if it still exists. */
+  readonly recentRoom: string | null
+  /** The seat that this client has or wants. At first it is the one from before a reload. */
+  readonly savedSeat: SavedSeat | null
+  /** The seats in this room that closed tabs of this browser have left behind. */
+  readonly vacantSeats: ReadonlyArray<SavedSeat>
+  /** Like `join`, for a seat that exists. */
+  resume(seat: SavedSeat): Promise<void>
+
+  /** Set if the node runs in this tab. `storage` belongs to its game and outlasts the tab; `invite` shows the invitation. */
+  readonly tab: { readonly link: string; readonly storage: StorageLike; readonly invite: () => void } | null
+}

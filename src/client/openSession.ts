@@ -1,0 +1,87 @@
+/** Opens a client at once, for front ends that draw their own lobby and connection screens, as the built-in page does. */
+import { Struct } from "effect"
+import { offered } from "../core/screen/KeptSeats.ts"
+import type { Elsewhere } from "../protocol/Session.ts"
+import { systemClock } from "../webrtc/Clock.ts"
+import type { Client } from "./Client.ts"
+import { ClientError } from "./ClientError.ts"
+import type { ConnectOptions } from "./connect.ts"
+import { ConnectedRoom } from "./ConnectedRoom.ts"
+import { internals } from "./NetworkSimulator.ts"
+import * as Opening from "./Opening.ts"
+import type { RoomSession, SessionDetails } from "./RoomSession.ts"
+
+export interface SessionOptions extends Pick<ConnectOptions, "url" | "key" | "WebSocket" | "transport" | "storage"> {
+  /**
+   * For a page that navigates to another node's page when its own node is gone, instead of only connecting there. It is
+   * called for each other node until it resolves to true. Take `savedSeat` along.
+   */
+  readonly relocate?: ((to: Elsewhere) => Promise<boolean>) | undefined
+}
+
+const detailsOf = (client: Client, lastChange: SessionDetails["lastChange"]): SessionDetails => {
+  const { clock, cluster, link, play: { ledger, mispredicted, seat, shown }, session } = client
+  return {
+    link,
+    node: session.node,
+    cluster,
+    lastChange,
+    room: session.room,
+    view: shown?.view ?? null,
+    epoch: shown?.epoch ?? null,
+    seat,
+    silentMs: client.silentMs(clock.nowMs()),
+    inputs: ledger && { acknowledged: ledger.acknowledged, waiting: ledger.pending.length, disputed: ledger.disputed },
+    counters: { ...session.counters, regressions: session.views.regressions, mispredicted }
+  }
+}
+
+/**
+ * Like `connect`, but for any game, and without waiting for the node or entering a room. The session keeps trying to reach
+ * the node, and `details.link` says how that goes. In a built site it resolves once the tab's node runs.
+ * @example
+ * ```ts
+ * import { openSession } from "hostless/client"
+ *
+ * const session = await openSession()
+ * session.onUpdate(() => console.log(session.details.cluster?.rooms))
+ * await session.watch("main")
+ * ```
+ */
+export const openSession = async (options: SessionOptions = {}): Promise<RoomSession> => {
+  const opening = await Opening.open(options, await Opening.tabOfSite(options), systemClock)
+  const { invitedRoom, nodes, seats, tab } = opening
+  const first = await nodes.first()
+  if (first instanceof ClientError) throw first
+  const room = new ConnectedRoom(options, opening)
+  const { client, news, seating, updates } = room
+  const session: RoomSession = {
+    ...Struct.pick(room, "join", "watch", "resume", "leave", "close", "send", "setInput", "setReady", "addBot"),
+    ...Struct.pick(room, "request", "lock", "remove", "recover", "subscribe", "onError", "onHostChange", "onRollback"),
+    invitedRoom,
+    tab: tab && { link: tab.node.link, storage: tab.node.storage, invite: tab.invite! },
+    onUpdate: (listener) => updates.add(listener),
+    use: (played) => client.use(played as Parameters<Client["use"]>[0], client.session.node?.tickRate ?? 60),
+    useRules: (rules) => client.useRules(rules),
+    get room() {
+      return room.state && room
+    },
+    get details() {
+      return detailsOf(client, news.lastChange)
+    },
+    get recentRoom() {
+      return seats.kept.find((kept) => client.cluster?.rooms.some((one) => one.room === kept.room))?.room ?? null
+    },
+    get savedSeat() {
+      return seating.saved
+    },
+    get vacantSeats() {
+      const view = client.play.shown?.view
+      return view === undefined || !Object.values(view.seats).some(({ away }) => away) ? [] : offered(seats.kept, view)
+    }
+  }
+  internals.set(session, room)
+  news.handedOver()
+  room.start(first)
+  return session
+}

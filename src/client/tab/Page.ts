@@ -1,0 +1,71 @@
+/** Everything that a tab needs of its browser. A simulation replaces it. */
+import { reportOf } from "../../core/diagnosis/Network.ts"
+import type { TabState } from "../../protocol/Beat.ts"
+import type { NetworkReport } from "../../protocol/NetworkReport.ts"
+import { gatherer } from "../../webrtc/BrowserProbe.ts"
+import { type Clock, systemClock } from "../../webrtc/Clock.ts"
+import type { Servers } from "../../webrtc/Driver.ts"
+import { serve } from "../../webrtc/PageBridge.ts"
+import { probeServers } from "../../webrtc/Probe.ts"
+import type { StorageLike } from "../TabStore.ts"
+import { acquire } from "./Locks.ts"
+
+export interface Page {
+  readonly clock: Clock
+  /** Each throws if the browser denies access. */
+  readonly session: () => StorageLike
+  readonly local: () => Pick<Storage, "getItem" | "setItem" | "removeItem" | "key" | "length">
+  readonly deleteDatabase: (name: string) => void
+  readonly lock: typeof acquire
+
+  readonly url: () => string
+  readonly replaceUrl: (url: string) => void
+  readonly browser: string
+  readonly languages: ReadonlyArray<string>
+  readonly state: () => TabState
+  /** Reports changes of the tab's state, and then its end, until the signal aborts. */
+  readonly watch: (changed: (state: TabState) => void, closing: () => void, signal: AbortSignal) => void
+
+  readonly channel: () => MessageChannel
+  /** Makes the WebRTC and relay connections for the node at the other end of the port. */
+  readonly serve: typeof serve
+  readonly probe: (servers: Servers) => Promise<NetworkReport>
+  /** Where `Tabs` keeps the nodes that this page has started. */
+  readonly nodes: Map<string, unknown>
+}
+
+/** A phone suspends a hidden page within seconds, whereas a computer keeps its Worker running. */
+const state = (): TabState =>
+  !document.hidden ? "visible" : matchMedia("(hover: none) and (pointer: coarse)").matches ? "suspending" : "hidden"
+
+const watch: Page["watch"] = (changed, closing, signal) => {
+  for (const type of ["visibilitychange", "resume"]) document.addEventListener(type, () => changed(state()), { signal })
+  document.addEventListener("freeze", () => changed("suspending"), { signal })
+  addEventListener("pagehide", () => {
+    closing()
+    // A page that returns from the back/forward cache has no node.
+    addEventListener("pageshow", () => location.reload())
+  }, { signal })
+}
+
+/** The shell and an app each have a copy of this module, and must know of each other's nodes. */
+const nodesKey = Symbol.for("hostless.nodes")
+
+export const browserPage = (): Page => ({
+  clock: systemClock,
+  session: () => sessionStorage,
+  local: () => localStorage,
+  deleteDatabase: (name) => void indexedDB.deleteDatabase(name),
+  lock: acquire,
+  url: () => location.href,
+  replaceUrl: (url) => history.replaceState(history.state, "", url),
+  browser: [["Firefox", "Firefox"], ["Edg", "Edge"], ["Chrome", "Chrome"], ["Safari", "Safari"]]
+    .find(([token]) => navigator.userAgent.includes(`${token}/`))?.[1] ?? "Browser",
+  languages: navigator.languages,
+  state,
+  watch,
+  channel: () => new MessageChannel(),
+  serve,
+  probe: (servers) => probeServers(gatherer, servers, location.href).then(reportOf),
+  nodes: (globalThis as { [nodesKey]?: Page["nodes"] })[nodesKey] ??= new Map()
+})

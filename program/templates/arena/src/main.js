@@ -1,21 +1,16 @@
 /** Connects the page to the game. The client reconnects, changes node and resumes the seat by itself. */
-import { connect } from "hostless/client"
+import { connect, showNetworkSliders } from "hostless/client"
 import game, { winnerOf } from "../game.js"
 import { isFlying, rules } from "../physics.js"
 import { watchControls } from "./controls.js"
 import { painter } from "./draw.js"
+import { showNotices } from "./notices.js"
 
 const [canvas, form, status, scores, banner] = ["canvas", "#join", "#status", "#scores", "#banner"]
   .map((selector) => document.querySelector(selector))
 
 const showError = (error) => {
   status.textContent = error.message
-}
-
-const showStatus = ({ error, host, status: state }) => {
-  const texts = { connected: `Host: ${host}`, waiting: "Waiting for a host…", reconnecting: "Reconnecting…" }
-  status.textContent = error?.message ?? texts[state] ?? "Disconnected"
-  status.dataset.state = state
 }
 
 /** Lists the five best players, and always your own. */
@@ -55,10 +50,8 @@ const play = (room) => {
   }
   // The view changes 30 times a second, which is more than the text needs.
   setInterval(update, 100)
-  let connection = null
-  const updateStatus = () => connection !== room.connection && showStatus(connection = room.connection)
-  room.subscribe(updateStatus)
-  updateStatus()
+  showNotices(room, status, document.querySelector("#notice"))
+  if (import.meta.env.DEV) showNetworkSliders(room)
 
   document.querySelector("#goal").textContent = rules.gemsToWin
   form.addEventListener("submit", (event) => {

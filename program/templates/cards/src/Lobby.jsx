@@ -2,6 +2,7 @@ import { useMatch, usePlayers, useSeat, useView } from "hostless/react"
 import { rules } from "../cards.js"
 import game from "../game.js"
 import { Card } from "./Card.jsx"
+import { Players } from "./Players.jsx"
 
 export const Welcome = ({ onEnter }) => (
   <form className="sheet" action={(form) => onEnter(form.get("player").trim())}>
@@ -24,14 +25,7 @@ export const Lobby = ({ room }) => {
   return (
     <section className="sheet">
       <h2>{isOpen ? title : `Dealing in ${match.secondsLeft ?? 3}…`}</h2>
-      <ul className="roster">
-        {players.map((player) => (
-          <li key={player.seat} style={{ "--color": player.color }}>
-            {player.name}
-            <small>{player.away ? "away" : player.ready || !isOpen ? "✓ ready" : "not ready"}</small>
-          </li>
-        ))}
-      </ul>
+      <Players room={room} isOpen={isOpen} />
       {isOpen && seat !== null && (
         <div className="row">
           <button className="primary" onClick={() => room.setReady(!match.ready)}>{match.ready ? "Not ready" : "Ready"}</button>

@@ -1,25 +1,23 @@
 /** Connects the page to the game. The client reconnects, changes node and resumes the seat by itself. */
-import { useConnection, useMatch, useRoom } from "hostless/react"
-import { StrictMode, useState } from "react"
+import { showNetworkSliders } from "hostless/client"
+import { useMatch, useRoom } from "hostless/react"
+import { StrictMode, useEffect, useState } from "react"
 import { createRoot } from "react-dom/client"
 import game from "../game.js"
 import { Chat } from "./Chat.jsx"
 import { Lobby, Welcome } from "./Lobby.jsx"
+import { Notices, Status } from "./Notices.jsx"
 import { Table } from "./Table.jsx"
-
-const Status = ({ room }) => {
-  const { error, host, status } = useConnection(room)
-  const texts = { connected: `Host: ${host}`, waiting: "Waiting for a host…", reconnecting: "Reconnecting…" }
-  return <p id="status" role="status" data-state={status}>{error?.message ?? texts[status] ?? "Disconnected"}</p>
-}
 
 const Room = ({ room }) => {
   const { stage } = useMatch(room)
+  useEffect(() => import.meta.env.DEV ? showNetworkSliders(room) : undefined, [room])
   return (
     <>
       <header>
         <h1>Sly Eights</h1>
         <Status room={room} />
+        <Notices room={room} />
       </header>
       <main>{stage === "playing" ? <Table room={room} /> : <Lobby room={room} />}</main>
       <Chat room={room} />

@@ -1,11 +1,10 @@
 /** The `cards` template as a static site, in three tabs that meet at `hostless meet`. */
 import { strict as assert } from "node:assert"
-import { cpSync, mkdirSync, symlinkSync } from "node:fs"
 import { join } from "node:path"
 import type { Page } from "playwright-core"
 import { describe, test } from "vitest"
-import { complete, root } from "../process/commands.ts"
-import { node, program, temporaryDirectory } from "../process/nodes.ts"
+import { complete } from "../process/commands.ts"
+import { node, program } from "../process/nodes.ts"
 import { findChromium } from "./chromium.ts"
 import {
   configure,
@@ -18,20 +17,7 @@ import {
   type Tab,
   timeouts
 } from "./tabs.ts"
-import { handOf, say, sitDown } from "./templatePages.ts"
-
-/** Copies the template, with this checkout's packages in place of an installation. Returns its directory. */
-const copyCards = (): string => {
-  const project = temporaryDirectory()
-  const modules = join(project, "node_modules")
-  cpSync(join(root, "program/templates/cards"), project, { recursive: true })
-  mkdirSync(modules)
-  symlinkSync(root, join(modules, "hostless"), "junction")
-  for (const name of ["effect", "react", "react-dom", "vite"]) {
-    symlinkSync(join(root, "node_modules", name), join(modules, name), "junction")
-  }
-  return project
-}
+import { copyCards, handOf, say, sitDown } from "./templatePages.ts"
 
 const connected = (page: Page) => page.locator("#status[data-state=connected]")
 

@@ -1,6 +1,23 @@
 /** What a player does on the pages of the `cards` and `arena` templates. */
+import { cpSync, mkdirSync, symlinkSync } from "node:fs"
+import { join } from "node:path"
 import type { Page } from "playwright-core"
+import { root } from "../process/commands.ts"
+import { temporaryDirectory } from "../process/nodes.ts"
 import { press } from "./tabs.ts"
+
+/** Copies the template, with this checkout's packages in place of an installation. Returns its directory. */
+export const copyCards = (): string => {
+  const project = temporaryDirectory()
+  const modules = join(project, "node_modules")
+  cpSync(join(root, "program/templates/cards"), project, { recursive: true })
+  mkdirSync(modules)
+  symlinkSync(root, join(modules, "hostless"), "junction")
+  for (const name of ["effect", "react", "react-dom", "vite"]) {
+    symlinkSync(join(root, "node_modules", name), join(modules, name), "junction")
+  }
+  return project
+}
 
 export const sitDown = async (page: Page, name: string): Promise<void> => {
   await page.getByRole("textbox", { name: "Your name" }).fill(name)

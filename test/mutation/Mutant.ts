@@ -25,6 +25,8 @@ export interface Mutant<Scenario = unknown> {
  * Runs a scenario and returns its first finding, or null. Each variation, from 0 on, uses another seed and slightly
  * different timing. `trace` receives a line for each event.
  */
-export type Play<Scenario> = (scenario: Scenario, variation: number, trace?: (line: string) => void) => string | null
+export type Play<Scenario> = (scenario: Scenario, variation: number, trace?: (line: string) => void) => Finding
+
+export type Finding = string | null | Promise<string | null>
 
 export const edit = (file: string, from: string, to: string): Edit => ({ file, from, to })

@@ -15,7 +15,7 @@ import type { Task } from "./worker.ts"
 const usage = `Usage: npm run mutants -- [TEXT...] [--share] [--survey N] [--trace PREFIX] [--jobs N]
 
 Runs the mutants whose names contain one of the TEXTs, or all of them. A name starts with its suite: "cluster:",
-"privacy:", "runners:", "voters:", "signals:", "lab:", "raft:" or "actions:".
+"privacy:", "runners:", "voters:", "signals:", "lab:", "raft:", "actions:" or "evenings:".
 
   --share         runs only this commit's share, as CI does: the mutants of its changed files, and a twelfth of the rest
   --survey N      runs N variations of each scenario and marks each: x caught, ? another finding, . no finding

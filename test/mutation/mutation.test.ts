@@ -46,17 +46,19 @@ describe("a switch", () => {
 })
 
 describe("a mutant", () => {
-  it("is caught by the expected finding in any variation", () => {
+  it("is caught by the expected finding in any variation", async () => {
     const last = variations - 1
-    assert.isTrue(judge((variation, isMutated) => isMutated && variation === last ? "4: lost" : null, /^4:/).isCaught)
+    assert.isTrue(
+      (await judge((variation, isMutated) => isMutated && variation === last ? "4: lost" : null, /^4:/)).isCaught
+    )
   })
 
-  it("survives if there is no finding, or only another oracle's", () => {
-    assert.isFalse(judge(() => null, /^4:/).isCaught)
-    assert.isFalse(judge((_, isMutated) => isMutated ? "seen: lost" : null, /^4:/).isCaught)
+  it("survives if there is no finding, or only another oracle's", async () => {
+    assert.isFalse((await judge(() => null, /^4:/)).isCaught)
+    assert.isFalse((await judge((_, isMutated) => isMutated ? "seen: lost" : null, /^4:/)).isCaught)
   })
 
-  it("is not caught by a scenario that the unmutated code fails too", () => {
-    assert.isFalse(judge(() => "4: lost", /^4:/).isCaught)
+  it("is not caught by a scenario that the unmutated code fails too", async () => {
+    assert.isFalse((await judge(() => "4: lost", /^4:/)).isCaught)
   })
 })

@@ -2,6 +2,7 @@
 import { writeFileSync } from "node:fs"
 import { play as actions } from "../actions/bursts.ts"
 import { play as raft } from "../core/raft/mutants/play.ts"
+import { play as evenings } from "../evenings/stories.ts"
 import { play as internet } from "../internet/scenarios.ts"
 import { play as lab } from "../lab/mutants/play.ts"
 import { play as webrtc } from "../layers/webrtc/scenarios.ts"
@@ -34,17 +35,22 @@ const plays: Readonly<Record<Suite, Play<never>>> = {
   lab,
   raft,
   actions,
-  webrtc
+  webrtc,
+  evenings
 }
 
 const activate = (name: string | null): void => void Object.assign(globalThis, { activeMutant: name })
 
-const verdictOf = (task: Task): Verdict => {
+const verdictOf = (task: Task): Promise<Verdict> => {
   const { caughtBy, name, scenario, suite } = all.find((mutant) => mutant.name === task.name)!
-  const run: Run = (variation, isMutated) => {
+  const run: Run = async (variation, isMutated) => {
     const lines: Array<string> = []
     activate(isMutated ? name : null)
-    const finding = plays[suite](scenario as never, variation, task.trace ? (line) => lines.push(line) : undefined)
+    const finding = await plays[suite](
+      scenario as never,
+      variation,
+      task.trace ? (line) => lines.push(line) : undefined
+    )
     if (task.trace) writeFileSync(`${task.trace}.${isMutated ? "mutated" : "unmutated"}.txt`, lines.join("\n"))
     return finding
   }
@@ -52,4 +58,4 @@ const verdictOf = (task: Task): Verdict => {
 }
 
 activate(null)
-process.on("message", (task: Task) => process.send!(verdictOf(task)))
+process.on("message", async (task: Task) => process.send!(await verdictOf(task)))

@@ -1,0 +1,117 @@
+/** An evening of three friends, each with a browser profile, with the default timeouts. Ada leaves first and Cleo last. */
+import { strict as assert } from "node:assert"
+import { mkdirSync } from "node:fs"
+import type { Page } from "playwright-core"
+import { describe, test } from "vitest"
+import { eventually, sleep } from "../process/nodes.ts"
+import { sliceOf } from "../setup/slice.ts"
+import { findChromium } from "./chromium.ts"
+import { card, entered, press, serveStatic, startBrowser, startGame, startRelay, type Tab } from "./tabs.ts"
+
+/** How to use one front end. */
+export interface FrontEnd {
+  readonly build: (relay: string) => Promise<string>
+  /** Run before and after the page has entered the game. */
+  readonly greet?: (page: Page, name: string) => Promise<unknown>
+  readonly sit?: (page: Page, name: string) => Promise<unknown>
+  /** Plays a little, and returns a check of whether a page's match contains that play. */
+  readonly play: (page: Page) => Promise<(page: Page) => Promise<boolean>>
+  /** The selector of the notice about undone play. */
+  readonly notice: string
+}
+
+const names = ["Ada", "Bo", "Cleo"]
+const [ada, bo, cleo] = [0, 1, 2]
+const orders = [[ada, bo, cleo], [ada, cleo, bo], [bo, ada, cleo], [bo, cleo, ada], [cleo, ada, bo], [cleo, bo, ada]]
+
+/** `PICTURES` names a directory for screenshots. */
+const picture = async (page: Page, name: string): Promise<void> => {
+  const directory = process.env["PICTURES"]
+  if (directory === undefined) return
+  mkdirSync(directory, { recursive: true })
+  for (const [width, height, colorScheme] of [[390, 800, "dark"], [960, 680, "light"]] as const) {
+    await page.setViewportSize({ width, height })
+    await page.emulateMedia({ colorScheme })
+    await page.screenshot({ path: `${directory}/${name}-${colorScheme}.png` })
+  }
+}
+
+const friends = async ({ build, greet, play, sit }: FrontEnd) => {
+  const site = await build((await startRelay()).url)
+  const browsers = await Promise.all(names.map(() => startBrowser()))
+  const tabs: Array<Tab> = []
+  let link = await serveStatic(site)
+  const open = async (who: number): Promise<Page> => {
+    const { page } = tabs[who] = await browsers[who]!(link)
+    await greet?.(page, names[who]!)
+    return page
+  }
+  for (const who of [ada, bo, cleo]) {
+    const page = await open(who)
+    if (who === ada) link = await startGame(page)
+    await entered(page)
+    await sit?.(page, names[who]!)
+  }
+  /** Returns the checks of each one's last play. */
+  const leave = async () => {
+    const checks = []
+    for (const { errors, page } of tabs) {
+      checks.push(await play(page))
+      await sleep(500)
+      await page.close()
+      assert.deepEqual(errors, [])
+      await sleep(2_000)
+    }
+    return checks
+  }
+  return { open, leave, pages: () => tabs.map(({ page }) => page) }
+}
+
+export const evening = (name: string, frontEnd: FrontEnd): void =>
+  void describe.skipIf(findChromium() === null)(`an evening in ${name} (skipped without Chromium)`, () => {
+    const asks = (page: Page) => page.locator("dialog[open][data-card=absent]")
+
+    test("loses nothing in any order of returning", async () => {
+      const { leave, open, pages } = await friends(frontEnd)
+      for (const order of sliceOf(orders, 6)) {
+        const checks = await leave()
+        for (const [at, who] of order.entries()) {
+          const page = await open(who)
+          if (order.indexOf(cleo) <= at) await entered(page)
+          else await asks(page).filter({ hasText: /Waiting for.*Cleo/ }).waitFor()
+        }
+        for (const page of pages()) {
+          await entered(page)
+          checks.push(await frontEnd.play(page))
+          for (const has of checks) await eventually(`all play in order ${order}`, async () => await has(page) || null)
+        }
+        for (const page of pages()) assert.equal(await page.locator(frontEnd.notice).count(), 0)
+      }
+    })
+
+    test("tells everybody who lost play after Ada has continued alone", async () => {
+      const { leave, open, pages } = await friends(frontEnd)
+      const checks = await leave()
+      const first = await open(ada)
+      await card(first, "absent")
+      await picture(first, `${name}-waiting`)
+      await press(first, "Continue without them")
+      await entered(first)
+      checks[ada] = await frontEnd.play(first)
+      const told = new Set<number>()
+      const watch = (page: Page, who: number) =>
+        void page.locator(frontEnd.notice).waitFor().then(() => picture(page, `${name}-undone`))
+          .then(() => told.add(who), () => {})
+      watch(first, ada)
+      for (const who of [bo, cleo]) watch(await open(who), who)
+      for (const page of pages()) await entered(page)
+      const last = await frontEnd.play(pages()[cleo]!)
+      const losers: Array<number> = []
+      for (const [who, page] of pages().entries()) {
+        await eventually("one match", async () => await last(page) || null)
+        if (!await checks[who]!(page)) losers.push(who)
+      }
+      assert.notDeepEqual(losers, [])
+      await eventually(`notices for ${losers}`, async () => losers.every((who) => told.has(who)) || null)
+    })
+  })

@@ -1,0 +1,24 @@
+// @duration 90 s
+import { join } from "node:path"
+import { complete } from "../process/commands.ts"
+import { node, program } from "../process/nodes.ts"
+import { evening } from "./evening.ts"
+import { copyCards, say, sitDown } from "./templatePages.ts"
+
+let lines = 0
+
+evening("cards", {
+  build: async (relay) => {
+    const project = copyCards()
+    await complete(project, node, program, "build", "./game.js", "--relay", relay)
+    return join(project, "dist-web")
+  },
+  greet: sitDown,
+  play: async (page) => {
+    const line = `line ${++lines}.`
+    await say(page, line)
+    await page.getByText(line).waitFor()
+    return async (other) => await other.getByText(line).count() === 1
+  },
+  notice: "#rollback"
+})

@@ -1,0 +1,26 @@
+// @duration 110 s
+import { goesOn } from "../../src/core/screen/Views.ts"
+import { join, known, until } from "./browsing.ts"
+import { evening } from "./evening.ts"
+import { buildSite, configure } from "./tabs.ts"
+
+evening("the built-in page", {
+  build: async (relay) => {
+    const site = await buildSite("gather", "--relay", relay)
+    configure(site, { timeouts: {} })
+    return site
+  },
+  sit: join,
+  play: async (page) => {
+    await until(page, ({ inputs }) => inputs !== null)
+    const before = await known(page, ({ inputs }) => inputs!.acknowledged[0])
+    await page.keyboard.press("ArrowLeft", { delay: 300 })
+    await until(page, ({ inputs }, number) => inputs!.acknowledged[0] > number, before)
+    const played = await known(page, ({ view }) => view!)
+    return async (other) => {
+      const view = await known(other, ({ view }) => view)
+      return view !== null && goesOn(played, view)
+    }
+  },
+  notice: ".banner-loss"
+})

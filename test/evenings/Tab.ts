@@ -1,0 +1,193 @@
+/** One page with its Workers. It runs the real `host`, client, node, slots and signalling. */
+import { Effect, Mailbox } from "effect"
+import type { HostOptions } from "../../src/client/host.ts"
+import { hostIn } from "../../src/client/tab/Hosting.ts"
+import { type FromWorker, listen, type Question, type ToWorker } from "../../src/client/tab/Messages.ts"
+import type { Page } from "../../src/client/tab/Page.ts"
+import type { AnyGame } from "../../src/games/Game.ts"
+import * as TabEngines from "../../src/layers/tab/TabEngines.ts"
+import type { TabState } from "../../src/protocol/Beat.ts"
+import * as Bridge from "../../src/webrtc/Bridge.ts"
+import { sleep } from "../../src/webrtc/Clock.ts"
+import { serve } from "../../src/worker/Serving.ts"
+import * as Homes from "../layers/webrtc/homes.ts"
+import { type Browser, WebStorage } from "./Browser.ts"
+import { Thread, type World } from "./World.ts"
+
+export type Internet = Effect.Effect.Success<ReturnType<typeof Homes.make>> & { homes: number }
+
+export const internetIn = (world: World) =>
+  new Promise<Internet>((resolve) =>
+    world.fork(Effect.scoped(
+      Effect.flatMap(Homes.make({ isMeet: false }), (made) => {
+        resolve(Object.assign(made, { homes: 0 }))
+        return Effect.never
+      })
+    ))
+  )
+
+/** Delivers in order, and only while its tab runs. */
+class Port {
+  other!: Port
+  private readonly queue: Array<unknown> = []
+  private readonly listeners = new Set<(event: { data: unknown }) => void>()
+  private isStarted = false
+  private isClosed = false
+
+  constructor(private readonly thread: Thread) {}
+
+  addEventListener(type: string, listener: (event: { data: unknown }) => void) {
+    if (type === "message") this.listeners.add(listener)
+  }
+
+  removeEventListener(_type: string, listener: (event: { data: unknown }) => void) {
+    this.listeners.delete(listener)
+  }
+
+  start() {
+    this.isStarted = true
+    for (const _ of this.queue) this.thread.post(this.deliver)
+  }
+
+  close() {
+    this.isClosed = true
+  }
+
+  postMessage(data: unknown) {
+    if (this.isClosed) return
+    this.other.queue.push(data)
+    if (this.other.isStarted) this.thread.post(this.other.deliver)
+  }
+
+  private readonly deliver = () => {
+    if (this.isClosed || this.queue.length === 0) return
+    const data = this.queue.shift()
+    for (const listener of this.listeners) listener({ data })
+  }
+}
+
+export class Tab {
+  isOpen = true
+  isFrozen = false
+  /** The name of the slot that this tab has locked. */
+  slot: string | null = null
+  private state: TabState = "visible"
+  private readonly main: Thread
+  private readonly threads: Array<Thread>
+  private readonly watchers = new Set<{ changed: (state: TabState) => void; closing: () => void }>()
+  readonly homes: Array<number> = []
+  private readonly page: Page
+
+  constructor(
+    private readonly world: World,
+    private readonly internet: Internet,
+    readonly browser: Browser,
+    readonly name: string,
+    public url = "https://game.test/",
+    readonly session = new WebStorage()
+  ) {
+    this.threads = [this.main = new Thread(world)]
+    this.page = {
+      clock: this.main.clock,
+      session: () => session,
+      local: () => browser.local,
+      deleteDatabase: (database) => void browser.databases.delete(database),
+      lock: this.lock,
+      url: () => this.url,
+      replaceUrl: (next) => void (this.url = next),
+      browser: name,
+      languages: ["en"],
+      state: () => this.state,
+      watch: (changed, closing, signal) => {
+        const watcher = { changed, closing }
+        this.watchers.add(watcher)
+        signal.addEventListener("abort", () => this.watchers.delete(watcher))
+      },
+      channel: this.channel,
+      serve: (port) => {
+        const home = internet.homes++
+        this.homes.push(home)
+        Bridge.serve(port, internet.driversOf(home))
+        return { close: () => internet.closePage(home) }
+      },
+      probe: async () => ({
+        stun: "unnamed",
+        nat: "unknown",
+        turn: "unnamed",
+        hasCredentialsFailed: false,
+        isRelayOnly: false
+      }),
+      nodes: new Map()
+    }
+  }
+
+  get clock() {
+    return this.main.clock
+  }
+
+  host<G extends AnyGame>(options: HostOptions<G>) {
+    const site = { relays: [], iceServers: [], timeouts: {}, onAbsence: () => {} }
+    return hostIn(this.page, options, { ...site, worker: () => this.worker(options.game) })
+  }
+
+  /** A crashed tab says no goodbye. */
+  close(how: "close" | "crash" = "close") {
+    if (how === "close" && !this.isFrozen) { for (const { closing } of this.watchers) closing() }
+    this.isOpen = false
+    for (const thread of this.threads) thread.process.crash()
+    for (const home of this.homes) this.internet.kill(home)
+    for (const [name, holder] of this.browser.locks) if (holder === this) this.browser.locks.delete(name)
+  }
+
+  show(state: TabState) {
+    this.state = state
+    for (const { changed } of this.watchers) changed(state)
+  }
+
+  freeze(isAsleep: boolean) {
+    this.isFrozen = true
+    for (const thread of this.threads) thread.freeze(isAsleep)
+  }
+
+  thaw() {
+    this.isFrozen = false
+    for (const thread of this.threads) thread.thaw()
+    this.show("visible")
+  }
+
+  private readonly channel = () => {
+    const [port1, port2] = [new Port(this.main), new Port(this.main)]
+    ;[port1.other, port2.other] = [port2, port1]
+    return { port1, port2 } as unknown as MessageChannel
+  }
+
+  private readonly lock: Page["lock"] = async (name, waitMs) => {
+    const { browser: { locks }, clock } = this
+    const endMs = clock.nowMs() + waitMs
+    do await sleep(clock, 5)
+    while (locks.has(name) && clock.nowMs() < endMs)
+    if (locks.has(name)) return null
+    locks.set(this.slot = name, this)
+    return () => void locks.delete(name)
+  }
+
+  private worker(game: AnyGame) {
+    const thread = new Thread(this.world)
+    this.threads.push(thread)
+    const { port1: outside, port2: inside } = this.channel()
+    const post = (message: FromWorker) => inside.postMessage(message, [])
+    const ask = (question: Question) =>
+      Effect.async<unknown>((resume) => {
+        const { port1, port2: port } = this.channel()
+        listen(port1, (reply) => resume(Effect.succeed(reply)))
+        post({ ...question, port })
+      })
+    const program = Effect.flatMap(Mailbox.make<ToWorker>(), (inbox) => {
+      listen<ToWorker>(inside, (message) => inbox.unsafeOffer(message))
+      return serve(TabEngines.either, Effect.succeed(game), { inbox, post, ask, openDatabase: this.browser.open })
+    })
+    this.world.fork(program, `${this.name} node`, thread)
+    outside.start()
+    return Object.assign(outside, { terminate: () => thread.process.crash() }) as unknown as Worker
+  }
+}

@@ -1,0 +1,18 @@
+// @duration 60 s
+import { assert, it } from "vitest"
+import { planOf, play } from "./Evening.ts"
+import { play as playStory, type Scenario, stories } from "./stories.ts"
+
+it.each(Object.keys(stories))("no promise is broken if %s", async (story) => {
+  assert.isNull(await playStory(story as Scenario, 0))
+})
+
+it("a random evening breaks no promise, and repeats exactly", async () => {
+  const traces = [[], []] as Array<Array<string>>
+  for (const lines of traces) {
+    const { confirmed, finding } = await play(planOf(2, 40), (line) => lines.push(line))
+    assert.isNull(finding)
+    assert.isAbove(confirmed, 20)
+  }
+  assert.deepEqual(traces[0], traces[1])
+})

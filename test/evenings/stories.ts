@@ -1,0 +1,73 @@
+/** Evenings with a fixed story, for the tests and the mutants. A variation changes the seed. */
+import type { Play } from "../mutation/Mutant.ts"
+import type { App } from "./App.ts"
+import type { Browser } from "./Browser.ts"
+import { type Evening, planOf, play as playRandom, stage } from "./Evening.ts"
+
+type Story = (evening: Evening, browsers: ReadonlyArray<Browser>) => Promise<void>
+
+export const gather = async (evening: Evening, browsers: ReadonlyArray<Browser>) => {
+  const apps: Array<App> = []
+  for (const browser of browsers) {
+    const app = evening.open(browser)
+    await evening.world.until(() => app.isPlaying, 10_000)
+    apps.push(app)
+  }
+  await evening.world.sleep(3_000)
+  return apps
+}
+
+/** Ada leaves first and Cy last, and the others play on each time. */
+export const leaveInTurn = async (evening: Evening, browsers: ReadonlyArray<Browser>) => {
+  for (const app of await gather(evening, browsers)) {
+    app.isWriting = false
+    await evening.world.sleep(1_500)
+    evening.close(app)
+    await evening.world.sleep(5_000)
+  }
+}
+
+const returnFirst = (isHasty: boolean): Story => async (evening, everybody) => {
+  const browsers = everybody.slice(0, 3)
+  await leaveInTurn(evening, browsers)
+  const ada = evening.open(browsers[0]!)
+  await evening.world.sleep(8_000)
+  if (isHasty) evening.continueAlone(ada)
+  await evening.world.sleep(8_000)
+  await evening.end(browsers, false)
+}
+
+export const stories = {
+  "the first to leave returns first": returnFirst(false),
+  "the first to leave continues alone": returnFirst(true),
+  "a phone wakes after the friend has played on and left": async (evening, everybody) => {
+    const browsers = everybody.slice(0, 2)
+    const [ada, bo] = await gather(evening, browsers)
+    await evening.freeze(ada!, 25_000, "laptop")
+    await evening.world.sleep(20_000)
+    evening.close(bo!)
+    await evening.world.sleep(20_000)
+    await evening.end(browsers, false)
+  },
+  "the browser closes the database of the tab that takes over": async (evening, everybody) => {
+    const browsers = everybody.slice(0, 2)
+    const [ada, bo] = await gather(evening, browsers)
+    browsers[1]!.closeDatabases()
+    await evening.world.sleep(2_000)
+    evening.close(ada!)
+    await evening.world.sleep(10_000)
+    evening.close(bo!)
+    await evening.end(browsers, false)
+  }
+} satisfies Record<string, Story>
+
+/** `random` stands for the simulator's own evenings. */
+export type Scenario = keyof typeof stories | "random"
+
+export const play: Play<Scenario> = async (scenario, variation, trace) => {
+  const seed = variation + 1
+  const run = scenario === "random"
+    ? playRandom(planOf(seed), trace)
+    : stage({ seed, ordering: "tick" }, stories[scenario], trace)
+  return (await run).finding
+}

@@ -16,6 +16,7 @@ export class App {
   status: TabStatus | null = null
   /** The notes whose `send` has not settled. */
   readonly pending = new Set<number>()
+  recover = async () => {}
   isWriting = true
   private aborting = new AbortController()
 
@@ -63,7 +64,8 @@ export class App {
   private mount() {
     const { aborting: { signal }, game, oracle, tab, world } = this
     const log = (line: string) => world.log(`${tab.name}: ${line}`)
-    const onStatus = (status: TabStatus) => {
+    const onStatus = (status: TabStatus, recover: () => Promise<void>) => {
+      this.recover = recover
       if (status.stage !== this.status?.stage) log(`${status.stage} ${status.failure ?? ""}`)
       if (status.failure !== null) oracle.fail("playable", `${tab.name}'s node has stopped: ${status.failure}`)
       this.status = status

@@ -75,12 +75,12 @@ export class Evening {
     })
   }
 
-  continueAlone({ absence, room, status, tab }: App) {
-    if (absence === null && (room === null || status?.stage !== "no-majority")) return
+  continueAlone({ absence, recover, status, tab }: App) {
+    if (absence === null && status?.stage !== "no-majority") return
     this.world.log(`* ${tab.name} continues alone`)
     this.oracle.excuse = "a choice"
     if (absence !== null) absence.continueWithout()
-    else room!.recover().catch((error) => this.world.log(`${tab.name}: ${error}`))
+    else recover().catch((error) => this.world.log(`${tab.name}: ${error}`))
   }
 
   /** Everybody returns. Then every tab must play, every action must be answered, and all must see the same. */
@@ -96,7 +96,7 @@ export class Evening {
     }
     const isPlaying = () => this.apps.every((app) => app.isPlaying)
     if (!await world.until(isPlaying, 30_000) && mayContinue) {
-      const asked = this.apps.find(({ absence }) => absence !== null) ?? this.apps.find(({ room }) => room !== null)
+      const asked = this.apps.find(({ absence, status }) => absence !== null || status?.stage === "no-majority")
       if (asked !== undefined) this.continueAlone(asked)
     }
     const who = (is: (app: App) => boolean) => this.apps.filter(is).map(({ tab }) => tab.name).join(", ")

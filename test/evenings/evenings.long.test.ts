@@ -1,10 +1,17 @@
-// @duration 60 s
+// @duration 100 s
 import { assert, it } from "vitest"
 import { planOf, play } from "./Evening.ts"
 import { play as playStory, type Scenario, stories } from "./stories.ts"
 
 it.each(Object.keys(stories))("no promise is broken if %s", async (story) => {
   assert.isNull(await playStory(story as Scenario, 0))
+})
+
+it.each([
+  [23, "a returning voter can continue without a lost majority before it has a room"],
+  [26, "a tab hears of a loss although its first view is only behind"]
+])("seed %i: %s", async (seed) => {
+  assert.isNull((await play(planOf(seed))).finding)
 })
 
 it("a random evening breaks no promise, and repeats exactly", async () => {

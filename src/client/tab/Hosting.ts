@@ -47,7 +47,11 @@ export const hostIn = async <G extends AnyGame>(
   }
   try {
     if (signal?.aborted) throw cancelled()
-    if (onStatus !== undefined) node.onStatus(onStatus)
+    const recover = async (): Promise<void> => {
+      const { isDone, text } = await node.recover()
+      if (!isDone) throw new ClientError("invalid", text)
+    }
+    if (onStatus !== undefined) node.onStatus((status) => onStatus(status, recover))
     await new Promise<void>((resolve, reject) => {
       signal?.addEventListener("abort", () => reject(cancelled()))
       node.until((stage) => stage === "playing").then(resolve, reject)

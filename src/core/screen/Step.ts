@@ -200,20 +200,18 @@ const viewed = (draft: Draft, message: Message<"snapshot" | "delta"> | ViewBits)
   if (reception !== "shown" || shown === null) return draft.count("dropped")
   draft.count("views")
   if (shown.epoch !== before.shown?.epoch) draft.resendActions()
-  const ticks = undoneTicks(before.shown, draft.state.played, shown)
+  const { played } = draft.state
+  const ticks = (played && Views.partedTicks(played, shown.view)) ?? undoneTicks(before.shown, shown)
   if (ticks !== null) draft.set({ losses: Losses.setBack(draft.state.losses, ticks, draft.nowMs) })
-  if (draft.state.played !== undefined) draft.set({ played: undefined })
+  // A view that is merely behind does not tell yet whether that play has survived.
+  if (played !== undefined && (ticks !== null || shown.view.seq >= played.seq)) draft.set({ played: undefined })
   lookForSeat(draft, shown)
   draft.out({ _tag: "viewed", shown })
 }
 
 /** The other side of a split may be further ahead, so a rollback does not always show in the clock. */
-const undoneTicks = (
-  before: Views.ReceivedView | null,
-  played: State["played"],
-  { epoch, view }: Views.ReceivedView
-): number | null => {
-  if (before === null) return played === undefined ? null : Views.partedTicks(played, view)
+const undoneTicks = (before: Views.ReceivedView | null, { epoch, view }: Views.ReceivedView): number | null => {
+  if (before === null) return null
   const parted = epoch === before.epoch ? null : Views.partedTicks(before.view, view)
   return parted ?? (Views.isSetBack(before.view, view) ? Math.max(0, before.view.clock - view.clock) : null)
 }

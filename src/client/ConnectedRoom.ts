@@ -3,8 +3,6 @@ import * as NodeLink from "../core/screen/NodeLink.ts"
 import type { ReceivedView } from "../core/screen/Views.ts"
 import type { AnyGame } from "../games/Game.ts"
 import { protocolVersion } from "../protocol/Discovery.ts"
-import type { SeatId } from "../protocol/Ids.ts"
-import type { Measure } from "../protocol/Moderation.ts"
 import type { BotLevel, Welcome } from "../protocol/Session.ts"
 import { sleep } from "../webrtc/Clock.ts"
 import { Client, type ClientEvents } from "./Client.ts"
@@ -13,6 +11,7 @@ import { backoffMs } from "./Connection.ts"
 import { Listeners } from "./Listeners.ts"
 import { News } from "./News.ts"
 import type { Opening, Options } from "./Opening.ts"
+import { Orders } from "./Orders.ts"
 import { type Motion, waitingAfterMs } from "./Play.ts"
 import type { Frame, HostChange, JoinOptions, Rollback, Room, RoomState } from "./Room.ts"
 import { withRoom } from "./RoomLink.ts"
@@ -115,7 +114,14 @@ export class ConnectedRoom implements Room {
     this.client.start(endpoint)
   }
 
-  readonly subscribe = (listener: () => void): () => void => this.changes.add(listener)
+  readonly subscribe = (listener: (state: RoomState) => void): () => void => {
+    // A built-in function, such as a promise's `resolve`, declares a parameter without wanting the values.
+    if (listener.length === 0 || String(listener).includes("[native code]")) {
+      return this.changes.add(listener as () => void)
+    }
+    if (this.state !== null) listener(this.state)
+    return this.changes.add(() => listener(this.state!))
+  }
   readonly onHostChange = (listener: (change: HostChange) => void): () => void => this.news.hostChanges.add(listener)
   readonly onRollback = (listener: (rollback: Rollback) => void): () => void => this.news.onRollback(listener)
   readonly onError = (listener: (error: ClientError) => void): () => void => this.errors.add(listener)
@@ -177,12 +183,10 @@ export class ConnectedRoom implements Room {
     return request(path, init)
   }
 
-  readonly lock = (on = true): Promise<void> => this.moderate({ _tag: "lock", on })
-  readonly remove = async (seat: number): Promise<void> => {
-    if (!this.players.some((player) => player.seat === seat)) throw new ClientError("invalid", `Seat ${seat} is empty.`)
-    await this.moderate({ _tag: "remove", seat: seat as SeatId })
-  }
-  readonly recover = (): Promise<void> => this.decide("api/recover")
+  private readonly orders = new Orders(this)
+  readonly lock = this.orders.lock
+  readonly remove = this.orders.remove
+  readonly recover = this.orders.recover
 
   readonly join = (options: JoinOptions = {}): Promise<void> => this.go(() => this.seating.choose(options, "play"))
   readonly watch = (room?: string): Promise<void> => this.go(() => this.seating.choose({ room }, "watch"))
@@ -209,23 +213,8 @@ export class ConnectedRoom implements Room {
     else if (error !== null) this.report(error)
   }
 
-  private checkOpen(): void {
+  checkOpen(): void {
     if (this.isClosed) throw new ClientError("cancelled", "This room is closed. Call connect() again.")
-  }
-
-  private moderate(measure: Measure): Promise<void> {
-    return this.decide("api/moderate", JSON.stringify({ room: this.seating.wanted.room, measure }))
-  }
-
-  private async decide(path: string, body?: string): Promise<void> {
-    this.checkOpen()
-    const response = await this.request(path, { method: "POST", body }).catch((error: unknown) => {
-      throw error instanceof ClientError ? error : new ClientError(
-        "unreachable",
-        "The node did not answer. It accepts this only from its own machine, and not from a page that is served elsewhere."
-      )
-    })
-    if (!response.ok) throw new ClientError("invalid", (await response.text()).trim())
   }
 
   /** Resolves once the chosen room and seat are shown. */

@@ -8,6 +8,7 @@ export class Listeners<A> {
   }
 
   add(listener: (value: A) => void): () => void {
+    if (typeof listener !== "function") throw new TypeError("A listener must be a function.")
     const entry = { listener }
     this.all.add(entry)
     return () => void this.all.delete(entry)

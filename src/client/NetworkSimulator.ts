@@ -72,6 +72,13 @@ export const simulateNetwork = (
 ): NetworkSimulator => {
   const own = internals.get(room) ?? room
   if (!(own instanceof ConnectedRoom)) throw new TypeError("simulateNetwork() needs a room from connect() or host().")
+  for (const [name, value] of Object.entries(conditions)) {
+    const most = { delay: 60_000, jitter: 60_000, loss: 100 }[name]
+    if (most === undefined) throw new TypeError(`simulateNetwork() knows delay, jitter and loss, but not ${name}.`)
+    if (typeof value !== "number" || !(value >= 0 && value <= most)) {
+      throw new TypeError(`simulateNetwork(): ${name} must be a number from 0 to ${most}.`)
+    }
+  }
   const { clock, connection } = own.client
   let simulator = simulators.get(own)
   if (simulator === undefined) {

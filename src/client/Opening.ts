@@ -65,6 +65,8 @@ export const open = async (options: Options, tab: Tab | null, clock: Clock): Pro
   const transport = options.transport ?? tab?.node.transport ?? await webTransport(options, store, timeoutMs)
   // An app that is served elsewhere finds its nodes by itself, and needs a key only if this page's link had one.
   const key = store.read("key")
+  // The key has left the URL, and a client without a game may need it too.
+  if (key !== null) new TabStore("hostless", options.storage).write("key", key)
   const isOwnPage = href !== undefined && game !== undefined && meta("hostless-node") === null
   return {
     clock,

@@ -78,7 +78,7 @@ export interface Rollback {
 
 /** The room's moderator is the player who started the game. */
 export interface Moderation {
-  /** Whether this client's node moderates the room. */
+  /** Whether this client may lock the room and remove players. */
   readonly isModerator: boolean
   /** Whether new players are refused. */
   readonly isLocked: boolean
@@ -168,7 +168,11 @@ export interface RoomState<G extends AnyGame = AnyGame> {
 
 /** A connection to a room. Each method that adds a listener returns a function that removes it. */
 export interface Room<G extends AnyGame = AnyGame> extends RoomState<G> {
-  /** Calls the listener whenever one of the room's values has changed. */
+  /**
+   * Calls the listener whenever one of the room's values has changed. A listener that declares a parameter gets the values,
+   * and is also called at once, which makes a room a Svelte store.
+   */
+  subscribe(listener: (state: RoomState<G>) => void): () => void
   subscribe(listener: () => void): () => void
   /** Calls the listener now, and whenever the view or the private view changes. */
   onView(listener: (view: ViewOf<G>) => void): () => void

@@ -70,6 +70,9 @@ export const stateOf = (
   const { cluster, play } = client
   // A seat is announced before the first view that contains it.
   const seat = play.seat !== null && shown === play.shown && play.seat in shown.view.seats ? play.seat : null
+  // A node takes orders only from its owner, whose URL is on loopback.
+  const mayDecide = around.tab !== undefined ||
+    /^https?:\/\/(?:localhost|127\.|\[::1)/.test(client.connection.endpoint?.link ?? "")
   const rooms = (cluster?.rooms ?? []).map(({ options, players, room, seatsMax, stage }) => (
     { id: room as string, players, seatsMax, stage, options }
   ))
@@ -83,7 +86,8 @@ export const stateOf = (
     rooms: stable(before?.rooms, rooms),
     connection: stable(before?.connection, connectionOf(client, shown.epoch, around)),
     moderation: stable(before?.moderation, {
-      isModerator: cluster?.rooms.some(({ isOurs, room }) => isOurs === true && room === shown.view.room) === true,
+      isModerator: mayDecide &&
+        cluster?.rooms.some(({ isOurs, room }) => isOurs === true && room === shown.view.room) === true,
       isLocked: shown.view.moderation?.isLocked === true
     }),
     link: around.link

@@ -26,6 +26,7 @@ export class Seating {
   wanted: Wanted
   /** False until a room has been chosen. */
   isChosen = false
+  private readonly id = randomToken()
   private options: RoomOptions | undefined
 
   /** `isDefault`: the app has named no room, so that it returns to the last one after a reload. */
@@ -118,7 +119,9 @@ export class Seating {
   /** `isTaken`: another client has the seat now, so the next request must not use its token. */
   refused(isTaken: boolean): void {
     const { refused, token } = this.wanted
-    this.store({ ...this.wanted, token: null, refused: isTaken ? undefined : token ?? refused })
+    // Another client of this page has taken the seat over, and the stored seat is now its own.
+    if (isTaken && this.seats.of(this.wanted.room)?.by !== this.id) this.wanted = { ...this.wanted, token: null }
+    else this.store({ ...this.wanted, token: null, refused: isTaken ? undefined : token ?? refused })
   }
 
   /** Gives up the seat, if there is one. */
@@ -137,7 +140,7 @@ export class Seating {
   }
 
   private store(wanted: Wanted): void {
-    this.wanted = { ...wanted, isDefault: this.isDefault }
+    this.wanted = { ...wanted, isDefault: this.isDefault, by: this.id }
     if (!isShowing(wanted.room)) this.seats.write(this.wanted)
   }
 }

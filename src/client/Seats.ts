@@ -25,7 +25,9 @@ const Wanted = Schema.Struct({
   /** The token of a refused request. It is used again, so that a removed player stays removed. */
   refused: Schema.optional(SeatToken),
   /** Whether the client that stored this named no room when it connected. */
-  isDefault: Schema.optional(Schema.Boolean)
+  isDefault: Schema.optional(Schema.Boolean),
+  /** Identifies that client, because a page may have several in one room. */
+  by: Schema.optional(Schema.String)
 })
 export type Wanted = typeof Wanted.Type
 

@@ -33,7 +33,8 @@ export const meta = (name: string): string | null =>
 
 /** The Vite plugin names a list of nodes in the page. A node that serves an app names its own root. */
 const urlsOfPage = async (): Promise<Urls> => {
-  const [list, root] = [meta("hostless-nodes"), meta("hostless-node")]
+  const list: string | null = Reflect.get(globalThis, "hostlessNodeList") ?? meta("hostless-nodes")
+  const root = meta("hostless-node")
   if (list !== null) {
     return await fetchJson(new URL(list, location.href), undefined, startMsMax) as Array<string> | null ?? []
   }

@@ -1,9 +1,15 @@
 /** Each hook renders its component again only when its own value changes. */
-import { useCallback, useEffect, useMemo, useRef, useState, useSyncExternalStore } from "react"
+import * as React from "react"
 import type { ClientError } from "../client/ClientError.ts"
 import { connect, type ConnectOptions } from "../client/connect.ts"
 import type { ActionOf, Frame, HostChange, Rollback, Room, RoomState, ViewOf } from "../client/Room.ts"
 import type { AnyGame } from "../games/Game.ts"
+
+// Named imports would fail under an older React before this check could run.
+const { useCallback, useEffect, useMemo, useRef, useState, useSyncExternalStore, version } = React
+if (parseInt(version) < 18) {
+  throw new Error(`hostless/react needs React 18 or newer, but this app has React ${version}.`)
+}
 
 const useLatest = <A>(value: A): { readonly current: A } => {
   const latest = useRef(value)

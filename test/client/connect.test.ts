@@ -77,6 +77,26 @@ afterEach(async () => {
 })
 
 describe("a connected room", () => {
+  it("keeps the stored seat when a second client of the page takes it over", async () => {
+    const [{ open }, storage] = [await cluster(game), memory()]
+    const first = await open({ storage })
+    first.onError(() => {})
+    const second = await open({ storage })
+    await until(() => first.seat === null)
+    for (const room of [second, first]) room.close()
+    assert.equal((await open({ storage })).seat, 1)
+  })
+
+  it("calls a subscriber at once only if it takes the values", async () => {
+    const room = await (await cluster(game)).open()
+    const calls: Array<unknown> = []
+    room.subscribe(() => calls.push("plain"))
+    room.subscribe(({ seat }) => calls.push(seat))
+    void new Promise<unknown>((resolve) => room.subscribe(resolve)).then(() => calls.push("resolved"))
+    await Promise.resolve()
+    assert.deepEqual(calls, [1])
+  })
+
   it("keeps its seat and applies each action once when its node, the host, dies", async () => {
     const { host, open } = await cluster(game)
     const room = await open({ name: "Ada" })

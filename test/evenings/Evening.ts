@@ -159,7 +159,8 @@ export const play = (plan: Plan, trace?: (line: string) => void) =>
       } else if (event === "closeDatabases") browser.closeDatabases()
       else if (event === "alone") awake.forEach((one) => chance.happens(0.7) && evening.continueAlone(one))
       else if (event === "fill") {
-        unlucky(browser, (browser.isFull = !browser.isFull) ? "is full" : "has room")
+        browser.isFull = !browser.isFull
+        unlucky(browser, browser.isFull ? "is full" : "has room")
       } else if (event === "clear") {
         // The founder's storage stays, so that the match is somewhere.
         if (browser === browsers[0] || tabs > 0) continue

@@ -138,7 +138,10 @@ export class Thread extends AnyClock {
       else cancel = this.world.after(dueMs - this.elapsedMs, () => this.post(look))
     }
     let cancel = this.world.after(nanos / 1e6, () => this.post(look))
-    return () => (isCancelled = true) && cancel()
+    return () => {
+      isCancelled = true
+      return cancel()
+    }
   }
 
   readonly clock: Clock = {

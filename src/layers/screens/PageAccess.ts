@@ -8,7 +8,7 @@ import * as HttpServerResponse from "@effect/platform/HttpServerResponse"
 import { Effect, Option, Redacted } from "effect"
 import { createHash } from "node:crypto"
 import type { PageSocket } from "../../services/PageServer.ts"
-import { hasKey, hasOperatorToken, isAtThisMachine, isSecret } from "./RequestChecks.ts"
+import { hasKey, hasOperatorToken, isAtThisMachine, isSecret, keyHeader } from "./RequestChecks.ts"
 
 type Request = HttpServerRequest.HttpServerRequest
 
@@ -68,6 +68,17 @@ export const make = (socket: PageSocket) => {
   const toLook = closed((request) => mayLook(socket, request))
   return {
     toLook,
+    /** Lets a page of an allowed origin, such as the dev server's, call a route. It still needs the route's key. */
+    forApps: <E, R>(answer: Effect.Effect<typeof wrongKey, E, R>) =>
+      Effect.zipWith(
+        HttpServerRequest.HttpServerRequest,
+        answer,
+        ({ headers: { origin } }, response) =>
+          origin === undefined || socket.allowsOrigin?.(origin) !== true ? response : HttpServerResponse.setHeaders(
+            response,
+            { "access-control-allow-origin": origin, "access-control-allow-headers": keyHeader, vary: "origin" }
+          )
+      ),
     /** Guards information for operators. Players may read it only while there is no operator token. */
     toInspect: socket.operatorToken === undefined
       ? toLook

@@ -125,6 +125,8 @@ const recovery = (recover: ElectionService["recover"]) =>
     () => ({ detail: "The cluster is not waiting for any node." })
   )
 
+const preflight = Effect.succeed(HttpServerResponse.empty({ status: 204 }))
+
 const Moderating = Schema.Struct({ room: RoomId, measure: Measure })
 
 /** Applies a moderator's action to a room or its players. */
@@ -149,7 +151,7 @@ export const make = (
   const rules = RulesFiles.make(socket.webRoot, app === null ? game : null)
   const { arrive, move } = PageMoves.make(socket)
   const decided = decidedHere(socket)
-  const { toLoad, toLook } = PageAccess.make(socket)
+  const { forApps, toLoad, toLook } = PageAccess.make(socket)
 
   /** Serves the part of the path after the prefix `from` with `file`. */
   const below = (from: string, file: PageFiles.PageFiles["client"]) =>
@@ -170,8 +172,10 @@ export const make = (
     HttpRouter.post("/api/share", decided(socket.share)),
     HttpRouter.get("/api/door", door(socket, isFull)),
     HttpRouter.post("/api/admission", admission(socket, isFull)),
-    HttpRouter.post("/api/recover", decided(recovery(recover))),
-    HttpRouter.post("/api/moderate", decided(moderation(moderate))),
+    HttpRouter.post("/api/recover", forApps(decided(recovery(recover)))),
+    HttpRouter.post("/api/moderate", forApps(decided(moderation(moderate)))),
+    HttpRouter.options("/api/recover", forApps(preflight)),
+    HttpRouter.options("/api/moderate", forApps(preflight)),
     HttpRouter.get("/qr.svg", qrCode(socket)),
     HttpRouter.get("/scene.js", toLoad(files.scene)),
     HttpRouter.get("/scene/*", toLoad(below("/scene/", files.besideScene))),

@@ -11,11 +11,11 @@
  *   and records, but no classes, Maps, Dates or `undefined`.
  */
 import { Either, ParseResult, type Schema } from "effect"
-import type { Rules } from "../core/Rules.ts"
+import type { Refusal, Rules, SeatInput } from "../core/Rules.ts"
 import * as Seats from "../core/Seats.ts"
 import type { SecretRandom } from "../core/SecretRandom.ts"
 import { hasSecrets } from "../core/Secrets.ts"
-import type { SeatId } from "../protocol/Ids.ts"
+import type { Profile, SeatId } from "../protocol/Ids.ts"
 import type { RoomOptions } from "../protocol/Match.ts"
 import { notPlainField } from "./PlainSchema.ts"
 
@@ -48,6 +48,27 @@ export interface Bot<Input, View, Memory = any, Action = any, PrivateView = any>
   ) => { readonly input: Input | null; readonly memory: Memory; readonly action?: Action | undefined }
 }
 
+/** How a game's matches begin, and what happens to absent players. */
+export interface MatchRules<Options = any> {
+  /**
+   * The schema of the options that a room's creator can choose. They must be plain data and are passed to `initial`.
+   */
+  readonly Options: Schema.Schema<Options>
+  readonly defaults: RoomOptions
+  /** Options that rooms played over WebRTC get unless their creator sets them, such as lag compensation. */
+  readonly internetDefaults?: RoomOptions
+  /** The number of players in a match. `max` is also the room's number of seats. */
+  readonly players: (options: NoInfer<Options>) => { readonly min: number; readonly max: number }
+  /** What happens when a player stays away: a bot takes over (`bot`), or the player loses the seat (`forfeit`). */
+  readonly absence: (options: NoInfer<Options>) => "bot" | "forfeit"
+  /**
+   * Whether the match pauses for everyone while a player is away. Turn-based games usually turn it off. `absence`
+   * applies either way.
+   * @default true
+   */
+  readonly pauseWhenAway?: boolean
+}
+
 /** A complete game: its `Rules`, plus its identity, schemas and client-side features. Create one with `define`. */
 export interface Game<State = any, Input = any, View = any, Action = any, PrivateView = any>
   extends Rules<State, Input, Action>
@@ -66,25 +87,7 @@ export interface Game<State = any, Input = any, View = any, Action = any, Privat
    * Set it for a game of matches, which start for all players at once and end with a winner. Without it, players can
    * join and leave at any time.
    */
-  readonly match?: {
-    /**
-     * The schema of the options that a room's creator can choose. They must be plain data and are passed to `initial`.
-     */
-    readonly Options: Schema.Schema<any>
-    readonly defaults: RoomOptions
-    /** Options that rooms played over WebRTC get unless their creator sets them, such as lag compensation. */
-    readonly internetDefaults?: RoomOptions
-    /** The number of players in a match. `max` is also the room's number of seats. */
-    readonly players: (options: any) => { readonly min: number; readonly max: number }
-    /** What happens when a player stays away: a bot takes over (`bot`), or the player loses the seat (`forfeit`). */
-    readonly absence: (options: any) => "bot" | "forfeit"
-    /**
-     * Whether the match pauses for everyone while a player is away. Turn-based games usually turn it off. `absence`
-     * applies either way.
-     * @default true
-     */
-    readonly pauseWhenAway?: boolean
-  }
+  readonly match?: MatchRules
   /**
    * `State` and `Input` must describe plain data, with the same encoded and decoded form. Values that do not match are
    * refused.
@@ -120,12 +123,58 @@ export interface Game<State = any, Input = any, View = any, Action = any, Privat
   readonly bot?: Bot<Input, View, any, NoInfer<Action>, NoInfer<PrivateView>>
 }
 
-/** The argument of `define`: a `Game` whose `initial` may rely on its third argument if the game has secrets. */
-export interface Definition<State, Input, View, Action, PrivateView>
-  extends Omit<Game<State, Input, View, Action, PrivateView>, "initial">
+/** A value with literals of every kind. As a contextual type, it keeps a rule's literals from being widened. */
+type Literals = "" | 0 | true | readonly [] | ReadonlyArray<Literals> | { readonly [key: string]: Literals }
+
+/** What a rule returns. Only the schema decides `A`. `Hint` is always `never`, and matters only through its constraint. */
+type Result<A, Hint> = NoInfer<A> | NoInfer<Hint>
+
+type Transition<State, Hint, Rest extends ReadonlyArray<unknown>, Else = never> = (
+  state: NoInfer<State>,
+  ...rest: Rest
+) => Result<State, Hint> | Else
+
+/** The argument of `define`: a `Game` whose types follow from its schemas, so that a mistake is reported where it is. */
+export interface Definition<State, Input, View, Action, PrivateView, Options = any, Hint = never> extends
+  Omit<
+    Game<State, Input, View, Action, PrivateView>,
+    "initial" | "join" | "leave" | "away" | "back" | "step" | "onAction" | "onSpectatorAction" | "match" | "bot"
+  >
 {
-  readonly initial: (seed: number, options: unknown, secret: SecretRandom) => State
+  /** The state at clock 0. `seed` is not secret. Only a game with secrets may rely on `secret`. */
+  readonly initial: (seed: number, options: NoInfer<Options>, secret: SecretRandom) => Result<State, Hint>
+  /** Adds a player. */
+  readonly join: Transition<State, Hint, [seat: SeatId, profile: Profile]>
+  /** Removes a player permanently. */
+  readonly leave: Transition<State, Hint, [seat: SeatId]>
+  /** Called when a player disconnects. It is followed by `back` or `leave`. */
+  readonly away?: Transition<State, Hint, [seat: SeatId]>
+  readonly back?: Transition<State, Hint, [seat: SeatId]>
+  /** Advances the game by one tick. `inputs` are sorted by seat, and each seat's are in the order sent. */
+  readonly step: Transition<State, Hint, [inputs: ReadonlyArray<SeatInput<NoInfer<Input>>>]>
+  /** Applies a player's action between two ticks. Returns the next state or `refuse(reason)`. */
+  readonly onAction?: Transition<State, Hint, [action: NoInfer<Action>, seat: SeatId], Refusal>
+  /** Like `onAction`, for spectators. They choose their own `name`, so it does not identify them. */
+  readonly onSpectatorAction?: Transition<State, Hint, [action: NoInfer<Action>, name: string], Refusal>
+  /** Set it for a game of matches, which start for all players at once and end with a winner. */
+  readonly match?: MatchRules<Options>
+  readonly bot?: Bot<Result<Input, Hint>, NoInfer<View>, any, Result<Action, Hint>, NoInfer<PrivateView>>
 }
+
+/** The members of a game that it may lack. */
+type Optional =
+  | "away"
+  | "back"
+  | "onAction"
+  | "onSpectatorAction"
+  | "privateView"
+  | "predict"
+  | "ahead"
+  | "bot"
+  | "match"
+
+/** The result of `define`: a `Game` that is known to have the members that were `Given`. */
+export type Defined<G extends AnyGame, Given> = G & { readonly [Name in Given & Optional]: NonNullable<G[Name]> }
 
 /** A game whose state, input and view types do not matter. */
 export type AnyGame = Game<any, any, any>
@@ -229,7 +278,7 @@ const problemOf = (game: AnyGame): string | null => {
  *   seats: { min: 1, max: 8 },
  *   State: Schema.Int,
  *   Input: Schema.Literal("click"),
- *   initial: (): number => 0,
+ *   initial: () => 0,
  *   join: (total) => total,
  *   leave: (total) => total,
  *   step: (total, inputs) => total + inputs.length,
@@ -241,10 +290,21 @@ const problemOf = (game: AnyGame): string | null => {
  * match `State`, `State` requires a value that is not plain data, `match` is combined with `ordering: "committed"`, or a
  * match has more players than seats. Also if a game with secrets has no `View`, or its view shows the secret generator.
  */
-export const define = <State, Input, View, Action = any, PrivateView = any>(
-  definition: Definition<State, Input, View, Action, PrivateView>
-): Game<State, Input, View, Action, PrivateView> => {
-  const game = definition as Game<State, Input, View, Action, PrivateView>
+export const define = <
+  State,
+  Input,
+  View = any,
+  Action = any,
+  PrivateView = any,
+  Options = any,
+  Given extends keyof Game = never,
+  Hint extends Literals = never
+>(
+  definition:
+    & Definition<State, Input, View, Action, PrivateView, Options, Hint>
+    & { readonly [Name in Given]?: unknown }
+): Defined<Game<State, Input, View, Action, PrivateView>, Given> => {
+  const game = definition as Defined<Game<State, Input, View, Action, PrivateView>, Given>
   const wrong = problemOf(game as AnyGame)
   if (wrong !== null) throw new TypeError(`Invalid game "${game.name}": ${wrong}.`)
   return game

@@ -40,8 +40,12 @@ export type GroupId = typeof GroupId.Type
 export const seatIdMax = 0x7fff_ffff
 
 /** A player's seat in a room. Seat ids increase and are never reused within a room. */
-export const SeatId = Schema.Int.pipe(Schema.between(1, seatIdMax), Schema.brand("hostless/SeatId"))
-export type SeatId = typeof SeatId.Type
+export const SeatId = Schema.Int.pipe(
+  Schema.between(1, seatIdMax),
+  // Stored hashes of games' schemas cover the brand. The type drops it, because games compute with seats.
+  Schema.brand("hostless/SeatId")
+) as Schema.Schema.AnyNoContext as Schema.filter<typeof Schema.Int>
+export type SeatId = number
 
 /**
  * The upper bound of all counters. Reaching it takes 37,000 years at 240 a second, so a value near it must be forged.

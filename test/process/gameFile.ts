@@ -1,4 +1,4 @@
-/** A user's project with one game file. */
+/** A user's project. */
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { fileURLToPath } from "node:url"
@@ -6,13 +6,20 @@ import { temporaryDirectory } from "./nodes.ts"
 
 const root = fileURLToPath(new URL("../../", import.meta.url))
 
-/** Writes the module into a new project that has hostless and Effect installed, and returns its path. */
-export const gameFile = (source: string): string => {
+/** Writes the files into a new project that has hostless, Effect and these packages installed. Returns its directory. */
+export const projectWith = (files: Readonly<Record<string, string>>, ...packages: ReadonlyArray<string>): string => {
   const project = temporaryDirectory()
   mkdirSync(join(project, "node_modules"))
   symlinkSync(root, join(project, "node_modules", "hostless"))
-  symlinkSync(join(root, "node_modules", "effect"), join(project, "node_modules", "effect"))
-  const file = join(project, "my game.mjs")
-  writeFileSync(file, source)
-  return file
+  for (const name of ["effect", ...packages]) {
+    symlinkSync(join(root, "node_modules", name), join(project, "node_modules", name))
+  }
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(join(project, name, ".."), { recursive: true })
+    writeFileSync(join(project, name), text)
+  }
+  return project
 }
+
+/** Returns the path of a project's only module. */
+export const gameFile = (source: string): string => join(projectWith({ "my game.mjs": source }), "my game.mjs")

@@ -23,7 +23,7 @@ const rulesLibraries: Plugin = {
       const { metafile, outputFiles } = await build({
         absWorkingDir: fileURLToPath(new URL(".", import.meta.url)),
         entryPoints: {
-          "rules-effect": "./src/web/app/rules/effect.ts",
+          "rules-effect": "./src/games/RulesEffect.ts",
           "rules-schema": "effect/Schema",
           "rules-games": "./src/games/index.ts"
         },

@@ -9,6 +9,8 @@ import type { AnyGame } from "../src/games/Game.ts"
 import * as BenchCluster from "../src/programs/bench/BenchCluster.ts"
 import * as ExitCode from "../src/programs/ExitCode.ts"
 import * as Figures from "../src/programs/Figures.ts"
+import * as ProjectVite from "../src/vite/ProjectVite.ts"
+import { writeForNode } from "../src/vite/Rules.ts"
 import * as Hosting from "./arena/Hosting.ts"
 import * as Players from "./arena/Players.ts"
 
@@ -45,6 +47,12 @@ const project = Effect.gen(function*() {
   yield* files.symlink(resolve("."), join(directory, "node_modules/hostless"))
   yield* files.symlink(resolve("node_modules/effect"), join(directory, "node_modules/effect"))
   yield* files.writeFileString(join(directory, "package.json"), JSON.stringify({ type: "module" }))
+  yield* files.remove(join(directory, "vite.config.ts"))
+  yield* Effect.promise(async () => {
+    const [file, output] = [join(directory, "game.ts"), join(directory, "game.js")]
+    const found = { ...ProjectVite.find(resolve("package.json")), directory }
+    await ProjectVite.using(found, (vite, config) => writeForNode(vite, config, file, output, "portable"))
+  })
   yield* files.writeFileString(join(directory, "timed.js"), timedGame)
   return directory
 }).pipe(Effect.orDie)

@@ -5,18 +5,16 @@
  * --enable-source-maps` shows where an error came from.
  */
 import { readFileSync, writeFileSync } from "node:fs"
-import { dirname, join, resolve, sep } from "node:path"
+import { join, resolve } from "node:path"
 import { build } from "rolldown"
 import { licencesOf, packagesOf } from "./bundling.js"
 
-const help = `Usage: node bin/build-program.js DIRECTORY [program] [own] [studies]
+const help = `Usage: node bin/build-program.js DIRECTORY [program] [studies]
 
-  program  the command, with the built-in games
-  own      the command for users' games, which bring their own Effect and library
+  program  the command
   studies  the studies in bench/`
 
 const root = resolve(import.meta.dirname, "..")
-const source = join(root, "src")
 const addon = "node-datachannel"
 /** SQLite loads its WebAssembly from next to its own file. Only Raft's storage thread imports it. */
 const externals = ["@parcel/watcher", addon, "node-sqlite3-wasm", "pg-native"]
@@ -79,7 +77,11 @@ const program = async (dir) => {
   const { output } = await bundle(
     dir,
     {
-      input: { main: "src/programs/main.ts", simulation: "src/programs/simulate/worker.ts" },
+      input: {
+        main: "src/programs/main.ts",
+        own: "src/programs/own.ts",
+        simulation: "src/programs/simulate/worker.ts"
+      },
       external: externals.filter((name) => name !== addon),
       plugins: [addonChunk]
     },
@@ -93,34 +95,10 @@ const program = async (dir) => {
     }
   )
   await bundle(dir, { input: "src/layers/raft/storageThreadMain.ts" })
+  await bundle(dir, { input: "src/programs/rules/compiler.ts" }, { format: "cjs", entryFileNames: "[name].cjs" })
   const licences = licencesOf(root, "Third-party licences in the program", packagesOf(root, output))
   writeFileSync(join(dir, "licences.md"), `${licences}\n\n#${readFileSync(join(root, "NOTICE.md"), "utf8")}`)
 }
-
-/**
- * Leaves Effect and the library out of the bundle. `program/resolve.js` resolves them at run time.
- * @type {import("rolldown").Plugin}
- */
-const withoutLibrary = {
-  name: "without-library",
-  resolveId: (id, importer) => {
-    if (/^(?:effect|@effect\/platform(?:-node)?)(?:\/|$)/.test(id)) return { id, external: true }
-    if (importer === undefined || !id.startsWith(".")) return null
-    const path = resolve(dirname(importer), id)
-    const [, file] = path.startsWith(source) &&
-        /^\/((?:core|games|layers|protocol|services|simulation|webrtc)\/.*)\.ts$/
-          .exec(path.slice(source.length).replaceAll(sep, "/"))
-      || []
-    return file === undefined ? null : { id: `hostless/dist/${file}.js`, external: true }
-  }
-}
-
-/** @param {string} dir */
-const own = (dir) =>
-  bundle(dir, {
-    input: { own: "src/programs/own.ts", ownSimulation: "src/programs/simulate/worker.ts" },
-    plugins: [withoutLibrary]
-  })
 
 /** @param {string} dir */
 const studies = (dir) =>
@@ -135,7 +113,7 @@ const studies = (dir) =>
   })
 
 /** @type {Readonly<Record<string, (dir: string) => Promise<unknown>>>} */
-const parts = { program, own, studies }
+const parts = { program, studies }
 const [directory = "", ...names] = process.argv.slice(2)
 if (names.length === 0 || !names.every((name) => Object.hasOwn(parts, name))) {
   console.log(help)

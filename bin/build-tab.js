@@ -2,6 +2,7 @@
 /**
  * Builds the files that `hostless build` adds to a site: the shell, the node's Worker, and the libraries that a game's
  * rules may import, since an installed package has no bundler. They share their chunks, so a player downloads Effect once.
+ * Also builds the client as one file, for a plain `<script type="module">`.
  */
 import { copyFileSync, writeFileSync } from "node:fs"
 import { join, resolve } from "node:path"
@@ -17,10 +18,10 @@ if (given?.startsWith("-") || more.length > 0) {
 const outdir = given === undefined ? join(root, "dist/tab") : resolve(given)
 
 /** @param {string} folder @param {Record<string, string>} input */
-const bundle = async (folder, input) => {
+const bundle = async (folder, input, codeSplitting = true) => {
   const { output } = await build({
     cwd: root,
-    input: { shell: "src/web/shell/main.ts", ...input },
+    input,
     platform: "browser",
     tsconfig: false,
     transform: { target: ["chrome108", "firefox115", "safari15.5"] },
@@ -28,6 +29,7 @@ const bundle = async (folder, input) => {
     output: {
       dir: join(outdir, folder),
       cleanDir: true,
+      codeSplitting,
       chunkFileNames: ({ isDynamicEntry }) => `${isDynamicEntry ? "shell" : "shared"}-[hash].js`,
       minify: true,
       comments: false
@@ -36,19 +38,29 @@ const bundle = async (folder, input) => {
   return output.filter((file) => file.type === "chunk")
 }
 
-const [builtIn, own] = await Promise.all([
-  bundle("built-in", { "run-tick": "src/worker/builtInTick.ts", "run-committed": "src/worker/builtInCommitted.ts" }),
+const shell = "src/web/shell/main.ts"
+const [builtIn, own, qr] = await Promise.all([
+  bundle("built-in", {
+    shell,
+    "run-tick": "src/worker/builtInTick.ts",
+    "run-committed": "src/worker/builtInCommitted.ts"
+  }),
   bundle("own", {
-    "run-node": "src/worker/index.ts",
-    "rules-effect": "src/web/app/rules/effect.ts",
+    shell,
+    "run-tick": "src/worker/ownTick.ts",
+    "run-committed": "src/worker/ownCommitted.ts",
+    "rules-effect": "src/games/RulesEffect.ts",
     "rules-schema": "effect/Schema",
     "rules-games": "src/games/index.ts"
-  })
+  }),
+  // For a shell that is built with an app, whose project lacks this package.
+  bundle("qr", { qrcode: "qrcode" }),
+  bundle("script", { hostless: "bin/script.js" }, false)
 ])
 copyFileSync(join(root, "src/web/shell/shell.css"), join(outdir, "shell.css"))
 writeFileSync(
   join(outdir, "licences.md"),
-  licencesOf(root, "Third-party licences in this folder", packagesOf(root, [...builtIn, ...own]))
+  licencesOf(root, "Third-party licences in this folder", packagesOf(root, [...builtIn, ...own, ...qr]))
 )
 // `hostless build` checks the imports of a game's rules against these.
 const libraries = own.filter(({ fileName }) => fileName.startsWith("rules-"))

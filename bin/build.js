@@ -16,7 +16,7 @@ const help = `Usage: node bin/build.js [--if-needed] [--to-play | --studies]
 Builds dist/ from src/: the library, the program, the browser client, the Worker for tabs and the lab.
 
   --if-needed  skip the build if no source has changed since the last one
-  --to-play    build only what the built-in games need: not the library or the program for your own games
+  --to-play    build only what the built-in games need: not the library
   --studies    also build bench/ into .cache/bench/, for "npm run bench"
   --help       show this help`
 
@@ -67,7 +67,6 @@ const dist = {
     await together([
       script("declarations", "build-declarations.js", next),
       script("library", "build-library.js", next),
-      script("program for own games", "build-program.js", join(next, "program"), "own"),
       ...toPlay(next)
     ])
   }

@@ -15,6 +15,7 @@ Checks the architecture rules that neither the compiler nor the linter enforces:
 
   imports     modules import in one direction: protocol ← core ← games ← services ← layers ← simulation ← programs;
               client may import protocol, core and games, react only games and client, and vite only layers;
+              testkit may import protocol, core and games;
               web may import protocol, core, games, services and client, lab all but programs, and src/index.ts anything;
               the built-in page (src/web/app) uses the client only through src/client/index.ts;
               worker may import client and all that layers may;
@@ -57,11 +58,12 @@ const mayImport = {
   layers: ["protocol", "core", "games", "webrtc", "services"],
   simulation: ["protocol", "core", "games", "webrtc", "services", "layers"],
   testing: ["protocol", "core", "games", "webrtc", "services", "layers"],
-  programs: ["protocol", "core", "games", "webrtc", "services", "layers", "simulation", "web", "client"],
+  programs: ["protocol", "core", "games", "webrtc", "services", "layers", "simulation", "web", "client", "vite"],
   lab: ["protocol", "core", "games", "webrtc", "services", "layers", "simulation", "web"],
   client: ["protocol", "core", "games", "webrtc"],
   worker: ["protocol", "core", "games", "webrtc", "services", "layers", "client"],
   react: ["games", "client"],
+  testkit: ["protocol", "core", "games"],
   vite: ["layers"],
   web: ["protocol", "core", "games", "webrtc", "services", "client"]
 }

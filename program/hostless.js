@@ -5,9 +5,9 @@ import { existsSync } from "node:fs"
 // The default export, because on an old Node a missing named export fails before the version check can run.
 import module from "node:module"
 import { dirname, join } from "node:path"
-import { fileURLToPath, pathToFileURL } from "node:url"
+import { fileURLToPath } from "node:url"
 import { runCached } from "./codeCache.js"
-import { gameFile, takeLibraryOf } from "./own.js"
+import { gameFile, problemWith } from "./own.js"
 import { runStudy, studyOf } from "./studies.js"
 import "./v8.js"
 
@@ -20,7 +20,7 @@ const isCached = args[0] === "play" && !process.sourceMapsEnabled
 
 /** @param {string | null} own the file of the user's own game, if the command line names one */
 const runProgram = async (own) => {
-  const entry = `dist/program/${own === null ? "main.cjs" : "own.js"}`
+  const entry = `dist/program/${own === null ? "main.cjs" : "own.cjs"}`
   // `hostless-cli` has dist/ next to this file; a checkout and the `hostless` package have it one level up.
   const main = existsSync(at(entry)) ? at(entry) : at(`../${entry}`)
   const build = at("../bin/build.js")
@@ -37,16 +37,14 @@ const runProgram = async (own) => {
       : "This copy of hostless was installed without being built. Install it again, without --ignore-scripts."
     : own === null
     ? null
-    : takeLibraryOf(own, main)
+    : problemWith(own)
   if (problem !== null) {
     console.error(problem)
     process.exitCode = 1
-  } else if (own === null) {
+  } else {
     const cacheFile = join(main, `../../../.cache/play-${process.version}-${process.arch}.bin`)
     if (isCached) runCached(join(dirname(main), "play.cjs"), cacheFile)
     module.createRequire(main)(main)
-  } else {
-    await import(pathToFileURL(main).href)
   }
 }
 

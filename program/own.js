@@ -1,21 +1,20 @@
-/**
- * A user's game brings its own copies of Effect and hostless. The program that runs it (`dist/program/own.js`) is built
- * without them, and this module makes Node resolve them from the game's project, so the process has one copy of each.
- */
+/** Finds the user's own game on a command line, before the program is loaded, and checks its project. */
 import { existsSync, readFileSync, statSync } from "node:fs"
 // The default export, because on an old Node a missing named export fails before the version check can run.
 import module from "node:module"
 import { homedir } from "node:os"
 import { dirname, join, resolve } from "node:path"
-import { fileURLToPath, pathToFileURL } from "node:url"
-import * as hooks from "./resolve.js"
+import { fileURLToPath } from "node:url"
 
 const version = (/** @type {string} */ directory) =>
   JSON.parse(readFileSync(join(directory, "package.json"), "utf8")).version
 
+/** src/programs/Build.ts has the same list. */
+const usualFiles = ["./game.js", "./game.ts", "./src/game.js", "./src/game.ts"]
+
 /**
  * The game file on a command line, or null: the first argument of `play` or `build`, or the value of `--game`, if it is a
- * path. `build` defaults to ./game.js.
+ * path. `build` has defaults.
  * @param {ReadonlyArray<string>} args
  */
 export const gameFile = (args) => {
@@ -25,7 +24,7 @@ export const gameFile = (args) => {
   const name = (command === "play"
     ? words[0]
     : command === "build"
-    ? (words[0]?.startsWith("-") ?? true) && existsSync("game.js") ? "./game.js" : words[0]
+    ? (words[0]?.startsWith("-") ?? true) ? usualFiles.find((file) => existsSync(file)) ?? words[0] : words[0]
     : ["replay", "runner", "gateway", "serve", "simulate"].includes(command)
         || (command === "bench" && words[0]?.toLowerCase() === "failover")
     ? words.find((_, at) => words[at - 1] === "--game")
@@ -38,13 +37,12 @@ export const gameFile = (args) => {
   return !path.startsWith("-") && /[./\\]/.test(path) && !isLink ? resolve(path) : null
 }
 
-/**
- * Makes the program's later imports of Effect and the library resolve in the game's project.
- * @param {string} file the game's file
- * @param {string} program the program's entry point
- * @returns {string | null} an error message, or null on success
- */
-export const takeLibraryOf = (file, program) => {
+/** Why the game in this file cannot be run, or null. @param {string} file */
+export const problemWith = (file) => {
+  const runtime = ["bun", "deno"].find((name) => name in process.versions)
+  if (runtime !== undefined) {
+    return `hostless needs Node to run your own game, but this is ${runtime}. Use "npx hostless".`
+  }
   if (!statSync(file, { throwIfNoEntry: false })?.isFile()) return `There is no file ${file}.`
   let index = ""
   try {
@@ -58,10 +56,5 @@ export const takeLibraryOf = (file, program) => {
   if (theirs !== ours) {
     return `This program is hostless ${ours}, but the game's project has ${theirs}. Run "npx hostless" in that project instead.`
   }
-  const data = { program: pathToFileURL(dirname(program)).href, library: pathToFileURL(library).href }
-  hooks.initialize(data)
-  // `module.register` prints a warning from Node 26 on.
-  if (parseInt(process.versions.node) >= 26) Reflect.get(module, "registerHooks")({ resolve: hooks.resolve })
-  else module.register("./resolve.js", { parentURL: import.meta.url, data })
   return null
 }

@@ -1,21 +1,45 @@
-/** A Node resolve hook that finds Effect and the library for the program that runs a user's game. */
+/** A Node resolve hook for the modules of a user's game (see src/programs/rules/Libraries.ts). */
+import { readFileSync } from "node:fs"
 
-/** The URLs of the two directories, without a trailing slash. */
-let [program, library] = ["", ""]
+/** The names that the program exports for each library. @type {Readonly<Record<string, ReadonlyArray<string>>>} */
+let provided = {}
 
-/** @param {{ readonly program: string, readonly library: string }} places */
-export const initialize = (places) => {
-  program = places.program
-  library = places.library
+/** @param {typeof provided} names */
+export const initialize = (names) => {
+  provided = names
 }
+
+/** Whether a module imports nothing of `effect` that the program lacks. @param {string} url */
+const isContent = (url) => {
+  const text = readFileSync(new URL(url), "utf8")
+  const lists = [...text.matchAll(/\bimport\s*\{([^}]*)\}\s*from\s*["']effect["']/g)].map(([, list]) => list)
+  const names = lists.join().split(",").flatMap((part) => /[\w$]+/.exec(part) ?? [])
+  return lists.length === text.match(/["'`]effect["'`]/g)?.length &&
+    names.every((one) => provided["effect"].includes(one))
+}
+
+/** @param {string} library */
+const standIn = (library) => {
+  const names = provided[library]
+  const text = `const { ${names.map((name, at) => `${name}: $${at}`)} } = `
+    + `globalThis[Symbol.for("hostless.libraries")]["${library}"]\n`
+    + `export { ${names.map((name, at) => `$${at} as ${name}`)} }`
+  return `data:text/javascript,${encodeURIComponent(text)}`
+}
+
+/** @param {string} url */
+const isOwn = (url) => url.startsWith("file:") && !/\/node_modules\/(?!\.hostless\/)/.test(url)
 
 /** @type {import("node:module").ResolveHook} */
 export const resolve = (specifier, context, next) => {
-  if (!context.parentURL?.startsWith(`${program}/`)) return next(specifier, context)
-  return specifier.startsWith("hostless/")
-    ? next(specifier.replace("hostless", library), context)
-    // Resolve from the library: a package manager may hide transitive dependencies from the project.
-    : /^(?:effect|@effect\/)/.test(specifier)
-    ? next(specifier, { ...context, parentURL: `${library}/dist/index.js` })
-    : next(specifier, context)
+  const { conditions, parentURL = "" } = context
+  const isProvided = Object.hasOwn(provided, specifier) && conditions.includes("import") && isOwn(parentURL)
+    && (specifier !== "effect" || isContent(parentURL))
+  if (isProvided) return { url: standIn(specifier), shortCircuit: true }
+  // The imports of a reloaded module are reloaded too, except for packages.
+  const again = /[?&](again=\d+)/.exec(parentURL)?.[1]
+  const bypass = (/** @type {import("node:module").ResolveFnOutput} */ found) =>
+    again !== undefined && isOwn(found.url) ? { ...found, url: `${found.url}?${again}` } : found
+  const found = next(specifier, context)
+  return found instanceof Promise ? found.then(bypass) : bypass(found)
 }

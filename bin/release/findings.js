@@ -19,7 +19,7 @@ const page =
 const lab = /^dist\/lab\/(?:index\.html|\w+-\w{8}\.(?:js|css)|offline\.js|icon\.svg|licences\.md)$/
 const tab = /^dist\/tab\/(?:exports\.json|licences\.md|shell\.css|(?:own|built-in)\/[\w-]+\.js)$/
 const program =
-  /^dist\/program\/(?:(?:own|ownSimulation|storageThreadMain)\.js|(?:main|play|simulation)\.cjs|[\w-]+-[\w-]{8}\.c?js|licences\.md)$/
+  /^dist\/program\/(?:storageThreadMain\.js|(?:compiler|main|own|play|simulation)\.cjs|[\w-]+-[\w-]{8}\.c?js|licences\.md)$/
 
 /**
  * A file belongs in a package if git tracks it or its source, or if it is part of a bundle.

@@ -1,4 +1,4 @@
-/** What `effect` provides to a game's rules in the page: schemas and pure data modules. All of it would be far larger. */
+/** What `effect` provides to a game's rules in the page and the program: schemas and pure data modules. All of it would be far larger. */
 export {
   Array,
   Brand,

@@ -1,7 +1,11 @@
 /** `hostless build`: writes a game as a static site in which every tab is a node. */
 import { Args, Command, HelpDoc, Options } from "@effect/cli"
 import { Console, Effect, Option } from "effect"
+import { existsSync } from "node:fs"
+import { resolve } from "node:path"
 import { hasSecrets } from "../protocol/View.ts"
+import * as ProjectVite from "../vite/ProjectVite.ts"
+import { compiledMark, writeForNode } from "../vite/Rules.ts"
 import { checkIce, sentenceOf } from "../webrtc/IceCheck.ts"
 import * as ExitCode from "./ExitCode.ts"
 import * as IceOptions from "./IceOptions.ts"
@@ -9,9 +13,11 @@ import * as NodeOptions from "./NodeOptions.ts"
 import * as NodeProgram from "./NodeProgram.ts"
 import * as OptionChecks from "./OptionChecks.ts"
 import * as OwnGame from "./OwnGame.ts"
+import { textOf } from "./rules/Stamp.ts"
 import * as Site from "./site/Site.ts"
 
-const usualFile = "./game.js"
+/** `program/own.js` has the same list. */
+const usualFiles = ["./game.js", "./game.ts", "./src/game.js", "./src/game.ts"]
 
 const options = {
   out: Options.text("out").pipe(
@@ -36,7 +42,12 @@ const options = {
   app: OptionChecks.optional(
     Options.text("app"),
     "DIR",
-    "your own built app, in place of the built-in page (default: the Vite app beside the game, if there is one)"
+    "your own built app, in place of the built-in page (default: the Vite app of the game's project, if there is one)"
+  ),
+  rules: OptionChecks.optional(
+    Options.text("rules"),
+    "FILE",
+    "also writes your game's rules to this file, for servers that have neither Vite nor the source"
   )
 }
 
@@ -66,6 +77,16 @@ const warningsOf = ({ game, relay, relayOnly, stun, turn, turnCredentials }: Giv
   ]
 ]
 
+const writeRules = async (game: string | undefined, output: string): Promise<void> => {
+  if (game === undefined) throw new Error("Every node has the built-in games. Remove --rules.")
+  if (!/\.m?js$/.test(output)) throw new Error("--rules takes the name of a .js or .mjs file.")
+  if (existsSync(output) && textOf(output)?.startsWith(compiledMark) !== true) {
+    throw new Error(`${output} exists, and holds no compiled rules. Choose another file with --rules.`)
+  }
+  const [file, path] = [resolve(game), resolve(output)]
+  await ProjectVite.using(ProjectVite.find(file), (vite, config) => writeForNode(vite, config, file, path, "portable"))
+}
+
 const build = (given: Given) =>
   Effect.gen(function*() {
     const { app, file, game, out, relay: relays, scene } = given
@@ -81,16 +102,21 @@ const build = (given: Given) =>
     const { iceServers, problems } = checkIce(flags.iceServers ?? [])
     const servers = { relays, ...flags, iceServers }
     const sources = { file, scene: Option.getOrUndefined(scene), app: Option.getOrUndefined(app) }
-    const notes = yield* Effect.tryPromise({
-      try: () => Site.write({ ...sources, game, out, servers }),
+    const rules = Option.getOrUndefined(given.rules)
+    const page = yield* Effect.tryPromise({
+      try: async () => {
+        if (rules !== undefined) await writeRules(file, rules)
+        return Site.write({ ...sources, game, out, servers })
+      },
       catch: (error) => new NodeProgram.StartError({ detail: (error as Error).message })
     })
-    for (const warning of [...notes, ...problems.map(sentenceOf), ...warningsOf(given)]) {
+    for (const warning of [...page.warnings, ...problems.map(sentenceOf), ...warningsOf(given)]) {
       yield* Console.error(`hostless: ${warning}`)
     }
     const quoted = /^[\w./-]+$/.test(out) ? out : JSON.stringify(out)
     yield* Console.log(
-      `Built ${game.name} in ${out}. Upload that directory to any web server, or try it here:\n\n  hostless meet ${quoted}`
+      `${rules === undefined ? "" : `Wrote the rules to ${rules}.\n`}`
+        + `Built ${game.name} in ${out}, with ${page.name}. Upload that directory to any web server, or try it here:\n\n  hostless meet ${quoted}`
     )
   }).pipe(Effect.catchAll(ExitCode.complain))
 
@@ -101,11 +127,11 @@ const commandOf = (game: Args.Args<OwnGame.Chosen>) =>
 
 export const command = commandOf(Args.map(NodeOptions.game("build"), (game) => ({ game })))
 
-/** The command for the user's own game. `program/own.js` knows the same default. */
+/** The command for the user's own game. */
 export const ownCommand = commandOf(
   Args.text({ name: "file" }).pipe(
-    Args.withDescription(`the module that exports your game (default: ${usualFile})`),
-    Args.withDefault(usualFile),
+    Args.withDescription(`the module that exports your game (default: game.js or game.ts, here or in src)`),
+    Args.withDefault(usualFiles.find((file) => existsSync(file)) ?? usualFiles[0]!),
     Args.mapEffect((file) =>
       Effect.mapBoth(OwnGame.load(file), { onSuccess: (game) => ({ game, file }), onFailure: HelpDoc.p })
     )

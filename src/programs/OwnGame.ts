@@ -8,9 +8,11 @@ import { pathToFileURL } from "node:url"
 import { type AnyGame, define } from "../games/Game.ts"
 import { prepare } from "../games/Prepare.ts"
 import * as ChildNode from "./ChildNode.ts"
-import * as MutationWatch from "./MutationWatch.ts"
-import * as Reloading from "./Reloading.ts"
-import * as RulesModules from "./RulesModules.ts"
+import * as Compiled from "./rules/Compiled.ts"
+import * as Libraries from "./rules/Libraries.ts"
+import * as MutationWatch from "./rules/MutationWatch.ts"
+import * as Reloading from "./rules/Reloading.ts"
+import * as RulesModules from "./rules/RulesModules.ts"
 
 const isGame = (value: unknown): value is AnyGame =>
   Predicate.isRecord(value) &&
@@ -46,8 +48,12 @@ const describe = (path: string, error: unknown): string =>
 
 const loadFailure = (file: string, error: unknown): string => {
   const code = Predicate.hasProperty(error, "code") ? error.code : null
-  if (code === "ERR_UNKNOWN_FILE_EXTENSION") {
-    return `This version of Node cannot run ${file} directly. Compile it to JavaScript and use that file.`
+  if (
+    typeof code === "string" && /^ERR_(?:UNKNOWN_FILE_EXTENSION|IMPORT_A\w+_MISSING|UNSUPPORTED_TYPESCRIPT)/.test(code)
+  ) {
+    return /\.[cm]?[jt]sx?$/.test(file)
+      ? `Node cannot run ${file} without a bundler. Run "npm install --save-dev vite" in its project.`
+      : `${file} is not a JavaScript or TypeScript module.`
   }
   return error instanceof Error && error.constructor === Error
     ? error.message
@@ -56,19 +62,24 @@ const loadFailure = (file: string, error: unknown): string => {
 
 const megabytesMax = 64
 
-const read = (file: string) => async (address: string): Promise<AnyGame> => {
+const read = async (file: string, again = 0): Promise<Compiled.Compiled & Reloading.Loaded> => {
   if ((statSync(file, { throwIfNoEntry: false })?.size ?? 0) > megabytesMax * 2 ** 20) {
     throw new Error(`${file} is larger than ${megabytesMax} MB, the limit for a game's module.`)
   }
-  const game = gameOf(file, await import(address))
+  const path = resolve(file)
+  Libraries.provide(path)
+  const compiled = await Compiled.of(path)
+  // Errors then name the lines of the source.
+  if (compiled.module !== path) process.setSourceMapsEnabled(true)
+  const game = gameOf(file, await import(pathToFileURL(compiled.module).href + (again === 0 ? "" : `?again=${again}`)))
   await prepare(game)
-  return game
+  return { ...compiled, game }
 }
 
 /** Loads the game once. Fails with a message for the user. */
 export const load = (file: string): Effect.Effect<AnyGame, string> =>
   Effect.tryPromise({
-    try: async () => RulesModules.attach(await read(file)(pathToFileURL(resolve(file)).href), file, false),
+    try: () => read(file).then(({ game, module }) => RulesModules.attach(game, module, false)),
     catch: (error) => loadFailure(file, error)
   })
 
@@ -104,11 +115,11 @@ export const argument = Args.text({ name: "file" }).pipe(
         try: async () => {
           const path = resolve(file)
           const report = (message: string) => console.error(`hostless: ${message}`)
-          const watched = (address: string): Promise<AnyGame> =>
-            read(file)(address).then((game) => isProduction ? game : MutationWatch.watching(game))
-          const game = await watched(pathToFileURL(path).href)
-          const followed = Reloading.follow(path, game, watched, (error) => describe(path, error), report)
-          return { file, game: await RulesModules.attach(followed, path, true) }
+          const watched = (again: number) =>
+            read(file, again).then((one) => isProduction ? one : { ...one, game: MutationWatch.watching(one.game) })
+          const first = await watched(0)
+          const followed = Reloading.follow(path, first, watched, (error) => describe(path, error), report)
+          return { file, game: await RulesModules.attach(followed, first.module, true) }
         },
         catch: (error) => HelpDoc.p(loadFailure(file, error))
       }))

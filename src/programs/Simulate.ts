@@ -256,7 +256,10 @@ const run = (
         while (!ahead.stop && ahead.next < seeds) {
           const seed = firstSeed + BigInt(ahead.next++)
           const trace = seed === firstSeed ? Option.getOrNull(given.trace) : null
-          const answer = yield* worker.ask({ _tag: "run", seed: String(seed), trace })
+          const answer = yield* worker.ask({ _tag: "run", seed: String(seed), trace }, (note) => {
+            // Later runs are counted by the progress bar.
+            if (seed === firstSeed) process.stderr.write(process.stderr.isTTY ? `\r\x1b[2K${note}` : `${note}\n`)
+          })
           if (answer._tag === "broken") return yield* new Broken({ detail: `Seed ${seed}: ${answer.detail}` })
           if (answer._tag === "ran") yield* count(answer)
         }

@@ -1,7 +1,4 @@
-/**
- * The entry point for commands that name the user's own game. It is bundled without Effect and the library, and uses
- * those of the game's project (`program/own.js`), so that the process has one copy of each.
- */
+/** The entry point for commands that name the user's own game (see `program/own.js`). */
 import { Command } from "@effect/cli"
 import * as CommandLine from "./CommandLine.ts"
 import * as OwnGame from "./OwnGame.ts"

@@ -107,6 +107,8 @@ export const defaults: Omit<Settings, "seed" | "game"> = {
 export interface TraceOptions {
   readonly kept: number
   readonly write: ((line: string) => void) | null
+  /** Called whenever virtual time is about to advance. */
+  readonly progress?: (simulatedMs: number) => void
 }
 
 export interface Outcome {
@@ -239,7 +241,10 @@ export const run = (settings: Settings, tracing: TraceOptions = { kept: 0, write
     VirtualTime.runSync(body, {
       seed: settings.seed,
       timeLimit: settings.durationMs + 120_000,
-      onRest: () => look()
+      onRest: () => {
+        look()
+        tracing.progress?.(nowMs)
+      }
     })
   } catch (error) {
     if (!(error instanceof Violation)) throw error

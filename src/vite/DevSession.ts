@@ -1,11 +1,11 @@
 /** Keeps a dev server's nodes running the current rules, and shows their mistakes in the terminal and on the page. */
 import { mkdirSync, rmSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
-import type { ViteDevServer } from "vite"
+import { build, type ViteDevServer } from "vite"
 import { DevCluster, type DevNode } from "./DevCluster.ts"
-import { compileRules } from "./Rules.ts"
+import { writeForNode } from "./Rules.ts"
 
-/** What a node reports if it cannot apply a change while it runs (see programs/Reloading.ts). */
+/** What a node reports if it cannot apply a change while it runs (see programs/rules/Reloading.ts). */
 const needsRestart = /Restart to apply that/
 const hasReloaded = /Reloaded \S+ Play continues/
 const isMistake = /Cannot reload|\brules\b|\bschema\b/
@@ -57,7 +57,8 @@ export class DevSession {
   update(): Promise<void> {
     return this.inTurn(async () => {
       this.mistake = null
-      for (const source of await compileRules(this.server.config, this.game, this.rules)) this.sources.add(source)
+      const sources = await writeForNode({ build }, this.server.config, this.game, this.rules, "local")
+      for (const source of sources) this.sources.add(source)
       if (this.cluster.nodes.length === 0) await this.startAll(this.options.nodes)
     }).catch(this.fail)
   }

@@ -1,28 +1,111 @@
-/** Compiles a game's rules for Node, so that they can use TypeScript and the app's aliases. */
-import { mkdirSync, writeFileSync } from "node:fs"
-import { dirname } from "node:path"
-import { build, type ResolvedConfig, type Rollup } from "vite"
+/**
+ * The one place where a game's rules are compiled, for the dev server and for every command. They get the app's aliases,
+ * `define`, environment and transforms, so that a node and a page run the same code.
+ */
+import { mkdirSync, renameSync, writeFileSync } from "node:fs"
+import { basename, dirname, isAbsolute } from "node:path"
+import { pathToFileURL } from "node:url"
+import type * as Vite from "vite"
 
-/** Writes the rules to `output` as one module that imports only packages. Returns the source files that it used. */
-export const compileRules = async (config: ResolvedConfig, game: string, output: string): Promise<Array<string>> => {
-  const { output: [chunk] } = await build({
+/** The first line of a compiled module, which is never compiled again. */
+export const compiledMark = "// Game rules, compiled by hostless.\n"
+
+/** The project's own plugins, without the hooks with which a framework takes over a build. */
+const transformsOf = ({ plugins }: Vite.ResolvedConfig): Array<Vite.Plugin> =>
+  plugins.filter(({ name }) => !/^(?:vite:|builtin:|native:|alias$|commonjs|hostless)/.test(name))
+    .map(({ enforce, load, name, resolveId, transform }) =>
+      ({ enforce, load, name, resolveId, transform }) as Vite.Plugin
+    )
+
+/** A module that reads a file beside itself must still find it. */
+const ownUrls: Vite.Plugin = {
+  name: "hostless:own-urls",
+  resolveImportMeta: (property, { moduleId }) =>
+    property === "url" && isAbsolute(moduleId) ? JSON.stringify(pathToFileURL(moduleId).href) : null
+}
+
+const compile = async (
+  vite: Pick<typeof Vite, "build">,
+  config: Vite.ResolvedConfig,
+  { build, plugins = [] }: Vite.InlineConfig
+): Promise<Vite.Rollup.OutputChunk> => {
+  const env = Object.entries({ ...config.env, SSR: false })
+    .map(([name, value]) => [`import.meta.env.${name}`, JSON.stringify(value)])
+  const { envDir, envPrefix, esbuild, json, mode, resolve: { alias, extensions }, root } = config
+  const { output } = await vite.build({
     configFile: false,
-    root: config.root,
     logLevel: "silent",
     publicDir: false,
-    resolve: { alias: config.resolve.alias },
-    // Listed because Vite would bundle a linked package, and a node must share these with the rules.
+    root,
+    mode,
+    envDir,
+    envPrefix,
+    esbuild,
+    json,
+    resolve: { alias, extensions },
+    define: { ...Object.fromEntries(env), ...config.define },
+    plugins: [...transformsOf(config), ...plugins],
+    // Listed because Vite would bundle a linked package.
     ssr: { external: ["hostless", "effect"] },
+    build: { write: false, modulePreload: false, ...build }
+  } as Vite.InlineConfig) as Vite.Rollup.RollupOutput
+  return output[0]
+}
+
+/** Several processes may write the same file at once. */
+export const writeWhole = (file: string, text: string): void => {
+  mkdirSync(dirname(file), { recursive: true })
+  writeFileSync(`${file}.${process.pid}`, text)
+  renameSync(`${file}.${process.pid}`, file)
+}
+
+/**
+ * Writes the rules to `output` as one module for Node, which imports only packages. Returns the files that it used. A
+ * `portable` module does not depend on the project's sources, and has no source map.
+ */
+export const writeForNode = async (
+  vite: Pick<typeof Vite, "build">,
+  config: Vite.ResolvedConfig,
+  game: string,
+  output: string,
+  kind: "local" | "portable"
+): Promise<ReadonlyArray<string>> => {
+  const { code, map, moduleIds } = await compile(vite, config, {
+    plugins: kind === "local" ? [ownUrls] : [],
     build: {
       ssr: game,
-      write: false,
       target: "node20",
-      sourcemap: "inline",
+      sourcemap: kind === "local" && "hidden",
       outDir: dirname(output),
       rollupOptions: { output: { format: "es", inlineDynamicImports: true } }
     }
-  }) as Rollup.RollupOutput
-  mkdirSync(dirname(output), { recursive: true })
-  writeFileSync(output, chunk.code)
-  return chunk.moduleIds
+  })
+  // A semicolon stands for the line of the mark.
+  if (map !== null) writeWhole(`${output}.map`, JSON.stringify({ ...map, mappings: `;${map.mappings}` }))
+  writeWhole(output, compiledMark + code + (map === null ? "" : `\n//# sourceMappingURL=${basename(output)}.map\n`))
+  return moduleIds.map((id) => id.replace(/\?.*/, "")).filter((id) => isAbsolute(id))
 }
+
+/** The rules as one module for browsers, with all their packages except `libraries`, which maps those to URLs. */
+export const forBrowser = async (
+  vite: Pick<typeof Vite, "build">,
+  config: Vite.ResolvedConfig,
+  game: string,
+  libraries: Readonly<Record<string, string>>
+): Promise<string> => {
+  const { code } = await compile(vite, config, {
+    build: {
+      target: browsers,
+      rollupOptions: {
+        input: game,
+        external: Object.keys(libraries),
+        preserveEntrySignatures: "strict",
+        output: { format: "es", inlineDynamicImports: true, paths: libraries }
+      }
+    }
+  })
+  return code
+}
+
+/** The oldest supported browsers. */
+export const browsers = ["chrome108", "firefox115", "safari15.5"]

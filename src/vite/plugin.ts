@@ -1,11 +1,12 @@
 /** Connects a `DevSession` to Vite's hooks. */
 import { existsSync } from "node:fs"
+import type { AddressInfo } from "node:net"
 import { resolve } from "node:path"
-import { normalizePath, type Plugin, type ResolvedConfig, type ViteDevServer } from "vite"
+import { build, normalizePath, type Plugin, type ResolvedConfig } from "vite"
 import { isAtThisMachine } from "../layers/screens/RequestChecks.ts"
 import type { DevNode } from "./DevCluster.ts"
 import { DevSession } from "./DevSession.ts"
-import { compileRules } from "./Rules.ts"
+import { writeForNode } from "./Rules.ts"
 
 /** The options of the Vite plugin. */
 export interface HostlessOptions {
@@ -22,7 +23,7 @@ export interface HostlessOptions {
    */
   readonly bots?: number | undefined
   /**
-   * A file to which `vite build` writes the rules as JavaScript, for nodes to run. Set it if they are TypeScript.
+   * A file to which `vite build` writes the rules as JavaScript, for servers that have neither Vite nor the source.
    * @example "dist-node/game.js"
    */
   readonly rulesOutput?: string | undefined
@@ -43,12 +44,10 @@ const countOf = (name: string, value: number, least: number): number => {
   throw new Error(`hostless: ${name} must be an integer from ${least} to 16.`)
 }
 
-const originsOf = ({ config, httpServer }: ViteDevServer): ReadonlyArray<string> => {
-  const address = httpServer?.address()
-  const { https, port = 5173 } = config.server
-  const [scheme, bound] = [https ? "https" : "http", typeof address === "object" ? address : null]
-  const hosts = ["localhost", "127.0.0.1", "[::1]", ...(bound?.family === "IPv4" ? [bound.address] : [])]
-  return [...new Set(hosts)].map((host) => `${scheme}://${host}:${bound?.port ?? port}`)
+const originsAt = (isHttps: boolean, socket: unknown): ReadonlyArray<string> => {
+  const { address, family, port = 5173 }: Partial<AddressInfo> = Object(socket)
+  const hosts = ["localhost", "127.0.0.1", "[::1]", ...(family === "IPv4" ? [address] : [])]
+  return [...new Set(hosts)].map((host) => `${isHttps ? "https" : "http"}://${host}:${port}`)
 }
 
 /**
@@ -77,7 +76,11 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
   return {
     name: "hostless",
     api,
-    config: () => ({ resolve: { dedupe: ["effect"] } }),
+    config: (_, { command }) => ({
+      resolve: { dedupe: ["effect"] },
+      // Vite's client makes this a global, also in a page whose HTML a framework has written.
+      define: command === "serve" ? { hostlessNodeList: JSON.stringify(listPath) } : {}
+    }),
     configResolved: (resolved) => {
       config = resolved
       if (typeof options?.game !== "string") {
@@ -93,9 +96,8 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
         1
       )
       const bots = countOf("bots", options.bots ?? 0, 0)
-      // Tools such as Vitest create a server that never listens, and need no nodes.
-      server.httpServer?.once("listening", () => {
-        const own = session = new DevSession(server, game, { nodes, bots, origins: originsOf(server) })
+      const begin = (origins: ReadonlyArray<string>): void => {
+        const own = session = new DevSession(server, game, { nodes, bots, origins })
         const { close } = server
         server.close = async () => void await Promise.all([own.close(), close()])
         server.httpServer?.once("close", () => void own.close())
@@ -103,18 +105,23 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
         server.bindCLIShortcuts({
           customShortcuts: [shortcut("n", "start another node", api.start), shortcut("k", "kill the host", api.kill)]
         })
-      })
+      }
+      // Tools such as Vitest create a server that never listens, and need no nodes.
+      server.httpServer?.once(
+        "listening",
+        () => begin(originsAt(Boolean(config.server.https), server.httpServer?.address()))
+      )
       server.middlewares.use(listPath, (request, response) => {
         // The list contains keys, and only this machine can reach the nodes.
         const isLocal = isAtThisMachine(request.socket.remoteAddress ?? "", request.headers)
+        // In middleware mode, the first request reveals the server's port.
+        if (isLocal && session === null) begin(originsAt("encrypted" in request.socket, request.socket.address()))
         void Promise.resolve(isLocal ? session?.nodes() : []).then((all = []) => {
           response.writeHead(200, { "content-type": "application/json", "cache-control": "no-store" })
           response.end(JSON.stringify(all.map(({ url }) => url)))
         })
       })
     },
-    transformIndexHtml: (_, { server }) =>
-      server === undefined ? [] : [{ tag: "meta", attrs: { name: "hostless-nodes", content: listPath } }],
     handleHotUpdate: async ({ file, server }) => {
       if (session === null || !session.sources.has(file)) return
       await session.update()
@@ -123,7 +130,8 @@ export const hostless = (options: HostlessOptions): Plugin<HostlessApi> & { read
       return []
     },
     writeBundle: async () => {
-      if (options.rulesOutput !== undefined) await compileRules(config, game, resolve(config.root, options.rulesOutput))
+      if (options.rulesOutput === undefined) return
+      await writeForNode({ build }, config, game, resolve(config.root, options.rulesOutput), "portable")
     }
   }
 }

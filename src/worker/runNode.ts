@@ -1,4 +1,4 @@
-/** Runs any game in a tab's Worker. Only this module imports both engines, so the built-in games' Workers carry one. */
+/** Runs any game in a tab's Worker. Only this module imports both engines. */
 import type { AnyGame } from "../games/Game.ts"
 import * as TabEngines from "../layers/tab/TabEngines.ts"
 import { runWith } from "./runWith.ts"

@@ -130,7 +130,7 @@ describe("errors before anything starts", () => {
     [["status", "--url", "ftp://here"], /"ftp:\/\/here" is not the address of a page\. Give --url the address/],
     [["play"], /No game given\. Run "hostless play" with one of these: gather, pong, raftian\./],
     [["play", "--headless", "./game.js"], /Put the game's file first: hostless play \.\/game\.js, then the options\./],
-    [["play", "./README.md"], /This version of Node cannot run \.\/README\.md directly\. Compile it to JavaScript/],
+    [["play", "./README.md"], /\.\/README\.md is not a JavaScript or TypeScript module/],
     [["play", "gather", "chess"], /unknown argument: 'chess'/],
     [["play", "gather", "--bots", "-1"], /--bots takes a number from 0 to 16, not "-1"\./],
     [["play", "gather", "--bots", "two"], /--bots takes a number from 0 to 16, not "two"\./],

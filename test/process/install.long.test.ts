@@ -79,7 +79,7 @@ describe.skipIf(findChromium() === null)("a new user (skipped without Chromium)"
   }
 
   const runsTheReadmeExample = async (project: string): Promise<void> => {
-    const [, example] = /^```ts\n([^]*?)^```/m.exec(readFileSync(join(root, "README.md"), "utf8"))!
+    const [, example] = /^```ts\n(import \{ NodeRuntime[^]*?)^```/m.exec(readFileSync(join(root, "README.md"), "utf8"))!
     writeFileSync(join(project, "example.mts"), example!)
     await complete(project, "npm", ...quietly, "--save-dev", "@types/node@20", "@types/ws")
     const options = "--strict --module nodenext --target es2022 --types node".split(" ")

@@ -243,7 +243,7 @@ for (const layer of [BrokerAmqp.layer(url), BrokerNats.layer(url), BrokerSession
     ])
   })
 
-  test("can have its game run by the program, with the project's own Effect", async () => {
+  test("can have its game run by the separately installed program", async () => {
     const elsewhere = join(directory, "program")
     mkdirSync(elsewhere)
     const program = installProgram(elsewhere)

@@ -2,8 +2,8 @@
  * During development, makes a rule that mutates its state throw, with the stack of the offending line. Clients are sent
  * only what differs from the previous state, so they would never see such a change.
  */
-import type { AnyGame } from "../games/Game.ts"
-import * as Mutations from "../games/Mutations.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import * as Mutations from "../../games/Mutations.ts"
 
 /** The share of the time that comparing states may take. The other calls get a frozen state. */
 const timeShareMax = 0.05

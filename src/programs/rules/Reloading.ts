@@ -4,36 +4,13 @@
  */
 import { Predicate, Schema } from "effect"
 import { watch } from "node:fs"
-import module, { type ResolveFnOutput, type ResolveHookContext } from "node:module"
-import { basename, dirname } from "node:path"
-import { pathToFileURL } from "node:url"
-import { hasSecrets } from "../core/Secrets.ts"
-import type { AnyGame } from "../games/Game.ts"
-import { type Rule, transitions, wrapRules } from "../games/Mutations.ts"
+import { basename } from "node:path"
+import { hasSecrets } from "../../core/Secrets.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import { type Rule, transitions, wrapRules } from "../../games/Mutations.ts"
 
 /** Editors save a file in several steps, so wait for it to settle. */
 const settledMs = 100
-
-/**
- * Makes the imports of a reloaded module reload too, except for packages. This function is also run from its source
- * text, so it must not refer to anything outside itself.
- */
-const bypassCache = (found: ResolveFnOutput, { parentURL }: ResolveHookContext): ResolveFnOutput => {
-  const again = /[?&]again=\d+/.exec(parentURL ?? "")?.[0].slice(1)
-  return again === undefined || !found.url.startsWith("file:") || found.url.includes("/node_modules/")
-    ? found
-    : { ...found, url: `${found.url}?${again}` }
-}
-
-/** Node 26 warns about off-thread hooks, and Node 20 has no other kind. */
-const registerHooks = (): void => {
-  const resolve = (name: string, context: ResolveHookContext, next: (...args: [string, object]) => ResolveFnOutput) =>
-    bypassCache(next(name, context), context)
-  if (parseInt(process.versions.node) >= 26) return Reflect.get(module, "registerHooks")({ resolve })
-  const hooks =
-    `export const resolve = async (name, context, next) => (${bypassCache})(await next(name, context), context)`
-  module.register(`data:text/javascript,${encodeURIComponent(hooks)}`)
-}
 
 /** The parts of a game that nodes, rooms and pages depend on, which cannot change without a restart. */
 const fixedParts = (game: AnyGame): string => {
@@ -80,14 +57,17 @@ const following = (first: AnyGame, now: () => AnyGame): AnyGame => {
 /** Files that a game can import. Logs, data directories and editors' hidden files change in its directory too. */
 const importable = /^[^.].*\.(?:[cm]?[jt]sx?|json|wasm)$/
 
-/**
- * Watches the game's file. `read` imports a game from a module URL, `describe` formats an error, and `report` prints a
- * message.
- */
+/** A game, and the directories of its sources. */
+export interface Loaded {
+  readonly game: AnyGame
+  readonly directories: ReadonlyArray<string>
+}
+
+/** Watches the game's sources. `read` loads it for the Nth time, `describe` formats an error, and `report` prints a message. */
 export const follow = (
   file: string,
-  first: AnyGame,
-  read: (address: string) => Promise<AnyGame>,
+  { directories, game: first }: Loaded,
+  read: (again: number) => Promise<Loaded>,
   describe: (error: unknown) => string,
   report: (what: string) => void
 ): AnyGame => {
@@ -95,7 +75,8 @@ export const follow = (
   let changes = 0
   const name = basename(file)
   const again = async (change: number): Promise<void> => {
-    const next = await read(`${pathToFileURL(file).href}?again=${change}`)
+    const { directories: used, game: next } = await read(change)
+    used.forEach(look)
     if (change !== changes) return
     if (fixedParts(next) !== fixedParts(first)) {
       const schemas = hasSecrets(first) || hasSecrets(next) ? "Input, Action, View or PrivateView" : "Input or Action"
@@ -106,7 +87,6 @@ export const follow = (
     now = next
     report(`Reloaded ${name}. Play continues with the new rules.`)
   }
-  registerHooks()
   let timer: NodeJS.Timeout | undefined
   const changed = (_event: string, entry: string | null): void => {
     if (entry !== null && entry !== name && !importable.test(entry)) return
@@ -119,10 +99,16 @@ export const follow = (
     }, settledMs)
   }
   const unwatchable = (error: Error): void => report(`Cannot watch ${name} for changes: ${error.message}`)
-  try {
-    watch(dirname(file), { persistent: false }, changed).on("error", unwatchable)
-  } catch (error) {
-    unwatchable(error as Error)
+  const watched = new Set<string>()
+  const look = (directory: string): void => {
+    if (watched.has(directory)) return
+    watched.add(directory)
+    try {
+      watch(directory, { persistent: false }, changed).on("error", unwatchable)
+    } catch (error) {
+      unwatchable(error as Error)
+    }
   }
+  directories.forEach(look)
   return following(first, () => now)
 }

@@ -1,11 +1,12 @@
 /** Collects a game's file and the modules that it imports, for the built-in page. */
-import { Effect } from "effect"
+import { Effect, Option } from "effect"
 import { createHash } from "node:crypto"
 import { readFile, realpath, stat } from "node:fs/promises"
-import { basename } from "node:path"
+import { basename, join } from "node:path"
 import { fileURLToPath, pathToFileURL } from "node:url"
-import type { AnyGame } from "../games/Game.ts"
-import * as RulesFiles from "../layers/screens/RulesFiles.ts"
+import type { AnyGame } from "../../games/Game.ts"
+import * as RulesFiles from "../../layers/screens/RulesFiles.ts"
+import { compiledMark } from "../../vite/Rules.ts"
 
 interface Found {
   readonly text: string
@@ -20,7 +21,9 @@ const read = async (file: string): Promise<Found> => {
   const { init, parse } = await import("es-module-lexer")
   await init
   const { mtimeMs: modifiedMs } = await stat(file)
-  const text = await readFile(file, "utf8")
+  const text = (await readFile(file, "utf8")).replace(/^\/\/# sourceMappingURL=.*/m, "")
+  // The compiler has replaced `import.meta.url` with a path, which players should not see.
+  if (text.startsWith(compiledMark) && text.includes("\"file:///")) throw new Error("The rules use import.meta.url.")
   const statics = parse(text, basename(file))[0].filter(({ d }) => d === -1)
   const imports = await Promise.all(statics.map(async ({ e: end, n: name = "", s: start }) => {
     if (RulesFiles.libraries.has(name)) return { start, end, target: name }
@@ -40,6 +43,22 @@ const collect = async (file: string): Promise<ReadonlyMap<string, Found>> => {
     for (const { target } of module.imports) if (!RulesFiles.libraries.has(target)) paths.add(target)
   }
   return found
+}
+
+/** Whether Node can import the module without a bundler, as far as its source and those of its imports show. */
+export const isPlain = async (file: string): Promise<boolean> => {
+  const { init, parse } = await import("es-module-lexer")
+  await init
+  const paths = new Set([file])
+  for (const path of paths) {
+    const text = /\.[cm]?js$/.test(path) ? await readFile(path, "utf8").catch(() => null) : null
+    if (text === null || text.includes("import.meta.env")) return false
+    // Node reports a syntax error better.
+    for (const { a: attributes, n: name = "" } of Option.getOrNull(Option.liftThrowable(parse)(text))?.[0] ?? []) {
+      if (/^\.\.?\//.test(name) && attributes === -1) paths.add(join(path, "..", name))
+    }
+  }
+  return true
 }
 
 /** Gives the modules names that reveal no directories, and rewrites their imports to match. */

@@ -1,7 +1,6 @@
 /** The worker processes of the `simulate` command. */
 import { Effect, Queue, type Scope } from "effect"
 import { spawn } from "node:child_process"
-import { resolve } from "node:path"
 import { createInterface } from "node:readline"
 import { fileURLToPath } from "node:url"
 import * as ChildNode from "../ChildNode.ts"
@@ -14,8 +13,6 @@ export interface Worker {
 
 /** The worker script is built next to the main program. */
 const built = fileURLToPath(new URL("./simulation.cjs", import.meta.url))
-/** The worker for a user's game, which is built without Effect and the library. */
-const builtForOwnGame = fileURLToPath(new URL("./ownSimulation.js", import.meta.url))
 /**
  * A simulation creates a lot of short-lived garbage. With the default settings, the old generation grows to gigabytes
  * before it is collected.
@@ -25,12 +22,9 @@ const flags = ["--max-semi-space-size=64", "--heap-growing-percent=100", "--enab
 /** Starts a worker, which is killed when the scope closes. `script` defaults to the built worker. */
 export const start = (setup: Setup, script = built): Effect.Effect<Worker, never, Scope.Scope> =>
   Effect.gen(function*() {
-    const args = setup.file === undefined
-      ? [script, JSON.stringify(setup)]
-      : [ChildNode.ownFile("simulation.js"), JSON.stringify(setup), builtForOwnGame, resolve(setup.file)]
     const child = yield* Effect.acquireRelease(
       Effect.sync(() =>
-        spawn(process.execPath, ChildNode.argsOf(...flags, ...args), {
+        spawn(process.execPath, ChildNode.argsOf(...flags, script, JSON.stringify(setup)), {
           stdio: ["pipe", "pipe", 2]
         })
       ),

@@ -22,6 +22,8 @@ globalThis.console = new Console(process.stderr)
 const linesMax = 60
 const keptEntries = 20_000
 const shrinkRunsMax = 120
+/** In simulated time. The interval doubles from the first to the longest. */
+const [firstProgressMs, progressEveryMsMax] = [5_000, 60_000]
 const flushBytes = 64 * 1024
 
 const send = (answer: Answer): void => {
@@ -57,8 +59,15 @@ const writer = (path: string | null) => {
 
 const run = (seed: string, settings: Simulation.Settings, trace: string | null): Ran => {
   const { close, write } = writer(trace)
+  let dueMs = firstProgressMs
+  const progress = (nowMs: number): void => {
+    if (nowMs < dueMs || dueMs >= settings.durationMs) return
+    const note = `seed ${seed}: no violation in the first ${dueMs / 1_000} of ${settings.durationMs / 1_000} s`
+    send({ _tag: "progress", note })
+    dueMs = Math.min(2 * dueMs, dueMs + progressEveryMsMax)
+  }
   try {
-    const { fingerprint, fired, simulatedMs, violation } = Simulation.run(settings, { kept: 0, write })
+    const { fingerprint, fired, simulatedMs, violation } = Simulation.run(settings, { kept: 0, write, progress })
     const finding = violation === null
       ? null
       : { promise: violation.promise, detail: violation.detail, atMs: violation.atMs }

@@ -4,8 +4,10 @@ import { readdirSync, readFileSync } from "node:fs"
 import { basename, join } from "node:path"
 import type { AnyGame } from "../../games/Game.ts"
 import * as RulesFiles from "../../layers/screens/RulesFiles.ts"
-import * as RulesModules from "../RulesModules.ts"
-import * as ProjectVite from "./ProjectVite.ts"
+import * as ProjectVite from "../../vite/ProjectVite.ts"
+import { forBrowser } from "../../vite/Rules.ts"
+import * as RulesModules from "../rules/RulesModules.ts"
+import type { Entries } from "./AppBuild.ts"
 
 export interface NodeFolder {
   /** Contains a hash of the files, so that a cache never mixes two builds. */
@@ -23,7 +25,7 @@ const read = (directory: string, names: ReadonlyArray<string> = readdirSync(dire
   names.map((name) => [name, readFileSync(join(directory, name), "utf8")])
 
 /** Leaves out the engine of the other ordering. */
-const builtInFiles = ({ ordering }: AnyGame, directory: string): Files =>
+const filesFor = ({ ordering }: AnyGame, directory: string): Files =>
   read(directory).filter(([name]) => !name.startsWith("run-") || name === `run-${ordering}.js`)
 
 /** Fails now on an import that would fail in the players' browsers. */
@@ -48,38 +50,52 @@ const checkImports = async ({ sources }: RulesFiles.Modules, prebuilt: string): 
 }
 
 const rulesOf = async (file: string, prebuilt: string): Promise<RulesFiles.Modules> => {
-  const vite = await ProjectVite.load(file)
+  const project = ProjectVite.find(file)
+  const paths = Object.fromEntries([...RulesFiles.libraries].map(([name, bundle]) => [name, `./${bundle}.js`]))
+  const bundled = async (): Promise<RulesFiles.Modules> => {
+    const code = await ProjectVite.using(project, (vite, config) => forBrowser(vite, config, file, paths))
+    return { entry: "game.js", sources: new Map([["game.js", code]]) }
+  }
   try {
-    const modules = await (vite === null ? RulesModules.modulesOf(file) : ProjectVite.bundleRules(vite, file))
+    const modules = await (project.vite === null ? RulesModules.modulesOf(file) : bundled())
     await checkImports(modules, prebuilt)
     return modules
   } catch (error) {
-    const advice = vite === null ? " To bundle other packages, run \"npm install --save-dev vite\"." : ""
+    const advice = project.vite === null ? " To bundle other packages, run \"npm install --save-dev vite\"." : ""
     throw new Error(`The rules cannot run in a browser. ${(error as Error).message}${advice}`, { cause: error })
   }
 }
 
 /** The import is dynamic because rules with a top-level `await` would delay `runNode` past the page's first message. */
-const ownEntry = ({ name }: AnyGame, rules: string): string =>
-  `import { define } from "./rules-games.js"
-import { runNode } from "./run-node.js"
+const ownEntry = ({ name }: AnyGame, worker: string, rules: string): string =>
+  `import { runNode } from "${worker}"
 
 const isGame = (value) => value?.name === ${JSON.stringify(name)} && typeof value.step === "function"
-runNode(import("./${rules}").then((all) => define([all.default, ...Object.values(all)].find(isGame))))
+runNode(import("${rules}").then((all) => [all.default, ...Object.values(all)].find(isGame)))
 `
 
 const builtInEntry = ({ name, ordering }: AnyGame): string =>
   `import { runBuiltIn } from "./run-${ordering}.js"\n\nrunBuiltIn(${JSON.stringify(name)})\n`
 
+const folderOf = (prebuilt: string, own: Files, rules: string | null): NodeFolder => {
+  const files = new Map([...read(prebuilt, ["licences.md", "shell.css"]), ...own])
+  const hash = createHash("sha256").update(JSON.stringify([...files])).digest("hex").slice(0, 12)
+  return { name: `hostless-${hash}`, files, rules }
+}
+
 /** `file` is the absolute path of the user's own game. `prebuilt` is the output of bin/build-tab.js. */
 export const make = async (game: AnyGame, file: string | undefined, prebuilt: string): Promise<NodeFolder> => {
-  const rules = file === undefined ? null : await rulesOf(file, prebuilt)
-  const files = new Map([
-    ...read(prebuilt, ["licences.md", "shell.css"]),
-    ...rules === null ? builtInFiles(game, join(prebuilt, "built-in")) : read(join(prebuilt, "own")),
-    ...rules?.sources ?? [],
-    ["node.js", rules === null ? builtInEntry(game) : ownEntry(game, rules.entry)]
-  ])
-  const hash = createHash("sha256").update(JSON.stringify([...files])).digest("hex").slice(0, 12)
-  return { name: `hostless-${hash}`, files, rules: rules?.entry ?? null }
+  if (file === undefined) {
+    return folderOf(prebuilt, [...filesFor(game, join(prebuilt, "built-in")), ["node.js", builtInEntry(game)]], null)
+  }
+  const { entry, sources } = await rulesOf(file, prebuilt)
+  const node = ownEntry(game, `./run-${game.ordering}.js`, `./${entry}`)
+  return folderOf(prebuilt, [...filesFor(game, join(prebuilt, "own")), ...sources, ["node.js", node]], entry)
 }
+
+/** The folder of a site whose app was built with the shell, the Worker and the rules. */
+export const leadingTo = ({ rules, shell, worker }: Entries, game: AnyGame, prebuilt: string): NodeFolder =>
+  folderOf(prebuilt, [
+    ["shell.js", `export * from "../${shell}"\n`],
+    ["node.js", ownEntry(game, `../${worker}`, `../${rules}`)]
+  ], null)

@@ -2,16 +2,17 @@
 import { JSONSchema, Option } from "effect"
 import * as Fs from "node:fs"
 import { tmpdir } from "node:os"
-import { basename, dirname, extname, join, parse, resolve, sep } from "node:path"
+import { basename, dirname, extname, join, parse, relative, resolve, sep } from "node:path"
 import type { AnyGame } from "../../games/Game.ts"
-import { withHeadTags } from "../../layers/screens/AppFiles.ts"
 import * as PageFiles from "../../layers/screens/PageFiles.ts"
 import * as PublicFiles from "../../layers/screens/PublicFiles.ts"
 import { shapesViews } from "../../layers/screens/RulesFiles.ts"
+import * as ProjectVite from "../../vite/ProjectVite.ts"
 import type { Servers } from "../../webrtc/Driver.ts"
+import * as AppBuild from "./AppBuild.ts"
 import * as Installing from "./Installing.ts"
+import { markPages } from "./Marking.ts"
 import * as NodeFolder from "./NodeFolder.ts"
-import * as ProjectVite from "./ProjectVite.ts"
 
 export interface Plan {
   readonly game: AnyGame
@@ -99,58 +100,84 @@ const copyApp = (app: string, site: string, out: string): ReadonlyArray<string> 
   ]
 }
 
-/** Writes the app or the built-in page. Returns warnings. */
-const writePage = async (
-  { app, file, game, out, scene }: Plan,
-  node: NodeFolder.NodeFolder,
+/** What `writePage` has written. */
+interface Page {
+  /** For the user. */
+  readonly name: string
+  readonly node: NodeFolder.NodeFolder
+  readonly warnings: ReadonlyArray<string>
+  /** Modules that the page loads on demand, but always needs. */
+  readonly later: ReadonlyArray<string>
+}
+
+/** Builds the Vite app of the game's project. Null if there is none. */
+const writeViteApp = async (
+  file: string,
+  { game, out }: Plan,
+  prebuilt: string,
   site: string
-): Promise<ReadonlyArray<string>> => {
-  if (app !== undefined) return copyApp(app, site, out)
-  const project = file === undefined || scene !== undefined ? null : dirname(file)
-  if (file === undefined || project === null || !ProjectVite.isApp(project)) {
-    copyPage(game, project === null ? scene : [join(project, "scene.js")].find(Fs.existsSync), node, site)
-    return []
-  }
-  const vite = await ProjectVite.load(file)
-  if (vite === null) throw new Error(`Vite is not installed in ${project}. Run "npm install" there.`)
+): Promise<Page | null> => {
+  const project = ProjectVite.find(file)
+  const hasPage = Fs.existsSync(join(project.directory, "index.html"))
+  const hasScene = Fs.existsSync(join(file, "../scene.js"))
+  const mayBeApp = project.vite === null ? project.hasConfig && hasPage : project.hasConfig || (hasPage && !hasScene)
+  if (!mayBeApp) return null
+  const name = `the Vite app in ${relative(".", project.directory) || "this directory"}`
   // Vite copies all of public/, hidden files included.
   const built = Fs.mkdtempSync(join(tmpdir(), "hostless-app-"))
   try {
-    await ProjectVite.buildApp(vite, project, built)
-    return copyApp(built, site, out)
+    const entries = await ProjectVite.using(
+      project,
+      async (vite, config) =>
+        AppBuild.isApp(config) && await AppBuild.write(vite, config, { file, game, prebuilt }, built)
+    )
+    if (entries === false) return null
+    const node = entries ? NodeFolder.leadingTo(entries, game, prebuilt) : await NodeFolder.make(game, file, prebuilt)
+    return { name, node, warnings: copyApp(built, site, out), later: [] }
   } finally {
     Fs.rmSync(built, { recursive: true, force: true })
   }
 }
 
-/** Marks every page as part of the site. Returns warnings. */
-const markPages = (site: string, folder: string): ReadonlyArray<string> =>
-  Fs.readdirSync(site, { recursive: true, encoding: "utf8" }).filter((path) => path.endsWith(".html")).flatMap(
-    (path) => {
-      const html = Fs.readFileSync(join(site, path), "utf8")
-      const url = `${"../".repeat(path.split(sep).length - 1) || "./"}${folder}/`
-      const tags = `<meta name="hostless-site" content="${url}"><link rel="modulepreload" href="${url}shell.js">`
-      Fs.writeFileSync(join(site, path), withHeadTags(html, tags))
-      return /<(?:script|link)[^>]*\s(?:src|href)=["']\/(?!\/)/i.test(html)
-        ? [`${path} has absolute URLs, so the site works only at a fixed path. With Vite, build the app with --base ./`]
-        : []
-    }
-  )
+/** Writes the app or the built-in page. */
+const writePage = async (plan: Plan, site: string): Promise<Page> => {
+  const { app, file, game, out } = plan
+  const prebuilt = builtFolder("tab", "exports.json")
+  const isOpen = file !== undefined && app === undefined && plan.scene === undefined
+  const viteApp = isOpen ? await writeViteApp(file, plan, prebuilt, site) : null
+  if (viteApp !== null) return viteApp
+  const node = await NodeFolder.make(game, file, prebuilt)
+  if (app !== undefined) return { name: `the app in ${app}`, node, warnings: copyApp(app, site, out), later: [] }
+  const scene = isOpen ? [join(dirname(file), "scene.js")].find(Fs.existsSync) : plan.scene
+  copyPage(game, scene, node, site)
+  const isNeeded = (name: string): boolean =>
+    name.startsWith("phaser") || name.toLowerCase().startsWith(`${game.name}scene-`)
+  return {
+    name: `the built-in page${scene === undefined ? "" : ` and ${basename(scene)}`}`,
+    node,
+    warnings: isOpen && scene === undefined
+      ? [
+        "The project has no scene.js, and no Vite app with an index.html. If you have built an app, name it with --app DIR."
+      ]
+      : [],
+    later: Fs.readdirSync(join(site, "assets")).filter(isNeeded).map((name) => `assets/${name}`)
+  }
+}
 
-/** Returns warnings. A failed build leaves an earlier one as it was. */
-export const write = async (given: Plan): Promise<ReadonlyArray<string>> => {
+/** Returns which page it has used, and warnings. A failed build leaves an earlier one as it was. */
+export const write = async (given: Plan): Promise<Pick<Page, "name" | "warnings">> => {
   const plan = { ...given, file: given.file && resolve(given.file) }
   const { game, out, servers } = plan
   checkOut(plan)
-  const node = await NodeFolder.make(game, plan.file, builtFolder("tab", "exports.json"))
   const site = Fs.mkdtempSync(join(tmpdir(), "hostless-site-"))
   try {
-    const warnings = [...await writePage(plan, node, site), ...markPages(site, node.name)]
+    const { later, name, node, warnings } = await writePage(plan, site)
     Fs.mkdirSync(join(site, node.name))
-    for (const [name, text] of node.files) Fs.writeFileSync(join(site, node.name, name), text)
+    for (const [file, text] of node.files) Fs.writeFileSync(join(site, node.name, file), text)
+    const ofPages = await markPages(site, node.name, later)
     Fs.writeFileSync(join(site, settingsName), `${JSON.stringify({ game: game.name, ...servers }, null, 2)}\n`)
     await Installing.install(site, out)
-    return warnings
+    return { name, warnings: [...warnings, ...ofPages] }
   } finally {
     Fs.rmSync(site, { recursive: true, force: true })
   }

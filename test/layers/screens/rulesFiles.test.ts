@@ -5,7 +5,7 @@ import { mkdirSync, utimesSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
 import type { AnyGame } from "../../../src/games/Game.ts"
 import { Gather } from "../../../src/games/Gather.ts"
-import * as RulesModules from "../../../src/programs/RulesModules.ts"
+import * as RulesModules from "../../../src/programs/rules/RulesModules.ts"
 import { get, house } from "./gatewayHouse.ts"
 import { shelf } from "./sceneShelf.ts"
 

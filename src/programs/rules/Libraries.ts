@@ -1,0 +1,38 @@
+/**
+ * Gives a game the program's own copies of `hostless/games` and of the parts of Effect that rules use. Loading the
+ * project's copies would take most of a node's start. `program/resolve.js` redirects the imports.
+ */
+import { ModuleVersion, Schema } from "effect"
+import module from "node:module"
+import { pathToFileURL } from "node:url"
+import * as games from "../../games/index.ts"
+import * as effect from "../../games/RulesEffect.ts"
+import { ownFile } from "../ChildNode.ts"
+
+const minorOf = (version: string): string => version.replace(/^(\d+\.\d+).*/, "$1")
+
+/** A newer Effect may have members that the program's lacks. */
+const hasOtherEffect = (file: string): boolean => {
+  try {
+    return minorOf(module.createRequire(file)("effect/package.json").version) !==
+      minorOf(ModuleVersion.getCurrentVersion())
+  } catch {
+    return false
+  }
+}
+
+let isProvided = false
+
+export const provide = (file: string): void => {
+  if (isProvided) return
+  isProvided = true
+  const libraries = { "hostless/games": games, ...!hasOtherEffect(file) && { effect, "effect/Schema": Schema } }
+  Reflect.set(globalThis, Symbol.for("hostless.libraries"), libraries)
+  const data = Object.fromEntries(Object.entries(libraries).map(([name, all]) => [name, Object.keys(all)]))
+  const hooks = ownFile("resolve.js")
+  // `module.register` prints a warning from Node 26 on, and Node 20 has nothing else.
+  if (parseInt(process.versions.node) < 26) return module.register(pathToFileURL(hooks), { data })
+  const { initialize, resolve } = module.createRequire(hooks)(hooks)
+  initialize(data)
+  Reflect.get(module, "registerHooks")({ resolve })
+}

@@ -1,0 +1,62 @@
+/**
+ * Builds a project's Vite app. The shell, the node's Worker and the rules are entries of the same build, so that all share
+ * their chunks and a player downloads Effect once.
+ */
+import { existsSync } from "node:fs"
+import { createRequire } from "node:module"
+import { join } from "node:path"
+import type * as Vite from "vite"
+import type { AnyGame } from "../../games/Game.ts"
+import { browsers } from "../../vite/Rules.ts"
+
+/** The paths of the entries in the site. */
+export type Entries = Readonly<Record<"shell" | "worker" | "rules", string>>
+
+export const isApp = ({ build, root }: Vite.ResolvedConfig): boolean =>
+  existsSync(join(root, "index.html")) || JSON.stringify(build.rollupOptions.input ?? "").includes(".html\"")
+
+/** An app that arranges its own chunks could put code that needs a document into the Worker. */
+const canShare = ({ build: { rollupOptions: { output = {} } } }: Vite.ResolvedConfig): boolean =>
+  !Array.isArray(output) && !Object.keys(output).some((name) => /Chunks$|^(?:inline|format|codeSplitting)/.test(name))
+
+const adding = (game: AnyGame, file: string, prebuilt: string, done: (entries: Entries) => void): Vite.Plugin => {
+  const library = join(createRequire(file).resolve("hostless"), "..")
+  const worker = join(library, "worker", game.ordering === "committed" ? "ownCommitted.js" : "ownTick.js")
+  const modules = { shell: join(library, "web/shell/main.js"), worker, rules: file }
+  let references: ReadonlyArray<readonly [name: string, reference: string]> = []
+  return {
+    name: "hostless:site",
+    enforce: "pre",
+    config: ({ build }) => ({
+      resolve: { dedupe: ["effect"] },
+      build: {
+        ...build?.target === undefined && { target: browsers },
+        // Vite preloads the chunks of a dynamic import through the document, which a Worker lacks.
+        modulePreload: { resolveDependencies: (_file, all, { hostType }) => hostType === "html" ? all : [] }
+      }
+    }),
+    buildStart() {
+      references = Object.entries(modules).map((
+        [name, id]
+      ) => [name, this.emitFile({ type: "chunk", id, name, preserveSignature: "strict" })])
+    },
+    resolveId: (id, importer) =>
+      id === "qrcode" && importer?.includes("/web/shell/") ? join(prebuilt, "qr", "qrcode.js") : null,
+    generateBundle() {
+      done(Object.fromEntries(references.map(([name, reference]) => [name, this.getFileName(reference)])) as Entries)
+    }
+  }
+}
+
+/** Returns null if the app was built without the entries. Relative URLs let it work under any path. */
+export const write = async (
+  vite: typeof Vite,
+  config: Vite.ResolvedConfig,
+  { file, game, prebuilt }: { readonly game: AnyGame; readonly file: string; readonly prebuilt: string },
+  outDir: string
+): Promise<Entries | null> => {
+  let entries: Entries | null = null
+  const plugins = canShare(config) ? [adding(game, file, prebuilt, (found) => entries = found)] : []
+  await vite.build({ mode: config.mode, base: "./", logLevel: "warn", plugins, build: { outDir, emptyOutDir: false } })
+  return entries
+}

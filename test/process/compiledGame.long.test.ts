@@ -1,0 +1,85 @@
+// @duration 60 s
+/** Rules that need Vite, in the commands. */
+import { strict as assert } from "node:assert"
+import { readFileSync, writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { test } from "vitest"
+import { gameFile, projectWith } from "./gameFile.ts"
+import { eventually, Lan, run, untilAll } from "./nodes.ts"
+
+/** The game's name shows what each kind of import has given. */
+const files = {
+  "package.json": `{ "type": "module" }`,
+  "vite.config.ts": `export default {
+    resolve: { alias: { "@": new URL("src", import.meta.url).pathname } },
+    define: { DEFINED: JSON.stringify(process.env.FLAVOUR ?? "defined") },
+    plugins: [{ name: "own", resolveId: (id) => id === "own" ? id : null, load: (id) => id === "own" ? "export default 'plugin'" : null }]
+  }`,
+  ".env.production": "VITE_WORD=production",
+  ".env.staging": "VITE_WORD=staging",
+  "src/word.json": `"json"`,
+  "src/word.txt": "raw",
+  "src/parts/stride.ts": "export enum Stride { usual = 1 }",
+  "src/game.ts": `import { Schema } from "effect"
+    import { define } from "hostless/games"
+    import { Stride } from "@/parts/stride"
+    import json from "./word.json"
+    import raw from "./word.txt?raw"
+    import own from "own"
+    const step = (count: number): number => count + Stride.usual
+    export default define({
+      name: [json, raw, own, DEFINED, import.meta.env.VITE_WORD].join("-"),
+      version: 1, tickRate: 20, ordering: "tick", seats: { min: 1, max: 8 }, State: Schema.Int, Input: Schema.Null,
+      initial: () => 0, join: (n) => n, leave: (n) => n, step, view: (n) => n,
+      outcome: () => ({ standings: [], winner: null, over: false }),
+      bot: { start: null, think: () => ({ input: null, memory: null }) }
+    })`
+}
+
+const simulate = ["simulate", "--seed", "1", "--nodes", "1", "--duration", "6s", "--faults", "none", "--game"]
+
+test("simulate compiles again when the mode or a variable of the config changes, and reports its progress", async () => {
+  const file = join(projectWith(files, "vite"), "src/game.ts")
+  for (
+    const [env, name] of [[{}, "defined-production"], [{ FLAVOUR: "x" }, "x-production"], [
+      { HOSTLESS_MODE: "staging" },
+      "defined-staging"
+    ]] as const
+  ) {
+    const { stderr, stdout } = await run([...simulate, file], env)
+    assert.match(stdout, new RegExp(`playing json-raw-plugin-${name}`), stderr)
+    assert.match(stderr, /no violation in the first 5 of 6 s/)
+  }
+})
+
+test("build writes rules that a server runs without Vite or the source", async () => {
+  const [project, rules] = [projectWith(files, "vite"), join(projectWith({}), "rules.mjs")]
+  const file = join(project, "src/game.ts")
+  const { stderr, stdout } = await run(["build", file, "--out", join(project, "site"), "--rules", rules])
+  assert.match(stdout, /with the built-in page/, stderr)
+  assert.ok(!readFileSync(rules, "utf8").includes(project))
+  const nodes = await new Lan().startAll(1, { command: ["serve", "--game", rules] })
+  await untilAll("the server to run the game", nodes, ({ game }) => game === "json-raw-plugin-defined-production")
+  const other = gameFile("mine")
+  assert.match((await run(["build", file, "--rules", other])).stderr, /holds no compiled rules/)
+  assert.equal(readFileSync(other, "utf8"), "mine")
+})
+
+test("play reloads a file in another directory, and names the source's line of a mistake", async () => {
+  const project = projectWith(files, "vite")
+  const [node] = await new Lan().startAll(1, { command: ["play", join(project, "src/game.ts"), "--headless"] })
+  const edit = async (name: string, text: string, expected: RegExp) => {
+    writeFileSync(join(project, "src", name), text)
+    await eventually(`${expected}`, async () => expected.test(node!.stderr) || null)
+  }
+  await edit("parts/stride.ts", "export enum Stride { usual = 2 }", /Reloaded game\.ts/)
+  await edit("parts/stride.ts", "export enum {", /previous rules still apply.*Cannot compile game\.ts[^]*stride\.ts:1/)
+  writeFileSync(join(project, "src/parts/stride.ts"), files["src/parts/stride.ts"])
+  await edit("game.ts", `type A = 1\n\nmissing()\n${files["src/game.ts"]}`, /line 3: missing is not defined/)
+})
+
+test("TypeScript without Vite is refused with the remedy", async () => {
+  const { code, stderr } = await run([...simulate, join(projectWith(files), "src/game.ts")])
+  assert.match(stderr, /without a bundler\. Run "npm install --save-dev vite"/)
+  assert.equal(code, 1)
+})

@@ -34,6 +34,18 @@ describe("the packages", () => {
     assert.deepStrictEqual(String(stdout).trim().split("\n"), ["imported", refused, refused, refused])
   })
 
+  it("have templates that name every required peer, because Yarn installs none by itself", () => {
+    const peersOf = ({ peerDependencies = {}, peerDependenciesMeta = {} }: typeof library) =>
+      Object.keys(peerDependencies).filter((name) => peerDependenciesMeta[name]?.optional !== true)
+    const peers = new Set(peersOf(library))
+    for (const name of peers) {
+      peersOf(JSON.parse(read(`node_modules/${name}/package.json`))).forEach((one) => peers.add(one))
+    }
+    for (const template of ["all", "arena", "cards"]) {
+      assert.containsAllKeys(JSON.parse(read(`program/templates/${template}/package.json`)).dependencies, [...peers])
+    }
+  })
+
   it("declare Effect and optional integrations as peer dependencies", () => {
     assert.deepStrictEqual(Object.keys(library.dependencies), [
       "@msgpack/msgpack",

@@ -3,14 +3,14 @@ import { join } from "node:path"
 import { complete } from "../process/commands.ts"
 import { node, program } from "../process/nodes.ts"
 import { evening } from "./evening.ts"
-import { copyCards, say, sitDown } from "./templatePages.ts"
+import { copyTemplate, say, sitDown } from "./templatePages.ts"
 
 let lines = 0
 
 evening("cards", {
   build: async (relay) => {
-    const project = copyCards()
-    await complete(project, node, program, "build", "./game.js", "--relay", relay)
+    const project = copyTemplate("cards")
+    await complete(project, node, program, "build", "./game.ts", "--relay", relay)
     return join(project, "dist-web")
   },
   greet: sitDown,

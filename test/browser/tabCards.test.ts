@@ -17,14 +17,14 @@ import {
   type Tab,
   timeouts
 } from "./tabs.ts"
-import { copyCards, handOf, say, sitDown } from "./templatePages.ts"
+import { copyTemplate, handOf, say, sitDown } from "./templatePages.ts"
 
 const connected = (page: Page) => page.locator("#status[data-state=connected]")
 
 describe.skipIf(findChromium() === null)("cards in three tabs (skipped without Chromium)", () => {
   test("continues with the same hands when the hosting tab closes", async () => {
-    const project = copyCards()
-    await complete(project, node, program, "build", "./game.js", "--relay", (await startRelay()).url)
+    const project = copyTemplate("cards")
+    await complete(project, node, program, "build", "./game.ts", "--relay", (await startRelay()).url)
     const site = join(project, "dist-web")
     configure(site, { timeouts })
     // Tabs of separate browsers can find each other only at the relay.

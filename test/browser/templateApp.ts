@@ -36,7 +36,7 @@ export const templateApp = (template: string) => {
   }, 600_000)
 
   test(`${template} passes its tests and a simulation`, async () => {
-    assert.match(await complete(join(directory, template), "npm", "test"), /pass [1-9]/)
+    assert.match(await complete(join(directory, template), "npm", "test"), /[1-9]\d* passed/)
     await complete(join(directory, template), "npm", "run", "simulate", "--", "--seed", "1", "--duration", "15s")
   })
 

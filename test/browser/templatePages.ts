@@ -7,10 +7,10 @@ import { temporaryDirectory } from "../process/nodes.ts"
 import { press } from "./tabs.ts"
 
 /** Copies the template, with this checkout's packages in place of an installation. Returns its directory. */
-export const copyCards = (): string => {
+export const copyTemplate = (template: string): string => {
   const project = temporaryDirectory()
   const modules = join(project, "node_modules")
-  cpSync(join(root, "program/templates/cards"), project, { recursive: true })
+  cpSync(join(root, "program/templates", template), project, { recursive: true })
   mkdirSync(modules)
   symlinkSync(root, join(modules, "hostless"), "junction")
   for (const name of ["effect", "react", "react-dom", "vite"]) {

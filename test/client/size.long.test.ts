@@ -8,7 +8,7 @@ const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url
 
 it("the client and the arena's rules take at most 100 KiB gzipped, without React or Phaser", async () => {
   const entry = `export { connect } from "hostless/client"; export { default } from ${
-    JSON.stringify(at("../../program/templates/arena/game.js"))
+    JSON.stringify(at("../../program/templates/arena/game.ts"))
   }`
   const { output } = await build({
     configFile: false,

@@ -1,0 +1,33 @@
+/** Tells the player what the network has done to the match. */
+import type { ConnectionState, Room } from "hostless/client"
+
+const statusTexts: Record<string, string> = { waiting: "Waiting for a host…", reconnecting: "Reconnecting…" }
+
+const statusOf = ({ error, host, isSaved, majority, status }: ConnectionState) => {
+  if (error !== null) return error.message
+  if (majority !== null) return `Paused until ${majority.needed} of ${majority.of} devices are back`
+  return status === "connected"
+    ? `Host: ${host}${isSaved || import.meta.env.DEV ? "" : " (not saved)"}`
+    : statusTexts[status] ?? "Disconnected"
+}
+
+export const showNotices = (room: Room, status: HTMLElement, notice: HTMLElement) => {
+  let connection: ConnectionState | null = null
+  const update = () => {
+    if (connection === room.connection) return
+    connection = room.connection
+    status.textContent = statusOf(connection)
+    status.dataset.state = connection.status
+  }
+  room.subscribe(update)
+  update()
+
+  let timer: ReturnType<typeof setTimeout> | undefined
+  room.onRollback(({ seconds }) => {
+    notice.textContent = `The last ${
+      Math.ceil(seconds)
+    } s of play were undone, because the game also went on without you.`
+    clearTimeout(timer)
+    timer = setTimeout(() => notice.textContent = "", 10_000)
+  })
+}

@@ -1,0 +1,62 @@
+// @duration 70 s
+/** What a guest downloads, counted from the requests that a real browser and its Worker make to `hostless meet`. */
+import { strict as assert } from "node:assert"
+import { createServer, request as forward } from "node:http"
+import { type AddressInfo, connect } from "node:net"
+import { join } from "node:path"
+import type { Page } from "playwright-core"
+import { describe, onTestFinished, test } from "vitest"
+import { figure } from "../process/nodes.ts"
+import { findChromium } from "./chromium.ts"
+import { buildSite, entered, startBrowser, startGame, startRelay } from "./tabs.ts"
+import { copyTemplate } from "./templatePages.ts"
+
+/** Serves the site through a proxy that records the size of each response's body. */
+const serveCounted = async (site: string) => {
+  const port = Number(new URL((await startRelay(site)).url).port)
+  const sent: Array<{ path: string; bytes: number }> = []
+  const proxy = createServer(({ headers, method, url: path }, response) =>
+    forward({ host: "127.0.0.1", port, path, method, headers }, (answer) => {
+      const entry = sent[sent.push({ path: path!, bytes: 0 }) - 1]!
+      answer.on("data", (chunk) => entry.bytes += chunk.length).pipe(
+        response.writeHead(answer.statusCode!, answer.headers)
+      )
+    }).end()
+  ).on("upgrade", ({ rawHeaders, url }, socket) => {
+    const server = connect(port, "127.0.0.1").on("error", () => socket.destroy())
+    server.write(`GET ${url} HTTP/1.1\r\n${rawHeaders.map((part, at) => part + (at % 2 ? "\r\n" : ": ")).join("")}\r\n`)
+    socket.on("error", () => server.destroy()).pipe(server).pipe(socket)
+  })
+  await new Promise<void>((listening) => proxy.listen(0, "127.0.0.1", listening))
+  onTestFinished(() => void proxy.close().closeAllConnections())
+  return { sent, url: `http://127.0.0.1:${(proxy.address() as AddressInfo).port}/` }
+}
+
+const firstLoad = async (name: string, site: string, isShown: string): Promise<number> => {
+  const { sent, url } = await serveCounted(site)
+  const [here, there] = await Promise.all([startBrowser(), startBrowser()])
+  const loaded = (page: Page) => entered(page).then(() => page.locator(isShown).first().waitFor())
+  const { page: founder } = await here(url)
+  const link = await startGame(founder)
+  await loaded(founder)
+  sent.length = 0
+  const guest = await there(link)
+  await loaded(guest.page)
+  const kilobytes = sent.splice(0).reduce((sum, { bytes }) => sum + bytes, 0) / 1_000
+  figure(`a guest's first load of ${name}`, kilobytes, "KB")
+  await guest.page.reload()
+  await loaded(guest.page)
+  assert.deepEqual([sent.filter(({ path }) => path.endsWith(".js")), guest.errors], [[], []])
+  return kilobytes
+}
+
+describe.skipIf(findChromium() === null)("a guest's first load (skipped without Chromium)", () => {
+  test("of the arena is at most 380 KB, and a reload fetches no script", async () => {
+    const site = await buildSite(join(copyTemplate("arena"), "game.ts"))
+    assert.ok(await firstLoad("the arena", site, "#join") <= 380)
+  })
+
+  test("of Gather fetches no script again after a reload", async () => {
+    await firstLoad("Gather", await buildSite("gather"), ".canvas canvas")
+  })
+})

@@ -78,6 +78,9 @@ export class ConnectedRoom implements Room {
     this.unwatchTab = tab?.node.onStatus(() => this.refresh())
   }
 
+  get game() {
+    return this.setup.game
+  }
   get id() {
     return this.state!.id
   }

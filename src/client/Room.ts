@@ -168,6 +168,8 @@ export interface RoomState<G extends AnyGame = AnyGame> {
 
 /** A connection to a room. Each method that adds a listener returns a function that removes it. */
 export interface Room<G extends AnyGame = AnyGame> extends RoomState<G> {
+  /** The game that was given to `connect`. */
+  readonly game?: G | undefined
   /**
    * Calls the listener whenever one of the room's values has changed. A listener that declares a parameter gets the values,
    * and is also called at once, which makes a room a Svelte store.

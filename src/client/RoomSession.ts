@@ -44,7 +44,7 @@ export interface SessionDetails {
 }
 
 /** A client that may have no room yet, and need not know the game in advance. */
-export interface RoomSession extends Omit<Room, keyof RoomState | "frame" | "onFrame" | "onView"> {
+export interface RoomSession extends Omit<Room, keyof RoomState | "game" | "frame" | "onFrame" | "onView"> {
   /** Null until the first view has arrived. */
   readonly room: Room | null
   readonly details: SessionDetails

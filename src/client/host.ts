@@ -40,11 +40,8 @@ export interface HostOptions<G extends AnyGame = AnyGame>
    * @default the Worker that `hostless build` has written
    */
   readonly worker?: (() => Worker) | undefined
-  /**
-   * Reports the progress of joining, and problems at any later time. `recover` is the room's, for the stage `no-majority`
-   * before there is a room.
-   */
-  readonly onStatus?: ((status: TabStatus, recover: () => Promise<void>) => void) | undefined
+  /** Reports the progress of joining, and problems at any later time. */
+  readonly onStatus?: ((status: TabStatus) => void) | undefined
   /**
    * Called when a returning tab waits for players who may have played on without it, and with null when that ends. Show
    * their names, and offer to continue without them.

@@ -129,11 +129,6 @@ type Literals = "" | 0 | true | readonly [] | ReadonlyArray<Literals> | { readon
 /** What a rule returns. Only the schema decides `A`. `Hint` is always `never`, and matters only through its constraint. */
 type Result<A, Hint> = NoInfer<A> | NoInfer<Hint>
 
-type Transition<State, Hint, Rest extends ReadonlyArray<unknown>, Else = never> = (
-  state: NoInfer<State>,
-  ...rest: Rest
-) => Result<State, Hint> | Else
-
 /** The argument of `define`: a `Game` whose types follow from its schemas, so that a mistake is reported where it is. */
 export interface Definition<State, Input, View, Action, PrivateView, Options = any, Hint = never> extends
   Omit<
@@ -144,18 +139,22 @@ export interface Definition<State, Input, View, Action, PrivateView, Options = a
   /** The state at clock 0. `seed` is not secret. Only a game with secrets may rely on `secret`. */
   readonly initial: (seed: number, options: NoInfer<Options>, secret: SecretRandom) => Result<State, Hint>
   /** Adds a player. */
-  readonly join: Transition<State, Hint, [seat: SeatId, profile: Profile]>
+  readonly join: (state: NoInfer<State>, seat: SeatId, profile: Profile) => Result<State, Hint>
   /** Removes a player permanently. */
-  readonly leave: Transition<State, Hint, [seat: SeatId]>
+  readonly leave: (state: NoInfer<State>, seat: SeatId) => Result<State, Hint>
   /** Called when a player disconnects. It is followed by `back` or `leave`. */
-  readonly away?: Transition<State, Hint, [seat: SeatId]>
-  readonly back?: Transition<State, Hint, [seat: SeatId]>
+  readonly away?: (state: NoInfer<State>, seat: SeatId) => Result<State, Hint>
+  readonly back?: (state: NoInfer<State>, seat: SeatId) => Result<State, Hint>
   /** Advances the game by one tick. `inputs` are sorted by seat, and each seat's are in the order sent. */
-  readonly step: Transition<State, Hint, [inputs: ReadonlyArray<SeatInput<NoInfer<Input>>>]>
+  readonly step: (state: NoInfer<State>, inputs: ReadonlyArray<SeatInput<NoInfer<Input>>>) => Result<State, Hint>
   /** Applies a player's action between two ticks. Returns the next state or `refuse(reason)`. */
-  readonly onAction?: Transition<State, Hint, [action: NoInfer<Action>, seat: SeatId], Refusal>
+  readonly onAction?: (state: NoInfer<State>, action: NoInfer<Action>, seat: SeatId) => Result<State, Hint> | Refusal
   /** Like `onAction`, for spectators. They choose their own `name`, so it does not identify them. */
-  readonly onSpectatorAction?: Transition<State, Hint, [action: NoInfer<Action>, name: string], Refusal>
+  readonly onSpectatorAction?: (
+    state: NoInfer<State>,
+    action: NoInfer<Action>,
+    name: string
+  ) => Result<State, Hint> | Refusal
   /** Set it for a game of matches, which start for all players at once and end with a winner. */
   readonly match?: MatchRules<Options>
   readonly bot?: Bot<Result<Input, Hint>, NoInfer<View>, any, Result<Action, Hint>, NoInfer<PrivateView>>

@@ -2,7 +2,7 @@
 import * as React from "react"
 import type { ClientError } from "../client/ClientError.ts"
 import { connect, type ConnectOptions } from "../client/connect.ts"
-import type { ActionOf, Frame, HostChange, Rollback, Room, RoomState, ViewOf } from "../client/Room.ts"
+import type { ActionOf, ConnectionState, Frame, HostChange, Rollback, Room, RoomState, ViewOf } from "../client/Room.ts"
 import type { AnyGame } from "../games/Game.ts"
 
 // Named imports would fail under an older React before this check could run.
@@ -50,17 +50,26 @@ export const useRoom = <G extends AnyGame>(options: Omit<ConnectOptions<G>, "sig
   return result
 }
 
-const useValue = <G extends AnyGame, Name extends keyof RoomState>(room: Room<G>, name: Name): Room<G>[Name] =>
-  useSyncExternalStore(room.subscribe, () => room[name], () => room[name])
+/** What most hooks need of a room, so that a test's stand-in need not have the rest. */
+export interface BasicRoom<G extends AnyGame>
+  extends Omit<Room<G>, "connection" | "link" | "lock" | "moderation" | "onRollback" | "recover" | "remove">
+{
+  readonly connection: Omit<ConnectionState, "isSaved" | "majority">
+}
+
+const useValue = <G extends AnyGame, Name extends keyof RoomState>(room: BasicRoom<G>, name: Name): Room<G>[Name] => {
+  const read = (): Room<G>[Name] => (room as Room<G>)[name]
+  return useSyncExternalStore(room.subscribe, read, read)
+}
 
 /** The latest view. With `select`, the component renders again only if the selected value changes (by `Object.is`). */
-export const useView = <G extends AnyGame, A = ViewOf<G>>(room: Room<G>, select?: (view: ViewOf<G>) => A): A => {
+export const useView = <G extends AnyGame, A = ViewOf<G>>(room: BasicRoom<G>, select?: (view: ViewOf<G>) => A): A => {
   const read = useMemo(() => selecting(room, select), [room, select])
   return useSyncExternalStore(room.subscribe, read, read)
 }
 
 /** React needs the same result for the same view, even from a selector that builds a new object each time. */
-const selecting = <G extends AnyGame, A>(room: Room<G>, select?: (view: ViewOf<G>) => A): () => A => {
+const selecting = <G extends AnyGame, A>(room: BasicRoom<G>, select?: (view: ViewOf<G>) => A): () => A => {
   let last: { readonly view: unknown; readonly selected: A } | null = null
   return () => {
     const { view } = room
@@ -70,23 +79,24 @@ const selecting = <G extends AnyGame, A>(room: Room<G>, select?: (view: ViewOf<G
 }
 
 /** The local seat's private view, or null. */
-export const usePrivateView = <G extends AnyGame>(room: Room<G>): Room<G>["privateView"] =>
+export const usePrivateView = <G extends AnyGame>(room: BasicRoom<G>): Room<G>["privateView"] =>
   useValue(room, "privateView")
 
 /** The local player's seat, or null while spectating. */
-export const useSeat = <G extends AnyGame>(room: Room<G>): RoomState["seat"] => useValue(room, "seat")
+export const useSeat = <G extends AnyGame>(room: BasicRoom<G>): RoomState["seat"] => useValue(room, "seat")
 
 /** The seated players, ordered by seat. */
-export const usePlayers = <G extends AnyGame>(room: Room<G>): RoomState["players"] => useValue(room, "players")
+export const usePlayers = <G extends AnyGame>(room: BasicRoom<G>): RoomState["players"] => useValue(room, "players")
 
 /** The state of the match, or null for games without matches. */
-export const useMatch = <G extends AnyGame>(room: Room<G>): RoomState["match"] => useValue(room, "match")
+export const useMatch = <G extends AnyGame>(room: BasicRoom<G>): RoomState["match"] => useValue(room, "match")
 
 /** The cluster's rooms. */
-export const useRooms = <G extends AnyGame>(room: Room<G>): RoomState["rooms"] => useValue(room, "rooms")
+export const useRooms = <G extends AnyGame>(room: BasicRoom<G>): RoomState["rooms"] => useValue(room, "rooms")
 
 /** The state of the connection. */
-export const useConnection = <G extends AnyGame>(room: Room<G>): RoomState["connection"] => useValue(room, "connection")
+export const useConnection = <G extends AnyGame>(room: BasicRoom<G>): RoomState["connection"] =>
+  useValue(room, "connection")
 
 /** Whether this player may lock the room and remove players, and whether it is locked. */
 export const useModeration = <G extends AnyGame>(room: Room<G>): RoomState["moderation"] => useValue(room, "moderation")
@@ -108,7 +118,7 @@ export const useHostChange = <G extends AnyGame>(room: Room<G>): HostChange | nu
 }
 
 /** Calls `draw` on each animation frame, without rendering the component. */
-export const useFrame = <G extends AnyGame>(room: Room<G>, draw: (frame: Frame<ViewOf<G>>) => void): void => {
+export const useFrame = <G extends AnyGame>(room: BasicRoom<G>, draw: (frame: Frame<ViewOf<G>>) => void): void => {
   const latest = useLatest(draw)
   useEffect(() => room.onFrame((frame) => latest.current(frame)), [latest, room])
 }
@@ -124,7 +134,7 @@ export interface ActionResult<Action> {
 }
 
 /** Sends actions, and tracks their results for display. */
-export const useAction = <G extends AnyGame>(room: Room<G>): ActionResult<ActionOf<G>> => {
+export const useAction = <G extends AnyGame>(room: BasicRoom<G>): ActionResult<ActionOf<G>> => {
   const [waiting, setWaiting] = useState(0)
   const [error, setError] = useState<ClientError | null>(null)
   const send = useCallback(async (action: ActionOf<G>): Promise<boolean> => {

@@ -13,6 +13,7 @@
  */
 export {
   type ActionResult,
+  type BasicRoom,
   type RoomResult,
   useAction,
   useConnection,

@@ -39,6 +39,10 @@ export class TypeChanges {
 
   between(old: Ts.Type, now: Ts.Type, direction: Direction, path: string): Changes {
     if (old === now) return []
+    // Programs name this type as `SeatId`, so they lose its brand together with the package.
+    if (old.isIntersection() && this.checker.typeToString(old).includes("\"hostless/SeatId\"") && !isObject(old)) {
+      return this.between(this.checker.getNumberType(), now, direction, path)
+    }
     const byNew = this.seen.get(old) ?? new Map<Ts.Type, Partial<Record<Direction, Changes>>>()
     const results = byNew.get(now) ?? {}
     // Unnamed primitives are shared by unrelated members, which each need their own report.

@@ -16,7 +16,6 @@ export class App {
   status: TabStatus | null = null
   /** The notes whose `send` has not settled. */
   readonly pending = new Set<number>()
-  recover = async () => {}
   isWriting = true
   private aborting = new AbortController()
 
@@ -64,8 +63,7 @@ export class App {
   private mount() {
     const { aborting: { signal }, game, oracle, tab, world } = this
     const log = (line: string) => world.log(`${tab.name}: ${line}`)
-    const onStatus = (status: TabStatus, recover: () => Promise<void>) => {
-      this.recover = recover
+    const onStatus = (status: TabStatus) => {
       if (status.stage !== this.status?.stage) log(`${status.stage} ${status.failure ?? ""}`)
       if (status.failure !== null) oracle.fail("playable", `${tab.name}'s node has stopped: ${status.failure}`)
       this.status = status

@@ -75,12 +75,12 @@ export class Evening {
     })
   }
 
-  continueAlone({ absence, recover, status, tab }: App) {
+  continueAlone({ absence, status, tab }: App) {
     if (absence === null && status?.stage !== "no-majority") return
     this.world.log(`* ${tab.name} continues alone`)
     this.oracle.excuse = "a choice"
     if (absence !== null) absence.continueWithout()
-    else recover().catch((error) => this.world.log(`${tab.name}: ${error}`))
+    else status!.recover!().catch((error) => this.world.log(`${tab.name}: ${error}`))
   }
 
   /** Everybody returns. Then every tab must play, every action must be answered, and all must see the same. */

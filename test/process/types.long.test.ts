@@ -9,6 +9,7 @@ import { projectWith } from "./gameFile.ts"
 
 const game = `import { Schema } from "effect"
 import { define, refuse } from "hostless/games"
+import { SeatId } from "hostless/protocol"
 import { testRoom } from "hostless/testkit"
 
 const game = define({
@@ -36,6 +37,10 @@ const game = define({
   outcome: (state) => ({ standings: [{ seat: 1, score: 0, gamesWon: 0 }], winner: state.turn, over: false }),
   bot: { start: null, think: () => ({ input: { way: "left" }, memory: null, action: { _tag: "pass" } }) }
 })
+
+// Released programs treat seats as a type of their own.
+const Turn = Schema.Struct({ seat: SeatId })
+export const turn: typeof Turn.Type = { seat: game.outcome(game.initial(1)).winner ?? SeatId.make(1) }
 
 game.onAction(game.initial(1, game.match.defaults), { _tag: "pass" }, 1)
 game.bot.think({ phase: "bid" }, 1, null, Math.random)

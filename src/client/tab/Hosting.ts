@@ -51,7 +51,7 @@ export const hostIn = async <G extends AnyGame>(
       const { isDone, text } = await node.recover()
       if (!isDone) throw new ClientError("invalid", text)
     }
-    if (onStatus !== undefined) node.onStatus((status) => onStatus(status, recover))
+    node.onStatus((status) => onStatus?.(status.stage === "no-majority" ? { ...status, recover } : status))
     await new Promise<void>((resolve, reject) => {
       signal?.addEventListener("abort", () => reject(cancelled()))
       node.until((stage) => stage === "playing").then(resolve, reject)

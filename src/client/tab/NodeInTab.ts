@@ -39,10 +39,12 @@ export interface TabStatus {
   readonly stage: Stage | "starting" | "stopped" | "refused"
   /** Set in the stage `no-majority`. */
   readonly majority: Majority | null
+  /** In that stage, `host` adds the room's `recover`, because there may be no room yet. */
+  readonly recover?: () => Promise<void>
   /** Set while the tab waits for absent players: their names (see `Absence`). */
-  readonly absent: Absence["names"] | null
+  readonly absent?: Absence["names"] | null
   /** Whether the tab was frozen and has not caught up yet. */
-  readonly isReconnecting: boolean
+  readonly isReconnecting?: boolean
   /** Why the node has stopped, unless it was closed. */
   readonly failure: string | null
   /** False while the browser's storage is blocked, full or failing, so that a reload would lose the latest play. */
@@ -148,7 +150,7 @@ export class NodeInTab {
   onAbsence(listener: (absence: Absence | null) => void): () => void {
     const continueWithout = (): void => this.post({ _tag: "continue" })
     let told = "null"
-    const stop = this.onStatus(({ absent }) => {
+    const stop = this.onStatus(({ absent = null }) => {
       if (told !== (told = JSON.stringify(absent))) listener(absent && { names: absent, continueWithout })
     })
     return () => {

@@ -57,11 +57,11 @@ const run = Effect.fnUntraced(
       facts = { ...facts, ...news }
       if (isRunning) post({ _tag: "facts", facts, isSaved: store.isSaved() })
     }
-    // A voter must not forget a vote or an entry, so one whose database is outdated starts as a new node.
-    const isNew = start.isOutdated && game.ordering === "committed"
+    // A node whose database is outdated has forgotten its epochs, votes and entries, so it starts as a new node.
+    const isNewVoter = start.isOutdated && game.ordering === "committed"
     const store = yield* SavedStore.make({
       open: openDatabase(start.database),
-      discard: isNew ? [removeAll("identity"), removeAll("raft/")] : [],
+      discard: start.isOutdated ? [removeAll("identity"), removeAll("raft/")] : [],
       onOutdated: (isOutdated) => Effect.map(ask({ _tag: "outdated", isOutdated }), () => learn({}))
     })
     if (start.isOutdated && store.isSaved()) yield* ask({ _tag: "outdated", isOutdated: false })
@@ -86,7 +86,7 @@ const run = Effect.fnUntraced(
     const probe = ask({ _tag: "probe" }) as Effect.Effect<NetworkReport>
     const node = TabNode.layer({
       ...start,
-      isFounder: start.isFounder && !isNew,
+      isFounder: start.isFounder && !isNewVoter,
       engine,
       game,
       invitation: Redacted.make(start.invitation),

@@ -1,4 +1,4 @@
-// @duration 100 s
+// @duration 110 s
 import { assert, it } from "vitest"
 import { planOf, play } from "./Evening.ts"
 import { play as playStory, type Scenario, stories } from "./stories.ts"
@@ -9,7 +9,8 @@ it.each(Object.keys(stories))("no promise is broken if %s", async (story) => {
 
 it.each([
   [23, "a returning voter can continue without a lost majority before it has a room"],
-  [26, "a tab hears of a loss although its first view is only behind"]
+  [26, "a tab hears of a loss although its first view is only behind"],
+  [1028, "a tab that could not save does not host the same epoch again"]
 ])("seed %i: %s", async (seed) => {
   assert.isNull((await play(planOf(seed))).finding)
 })

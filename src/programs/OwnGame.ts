@@ -7,6 +7,7 @@ import { basename, resolve } from "node:path"
 import { pathToFileURL } from "node:url"
 import { type AnyGame, define } from "../games/Game.ts"
 import { prepare } from "../games/Prepare.ts"
+import { schemaProblem } from "../protocol/SchemaProblem.ts"
 import * as ChildNode from "./ChildNode.ts"
 import * as Compiled from "./rules/Compiled.ts"
 import * as Libraries from "./rules/Libraries.ts"
@@ -73,6 +74,9 @@ const read = async (file: string, again = 0): Promise<Compiled.Compiled & Reload
   if (compiled.module !== path) process.setSourceMapsEnabled(true)
   const game = gameOf(file, await import(pathToFileURL(compiled.module).href + (again === 0 ? "" : `?again=${again}`)))
   await prepare(game)
+  // Released games run with such defaults, so `define` cannot refuse them.
+  const problem = game.match && schemaProblem(game.match.Options, game.match.defaults, true)
+  if (problem) console.error(`hostless: match.defaults in ${file} does not match match.Options: ${problem}`)
   return { ...compiled, game }
 }
 

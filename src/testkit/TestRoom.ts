@@ -62,13 +62,14 @@ const matching = <A>(what: string, value: A, schema: Schema.Schema.AnyNoContext 
 class Room implements TestRoom<AnyGame> {
   private now: unknown
   private lastSeat = 0
-  private readonly seats = new Set<number>()
+  private readonly names = new Map<number, string>()
   private readonly memories = new Map<number, unknown>()
   private readonly inputs: Array<SeatInput<unknown>> = []
   private readonly random: () => number
 
   constructor(private readonly game: AnyGame, { options, players = [], seed = 1 }: TestRoomOptions) {
-    const chosen = game.match && matching("The options", { ...game.match.defaults, ...options }, game.match.Options)
+    const chosen = game.match &&
+      matching("The choice of options", { ...game.match.defaults, ...options }, game.match.Options)
     this.random = Random.source(seed)
     this.state = game.initial(seed, chosen, hasSecrets(game) ? SecretRandom.forTest(seed) : undefined)
     for (const name of players) this.join(name)
@@ -97,16 +98,16 @@ class Room implements TestRoom<AnyGame> {
   }
 
   join(name: string): number {
-    if (this.seats.size >= this.game.seats.max) throw new RangeError(`All ${this.seats.size} seats are taken.`)
+    if (this.names.size >= this.game.seats.max) throw new RangeError(`All ${this.names.size} seats are taken.`)
     const seat = ++this.lastSeat
-    this.seats.add(seat)
+    this.names.set(seat, name)
     this.apply("join", seat, { name, color: playerColors[(seat - 1) % playerColors.length] })
     return seat
   }
 
   leave(seat: number): void {
     this.apply("leave", this.taken(seat))
-    this.seats.delete(seat)
+    this.names.delete(seat)
     this.memories.delete(seat)
   }
 
@@ -125,7 +126,12 @@ class Room implements TestRoom<AnyGame> {
 
   send(from: number | string, given: unknown): string | null {
     const action = valid("action", given, this.game.Action)
-    if (typeof from === "number") return this.apply("onAction", action, this.taken(from))
+    if (typeof from === "number") {
+      const seat = this.taken(from)
+      // After a match, a node treats its players as spectators.
+      const isPlaying = this.game.match === undefined || !this.outcome.over
+      return isPlaying ? this.apply("onAction", action, seat) : this.send(this.names.get(seat)!, action)
+    }
     return this.game.onSpectatorAction
       ? this.apply("onSpectatorAction", action, from)
       : "Spectators cannot act in this game."
@@ -152,12 +158,12 @@ class Room implements TestRoom<AnyGame> {
   }
 
   private step(): void {
-    this.apply("step", this.inputs.splice(0).filter(({ seat }) => this.seats.has(seat)).sort((a, b) => a.seat - b.seat))
+    this.apply("step", this.inputs.splice(0).filter(({ seat }) => this.names.has(seat)).sort((a, b) => a.seat - b.seat))
   }
 
   private taken(seat: number): number {
-    if (!this.seats.has(seat)) {
-      throw new RangeError(`Seat ${seat} is empty. The players have ${[...this.seats].join(", ") || "none"}.`)
+    if (!this.names.has(seat)) {
+      throw new RangeError(`Seat ${seat} is empty. The players have ${[...this.names.keys()].join(", ") || "none"}.`)
     }
     return seat
   }

@@ -1,5 +1,5 @@
 import { assert, expect, it } from "vitest"
-import { define, Gather } from "../../src/games/index.ts"
+import { define, Gather, Pong } from "../../src/games/index.ts"
 import { testRoom } from "../../src/testkit/index.ts"
 import { notebook, scribbling } from "../actions/notebook.ts"
 
@@ -43,4 +43,16 @@ it("throws at the mistakes of a test or of the rules", () => {
   const stepping = (step: typeof game.step) => () => testRoom(define({ ...game, step })).tick()
   expect(stepping((notes) => Object.assign(notes, { a: [] }))).toThrow(/step has changed state\.a in place/)
   expect(stepping(() => ({ a: [0.5] }))).toThrow(/state after step does not match/)
+})
+
+it("treats the players of a finished match as spectators", () => {
+  const { Options, absence } = Pong.match!
+  const game = define({
+    ...notebook("tick"),
+    match: { Options, absence, defaults: Pong.match!.defaults, players: () => ({ min: 1, max: 2 }) },
+    outcome: (notes) => ({ standings: [], winner: null, over: "1" in notes })
+  })
+  const room = testRoom(game, { players })
+  for (const seat of [1, 2]) room.send(seat, { note: seat })
+  assert.deepEqual(room.view, { 1: [1], Bo: [2] })
 })

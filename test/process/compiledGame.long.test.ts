@@ -83,3 +83,11 @@ test("TypeScript without Vite is refused with the remedy", async () => {
   assert.match(stderr, /without a bundler\. Run "npm install --save-dev vite"/)
   assert.equal(code, 1)
 })
+
+test("a mode without its file, and defaults that do not fit the options, are named", async () => {
+  const match = `match: { Options: Schema.Struct({ goal: Schema.Int }), defaults: { gaol: 1 },
+    players: () => ({ min: 1, max: 2 }), absence: () => "bot" }, version: 1,`
+  const project = projectWith({ ...files, "src/game.ts": files["src/game.ts"].replace("version: 1,", match) }, "vite")
+  const { stderr } = await run([...simulate, join(project, "src/game.ts")], { HOSTLESS_MODE: "stagign" })
+  assert.match(stderr, /there is no \.env\.stagign[^]*match\.defaults in .* does not match match\.Options/)
+})

@@ -44,7 +44,8 @@ export const of = async (file: string): Promise<Compiled> => {
   const project = ProjectVite.find(file)
   if (project.vite === null || !/\.[cm]?[jt]sx?$/.test(file) || textOf(file)?.startsWith(compiledMark)) return itself
   if (!project.hasConfig && await RulesModules.isPlain(file)) return itself
-  const name = hashOf([file, ProjectVite.modeOf(process.env), version])
+  const mode = ProjectVite.modeOf(process.env)
+  const name = hashOf([file, mode, version])
   const module = join(project.directory, "node_modules", ".hostless", name, "game.mjs")
   const before = recordOf(module)
   try {
@@ -54,6 +55,11 @@ export const of = async (file: string): Promise<Compiled> => {
     if (isReadOnly && await RulesModules.isPlain(file)) return itself
     throw error
   }
-  const directories = recordOf(module)!.files.map(dirname).filter((one) => !one.includes("node_modules"))
+  const { files } = recordOf(module)!
+  const hasEnv = files.some((one) => basename(one).startsWith(`.env.${mode}`) && textOf(one) !== null)
+  if (mode !== "production" && !hasEnv) {
+    console.error(`hostless: HOSTLESS_MODE is ${mode}, but there is no .env.${mode}.`)
+  }
+  const directories = files.map(dirname).filter((one) => !one.includes("node_modules"))
   return { module, directories: [...new Set([dirname(file), ...directories])] }
 }

@@ -55,7 +55,7 @@ const following = (first: AnyGame, now: () => AnyGame): AnyGame => {
 }
 
 /** Files that a game can import. Logs, data directories and editors' hidden files change in its directory too. */
-const importable = /^[^.].*\.(?:[cm]?[jt]sx?|json|wasm)$/
+const importable = /^[^.].*\.(?:[cm]?[jt]sx?|json|wasm)$|^\.env(?:\.[\w-]+)?(?:\.local)?$(?<!\.sw.)/
 
 /** A game, and the directories of its sources. */
 export interface Loaded {

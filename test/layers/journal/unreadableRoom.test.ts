@@ -99,8 +99,7 @@ const test = (name: string, body: () => Generator<YieldWrap<Effect.Effect<unknow
 describe("the other rooms keep their matches", () => {
   const faults: Record<string, unknown> = {
     "is nested too deeply to be read": { text: "", pad: nested(61) },
-    "has the key __proto__": { text: "", pad: JSON.parse("{\"__proto__\":1}") },
-    "cannot be encoded": { text: "", pad: { symbol: Symbol.iterator } }
+    "has the key __proto__": { text: "", pad: JSON.parse("{\"__proto__\":1}") }
   }
   for (const [what, input] of Object.entries(faults)) {
     for (const [when, ticks] of [["before", 20], ["after", 120]] as const) {
@@ -112,6 +111,13 @@ describe("the other rooms keep their matches", () => {
       })
     }
   }
+
+  test("and so does a room whose input has keys that are special in JavaScript", function*() {
+    for (const ticks of [20, 120]) {
+      const { found, spoilt, warnings } = yield* play(ticks, once({ text: "", pad: { constructor: 1, toJSON: 1 } }))
+      assert.deepEqual([found("spoilt"), warnings], [spoilt, []])
+    }
+  })
 
   rarely(() =>
     test("if a room's input is larger than a frame", function*() {

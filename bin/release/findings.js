@@ -17,7 +17,7 @@ export const ofChangelog = (changelog, version) => [
 const page =
   /^dist\/web\/(?:(?:relay\/)?index\.html|assets\/[\w.-]+-[\w-]{8}\.(?:js|css)|icon\.(?:png|svg)|manifest\.webmanifest|licences\.md)$/
 const lab = /^dist\/lab\/(?:index\.html|\w+-\w{8}\.(?:js|css)|offline\.js|icon\.svg|licences\.md)$/
-const tab = /^dist\/tab\/(?:exports\.json|licences\.md|shell\.css|(?:own|built-in)\/[\w-]+\.js)$/
+const tab = /^dist\/tab\/(?:exports\.json|licences\.md|shell\.css|(?:own|built-in|qr|script)\/[\w-]+\.js)$/
 const program =
   /^dist\/program\/(?:storageThreadMain\.js|(?:compiler|main|own|play|simulation)\.cjs|[\w-]+-[\w-]{8}\.c?js|licences\.md)$/
 

@@ -280,7 +280,9 @@ describe.skipIf(findChromium() === null)("the page", () => {
     await second.goto(fixture.page)
     // These are the keys of release 0.3.0.
     await second.evaluate((kept) => {
-      sessionStorage.clear()
+      for (const name of Object.keys(sessionStorage)) {
+        if (name.startsWith("hostless:seat")) sessionStorage.removeItem(name)
+      }
       sessionStorage.setItem("hostless:token", kept)
       sessionStorage.setItem("hostless:room", "main")
     }, token)

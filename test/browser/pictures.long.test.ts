@@ -196,7 +196,9 @@ const states: { readonly [name: string]: State } = {
       const other = await page.context().newPage()
       await other.goto(fixture.page)
       await other.evaluate((kept) => {
-        sessionStorage.clear()
+        for (const name of Object.keys(sessionStorage)) {
+          if (name.startsWith("hostless:seat")) sessionStorage.removeItem(name)
+        }
         sessionStorage.setItem("hostless:token", kept)
         sessionStorage.setItem("hostless:room", "main")
       }, token)

@@ -1,4 +1,4 @@
-// @duration 60 s
+// @duration 45 s
 /** Rules that need Vite, in the commands. */
 import { strict as assert } from "node:assert"
 import { readFileSync, writeFileSync } from "node:fs"

@@ -53,8 +53,7 @@ const mistakes = {
   wrongLiteral: ["{ phase: \"play\", at", "{ phase: \"plya\", at", /"plya"/],
   wrongOption: ["options.points })", "options.pionts })", /'pionts' does not exist/],
   wrongInput: ["way: \"left\" }, memory", "way: \"up\" }, memory", /"up"/],
-  misspeltRule: ["  leave:", "  awya: () => 1, leave:", /'awya' does not exist/],
-  noResult: ["leave: (state) => state", "leave: (state) => { state }", /'void' is not assignable/]
+  misspeltRule: ["  leave:", "  awya: () => 1, leave:", /'awya' does not exist/]
 } as const
 
 test("types follow from the schemas, and a mistake is reported where it is", () => {

@@ -49,6 +49,15 @@ export const stories = {
     await evening.world.sleep(20_000)
     await evening.end(browsers, false)
   },
+  "two tabs freeze briefly in turn": async (evening, everybody) => {
+    const browsers = everybody.slice(0, 2)
+    const [ada, bo] = await gather(evening, browsers)
+    await evening.freeze(ada!, 2_800, "laptop")
+    await evening.world.sleep(2_600)
+    await evening.freeze(bo!, 20_000, "laptop")
+    await evening.world.sleep(22_000)
+    await evening.end(browsers, false)
+  },
   "the browser closes the database of the tab that takes over": async (evening, everybody) => {
     const browsers = everybody.slice(0, 2)
     const [ada, bo] = await gather(evening, browsers)

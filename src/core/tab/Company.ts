@@ -13,16 +13,21 @@ export interface Peer {
   readonly awaits: ReadonlyArray<PeerId>
 }
 
-/** After a pause this long, the others may have chosen another host. */
-export const frozenMs = 3_000
 /** Events that were buffered during a freeze have been applied after this long, so later ones come from a live host. */
-const bufferedMs = 1_000
+const bufferedMsMax = 1_000
+
+/** Shorter pauses between two looks are normal. */
+const pauseMsMin = 400
 
 export class Company {
   /** Why the tab cannot be sure that its match is the newest, or null once it has played again. */
   away: "closed" | "frozen" | null = "closed"
   /** When the tab came back. */
   backAtMs: number
+  /** How long it had been frozen then. */
+  frozenForMs = 0
+  /** The peers' timeout. After twice that long, they may have chosen another host and played on. */
+  suspectAfterMs = Infinity
   private lookedAtMs: number | null = null
   private isDismissed = false
 
@@ -32,7 +37,9 @@ export class Company {
 
   /** Notices a freeze. Call it several times a second, and before `absent`. */
   look(nowMs: number): void {
-    if (nowMs - (this.lookedAtMs ?? nowMs) >= frozenMs) {
+    const pauseMs = nowMs - (this.lookedAtMs ?? nowMs)
+    if (pauseMs >= Math.max(pauseMsMin, 2 * this.suspectAfterMs)) {
+      this.frozenForMs = this.away === null ? pauseMs : Math.max(pauseMs, this.frozenForMs)
       this.away ??= "frozen"
       this.backAtMs = nowMs
     }
@@ -43,7 +50,7 @@ export class Company {
 
   /** The match has advanced under a host, with these peers linked. */
   played(peers: ReadonlyMap<PeerId, Peer>, nowMs: number): void {
-    if (this.away === "frozen" && nowMs - this.backAtMs < bufferedMs) return
+    if (this.away === "frozen" && nowMs - this.backAtMs < Math.min(bufferedMsMax, this.frozenForMs)) return
     this.away = null
     this.isDismissed = false
     this.expected = [...peers.keys()]

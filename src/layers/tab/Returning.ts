@@ -18,6 +18,8 @@ const keys = { linked: "company", present: "present" }
 const lookEveryMs = 100
 /** Tabs that are open are normally found within this time, so the player is not asked about them earlier. */
 const askAfterMs = 4_000
+/** A shorter freeze is not shown to the player while there is a host. */
+const noticedMs = 3_000
 
 export interface Options {
   /** Whether the transport is still connecting to other nodes. A returning tab then waits for them. */
@@ -76,7 +78,9 @@ export const make = Effect.fnUntraced(function*(store: Store, self: PeerId, isCo
 
   const watch = Effect.gen(function*() {
     const [election, detector, replica] = [yield* Election, yield* FailureDetector, yield* Replica]
-    heardWithinMs = Math.max(1_000, 4 * (yield* ClusterConfig).beatEveryMs)
+    const { beatEveryMs, suspectAfterMs } = yield* ClusterConfig
+    heardWithinMs = Math.max(1_000, 4 * beatEveryMs)
+    company.suspectAfterMs = suspectAfterMs
     const position = Effect.map(replica.rooms, (rooms) => rooms.reduce((sum, { seq }) => sum + seq, 0))
     const last = { position: yield* position, record: JSON.stringify(present), wait: "" }
     const look = Effect.gen(function*() {
@@ -88,7 +92,8 @@ export const make = Effect.fnUntraced(function*(store: Store, self: PeerId, isCo
       if (options.takeChoice?.() === true) company.dismiss()
       awaited = company.absent(peers)
       const isAsking = awaited.length > 0 && !hasHost && nowMs() - company.backAtMs >= askAfterMs && !isConnecting()
-      const wait = { absent: isAsking ? yield* namesAt(awaited) : null, isReconnecting: company.away === "frozen" }
+      const isReconnecting = company.away === "frozen" && (!hasHost || company.frozenForMs >= noticedMs)
+      const wait = { absent: isAsking ? yield* namesAt(awaited) : null, isReconnecting }
       if (JSON.stringify(wait) !== last.wait) options.onWait?.(wait)
       last.wait = JSON.stringify(wait)
       const record = company.record(peers)
